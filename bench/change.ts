@@ -2,13 +2,8 @@
 // FULL. Sixteen people make changes at once and share commits; then one person makes them one after another.
 import {closeSync, fdatasyncSync, mkdtempSync, openSync, rmSync, writeSync} from 'node:fs'
 import {join} from 'node:path'
-import {buildAbility} from '../src/platform/access/ability.ts'
-import {console as consoleActor} from '../src/platform/access/actor.ts'
-import {systemClock} from '../src/platform/clock.ts'
-import {openDatabase} from '../src/platform/db/dialect.ts'
-import {migrate} from '../src/platform/db/migrator.ts'
-import {newId} from '../src/platform/ids.ts'
-import {inWork} from '../src/platform/work.ts'
+import {buildAbility, console as consoleActor, inWork, migrate, openDatabase} from '#core'
+import {newId, systemClock} from '#lib'
 import {median, report} from './ratio.ts'
 
 const rounds = 9

@@ -3,11 +3,10 @@ import {existsSync, mkdtempSync, rmSync} from 'node:fs'
 import {tmpdir} from 'node:os'
 import {join} from 'node:path'
 import {type Kysely, sql} from 'kysely'
-import type {Database} from '../src/platform/db/database.ts'
-import {openDatabase} from '../src/platform/db/dialect.ts'
-import {migrate} from '../src/platform/db/migrator.ts'
-import {hashToken, openSession} from '../src/platform/identity/session.store.ts'
-import {sessionCookie} from '../src/platform/identity/who.ts'
+import {type Database, migrate, openDatabase} from '#core'
+import {hashToken} from '#lib'
+import {sessionCookie} from '#services/accounts'
+import {openSession} from '#services/accounts/session.store.ts'
 
 /** Fills an empty, migrated database. @returns the session cookie for the requests */
 export type Fill = (db: Kysely<Database>) => Promise<string>

@@ -1,9 +1,9 @@
 // Sends a digest to each of 5,000 people of the example province through a real mail server, while somebody opens pages.
 // `node bench/digests.ts 200` is smaller.
 import {setTimeout as pause} from 'node:timers/promises'
-import {planJob, startJobs} from '../src/platform/jobs/index.ts'
-import {mail} from '../src/platform/mail/index.ts'
-import {digestJob} from '../src/platform/notice/planning.ts'
+import {planJob, startJobs} from '#services/jobs'
+import {mail} from '#services/mail'
+import {digestJob} from '#services/notifications/planning.ts'
 import {serve} from '../test/support/app.ts'
 import {exampleProvince, seeded} from '../test/support/example.ts'
 import {mailOf} from '../test/support/notices.ts'

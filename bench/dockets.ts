@@ -1,13 +1,13 @@
 // Measures the lists of dockets among 20,000 complaints and 3,000 cases against their SQL run plainly, and what it takes
 // to look through all of them when an office changes hands. On the embedded database.
-import {listed, listQuery, valuesOf} from '../src/integrity/docket/list/list.store.ts'
-import {type ListName, readAsked} from '../src/integrity/docket/list/list.ts'
-import {followChanges} from '../src/integrity/docket/watch/watch.ts'
-import {insertMany} from '../src/platform/db/kept-insert.ts'
-import {askPlainly} from '../src/platform/db/kept-query.ts'
-import {actorOfAccount} from '../src/platform/identity/index.ts'
-import {newId} from '../src/platform/ids.ts'
-import {addDays} from '../src/platform/thai/day.ts'
+
+import {askPlainly, insertMany} from '#core'
+import {newId} from '#lib'
+import {listed, listQuery, valuesOf} from '#modules/integrity/docket/list/list.store.ts'
+import {type ListName, readAsked} from '#modules/integrity/docket/list/list.ts'
+import {followChanges} from '#modules/integrity/docket/watch/watch.ts'
+import {actorOfAccount} from '#services/accounts'
+import {addDays} from '#thai'
 import {type Colleague, docketOffice} from '../test/support/dockets.ts'
 import {countQueries} from '../test/support/queries.ts'
 import {median, report} from './ratio.ts'

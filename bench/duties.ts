@@ -1,9 +1,10 @@
 // Measures the page of a year with 500 items, each with an owner and live evidence. On the embedded database.
 import {IncomingMessage, ServerResponse} from 'node:http'
 import {Socket} from 'node:net'
-import {createApp} from '../src/app.ts'
-import {evidence, itemsOf} from '../src/duties/duty.store.ts'
-import {assignItems} from '../src/duties/item/item.actions.ts'
+import {createApp} from '#app/app.ts'
+import {itemsOf} from '#modules/duties'
+import {evidence} from '#modules/duties/duty.store.ts'
+import {assignItems} from '#modules/duties/item/item.actions.ts'
 import {dutyOffice} from '../test/support/duties.ts'
 import {mediansOf, report} from './ratio.ts'
 import {statementsOf} from './statements.ts'

@@ -6,15 +6,13 @@ import {copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync} from 'no
 import {join} from 'node:path'
 import {read, utils} from '@e965/xlsx'
 import {type Kysely, sql} from 'kysely'
-import {withParts} from '../src/cli/command.ts'
-import {importOfficials, readUnits, seedUnits} from '../src/personnel/index.ts'
-import {officialsForm} from '../src/personnel/workbook/officials-form.ts'
-import {inBatches} from '../src/platform/db/batches.ts'
-import {openDatabase} from '../src/platform/db/dialect.ts'
-import {parseSheets} from '../src/platform/sheets/parse-sheet.ts'
-import {asking} from '../src/platform/table/asking.ts'
-import {partsOf} from '../src/platform/table/parts.ts'
-import {inWork} from '../src/platform/work.ts'
+import {withParts} from '#app/cli/command.ts'
+import {inBatches, inWork, openDatabase} from '#core'
+import {parseSheets} from '#lib/sheets/parse'
+import {asking} from '#lib/tables/asking.ts'
+import {partsOf} from '#lib/tables/parts.ts'
+import {importOfficials, readUnits, seedUnits} from '#modules/personnel'
+import {officialsForm} from '#modules/personnel/workbook/officials-form.ts'
 import {privateServer} from '../test/support/mariadb.ts'
 import {exampleUnits, generatedToday, officialsWorkbook} from './officials-generator.ts'
 import {median, report, startFlags} from './ratio.ts'
@@ -22,7 +20,9 @@ import {median, report, startFlags} from './ratio.ts'
 const rounds = 5
 const small = 10_000
 const large = 100_000
-const units = await readUnits(readFileSync(new URL('../src/demo/data/units-mukdahan.csv', import.meta.url)))
+const units = await readUnits(
+  readFileSync(new URL('../src/modules/personnel/unit/units-mukdahan.csv', import.meta.url)),
+)
 
 type Run = {ms: number; mb: number}
 

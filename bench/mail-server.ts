@@ -1,8 +1,7 @@
 // A real mail server in a process of its own, so that its work does not count against the program's.
 import {fork} from 'node:child_process'
 import {once} from 'node:events'
-import type {MailConfig} from '../src/platform/mail/mail-config.ts'
-import type {Parts} from '../src/platform/slice.ts'
+import type {MailConfig, Parts} from '#core'
 import {withMail} from '../test/support/smtp.ts'
 
 export async function mailServer(t: {teardown(close: () => void): unknown}): Promise<MailConfig> {

@@ -1,8 +1,8 @@
 // Sends 5,000 mails (or as many as are named) over TLS to a server in another process, while somebody opens pages.
 import {setTimeout as pause} from 'node:timers/promises'
-import {queueMail, sendDue} from '../src/platform/mail/index.ts'
-import {apartMs} from '../src/platform/mail/keep-sending.ts'
-import {inWork} from '../src/platform/work.ts'
+import {inWork} from '#core'
+import {queueMail, sendDue} from '#services/mail'
+import {apartMs} from '#services/mail/keep-sending.ts'
 import {serve, testParts} from '../test/support/app.ts'
 import {person} from '../test/support/people.ts'
 import {mailServer} from './mail-server.ts'

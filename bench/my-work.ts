@@ -1,7 +1,7 @@
 // Measures everybody's first page in an office with 1,000 and in one with 100,000 officials, each with 30,000 findings: it
 // may not get slower with the office. The rows are copies of those in the example province, on the embedded database.
 import {type RawBuilder, sql} from 'kysely'
-import type {Parts} from '../src/platform/slice.ts'
+import type {Parts} from '#core'
 import {serve} from '../test/support/app.ts'
 import {exampleProvince, seeded} from '../test/support/example.ts'
 import {signedIn} from '../test/support/people.ts'

@@ -1,18 +1,12 @@
 // Makes any number of invented officials. They come from a fixed seed, so they are the same every time.
 import {readFileSync} from 'node:fs'
-import {
-  levelsOf,
-  type PositionLevel,
-  type PositionType,
-  salaryCeiling,
-} from '../src/personnel/position/position-level.ts'
-import {isGroup} from '../src/personnel/unit/unit-kind.ts'
-import {readUnits} from '../src/personnel/unit/unit-table.ts'
-import {columns} from '../src/personnel/workbook/columns.ts'
-import type {Unit} from '../src/personnel/workbook/unit-lookup.ts'
-import {type WrittenCell, writeWorkbook} from '../src/platform/sheets/write-workbook.ts'
-import {formatDay} from '../src/platform/thai/buddhist-date.ts'
-import {addDays, addYears, type Day} from '../src/platform/thai/day.ts'
+import {type WrittenCell, writeWorkbook} from '#lib/sheets'
+import {isGroup, levelsOf} from '#modules/personnel'
+import {type PositionLevel, type PositionType, salaryCeiling} from '#modules/personnel/position/position-level.ts'
+import {readUnits} from '#modules/personnel/unit/unit-table.ts'
+import {columns} from '#modules/personnel/workbook/columns.ts'
+import type {Unit} from '#modules/personnel/workbook/unit-lookup.ts'
+import {addDays, addYears, type Day, formatDay} from '#thai'
 import {surnameBegins, surnameEnds, surnameMiddles} from './invented.ts'
 
 /** The day on which the generated officials are in service. */
@@ -60,7 +54,7 @@ export const generatedHeadings: readonly string[] = columns.map(({heading}) => h
 
 /** The units of the example province. Their position in its file serves as id. */
 export function exampleUnits(): Unit[] {
-  const lines = readUnits(readFileSync(new URL('../src/demo/data/units-mukdahan.csv', import.meta.url)))
+  const lines = readUnits(readFileSync(new URL('../src/modules/personnel/unit/units-mukdahan.csv', import.meta.url)))
   return lines.map(({name, abbreviation, parent, kind}, at) => ({
     id: `unit-${at + 1}`,
     name,

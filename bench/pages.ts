@@ -1,7 +1,7 @@
 // Opens the pages of the example province that stand in everybody's menu, and the lists and forms these lead to, on the
 // embedded database. Names each that needs more than 50 ms of processor time once it has been opened before; this is what
 // one person waits for on a machine with nothing else to do.
-import {demoPeople} from '../src/demo/people.ts'
+import {demoPeople} from '#example/people.ts'
 import {serve} from '../test/support/app.ts'
 import {exampleProvince, seeded} from '../test/support/example.ts'
 import {signedIn} from '../test/support/people.ts'

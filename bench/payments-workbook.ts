@@ -2,8 +2,9 @@
 import {Readable} from 'node:stream'
 import {buffer} from 'node:stream/consumers'
 import {ZipFile} from 'yazl'
-import {workbookFrame} from '../src/platform/sheets/workbook-frame.ts'
-import {columnName, styleOf} from '../src/platform/sheets/written-cell.ts'
+import {columnName} from '#lib/sheets'
+import {workbookFrame} from '#lib/sheets/workbook-frame.ts'
+import {styleOf} from '#lib/sheets/written-cell.ts'
 
 const headings = ['เลขที่เอกสาร', 'วันที่', 'ผู้รับเงิน', 'เลขที่ใบแจ้งหนี้', 'รหัสบัญชี', 'รายการ', 'หน่วยเบิกจ่าย', 'จำนวนเงิน']
 const things = ['ค่าวัสดุสำนักงาน', 'ค่าจ้างเหมาบริการ', 'ค่าซ่อมแซมครุภัณฑ์', 'ค่าใช้จ่ายในการฝึกอบรม', 'ค่าน้ำมันเชื้อเพลิง']

@@ -1,15 +1,12 @@
 // Measures a full check of 10,000 officials by all their rules against a fixed limit. Only the compiled rules are run,
 // without the engine around them or stored results.
 
-import {official} from '../src/personnel/official/judged/judged.ts'
-import {retirementDay} from '../src/personnel/retirement/retirement.ts'
-import {loadCatalogue} from '../src/platform/rules/catalogue.ts'
-import {closuresOf} from '../src/platform/rules/closures.ts'
-import {evaluateMany} from '../src/platform/rules/evaluate-many.ts'
-import {judge} from '../src/platform/rules/judge.ts'
-import {inForce, periodsOf} from '../src/platform/rules/periods.ts'
-import {addDays} from '../src/platform/thai/day.ts'
-import {shippedCalendar} from '../src/platform/thai/holidays.ts'
+import {closuresOf, evaluateMany, loadCatalogue, periodsOf} from '#core/rules/engine'
+import {judge} from '#core/rules/engine/judge.ts'
+import {inForce} from '#core/rules/engine/periods.ts'
+import {official} from '#modules/personnel/official/judged/judged.ts'
+import {retirementDay} from '#modules/personnel/retirement/retirement.ts'
+import {addDays, shippedCalendar} from '#thai'
 import {subjects as judgedSubjects} from '../test/support/subjects.ts'
 import {median, report} from './ratio.ts'
 

@@ -1,13 +1,14 @@
 // Measures the search among a million findings and matters (or as many as are given) against its statements run
 // plainly, and a write with and without the index. On the embedded database.
-import {searchTextOf} from '../src/damrongtham/matter/matter.actions.ts'
-import {insertMany} from '../src/platform/db/kept-insert.ts'
-import {newId} from '../src/platform/ids.ts'
-import {search} from '../src/platform/search/index.ts'
-import {wordsOf} from '../src/platform/search/search.ts'
-import {hitsOf} from '../src/platform/search/sources.ts'
-import {addDays} from '../src/platform/thai/day.ts'
-import {slices} from '../src/slices.ts'
+
+import {slices} from '#app/modules.ts'
+import {insertMany} from '#core'
+import {newId} from '#lib'
+import {searchTextOf} from '#modules/damrongtham/matter/matter.actions.ts'
+import {search} from '#services/search'
+import {wordsOf} from '#services/search/search.ts'
+import {hitsOf} from '#services/search/sources.ts'
+import {addDays} from '#thai'
 import {partsOn, serve} from '../test/support/app.ts'
 import {audited, finding} from '../test/support/findings.ts'
 import {searchFor, shelve} from '../test/support/search.ts'

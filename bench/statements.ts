@@ -1,6 +1,5 @@
 import {type CompiledQuery, DeduplicateJoinsPlugin, DefaultQueryExecutor} from 'kysely'
-import {askPlainly} from '../src/platform/db/kept-query.ts'
-import type {Parts} from '../src/platform/slice.ts'
+import {askPlainly, type Parts} from '#core'
 
 /** The statements that `act` reads with, and a way to run just these. */
 export async function statementsOf(parts: Parts, act: () => Promise<unknown>) {

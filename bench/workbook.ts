@@ -4,7 +4,7 @@ import {mkdtempSync, readFileSync, rmSync, writeFileSync} from 'node:fs'
 import {tmpdir} from 'node:os'
 import {join} from 'node:path'
 import {read} from '@e965/xlsx'
-import {readOfficialsFile} from '../src/personnel/workbook/read-officials-file.ts'
+import {readOfficialsFile} from '#modules/personnel/workbook/read-officials-file.ts'
 import {exampleUnits, generatedToday, officialsWorkbook} from './officials-generator.ts'
 import {median, report} from './ratio.ts'
 

@@ -8,7 +8,8 @@ process.chdir(join(import.meta.dirname, '..'))
 rmSync('dist', {recursive: true, force: true})
 for (const folder of ['src', 'migrations', 'rules', 'views'])
   cpSync(folder, join('dist', folder), {recursive: true, filter: (file) => !file.endsWith('.ts')})
-cpSync('package.json', join('dist', 'package.json'))
+// the aliases of `imports` lead to the built files
+writeFileSync(join('dist', 'package.json'), readFileSync('package.json', 'utf8').replace(/(: "\.\/src\/[^"]*)\.ts"/g, '$1.js"'))
 for (const file of globSync('{src,migrations}/**/*.ts'))
   writeFileSync(join('dist', `${file.slice(0, -3)}.js`), script(readFileSync(file, 'utf8')))
 

@@ -1,2 +1,2 @@
 // `npm run -s mukda -- <command>`: what an administrator or a program does without a browser.
-import './cli/run.ts'
+import './app/cli/run.ts'

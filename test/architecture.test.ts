@@ -1,32 +1,73 @@
 import {existsSync, globSync, readdirSync, readFileSync} from 'node:fs'
-import {basename, dirname, join, normalize} from 'node:path'
+import {basename, dirname, join} from 'node:path'
 import test from 'ava'
+import {circles, sourcesIn} from './support/sources.ts'
 
-type Source = {path: string; text: string; imports: string[]; typeImports: string[]; laterImports: string[]}
+const sources = sourcesIn('src')
+const migrations = sourcesIn('migrations')
+const paths = new Set(sources.map(({path}) => path))
 
-const read = (folder: string): Source[] =>
-  readdirSync(folder, {recursive: true, encoding: 'utf8'})
-    .filter((name) => name.endsWith('.ts'))
-    .map((name) => sourceAt(join(folder, name)))
+/** Every import from one file of the source to another: of values and of types, static and lazy. */
+const imports = sources.flatMap(({path, imports}) =>
+  imports.filter(({target}) => paths.has(target)).map((each) => ({...each, path})),
+)
 
-function sourceAt(path: string): Source {
-  const text = readFileSync(path, 'utf8')
-  const found = [...text.matchAll(/^\s*(import|export)\s+(type\s+)?(?:[^'"]*?from\s+)?['"]([^'"]+)['"]/gm)]
-  const target = (name: string) => (name.startsWith('.') ? normalize(join(dirname(path), name)) : name)
-  return {
-    path,
-    text,
-    imports: found.filter((match) => !match[2]).map((match) => target(match[3] ?? '')),
-    typeImports: found.filter((match) => match[2]).map((match) => target(match[3] ?? '')),
-    laterImports: [...text.matchAll(/import\('([^']+)'\)/g)].map((match) => target(match[1] ?? '')),
-  }
+const list = (found: string[]) => found.sort().join('\n')
+const listImports = (found: {path: string; target: string}[]) => list(found.map((it) => `${it.path} -> ${it.target}`))
+
+/** From the top down. The entry points, directly in `src`, belong to `app`. */
+const layers = ['app', 'example', 'modules', 'services', 'web', 'core', 'lib']
+
+/** Folders with an alias of their own inside another, so that they can be loaded without it, or it without them. */
+const nested = /^src\/(lib\/sheets\/parse|lib\/[a-z-]+|core\/rules\/engine|core\/rules|web\/fields)\//
+
+const folderOf = (path: string): string =>
+  (nested.exec(path) ?? /^src\/((?:modules\/|services\/)?[a-z-]+)\//.exec(path))?.[1] ?? 'app'
+
+const layerOf = (path: string) => folderOf(path).split('/')[0] ?? ''
+const moduleOf = (path: string) => /^src\/modules\/([a-z]+)\//.exec(path)?.[1]
+
+/** The example of a module lies in `example/<module>` and counts as one of its files: it calls its actions. */
+const ownerOf = (path: string) => folderOf(path.replace(/^src\/example\/(?=[a-z]+\/)/, 'src/modules/'))
+
+const crossing = imports.filter(({path, target}) => folderOf(path) !== folderOf(target))
+
+test('every file lies in a layer, and imports point down', (t) => {
+  t.is(list([...paths].filter((path) => !layers.includes(layerOf(path)))), '')
+  const upward = imports.filter(({path, target}) => layers.indexOf(layerOf(target)) < layers.indexOf(layerOf(path)))
+  t.is(listImports(upward), '')
+})
+
+test('a folder is entered by its index', (t) => {
+  const foreign = crossing.filter(({path, target}) => ownerOf(path) !== folderOf(target))
+  t.is(listImports(foreign.filter(({target}) => target !== `src/${folderOf(target)}/index.ts`)), '')
+})
+
+test('other folders are named by their alias, files of the same folder by their path', (t) => {
+  const wrong = imports.filter(({path, name, target}) => name.startsWith('#') === (folderOf(path) === folderOf(target)))
+  t.is(listImports(wrong), '')
+})
+
+function circlesOf(some: typeof imports, nodeOf: (path: string) => string): string {
+  const arrows = new Map<string, string[]>()
+  for (const {path, target} of some)
+    if (nodeOf(path) !== nodeOf(target)) arrows.getOrInsert(nodeOf(path), []).push(nodeOf(target))
+  return list(circles(arrows))
 }
 
-const sources = read('src')
-const migrations = read('migrations')
+test('no folders import each other in a circle', (t) => {
+  t.is(circlesOf(crossing, folderOf), '')
+  const ofCoreAndWeb = imports.filter(({path}) => ['core', 'web'].includes(layerOf(path)))
+  t.is(circlesOf(ofCoreAndWeb, dirname), '')
+})
 
-/** Which slices each may know. */
-const arrows: Record<string, string[]> = {
+test('no files import each other in a circle', (t) => {
+  const eager = imports.filter(({kind}) => kind !== 'lazy')
+  t.is(circlesOf(eager, String), '')
+})
+
+/** Which modules each may know. */
+const mayKnow: Record<string, string[]> = {
   personnel: [],
   compliance: ['personnel'],
   audit: ['compliance', 'personnel'],
@@ -40,117 +81,55 @@ const arrows: Record<string, string[]> = {
   control: ['duties', 'audit', 'compliance', 'personnel'],
   privacy: ['duties', 'compliance', 'personnel'],
 }
-const slices = Object.keys(arrows)
 
-const sliceOf = (path: string) => /^src\/([a-z]+)\//.exec(path)?.[1] ?? null
-const all = (source: Source) => [...source.imports, ...source.typeImports]
-const list = (found: string[]) => found.sort().join('\n')
-
-test('the platform knows no slice', (t) => {
-  const wrong = sources
-    .filter((source) => source.path.startsWith('src/platform/'))
-    .flatMap((source) =>
-      all(source)
-        .filter((target) => slices.includes(sliceOf(target) ?? ''))
-        .map((target) => `${source.path} -> ${target}`),
-    )
-  t.is(list(wrong), '')
-})
-
-test('a slice knows another only through its index, along the arrows', (t) => {
-  const wrong = sources.flatMap((source) => {
-    const own = sliceOf(source.path) ?? ''
-    if (!slices.includes(own)) return []
-    return all(source)
-      .filter((target) => slices.includes(sliceOf(target) ?? '') && sliceOf(target) !== own)
-      .filter((target) => !target.endsWith('/index.ts') || !arrows[own]?.includes(sliceOf(target) ?? ''))
-      .map((target) => `${source.path} -> ${target}`)
+test('a module knows only the modules that are listed for it', (t) => {
+  const wrong = crossing.filter(({path, target}) => {
+    const own = moduleOf(path)
+    const other = moduleOf(target)
+    return own && other && !mayKnow[own]?.includes(other)
   })
-  t.is(list(wrong), '')
+  t.is(listImports(wrong), '')
 })
 
-/** A noun with many files has rooms, such as `src/personnel/order/acting/`. */
-const roomOf = (path: string) => /^(src\/[a-z-]+\/[a-z-]+\/([a-z-]+)\/)/.exec(path)
+test('a subfolder of an entity is entered by its index or, where it has none, by the files that bear its name', (t) => {
+  const wrong = imports.filter(({path, target}) => {
+    const [, folder, name] = /^(src\/modules\/[a-z-]+\/[a-z-]+\/([a-z-]+)\/)/.exec(target) ?? []
+    if (!folder || path.startsWith(folder)) return false
+    return !target.startsWith(folder + (paths.has(`${folder}index.ts`) ? 'index.ts' : `${name}.`))
+  })
+  t.is(listImports(wrong), '')
+})
 
-test('a room is entered by its index or, where it has none, by the files that bear its name', (t) => {
-  const paths = new Set(sources.map(({path}) => path))
-  const wrong = sources.flatMap((source) =>
-    [...all(source), ...source.laterImports].flatMap((target) => {
-      const [, room = '', name] = roomOf(target) ?? []
-      if (room === '' || source.path.startsWith(room)) return []
-      const face = paths.has(`${room}index.ts`) ? 'index.ts' : `${name}.`
-      return target.startsWith(room + face) ? [] : `${source.path} -> ${target}`
-    }),
+test('inside a module routes know actions and actions know stores, never the other way round', (t) => {
+  const rank = (path: string) => ['store', 'actions', 'routes'].findIndex((kind) => path.endsWith(`.${kind}.ts`))
+  const within = imports.filter(({path, target}) => moduleOf(path) && moduleOf(path) === moduleOf(target))
+  const wrong = within.filter(
+    ({path, target, kind}) => kind === 'value' && rank(path) >= 0 && rank(target) > rank(path),
   )
-  t.is(list(wrong), '')
+  t.is(listImports(wrong), '')
 })
 
-test('inside a slice routes know actions and actions know stores, never the other way round', (t) => {
-  const rank = (path: string) =>
-    /\.routes\.ts$/.test(path) ? 4 : /\.actions\.ts$/.test(path) ? 3 : /\.store\.ts$/.test(path) ? 2 : null
-  const wrong = sources.flatMap((source) => {
-    if (!slices.includes(sliceOf(source.path) ?? '')) return []
-    const own = rank(source.path)
-    if (own === null) return []
-    return source.imports
-      .filter((target) => sliceOf(target) === sliceOf(source.path) && (rank(target) ?? 0) > own)
-      .map((target) => `${source.path} -> ${target}`)
-  })
-  t.is(list(wrong), '')
-})
-
-/** Files that import each other in a circle: what is left without those that import none, or that none imports. */
-function circles(imports: ReadonlyMap<string, string[]>): string[] {
-  const imported = new Set([...imports.values()].flat())
-  const left = [...imports]
-    .map(([path, targets]): [string, string[]] => [path, targets.filter((target) => imports.has(target))])
-    .filter(([path, targets]) => targets.length > 0 && imported.has(path))
-  return left.length === imports.size ? [...imports.keys()] : circles(new Map(left))
-}
-
-test('no files import each other in a circle', (t) => {
-  // `slice.ts` holds types alone: a slice is given the parts of the program, and these hold the slices
-  const imports = sources
-    .filter(({path}) => path !== 'src/platform/slice.ts')
-    .map((source): [string, string[]] => [source.path, all(source)])
-  t.is(list(circles(new Map(imports))), '')
-})
-
-test('Koa stands only in routes, in identity and in the HTTP platform', (t) => {
-  const wrong = sources
-    .filter((source) => all(source).some((target) => target === 'koa' || target === '@koa/router'))
-    .filter(({path}) => !/^src\/(app|main)\.ts$/.test(path))
-    .filter(
-      ({path}) =>
-        !/^src\/platform\/(http|identity)\//.test(path) &&
-        path !== 'src/platform/slice.ts' &&
-        !/\.routes\.ts$/.test(path),
-    )
-  t.is(list(wrong.map(({path}) => path)), '')
+test('Koa stands only in the web layer and in routes', (t) => {
+  const allowed = /^src\/(web\/|app\/app\.ts$)|\.routes\.ts$/
+  const wrong = sources.filter(({imports}) => imports.some(({target}) => ['koa', '@koa/router'].includes(target)))
+  t.is(list(wrong.map(({path}) => path).filter((path) => !allowed.test(path))), '')
 })
 
 test("Kysely's values stand only where queries are written", (t) => {
   const allowed =
-    /(\.store\.ts|\/facts\.ts|\/scopes\.ts|^src\/platform\/(work\.ts|access\/(visible|conditions)\.ts|db\/[a-z-]+\.ts|http\/health\.ts))$/
-  const wrong = sources.filter(
-    (source) => source.imports.includes('kysely') && !isTypeOnly(source) && !allowed.test(source.path),
-  )
-  t.is(list(wrong.map(({path}) => path)), '')
+    /(\.store|\/facts|\/scopes|^src\/core\/(transaction|permissions\/(visible|conditions)|db\/[a-z-]+)|^src\/web\/http\/health)\.ts$/
+  const wrong = sources.filter(({imports}) => imports.some(({target, kind}) => target === 'kysely' && kind === 'value'))
+  t.is(list(wrong.map(({path}) => path).filter((path) => !allowed.test(path))), '')
 })
 
-const isTypeOnly = (source: Source) =>
-  [...source.text.matchAll(/import\s+\{([^}]*)\}\s+from\s+'kysely'/g)].every((match) =>
-    (match[1] ?? '').split(',').every((name) => name.trim() === '' || name.trim().startsWith('type ')),
-  )
-
 test('only the dialect, the columns and the settings know which database it is', (t) => {
-  const allowed = /^(src\/platform\/db\/dialect[a-z.-]*\.ts|migrations\/columns\.ts|src\/platform\/config\.ts)$/
+  const allowed = /^(src\/core\/db\/dialect[a-z.-]*\.ts|migrations\/columns\.ts|src\/core\/config\/config\.ts)$/
   const wrong = [...sources, ...migrations].filter(({path, text}) => !allowed.test(path) && /sqlite|mysql/i.test(text))
   t.is(list(wrong.map(({path}) => path)), '')
 })
 
 test('only the unit of work opens transactions, and whatever fills an empty database', (t) => {
-  const allowed = ['src/platform/work.ts', 'src/platform/db/dialect-fill.ts']
+  const allowed = ['src/core/transaction.ts', 'src/core/db/dialect-fill.ts']
   const wrong = sources.filter(
     ({path, text}) => !allowed.includes(path) && /\.(transaction|startTransaction)\(\)/.test(text),
   )
@@ -160,12 +139,13 @@ test('only the unit of work opens transactions, and whatever fills an empty data
 test('whole rows of officials are written in one place, where the search learns of them', (t) => {
   const writes = /(insertMany|overwriteMany|changeMany|insertKept)\(\s*[\w.]+,\s*'official'|insertInto\('official'\)/
   const wrong = sources.filter(({text}) => writes.test(text)).map(({path}) => path)
-  t.is(list(wrong), 'src/personnel/official/official-write.store.ts')
+  t.is(list(wrong), 'src/modules/personnel/official/official-write.store.ts')
 })
 
 test('migrations import only kysely and the meanings of columns', (t) => {
   const wrong = migrations.flatMap((source) =>
-    all(source)
+    source.imports
+      .map(({target}) => target)
       .filter(
         (target) =>
           target !== './columns.ts' &&
@@ -193,7 +173,9 @@ test('nothing unescaped, nothing inline in the views', (t) => {
 })
 
 test('no file has a vague name', (t) => {
-  const vague = [...sources, ...migrations].filter(({path}) => /(manager|helper|util|common|service)/i.test(path))
+  const vague = [...sources, ...migrations].filter(({path}) =>
+    /(manager|helper|util|common|service)/i.test(basename(path)),
+  )
   t.is(list(vague.map(({path}) => path)), '')
 })
 
@@ -215,7 +197,9 @@ test('every file that a document names is there', (t) => {
   const files = globSync('{bench,docs,migrations,rules,src,test,views}/**/*.*')
   const isThere = (named: string) =>
     named.includes('/')
-      ? ['', 'src', 'test'].some((folder) => existsSync(join(folder, named)))
+      ? ['', 'src', 'src/modules', 'src/services', 'test', 'test/modules'].some((folder) =>
+          existsSync(join(folder, named)),
+        )
       : existsSync(named) || files.some((file) => basename(file) === named)
   const wrong = documents.flatMap((document) => {
     const text = readFileSync(document, 'utf8')

@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
-import type {Parts} from '../src/platform/slice.ts'
+import type {Parts} from '#core'
 import {type Client, serve} from './support/app.ts'
 import {runs} from './support/database.ts'
 import {exampleProvince, seeded} from './support/example.ts'

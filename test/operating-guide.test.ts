@@ -1,8 +1,8 @@
 import {readFileSync} from 'node:fs'
 import test from 'ava'
-import {commands} from '../src/cli/commands.ts'
-import {nightly} from '../src/platform/jobs/start-jobs.ts'
-import {settingKeys} from '../src/platform/settings/setting.ts'
+import {commands} from '#app/cli/commands.ts'
+import {nightly} from '#services/jobs/start-jobs.ts'
+import {settingKeys} from '#services/settings/setting.ts'
 
 const guide = readFileSync('docs/operating.md', 'utf8')
 const missing = (names: readonly string[]) => names.filter((name) => !guide.includes(`\`${name}`))

@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
-import {demoPeople} from '../src/demo/people.ts'
-import type {Parts} from '../src/platform/slice.ts'
+import type {Parts} from '#core'
+import {demoPeople} from '#example/people.ts'
 import {addresses} from './support/addresses.ts'
 import {type Client, serve} from './support/app.ts'
 import {onceOf} from './support/database.ts'

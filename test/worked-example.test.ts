@@ -29,11 +29,11 @@ onceOf(test)('the new kind of record that the guide shows works as it stands the
   }
   for (const {path, text} of files) write(path, text)
   const th = files.find(({path}) => path.endsWith('lesson.json'))
-  write('src/platform/messages/en/lesson.json', th?.text ?? '')
-  const index = readFileSync('src/quality/index.ts', 'utf8')
+  write('src/modules/quality/messages/en/lesson.json', th?.text ?? '')
+  const index = readFileSync('src/modules/quality/index.ts', 'utf8')
   const more = index.replace(/records: \{/, '$& ...lessons.record, ')
   t.not(more, index)
-  write('src/quality/index.ts', `import {lessons} from './lesson/lesson.ts'\n${more}`)
+  write('src/modules/quality/index.ts', `import {lessons} from './lesson/lesson.ts'\n${more}`)
   const walked = execFileSync(process.execPath, ['test/support/lesson-walk.ts'], {
     cwd: copy,
     encoding: 'utf8',

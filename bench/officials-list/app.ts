@@ -2,11 +2,11 @@
 import {randomBytes} from 'node:crypto'
 import type {AddressInfo} from 'node:net'
 import {pino} from 'pino'
-import {createApp} from '../../src/app.ts'
-import {createParts} from '../../src/parts.ts'
-import {readConfig} from '../../src/platform/config.ts'
-import {useLittleMemory} from '../../src/platform/little-memory.ts'
-import {slices} from '../../src/slices.ts'
+import {createApp} from '#app/app.ts'
+import {createParts} from '#app/deps.ts'
+import {slices} from '#app/modules.ts'
+import {readConfig} from '#core'
+import {useLittleMemory} from '#lib'
 
 const {createServer} = process.getBuiltinModule('node:http')
 

@@ -1,14 +1,13 @@
 // Writes a register of invented officials into a database, of any size. The data are the same every time.
 import type {Kysely} from 'kysely'
-import {insertRows} from '../../src/personnel/official/official-write.store.ts'
-import {writeShelves} from '../../src/personnel/official/search/shelf.store.ts'
-import {shelfOf} from '../../src/personnel/official/search/shelf.ts'
-import type {OfficialTable, UnitTable} from '../../src/personnel/tables.ts'
-import type {Database} from '../../src/platform/db/database.ts'
-import {openSession} from '../../src/platform/identity/session.store.ts'
-import {sessionCookie} from '../../src/platform/identity/who.ts'
-import {searchText} from '../../src/platform/thai/search-key.ts'
-import {sortKey} from '../../src/platform/thai/sort-key.ts'
+import type {Database} from '#core'
+import {insertRows} from '#modules/personnel/official/official-write.store.ts'
+import {writeShelves} from '#modules/personnel/official/search/shelf.store.ts'
+import {shelfOf} from '#modules/personnel/official/search/shelf.ts'
+import type {OfficialTable, UnitTable} from '#modules/personnel/tables.ts'
+import {sessionCookie} from '#services/accounts'
+import {openSession} from '#services/accounts/session.store.ts'
+import {searchText, sortKey} from '#thai'
 import {idOf, surnameBegins, surnameEnds, surnameMiddles} from '../invented.ts'
 
 export const unitCount = 51

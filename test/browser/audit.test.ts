@@ -1,5 +1,5 @@
 import test from 'ava'
-import {runJobs} from '../../src/platform/jobs/index.ts'
+import {runJobs} from '#services/jobs'
 import {box, heading} from './deeds.ts'
 import {houseFor} from './support.ts'
 

@@ -1,6 +1,6 @@
 import test from 'ava'
-import {committeesDemo} from '../../src/committee/committee/demo.ts'
-import {seedProvince} from '../../src/demo/province.ts'
+import {committeesDemo} from '#example/committee/committee.ts'
+import {seedProvince} from '#example/province.ts'
 import {entriesIn} from '../support/calendars.ts'
 import {houseFor} from './support.ts'
 

@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Page} from 'playwright-core'
-import {checkSecrets} from '../../src/compliance/index.ts'
-import type {StepName} from '../../src/integrity/docket/details.ts'
+import {checkSecrets} from '#modules/compliance'
+import type {StepName} from '#modules/integrity/docket/details.ts'
 import {houseFor} from './support.ts'
 
 const house = houseFor()

@@ -1,6 +1,6 @@
 import test from 'ava'
 import type {Page} from 'playwright-core'
-import type {Role} from '../../src/platform/access/actor.ts'
+import type {Role} from '#core'
 import {agencyNames} from '../support/control.ts'
 import {person} from '../support/people.ts'
 import {type Province, province} from '../support/province.ts'

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {runJobs} from '../../src/platform/jobs/index.ts'
+import {runJobs} from '#services/jobs'
 import {recordedPaper} from '../support/hr-desk.ts'
 import {officialIn} from '../support/official-form.ts'
 import {person} from '../support/people.ts'

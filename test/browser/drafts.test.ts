@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Page} from 'playwright-core'
-import {account, password} from '../platform/identity/office.ts'
+import {account, password} from '../services/accounts/office.ts'
 import {samples} from '../support/files.ts'
 import {heldMeeting, send} from '../support/meetings.ts'
 import {houseFor} from './support.ts'

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {sessionCookie} from '../../src/platform/identity/who.ts'
+import {sessionCookie} from '#services/accounts'
 import {centreOffice} from '../support/centre.ts'
 import {samples} from '../support/files.ts'
 import {browserOfAll} from './browser.ts'

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {firstRunCode} from '../../src/platform/identity/index.ts'
+import {firstRunCode} from '#services/accounts'
 import {signIn, signOut} from './deeds.ts'
 import {houseFor} from './support.ts'
 

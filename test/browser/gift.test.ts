@@ -1,5 +1,5 @@
 import test from 'ava'
-import {seedProvince} from '../../src/demo/province.ts'
+import {seedProvince} from '#example/province.ts'
 import {axe, tooWide} from './checks.ts'
 import {houseFor} from './support.ts'
 

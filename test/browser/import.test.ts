@@ -1,7 +1,7 @@
 import {fileURLToPath} from 'node:url'
 import test from 'ava'
 import type {Page} from 'playwright-core'
-import {startJobs} from '../../src/platform/jobs/index.ts'
+import {startJobs} from '#services/jobs'
 import {htmlProblems} from '../support/html.ts'
 import {person as account} from '../support/people.ts'
 import {fileOf, person} from '../support/personnel-file.ts'
@@ -11,7 +11,7 @@ import {axe, tooWide} from './checks.ts'
 import {goOnBy, workbookType} from './deeds.ts'
 import {houseFor} from './support.ts'
 
-const workbook = fileURLToPath(new URL('../../src/demo/data/officials-mukdahan.xlsx', import.meta.url))
+const workbook = fileURLToPath(new URL('../../src/example/data/officials-mukdahan.xlsx', import.meta.url))
 
 let cookie = ''
 const house = houseFor({

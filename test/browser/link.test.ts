@@ -1,6 +1,6 @@
 import test from 'ava'
 import type {Page} from 'playwright-core'
-import {sessionCookie} from '../../src/platform/identity/who.ts'
+import {sessionCookie} from '#services/accounts'
 import type {Client} from '../support/app.ts'
 import {samples} from '../support/files.ts'
 import {linkOffice} from '../support/links.ts'

@@ -1,6 +1,6 @@
 import test from 'ava'
-import {seedProvince} from '../../src/demo/province.ts'
-import {accountIdOf} from '../../src/platform/identity/index.ts'
+import {seedProvince} from '#example/province.ts'
+import {accountIdOf} from '#services/accounts'
 import {withMail} from '../support/smtp.ts'
 import {axe, tooWide} from './checks.ts'
 import {houseFor} from './support.ts'

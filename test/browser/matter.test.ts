@@ -1,7 +1,7 @@
 // A matter through all who work on it, each on a phone.
 import test, {type ExecutionContext} from 'ava'
-import {checkAll} from '../../src/compliance/index.ts'
-import {sessionCookie} from '../../src/platform/identity/who.ts'
+import {checkAll} from '#modules/compliance'
+import {sessionCookie} from '#services/accounts'
 import type {Client} from '../support/app.ts'
 import {linkOffice} from '../support/links.ts'
 import {pagesOf, pagesWith} from '../support/traces.ts'

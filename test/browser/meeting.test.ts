@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Page} from 'playwright-core'
-import {committeesDemo} from '../../src/committee/committee/demo.ts'
-import {seedProvince} from '../../src/demo/province.ts'
+import {committeesDemo} from '#example/committee/committee.ts'
+import {seedProvince} from '#example/province.ts'
 import {goOnBy} from './deeds.ts'
 import {houseFor} from './support.ts'
 

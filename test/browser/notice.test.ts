@@ -1,5 +1,5 @@
 import test from 'ava'
-import {hashPassword} from '../../src/platform/identity/password.ts'
+import {hashPassword} from '#services/accounts/password.ts'
 import {send} from '../support/audit-plans.ts'
 import {samples} from '../support/files.ts'
 import {auditedAgency} from '../support/follow-up.ts'

@@ -1,7 +1,7 @@
 import {execFileSync} from 'node:child_process'
 import test from 'ava'
 import type {Page} from 'playwright-core'
-import {thaiDigits} from '../../src/platform/thai/digits.ts'
+import {thaiDigits} from '#thai'
 import {installed} from '../support/installed.ts'
 import {isBare, longPapers, numberedPaper, numbersIn} from '../support/long-papers.ts'
 import {houseFor} from './support.ts'

@@ -1,6 +1,6 @@
 import test from 'ava'
 import type {Page} from 'playwright-core'
-import {owner, password} from '../platform/sign-on/office.ts'
+import {owner, password} from '../services/accounts/sign-on/office.ts'
 import {idOf} from '../support/personnel-file.ts'
 import {withProvider} from '../support/provider.ts'
 import {seededUnits} from '../support/units.ts'

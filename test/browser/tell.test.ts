@@ -1,6 +1,6 @@
 import test from 'ava'
 import type {Page} from 'playwright-core'
-import {seedProvince} from '../../src/demo/province.ts'
+import {seedProvince} from '#example/province.ts'
 import {axe, tooWide} from './checks.ts'
 import {houseFor} from './support.ts'
 

@@ -1,8 +1,7 @@
 // Every page one can come to by following links from the first.
 import type {APIRequestContext} from 'playwright-core'
-import {doorsOf, routesBehind} from '../../src/platform/http/doors.ts'
-import {publicRoutesOf, routesOf} from '../../src/platform/http/slice-routes.ts'
-import type {Parts} from '../../src/platform/slice.ts'
+import type {Parts} from '#core'
+import {doorsOf, publicRoutesOf, routesBehind, routesOf} from '#web'
 import {meant} from '../support/html.ts'
 
 /** `pattern` is the route that answers, with `?` where something is asked for in the address. */

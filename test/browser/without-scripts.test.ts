@@ -1,5 +1,5 @@
 import test from 'ava'
-import {runJobs} from '../../src/platform/jobs/index.ts'
+import {runJobs} from '#services/jobs'
 import {fileOf, person} from '../support/personnel-file.ts'
 import {axe} from './checks.ts'
 import {box, goOnBy, workbookType} from './deeds.ts'

@@ -3,7 +3,7 @@ import {fileURLToPath} from 'node:url'
 import {type CallSiteObject, getCallSites} from 'node:util'
 import * as ts from 'typescript/unstable/ast'
 import {type Project, SymbolFlags} from 'typescript/unstable/sync'
-import {Router} from '../../src/platform/http/router.ts'
+import {Router} from '#web'
 
 /** The stack at which each `GET /path` was given to a router while `define` ran. */
 export async function definedBy(define: () => Promise<unknown>): Promise<Map<string, CallSiteObject[]>> {

@@ -5,8 +5,8 @@ import {readFileSync, writeFileSync} from 'node:fs'
 import {resolve} from 'node:path'
 import type {Node} from 'typescript/unstable/ast'
 import {API} from 'typescript/unstable/sync'
-import {allRoutes, typedFile} from '../../src/platform/api/description.ts'
-import {openDatabase} from '../../src/platform/db/dialect.ts'
+import {openDatabase} from '#core'
+import {allRoutes, typedFile} from '#services/api/description.ts'
 import {partsOn} from '../support/app.ts'
 import {argumentsOn, definedBy, read, seeker, shown} from './calls.ts'
 import {anyOf, type Schema, schemasBy} from './schemas.ts'
@@ -63,5 +63,5 @@ const shared = [...met].flatMap(([text, {name, times}]) => (times > 1 ? line(nam
 const made = `${[...routes.map(([address, schema]) => line(address, schema)), ...shared.sort()].join('\n')}\n`
 if (made !== readFileSync(typedFile, 'utf8')) {
   if (!process.env.CI) writeFileSync(typedFile, made)
-  if (process.argv.includes('--check')) throw new Error('src/platform/api/typed.jsonl was written anew: commit it')
+  if (process.argv.includes('--check')) throw new Error('src/services/api/typed.jsonl was written anew: commit it')
 }

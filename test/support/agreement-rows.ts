@@ -1,7 +1,8 @@
 // Writes agreements directly into the tables, to test pages that only read them.
-import type {AgreementTable, IndicatorResultTable, IndicatorTable} from '../../src/performance/tables.ts'
-import {newId} from '../../src/platform/ids.ts'
-import type {Parts} from '../../src/platform/slice.ts'
+
+import type {Parts} from '#core'
+import {newId} from '#lib'
+import type {AgreementTable, IndicatorResultTable, IndicatorTable} from '#modules/performance/tables.ts'
 
 const recorded = {recordedAt: '2026-10-01T02:00:00.000Z', recordedByName: 'ผู้ทดสอบ'}
 

@@ -1,5 +1,5 @@
 import type {ExecutionContext} from 'ava'
-import {demo as nameOffice} from '../../src/platform/settings/demo.ts'
+import {demo as nameOffice} from '#example/settings.ts'
 import type {Client} from './app.ts'
 import {auditOffice, type Staff} from './audit-office.ts'
 import {officialIn} from './officials.ts'

@@ -1,7 +1,6 @@
 import type {ExecutionContext} from 'ava'
-import type {LedgerKind} from '../../src/audit/ledger/ledger.ts'
-import {ledgerAddress} from '../../src/audit/ledger/ledger.ts'
-import {runJobs} from '../../src/platform/jobs/index.ts'
+import {type LedgerKind, ledgerAddress} from '#modules/audit/ledger/ledger.ts'
+import {runJobs} from '#services/jobs'
 import {ledgerOf, type PlainRow} from './ledgers.ts'
 import {fieldwork} from './working-papers.ts'
 

@@ -1,5 +1,5 @@
 import type {ExecutionContext} from 'ava'
-import {newId} from '../../src/platform/ids.ts'
+import {newId} from '#lib'
 import type {Staff} from './audit-office.ts'
 import {problemsOf, read, send} from './audit-plans.ts'
 import {finding, past} from './findings.ts'

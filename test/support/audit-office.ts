@@ -1,6 +1,5 @@
 import type {ExecutionContext} from 'ava'
-import type {Role} from '../../src/platform/access/actor.ts'
-import type {Parts, Slice} from '../../src/platform/slice.ts'
+import type {Parts, Role, Slice} from '#core'
 import {type Client, serve, testParts} from './app.ts'
 import {officialIn} from './officials.ts'
 import {person, type TestPerson} from './people.ts'

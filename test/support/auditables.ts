@@ -1,10 +1,9 @@
-import {agencies} from '../../src/audit/agencies.ts'
-import {countYear} from '../../src/audit/audit-year.store.ts'
-import type {AuditableTable} from '../../src/audit/tables.ts'
-import {auditables} from '../../src/audit/universe/auditable.store.ts'
-import type {Parts} from '../../src/platform/slice.ts'
-import {sortKey} from '../../src/platform/thai/sort-key.ts'
-import {inWork} from '../../src/platform/work.ts'
+import {inWork, type Parts} from '#core'
+import {agencies} from '#modules/audit/agencies.ts'
+import {countYear} from '#modules/audit/audit-year.store.ts'
+import type {AuditableTable} from '#modules/audit/tables.ts'
+import {auditables} from '#modules/audit/universe/auditable.store.ts'
+import {sortKey} from '#thai'
 import {consoleCaller} from './console.ts'
 
 /** The form of one thing of the universe; `more` replaces single values. */

@@ -2,10 +2,9 @@
 // own so that what it loads and reads can be recorded.
 import {writeFileSync} from 'node:fs'
 import {sql} from 'kysely'
-import {seedProvince} from '../../src/demo/province.ts'
-import {openDatabase} from '../../src/platform/db/dialect.ts'
-import {migrate} from '../../src/platform/db/migrator.ts'
-import {readViews, viewsFolder} from '../../src/platform/http/read-views.ts'
+import {migrate, openDatabase} from '#core'
+import {seedProvince} from '#example/province.ts'
+import {readViews, viewsFolder} from '#web/rendering/read-views.ts'
 import {partsOn} from './app.ts'
 import {exampleProvince, keys} from './example.ts'
 import type {Report} from './example-image.ts'

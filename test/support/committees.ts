@@ -1,6 +1,6 @@
-import type {CommitteeMemberTable, CommitteeTable} from '../../src/committee/tables.ts'
-import {newId} from '../../src/platform/ids.ts'
-import type {Parts} from '../../src/platform/slice.ts'
+import type {Parts} from '#core'
+import {newId} from '#lib'
+import type {CommitteeMemberTable, CommitteeTable} from '#modules/committee/tables.ts'
 
 const recorded = {recordedAt: '2026-10-01T02:00:00.000Z', recordedByName: 'เลขานุการ'}
 

@@ -1,8 +1,8 @@
 import {request} from 'node:http'
 import type {ExecutionContext} from 'ava'
 import {sql} from 'kysely'
-import {changeSetting} from '../../src/platform/settings/setting.actions.ts'
-import type {Parts} from '../../src/platform/slice.ts'
+import type {Parts} from '#core'
+import {changeSetting} from '#services/settings'
 import type {Answer, Client} from './app.ts'
 import {docketOffice} from './dockets.ts'
 

@@ -1,6 +1,4 @@
-import {console as consoleActor} from '../../src/platform/access/actor.ts'
-import type {Parts} from '../../src/platform/slice.ts'
-import type {Caller} from '../../src/platform/work.ts'
+import {type Caller, console as consoleActor, type Parts} from '#core'
 
 /** The command line as a caller. */
 export async function consoleCaller(parts: Parts): Promise<Caller> {

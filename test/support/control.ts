@@ -1,6 +1,6 @@
 import type {ExecutionContext} from 'ava'
-import type {Section} from '../../src/control/page.ts'
-import {translator} from '../../src/platform/messages/index.ts'
+import {translator} from '#core'
+import type {Section} from '#modules/control/page.ts'
 import type {auditOffice, Staff} from './audit-office.ts'
 
 export const agencyNames = ['สำนักงานคลังจังหวัดมุกดาหาร', 'สำนักงานที่ดินจังหวัดมุกดาหาร', 'สำนักงานประมงจังหวัดมุกดาหาร']

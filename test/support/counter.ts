@@ -1,6 +1,6 @@
 import type {ExecutionContext} from 'ava'
-import {counterTasks} from '../../src/damrongtham/counter/my-work.ts'
-import type {Parts} from '../../src/platform/slice.ts'
+import type {Parts} from '#core'
+import {counterTasks} from '#modules/damrongtham/counter/my-work.ts'
 import {partsOn, serve} from './app.ts'
 import {person} from './people.ts'
 

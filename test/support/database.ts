@@ -4,10 +4,8 @@ import {tmpdir} from 'node:os'
 import {dirname, join} from 'node:path'
 import type {ExecutionContext, TestFn} from 'ava'
 import {type Kysely, sql} from 'kysely'
-import type {Database} from '../../src/platform/db/database.ts'
-import {openDatabase} from '../../src/platform/db/dialect.ts'
-import {migrate} from '../../src/platform/db/migrator.ts'
-import {newId} from '../../src/platform/ids.ts'
+import {type Database, migrate, openDatabase} from '#core'
+import {newId} from '#lib'
 import {marked} from './marks.ts'
 
 /** `mysql://...` of a private server, without a database name, if the test runner sets it; else tests use a file. */

@@ -1,6 +1,7 @@
 import type {ExecutionContext} from 'ava'
-import type {Details, Penalty} from '../../src/integrity/docket/details.ts'
-import {officialAddress} from '../../src/personnel/official/official.ts'
+import type {Penalty} from '#modules/committee'
+import type {Details} from '#modules/integrity/docket/details.ts'
+import {officialAddress} from '#modules/personnel'
 import type {Client} from './app.ts'
 import {type Colleague, docketOffice} from './dockets.ts'
 

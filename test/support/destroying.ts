@@ -1,8 +1,8 @@
 import type {ExecutionContext} from 'ava'
-import {checkAll} from '../../src/compliance/index.ts'
-import {runJobs} from '../../src/platform/jobs/index.ts'
-import type {Parts} from '../../src/platform/slice.ts'
-import {verifyTrail} from '../../src/platform/trail/index.ts'
+import type {Parts} from '#core'
+import {checkAll} from '#modules/compliance'
+import {verifyTrail} from '#services/history'
+import {runJobs} from '#services/jobs'
 import type {Client} from './app.ts'
 import {disposalsIn} from './disposals.ts'
 

@@ -1,6 +1,6 @@
 import type {ExecutionContext} from 'ava'
-import {runJobs} from '../../src/platform/jobs/index.ts'
-import type {Parts} from '../../src/platform/slice.ts'
+import type {Parts} from '#core'
+import {runJobs} from '#services/jobs'
 import type {Client} from './app.ts'
 
 export const at = '/duties/privacy'

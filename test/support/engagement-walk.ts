@@ -1,5 +1,5 @@
 import type {ExecutionContext} from 'ava'
-import type {EngagementState} from '../../src/audit/tables.ts'
+import type {EngagementState} from '#modules/audit/tables.ts'
 import type {Staff} from './audit-office.ts'
 import {approval, idIn, ordered, problemsOf, read, send} from './audit-plans.ts'
 import {opened} from './engagements.ts'

@@ -1,9 +1,10 @@
 // The example province, for tests that need many records.
+
 import {copyFileSync} from 'node:fs'
 import {sql} from 'kysely'
-import {seedProvince} from '../../src/demo/province.ts'
-import {openDatabase} from '../../src/platform/db/dialect.ts'
-import type {Parts} from '../../src/platform/slice.ts'
+import {openDatabase, type Parts} from '#core'
+import {writeExample} from '#example'
+import {seedProvince} from '#example/province.ts'
 import {partsOn} from './app.ts'
 import {freshAddress} from './database.ts'
 import {imageOf} from './example-image.ts'
@@ -12,10 +13,7 @@ import type {Found} from './written.ts'
 export type Seed = (parts: Parts) => Promise<void>
 
 /** With what every slice adds to it, and every record checked. */
-export const exampleProvince: Seed = async (parts) => {
-  await seedProvince(parts)
-  for (const slice of parts.slices) await slice.demo?.(parts)
-}
+export const exampleProvince: Seed = writeExample
 
 /** Always the same, as what is sealed with them is kept. */
 export const keys = {field: Buffer.alloc(32, 1), index: Buffer.alloc(32, 2), file: Buffer.alloc(32, 3)}

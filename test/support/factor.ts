@@ -1,10 +1,9 @@
 // People with a password and an authenticator app, in an office whose clock the test moves.
 import type {ExecutionContext} from 'ava'
 import {TOTP} from 'otpauth'
-import type {Role} from '../../src/platform/access/actor.ts'
-import {hashPassword} from '../../src/platform/identity/password.ts'
-import {once} from '../../src/platform/once.ts'
-import type {Parts} from '../../src/platform/slice.ts'
+import type {Parts, Role} from '#core'
+import {once} from '#lib'
+import {hashPassword} from '#services/accounts/password.ts'
 import {type Answer, type Client, serve, testParts} from './app.ts'
 import {person} from './people.ts'
 

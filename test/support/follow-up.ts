@@ -1,6 +1,6 @@
 import type {ExecutionContext} from 'ava'
-import {issueFindings} from '../../src/audit/finding/draft/draft.actions.ts'
-import {inWork} from '../../src/platform/work.ts'
+import {inWork} from '#core'
+import {issueFindings} from '#modules/audit/finding/draft/draft.actions.ts'
 import {send} from './audit-plans.ts'
 import {audited} from './findings.ts'
 

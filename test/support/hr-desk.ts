@@ -1,6 +1,6 @@
 import type {ExecutionContext} from 'ava'
-import {officialsByIds} from '../../src/personnel/order/order.store.ts'
-import {runJobs} from '../../src/platform/jobs/index.ts'
+import {officialsByIds} from '#modules/personnel/order/order.store.ts'
+import {runJobs} from '#services/jobs'
 import {serve, testParts} from './app.ts'
 import {asShown, type Fields, officialIn} from './official-form.ts'
 import {person} from './people.ts'

@@ -1,8 +1,8 @@
 import type {ExecutionContext} from 'ava'
-import type {Member, StepName} from '../../src/integrity/docket/details.ts'
-import {lockDocket} from '../../src/integrity/docket/held.ts'
-import {membersOf} from '../../src/integrity/inquiry/members.ts'
-import {planJob, runJobs} from '../../src/platform/jobs/index.ts'
+import type {Member, StepName} from '#modules/integrity/docket/details.ts'
+import {lockDocket} from '#modules/integrity/docket/held.ts'
+import {membersOf} from '#modules/integrity/inquiry/members.ts'
+import {planJob, runJobs} from '#services/jobs'
 import type {Client} from './app.ts'
 import {type Colleague, docketOffice} from './dockets.ts'
 

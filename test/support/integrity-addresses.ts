@@ -1,6 +1,6 @@
 import type {May} from './addresses.ts'
 
-/** Whom a docket is open to depends on the docket: see `test/integrity`. */
+/** Whom a docket is open to depends on the docket: see `test/modules/integrity`. */
 const byDocket: May = 'everybody'
 
 const hasLists: May = ['hr-head', 'hr-officer', 'head-of-office', 'deputy-governor', 'governor']

@@ -1,8 +1,8 @@
-import type {EngagementTable} from '../../src/audit/engagement/tables.ts'
-import type {FindingTable} from '../../src/audit/finding/tables.ts'
-import type {Recorded} from '../../src/audit/tables.ts'
-import {newId} from '../../src/platform/ids.ts'
-import type {Parts} from '../../src/platform/slice.ts'
+import type {Parts} from '#core'
+import {newId} from '#lib'
+import type {EngagementTable} from '#modules/audit/engagement/tables.ts'
+import type {FindingTable} from '#modules/audit/finding/tables.ts'
+import type {Recorded} from '#modules/audit/tables.ts'
 
 export const recorded: Recorded = {recordedAt: '2026-10-01T02:00:00.000Z', recordedByName: 'ผู้ทดสอบ'}
 

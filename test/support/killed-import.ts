@@ -1,10 +1,9 @@
 // Runs the job of an import, reports when it is in the middle of it, and then hangs until it is killed.
-import {personnel} from '../../src/personnel/index.ts'
-import {openDatabase} from '../../src/platform/db/dialect.ts'
-import {runJobs} from '../../src/platform/jobs/index.ts'
-import type {JobRunner} from '../../src/platform/jobs/job.ts'
-import type {Slice} from '../../src/platform/slice.ts'
-import {slices} from '../../src/slices.ts'
+
+import {slices} from '#app/modules.ts'
+import {openDatabase, type Slice} from '#core'
+import {personnel} from '#modules/personnel'
+import {type JobRunner, runJobs} from '#services/jobs'
 import {partsOn} from './app.ts'
 
 const [address = '', keys = '', kind = ''] = process.argv.slice(2)

@@ -1,9 +1,7 @@
 // Begins a job, reports when it has written something, and then hangs until it is killed.
-import {createParts} from '../../src/parts.ts'
-import {readConfig} from '../../src/platform/config.ts'
-import {jobs, runJobs} from '../../src/platform/jobs/index.ts'
-import type {JobRunner} from '../../src/platform/jobs/job.ts'
-import {inWork} from '../../src/platform/work.ts'
+import {createParts} from '#app/deps.ts'
+import {inWork, readConfig} from '#core'
+import {type JobRunner, jobs, runJobs} from '#services/jobs'
 
 const key = Buffer.alloc(32)
 

@@ -1,7 +1,8 @@
 // Applies the orders of the day, reports when everything is written, and then hangs until it is killed.
-import {applyOrders} from '../../src/personnel/order/effect/effect.actions.ts'
-import {openDatabase} from '../../src/platform/db/dialect.ts'
-import type {JobRun} from '../../src/platform/jobs/index.ts'
+
+import {openDatabase} from '#core'
+import {applyOrders} from '#modules/personnel/order/effect/effect.actions.ts'
+import type {JobRun} from '#services/jobs'
 import {partsOn} from './app.ts'
 import {consoleCaller} from './console.ts'
 

@@ -1,9 +1,9 @@
 // Ledgers for tests that are not about reading their file.
-import {type LedgerKind, ledgerFields, totalField} from '../../src/audit/ledger/ledger.ts'
-import type {LedgerRowTable, LedgerTable} from '../../src/audit/ledger/tables.ts'
-import {insertMany} from '../../src/platform/db/kept-insert.ts'
-import {newId} from '../../src/platform/ids.ts'
-import type {Parts} from '../../src/platform/slice.ts'
+
+import {insertMany, type Parts} from '#core'
+import {newId} from '#lib'
+import {type LedgerKind, ledgerFields, totalField} from '#modules/audit/ledger/ledger.ts'
+import type {LedgerRowTable, LedgerTable} from '#modules/audit/ledger/tables.ts'
 
 export type PlainRow = Partial<Pick<LedgerRowTable, (typeof ledgerFields)[number] | 'unread'>>
 

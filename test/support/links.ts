@@ -1,6 +1,6 @@
 import type {ExecutionContext} from 'ava'
-import type {Entry} from '../../src/damrongtham/matter/matter.actions.ts'
-import {planJob, runJobs} from '../../src/platform/jobs/index.ts'
+import type {Entry} from '#modules/damrongtham/matter/matter.actions.ts'
+import {planJob, runJobs} from '#services/jobs'
 import type {Client} from './app.ts'
 import {centreOffice} from './centre.ts'
 

@@ -1,9 +1,6 @@
-import {livePagesOf} from '../../src/platform/live-page.ts'
-import {translator} from '../../src/platform/messages/index.ts'
-import type {RecordSource} from '../../src/platform/settings/index.ts'
-import {changeSetting} from '../../src/platform/settings/setting.actions.ts'
-import type {Parts} from '../../src/platform/slice.ts'
-import {inWork} from '../../src/platform/work.ts'
+import {inWork, type Parts, translator} from '#core'
+import {livePagesOf} from '#services/live-pages'
+import {changeSetting, type RecordSource} from '#services/settings'
 import {consoleCaller} from './console.ts'
 
 /** A live page as its lines: headings, texts, and each row of a table. Null where it has nothing to tell. */

@@ -1,6 +1,6 @@
 import type {May} from './addresses.ts'
 
-/** They are there only where mail is set up; `test/platform/mail` opens them. */
+/** They are there only where mail is set up; `test/services/mail` opens them. */
 const nobody: May = []
 
 export const mailAddresses: Record<string, May> = {

@@ -6,7 +6,7 @@ import {join} from 'node:path'
 import {setTimeout as pause} from 'node:timers/promises'
 import {promisify} from 'node:util'
 import {sql} from 'kysely'
-import {openDatabase} from '../../src/platform/db/dialect.ts'
+import {openDatabase} from '#core'
 
 const run = promisify(execFile)
 

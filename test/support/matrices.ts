@@ -1,6 +1,6 @@
 import type {ExecutionContext} from 'ava'
-import {engagements} from '../../src/audit/engagement/engagement.store.ts'
-import type {EngagementTable} from '../../src/audit/tables.ts'
+import {engagements} from '#modules/audit/engagement/engagement.store.ts'
+import type {EngagementTable} from '#modules/audit/tables.ts'
 import {read, send} from './audit-plans.ts'
 import {programmed, set} from './programmes.ts'
 

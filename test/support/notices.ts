@@ -1,7 +1,7 @@
 import type {ExecutionContext} from 'ava'
-import {planJob, runJobs} from '../../src/platform/jobs/index.ts'
-import {digestJob} from '../../src/platform/notice/planning.ts'
-import type {Parts} from '../../src/platform/slice.ts'
+import type {Parts} from '#core'
+import {planJob, runJobs} from '#services/jobs'
+import {digestJob} from '#services/notifications/planning.ts'
 import {giveAddress, minutesLater, withMail} from './smtp.ts'
 
 export const mailOf = (accountId: string): string => `${accountId.toLowerCase()}@example.go.th`

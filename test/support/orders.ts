@@ -1,5 +1,5 @@
-import type {RecordedOrder} from '../../src/personnel/order/draft/draft.ts'
-import {type NewLine, openLine} from '../../src/personnel/order/line/line.ts'
+import type {RecordedOrder} from '#modules/personnel/order/draft/draft.ts'
+import {type NewLine, openLine} from '#modules/personnel/order/line/line.ts'
 
 /** An empty line; `more` says what it does. */
 export const lineOf = (officialId: string, more: Partial<NewLine> = {}): NewLine => ({...openLine(officialId), ...more})

@@ -1,11 +1,8 @@
-import type {Ability} from '../../src/platform/access/ability.ts'
-import {visible} from '../../src/platform/access/visible.ts'
-import {newId} from '../../src/platform/ids.ts'
-import type {Parts, RecordKind, Slice} from '../../src/platform/slice.ts'
-import {inWork, type Work} from '../../src/platform/work.ts'
+import {type Ability, inWork, type Parts, type RecordKind, type Slice, visible, type Work} from '#core'
+import {newId} from '#lib'
 import type {TestPerson} from './people.ts'
 
-declare module '../../src/platform/access/ability.ts' {
+declare module '#core' {
   interface Permissions {
     Paper: 'read'
     Note: 'read'

@@ -1,11 +1,7 @@
-import type {Role} from '../../src/platform/access/actor.ts'
-import {actorOn} from '../../src/platform/identity/account-actor.ts'
-import {accountIdOf} from '../../src/platform/identity/index.ts'
-import {openSession} from '../../src/platform/identity/session.store.ts'
-import {sessionCookie} from '../../src/platform/identity/who.ts'
-import {newId} from '../../src/platform/ids.ts'
-import type {Parts} from '../../src/platform/slice.ts'
-import type {Caller} from '../../src/platform/work.ts'
+import type {Caller, Parts, Role} from '#core'
+import {newId} from '#lib'
+import {accountIdOf, actorOn, sessionCookie} from '#services/accounts'
+import {openSession} from '#services/accounts/session.store.ts'
 import type {Client} from './app.ts'
 
 /** The client of an account that exists already, such as one of the example province. */

@@ -1,6 +1,5 @@
-import {type ColumnField, columns, headingOf} from '../../src/personnel/workbook/columns.ts'
-import {writeWorkbook} from '../../src/platform/sheets/write-workbook.ts'
-import type {WrittenCell} from '../../src/platform/sheets/written-cell.ts'
+import {type WrittenCell, writeWorkbook} from '#lib/sheets'
+import {type ColumnField, columns, headingOf} from '#modules/personnel/workbook/columns.ts'
 
 /** A row of a personnel workbook, by the fields of its columns. */
 export type Person = Partial<Record<ColumnField, WrittenCell>>

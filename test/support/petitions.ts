@@ -1,5 +1,5 @@
 import type {ExecutionContext} from 'ava'
-import {changeSetting} from '../../src/platform/settings/setting.actions.ts'
+import {changeSetting} from '#services/settings'
 import type {Answer, Client} from './app.ts'
 import {centreOffice} from './centre.ts'
 

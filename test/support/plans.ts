@@ -1,6 +1,5 @@
 import {CompiledQuery, type Kysely} from 'kysely'
-import type {Database} from '../../src/platform/db/database.ts'
-import {isServer} from '../../src/platform/db/dialect.ts'
+import {type Database, isServer} from '#core'
 
 /** Records the queries of a database and their query plans, with one line per step. */
 export function watch(db: Kysely<Database>) {

@@ -1,8 +1,6 @@
 // A year of payments in which nothing is wrong but what was planted, and the lines that each test must find.
-import type {TestKind} from '../../src/audit/analysis/analysis.ts'
-import {addDays, weekdayOf} from '../../src/platform/thai/day.ts'
-import {isWorkingDay} from '../../src/platform/thai/deadline.ts'
-import {shippedCalendar} from '../../src/platform/thai/holidays.ts'
+import type {TestKind} from '#modules/audit/analysis/analysis.ts'
+import {addDays, isWorkingDay, shippedCalendar, weekdayOf} from '#thai'
 
 export type Payment = {
   number: string

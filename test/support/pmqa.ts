@@ -1,5 +1,5 @@
 import type {ExecutionContext} from 'ava'
-import {addEvidence} from '../../src/duties/evidence/evidence.actions.ts'
+import {addEvidence} from '#modules/duties/evidence/evidence.actions.ts'
 import {sent} from './agreements.ts'
 import type {Client} from './app.ts'
 import {dutyOffice} from './duties.ts'

@@ -4,8 +4,8 @@ import {createServer} from 'node:http'
 import type {AddressInfo} from 'node:net'
 import type {ExecutionContext} from 'ava'
 import Provider, {type Adapter, type AdapterPayload} from 'oidc-provider'
-import {readProvider} from '../../src/platform/sign-on/provider-config.ts'
-import type {Parts} from '../../src/platform/slice.ts'
+import type {Parts} from '#core'
+import {readProvider} from '#core/config/provider-config.ts'
 
 const newKey = () => generateKeyPairSync('ec', {namedCurve: 'P-256'}).privateKey
 const ownKey = newKey()

@@ -1,13 +1,12 @@
 import {readFileSync} from 'node:fs'
-import {insertUnits} from '../../src/personnel/unit/unit.store.ts'
-import type {Unit} from '../../src/personnel/unit/unit.ts'
-import {readUnits} from '../../src/personnel/unit/unit-table.ts'
-import {newId} from '../../src/platform/ids.ts'
-import type {Parts} from '../../src/platform/slice.ts'
-import {inWork} from '../../src/platform/work.ts'
+import {inWork, type Parts} from '#core'
+import {newId} from '#lib'
+import {insertUnits} from '#modules/personnel/unit/unit.store.ts'
+import type {Unit} from '#modules/personnel/unit/unit.ts'
+import {readUnits} from '#modules/personnel/unit/unit-table.ts'
 import {consoleCaller} from './console.ts'
 
-const file = new URL('../../src/demo/data/units-mukdahan.csv', import.meta.url)
+const file = new URL('../../src/modules/personnel/unit/units-mukdahan.csv', import.meta.url)
 
 export type Province = {units: Unit[]; id(name: string): string}
 

@@ -1,8 +1,9 @@
 // A slice whose records are purchases, kept in memory, so that tests can propose papers of any agency and amount.
-import type {Ended, Paper, PaperKind, RouteTemplate} from '../../src/platform/decision/index.ts'
-import type {RouteStep} from '../../src/platform/decision/paper.ts'
-import {newId} from '../../src/platform/ids.ts'
-import type {Slice} from '../../src/platform/slice.ts'
+
+import type {Slice} from '#core'
+import {newId} from '#lib'
+import type {Ended, Paper, PaperKind, RouteTemplate} from '#services/approvals'
+import type {RouteStep} from '#services/approvals/paper.ts'
 
 export type Purchases = {
   slice: Slice

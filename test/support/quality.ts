@@ -1,6 +1,6 @@
 import type {ExecutionContext} from 'ava'
-import {grantOverRecord} from '../../src/platform/identity/index.ts'
-import {inWork} from '../../src/platform/work.ts'
+import {inWork} from '#core'
+import {grantOverRecord} from '#services/accounts'
 import {auditOffice} from './audit-office.ts'
 import {idIn, send} from './audit-plans.ts'
 import {consoleCaller} from './console.ts'

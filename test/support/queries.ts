@@ -1,5 +1,5 @@
 import type {KyselyPlugin} from 'kysely'
-import type {Parts} from '../../src/platform/slice.ts'
+import type {Parts} from '#core'
 
 /** Counts the queries on the parts' database from now on. */
 export function countQueries(parts: Parts): {count(): number; reset(): void} {

@@ -1,9 +1,8 @@
 // Whether people can read what is recorded in the trail, in both languages.
-import {langs, translator} from '../../src/platform/messages/index.ts'
-import type {Payload} from '../../src/platform/trail/trail.store.ts'
-import {eventWords, fieldLabel, sayValue} from '../../src/platform/trail/words.ts'
-import type {Listener} from '../../src/platform/work.ts'
-import {slices} from '../../src/slices.ts'
+
+import {slices} from '#app/modules.ts'
+import {type Listener, langs, type Payload, translator} from '#core'
+import {eventWords, fieldLabel, sayValue} from '#services/history'
 
 /** Fields that no history shows, and why. */
 const unread: Record<string, string> = {

@@ -1,7 +1,6 @@
 // What is left in the database, whatever the table.
 import {sql} from 'kysely'
-import {tablesOf} from '../../src/platform/db/dialect-tables.ts'
-import type {Parts} from '../../src/platform/slice.ts'
+import {type Parts, tablesOf} from '#core'
 
 /** Every row of every table, as JSON. */
 export async function everyRow({db}: Parts): Promise<Map<string, string[]>> {

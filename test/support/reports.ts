@@ -1,6 +1,6 @@
 import type {ExecutionContext} from 'ava'
-import type {EngagementTable} from '../../src/audit/tables.ts'
-import {newId} from '../../src/platform/ids.ts'
+import {newId} from '#lib'
+import type {EngagementTable} from '#modules/audit/tables.ts'
 import {send} from './audit-plans.ts'
 import {audited, past} from './findings.ts'
 

@@ -1,5 +1,5 @@
 import type {ExecutionContext} from 'ava'
-import {newId} from '../../src/platform/ids.ts'
+import {newId} from '#lib'
 import type {AppraisalOffice} from './appraisals.ts'
 import {formOf, indicators, levels, provinceName, sendNow} from './appraisals.ts'
 import {committeeIn, memberOf} from './committees.ts'

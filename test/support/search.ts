@@ -1,5 +1,5 @@
-import {planJob, runJobs} from '../../src/platform/jobs/index.ts'
-import type {Parts} from '../../src/platform/slice.ts'
+import type {Parts} from '#core'
+import {planJob, runJobs} from '#services/jobs'
 import type {Client} from './app.ts'
 
 export const searchFor = (q: string, more: Record<string, string> = {}) =>

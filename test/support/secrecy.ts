@@ -1,6 +1,6 @@
-import {sessionCookie} from '../../src/platform/identity/who.ts'
-import {planJob} from '../../src/platform/jobs/index.ts'
-import type {Parts} from '../../src/platform/slice.ts'
+import type {Parts} from '#core'
+import {sessionCookie} from '#services/accounts'
+import {planJob} from '#services/jobs'
 import type {Client} from './app.ts'
 
 type Person = {name: string; why?: string; shut?: string | null}

@@ -1,10 +1,8 @@
 // An office that sends tables through their pages, and answers what it is asked.
 import type {ExecutionContext} from 'ava'
 import fc from 'fast-check'
-import type {Role} from '../../src/platform/access/actor.ts'
-import type {TableForm} from '../../src/platform/table/form.ts'
-import {readTable} from '../../src/platform/table/read-table.ts'
-import {openQuestions} from '../../src/platform/table/reading.ts'
+import type {Role} from '#core'
+import {openQuestions, readTable, type TableForm} from '#lib/tables'
 import {serve, testParts} from './app.ts'
 import {person} from './people.ts'
 import {province} from './province.ts'

@@ -7,9 +7,8 @@ import type {AddressInfo, Socket} from 'node:net'
 import type {ExecutionContext} from 'ava'
 import {type ParsedMail, simpleParser} from 'mailparser'
 import {SMTPServer, type SMTPServerOptions} from 'smtp-server'
-import {sendDue} from '../../src/platform/mail/index.ts'
-import type {MailConfig} from '../../src/platform/mail/mail-config.ts'
-import type {Parts} from '../../src/platform/slice.ts'
+import type {MailConfig, Parts} from '#core'
+import {sendDue} from '#services/mail'
 
 /** `rcpt` is the address that the server was given; `links` are those of the text. */
 export type Received = ParsedMail & {rcpt: string; links: string[]; secure: boolean}

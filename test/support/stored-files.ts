@@ -1,4 +1,4 @@
-import type {Parts} from '../../src/platform/slice.ts'
+import type {Parts} from '#core'
 import type {Client} from './app.ts'
 import {samples} from './files.ts'
 

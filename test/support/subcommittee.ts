@@ -1,5 +1,5 @@
 import type {ExecutionContext} from 'ava'
-import {newId} from '../../src/platform/ids.ts'
+import {newId} from '#lib'
 import {committeeIn, memberOf} from './committees.ts'
 import {type Colleague, docketOffice} from './dockets.ts'
 import {send} from './meetings.ts'

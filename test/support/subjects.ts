@@ -1,5 +1,5 @@
-import {judgedOf} from '../../src/compliance/judged.ts'
-import {slices} from '../../src/slices.ts'
+import {slices} from '#app/modules.ts'
+import {judgedOf} from '#modules/compliance/judged.ts'
 
 /** All subjects that the rules judge. */
 export const subjects = judgedOf(slices).map(({subject}) => subject)

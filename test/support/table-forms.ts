@@ -1,10 +1,9 @@
 // Writes a clean table again in the forms in which offices keep theirs, one at a time or in any mixture.
 import {readFileSync} from 'node:fs'
 import {type CellObject, utils, write} from '@e965/xlsx'
-import {type Cell, isDateCell, type Merge, type Row, type Sheet, textOf} from '../../src/platform/sheets/cell.ts'
-import {parseSheets} from '../../src/platform/sheets/parse-sheet.ts'
-import {daysBetween} from '../../src/platform/thai/day.ts'
-import {thaiDigits} from '../../src/platform/thai/digits.ts'
+import {type Cell, isDateCell, type Merge, type Row, type Sheet, textOf} from '#lib/sheets'
+import {parseSheets} from '#lib/sheets/parse'
+import {daysBetween, thaiDigits} from '#thai'
 
 /** One of the files in `test/forms`. */
 export const formFile = (name: string): Buffer => readFileSync(new URL(`../forms/${name}`, import.meta.url))

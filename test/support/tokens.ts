@@ -1,5 +1,5 @@
-import {areasOf} from '../../src/platform/api/reach.ts'
-import {slices} from '../../src/slices.ts'
+import {slices} from '#app/modules.ts'
+import {areasOf} from '#services/api'
 import type {Client} from './app.ts'
 
 export const usualToken = {name: 'รายงานใน Excel', areas: areasOf(slices), access: 'write', lastDay: '2027-04-15'}

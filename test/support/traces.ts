@@ -1,9 +1,8 @@
 // Asks every address, as somebody who may not know of some dockets, whether anything tells of them.
 import {read, utils} from '@e965/xlsx'
 import {sql} from 'kysely'
-import {newId} from '../../src/platform/ids.ts'
-import {allRecorded} from '../../src/platform/seen.ts'
-import type {Parts} from '../../src/platform/slice.ts'
+import {allRecorded, type Parts} from '#core'
+import {newId} from '#lib'
 import {addresses} from './addresses.ts'
 import type {Answer, Client} from './app.ts'
 

@@ -1,14 +1,13 @@
 import {readFileSync} from 'node:fs'
-import {readUnits, seedUnits} from '../../src/personnel/index.ts'
-import {allUnits} from '../../src/personnel/unit/unit.store.ts'
-import type {Unit} from '../../src/personnel/unit/unit.ts'
-import type {Parts} from '../../src/platform/slice.ts'
-import {inWork} from '../../src/platform/work.ts'
+import {inWork, type Parts} from '#core'
+import {readUnits, seedUnits} from '#modules/personnel'
+import {allUnits} from '#modules/personnel/unit/unit.store.ts'
+import type {Unit} from '#modules/personnel/unit/unit.ts'
 import {consoleCaller} from './console.ts'
 
 export type SeededUnits = {units: Unit[]; named(name: string, parent?: string): Unit}
 
-const shipped = new URL('../../src/demo/data/units-mukdahan.csv', import.meta.url)
+const shipped = new URL('../../src/modules/personnel/unit/units-mukdahan.csv', import.meta.url)
 
 /** Adds the units of the example province, or of `table`. `named` finds one by its name (and its parent's). */
 export async function seededUnits(parts: Parts, table?: string): Promise<SeededUnits> {

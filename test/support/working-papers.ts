@@ -1,10 +1,9 @@
 import type {ExecutionContext} from 'ava'
-import {openSpecial} from '../../src/audit/engagement/engagement.actions.ts'
-import {engagements} from '../../src/audit/engagement/engagement.store.ts'
-import type {EngagementTable} from '../../src/audit/engagement/tables.ts'
-import {newId} from '../../src/platform/ids.ts'
-import type {Parts} from '../../src/platform/slice.ts'
-import {inWork} from '../../src/platform/work.ts'
+import {inWork, type Parts} from '#core'
+import {newId} from '#lib'
+import {openSpecial} from '#modules/audit/engagement/engagement.actions.ts'
+import {engagements} from '#modules/audit/engagement/engagement.store.ts'
+import type {EngagementTable} from '#modules/audit/engagement/tables.ts'
 import {auditOffice, type Staff} from './audit-office.ts'
 import {consoleCaller} from './console.ts'
 import {person} from './people.ts'
@@ -133,9 +132,9 @@ export async function peer(parts: Parts, engagementId: string, client: Staff['cl
 }
 
 async function sessionOf(parts: Parts, accountId: string) {
-  const {openSession} = await import('../../src/platform/identity/session.store.ts')
-  const {sessionCookie} = await import('../../src/platform/identity/who.ts')
-  const {actorOn} = await import('../../src/platform/identity/account-actor.ts')
+  const {openSession} = await import('#services/accounts/session.store.ts')
+  const {sessionCookie} = await import('#services/accounts/who.ts')
+  const {actorOn} = await import('#services/accounts/account-actor.ts')
   const name = 'ผู้ตรวจสอบจังหวัดอื่น'
   const token = await openSession(parts.db, {accountId, now: parts.clock.now(), address: '127.0.0.1', agent: 'test'})
   const actor = await actorOn(parts.db, {id: accountId, name, officialId: null}, parts.clock.today())

@@ -1,8 +1,7 @@
 // What the units of work write into an embedded database, compared with what their events tell of it.
 import {sql} from 'kysely'
-import type {Parts} from '../../src/platform/slice.ts'
-import type {Payload} from '../../src/platform/trail/trail.store.ts'
-import {housekeeping, type Listener} from '../../src/platform/work.ts'
+import type {Listener, Parts, Payload} from '#core'
+import {housekeeping} from '#core/transaction.ts'
 import {unreadable} from './readable.ts'
 
 /** A column that was filled in a new row, or changed in an old one, while no event of the same work told its value. */

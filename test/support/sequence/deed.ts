@@ -1,8 +1,8 @@
 // What all deeds share: a row chosen by a number, and text that fits any field.
-import {newId} from '../../../src/platform/ids.ts'
-import type {Parts} from '../../../src/platform/slice.ts'
-import {addDays} from '../../../src/platform/thai/day.ts'
-import type {Work} from '../../../src/platform/work.ts'
+
+import type {Parts, Work} from '#core'
+import {newId} from '#lib'
+import {addDays} from '#thai'
 import type {Scene} from './office.ts'
 
 /** Two random numbers: `pick` chooses the row, `much` the way in which the deed is done. */

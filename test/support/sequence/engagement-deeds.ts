@@ -1,7 +1,7 @@
 // What people may try on the engagement itself.
-import * as engagements from '../../../src/audit/engagement/engagement.actions.ts'
-import * as steps from '../../../src/audit/engagement/step.actions.ts'
-import * as meetings from '../../../src/audit/meeting/audit-meeting.actions.ts'
+import * as engagements from '#modules/audit/engagement/engagement.actions.ts'
+import * as steps from '#modules/audit/engagement/step.actions.ts'
+import * as meetings from '#modules/audit/meeting/audit-meeting.actions.ts'
 import {type Deed, one, words} from './deed.ts'
 
 export const engagementDeeds = {

@@ -1,10 +1,10 @@
 // What people may try with the findings of an engagement, from the first draft to verified closure.
 
-import {confirmCompletion, returnCompletion} from '../../../src/audit/auditee/completion.actions.ts'
-import {askExtension, reportProgress} from '../../../src/audit/auditee/progress.actions.ts'
-import * as responses from '../../../src/audit/auditee/response.actions.ts'
-import * as findings from '../../../src/audit/finding/draft/draft.actions.ts'
-import * as followUp from '../../../src/audit/finding/follow-up/follow-up.actions.ts'
+import {confirmCompletion, returnCompletion} from '#modules/audit/auditee/completion.actions.ts'
+import {askExtension, reportProgress} from '#modules/audit/auditee/progress.actions.ts'
+import * as responses from '#modules/audit/auditee/response.actions.ts'
+import * as findings from '#modules/audit/finding/draft/draft.actions.ts'
+import * as followUp from '#modules/audit/finding/follow-up/follow-up.actions.ts'
 import {type Deed, one, upload, words} from './deed.ts'
 import type {Scene} from './office.ts'
 

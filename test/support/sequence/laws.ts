@@ -1,7 +1,7 @@
 // What must be true of an engagement whatever people did, read by separate SQL and not by the program's own.
 import {type Kysely, sql} from 'kysely'
-import type {Database} from '../../../src/platform/db/database.ts'
-import {addDays, addMonths} from '../../../src/platform/thai/day.ts'
+import type {Database} from '#core'
+import {addDays, addMonths} from '#thai'
 import type {Office} from './office.ts'
 
 /** The accounts that wrote each procedure, by its id; see `wrote`. */

@@ -1,11 +1,12 @@
 // What people may try with the working papers of an engagement and their review notes.
-import {addEvidence} from '../../../src/audit/paper/evidence.actions.ts'
-import {reviewPaper, signPaper} from '../../../src/audit/paper/paper-sign-off.actions.ts'
-import * as notes from '../../../src/audit/paper/review-note.actions.ts'
-import {samplePaper} from '../../../src/audit/paper/sample.actions.ts'
-import * as papers from '../../../src/audit/paper/working-paper.actions.ts'
-import {secondLookChecklist} from '../../../src/audit/paper/working-paper.ts'
-import {newId} from '../../../src/platform/ids.ts'
+
+import {newId} from '#lib'
+import {addEvidence} from '#modules/audit/paper/evidence.actions.ts'
+import {reviewPaper, signPaper} from '#modules/audit/paper/paper-sign-off.actions.ts'
+import * as notes from '#modules/audit/paper/review-note.actions.ts'
+import {samplePaper} from '#modules/audit/paper/sample.actions.ts'
+import * as papers from '#modules/audit/paper/working-paper.actions.ts'
+import {secondLookChecklist} from '#modules/audit/paper/working-paper.ts'
 import {type Deed, nothing, one, upload, words} from './deed.ts'
 
 const long = {purpose: words, source: words, workDone: words, result: words, conclusion: words}

@@ -1,9 +1,10 @@
 // What people may try with the reports of an engagement.
-import * as steps from '../../../src/audit/engagement/step.actions.ts'
-import {distribute} from '../../../src/audit/report/distribution.actions.ts'
-import * as reports from '../../../src/audit/report/report.actions.ts'
-import {recallPaper, sign} from '../../../src/platform/decision/decision.actions.ts'
-import {addDays} from '../../../src/platform/thai/day.ts'
+import * as steps from '#modules/audit/engagement/step.actions.ts'
+import {distribute} from '#modules/audit/report/distribution.actions.ts'
+import * as reports from '#modules/audit/report/report.actions.ts'
+import {sign} from '#services/approvals'
+import {recallPaper} from '#services/approvals/decision.actions.ts'
+import {addDays} from '#thai'
 import {type Deed, one, words} from './deed.ts'
 
 export const reportDeeds = {

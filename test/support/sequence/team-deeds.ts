@@ -1,9 +1,9 @@
 // What people may try with the team of an engagement, its schedule and its impairments.
-import {placeSlot, removeSlot} from '../../../src/audit/schedule/slot.actions.ts'
-import {warningKinds} from '../../../src/audit/schedule/slot.ts'
-import * as impairments from '../../../src/audit/team/impairment.actions.ts'
-import * as teams from '../../../src/audit/team/team.actions.ts'
-import {addDays} from '../../../src/platform/thai/day.ts'
+import {placeSlot, removeSlot} from '#modules/audit/schedule/slot.actions.ts'
+import {warningKinds} from '#modules/audit/schedule/slot.ts'
+import * as impairments from '#modules/audit/team/impairment.actions.ts'
+import * as teams from '#modules/audit/team/team.actions.ts'
+import {addDays} from '#thai'
 import {type Deed, dayFrom, official, one, words} from './deed.ts'
 
 export const teamDeeds = {

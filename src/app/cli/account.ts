@@ -1,0 +1,82 @@
+import {z} from 'zod'
+import {inWork, type Role, roles} from '#core'
+import {unitNamed} from '#modules/personnel'
+import {accountIdOf, grantRole, linkFor, makeAccount, newAccount, resetFactor, scopeKindOf} from '#services/accounts'
+import {readForm, requiredText} from '#web/fields'
+import {answer, type Command, type Exit, readArgs, readDay, WrongUse, withParts, words} from './command.ts'
+
+export const account: Command = {
+  usage: {
+    'account add NAME --called "SHOWN NAME" [--lang th|en]': 'accountAdd',
+    'account grant NAME --role ROLE [--unit UNIT] [--from DAY] [--to DAY] [--why "REASON"]': 'accountGrant',
+    'account reset-factor NAME --why "REASON"': 'accountResetFactor',
+  },
+  async run([verb, ...args]) {
+    if (verb === 'add') return add(args)
+    if (verb === 'grant') return grant(args)
+    if (verb === 'reset-factor') return reset(args)
+    throw new WrongUse('incomplete', {command: 'account'})
+  },
+}
+
+/** Opens an account and prints its one-time link: shown here and kept nowhere. */
+function add(args: string[]): Promise<Exit> {
+  const {positionals, values} = readArgs(args, {called: {type: 'string'}, lang: {type: 'string'}})
+  const given = readForm(newAccount, {
+    accountName: positionals[0] ?? '',
+    name: values.called ?? '',
+    lang: values.lang ?? 'th',
+    officialId: '',
+  })
+  return withParts<Exit>(async (parts, caller) => {
+    const link = await inWork(parts, caller, async (work) => linkFor(work, await makeAccount(work, given)))
+    const address = `${parts.config.publicUrl ?? `http://${parts.config.host}:${parts.config.port}`}/links/${link.token}`
+    answer(values.json, {account: given.accountName, link: address, expiresAt: link.expiresAt}, () => [address])
+    return 0
+  })
+}
+
+function grant(args: string[]): Promise<Exit> {
+  const text = {type: 'string'} as const
+  const {positionals, values} = readArgs(args, {role: text, unit: text, from: text, to: text, why: text})
+  const name = positionals[0] ?? ''
+  const role = roles.find((each): each is Role => each === values.role)
+  if (!role) throw new WrongUse('oneOf', {option: '--role', choices: roles.join(', ')})
+  const from = readDay('from', values.from)
+  const toDay = readDay('to', values.to)
+  return withParts<Exit>(async (parts, caller) => {
+    const accountId = await accountIdOf(parts.db, name)
+    if (!accountId) throw new WrongUse('noAccount', {name})
+    const scopeKind = scopeKindOf(role)
+    const unit = scopeKind === 'unit' ? await unitNamed(parts.db, values.unit ?? '') : null
+    if (scopeKind === 'unit' && !unit) throw new WrongUse('unit', {option: '--unit', given: values.unit ?? ''})
+    const given = {
+      role,
+      scopeKind,
+      scopeId: unit?.id ?? null,
+      fromDay: from ?? parts.clock.today(),
+      toDay,
+      reason: values.why ?? null,
+    }
+    const id = await inWork(parts, caller, (work) => grantRole(work, accountId, given))
+    answer(values.json, {grant: id, account: name, role, unit: unit?.name ?? null}, () => [
+      `${name}: ${role} ${unit?.name ?? ''}`,
+    ])
+    return 0
+  })
+}
+
+/** For whoever has lost his second factor and has no administrator to turn to. Powerful roles need a second person. */
+function reset(args: string[]): Promise<Exit> {
+  const {positionals, values} = readArgs(args, {why: {type: 'string'}})
+  const [name] = positionals
+  if (name === undefined) throw new WrongUse('incomplete', {command: 'account'})
+  const {why} = readForm(z.object({why: requiredText(2000)}), {why: values.why ?? ''})
+  return withParts<Exit>(async (parts, caller) => {
+    const accountId = await accountIdOf(parts.db, name)
+    if (!accountId) throw new WrongUse('noAccount', {name})
+    const {waits} = await inWork(parts, caller, (work) => resetFactor(parts, work, accountId, why))
+    answer(values.json, {account: name, waits}, () => [words(waits ? 'factor.said.resetWaits' : 'factor.said.reset')])
+    return 0
+  })
+}

@@ -1,0 +1,53 @@
+import {existsSync} from 'node:fs'
+import {openDatabase, readConfig, shownAddress} from '#core'
+import {recordedBackup, restoreBackup, whyNot} from '#services/backup'
+import {createParts} from '../deps.ts'
+import {slices} from '../modules.ts'
+import {loadEnvironment} from '../start.ts'
+import {answer, type Command, type Exit, readArgs, tell, WrongUse, withParts, words} from './command.ts'
+
+function fileOf(command: string, args: string[]) {
+  const {positionals, values} = readArgs(args, {})
+  const [file, ...rest] = positionals
+  if (file === undefined) throw new WrongUse('incomplete', {command})
+  if (rest.length > 0) throw new WrongUse('tooMany', {said: rest.join(' ')})
+  return {file, json: values.json}
+}
+
+export const backup: Command = {
+  usage: {'backup FILE': 'backup'},
+  run(args) {
+    const {file, json} = fileOf('backup', args)
+    return withParts<Exit>(async (parts, caller) => {
+      const made = await recordedBackup(parts, caller, file)
+      answer(json, made, () => [words('backup.done', made)])
+      return 0
+    })
+  },
+}
+
+export const restore: Command = {
+  usage: {'restore FILE': 'restore'},
+  async run(args) {
+    const {file, json} = fileOf('restore', args)
+    if (!existsSync(file)) throw new WrongUse('noFile', {file})
+    const config = readConfig(loadEnvironment())
+    const parts = createParts({...config, logLevel: 'error'}, slices, {
+      db: openDatabase(config.migrationDatabaseUrl ?? config.databaseUrl),
+    })
+    try {
+      const restored = await restoreBackup(parts.db, parts.keys, file)
+      answer(json, restored, () => [words('backup.restored', restored)])
+      return 0
+    } catch (error) {
+      const why = whyNot(error)
+      if (!why) throw error
+      tell(
+        words(`backup.problem.${why}`, {file, secret: config.secretFile, database: shownAddress(config.databaseUrl)}),
+      )
+      return 1
+    } finally {
+      await parts.db.destroy()
+    }
+  },
+}

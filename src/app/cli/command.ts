@@ -1,0 +1,84 @@
+import {userInfo} from 'node:os'
+import {parseArgs} from 'node:util'
+import {type Caller, console as consoleActor, type Parts, readConfig, translator} from '#core'
+import {type Refusal, useLittleMemory} from '#lib'
+import {isDay, type Lang} from '#thai'
+import {createParts} from '../deps.ts'
+import {slices} from '../modules.ts'
+import {prepare} from '../prepare.ts'
+import {loadEnvironment} from '../start.ts'
+
+/** Exit status: 0 done, 1 the check found something wrong, 2 wrong use. */
+export type Exit = 0 | 1 | 2
+
+/**
+ * A command of the command line. `usage` holds each way to write it after `npm run -s mukda --`, with the message under
+ * `cli.does` that says what it does.
+ */
+export type Command = {usage: Record<string, string>; run(args: string[]): Promise<Exit>}
+
+/** Wrong use: reported with the command's usage, exit status 2. `key` is a message under `cli.wrong`. */
+export class WrongUse extends Error {
+  constructor(key: string, values: Record<string, string> = {}) {
+    super(words(`cli.wrong.${key}`, values))
+  }
+}
+
+type Options = Record<string, {type: 'string' | 'boolean'}>
+
+/** Parses options and positional arguments; anything unknown is wrong use. `--json` is always allowed. */
+export function readArgs<O extends Options>(args: string[], options: O) {
+  try {
+    return parseArgs({args, options: {...options, json: {type: 'boolean'}}, allowPositionals: true, strict: true})
+  } catch (error) {
+    // Node.js names the option in an English sentence: "Unknown option '--all'"
+    const [, option = ''] = /'(-[^' ]*)/.exec((error as Error).message) ?? []
+    throw new WrongUse('option', {option})
+  }
+}
+
+/** A year from 2400 on is one of the Buddhist Era, typed where a Gregorian year belongs. */
+const lastYear = '2400'
+
+/** A day given as `--as-of 2027-01-15`. */
+export function readDay(name: string, given: string | undefined): string | null {
+  if (given === undefined) return null
+  if (isDay(given) && given < lastYear) return given
+  throw new WrongUse('day', {option: `--${name}`, given})
+}
+
+/** Runs `act` with the parts of this installation and closes them afterwards. */
+export async function withParts<T>(
+  act: (parts: Parts, caller: Caller) => Promise<T>,
+  prepared?: Parameters<typeof prepare>[1],
+): Promise<T> {
+  useLittleMemory()
+  const config = readConfig(loadEnvironment())
+  const parts = createParts({...config, logLevel: 'error'}, slices)
+  try {
+    await prepare(parts, prepared)
+    const actor = consoleActor(userInfo().username)
+    return await act(parts, {actor, ability: await parts.abilityOf(actor), address: null, requestId: null})
+  } finally {
+    await parts.db.destroy()
+  }
+}
+
+/** Prints the answer: one JSON document with `--json`, otherwise lines for people. */
+export function answer(json: boolean | undefined, document: unknown, lines: () => string[]): void {
+  const text = json ? JSON.stringify(document) : lines().join('\n')
+  if (text) process.stdout.write(`${text}\n`)
+}
+
+export const tell = (line: string): void => void process.stderr.write(`${line}\n`)
+
+/** The command line answers in Thai, or in English with `MUKDA_LANG=en` in the environment or in `.env`. */
+export const lang: Lang = loadEnvironment().MUKDA_LANG === 'en' ? 'en' : 'th'
+
+export const words = translator(lang)
+
+/** A refusal in words, with each of its problems on a line. */
+export const refusalLines = (refusal: Refusal): string[] => [
+  words(refusal.told.key, refusal.told.values),
+  ...refusal.problems.map(({field, message}) => `  ${field}: ${words(message.key, message.values)}`),
+]

@@ -1,0 +1,19 @@
+import {migrate as migrateDatabase, openDatabase, readConfig} from '#core'
+import {loadEnvironment} from '../start.ts'
+import {answer, type Command, readArgs, words} from './command.ts'
+
+export const migrate: Command = {
+  usage: {migrate: 'migrate'},
+  async run(args) {
+    const {values} = readArgs(args, {})
+    const config = readConfig(loadEnvironment())
+    const db = openDatabase(config.migrationDatabaseUrl ?? config.databaseUrl)
+    try {
+      const done = await migrateDatabase(db)
+      answer(values.json, {migrations: done}, () => (done.length > 0 ? done : [words('cli.upToDate')]))
+      return 0
+    } finally {
+      await db.destroy()
+    }
+  },
+}

@@ -1,0 +1,103 @@
+import {readFileSync} from 'node:fs'
+import {text} from 'node:stream/consumers'
+import {fileURLToPath} from 'node:url'
+import {
+  type Catalogue,
+  evalRule,
+  evalRules,
+  listRules,
+  loadCatalogue,
+  type MadeEvaluation,
+  outcomeName,
+  type RefusedEvaluation,
+  testRules,
+} from '#core/rules/engine'
+import type {Message} from '#lib'
+import {slices} from '../modules.ts'
+import {answer, type Command, type Exit, readArgs, readDay, tell, WrongUse, words} from './command.ts'
+
+/** The rules as shipped, for the subjects of every slice. They need no database. */
+const shippedCatalogue = (): Catalogue =>
+  loadCatalogue(
+    fileURLToPath(new URL('../../../rules/', import.meta.url)),
+    slices.flatMap((slice) => slice.judged ?? []).map((judged) => judged.subject),
+  )
+
+export const rules: Command = {
+  usage: {
+    'rules list': 'rulesList',
+    'rules test': 'rulesTest',
+    'rules eval ID --as-of DAY --facts FILE': 'rulesEval',
+    'rules eval --facts FILE': 'rulesEvalMany',
+  },
+  async run(args) {
+    const {positionals, values} = readArgs(args, {'as-of': {type: 'string'}, facts: {type: 'string'}})
+    const [verb, id, ...rest] = positionals
+    if (rest.length > 0) throw new WrongUse('tooMany', {said: rest.join(' ')})
+    if (verb === 'list') return list(values.json)
+    if (verb === 'test') return test(values.json)
+    if (verb === 'eval') return evaluate(id, values['as-of'], values.facts, values.json)
+    throw verb ? new WrongUse('noCommand', {name: `rules ${verb}`}) : new WrongUse('incomplete', {command: 'rules'})
+  },
+}
+
+function list(json: boolean | undefined): Exit {
+  const found = listRules(shippedCatalogue())
+  answer(json, found, () =>
+    found.map((rule) => `${rule.id}  ${rule.subject}  ${rule.severity}  ${rule.certainty}  ${rule.title.th}`),
+  )
+  return 0
+}
+
+async function test(json: boolean | undefined): Promise<Exit> {
+  const {output, status} = await testRules(shippedCatalogue())
+  answer(json, output, () => [
+    words('cli.tested', {cases: output.cases, failed: output.failed.length}),
+    ...output.failed.map((failed) => JSON.stringify(failed)),
+  ])
+  return status
+}
+
+async function evaluate(
+  id: string | undefined,
+  asOf: string | undefined,
+  file: string | undefined,
+  json: boolean | undefined,
+): Promise<Exit> {
+  if (!file) throw new WrongUse('noFacts', {option: '--facts'})
+  const given = parse(file === '-' ? await text(process.stdin) : read(file))
+  const say = (message: Message) => words(message.key, message.values)
+  if (id === undefined) {
+    if (!Array.isArray(given)) throw new WrongUse('notList', {fields: '{rule, asOf, facts}'})
+    const {output, status} = await evalRules(shippedCatalogue(), given, say)
+    answer(json, output, () => output.map(inWords))
+    return status
+  }
+  const day = readDay('as-of', asOf)
+  if (!day) throw new WrongUse('incomplete', {command: 'rules eval'})
+  const {output, status} = await evalRule(shippedCatalogue(), {rule: id, asOf: day, facts: given}, say)
+  if ('error' in output) tell(output.error)
+  answer(json, output, () => ('error' in output ? [] : [inWords(output)]))
+  return status
+}
+
+const inWords = (one: MadeEvaluation | RefusedEvaluation): string =>
+  'error' in one
+    ? `${one.rule}: ${one.error}`
+    : `${one.rule}: ${words(`outcome.${outcomeName(one.outcome, one.missed)}`)}${one.dueOn ? ` (${one.dueOn})` : ''}`
+
+function read(file: string): string {
+  try {
+    return readFileSync(file, 'utf8')
+  } catch (error) {
+    throw new WrongUse('unreadable', {file, reason: (error as Error).message})
+  }
+}
+
+function parse(json: string): unknown {
+  try {
+    return JSON.parse(json)
+  } catch (error) {
+    throw new WrongUse('notJson', {reason: (error as Error).message})
+  }
+}

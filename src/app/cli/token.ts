@@ -1,0 +1,31 @@
+import {inWork} from '#core'
+import {accountIdOf} from '#services/accounts'
+import {areasOf, makeToken, tokenInput, usualLastDay} from '#services/api'
+import {readForm} from '#web/fields'
+import {slices} from '../modules.ts'
+import {answer, type Command, type Exit, readArgs, readDay, tell, WrongUse, withParts, words} from './command.ts'
+
+export const token: Command = {
+  usage: {'token add ACCOUNT --name "NAME" --areas AREA,AREA [--write] [--until DAY]': 'tokenAdd'},
+  async run(args) {
+    const text = {type: 'string'} as const
+    const {positionals, values} = readArgs(args, {name: text, areas: text, until: text, write: {type: 'boolean'}})
+    const [verb, account, ...more] = positionals
+    if (verb !== 'add' || !account || !values.name) throw new WrongUse('incomplete', {command: 'token'})
+    if (more.length > 0) throw new WrongUse('tooMany', {said: more.join(' ')})
+    const [known, areas] = [areasOf(slices), (values.areas ?? '').split(',').map((area) => area.trim())]
+    if (areas.some((area) => !known.includes(area)))
+      throw new WrongUse('oneOf', {option: '--areas', choices: known.join(', ')})
+    const asked = {name: values.name, areas, access: values.write ? 'write' : 'read'}
+    const until = readDay('until', values.until)
+    return withParts<Exit>(async (parts, caller) => {
+      const [accountId, today] = [await accountIdOf(parts.db, account), parts.clock.today()]
+      if (!accountId) throw new WrongUse('noAccount', {name: account})
+      const given = readForm(tokenInput(known, today), {...asked, lastDay: until ?? usualLastDay(today)})
+      const {id, secret} = await inWork(parts, caller, (work) => makeToken(work, parts, accountId, given))
+      tell(words('token.ownerIsTold', {account}))
+      answer(values.json, {token: secret, id, account, ...given}, () => [secret])
+      return 0
+    })
+  },
+}

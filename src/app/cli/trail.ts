@@ -1,0 +1,21 @@
+import {verifyTrail} from '#services/history'
+import {answer, type Command, type Exit, readArgs, WrongUse, withParts, words} from './command.ts'
+
+export const trail: Command = {
+  usage: {'trail verify': 'verify'},
+  run([verb, ...args]) {
+    const {values} = readArgs(args, {})
+    if (verb !== 'verify') throw new WrongUse('incomplete', {command: 'trail'})
+    return withParts<Exit>(async ({db, slices}) => {
+      const found = await verifyTrail(db, slices)
+      // nothing is sealed; the field stays for programs that read it
+      answer(values.json, {...found, seals: 0}, () => [
+        words('cli.verified', {events: found.events, problems: found.problems.length}),
+        ...found.problems.map(
+          ({event, problem, record}) => `  ${record ? `${record} ` : ''}${event}: ${words(`trail.problem.${problem}`)}`,
+        ),
+      ])
+      return found.ok ? 0 : 1
+    })
+  },
+}

@@ -1,0 +1,35 @@
+import {pino, stdSerializers} from 'pino'
+import {type Config, openDatabase, type Parts, type Slice} from '#core'
+import {type Clock, clockOn, readKeys, systemClock} from '#lib'
+import {abilitiesOver} from '#services/accounts'
+import {createRenderer} from '#web'
+
+/** Opens what the program works with. Close it with `parts.db.destroy()`. */
+export function createParts(
+  config: Config,
+  slices: Slice[],
+  own: Partial<Pick<Parts, 'db' | 'keys' | 'log'>> & {clock?: Clock} = {},
+): Parts {
+  const db = own.db ?? openDatabase(config.databaseUrl)
+  const clock = own.clock ?? (config.today ? clockOn(config.today) : systemClock())
+  const parts: Parts = {
+    config,
+    db,
+    clock,
+    slices,
+    keys: own.keys ?? readKeys(config.secretFile),
+    log: own.log ?? pino({level: config.logLevel, serializers: {err: withoutStatement}}),
+    render: createRenderer(),
+    listeners: [],
+    abilityOf: abilitiesOver(slices, {db, clock}),
+  }
+  for (const {listeners = []} of slices)
+    parts.listeners.push(...(typeof listeners === 'function' ? listeners(parts) : listeners))
+  return parts
+}
+
+/** A database error carries its statement and values; names and ids do not belong in a log. */
+function withoutStatement(error: Error) {
+  const {sql: _sql, sqlMessage: _message, ...told} = stdSerializers.err(error) as unknown as Record<string, unknown>
+  return told
+}

@@ -1,0 +1,124 @@
+// My work: everybody's first page. It asks each slice for its tiles and tasks, all at once, and knows none of them.
+
+import {type Actor, type Grant, gathered, type Parts, type Slice, type Translate} from '#core'
+import {agencyOf} from '#modules/personnel'
+import {readSetting} from '#services/settings'
+import {type Task, type Tile, waits} from '#services/tasks'
+import type {Lang} from '#thai'
+import {type Ctx, entriesFor, type NavEntry, show, wordsFor} from '#web'
+import {byDay, dayWords} from './home-days.ts'
+
+export const home: Slice = {
+  name: 'home',
+  pages: {
+    under: [''],
+    read: async () => (router, parts) => void router.get('/', (ctx) => showHome(ctx as Ctx, parts)),
+  },
+  nav: [{label: 'layout.home', href: '/', icon: 'home', shows: () => true}],
+}
+
+async function showHome(ctx: Ctx, all: Parts): Promise<void> {
+  const parts = {...all, db: gathered(all.db)}
+  const {lang, caller} = ctx.state
+  const [tiles, tasks, panels, office, roles, agency] = await Promise.all([
+    fromSlices(ctx, parts, (slice) => slice.tiles?.(parts, caller)),
+    fromSlices(ctx, parts, (slice) => slice.tasks?.(parts, caller)),
+    fromSlices(ctx, parts, (slice) => slice.firstPage?.(parts, caller, lang)),
+    readSetting(parts.db, 'office.name', parts.clock.today()),
+    rolesOf(parts, caller.actor, lang),
+    agencyOf(parts, caller),
+  ])
+  const entries = entriesFor(parts, caller).rest
+  const found = {tiles: tiles.all, tasks: tasks.all, incomplete: tiles.incomplete || tasks.incomplete}
+  const model = homePage(
+    {...found, office: agency ?? office, roles, entries, name: caller.actor.name, today: parts.clock.today(), lang},
+    wordsFor(ctx),
+  )
+  show(ctx, parts, 'home', {...model, panels: panels.all})
+}
+
+/** When one slice fails, the page still shows what the others have, and says that something is missing. */
+async function fromSlices<T>(ctx: Ctx, parts: Parts, ask: (slice: Slice) => Promise<T[]> | undefined) {
+  const asked = parts.slices.map(async (slice) => (await ask(slice)) ?? [])
+  const answers = await Promise.allSettled(asked)
+  const failed = answers.filter((answer) => answer.status === 'rejected')
+  for (const {reason} of failed) parts.log.error({err: reason, id: ctx.state.requestId}, 'tiles')
+  const all = answers.flatMap((answer) => (answer.status === 'fulfilled' ? answer.value : []))
+  return {all, incomplete: failed.length > 0}
+}
+
+export type RoleHeld = {role: string; place: string | null}
+
+/** The roles one holds today and where, in the reader's words; the place is named by whoever owns its kind. */
+async function rolesOf(parts: Parts, {grants}: Actor, lang: Lang): Promise<RoleHeld[]> {
+  const places = new Map<string, string>()
+  for (const kind of new Set(grants.map((grant) => grant.scopeKind))) {
+    const ids = grants.flatMap((grant) => (grant.scopeKind === kind && grant.scopeId ? [grant.scopeId] : []))
+    const named = parts.slices.map((slice) => slice.records?.[subjectOf(kind)]).find((record) => record?.names)
+    if (ids.length === 0 || !named?.names) continue
+    for (const [id, name] of await named.names(parts.db, [...new Set(ids)], lang)) places.set(id, name)
+  }
+  const held = grants.map((grant: Grant) => ({
+    role: `role.${grant.role}`,
+    place: places.get(grant.scopeId ?? '') ?? null,
+  }))
+  return held.filter((each, at) => held.findIndex((one) => one.role === each.role && one.place === each.place) === at)
+}
+
+const subjectOf = (scopeKind: string) => scopeKind.charAt(0).toUpperCase() + scopeKind.slice(1)
+
+const tones = {neutral: 'neutral', due: 'attention', breached: 'danger', met: 'good', info: 'info'} as const
+
+type Home = {
+  tiles: Tile[]
+  tasks: Task[]
+  incomplete: boolean
+  office: string
+  roles: RoleHeld[]
+  /** Navigation entries for which the rail has no room. */
+  entries: NavEntry[]
+  name: string
+  today: string
+  lang: Lang
+}
+
+/** First what waits for the reader, then the numbers, then links: tiles without a number. */
+export function homePage({tiles, tasks, incomplete, office, roles, entries, name, today, lang}: Home, t: Translate) {
+  const awaiting = tiles.filter(waits)
+  const counted = tiles.filter((tile) => !awaiting.includes(tile) && tile.count !== null)
+  const ways = tiles.filter((tile) => !awaiting.includes(tile) && tile.count === null)
+  const words = ({label}: Tile) => t(label.key, label.values)
+  const awaits = awaiting.map((tile) => ({
+    label: words(tile),
+    note: tile.count === null ? null : t('home.count', {count: tile.count}),
+    href: tile.href,
+    tone: tones[tile.tone],
+  }))
+  const days = tasks.length > 0 ? byDay(tasks, awaits, today, lang, t) : []
+  return {
+    title: t('home.title'),
+    crumbs: [{label: t('home.title'), href: null}],
+    office,
+    greeting: t('home.greeting', {name}),
+    date: dayWords(today, lang, t),
+    today,
+    roles: roles.map(({role, place}) => ({role: t(role), place})),
+    awaits,
+    days,
+    overdue: days.find(({id}) => id === 'overdue')?.count ?? null,
+    tiles: counted.map((tile) => ({
+      label: words(tile),
+      value: (tile.count ?? 0).toLocaleString('en'),
+      note: null,
+      href: tile.href,
+      tone: tones[tile.tone],
+    })),
+    links: [
+      ...entries.map(({label, href, icon}) => ({label: t(label), href, icon})),
+      ...ways.map((tile) => ({label: words(tile), href: tile.href, icon: tile.icon ?? 'chevron-right'})),
+      {label: t('layout.account'), href: '/account', icon: 'user'},
+    ],
+    incomplete,
+    lost: roles.length === 0 && awaiting.length + counted.length === 0 ? t('home.noRole') : null,
+  }
+}

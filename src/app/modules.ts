@@ -1,0 +1,75 @@
+import type {Slice} from '#core'
+import {audit} from '#modules/audit'
+import {committee} from '#modules/committee'
+import {compliance} from '#modules/compliance'
+import {control} from '#modules/control'
+import {damrongtham} from '#modules/damrongtham'
+import {development} from '#modules/development'
+import {duties} from '#modules/duties'
+import {integrity} from '#modules/integrity'
+import {performance} from '#modules/performance'
+import {personnel} from '#modules/personnel'
+import {privacy, retention, traffic} from '#modules/privacy'
+import {quality} from '#modules/quality'
+import {factor, identity, signOn} from '#services/accounts'
+import {api} from '#services/api'
+import {decision} from '#services/approvals'
+import {backup} from '#services/backup'
+import {monday} from '#services/briefing'
+import {calendar} from '#services/calendar'
+import {dispatch} from '#services/dispatch'
+import {documents} from '#services/documents'
+import {exports} from '#services/exports'
+import {files} from '#services/files'
+import {health} from '#services/health'
+import {trail} from '#services/history'
+import {tables} from '#services/imports'
+import {jobs} from '#services/jobs'
+import {mail} from '#services/mail'
+import {mandates} from '#services/mandates'
+import {notice} from '#services/notifications'
+import {registers} from '#services/registers'
+import {search} from '#services/search'
+import {settings} from '#services/settings'
+import {home} from './home.ts'
+
+/** All slices, lower ones first: a department may use only those before it. */
+export const slices: Slice[] = [
+  home,
+  identity,
+  signOn,
+  factor,
+  mandates,
+  decision,
+  documents,
+  dispatch,
+  monday,
+  registers,
+  jobs,
+  mail,
+  files,
+  exports,
+  tables,
+  settings,
+  trail,
+  health,
+  notice,
+  backup,
+  api,
+  calendar,
+  personnel,
+  compliance,
+  audit,
+  quality,
+  committee,
+  performance,
+  integrity,
+  damrongtham,
+  duties,
+  development,
+  control,
+  privacy,
+  retention,
+  traffic,
+  search,
+]

@@ -1,0 +1,31 @@
+import {existsSync, readFileSync} from 'node:fs'
+import {parseEnv} from 'node:util'
+import {ConfigError} from '#core'
+
+/** The environment, with `.env` of the current folder beneath it. */
+export function loadEnvironment(): NodeJS.ProcessEnv {
+  if (!existsSync('.env')) return process.env
+  // Notepad puts a byte order mark before the first name
+  const written = parseEnv(readFileSync('.env', 'utf8').replace(/^\uFEFF/, ''))
+  for (const [name, value] of Object.entries(written)) process.env[name] ??= value
+  return process.env
+}
+
+/** Runs the program. A wrong setting, or whatever else prevents the start, is reported in plain words and ends it. */
+export async function orExplain(program: () => Promise<void>): Promise<void> {
+  try {
+    await program()
+  } catch (error) {
+    const said = error instanceof ConfigError ? error.wrong : [explain(error)]
+    process.stderr.write(`Mukda cannot start:\n${said.map((line) => `  - ${line}\n`).join('')}`, () => process.exit(1))
+  }
+}
+
+function explain(error: unknown): string {
+  const {code, message, address, port} = error as {code?: string; message?: string; address?: string; port?: number}
+  if (code === 'EADDRINUSE') return `port ${port} is in use by another program. Example: PORT=3001`
+  if (code === 'EACCES') return `${message}. Is the folder or port allowed for this user?`
+  if (code === 'ECONNREFUSED')
+    return `the database does not answer at ${address}:${port}. Is it running? See DATABASE_URL`
+  return message || String(code ?? error)
+}

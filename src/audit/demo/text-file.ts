@@ -1,8 +1,0 @@
-import type {Upload} from '../../platform/http/context.ts'
-
-/** A small text file, as uploaded with a form. */
-export const textFile = (name: string, text: string): Upload => ({
-  field: 'files',
-  name,
-  bytes: Buffer.from(`\uFEFF${text}\n`, 'utf8'),
-})

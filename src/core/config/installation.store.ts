@@ -1,0 +1,48 @@
+// A database works only with the keys it was written with: with others, nothing encrypted opens and nobody is found by
+// national id.
+import type {Kysely} from 'kysely'
+import {blindIndex, type Keys} from '#lib'
+import type {Database, Writer} from '../db/database.ts'
+import {isDuplicate} from '../db/dialect.ts'
+
+declare module '../db/database.ts' {
+  interface Database {
+    installation: {fact: string; mark: string}
+  }
+}
+
+/**
+ * Stores a mark of the keys at the first start and compares it at every later one.
+ * @throws Error with what to do when the keys are not those of the database
+ */
+export async function confirmKeys(db: Kysely<Database>, keys: Keys, secretFile: string): Promise<void> {
+  const mark = blindIndex(keys, 'installation', 'keys')
+  const known = (await knownMark(db)) ?? (await remember(db, mark))
+  if (known === mark) return
+  throw new Error(
+    `SECRET_FILE ${secretFile} holds other keys than those this database was written with. ` +
+      'Put back the file of the first start. If it is lost for good, see “keys renew” in the operating guide',
+  )
+}
+
+const knownMark = async (db: Kysely<Database>): Promise<string | null> =>
+  (await db.selectFrom('installation').select('mark').where('fact', '=', 'keys').executeTakeFirst())?.mark ?? null
+
+/** When several programs start at once, the mark stored first counts. */
+async function remember(db: Kysely<Database>, mark: string): Promise<string> {
+  try {
+    await db.insertInto('installation').values({fact: 'keys', mark}).execute()
+    return mark
+  } catch (error) {
+    if (!isDuplicate(error)) throw error
+    return (await knownMark(db)) ?? mark
+  }
+}
+
+/** From now on the database belongs to these keys. What was encrypted with others stays unreadable. */
+export const adoptKeys = (db: Writer, keys: Keys) =>
+  db
+    .updateTable('installation')
+    .set({mark: blindIndex(keys, 'installation', 'keys')})
+    .where('fact', '=', 'keys')
+    .execute()

@@ -1,0 +1,103 @@
+// Inserts and updates with text that is built only once, because building a statement again costs more than running it.
+import type {CompiledQuery, Insertable} from 'kysely'
+import {letOthersIn} from './batches.ts'
+import {keepText} from './cached-texts.ts'
+import type {Database, Writer} from './database.ts'
+import {isServer, overwriting, updating} from './dialect.ts'
+
+const kept = new Map<string, CompiledQuery>()
+
+/** Inserts one row into a table that is written to all the time. Its rows must always have the same columns. */
+export async function insertKept<T extends keyof Database & string>(
+  db: Writer,
+  table: T,
+  row: Insertable<Database[T]>,
+): Promise<void> {
+  const key = `${isServer(db)} ${table}`
+  let query = kept.get(key)
+  if (!query) {
+    query = db
+      .insertInto(table)
+      .values(row as never)
+      .compile()
+    kept.set(key, query)
+  }
+  await db.executeQuery({...query, parameters: Object.values(row as object)})
+}
+
+/** So many rows are written in one statement. */
+export const batchRows = 250
+
+/** After a batch of this size, other requests get a turn. */
+const turnRows = 100
+
+type Rows<T extends keyof Database> = readonly Insertable<Database[T]>[]
+
+/**
+ * Inserts many rows in few statements. The text for one row is repeated, because building it row by row costs more than
+ * running it. All rows must have the same columns in the same order. Other requests get a turn between batches.
+ */
+export const insertMany = <T extends keyof Database & string>(db: Writer, table: T, rows: Rows<T>): Promise<void> =>
+  writeMany(db, table, rows, () => '')
+
+/** The same for rows that already exist. The first column identifies them. */
+export const overwriteMany = <T extends keyof Database & string>(db: Writer, table: T, rows: Rows<T>): Promise<void> =>
+  writeMany(db, table, rows, ([key = '', ...others]) => overwriting(db, key, others))
+
+/** The old and the new version of a row, with the same columns. The first column identifies the row. */
+type Change<T extends keyof Database> = {row: Insertable<Database[T]>; next: Insertable<Database[T]>}
+
+type Fields = Record<string, unknown>
+
+/** Writes only columns in which at least one row has changed, so that the indexes of other columns stay untouched. */
+export async function changeMany<T extends keyof Database & string>(
+  db: Writer,
+  table: T,
+  changes: readonly Change<T>[],
+): Promise<void> {
+  const [key = '', ...others] = Object.keys(changes[0]?.next ?? {})
+  const changed = others.filter((name) =>
+    changes.some(({row, next}) => (row as Fields)[name] !== (next as Fields)[name]),
+  )
+  if (changed.length === 0) return
+  const written = [key, ...changed]
+  const one = db
+    .updateTable(table as 'official')
+    .set(Object.fromEntries(written.map((name) => [name, 0])) as never)
+    .compile()
+  const [, target = '', columns] = /^update (\S+) set (.*)$/s.exec(one.sql) ?? []
+  if (columns === undefined) throw new Error(`no update: ${one.sql}`)
+  const names = columns.split(', ').map((column) => column.replace(/ = \?$/, ''))
+  for (let from = 0; from < changes.length; from += batchRows) {
+    const batch = changes.slice(from, from + batchRows)
+    const parameters = batch.flatMap(({next}) => written.map((name) => (next as Fields)[name]))
+    await db.executeQuery({...one, sql: updating(db, target, names, batch.length), parameters})
+    if (batch.length >= turnRows) await letOthersIn()
+  }
+}
+
+async function writeMany<T extends keyof Database & string>(
+  db: Writer,
+  table: T,
+  rows: Rows<T>,
+  ending: (columns: string[]) => string,
+): Promise<void> {
+  const [first] = rows
+  if (!first) return
+  const one = db
+    .insertInto(table)
+    .values(first as never)
+    .compile()
+  const [, head = '', columns = '', tuple] = /^(.*\((.*)\) values )(\(.*\))$/s.exec(one.sql) ?? []
+  if (tuple === undefined) throw new Error(`no insert: ${one.sql}`)
+  const end = ending(columns.split(', '))
+  for (let from = 0; from < rows.length; from += batchRows) {
+    const batch = rows.slice(from, from + batchRows)
+    const sql = `${head}${tuple}${`, ${tuple}`.repeat(batch.length - 1)}${end}`
+    // parsing so many values takes a server about as long as storing them
+    if (batch.length === batchRows) keepText(sql)
+    const parameters = batch.flatMap((row) => Object.values(row))
+    await db.executeQuery({...one, sql, parameters})
+    if (batch.length >= turnRows) await letOthersIn()
+  }
+}

@@ -1,0 +1,37 @@
+// Fills an empty database with rows from elsewhere, whose trail comes with them.
+import {type Kysely, sql} from 'kysely'
+import {insertMany} from './cached-insert.ts'
+import type {Database} from './database.ts'
+import {isServer} from './dialect.ts'
+import type {Row} from './dialect-snapshot.ts'
+
+/** References are not looked at meanwhile. The connection goes back as it was, also after an error. */
+const unchecked = <Result>(db: Kysely<Database>, act: (held: Kysely<Database>) => Promise<Result>): Promise<Result> =>
+  db
+    .withoutPlugins()
+    .connection()
+    .execute(async (held) => {
+      const check = (whether: 0 | 1) =>
+        sql.raw(isServer(db) ? `set foreign_key_checks = ${whether}` : `pragma foreign_keys = ${whether}`).execute(held)
+      await check(0)
+      try {
+        return await act(held)
+      } finally {
+        await check(1)
+      }
+    })
+
+/** All or nothing. Rows may come before those they refer to. `insert` gets the names of the database. */
+export const inEmpty = (
+  db: Kysely<Database>,
+  fill: (insert: (table: string, rows: readonly Row[]) => Promise<void>) => Promise<void>,
+): Promise<void> =>
+  unchecked(db, (held) =>
+    held.transaction().execute((work) => fill((table, rows) => insertMany(work, table as 'event', rows as never))),
+  )
+
+/** Takes all tables away. Meant for an installation that nobody has used yet. */
+export const dropTables = (db: Kysely<Database>, names: readonly string[]): Promise<void> =>
+  unchecked(db, async (held) => {
+    for (const name of names) await sql`drop table if exists ${sql.table(name)}`.execute(held)
+  })

@@ -1,0 +1,166 @@
+// Everything in which the embedded database and a server differ. Other code does not ask which one is in use.
+import {mkdirSync} from 'node:fs'
+import {dirname} from 'node:path'
+import {
+  CamelCasePlugin,
+  type Dialect,
+  type Expression,
+  type Insertable,
+  Kysely,
+  MysqlAdapter,
+  type SqlBool,
+  sql,
+  type Updateable,
+} from 'kysely'
+import type {Database, Reader, Writer} from './database.ts'
+import {embeddedDialect, type ReadAtOnce} from './dialect-embedded.ts'
+import {serverDialect} from './dialect-server.ts'
+import {hostIsAway, patiently} from './dialect-server-hosts.ts'
+
+export {patiently}
+
+import {writingsOf} from '#thai'
+import {wholeTransactions} from './dialect-whole-transactions.ts'
+
+/** The program goes on only after finding that a row exists already. */
+const whole = (dialect: Dialect): Dialect => wholeTransactions(dialect, isDuplicate)
+
+/** Opens the database of a `sqlite:` or `mysql:` address. Close it with `destroy()`. */
+export function openDatabase(url: string): Kysely<Database> {
+  const plugins = [new CamelCasePlugin()]
+  if (!url.startsWith('sqlite:')) return new Kysely<Database>({dialect: whole(serverDialect(url)), plugins})
+  const file = url.slice('sqlite:'.length)
+  mkdirSync(dirname(file), {recursive: true, mode: 0o700})
+  const {dialect, read} = embeddedDialect(file)
+  const db = new Kysely<Database>({dialect: whole(dialect), plugins})
+  readers.set(db, read)
+  return db
+}
+
+const readers = new WeakMap<object, ReadAtOnce>()
+
+/** Reads from the embedded database at once, outside transactions; undefined for a server or a transaction. */
+export const readAtOnce = (db: object): ReadAtOnce | undefined => readers.get(db)
+
+export const isServer = (db: Pick<Reader, 'getExecutor'>): boolean => db.getExecutor().adapter instanceof MysqlAdapter
+
+type Fault = {code?: string; errno?: number; errcode?: number; message?: string}
+
+const fault = (error: unknown): Fault => (typeof error === 'object' && error !== null ? (error as Fault) : {})
+
+/** A unique key already exists. */
+export const isDuplicate = (error: unknown): boolean => {
+  const {code, errcode} = fault(error)
+  return code === 'ER_DUP_ENTRY' || errcode === 2067 || errcode === 1555
+}
+
+/** The row cannot be deleted because another one refers to it. */
+export const isReferenced = (error: unknown): boolean => {
+  const {code, errcode} = fault(error)
+  return code === 'ER_ROW_IS_REFERENCED_2' || code === 'ER_ROW_IS_REFERENCED' || errcode === 787 || errcode === 1811
+}
+
+/** The table does not exist. */
+export const isNoTable = (error: unknown): boolean => {
+  const {code, errcode, message} = fault(error)
+  return code === 'ER_NO_SUCH_TABLE' || (errcode === 1 && message?.startsWith('no such table') === true)
+}
+
+/** The program's user may not do this to a table. */
+export const isDenied = (error: unknown): boolean => fault(error).code === 'ER_TABLEACCESS_DENIED_ERROR'
+
+/** A deadlock, a lock timeout or a failed certification. The whole transaction can be tried again. */
+export const isBusy = (error: unknown): boolean => {
+  const {code, errno, errcode} = fault(error)
+  return code === 'ER_LOCK_DEADLOCK' || code === 'ER_LOCK_WAIT_TIMEOUT' || errno === 1213 || (errcode ?? 0) % 256 === 5
+}
+
+/** The disk or the table space is full. */
+export const isFull = (error: unknown): boolean => {
+  const {code, errcode} = fault(error)
+  return errcode === 13 || code === 'ER_DISK_FULL' || code === 'ER_RECORD_FILE_FULL' || code === 'ENOSPC'
+}
+
+/** The database cannot be reached now, but may be back soon. */
+export const isAway = (error: unknown): boolean => {
+  const {errcode, message} = fault(error)
+  return hostIsAway(error) || errcode === 14 || errcode === 10 || message === 'Pool is closed.'
+}
+
+/** Advice for a server on which only privileged users may create triggers; null for any other error. */
+export const triggerAdvice = (error: unknown): string | null =>
+  fault(error).errno === 1419
+    ? 'The database refuses to create triggers (error 1419). Either set log_bin_trust_function_creators=1 on the server, ' +
+      'or give MIGRATION_DATABASE_URL a user with the SUPER privilege. Example: ' +
+      'MIGRATION_DATABASE_URL=mysql://root:secret@127.0.0.1:3306/mukda'
+    : null
+
+/** A condition that `column` contains `text`. The characters `%`, `_` and `!` have no special meaning in `text`. */
+export const contains = (column: Expression<unknown>, text: string) =>
+  sql<SqlBool>`${column} like ${partOf(text)} escape '!'`
+
+/** The same for what somebody searches for in a column of plain text, in any of its writings. */
+export const matches = (column: Expression<unknown>, text: string) =>
+  sql<SqlBool>`(${sql.join(
+    writingsOf(text).map((each) => contains(column, each)),
+    sql` or `,
+  )})`
+
+/** The value for `contains` in a handwritten statement: `column like ? escape '!'`. */
+export const partOf = (text: string): string => `%${text.replace(/[!%_]/g, '!$&')}%`
+
+/** Inserts a row. If its `keys` already exist, sets `changes` on the existing row instead. */
+export function upsert<T extends keyof Database & string>(
+  db: Pick<Writer, 'insertInto' | 'getExecutor'>,
+  table: T,
+  row: Insertable<Database[T]>,
+  keys: (keyof Database[T] & string)[],
+  changes: Updateable<Database[T]>,
+) {
+  const query = db.insertInto(table).values(row as never)
+  return isServer(db)
+    ? query.onDuplicateKeyUpdate(changes as never)
+    : query.onConflict((conflict) => conflict.columns(keys as never).doUpdateSet(changes as never))
+}
+
+/** The end of an insert statement that makes it overwrite the row with the same `key`. Names are as in the database. */
+export const overwriting = (db: Pick<Writer, 'getExecutor'>, key: string, columns: string[]): string =>
+  isServer(db)
+    ? ` on duplicate key update ${columns.map((column) => `${column} = values(${column})`).join(', ')}`
+    : ` on conflict (${key}) do update set ${columns.map((column) => `${column} = excluded.${column}`).join(', ')}`
+
+/** An update of many rows, each with its own values. It has a `?` for every column of every row, the id first. */
+export function updating(
+  db: Pick<Writer, 'getExecutor'>,
+  table: string,
+  [id = '', ...columns]: string[],
+  rows: number,
+): string {
+  const set = columns.map((column, at) => `${column} = said.column${at + 2}`).join(', ')
+  const others = ', ?'.repeat(columns.length)
+  if (!isServer(db)) {
+    const values = `(?${others})${`, (?${others})`.repeat(rows - 1)}`
+    return `update ${table} set ${set} from (values ${values}) as said where ${table}.${id} = said.column1`
+  }
+  // the id must have the character set of its column, or the index is not used
+  const first = `select convert(? using ascii) as column1${columns.map((_, at) => `, ? as column${at + 2}`).join('')}`
+  const more = ` union all select convert(? using ascii)${others}`.repeat(rows - 1)
+  return `update ${table} join (${first}${more}) as said on ${table}.${id} = said.column1 set ${set}`
+}
+
+/** Locks a row for the rest of the transaction. The embedded database needs no lock, because it has only one writer. */
+export const lockRow = <Q extends {forUpdate(): Q}>(db: Pick<Reader, 'getExecutor'>, query: Q): Q =>
+  isServer(db) ? query.forUpdate() : query
+
+/** Goes after a table's name to force the use of an index, for statements that depend on its order. */
+export const byIndex = (db: Pick<Reader, 'getExecutor'>, index: string): string =>
+  isServer(db) ? ` force index (${index})` : ` indexed by ${index}`
+
+/**
+ * Joins tables in the order in which they are written. A server prefers to begin with the smallest table and would then
+ * have to sort all rows.
+ */
+export const joinedInOrder = <Q extends {modifyFront(modifier: Expression<unknown>): Q}>(
+  db: Pick<Reader, 'getExecutor'>,
+  query: Q,
+): Q => (isServer(db) ? query.modifyFront(sql`straight_join`) : query)

@@ -1,0 +1,83 @@
+// Reads many rows of text as a single value. The embedded database creates each value of each row separately, which for
+// the most requested page takes longer than finding the rows. One large value is read much faster.
+
+import {askPlainly} from './cached-query.ts'
+import type {Reader} from './database.ts'
+import {isServer} from './dialect.ts'
+
+/** The unit separator. Nobody types it; if a pasted text contains one, the rows are read the usual way. */
+const separator = '\u001f'
+
+type Columns<R> = {readonly [name in keyof R & string]: string}
+
+export type TextsQuery<R> = {plain: string; piece: {text: string; width: number; rowOf: RowOf<R>} | null}
+
+type RowOf<R> = (texts: string[], at: number) => R
+
+/** Queries by shape. Lists have few shapes, but combinations of filters can make many. */
+const kept = new Map<string, unknown>()
+const mostKept = 500
+
+/**
+ * The query for a shape, built the first time it is needed. Begin the shape with the name of the list, so that lists do
+ * not mix.
+ */
+export function keptTextsQuery<R>(shape: string, make: () => TextsQuery<R>): TextsQuery<R> {
+  const known = kept.get(shape) as TextsQuery<R> | undefined
+  if (known) return known
+  const made = make()
+  if (kept.size >= mostKept) kept.clear()
+  kept.set(shape, made)
+  return made
+}
+
+/** The columns that a list shows. */
+export type Shown<R> = {
+  columns: Columns<R>
+  /** The columns that the statement sorts by, which it needs inside the limit. */
+  order: readonly (keyof R & string)[]
+  /** The columns that hold numbers. All others hold text. */
+  numbers?: readonly (keyof R & string)[]
+}
+
+/**
+ * Builds a query in which empty texts are read as null. `statement` returns the whole statement for a list of selected
+ * columns.
+ */
+export function textsQuery<R>(
+  db: Pick<Reader, 'getExecutor'>,
+  {columns, order, numbers = []}: Shown<R>,
+  statement: (selected: string) => string,
+): TextsQuery<R> {
+  const names = Object.keys(columns) as (keyof R & string)[]
+  const named = (some: readonly (keyof R & string)[]) => some.map((name) => `${columns[name]} as ${name}`).join(', ')
+  const plain = statement(named(names))
+  if (isServer(db)) return {plain, piece: null}
+  const line = `concat_ws('${separator}', ${names.map((name) => `coalesce(${columns[name]}, '')`).join(', ')}) as line`
+  const lines = statement(`${line}, ${named(order)}`)
+  const text = `select cast(group_concat(line, '${separator}') as blob) as texts, count(*) as amount from (${lines})`
+  return {plain, piece: {text, width: names.length, rowOf: rowMaker<R>(names, numbers)}}
+}
+
+function rowMaker<R>(names: readonly string[], numbers: readonly string[]): RowOf<R> {
+  const fields = names.map((name, at) => {
+    const text = `texts[at + ${at}]`
+    return `${JSON.stringify(name)}: ${numbers.includes(name) ? `${text} === '' ? null : +${text}` : `${text} || null`}`
+  })
+  return new Function('texts', 'at', `return {${fields.join(', ')}}`) as RowOf<R>
+}
+
+type Piece = {texts: Uint8Array | null; amount: number}
+
+/** The rows, in the order of the statement. */
+export async function askTexts<R>(db: Reader, {plain, piece}: TextsQuery<R>, values: readonly unknown[]): Promise<R[]> {
+  if (!piece) return askPlainly<R>(db, plain, values)
+  const [found] = await askPlainly<Piece>(db, piece.text, values)
+  if (!found?.texts) return []
+  const {buffer, byteOffset, byteLength} = found.texts
+  const texts = Buffer.from(buffer, byteOffset, byteLength).toString('utf8').split(separator)
+  if (texts.length !== found.amount * piece.width) return askPlainly<R>(db, plain, values)
+  const rows: R[] = []
+  for (let at = 0; at < texts.length; at += piece.width) rows.push(piece.rowOf(texts, at))
+  return rows
+}

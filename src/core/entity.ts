@@ -1,0 +1,113 @@
+// A noun: records that have a page and a history of their own, seen as far as the reader's ability reaches.
+import type {SelectQueryBuilder} from 'kysely'
+import {keptFor, notFound} from '#lib'
+import {keptQuery} from './db/cached-query.ts'
+import type {Database, Reader} from './db/database.ts'
+import {lockRow} from './db/dialect.ts'
+import {type Ability, type Action, canSome, type Subject} from './permissions/ability.ts'
+import {visible} from './permissions/visible.ts'
+import type {RecordKind} from './record-kind.ts'
+import type {Work} from './transaction.ts'
+import {
+  anyTable,
+  assertUnchanged,
+  type Given,
+  type More,
+  type RowOf,
+  type Table,
+  type Telling,
+  withEvents,
+} from './with-events.ts'
+
+type Names = NonNullable<RecordKind['names']>
+
+type About<T extends Table, S extends Subject> = Omit<Telling<T>, 'subject'> & {
+  subject: S
+  /** The action that lets somebody see a record, where it is not `read`. */
+  seenBy?: NoInfer<Action<S>>
+  /** The action that lets somebody read its history and files, where it is another one. */
+  toldTo?: NoInfer<Action<S>>
+  /** The column by which people know a record, or what finds their names; null where it has none. */
+  name: (keyof Database[T] & string) | Names | null
+  /** What pages and the trail know of it; `readable` where no single action lets somebody read its history. */
+  page: Omit<RecordKind, 'readable' | 'names'> & Partial<Pick<RecordKind, 'readable'>>
+}
+
+/** Names made of several columns. */
+export const namesFrom =
+  <T extends Table>(table: T, nameOf: (row: RowOf<T>) => string): Names =>
+  async (db, ids) => {
+    const rows = await anyTable(db)
+      .selectFrom(table as 'any')
+      .selectAll()
+      .where('id', 'in', ids)
+      .execute()
+    return new Map((rows as unknown as RowOf<T>[]).map((row) => [row.id, nameOf(row)]))
+  }
+
+export function noun<T extends Table, S extends Subject>(table: T, about: About<T, S>) {
+  type Row = RowOf<T>
+  const {name, page} = about
+  const subject: Subject = about.subject
+  const seenBy: Action = about.seenBy ?? 'read'
+  const toldTo: Action = about.toldTo ?? seenBy
+  const rows = withEvents(table, about)
+  const seen = (db: Reader, ability: Ability, action: Action = seenBy) =>
+    anyTable(db)
+      .selectFrom(table as 'any')
+      .where(visible<Subject>(ability, action, subject, table))
+  const withId = (db: Reader, ability: Ability, id: string) => seen(db, ability).selectAll().where('id', '=', id)
+  const keptOne = keptFor<Ability, (db: Reader, values: {id: string}) => Promise<unknown[]>>(1)
+  const oneFor = (ability: Ability) => keptOne(ability, '', () => keptQuery((db, {id}) => withId(db, ability, id)))
+
+  const names: Names = async (db, ids, lang) => {
+    if (typeof name === 'function') return name(db, ids, lang)
+    if (name === null) return new Map()
+    const found = await anyTable(db)
+      .selectFrom(table as 'any')
+      .select(['id', name])
+      .where('id', 'in', ids)
+      .execute()
+    return new Map(found.map((row) => [String(row.id), String((row as Record<string, unknown>)[name] ?? '')]))
+  }
+  const readable: RecordKind['readable'] = (db, ability) =>
+    canSome<Subject>(ability, toldTo, subject)
+      ? seen(db, ability, toldTo).select(about.of ? `${about.of} as id` : 'id')
+      : null
+
+  return {
+    ...rows,
+    names,
+    readable,
+
+    /** What the reader may see, as a query that can be narrowed and put in order. */
+    all: (db: Reader, ability: Ability) =>
+      seen(db, ability).selectAll() as unknown as SelectQueryBuilder<Database, T, Row>,
+
+    one: async (db: Reader, ability: Ability, id: string) => (await oneFor(ability)(db, {id}))[0] as Row | undefined,
+
+    /** Locks a record for a change. @throws Refusal not-found; forbidden; conflict: changed since `version` */
+    async held(work: Work, id: string, action: Action<S>, version: number | null) {
+      const row = (await lockRow(work.db, withId(work.db, work.ability, id)).executeTakeFirst()) as Row | undefined
+      if (!row) throw notFound()
+      work.require(action, about.subject, row)
+      if (version !== null) assertUnchanged(row, version)
+      return row
+    },
+
+    /**
+     * @param action null where it follows from another that was allowed
+     * @returns the id of the new record. @throws Refusal forbidden
+     */
+    add(work: Work, action: Action<S> | null, given: Given<T>, verb?: string, more?: More): Promise<string> {
+      if (action !== null) work.require(action, about.subject, given)
+      return rows.add(work, given, verb, more)
+    },
+
+    /** Its entry in the slice's `records`: whoever may see a record may read its history and its files. */
+    record: {[subject]: {event: about.event, readable, ...(name !== null && {names}), ...page}} as Record<
+      string,
+      RecordKind
+    >,
+  }
+}

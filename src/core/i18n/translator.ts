@@ -1,0 +1,111 @@
+// The text of all pages: one file per area and language, found by key and filled in by i18next.
+import {existsSync, readdirSync, readFileSync} from 'node:fs'
+import {basename, join} from 'node:path'
+import {createInstance} from 'i18next'
+import {once} from '#lib'
+import {formatBaht, formatDay, formatInstant, formatNumber, type Lang} from '#thai'
+import {type Formats, type Phrase, phraseOf} from './phrase.ts'
+
+export type {Lang}
+export const langs: readonly Lang[] = ['th', 'en']
+
+type Values = Record<string, string | number>
+/** Translates a key into one language. Every `{{name}}` in the message must be among the values. */
+export type Translate = (key: string, values?: Values) => string
+
+const strict = process.env.NODE_ENV === 'test'
+
+/** Each folder of the source has its own messages: `messages/th/finding.json` holds the keys `finding.*`. */
+const messageFolders = once(() => {
+  const src = join(import.meta.dirname, '..', '..')
+  const within = (layer: string) => readdirSync(join(src, layer)).map((name) => join(layer, name))
+  return ['core', 'web', 'app', ...within('services'), ...within('modules')]
+    .map((owner) => join(src, owner, 'messages'))
+    .filter((folder) => existsSync(folder))
+})
+
+/** The paths of all message files of a language. */
+export const messageFiles = (lang: Lang): string[] =>
+  messageFolders().flatMap((folder) =>
+    readdirSync(join(folder, lang))
+      .filter((name) => name.endsWith('.json'))
+      .map((name) => join(folder, lang, name)),
+  )
+
+/** `{area: messages}` of a language. An area's file is read when its first message is needed. */
+export function readAreas(lang: Lang): Record<string, unknown> {
+  const areas = {}
+  for (const file of messageFiles(lang).sort((one, other) => (basename(one) < basename(other) ? -1 : 1))) {
+    const read = once(() => JSON.parse(readFileSync(file, 'utf8')))
+    // throws if two folders claim the same area
+    Object.defineProperty(areas, basename(file, '.json'), {get: read, enumerable: true})
+  }
+  return areas
+}
+
+/** A missing message fails in tests. In service its key is shown and logged. */
+function missing(what: string): string {
+  if (strict) throw new Error(`No message: ${what}`)
+  process.emitWarning(`No message: ${what}`)
+  return what
+}
+
+/** Formats that messages may use: `{{dueOn, day}}`, `{{amount, baht}}` (satang), `{{count, number}}`. */
+const formats = (lang: Lang): Formats => ({
+  day: (value) => formatDay(String(value), lang, 'short'),
+  longDay: (value) => formatDay(String(value), lang, 'long'),
+  instant: (value) => formatInstant(String(value), lang),
+  baht: (value) => formatBaht(Number(value)),
+  number: (value) => formatNumber(Number(value)),
+})
+
+function load(lang: Lang): Translate {
+  const i18n = createInstance({
+    lng: lang,
+    fallbackLng: false,
+    initAsync: false,
+    nsSeparator: false,
+    resources: {[lang]: {translation: readAreas(lang)}},
+    returnObjects: false,
+    parseMissingKeyHandler: (key) => missing(`${lang} ${key}`),
+    missingInterpolationHandler: (_text, match) => missing(`${lang} value ${String(match[1])}`),
+    interpolation: {escapeValue: false},
+  })
+  void i18n.init()
+  const known = formats(lang)
+  for (const [name, format] of Object.entries(known)) i18n.services.formatter?.add(name, format)
+  const plain = new Map<string, string>()
+  const phrases = new Map<string, Phrase | null>()
+  const phraseFor = (key: string): Phrase | null => {
+    const text: unknown = i18n.getResource(lang, 'translation', key)
+    const plural = i18n.exists(`${key}_other`)
+    const unnamed = (name: string) => missing(`${lang} value ${name}`)
+    return typeof text === 'string' && !plural ? phraseOf(text, known, unnamed) : null
+  }
+  return (key, values) => {
+    if (values) {
+      let phrase = phrases.get(key)
+      if (phrase === undefined) {
+        phrase = phraseFor(key)
+        phrases.set(key, phrase)
+      }
+      return phrase ? phrase(values) : i18n.t(key, values)
+    }
+    const said = plain.get(key)
+    if (said !== undefined) return said
+    const text = i18n.t(key)
+    plain.set(key, text)
+    return text
+  }
+}
+
+const translators = new Map<Lang, Translate>()
+
+/** The messages of one language, read once. */
+export function translator(lang: Lang): Translate {
+  const known = translators.get(lang)
+  if (known) return known
+  const made = load(lang)
+  translators.set(lang, made)
+  return made
+}

@@ -1,0 +1,91 @@
+export {called} from './config/command-name.ts'
+export {type Config, ConfigError, readConfig, shownAddress} from './config/config.ts'
+export {adoptKeys, confirmKeys} from './config/installation.store.ts'
+export type {MailConfig} from './config/mail-config.ts'
+export {offered, type Provider} from './config/provider-config.ts'
+export {atOnce} from './db/at-once.ts'
+export {allDone, inBatches, letOthersIn, oneAhead} from './db/batches.ts'
+export {batchRows, changeMany, insertMany, overwriteMany} from './db/cached-insert.ts'
+export {askPlainly, keptQuery} from './db/cached-query.ts'
+export type {Database, Reader, Writer} from './db/database.ts'
+export {
+  byIndex,
+  contains,
+  isAway,
+  isDenied,
+  isDuplicate,
+  isFull,
+  isNoTable,
+  isReferenced,
+  isServer,
+  joinedInOrder,
+  lockRow,
+  matches,
+  openDatabase,
+  partOf,
+  upsert,
+} from './db/dialect.ts'
+export {dropTables, inEmpty} from './db/dialect-fill.ts'
+export {indexedAfterwards} from './db/dialect-indexes.ts'
+export {type DatabaseSize, databaseSize, databaseVersion, triggersOn} from './db/dialect-measure.ts'
+export {isOnlyServer} from './db/dialect-one-server.ts'
+export {inSnapshot, type Row} from './db/dialect-snapshot.ts'
+export {confirmTables, tablesOf} from './db/dialect-tables.ts'
+export {columnsOfTable, gathered} from './db/gathered.ts'
+export {LaterVersion, migrate, pendingMigrations, seenMigrations} from './db/migrator.ts'
+export {bytesOf, shelvesIn, type TrigramTable} from './db/shelved.ts'
+export type {Shelves} from './db/shelves.ts'
+export {askTexts, keptTextsQuery, type Shown, textsQuery} from './db/texts.ts'
+export {together} from './db/together.ts'
+export {tryAgain} from './db/try-again.ts'
+export {unlessThere} from './db/unless-there.ts'
+export {namesFrom, noun} from './entity.ts'
+export {langs, readAreas, type Translate, translator} from './i18n/translator.ts'
+export type {Parts, ResolveScope, Slice, TiesOf} from './module.ts'
+export {
+  type Abilities,
+  type Ability,
+  type Action,
+  buildAbility,
+  can,
+  canOn,
+  canSome,
+  type DefineAbilities,
+  type Permissions,
+  provinceOfGrant,
+  type Subject,
+  type TieLists,
+  type TieName,
+  type Ties,
+} from './permissions/ability.ts'
+export {
+  type Actor,
+  console,
+  type Grant,
+  hasRole,
+  nameInTrail,
+  nobody,
+  type Role,
+  roles,
+  system,
+} from './permissions/actor.ts'
+export {always, type ConditionSource} from './permissions/conditions.ts'
+export {type Mandate, type MandateKind, mandateKinds, type Office, offices, placeOf} from './permissions/mandate.ts'
+export {amongFew, branches, branchesOf, reaches, visible} from './permissions/visible.ts'
+export {allRecorded, recordSeen, soon} from './record-access.ts'
+export type {RecordKind} from './record-kind.ts'
+export {actorWords} from './trail/actor-name.ts'
+export type {Happening} from './trail/event.ts'
+export type {EventTable} from './trail/tables.ts'
+export {hashPayload, historyOf, latestEvents, newestEvent, type Payload} from './trail/trail.store.ts'
+export {type Caller, type Hearing, heardBy, inWork, type Listener, type Recorded, type Work} from './transaction.ts'
+export {
+  anyTable,
+  assertUnchanged,
+  differs,
+  type Given,
+  type More,
+  type RowOf,
+  type Table,
+  withEvents,
+} from './with-events.ts'

@@ -1,0 +1,50 @@
+// What a module is given (`Parts`) and what it gives (`Slice`). Both are open: each service adds its own entries with
+// `declare module '#core'`, next to the code that uses them.
+
+import type {Logger} from 'pino'
+import type {Keys} from '#lib'
+import type {Day} from '#thai'
+import type {Config} from './config/config.ts'
+import type {Reader} from './db/database.ts'
+import type {Ability, DefineAbilities, Ties} from './permissions/ability.ts'
+import type {Actor, Grant} from './permissions/actor.ts'
+import type {RecordKind} from './record-kind.ts'
+import type {Listener, WorkParts} from './transaction.ts'
+
+export interface Parts extends WorkParts {
+  config: Config
+  log: Logger
+  keys: Keys
+  slices: Slice[]
+  /** The ability of an actor today; within a transaction pass its `db`. */
+  abilityOf(actor: Actor, db?: Reader): Promise<Ability>
+}
+
+/** The units (or other things) that each grant reaches on a day, by grant id. */
+export type ResolveScope = (
+  db: Reader,
+  grants: Pick<Grant, 'id' | 'scopeKind' | 'scopeId'>[],
+  day: string,
+) => Promise<Map<string, string[]>>
+
+/**
+ * Single records that limit or extend what an actor may do beside his grants, such as items for which he has to leave
+ * the room: ids, by the name under which `abilities.ts` asks for them.
+ */
+export type TiesOf = (db: Reader, actor: Actor, day: Day) => Promise<Ties>
+
+export interface Slice {
+  name: string
+  abilities?: DefineAbilities
+  /** The kinds of scope it owns: `{unit: resolver}`. */
+  scopes?: Record<string, ResolveScope>
+  ties?: TiesOf
+  /** Its kinds of record, by their subject in permissions. */
+  records?: Record<string, RecordKind>
+  /** A function, where the listeners need more than the transaction they run in. */
+  listeners?: Listener[] | ((parts: Parts) => Listener[])
+  /** Called before the program begins to serve, with the database ready. */
+  start?(parts: Parts): Promise<void>
+  /** Called when the program closes, before the database does. */
+  stop?(parts: Parts): Promise<void>
+}

@@ -1,0 +1,97 @@
+// Turns CASL's rules into a condition for a list, so that one row and a thousand follow the same rules.
+import type {Expression, SqlBool} from 'kysely'
+import {sql} from 'kysely'
+import {keptFor} from '#lib'
+import type {Ability, Action, Subject} from './ability.ts'
+import {always, type ConditionSource, never, readCondition, toSql} from './conditions.ts'
+
+/**
+ * The rows of `alias` on which the ability allows the action (or allows it for one field). As in CASL, later rules
+ * override earlier ones: starting from nothing, each rule in turn adds its rows or takes them away.
+ */
+export function visible<S extends Subject>(
+  ability: Ability,
+  action: Action<S>,
+  subject: S,
+  alias: string,
+  field?: string,
+): Expression<SqlBool> {
+  const rules = [...ability.rulesFor(action, subject, field)].reverse()
+  let rows = never
+  for (const rule of rules) {
+    if (rule.inverted && rule.fields && field === undefined) continue
+    const condition = rule.conditions ? toSql(readCondition(rule.conditions as ConditionSource), alias) : always
+    if (rule.inverted) rows = rows === never ? never : sql<SqlBool>`(${rows} and not ${condition})`
+    else rows = rows === never || condition === always ? condition : sql<SqlBool>`(${rows} or ${condition})`
+  }
+  return rows
+}
+
+/** The same condition for a list that others make short, so that no index looks up everything the reader may see. */
+export const amongFew = (rows: Expression<SqlBool>): Expression<SqlBool> =>
+  sql<SqlBool>`case when ${rows} then 1 else 0 end = 1`
+
+/**
+ * The same rows as separate branches, so that each can be read in order from an index: `{field, values}` for rules of
+ * the form `{field: value}` or `{field: {$in: [...]}}`. Null when the rules have another form; then only `visible` will
+ * do.
+ */
+export const branches = <S extends Subject>(
+  ability: Ability,
+  action: Action<S>,
+  subject: S,
+  field?: string,
+): Branch[] | null => branchesOf(ability.rulesFor(action, subject, field))
+
+export type Branch = {field: string; values: string[]}
+
+export function branchesOf(rules: ReturnType<Ability['rulesFor']>): Branch[] | null {
+  const found: Branch[] = []
+  for (const rule of rules) {
+    if (rule.inverted || !rule.conditions) return null
+    const condition = readCondition(rule.conditions as ConditionSource)
+    if (condition.kind !== 'compare' || (condition.operator !== 'eq' && condition.operator !== 'in')) return null
+    const values = (Array.isArray(condition.value) ? condition.value : [condition.value]).filter(
+      (value): value is string => typeof value === 'string',
+    )
+    const same = found.find((branch) => branch.field === condition.field)
+    if (same) same.values = [...new Set([...same.values, ...values])]
+    else found.push({field: condition.field, values: [...new Set(values)]})
+  }
+  return found
+}
+
+type Reached = ReadonlyMap<string, ReadonlySet<string>> | 'all'
+
+const keptReach = keptFor<Ability, Reached>(100)
+
+function reachOf(ability: Ability, action: Action, subject: Subject, field?: string): Reached {
+  const rules = ability.rulesFor(action, subject, field)
+  if (rules.length > 0 && rules.every((rule) => !rule.inverted && !rule.conditions)) return 'all'
+  const found = branches(ability, action, subject, field)
+  if (!found) throw new Error(`${subject} cannot be listed by rules of another form`)
+  return new Map(found.map(({field, values}) => [field, new Set(values)]))
+}
+
+/**
+ * Whether the ability allows the action (or allows it for one field) on every row with these values: for a single row, and for lists of one unit
+ * whose SQL is written by hand. @throws Error for rules over other fields, or of a form that `branches` does not know,
+ * because such a list could show the wrong rows
+ */
+export function reaches<S extends Subject>(
+  ability: Ability,
+  action: Action<S>,
+  subject: S,
+  known: Readonly<Record<string, string>>,
+  field?: string,
+): boolean {
+  const reached = keptReach(ability, `${action} ${subject} ${field}`, () => reachOf(ability, action, subject, field))
+  if (reached === 'all') return true
+  let any = false
+  for (const [field, values] of reached) {
+    const value = known[field]
+    if (value === undefined) throw new Error(`${subject} cannot be listed by ${field}`)
+    any ||= values.has(value)
+  }
+  return any
+}

@@ -1,0 +1,56 @@
+// What is wrong with a rule file, in a form that helps its author: where, what, and what to do.
+import {translator} from '#core'
+import type {Message} from '#lib'
+
+/**
+ * `file` is the path under the rules folder; `property` is a path such as `versions[0].requires.all[1].operator`, or ''
+ * for the whole file.
+ */
+export type CatalogueProblem = {file: string; property: string; message: Message}
+
+export type Report = (property: string, key: string, values?: Message['values']) => void
+
+/** Collects the problems of one file. The key is that of a message under `rules.load`. */
+export const reportOn =
+  (file: string, problems: CatalogueProblem[]): Report =>
+  (property, key, values) =>
+    problems.push({file, property, message: {key: `rules.load.${key}`, ...(values ? {values} : {})}})
+
+/** One line per problem. */
+export const problemLines = (problems: readonly CatalogueProblem[], lang: 'th' | 'en'): string[] =>
+  problems.map(({file, property, message}) => {
+    const place = property ? `${file}: ${property}` : file
+    return `${place}: ${translator(lang)(message.key, message.values)}`
+  })
+
+/** Thrown when the rules cannot be used as they are, with every problem of every file. */
+export class CatalogueError extends Error {
+  readonly problems: readonly CatalogueProblem[]
+
+  constructor(problems: readonly CatalogueProblem[]) {
+    super(problemLines(problems, 'en').join('\n'))
+    this.problems = problems
+  }
+}
+
+/** The known name most similar to the one written, if it is close enough to have been meant. */
+export function nearest(written: string, names: readonly string[]): string | null {
+  const ranked = names
+    .map((name) => ({name, distance: distanceOf(written.toLowerCase(), name.toLowerCase())}))
+    .sort((left, right) => left.distance - right.distance)
+  const best = ranked[0]
+  return best && best.distance <= Math.max(1, Math.floor(best.name.length / 3)) ? best.name : null
+}
+
+/** The number of letters to change, add or leave out to turn one word into the other. */
+function distanceOf(left: string, right: string): number {
+  let row = Array.from({length: right.length + 1}, (_, column) => column)
+  for (const [place, letter] of [...left].entries()) {
+    const next = [place + 1]
+    for (const [column, other] of [...right].entries()) {
+      next.push(Math.min(next[column]! + 1, row[column + 1]! + 1, row[column]! + (letter === other ? 0 : 1)))
+    }
+    row = next
+  }
+  return row[right.length]!
+}

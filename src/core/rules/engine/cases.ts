@@ -1,0 +1,54 @@
+// Runs the cases that stand beside each rule: examples of the law, in the words of whoever wrote the rule.
+
+import type {Rule, RuleCase} from '#core/rules'
+import {Refusal} from '#lib'
+import {shippedCalendar} from '#thai'
+import type {Catalogue} from './catalogue.ts'
+import {evaluate} from './evaluate.ts'
+import {isMissed, outcomeName} from './missed.ts'
+
+/**
+ * `actual`: the outcome found instead, or the deadline or next day when only that differs. `problems`: why the case
+ * could not run.
+ */
+export type FailedCase = {
+  rule: string
+  case: string
+  expected: string
+  actual: string | null
+  problems?: Refusal['problems']
+}
+export type CasesResult = {cases: number; failed: FailedCase[]}
+
+/** Runs all cases of all rules, with the shipped holidays and numbers. */
+export async function runCases(catalogue: Catalogue): Promise<CasesResult> {
+  const failed: FailedCase[] = []
+  let cases = 0
+  for (const rule of catalogue.rules.values())
+    for (const one of rule.cases) {
+      cases += 1
+      const failure = await failureOf(catalogue, rule, one)
+      if (failure) failed.push(failure)
+    }
+  return {cases, failed}
+}
+
+async function failureOf(catalogue: Catalogue, rule: Rule, one: RuleCase): Promise<FailedCase | null> {
+  const told = {rule: rule.id, case: one.name}
+  try {
+    const found = await evaluate(catalogue, rule.id, {
+      asOf: one.asOf,
+      facts: one.facts,
+      calendar: shippedCalendar(),
+    })
+    if (found.outcome !== one.expect) return {...told, expected: one.expect, actual: found.outcome}
+    const missed = isMissed(rule, found)
+    if (one.missed !== undefined && one.missed !== missed)
+      return {...told, expected: outcomeName(one.expect, one.missed), actual: outcomeName(found.outcome, missed)}
+    const day = (['dueOn', 'nextOn'] as const).find((name) => one[name] !== undefined && one[name] !== found[name])
+    return day ? {...told, expected: `${day} ${one[day]}`, actual: `${day} ${found[day]}`} : null
+  } catch (error) {
+    if (!(error instanceof Refusal)) throw error
+    return {...told, expected: one.expect, actual: null, problems: error.problems}
+  }
+}

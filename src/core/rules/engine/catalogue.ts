@@ -1,0 +1,91 @@
+// All rules of law, read from their files. If any file is wrong, all are refused.
+import {readdirSync, readFileSync, statSync} from 'node:fs'
+import {join, relative, sep} from 'node:path'
+import {
+  builtInTerms,
+  CatalogueError,
+  type CatalogueProblem,
+  carried,
+  type Report,
+  type Rule,
+  reportOn,
+  type Subject,
+} from '#core/rules'
+import {readRule} from './read-rule.ts'
+
+/** Rules by id, in the order of their ids, and the subjects they judge. */
+export type Catalogue = {rules: ReadonlyMap<string, Rule>; subjects: ReadonlyMap<string, Subject>}
+
+/** A file's path under the rules folder, with `/`, and its text. */
+export type RuleText = {path: string; text: string}
+
+/** Folders with formats of their own: dated tables, editions of standards and the lists of yearly duties. */
+const otherFolders = ['parameters/', 'standards/', 'duties/']
+const casesEnding = '.cases.json'
+
+/**
+ * Reads each `<dir>/<authority>/<rule>.json` with its `<rule>.cases.json`. @throws CatalogueError with every problem
+ */
+export const loadCatalogue = (dir: string, subjects: readonly Subject[]): Catalogue =>
+  readCatalogue(textsIn(dir), subjects)
+
+/** The same from texts already read. */
+export function readCatalogue(texts: readonly RuleText[], subjects: readonly Subject[]): Catalogue {
+  const problems: CatalogueProblem[] = []
+  const files = new Map<string, unknown>()
+  for (const {path, text} of texts) {
+    const json = parsed(text, reportOn(path, problems))
+    if (json !== undefined) files.set(path, json)
+  }
+  const named = new Map(subjects.map((subject) => [subject.name, subject]))
+  checkSubjects(subjects, problems)
+  const paths = texts.map(({path}) => path).sort()
+  const rules = paths.filter((path) => !path.endsWith(casesEnding)).map((path) => ruleAt(path, files, named, problems))
+  for (const path of paths) {
+    if (!path.endsWith(casesEnding) || paths.includes(`${path.slice(0, -casesEnding.length)}.json`)) continue
+    reportOn(path, problems)('', 'casesWithoutRule')
+  }
+  if (problems.length > 0) throw new CatalogueError(problems)
+  const inOrder = rules.toSorted((one, other) => (one!.id < other!.id ? -1 : 1))
+  return {rules: new Map(inOrder.map((rule) => [rule!.id, rule!])), subjects: named}
+}
+
+function ruleAt(
+  path: string,
+  files: ReadonlyMap<string, unknown>,
+  subjects: ReadonlyMap<string, Subject>,
+  problems: CatalogueProblem[],
+): Rule | null {
+  const place = path.slice(0, -'.json'.length)
+  const casesPath = `${place}${casesEnding}`
+  const source = {place, rule: files.get(path), cases: files.get(casesPath)}
+  if (source.rule === undefined) return null
+  return readRule(source, subjects, reportOn(path, problems), reportOn(casesPath, problems))
+}
+
+function textsIn(dir: string): RuleText[] {
+  return readdirSync(dir, {recursive: true, encoding: 'utf8'})
+    .filter((name) => statSync(join(dir, name)).isFile())
+    .map((name) => ({path: relative('.', name).split(sep).join('/'), name}))
+    .filter(({path}) => path.endsWith('.json') && !otherFolders.some((folder) => path.startsWith(folder)))
+    .map(({path, name}) => ({path, text: readFileSync(join(dir, name), 'utf8')}))
+}
+
+function parsed(text: string, report: Report): unknown {
+  try {
+    return JSON.parse(text)
+  } catch (error) {
+    return void report('', 'notJson', {reason: error instanceof Error ? error.message : String(error)})
+  }
+}
+
+/** A fact must not have the name of anything else that a condition can refer to. */
+function checkSubjects(subjects: readonly Subject[], problems: CatalogueProblem[]): void {
+  for (const subject of subjects) {
+    const taken = ['asOf', ...carried, ...Object.keys(builtInTerms)]
+    const names = [...Object.keys(subject.facts), ...Object.keys(subject.terms ?? {})]
+    for (const [place, name] of names.entries())
+      if (taken.includes(name) || names.indexOf(name) !== place)
+        reportOn(`subject ${subject.name}`, problems)(name, 'nameTaken', {name})
+  }
+}

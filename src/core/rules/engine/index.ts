@@ -1,0 +1,18 @@
+export {type CasesResult, runCases} from './cases.ts'
+export {type Catalogue, loadCatalogue} from './catalogue.ts'
+export {closuresOf} from './closures.ts'
+export {evaluateByClosures, ruleOf} from './evaluate.ts'
+export {evaluateMany, type SubjectEvaluation} from './evaluate-many.ts'
+export {fingerprintOf} from './fingerprint.ts'
+export {nothingMissing} from './judge.ts'
+export {isMissed, outcomeName} from './missed.ts'
+export {type OfficeParameter, type Period, periodsOf, type Standing} from './periods.ts'
+export {readFacts} from './read-facts.ts'
+export {
+  evalRule,
+  evalRules,
+  listRules,
+  type MadeEvaluation,
+  type RefusedEvaluation,
+  testRules,
+} from './rules-command.ts'

@@ -1,0 +1,108 @@
+// Reads one dated version of a rule: its parameters, its conditions and its deadlines.
+import {
+  type Argument,
+  builtInTerms,
+  type Condition,
+  factOf,
+  type Parameters,
+  type Report,
+  type RuleFile,
+  type Step,
+  type Subject,
+  type Version,
+} from '#core/rules'
+import {fingerprintOf} from './fingerprint.ts'
+import {readRoot} from './read-condition.ts'
+import {
+  fail,
+  isObject,
+  readParameter,
+  readReference,
+  type Scope,
+  typeOfParameter,
+  unknownName,
+} from './read-reference.ts'
+
+const noCondition = Symbol('no condition')
+
+/** The meaning of a version's conditions, also for a file whose other properties may still be wrong. */
+export type Meaning = Pick<Version, 'onDay' | 'applies' | 'requires' | 'tooLateWhen' | 'dueOn' | 'nextOn' | 'terms'>
+
+/** Null when something was wrong, which is then reported under `property`. */
+export function readMeaning(
+  raw: Record<string, unknown>,
+  property: string,
+  subject: Subject,
+  report: Report,
+): Meaning | null {
+  const terms = {...builtInTerms, ...subject.terms}
+  const scope: Scope = {subject, terms, parameters: parameterTypes(raw.parameters), used: new Set(), report}
+  const onDay = raw.onDay === undefined ? null : readOnDay(raw.onDay, `${property}.onDay`, scope)
+  const applies = optionalRoot(raw.applies, `${property}.applies`, scope)
+  const requires =
+    raw.requires === undefined ? noCondition : (readRoot(raw.requires, `${property}.requires`, scope) ?? noCondition)
+  const tooLateWhen = optionalRoot(raw.tooLateWhen, `${property}.tooLateWhen`, scope)
+  const dueOn = readSteps(raw.dueOn, `${property}.dueOn`, scope)
+  const nextOn = readSteps(raw.nextOn, `${property}.nextOn`, scope)
+  for (const [place, name] of (Array.isArray(raw.alsoUsed) ? raw.alsoUsed : []).entries())
+    readParameter(name, 'number', `${property}.alsoUsed[${place}]`, scope)
+  for (const name of scope.parameters.keys())
+    if (!scope.used.has(name)) report(`${property}.parameters.${name}`, 'unusedParameter', {name})
+  if (onDay === undefined || applies === noCondition || requires === noCondition || tooLateWhen === noCondition)
+    return null
+  if (!dueOn || !nextOn) return null
+  return {onDay, applies, requires, tooLateWhen, dueOn, nextOn, terms}
+}
+
+const parameterTypes = (raw: unknown): Scope['parameters'] =>
+  new Map(isObject(raw) ? Object.entries(raw).map(([name, value]) => [name, typeOfParameter(value)]) : [])
+
+function readOnDay(written: unknown, property: string, scope: Scope): string | undefined {
+  if (typeof written !== 'string') return void scope.report(property, 'nameOfFact')
+  const fact = factOf(scope.subject, written)
+  if (!fact || written === 'asOf')
+    return void unknownName(written, property, 'unknownFact', Object.keys(scope.subject.facts), scope.report)
+  if (fact.type === 'date') return written
+  return void scope.report(property, 'wrongType', {wanted: 'date', given: fact.type})
+}
+
+function optionalRoot(written: unknown, property: string, scope: Scope): Condition | null | typeof noCondition {
+  if (written === undefined) return null
+  return readRoot(written, property, scope) ?? noCondition
+}
+
+/**
+ * Reads a day: in the short form `{than, months}`, as `{fact, params}`, or as a list of these with `when`, of which the
+ * first that holds counts.
+ */
+function readSteps(written: unknown, property: string, scope: Scope): Step[] | null {
+  if (written === undefined) return []
+  if (!Array.isArray(written)) return asList(readStep(written, property, scope))
+  if (written.length === 0) return fail(scope, property, 'emptyList')
+  const steps = written.map((one, index) => readStep(one, `${property}[${index}]`, scope))
+  const early = written.findIndex((one, index) => index < written.length - 1 && isObject(one) && !('when' in one))
+  if (early >= 0) return fail(scope, `${property}[${early}]`, 'stepNeverReached')
+  return steps.every((step) => step !== null) ? (steps as Step[]) : null
+}
+
+const asList = (step: Step | null): Step[] | null => (step ? [step] : null)
+
+function readStep(written: unknown, property: string, scope: Scope): Step | null {
+  if (!isObject(written)) return fail(scope, property, 'notDay')
+  const {when, ...rest} = written
+  const node = 'fact' in rest ? rest : {fact: 'later', params: rest as Record<string, Argument>}
+  const day = readReference(node, property, scope)
+  const condition = when === undefined ? undefined : readRoot(when, `${property}.when`, scope)
+  if (!day || condition === null) return null
+  if (day.type !== 'date') return fail(scope, property, 'wrongType', {wanted: 'date', given: day.type})
+  return condition ? {when: condition, day: day.it} : {day: day.it}
+}
+
+/** The whole version. Closing `to` or adding a note changes neither its meaning nor its fingerprint. */
+export function versionOf(rule: RuleFile, raw: RuleFile['versions'][number], meaning: Meaning): Version {
+  const {to, note, ...meant} = raw
+  const {from, settings} = raw
+  const parameters: Parameters = raw.parameters
+  const fingerprint = fingerprintOf({id: rule.id, subject: rule.subject, ...meant})
+  return {from, to, parameters, settings, note: note ?? null, fingerprint, ...meaning}
+}

@@ -1,0 +1,100 @@
+// The answers of the commands `rules list`, `rules test` and `rules eval`, without arguments, files or exit status.
+
+import type {Certainty, Evaluation, Severity, Words} from '#core/rules'
+import {type Message, Refusal} from '#lib'
+import {type Day, shippedCalendar} from '#thai'
+import {type CasesResult, runCases} from './cases.ts'
+import type {Catalogue} from './catalogue.ts'
+import {evaluate, ruleOf} from './evaluate.ts'
+import {isMissed} from './missed.ts'
+import {isObject} from './read-reference.ts'
+
+/** `status`: 0 done, 1 the check found something wrong, 2 wrong use. */
+export type Answer<T> = {output: T; status: 0 | 1 | 2}
+
+export type RuleListing = {
+  id: string
+  subject: string
+  severity: Severity
+  title: Words
+  certainty: Certainty
+  versions: {
+    from: Day
+    to: Day | null
+    parameters: Evaluation['parameters']
+    settings: readonly string[]
+    fingerprint: string
+  }[]
+}
+
+/** `missed` is there when the outcome is `breached` but no law is broken. */
+export type MadeEvaluation = Evaluation & {missed?: true}
+
+/** An evaluation that could not be made. `rule` is the id as given, null when it was not a text. */
+export type RefusedEvaluation = {rule: string | null; error: string}
+
+/** Translates a message into the language of whoever asks. */
+type Say = (message: Message) => string
+
+export const listRules = (catalogue: Catalogue): RuleListing[] =>
+  [...catalogue.rules.values()].map(({id, subject, severity, title, citation, versions}) => ({
+    id,
+    subject: subject.name,
+    severity,
+    title,
+    certainty: citation.certainty,
+    versions: versions.map(({from, to, parameters, settings, fingerprint}) => ({
+      from,
+      to,
+      parameters,
+      settings,
+      fingerprint,
+    })),
+  }))
+
+export async function testRules(catalogue: Catalogue): Promise<Answer<CasesResult>> {
+  const output = await runCases(catalogue)
+  return {output, status: output.failed.length > 0 ? 1 : 0}
+}
+
+/** Judges one subject by one rule, with the shipped holidays and numbers. */
+export async function evalRule(
+  catalogue: Catalogue,
+  asked: {rule: string; asOf: unknown; facts: unknown},
+  say: Say,
+): Promise<Answer<MadeEvaluation | RefusedEvaluation>> {
+  const output = await answered(catalogue, asked, say)
+  return {output, status: statusOf([output])}
+}
+
+/**
+ * Evaluates a list of `{rule, asOf, facts}` and answers in the same order. A wrong entry is answered with `{rule,
+ * error}`.
+ */
+export async function evalRules(
+  catalogue: Catalogue,
+  list: readonly unknown[],
+  say: Say,
+): Promise<Answer<(MadeEvaluation | RefusedEvaluation)[]>> {
+  const output: (MadeEvaluation | RefusedEvaluation)[] = []
+  for (const element of list) output.push(await answered(catalogue, element, say))
+  return {output, status: statusOf(output)}
+}
+
+async function answered(catalogue: Catalogue, element: unknown, say: Say): Promise<MadeEvaluation | RefusedEvaluation> {
+  if (!isObject(element)) return {rule: null, error: say({key: 'rules.input.notAsking'})}
+  const {rule, asOf, facts} = element
+  if (typeof rule !== 'string') return {rule: null, error: say({key: 'rules.input.noRule'})}
+  try {
+    const evaluation = await evaluate(catalogue, rule, {asOf: asOf as Day, facts, calendar: shippedCalendar()})
+    return isMissed(ruleOf(catalogue, rule), evaluation) ? {...evaluation, missed: true} : evaluation
+  } catch (error) {
+    if (!(error instanceof Refusal)) throw error
+    return {rule, error: error.problems.map(({message}) => say(message)).join(' ')}
+  }
+}
+
+function statusOf(output: readonly (MadeEvaluation | RefusedEvaluation)[]): 0 | 1 | 2 {
+  if (output.some((one) => 'error' in one)) return 2
+  return output.some((one) => 'outcome' in one && one.outcome === 'breached') ? 1 : 0
+}

@@ -1,0 +1,56 @@
+export {CatalogueError, type CatalogueProblem, nearest, type Report, reportOn} from './catalogue-problem.ts'
+export {
+  type Argument,
+  type Condition,
+  factsOf,
+  isParameter,
+  isReference,
+  type Leaf,
+  leavesOf,
+  type Operand,
+  type Reference,
+  type Step,
+} from './condition.ts'
+export {percentRoundedDown} from './decimal.ts'
+export type {Evaluation, Missing, Reason} from './evaluation.ts'
+export type {LawNumbers} from './law-numbers.ts'
+export {
+  authorities,
+  type Certainty,
+  casesSchema,
+  certainties,
+  conditionsOf,
+  isUnsure,
+  type Outcome,
+  outcomes,
+  type Parameters,
+  type Rule,
+  type RuleCase,
+  type RuleFile,
+  ruleSchema,
+  type Sentence,
+  type Severity,
+  severities,
+  stepsOf,
+  type Version,
+} from './rule.ts'
+export type {JudgedRecord, JudgedSubject} from './rule-subject.ts'
+export {fittingSentence, hole, inWords, isSame, sentenceOf} from './sentence.ts'
+export {shapeProblems} from './shape-problems.ts'
+export {
+  type Arguments,
+  carried,
+  type Fact,
+  type Facts,
+  type FactType,
+  factOf,
+  type Known,
+  mayBeNull,
+  type Subject,
+  type Term,
+  type TermParam,
+  type Value,
+  valuesOf,
+  type Words,
+} from './subject.ts'
+export {builtInTerms} from './terms.ts'

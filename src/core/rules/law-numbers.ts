@@ -1,0 +1,20 @@
+import type {Reader} from '#core'
+import type {Day} from '#thai'
+import type {Certainty, Parameters} from './rule.ts'
+/** The numbers of a rule of law; `periods` are in order of time, and `href` is the page that explains them. */
+export type LawNumbers = {
+  periods: readonly {from: Day; parameters: Parameters}[]
+  instrument: string
+  certainty: Certainty
+  href: string
+}
+
+declare module '#core' {
+  interface Slice {
+    /**
+     * A rule's numbers, the office's own where it set some. Compliance offers this to personnel, which lies below it.
+     * @throws Error when there is no such rule
+     */
+    lawNumbers?(parts: {db: Reader; slices: Slice[]}, rule: string): Promise<LawNumbers>
+  }
+}

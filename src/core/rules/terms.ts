@@ -1,0 +1,52 @@
+// Values that conditions can compute: a later day, the day before, a sum. A slice adds its own to its subject.
+import {addDays, addMonths, addWorkingDays, addYears, type Day, firstWorkingDay as rolled} from '#thai'
+import {sumOf} from './decimal.ts'
+import type {Term} from './subject.ts'
+
+/**
+ * The day that lies a given period after another, counted as in s.64 of the Administrative Procedure Act (DY-01): the
+ * first day is not counted, months end on the same day or the month's last, and the result never moves because of a
+ * holiday (DY-02).
+ */
+const later: Term = {
+  gives: 'date',
+  params: {
+    than: {from: 'fact', type: 'date'},
+    days: {from: 'parameter', type: 'int', optional: true},
+    workingDays: {from: 'parameter', type: 'int', optional: true},
+    months: {from: 'parameter', type: 'int', optional: true},
+    years: {from: 'parameter', type: 'int', optional: true},
+  },
+  exactlyOne: ['days', 'workingDays', 'months', 'years'],
+  compute(given, calendar) {
+    const than = given.than as Day
+    if (given.days !== undefined) return addDays(than, given.days as number)
+    if (given.months !== undefined) return addMonths(than, given.months as number)
+    if (given.years !== undefined) return addYears(than, given.years as number)
+    return addWorkingDays(than, given.workingDays as number, calendar) ?? undefined
+  },
+}
+
+/** The sum of several numbers, as exact decimals. */
+const sum: Term = {
+  gives: 'number',
+  params: {of: {from: 'facts', type: 'number'}},
+  compute: (given) => sumOf(given.of as number[]),
+}
+
+/** The eve of a day: the last day of what ends when that day begins. */
+const dayBefore: Term = {
+  gives: 'date',
+  params: {day: {from: 'fact', type: 'date'}},
+  compute: ({day}) => addDays(day as Day, -1),
+}
+
+/** The last day of a person's duty, which moves from a holiday to the next working day (DY-03). */
+const firstWorkingDay: Term = {
+  gives: 'date',
+  params: {from: {from: 'fact', type: 'date'}},
+  words: {th: '{{from}} หรือวันทำการถัดไปหากตรงกับวันหยุด', en: '{{from}}, or the next working day if that is a holiday'},
+  compute: ({from}, calendar) => rolled(from as Day, calendar) ?? undefined,
+}
+
+export const builtInTerms: Readonly<Record<string, Term>> = {later, dayBefore, firstWorkingDay, sum}

@@ -1,0 +1,216 @@
+// The unit of work: one transaction, one trail. Nothing written without a trail record can be committed.
+import {
+  DeleteQueryNode,
+  InsertQueryNode,
+  type Kysely,
+  type KyselyPlugin,
+  type OperationNode,
+  RawNode,
+  type RootOperationNode,
+  TableNode,
+  UpdateQueryNode,
+} from 'kysely'
+import {type Clock, conflict, forbidden, Refusal} from '#lib'
+import type {Database, Writer} from './db/database.ts'
+import {isBusy, isDuplicate} from './db/dialect.ts'
+import {tryAgain} from './db/try-again.ts'
+import {type Ability, type Action, can, type Subject} from './permissions/ability.ts'
+import {type Actor, nameInTrail} from './permissions/actor.ts'
+import type {Happening} from './trail/event.ts'
+import type {EventTable} from './trail/tables.ts'
+import {appendEvents} from './trail/trail.store.ts'
+
+/** Who makes a request, and from where. */
+export type Caller = {
+  actor: Actor
+  ability: Ability
+  address: string | null
+  requestId: string | null
+  /** The one-time id of the submitted form: submitted twice, it takes effect once. */
+  submission?: string | null
+}
+
+export type Work = {
+  db: Writer
+  caller: Caller
+  actor: Actor
+  ability: Ability
+  now: string
+  today: string
+  /** @throws Refusal forbidden, unless the actor's ability allows the action on this row */
+  require<S extends Subject>(action: Action<S>, subject: S, row: object, field?: string): void
+  /** Records what was done; at least one event for every unit of work that writes. */
+  record(...happenings: Happening[]): void
+  /** Writes the events recorded so far, so that work on many thousands of records need not keep them all in memory. */
+  flush(): Promise<void>
+}
+
+/** Runs in the same transaction after events were recorded, for instance to plan a check. */
+export type Listener = Hearing & {listen(work: Work, events: readonly Recorded[]): Promise<void> | void}
+
+/** Whose events somebody hears, by their subjects; for others none of his code runs or is loaded. Left out: all. */
+export type Hearing = {hears?: readonly string[]}
+
+export const heardBy = ({hears}: Hearing, events: readonly Recorded[]): readonly Recorded[] =>
+  hears ? events.filter(({subject}) => hears.includes(subject)) : events
+
+/** The part of an event that says which record it is about. */
+export type Recorded = Pick<EventTable, 'type' | 'subject' | 'subjectId'>
+
+export type WorkParts = {db: Kysely<Database>; clock: Clock; listeners: Listener[]}
+
+/**
+ * Runs `act` in a transaction and commits it with its trail. After a deadlock, or when the database is busy, the whole
+ * is tried again.
+ * @throws Refusal as thrown by `act`, or busy after some seconds; Error when something was written and nothing recorded
+ */
+export const inWork = <T>(parts: WorkParts, caller: Caller, act: (work: Work) => Promise<T>): Promise<T> =>
+  tryAgain(() => parts.db.transaction().execute((db) => attemptWork(parts, caller, db, act))).catch((error) => {
+    throw isBusy(error) ? new Refusal('busy', {key: 'refusal.busy'}) : error
+  })
+
+async function attemptWork<T>(
+  parts: WorkParts,
+  caller: Caller,
+  raw: Writer,
+  act: (work: Work) => Promise<T>,
+): Promise<T> {
+  let happenings: Happening[] = []
+  const events: Recorded[] = []
+  const written = new Set<string>()
+  const db = raw.withPlugin(noticeWrites(written)) as Writer
+  const {actor, ability} = caller
+  const now = parts.clock.now()
+  const origin = {
+    accountId: actor.accountId,
+    actor: nameInTrail(actor),
+    at: parts.clock.inTrail?.() ?? now,
+    address: caller.address,
+    requestId: caller.requestId,
+  }
+  const work: Work = {
+    db,
+    caller,
+    actor,
+    ability,
+    now,
+    today: parts.clock.today(),
+    require(action, subject, row, field) {
+      if (can(ability, action, subject, row, field)) return
+      throw forbidden()
+    },
+    record: (...more) => {
+      happenings.push(...more)
+    },
+    async flush() {
+      const some = happenings
+      happenings = []
+      if (some.length === 0) return
+      await appendEvents(db, origin, some)
+      // only what listeners need: work on many thousands of records must keep little of each
+      for (const {type, subject, subjectId} of some) events.push({type, subject, subjectId})
+    },
+  }
+  if (caller.submission) await claim(db, work, caller.submission)
+  const result = await act(work)
+  if (written.size > 0 && happenings.length + events.length === 0)
+    throw new Error(`written without a trail record: ${[...written].join(', ')}`)
+  await work.flush()
+  await tellListeners(parts.listeners, work, events)
+  if (caller.submission && typeof result === 'string')
+    await db.updateTable('submission').set({location: result}).where('id', '=', caller.submission).execute()
+  return result
+}
+
+const mostRounds = 10
+
+/** What a listener records and flushes is heard in turn. */
+async function tellListeners(listeners: readonly Listener[], work: Work, events: Recorded[]): Promise<void> {
+  for (let round = 0; events.length > 0; round += 1) {
+    if (round === mostRounds) throw new Error(`listeners do not come to rest: ${events[0]?.type}`)
+    const fresh = events.splice(0)
+    for (const listener of listeners) {
+      const heard = heardBy(listener, fresh)
+      if (heard.length > 0) await listener.listen(work, heard)
+    }
+  }
+}
+
+/** Tables that serve the program rather than the office's records: writing to them needs no event. */
+export const housekeeping = new Set([
+  'event',
+  'event_payload',
+  'import_row',
+  // the rows of a ledger; their number, total and hash are in the trail
+  'ledger_row',
+  // how a file was read, and choices not sent yet; the file and the answers are in the trail
+  'sent_table',
+  // chunks of a file; the file's own row is in the trail
+  'file_chunk',
+  // a paper as it went out; the event that sent it is in the trail
+  'issued_paper',
+  'submission',
+  'job',
+  // the outbox; what a mail tells of is in the trail
+  'mail',
+  'mail_piece',
+  // requests; what is taken out of it, and how far it reaches, is in the trail
+  'traffic_line',
+  // what people have been told, and changes of which nobody has been told yet
+  'notice_told',
+  'notice_change',
+  'session',
+  'sign_in_failure',
+  'session_mark',
+  // results that follow from the records and the law; each check is in the trail, once
+  'rule_result',
+  'rule_result_past',
+  'rule_result_of_day',
+  'checked_day',
+  'check_pending',
+  'check_state',
+  // follow from the records
+  'search_entry',
+  'search_trigram',
+])
+
+function noticeWrites(written: Set<string>): KyselyPlugin {
+  return {
+    transformQuery({node}) {
+      const table = writtenTable(node)
+      if (table && !housekeeping.has(table)) written.add(table)
+      return node
+    },
+    transformResult: async ({result}) => result,
+  }
+}
+
+function writtenTable(node: RootOperationNode): string | null {
+  if (InsertQueryNode.is(node)) return node.into ? named(node.into) : 'insert'
+  if (UpdateQueryNode.is(node)) return node.table ? named(node.table) : 'update'
+  if (DeleteQueryNode.is(node)) return named(node.from.froms[0])
+  if (RawNode.is(node)) return /^\s*(select|with)\b/i.test(node.sqlFragments[0] ?? '') ? null : 'raw statement'
+  return null
+}
+
+const named = (node: OperationNode | undefined): string =>
+  node && TableNode.is(node) ? node.table.identifier.name : 'a table'
+
+/** The first request with a submission id acts; a second one is sent to where the first one led. */
+async function claim(db: Writer, work: Work, submission: string): Promise<void> {
+  try {
+    await db
+      .insertInto('submission')
+      .values({id: submission, accountId: work.actor.accountId, at: work.now, location: null})
+      .execute()
+  } catch (error) {
+    if (!isDuplicate(error)) throw error
+    const first = await db
+      .selectFrom('submission')
+      .select(['location', 'accountId'])
+      .where('id', '=', submission)
+      .executeTakeFirst()
+    const mine = first?.accountId === work.actor.accountId
+    throw conflict('refusal.sentTwice', {location: mine ? (first?.location ?? null) : null})
+  }
+}

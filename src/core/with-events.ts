@@ -1,0 +1,247 @@
+// Rows that are written together with an event, which says exactly what was written.
+import type {Kysely} from 'kysely'
+import {conflict, newId, notFound} from '#lib'
+import {insertMany} from './db/cached-insert.ts'
+import type {Database, Reader} from './db/database.ts'
+import {lockRow} from './db/dialect.ts'
+import type {Happening} from './trail/event.ts'
+import type {Work} from './transaction.ts'
+
+export type Table = keyof Database & string
+export type RowOf<T extends Table> = Database[T] & {id: string}
+
+const usual = ['recordedAt', 'recordedByName', 'version'] as const
+type Own = 'id' | (typeof usual)[number]
+type Nullable<R> = {[K in keyof R]: null extends R[K] ? K : never}[keyof R]
+
+/** What a new row needs; a column that may be null can be left out. */
+export type Given<T extends Table> = Omit<Database[T], Own | Nullable<Database[T]>> &
+  Partial<Pick<Database[T], Exclude<Nullable<Database[T]>, Own>>>
+
+export type Telling<T extends Table> = {
+  /** The record in whose history the events stand, by its name in abilities. */
+  subject: string
+  /** The column with that record's id, for rows that belong to another one. */
+  of?: keyof Database[T] & string
+  /** The beginning of the event types: `audit.finding`. */
+  event: string
+  /** Which of the columns that are filled when a row is written this table has, if not all. */
+  own?: readonly (typeof usual)[number][]
+  /** Other names for columns, where a history tells of several kinds of rows, or has always called them so. */
+  as?: {readonly [K in keyof Database[T]]?: string}
+  /** Columns that tell a row from others in the same history, so that each change names them. */
+  known?: readonly (keyof Database[T])[]
+  /** How the trail puts a column that is stored otherwise than people read it: a weight in hundredths of a percent. */
+  say?: {readonly [K in keyof Database[T]]?: (is: NonNullable<Database[T][K]>, row: Database[T]) => unknown}
+  /** Columns that follow from others; `all` where people may read that something happened, but not what was written. */
+  untold?: readonly (keyof Database[T])[] | 'all'
+  /** Columns that hold a list as JSON. */
+  lists?: readonly (keyof Database[T])[]
+  /** Columns that may be many pages long: told by how many characters they have. */
+  long?: readonly (keyof Database[T])[]
+}
+
+/** What an event says beside the columns that were written. */
+export type More = Partial<Omit<Happening, 'type'>>
+
+type Fields = Record<string, unknown>
+type Saying = (is: unknown, row: object) => unknown
+const listIn: Saying = (json) => JSON.parse(String(json))
+const lengthOf: Saying = (text) => String(text).length
+
+/** Any table, for statements over columns that all of them have. */
+export type AnyTable = Kysely<{any: Fields}>
+export const anyTable = (db: Reader) => db as unknown as AnyTable
+
+/** An event has columns of its own for these. */
+const onEvent = ['id', ...usual]
+/** And for the unit of a new row, while a record that moves to another one tells both. */
+const placeOnEvent = ['unitId', 'provinceId']
+
+export function withEvents<T extends Table>(table: T, telling: Telling<T>) {
+  type Row = RowOf<T>
+  const {
+    subject,
+    event,
+    of = 'id',
+    own = usual,
+    as = {},
+    say = {},
+    known = [],
+    untold = [],
+    lists = [],
+    long = [],
+  } = telling
+  const silent = new Set<unknown>([...onEvent, of, ...untold])
+  const isTold = (name: string) => untold !== 'all' && !silent.has(name)
+  const names = as as Record<string, string>
+  const silentAtFirst = new Set<unknown>(placeOnEvent.filter((name) => !(name in names)))
+  const sayings: Record<string, Saying | undefined> = {
+    ...Object.fromEntries(lists.map((name) => [name, listIn])),
+    ...Object.fromEntries(long.map((name) => [name, lengthOf])),
+    ...(say as Record<string, Saying>),
+  }
+  const saidOf = (row: Fields, name: string) => {
+    const is = row[name] ?? null
+    return is === null ? null : (sayings[name]?.(is, row) ?? is)
+  }
+
+  /** These columns of a row, under their names in the trail. */
+  const fieldsOf = (row: Fields, columns: readonly string[]): Fields =>
+    Object.fromEntries(columns.filter(isTold).map((name) => [names[name] ?? name, saidOf(row, name)]))
+  const filled = (row: object) =>
+    fieldsOf(
+      row as Fields,
+      Object.entries(row).flatMap(([name, is]) => (is === null || silentAtFirst.has(name) ? [] : [name])),
+    )
+
+  function changed(row: object, changes: object): Required<Pick<More, 'before' | 'after'>> {
+    const [was, is] = [row as Fields, {...row, ...changes}]
+    const columns = changedIn(was, changes as Fields)
+    const told = fieldsOf(
+      was,
+      (known as readonly string[]).filter((name) => was[name] !== null),
+    )
+    return {before: fieldsOf(was, columns), after: {...told, ...fieldsOf(is, columns)}}
+  }
+
+  function record(work: Work, verb: string, row: Fields, said: More, more: More): void {
+    /** What the action adds stands first: often it is the name of whoever the row is about. */
+    const all = (side: 'before' | 'after') => {
+      const fields = {...more[side], ...said[side], ...more[side]}
+      return Object.keys(fields).length > 0 ? {[side]: fields} : {}
+    }
+    work.record({
+      type: `${event}.${verb}`,
+      subject,
+      subjectId: String(row[of]),
+      unitId: typeof row.unitId === 'string' ? row.unitId : null,
+      ...more,
+      ...all('before'),
+      ...all('after'),
+    })
+  }
+
+  function signed(work: Work): Fields {
+    const all: Fields = {recordedAt: work.now, recordedByName: work.actor.name, version: 1}
+    return Object.fromEntries(own.map((name) => [name, all[name]]))
+  }
+  /** Whatever row `given` was copied from, the new one has an id of its own. */
+  const newRow = (work: Work, given: Given<T>, id = newId()): Fields => ({...given, id, ...signed(work)})
+
+  /** Writes a row whose fields stand in the event of another one: pass what is returned as `said` to that event. */
+  async function insert(work: Work, given: Given<T>, id?: string): Promise<{id: string; said: More}> {
+    const row = newRow(work, given, id)
+    await anyTable(work.db)
+      .insertInto(table as 'any')
+      .values(row)
+      .execute()
+    return {id: String(row.id), said: {after: filled(given)}}
+  }
+
+  /** The same for many rows. @returns their ids */
+  async function insertAll(work: Work, given: readonly Given<T>[]): Promise<string[]> {
+    const rows = given.map((each) => newRow(work, each))
+    const columns = [...new Set(rows.flatMap((row) => Object.keys(row)))]
+    const even = rows.map((row) => Object.fromEntries(columns.map((name) => [name, row[name] ?? null])))
+    await insertMany(work.db, table, even as never)
+    return rows.map(({id}) => String(id))
+  }
+
+  /** Changes a locked row; what changed stands in the event of another one. */
+  async function update(work: Work, row: Row, changes: Partial<Database[T]>): Promise<More> {
+    await anyTable(work.db)
+      .updateTable(table as 'any')
+      .set({...changes, ...('version' in row ? {version: Number(row.version) + 1} : {})})
+      .where('id', '=', row.id)
+      .execute()
+    return changed(row, changes)
+  }
+
+  /** @param own its id, if the row itself has to know it @returns the id of the new row */
+  async function add(work: Work, given: Given<T>, verb = 'added', more: More = {}, own?: string): Promise<string> {
+    const {id, said} = await insert(work, given, own)
+    record(work, verb, {...given, id}, said, more)
+    return id
+  }
+
+  /** Changes a locked row, and says which columns are others now. */
+  async function change(
+    work: Work,
+    row: Row,
+    changes: Partial<Database[T]>,
+    verb = 'changed',
+    more: More = {},
+  ): Promise<void> {
+    record(work, verb, {...row, ...changes}, await update(work, row, changes), more)
+  }
+
+  return {
+    insert,
+    insertAll,
+    update,
+
+    /** What the event of a new row says, for one that a statement of its own has written. */
+    fieldsOf: filled,
+    /** The same for a row that becomes another. */
+    changed,
+
+    /** An event that is about more than one row, or about none. */
+    tell: (work: Work, row: object, verb: string, more: More = {}) => record(work, verb, row as Fields, {}, more),
+
+    /**
+     * Locks a row that the actor was found to be allowed to change. `within`: what it has to belong to.
+     * @throws Refusal not-found; conflict: changed since `version`
+     */
+    async locked(work: Work, id: string, version: number | null, within: Partial<Database[T]> = {}): Promise<Row> {
+      const query = anyTable(work.db)
+        .selectFrom(table as 'any')
+        .selectAll()
+        .where((where) => where.and({...(within as Fields), id}))
+      const row = await lockRow(work.db, query).executeTakeFirst()
+      if (!row) throw notFound()
+      if (version !== null) assertUnchanged(row, version)
+      return row as unknown as Row
+    },
+
+    add,
+
+    /** Many rows, each with its event. @returns their ids */
+    async addAll(work: Work, given: readonly Given<T>[], verb = 'added', more: More = {}): Promise<string[]> {
+      const ids = await insertAll(work, given)
+      for (const [index, each] of given.entries())
+        record(work, verb, {...each, id: ids[index]}, {after: filled(each)}, more)
+      return ids
+    },
+
+    change,
+
+    /** Changes the locked row and signs it anew, or adds it where there is none. @returns its id */
+    async put(work: Work, there: Row | undefined, given: Given<T>, verb: string, more?: More): Promise<string> {
+      if (!there) return add(work, given, verb, more)
+      const {version: _, ...by} = signed(work)
+      await change(work, there, {...given, ...by} as unknown as Partial<Database[T]>, verb, more)
+      return there.id
+    },
+
+    /** Deletes a row that was written by mistake. The trail keeps what stood in it. */
+    async remove(work: Work, row: Row, verb = 'removed', more: More = {}): Promise<void> {
+      await anyTable(work.db)
+        .deleteFrom(table as 'any')
+        .where('id', '=', row.id)
+        .execute()
+      record(work, verb, row, {before: filled(row)}, more)
+    },
+  }
+}
+
+const changedIn = (was: Fields, given: Fields): readonly string[] =>
+  Object.keys(given).filter((name) => was[name] !== given[name])
+
+/** Whether a change would change anything. */
+export const differs = (row: object, given: object): boolean => changedIn(row as Fields, given as Fields).length > 0
+
+/** @throws Refusal conflict, with the row as it is now */
+export function assertUnchanged(row: object, version: number): void {
+  if ((row as Fields).version !== version) throw conflict('refusal.changed', {theirs: row})
+}

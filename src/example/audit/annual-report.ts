@@ -1,0 +1,45 @@
+// The example unit's report for the past year.
+
+import type {Parts} from '#core'
+import {auditUnits} from '#modules/audit'
+import {
+  beginAnnualReport,
+  proposeAnnualReport,
+  writeAnnualReport,
+} from '#modules/audit/annual-report/annual-report.actions.ts'
+import {sign} from '#services/approvals'
+import {addDays, fiscalYearStart} from '#thai'
+import {actingOn} from '../acting.ts'
+import type {Deed} from './engagement-deeds.ts'
+
+/** Does nothing if the days for it are still in the future. */
+export function annualReport(parts: Parts, year: number): Deed[] {
+  const sent = addDays(fiscalYearStart(year + 1), 40)
+  const decided = addDays(sent, 6)
+  if (decided > parts.clock.today()) return []
+  let paper = ''
+  const propose = () =>
+    actingOn(parts, sent)('chief-auditor', async (work, then) => {
+      const [unit] = await auditUnits(work.db)
+      const id = await beginAnnualReport(work, unit?.id ?? '', year)
+      await writeAnnualReport(work, id, {...words, version: 1})
+      paper = await proposeAnnualReport(work, then, id, {route: 'governor', note: null})
+    })
+  const note = () =>
+    actingOn(parts, decided)('governor', (work, then) =>
+      sign(work, then, paper, {outcome: 'note', words: null, returnTo: null, version: 1}),
+    )
+  return [
+    {on: sent, does: propose},
+    {on: decided, does: note},
+  ]
+}
+
+const words = {
+  overview: 'ปฏิบัติงานตามแผนการตรวจสอบเป็นส่วนใหญ่ เลื่อนหนึ่งเรื่องเนื่องจากอุทกภัย และตรวจเพิ่มตามคำสั่งผู้ว่าราชการจังหวัด',
+  significantRisks: 'การบริหารสัญญาก่อสร้าง การจัดซื้อยา และเงินทดรองราชการเป็นความเสี่ยงสำคัญของจังหวัด',
+  fraudRisk: 'พบสัญญาณเตือนด้านการแบ่งซื้อ ได้รายงานและเสนอมาตรการป้องกันแล้ว',
+  complaintSystem: 'ศูนย์ดำรงธรรมจังหวัดรับเรื่องและติดตามผล มีเรื่องค้างเกินกำหนดบางส่วน',
+  financialControl: 'การควบคุมด้านการเงินเพียงพอโดยรวม การเร่งรัดลูกหนี้และการนำส่งเงินต้องปรับปรุง',
+  lawsuits: 'ไม่มีคดีความที่มีผลกระทบต่อฐานะการเงินของจังหวัดอย่างมีสาระสำคัญ',
+}

@@ -1,0 +1,74 @@
+// Tells the story of an engagement as dated actions, each in a transaction of its own, as on the pages.
+import type {Parts, Work} from '#core'
+import {engagements} from '#modules/audit/engagement/engagement.store.ts'
+import {pathOf} from '#modules/audit/engagement/engagement.ts'
+import type {EngagementState, EngagementTable} from '#modules/audit/engagement/tables.ts'
+import {addDays, type Day, fiscalYearStart} from '#thai'
+import {actingOn} from '../acting.ts'
+import {kits} from './engagement-kits.ts'
+import type {Story} from './engagement-story.ts'
+
+export type Deed = {on: Day; does: () => Promise<unknown>}
+export type Act = (work: Work, parts: Parts, self: string) => Promise<unknown>
+
+/** Who answers for an agency: the account of its head and, if there is one, that of its contact. */
+export type Desk = {head: string; contact: string}
+
+/** What the actions of one engagement share: the ids created so far. */
+export type Telling = {
+  story: Story
+  kit: (typeof kits)[keyof typeof kits]
+  /** The number used in all letters of this engagement. */
+  letter: string
+  officials: {chief: string; auditor: string; second: string}
+  desk: Desk
+  ids: {
+    engagement: string
+    agency: string
+    procedures: string[]
+    risks: string[]
+    papers: string[]
+    findings: string[]
+    report: string
+  }
+  /** The date this many days after the first day of fieldwork, but not after today. */
+  at: (days: number) => Day
+  /** The same, but possibly in the future. */
+  later: (days: number) => Day
+  put: (days: number, account: string, act: Act) => void
+  /** Whether the story has reached this state. */
+  reaches: (state: EngagementState) => boolean
+}
+
+export const kindOf = ({ordered}: Story): string => ordered?.kind ?? ''
+
+/** `floor`: the plan exists from this day, so the engagement cannot be opened before. */
+export function telling(
+  parts: Parts,
+  story: Story,
+  deeds: Deed[],
+  known: Pick<Telling, 'officials' | 'desk' | 'letter'> & {floor: Day},
+): Telling {
+  const today = parts.clock.today()
+  const first = addDays(story.of === 'today' ? today : fiscalYearStart(story.year), story.begins)
+  const at = (days: number): Day => {
+    const day = addDays(first, days)
+    const since = known.floor < today ? known.floor : today
+    return day > today ? today : day < since ? since : day
+  }
+  const path = pathOf({kind: kindOf(story)})
+  return {
+    ...known,
+    story,
+    kit: kits[story.kit],
+    ids: {engagement: '', agency: '', procedures: [], risks: [], papers: [], findings: [], report: ''},
+    at,
+    later: (days) => addDays(first, days),
+    put: (days, account, act) => deeds.push({on: at(days), does: () => actingOn(parts, at(days))(account, act)}),
+    reaches: (state) => path.indexOf(story.until) >= path.indexOf(state),
+  }
+}
+
+/** The present engagement, for its version. */
+export const standing = (work: Work, {ids}: Telling): Promise<EngagementTable> =>
+  engagements.locked(work, ids.engagement, null)

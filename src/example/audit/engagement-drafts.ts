@@ -1,0 +1,117 @@
+// The findings of an example engagement: written, reported at once if serious, issued and answered.
+
+import type {Work} from '#core'
+import {confirmResponse, giveResponse} from '#modules/audit/auditee/response.actions.ts'
+import {issueDraft} from '#modules/audit/engagement/step.actions.ts'
+import {addFinding} from '#modules/audit/finding/draft/draft.actions.ts'
+import {findings} from '#modules/audit/finding/finding.store.ts'
+import {responsesOf} from '#modules/audit/finding/follow-up/follow-up.store.ts'
+import {severitiesOn} from '#modules/audit/finding/severity.ts'
+import {reportUrgently} from '#modules/audit/finding/urgent/urgent.actions.ts'
+import {recordMeeting} from '#modules/audit/meeting/audit-meeting.actions.ts'
+import {addDays} from '#thai'
+import {standing, type Telling} from './engagement-deeds.ts'
+import {replied, revised} from './engagement-heard.ts'
+import type {DemoFinding} from './engagement-story.ts'
+import {textFile} from './text-file.ts'
+
+/** How many days after the start of fieldwork the draft report is sent, and how many days later it is answered. */
+export const draftAt = 38
+const answeredAt = 52
+
+export function drafted(told: Telling): void {
+  const {story, ids, put} = told
+  for (const [at, finding] of story.findings.entries()) {
+    const day = told.reaches('draft-report') ? 20 : 9
+    put(day, 'auditor', async (work) => {
+      ids.findings[at] = await written(work, told, finding)
+    })
+    if (finding.severity === 0 && told.reaches('draft-report'))
+      put(day + 2, 'auditor', async (work, parts) => {
+        const version = (await findings.locked(work, ids.findings[at] ?? '', null)).version
+        await reportUrgently(work, parts, ids.findings[at] ?? '', {
+          reportedOn: work.today,
+          letter: `${told.letter} ลับ`,
+          version,
+        })
+      })
+  }
+}
+
+const satang = (baht: number | undefined): number | null => (baht === undefined ? null : baht * 100)
+
+async function written(work: Work, told: Telling, finding: DemoFinding): Promise<string> {
+  const {title, severity, criteria, found, cause, effect, advice, owner, paper, dueIn, damage, toReturn} = finding
+  const {ids} = told
+  const severities = await severitiesOn(work.db, work.today)
+  return addFinding(work, ids.engagement, {
+    title,
+    severity: severities[severity] ?? '',
+    seriousNotedOn: null,
+    agencyId: ids.agency,
+    criteria,
+    conditionFound: found,
+    cause,
+    effect,
+    recommendation: advice,
+    owner,
+    dueOn: told.later(draftAt + dueIn),
+    damage: satang(damage),
+    wronglyPaid: satang(toReturn),
+    toReturn: satang(toReturn),
+    returned: null,
+    papers: ids.papers.slice(paper, paper + 1),
+    version: 0,
+  })
+}
+
+export function issued(told: Telling): void {
+  const {ids, put, story, letter} = told
+  put(draftAt - 2, 'auditor', (work) =>
+    recordMeeting(work, ids.engagement, {
+      kind: 'closing',
+      heldOn: work.today,
+      place: `ห้องประชุม${story.agency}`,
+      attendees: 'หัวหน้าหน่วยรับตรวจและผู้เกี่ยวข้อง\nคณะผู้ตรวจสอบภายในจังหวัด',
+      minutes: 'ชี้แจงข้อตรวจพบและข้อเสนอแนะ หน่วยรับตรวจรับทราบและจะชี้แจงเป็นหนังสือ',
+      version: 0,
+    }),
+  )
+  put(draftAt, 'chief-auditor', async (work, parts) => {
+    const {version} = await standing(work, told)
+    const responseDueOn = addDays(work.today, 22)
+    await issueDraft(work, parts, ids.engagement, {onDay: work.today, letter: `${letter}.1`, responseDueOn, version})
+  })
+  for (const at of story.findings.keys()) {
+    revised(told, at, draftAt + 3)
+    answered(told, at)
+  }
+}
+
+/** The contact prepares the answer and the head confirms it. Without a contact, the head does both in one step. */
+function answered(told: Telling, at: number): void {
+  const {story, ids, put, desk, reaches} = told
+  const finding = story.findings[at]
+  if (!finding?.answer || !desk.head) return
+  const {stance, action, reasons, waits, file} = finding.answer
+  const day = reaches('final-report') ? answeredAt : draftAt + 6
+  const given = {
+    stance,
+    reasons: reasons ?? null,
+    action,
+    owner: action === null ? null : finding.owner,
+  }
+  put(day, desk.contact || desk.head, (work) => {
+    const actionDueOn = action === null ? null : addDays(work.today, Math.max(10, finding.dueIn - 20))
+    const confirm = !desk.contact
+    const files = file ? [textFile(file, reasons ?? '')] : []
+    return giveResponse(work, ids.findings[at] ?? '', {...given, actionDueOn, confirm, version: 0}, files)
+  })
+  if (desk.contact && waits) return
+  if (desk.contact)
+    put(day + 2, desk.head, async (work) => {
+      const version = (await responsesOf(work.db, ids.findings[at] ?? '')).at(-1)?.version ?? 0
+      await confirmResponse(work, ids.findings[at] ?? '', {version})
+    })
+  if (reaches('final-report')) replied(told, at, day + 4)
+}

@@ -1,0 +1,50 @@
+// What the auditors of an example engagement do about answers: they reply, amend and withdraw.
+import type {Work} from '#core'
+import {replyToAnswer} from '#modules/audit/finding/answer/answer.actions.ts'
+import {issueEdition, proposeAmendment, proposeWithdrawal} from '#modules/audit/finding/edition/edition.actions.ts'
+import {type Amendment, wordingOf} from '#modules/audit/finding/edition/edition.ts'
+import {findings} from '#modules/audit/finding/finding.store.ts'
+import {responsesOf} from '#modules/audit/finding/follow-up/follow-up.store.ts'
+import {useAsEvidence} from '#modules/audit/paper/evidence.actions.ts'
+import {sentFiles} from '#modules/audit/paper/evidence-sent.store.ts'
+import {standing, type Telling} from './engagement-deeds.ts'
+import {judgedAgain} from './engagement-matrix.ts'
+
+const usualReply = 'ผู้ตรวจสอบพิจารณาคำชี้แจงแล้ว ยังไม่มีหลักฐานที่ทำให้ข้อเท็จจริงเปลี่ยนไป จึงคงข้อตรวจพบและข้อเสนอแนะไว้'
+
+/** Every objection gets its reply. */
+export function replied({story, ids, put}: Telling, at: number, day: number): void {
+  const {stance, reply = usualReply} = story.findings[at]?.answer ?? {}
+  if (stance === 'agree') return
+  put(day, 'auditor', async (work) => {
+    const id = ids.findings[at] ?? ''
+    const answer = (await responsesOf(work.db, id)).at(-1)
+    await replyToAnswer(work, id, {reply, answer: answer?.id ?? '', version: answer?.version ?? 0})
+  })
+}
+
+/** The auditor proposes an edition, and the head of the unit issues it on the next day. */
+export function revised(told: Telling, at: number, day: number): void {
+  const {story, ids, put, letter} = told
+  const revision = story.findings[at]?.revised
+  if (!revision) return
+  const {reason, found} = revision
+  let edition = ''
+  put(day, 'auditor', async (work) => {
+    const row = await findings.locked(work, ids.findings[at] ?? '', null)
+    const given = {reason, version: row.version}
+    const amendment = {...wordingOf(row), ...given, conditionFound: found, answerDays: 15} as Amendment
+    edition = await (found ? proposeAmendment(work, row.id, amendment) : proposeWithdrawal(work, row.id, given))
+  })
+  put(day + 1, 'chief-auditor', (work, parts) =>
+    issueEdition(work, parts, edition, {letter: `${letter}.1/${at + 1}`, version: 1}),
+  )
+  if (!found) put(day + 1, 'auditor', (work) => judgedAgain(work, told))
+}
+
+/** What the agency has delivered so far becomes evidence of the paper. */
+export async function restOnDelivery(work: Work, told: Telling, paperId: string): Promise<void> {
+  const engagement = await standing(work, told)
+  const [file] = await sentFiles(work.db, engagement, {most: 1})
+  if (file?.engagementId === engagement.id) await useAsEvidence(work, engagement.id, paperId, [file.id])
+}

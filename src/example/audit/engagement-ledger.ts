@@ -1,0 +1,117 @@
+// The register of purchase orders of an example engagement: its file, its tests and a sample.
+import {hash} from 'node:crypto'
+import type {Work} from '#core'
+import {newId} from '#lib'
+import {mediaTypes, writeWorkbook} from '#lib/sheets'
+import {keepResult} from '#modules/audit/analysis/analysis.actions.ts'
+import type {Asked} from '#modules/audit/analysis/analysis.ts'
+import {putInPaper} from '#modules/audit/analysis/in-paper.actions.ts'
+import {outcomesOf} from '#modules/audit/analysis/outcome.ts'
+import {confirmLedger} from '#modules/audit/ledger/ledger.actions.ts'
+import {insertRows, ledgers} from '#modules/audit/ledger/ledger.store.ts'
+import type {LedgerTable} from '#modules/audit/ledger/tables.ts'
+import {tally} from '#modules/audit/ledger/tally.ts'
+import {storeFile} from '#services/files'
+import {addDays, type Day, fiscalYearStart, weekdayOf} from '#thai'
+import {standing, type Telling} from './engagement-deeds.ts'
+
+const vendors = [
+  'บริษัท ริมโขงเภสัช จำกัด',
+  'ห้างหุ้นส่วนจำกัด ภูผาเวชภัณฑ์',
+  'บริษัท ดอนตาลฟาร์มา จำกัด',
+  'บริษัท หอแก้วเมดิคอล จำกัด',
+  'ร้านคำชะอีโอสถ',
+]
+const goods = ['ยาลดความดันโลหิต', 'ยาปฏิชีวนะ', 'น้ำเกลือ', 'ถุงมือตรวจโรค', 'ชุดตรวจน้ำตาลในเลือด', 'ยาเบาหวาน', 'วัสดุทำแผล']
+
+type Order = {number: string; day: Day; party: string; description: string; amount: number}
+
+/** 180 orders of a fiscal year, with a split purchase, a double, a Sunday and two numbers missing. */
+function ordersOf(year: number): Order[] {
+  const days = Array.from({length: 365}, (_, step) => addDays(fiscalYearStart(year), step))
+  const weekdays = days.filter((day) => weekdayOf(day) % 6 > 0)
+  const orders = Array.from({length: 180}, (_, at) => ({
+    number: `บส.${at + (at < 70 ? 1 : 3)}/${year}`,
+    day: weekdays[Math.floor((at * weekdays.length) / 180)] ?? '',
+    party: vendors[at % vendors.length] ?? '',
+    description: goods[at % goods.length] ?? '',
+    amount: Math.round(10 ** (3.3 + ((at * 0.618_034) % 1) * 1.9)) * 100,
+  }))
+  const like = (from: number, at: number, changes: Partial<Order> = {}) =>
+    Object.assign(orders[at] ?? {}, {...orders[from], number: orders[at]?.number, ...changes})
+  for (const [step, amount] of [248_000_00, 196_500_00, 231_200_00].entries())
+    like(41, 41 + step, {amount, day: orders[41 + step]?.day ?? ''})
+  like(112, 113)
+  like(150, 150, {amount: 498_500_00})
+  like(95, 95, {day: addDays(orders[95]?.day ?? '', -weekdayOf(orders[95]?.day ?? ''))})
+  return orders
+}
+
+async function ledgerOf(work: Work, told: Telling): Promise<LedgerTable> {
+  const year = told.story.year - 1
+  const {id: engagementId, unitId} = await standing(work, told)
+  const [id, orders] = [newId(), ordersOf(year)]
+  const [title, fileName] = [`ใบสั่งซื้อยา ปีงบประมาณ ${year}`, 'ทะเบียนใบสั่งซื้อยา.xlsx']
+  const bytes = await writeWorkbook({
+    sheet: 'ทะเบียน',
+    headings: ['เลขที่ใบสั่งซื้อ', 'วันที่', 'ผู้ขาย', 'รายการ', 'จำนวนเงิน'],
+    rows: orders.map(({number, day, party, description, amount}) => [
+      number,
+      {date: day},
+      party,
+      description,
+      amount / 100,
+    ]),
+  })
+  const tallied = tally(id, {fields: ['number', 'day', 'party', 'description', 'amount'], turned: []})
+  const none = {
+    dueOn: null,
+    reference: null,
+    account: null,
+    office: null,
+    opening: null,
+    debit: null,
+    credit: null,
+    unread: null,
+  }
+  const rows = orders.map((order, at) =>
+    tallied.add({place: at + 2, ...order, partyNo: vendors.indexOf(order.party) + 1, ...none}),
+  )
+  const read = {...tallied.figures(), fileHash: hash('sha256', bytes), sheets: '["ทะเบียน"]', state: 'read'} as const
+  const {said} = await ledgers.insert(work, {engagementId, unitId, kind: 'contracts', title, fileName, ...read}, id)
+  ledgers.tell(work, {id, unitId}, 'read', said)
+  await storeFile(work, {
+    id,
+    name: fileName,
+    bytes,
+    mediaType: mediaTypes.xlsx,
+    subject: 'Ledger',
+    subjectId: id,
+    unitId,
+  })
+  await insertRows(work.db, rows)
+  const control = {controlTotal: read.total, controlCount: rows.length, controlSource: 'รายงานการจัดซื้อยาประจำปี'}
+  await confirmLedger(work, await ledgers.locked(work, id, null), {...control, differenceReason: null, version: 1})
+  return ledgers.locked(work, id, null)
+}
+
+const limit = 500_000_00
+const asked: Asked[] = [
+  {kind: 'splitting', parameters: {limit, least: 150_000_00, days: 7}},
+  {kind: 'underLimit', parameters: {limit, percent: 5}},
+  {kind: 'doubles', parameters: {}},
+  {kind: 'gaps', parameters: {longest: 100}},
+  {kind: 'weekends', parameters: {}},
+  {kind: 'strata', parameters: {size: 20, seed: '2468013579', bounds: [10_000_00, 100_000_00]}},
+]
+
+/** The split purchase goes into the first paper, before that is signed. */
+export function testedOrders(told: Telling): void {
+  told.put(3, 'auditor', async (work) => {
+    const ledger = await ledgerOf(work, told)
+    const ids: string[] = []
+    for (const [at, outcome] of (await outcomesOf(work.db, ledger, asked)).entries())
+      ids.push(await keepResult(work, ledger, asked[at] as Asked, outcome))
+    await putInPaper(work, ledger, ids.slice(0, 1), told.ids.papers[0] ?? null)
+  })
+}

@@ -1,0 +1,75 @@
+// The report of an example engagement, the governor's orders, and the follow-up to its end.
+
+import {changeObjective, concludeEngagement, giveAdvice} from '#modules/audit/engagement/engagement.actions.ts'
+import {objectivesOf} from '#modules/audit/engagement/engagement.store.ts'
+import {cancelEngagement, closeEngagement, startFieldwork} from '#modules/audit/engagement/step.actions.ts'
+import {distribute} from '#modules/audit/report/distribution.actions.ts'
+import {proposeReport, putOrder, writeReport} from '#modules/audit/report/report.actions.ts'
+import {sign} from '#services/approvals'
+import {addDays} from '#thai'
+import {kindOf, standing, type Telling} from './engagement-deeds.ts'
+
+const proposedAt = 68
+
+/** Consulting has advice instead of findings. */
+export function advised(told: Telling): void {
+  const {ids, put} = told
+  put(0, 'chief-auditor', async (work) => {
+    const {version} = await standing(work, told)
+    await startFieldwork(work, ids.engagement, {onDay: work.today, version})
+  })
+  put(30, 'auditor', async (work) => {
+    const {version} = await standing(work, told)
+    const answer = told.story.conclusion ?? ''
+    await giveAdvice(work, ids.engagement, {answer, version})
+  })
+}
+
+export function reported(told: Telling): void {
+  const {story, ids, put} = told
+  const consulting = kindOf(story) === 'consulting'
+  put(proposedAt - 4, 'auditor', async (work) => {
+    if (!consulting) {
+      for (const {id, version} of await objectivesOf(work.db, ids.engagement))
+        await changeObjective(work, ids.engagement, id, {conclusion: story.conclusion ?? '', version})
+      const {version} = await standing(work, told)
+      await concludeEngagement(work, ids.engagement, {conclusion: story.conclusion ?? '', version})
+    }
+    await writeReport(work, ids.engagement, {summary: story.conclusion ?? '', rating: story.rating ?? null, version: 0})
+    if (story.order)
+      await putOrder(
+        work,
+        ids.engagement,
+        {agencyId: ids.agency, what: story.order, byWhen: addDays(work.today, 60)},
+        null,
+      )
+  })
+  put(proposedAt, 'chief-auditor', async (work, parts) => {
+    ids.report = await proposeReport(work, parts, ids.engagement, {route: 'governor', note: null})
+  })
+  if (!consulting && !told.reaches('follow-up')) return
+  put(proposedAt + 5, 'governor', (work, parts) =>
+    sign(work, parts, ids.report, {outcome: story.order ? 'order' : 'note', words: null, returnTo: null, version: 1}),
+  )
+  put(proposedAt + 9, 'auditor', (work) =>
+    distribute(work, ids.engagement, 'report', {
+      recipients: ['ผู้ว่าราชการจังหวัดมุกดาหาร', story.agency],
+      others: null,
+      letter: `${told.letter}.2`,
+      sentOn: work.today,
+      way: 'letter',
+    }),
+  )
+}
+
+export const closed = (told: Telling): void =>
+  told.put(told.story.closesOn ?? 180, 'chief-auditor', async (work) => {
+    const {version} = await standing(work, told)
+    await closeEngagement(work, told.ids.engagement, {onDay: work.today, version})
+  })
+
+export const cancelled = (told: Telling, reason: string): void =>
+  told.put(-10, 'chief-auditor', async (work) => {
+    const {version} = await standing(work, told)
+    await cancelEngagement(work, told.ids.engagement, {reason, version})
+  })

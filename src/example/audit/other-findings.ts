@@ -1,0 +1,88 @@
+// Findings of other bodies in the example province, and the unit's library of procedures.
+import type {Parts} from '#core'
+import {auditUnits} from '#modules/audit'
+import {agencies} from '#modules/audit/agencies.ts'
+import {recordReply, registerFinding} from '#modules/audit/finding/others/others.actions.ts'
+import {subjectsSince} from '#modules/audit/finding/others/others.store.ts'
+import {severitiesOn} from '#modules/audit/finding/severity.ts'
+import {addTemplate} from '#modules/audit/programme/procedure-template.actions.ts'
+import {addDays} from '#thai'
+import {actingOn} from '../acting.ts'
+import {kits} from './engagement-kits.ts'
+import {textFile} from './text-file.ts'
+
+const found = [
+  {
+    agency: 'สำนักงานทรัพยากรธรรมชาติและสิ่งแวดล้อมจังหวัดมุกดาหาร',
+    source: 'state-audit-office' as const,
+    sourceLetter: 'ตผ 0056 มห/88',
+    subject: 'โครงการจัดการขยะต้นทาง',
+    replied: 'มห 0017.6/655',
+    ago: 170,
+    dueIn: 120,
+    severity: 1,
+    title: 'ครุภัณฑ์ในโครงการจัดการขยะต้นทางไม่ได้ใช้ประโยชน์',
+    conditionFound: 'เครื่องย่อยขยะอินทรีย์ 4 เครื่อง มูลค่า 1,160,000 บาท ไม่ได้ใช้งานตั้งแต่ตรวจรับ',
+    recommendation: 'ให้จัดทำแผนการใช้งานหรือโอนให้หน่วยงานที่มีความพร้อม',
+    damage: 1_160_000_00,
+  },
+  {
+    agency: 'สำนักงานคลังจังหวัดมุกดาหาร',
+    source: 'comptroller-general' as const,
+    sourceLetter: 'กค 0409.2/5120',
+    subject: null,
+    replied: null,
+    ago: 40,
+    dueIn: 70,
+    severity: 2,
+    title: 'บัญชีพักรอการตรวจสอบคงค้าง',
+    conditionFound: 'บัญชีพักมียอดคงค้างเกินหนึ่งปี 3 รายการ',
+    recommendation: 'ให้ตรวจสอบและปรับปรุงบัญชีภายในไตรมาส',
+    damage: null,
+  },
+]
+
+export async function otherFindings(parts: Parts): Promise<void> {
+  const today = parts.clock.today()
+  await actingOn(parts, today)('chief-auditor', async (work) => {
+    const [unit] = await auditUnits(work.db)
+    const known = new Map((await agencies(work.db, work.ability)).map(({id, name}) => [name, id]))
+    const severities = await severitiesOn(work.db, today)
+    const subjects = await subjectsSince(work.db, work.ability, 0)
+    for (const {agency, subject, replied, ago, dueIn, severity, ...said} of found) {
+      const scan = textFile('หนังสือแจ้งผลการตรวจสอบ.txt', `${said.sourceLetter}\n${said.conditionFound}`)
+      const id = await registerFinding(
+        work,
+        unit?.id ?? '',
+        {
+          auditableId: subjects.find(({name}) => name === subject)?.id ?? null,
+          receivedOn: addDays(today, 3 - ago),
+          replyDueOn: addDays(today, (replied ? 60 : 35) - ago),
+          ...said,
+          agencyId: known.get(agency) ?? '',
+          issuedOn: addDays(today, -ago),
+          dueOn: addDays(today, dueIn - ago),
+          severity: severities[severity] ?? '',
+          criteria: null,
+          cause: null,
+          effect: null,
+          owner: null,
+          toReturn: null,
+        },
+        [scan],
+      )
+      if (replied === null) continue
+      const sent = {letter: replied, sentOn: addDays(today, 55 - ago), nextDueOn: addDays(today, 10)}
+      await recordReply(work, id, {...sent, words: 'แจ้งว่าได้แต่งตั้งคณะกรรมการสอบข้อเท็จจริงแล้ว', also: [], version: 1}, [])
+    }
+  })
+}
+
+/** @param day when the unit started its library */
+export const library = (parts: Parts, day: string): Promise<void> =>
+  actingOn(parts, day)('auditor', async (work) => {
+    const [unit] = await auditUnits(work.db)
+    for (const {procedures} of Object.values(kits))
+      for (const {subject, purpose, what, sample} of procedures)
+        await addTemplate(work, unit?.id ?? '', {subject, purpose, what, population: null, sample})
+  })

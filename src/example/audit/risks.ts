@@ -1,0 +1,43 @@
+// The risk assessments of the example province.
+import type {Parts, Work} from '#core'
+import {auditUnits} from '#modules/audit'
+import {concludeAssessment, giveOpinion} from '#modules/audit/risk/risk-assessment.actions.ts'
+import {carryScores} from '#modules/audit/risk/risk-carry.actions.ts'
+import {auditablesOfYear} from '#modules/audit/universe/auditable.store.ts'
+import {addDays, type Day, fiscalYearOf} from '#thai'
+import {actingOn} from '../acting.ts'
+import {factorOrder, things} from './things.ts'
+
+export const unitOf = async (work: Work): Promise<string> => (await auditUnits(work.db))[0]?.id ?? ''
+
+/** In the latest year it keeps its score. */
+const unchanged = things.find(({kind}) => kind === 'assets')
+
+/** Two auditors score each item. Risks become lower over the years as items are audited. */
+export async function assess(parts: Parts, year: number, day: Day): Promise<void> {
+  const act = actingOn(parts, day)
+  const years = fiscalYearOf(parts.clock.today()) - year
+  for (const account of ['chief-auditor', 'auditor'] as const)
+    await act(account, async (work) => {
+      for (const row of await auditablesOfYear(work.db, await unitOf(work), year)) {
+        const thing = things.find(({name}) => name === row.name)
+        if (!thing || (years === 0 && thing === unchanged)) continue
+        const scores = thing.scores[account].map((score, at) =>
+          years > 0 && at === 1 && score < 3 ? score + 1 : score,
+        )
+        const byFactor = Object.fromEntries(factorOrder.map((key, at) => [key, scores[at] ?? 1]))
+        const given = byFactor as Record<(typeof factorOrder)[number], number>
+        await giveOpinion(work, row.id, {...given, reason: thing.reason, evidence: null})
+      }
+    })
+  const concluded = addDays(day, 7)
+  await actingOn(parts, concluded)('chief-auditor', async (work) => {
+    const unitId = await unitOf(work)
+    const left = (await auditablesOfYear(work.db, unitId, year)).filter(({risk}) => risk === null).map(({id}) => id)
+    if (left.length > 0) await carryScores(work, unitId, {year, things: left, reason: 'ผู้รับผิดชอบและวิธีทำงานไม่เปลี่ยน'})
+    await concludeAssessment(work, unitId, {
+      year,
+      summary: 'เรื่องที่มีความเสี่ยงสูงเป็นโครงการวงเงินสูง การจัดซื้อเวชภัณฑ์ และเงินทดรองราชการ',
+    })
+  })
+}

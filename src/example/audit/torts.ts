@@ -1,0 +1,49 @@
+// The cases of tort liability in the example province.
+import type {Parts} from '#core'
+import {findings} from '#modules/audit/finding/finding.store.ts'
+import type {StepKind} from '#modules/audit/tort/tables.ts'
+import {recordStep} from '#modules/audit/tort/tort.actions.ts'
+import {caseOf, type Tort, tortsOf} from '#modules/audit/tort/tort.store.ts'
+import {addDays, formatBaht, formatDay} from '#thai'
+import {actingOn} from '../acting.ts'
+import {textFile} from './text-file.ts'
+
+/** A step: its kind, how many days after the finding's issue, and what its form says. */
+type Told = [kind: StepKind, after: number, form: Record<string, string>]
+
+function storyOf({amount}: Tort, day: (after: number) => string): Told[] {
+  const liable = {amount: formatBaht(amount / 2), persons: 'ประธานและกรรมการตรวจรับพัสดุ รวม 3 คน คนละส่วนเท่ากัน'}
+  return [
+    ['reported', 6, {letter: 'มห 0017.6/701', amount: formatBaht(amount), occurredOn: day(-210)}],
+    ['committee', 18, {letter: 'คำสั่งจังหวัดมุกดาหาร ที่ 2114'}],
+    ['inquiry', 70, {letter: 'มห 0017.3/2260'}],
+    ['ruling', 82, {letter: 'มห 0017.3/2391', outcome: 'liable', ...liable}],
+    ['sent', 88, {letter: 'มห 0017.3/2455'}],
+    ['opinion', 200, {letter: 'กค 0410.2/8812', outcome: 'liable', ...liable}],
+    ['order', 210, {letter: 'คำสั่งจังหวัดมุกดาหาร ที่ 3307', ...liable}],
+    ['payment', 235, {letter: 'ใบเสร็จรับเงิน เล่มที่ 12 เลขที่ 31', amount: formatBaht(amount / 4), nextDueOn: day(420)}],
+    ['payment', 415, {letter: 'ใบเสร็จรับเงิน เล่มที่ 14 เลขที่ 8', amount: formatBaht(amount / 4)}],
+    ['closed', 420, {words: 'ชดใช้ครบตามคำสั่งแล้ว'}],
+  ]
+}
+
+/** Large damage takes every step that its age allows. Small damage was made good, or has only just been found. */
+export async function torts(parts: Parts): Promise<void> {
+  const today = parts.clock.today()
+  await actingOn(parts, today)('chief-auditor', async (work) => {
+    for (const tort of await tortsOf(work.db, work.ability, 'open', today)) {
+      const finding = await findings.one(work.db, work.ability, tort.id)
+      const issuedOn = finding?.issuedOn ?? today
+      const day = (after: number) => formatDay(addDays(issuedOn, after), 'th', 'numeric')
+      const madeGood: Told[] = [
+        ['closed', 60, {words: 'เรียกคืนจากคู่สัญญาหรือผู้รับเงินได้ หัวหน้าหน่วยงานเห็นว่าไม่ได้เกิดจากการกระทำของเจ้าหน้าที่'}],
+      ]
+      for (const [kind, after, form] of tort.amount >= 500_000_00 ? storyOf(tort, day) : madeGood) {
+        if (addDays(issuedOn, after) > today) break
+        const version = String((await caseOf(work.db, work.ability, tort.id))?.version ?? 0)
+        const files = kind === 'committee' ? [textFile('คำสั่งแต่งตั้งคณะกรรมการ.txt', form.letter ?? '')] : []
+        await recordStep(work, tort.id, kind, {...form, onDay: day(after), version}, {uploads: files, keys: parts.keys})
+      }
+    }
+  })
+}

@@ -1,0 +1,225 @@
+// Meetings of the example province: some held, with a recusal, a tie and a dissent, one called and one in preparation.
+
+import {type Caller, inWork, type Parts, type Work} from '#core'
+import {clockAt} from '#lib'
+import {addItem} from '#modules/committee/agenda/agenda-item.actions.ts'
+import type {ItemInput} from '#modules/committee/agenda/agenda-item.ts'
+import {planMeeting} from '#modules/committee/meeting/meeting.actions.ts'
+import {committeesFor} from '#modules/committee/meeting/meeting.store.ts'
+import {replyToNotice, sendNotice} from '#modules/committee/meeting/notice.actions.ts'
+import {type Seat, seatsOn} from '#modules/committee/meeting/seat.store.ts'
+import {placeOffer} from '#modules/committee/offer/offer.actions.ts'
+import {addTask, recordDissent, resolve} from '#modules/committee/resolution/resolution.actions.ts'
+import type {VoteInput} from '#modules/committee/resolution/resolution.ts'
+import {closeItem, noteDiscussion, openItem} from '#modules/committee/room/item-in-room.actions.ts'
+import {arrive, endMeeting, openMeeting} from '#modules/committee/room/room.actions.ts'
+import {actorNamed} from '#services/accounts'
+import {addDays, type Day} from '#thai'
+
+export type House = {parts: Parts; caller: Caller; committeeId: string}
+type Matter = Partial<ItemInput> & {title: string; offer?: {id: string; version: number}}
+type Dealt = Matter & {discussion?: string; vote?: Partial<VoteInput>; dissent?: string; task?: string}
+
+const planned = (committeeId: string, heldOn: Day) => ({
+  committeeId,
+  heldOn,
+  recallOf: null,
+  number: null,
+  startsAt: '09:30',
+  place: 'ห้องประชุมแก้วมุกดา ศาลากลางจังหวัดมุกดาหาร',
+  electronic: false,
+  controls: [],
+  version: 0,
+})
+
+const item = ({part, kind, title, background, proposal, secrecy, parties}: Matter): ItemInput => ({
+  part: part ?? '4',
+  kind: kind ?? null,
+  title,
+  background: background ?? null,
+  proposal: proposal ?? null,
+  secrecy: secrecy ?? 'open',
+  parties: parties ?? null,
+  version: 0,
+})
+
+/** Acts as if on another day, so that past meetings are written by the same actions as today's. */
+async function onDay<T>({parts, caller}: House, day: Day, hour: string, act: (work: Work) => Promise<T>): Promise<T> {
+  return inWork({...parts, clock: clockAt(day, `${day}T${hour}:00.000Z`)}, caller, act)
+}
+
+export async function meetingsDemo(parts: Parts): Promise<void> {
+  const actor = await actorNamed(parts, 'secretary')
+  const caller = {actor, ability: await parts.abilityOf(actor), address: null, requestId: null}
+  const committees = await committeesFor(parts.db, caller.ability, 'keep')
+  const house = (kind: string): House => {
+    const committeeId = committees.find((committee) => committee.kind === kind)?.id
+    if (!committeeId) throw new Error(`the example has no committee of the kind ${kind}`)
+    return {parts, caller, committeeId}
+  }
+  const today = parts.clock.today()
+  await subCommission(house('ocsc-subcommittee'), today)
+  await goodGovernance(house('good-governance'), today)
+  await screening(house('screening'), today)
+}
+
+/** Plans a meeting and calls its members in time. @returns the meeting and its voting members */
+async function called(house: House, heldOn: Day, matters: readonly Matter[], letter: string) {
+  const notice = addDays(heldOn, -10)
+  const id = await onDay(house, notice, '02:00', async (work) => {
+    const made = await planMeeting(work, planned(house.committeeId, heldOn))
+    for (const matter of matters)
+      await (matter.offer
+        ? placeOffer(work, matter.offer.id, {meetingId: made, part: '4', version: matter.offer.version})
+        : addItem(work, made, item(matter)))
+    return made
+  })
+  const given = {sentOn: notice, letter, announcedBefore: false, urgentReason: null, recallStated: false, version: 1}
+  await onDay(house, notice, '02:30', (work) => sendNotice(work, house.parts, id, given))
+  return {id, seats: (await seatsOn(house.parts.db, house.committeeId, heldOn)).filter(({counts}) => counts)}
+}
+
+export async function held(
+  house: House,
+  heldOn: Day,
+  matters: readonly Dealt[],
+  letter: string,
+  away = 1,
+): Promise<void> {
+  const {id, seats} = await called(house, heldOn, matters, letter)
+  const there = seats.slice(0, seats.length - away)
+  for (const seat of seats.slice(there.length))
+    await onDay(house, addDays(heldOn, -3), '03:00', (work) =>
+      replyToNotice(work, id, seat.id, {answer: 'cannot', reason: 'ติดราชการที่กรุงเทพมหานคร', substitute: null}),
+    )
+  for (const seat of there) await onDay(house, heldOn, '02:25', (work) => arrive(work, id, seat.id, null))
+  await onDay(house, heldOn, '02:30', (work) => openMeeting(work, id))
+  const items = await house.parts.db
+    .selectFrom('agendaItem')
+    .select(['id', 'title', 'part'])
+    .where('meetingId', '=', id)
+    .orderBy('part')
+    .orderBy('place')
+    .execute()
+  for (const [at, {id: itemId, title}] of items.entries()) {
+    const matter = matters.find((each) => each.title === title)
+    const hour = `0${3 + Math.floor(at / 4)}:${String((at % 4) * 15).padStart(2, '0')}`
+    await onDay(house, heldOn, hour, (work) => openItem(work, id, itemId))
+    await onDay(house, heldOn, hour, (work) => deal(work, {id, itemId, there}, matter))
+  }
+  await onDay(house, heldOn, '05:00', (work) => endMeeting(work, id))
+}
+
+type Place = {id: string; itemId: string; there: readonly Seat[]}
+
+async function deal(work: Work, {id, itemId, there}: Place, matter: Dealt | undefined): Promise<void> {
+  if (matter?.discussion) await noteDiscussion(work, id, itemId, {discussion: matter.discussion, version: 2})
+  if (!matter?.vote) return closeItem(work, id, itemId, 'noted')
+  const vote = {
+    way: 'assent',
+    for: null,
+    against: null,
+    casting: null,
+    text: matter.proposal ?? '',
+    penalty: null,
+    version: 0,
+  } as const
+  await resolve(work, id, itemId, {...vote, ...matter.vote})
+  const dissenter = there.at(-1)
+  if (matter.dissent && dissenter)
+    await recordDissent(work, id, itemId, {memberId: dissenter.id, reason: matter.dissent})
+  if (matter.task)
+    await addTask(work, id, itemId, {what: matter.task, who: 'สำนักงานจังหวัดมุกดาหาร', dueOn: addDays(work.today, 30)})
+}
+
+async function subCommission(house: House, today: Day): Promise<void> {
+  const seats = (await seatsOn(house.parts.db, house.committeeId, addDays(today, -60))).filter(({counts}) => counts)
+  const concerned = seats.find(({capacity, officialId}) => capacity === 'elected' && officialId !== null)
+  await held(
+    house,
+    addDays(today, -93),
+    [
+      {
+        title: 'แนวทางการพัฒนาข้าราชการในจังหวัด ปีงบประมาณ 2570',
+        kind: 'guideline',
+        background: 'กลุ่มงานบริหารทรัพยากรบุคคลสำรวจความต้องการพัฒนาของส่วนราชการ 32 แห่งแล้ว',
+        proposal: 'เห็นชอบแนวทางการพัฒนาข้าราชการในจังหวัดตามที่เสนอ',
+        vote: {},
+        task: 'แจ้งส่วนราชการในจังหวัดถือปฏิบัติ',
+      },
+    ],
+    'มห 0017/ว 3120',
+  )
+  await held(
+    house,
+    addDays(today, -37),
+    [
+      {
+        title: 'การมอบหมายให้ข้าราชการไปช่วยราชการระหว่างอำเภอ',
+        kind: 'delegated',
+        proposal: 'เห็นชอบให้ข้าราชการไปช่วยราชการตามบัญชีที่เสนอ',
+        parties: concerned?.name ?? null,
+        secrecy: 'secret',
+        discussion: 'กรรมการที่เรื่องเกี่ยวข้องออกจากห้องก่อนเริ่มพิจารณา',
+        vote: {},
+      },
+      {
+        title: 'หลักเกณฑ์การคัดเลือกข้าราชการพลเรือนดีเด่นของจังหวัด',
+        kind: 'guideline',
+        proposal: 'ใช้หลักเกณฑ์เดิมอีกหนึ่งปี',
+        discussion: 'กรรมการฝ่ายหนึ่งเห็นว่าควรใช้เกณฑ์เดิมเพื่อให้เปรียบเทียบกันได้ อีกฝ่ายเห็นว่าควรเพิ่มน้ำหนักงานบริการประชาชน',
+        vote: {way: 'show', for: 3, against: 3, casting: 'for'},
+        dissent: 'เกณฑ์เดิมให้น้ำหนักงานบริการประชาชนน้อยเกินไป',
+      },
+    ],
+    'มห 0017/ว 3402',
+  )
+  const next = await called(
+    house,
+    addDays(today, 10),
+    [
+      {
+        title: 'กรอบการประเมินผลการปฏิบัติราชการ รอบที่ 1',
+        kind: 'guideline',
+        background: 'รอบการประเมินสิ้นสุดวันที่ 31 มีนาคม',
+        proposal: 'เห็นชอบกรอบการประเมินตามที่เสนอ',
+      },
+    ],
+    'มห 0017/ว 88',
+  )
+  const [chair] = next.seats
+  if (chair)
+    await inWork(house.parts, house.caller, (work) =>
+      replyToNotice(work, next.id, chair.id, {answer: 'attends', reason: null, substitute: null}),
+    )
+}
+
+async function goodGovernance(house: House, today: Day): Promise<void> {
+  const oversight = {
+    title: 'แผนการสอดส่องโครงการของจังหวัด ปีงบประมาณ 2570',
+    kind: 'oversight',
+    proposal: 'สอดส่องโครงการ 5 โครงการตามบัญชีที่เสนอ และรายงานต่อที่ประชุมทุกไตรมาส',
+    vote: {},
+  } as const
+  await held(house, addDays(today, -72), [oversight], 'มห 0017/ว 3205', 2)
+  const advice = {
+    title: 'ข้อเสนอแนะต่อโครงการปรับปรุงถนนเข้าแหล่งท่องเที่ยว',
+    kind: 'advice',
+    proposal: 'เสนอแนะให้ติดป้ายแสดงงบประมาณและระยะเวลาก่อสร้างในที่เห็นได้ชัด',
+    vote: {way: 'show', for: 9, against: 0},
+  } as const
+  await held(house, addDays(today, -16), [advice], 'มห 0017/ว 3511', 3)
+  await inWork(house.parts, house.caller, async (work) => {
+    const id = await planMeeting(work, planned(house.committeeId, addDays(today, 26)))
+    await addItem(work, id, item({title: 'ผลการลงพื้นที่ไตรมาสที่ 1', part: '3'}))
+  })
+}
+
+async function screening(house: House, today: Day): Promise<void> {
+  const results = {
+    title: 'ผลการประเมินการปฏิบัติราชการของข้าราชการ รอบที่ 2',
+    proposal: 'เห็นชอบผลการประเมินตามที่เสนอ',
+    vote: {},
+  } as const
+  await held(house, addDays(today, -92), [results], 'มห 0017/ว 3098')
+}

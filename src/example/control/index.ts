@@ -1,0 +1,136 @@
+// Control and risk in the example province: last year reported and sent, this year's plan in force and its call out.
+
+import type {Parts} from '#core'
+import {addRow, copyEarlier, submitAssessment, writeComponents} from '#modules/control/assessment/assessment.actions.ts'
+import {assessmentById, assessmentsOf, rowsOfReport} from '#modules/control/assessment/assessment.store.ts'
+import {addRisk, beginPlan, proposePlan, proposeResults, writeResult} from '#modules/control/plan/plan.actions.ts'
+import {planById, risksOf} from '#modules/control/plan/plan.store.ts'
+import {callAgencies, mergeReport, proposeReport, sendReport} from '#modules/control/report/report.actions.ts'
+import {reportById} from '#modules/control/report/report.store.ts'
+import {signReview, writeReview} from '#modules/control/report/review.actions.ts'
+import {unitNamed} from '#modules/personnel'
+import {sign} from '#services/approvals'
+import {addDays, fiscalYearEnd, fiscalYearOf, fiscalYearStart} from '#thai'
+import {actingOn} from '../acting.ts'
+import {opennessDemo} from '../duties/openness.ts'
+import {exampleYears} from '../duties/years.ts'
+
+const secretary = 'control-secretary'
+const straight = {route: null, note: null}
+
+const components = {
+  environment: 'ผู้บริหารยึดมั่นในความซื่อตรง มีโครงสร้างและคำสั่งมอบหมายงานเป็นปัจจุบัน',
+  riskAssessment: 'ระบุและวิเคราะห์ความเสี่ยงของภารกิจหลัก รวมถึงโอกาสเกิดการทุจริต',
+  activities: 'แบ่งแยกหน้าที่ด้านการเงินและพัสดุ และมีคู่มือปฏิบัติงาน',
+  information: 'แจ้งเวียนระเบียบผ่านระบบสารบรรณ และประชุมประจำเดือน',
+  monitoring: 'ติดตามผลทุกไตรมาส และรายงานข้อบกพร่องต่อผู้บริหาร',
+  conclusion: 'การควบคุมภายในมีครบห้าองค์ประกอบและเพียงพอ โดยมีเรื่องที่ต้องปรับปรุงตามแบบ ปค.5',
+}
+
+/** By the account of each agency's head. */
+const rows = {
+  'unit-head': {
+    process: 'การเบิกจ่ายเงินงบประมาณ เพื่อให้ถูกต้องและทันเวลา',
+    risk: 'ลูกหนี้เงินยืมส่งใช้เกินกำหนด',
+    control: 'ทะเบียนคุมลูกหนี้เงินยืม',
+    evaluation: 'ปฏิบัติต่อเนื่อง แต่ยังไม่มีการเตือนก่อนครบกำหนด',
+    remaining: 'ผู้ยืมบางรายยังส่งใช้ล่าช้า',
+    improvement: 'แจ้งเตือนผู้ยืมก่อนครบกำหนด 7 วัน',
+    owner: 'หัวหน้าฝ่ายบริหารทั่วไป',
+  },
+  'head-of-office': {
+    process: 'การบริหารโครงการตามแผนพัฒนาจังหวัด เพื่อให้แล้วเสร็จในปี',
+    risk: 'ก่อหนี้ผูกพันไม่ทันตามแผน',
+    control: 'ประชุมเร่งรัดทุกเดือน',
+    evaluation: 'ลดความล่าช้าได้บางส่วน',
+    remaining: 'โครงการก่อสร้างยังรอการอนุญาตใช้พื้นที่',
+    improvement: 'ตรวจความพร้อมของพื้นที่ก่อนบรรจุโครงการ',
+    owner: 'กลุ่มงานยุทธศาสตร์',
+  },
+}
+
+const risks = [
+  ['corruption', 'การจัดซื้อจัดจ้าง', 'กำหนดคุณลักษณะเอื้อผู้ขายรายใดรายหนึ่ง', 3, 4, 'เผยแพร่ร่างขอบเขตงานและหมุนเวียนกรรมการ'],
+  ['corruption', 'การอนุญาต', 'เรียกรับประโยชน์เพื่อเร่งการพิจารณา', 2, 4, 'พิจารณาตามลำดับรับเรื่องและแจ้งสถานะให้ผู้ขอทราบ'],
+  ['technology', 'ระบบข้อมูลจังหวัด', 'ข้อมูลสูญหายเมื่อเครื่องแม่ข่ายขัดข้อง', 2, 2, 'สำรองข้อมูลทุกวันและทดสอบกู้คืนทุกไตรมาส'],
+] as const
+
+const decide = (parts: Parts, day: string, id: string, outcome: 'approve' | 'note' | 'sign') =>
+  actingOn(parts, day)('governor', (work, then) =>
+    sign(work, then, id, {outcome, words: null, returnTo: null, version: 1}),
+  )
+
+const versionOf = async (row: Promise<{version: number} | undefined>) => (await row)?.version ?? 0
+
+async function plan(parts: Parts, unitId: string, year: number, isOver: boolean): Promise<void> {
+  const [before, end] = [addDays(fiscalYearStart(year), -10), addDays(fiscalYearEnd(year), -12)]
+  const [id, paper] = await actingOn(parts, before)(secretary, async (work, then) => {
+    const id = await beginPlan(work, unitId, year, true)
+    const usual = {response: 'reduce', owner: 'สำนักงานจังหวัด', dueOn: end} as const
+    for (const [kind, process, risk, likelihood, impact, measure] of isOver ? risks : [])
+      await addRisk(work, id, {kind, process, risk, likelihood, impact, measure, ...usual})
+    return [id, await proposePlan(work, then, id, straight, await versionOf(planById(work.db, id)))] as const
+  })
+  await decide(parts, before, paper, 'approve')
+  if (!isOver) return
+  const report = await actingOn(parts, end)(secretary, async (work, then) => {
+    const done = {progress: 'done', progressWords: 'ดำเนินการครบตามมาตรการ'} as const
+    for (const {id: risk, likelihood, impact, version} of await risksOf(work.db, id))
+      await writeResult(work, id, risk, {...done, likelihoodAfter: likelihood - 1, impactAfter: impact}, version)
+    return proposeResults(work, then, id, straight, await versionOf(planById(work.db, id)))
+  })
+  await decide(parts, end, report, 'note')
+}
+
+async function report(parts: Parts, unitId: string, agencies: string[], fiscalYear: number): Promise<void> {
+  const after = (days: number) => addDays(fiscalYearEnd(fiscalYear), days)
+  const on = (days: number) => actingOn(parts, after(days))
+  const id = await on(15)(secretary, (work) => callAgencies(work, unitId, {fiscalYear, dueOn: after(61), agencies}))
+  const called = await assessmentsOf(parts.db, id)
+  for (const [at, [head, row]] of Object.entries(rows).entries())
+    await on(55 + at * 8)(head, async (work, then) => {
+      const own = called.find((each) => each.unitId === agencies[at])?.id ?? ''
+      await writeComponents(work, own, components, 1)
+      await addRow(work, own, {...row, dueOn: after(182), progress: null, progressWords: null})
+      await submitAssessment(work, then, own, await versionOf(assessmentById(work.db, own)))
+    })
+  const version = await versionOf(reportById(parts.db, id))
+  const merged = {
+    ...components,
+    verdict: 'adequate' as const,
+    addressee: 'ปลัดกระทรวงมหาดไทย',
+    rows: (await rowsOfReport(parts.db, id)).map((it) => it.id),
+  }
+  await on(68)(secretary, (work) => mergeReport(work, id, merged, version))
+  await on(76)('chief-auditor', async (work, then) => {
+    const observations = 'ควรรายงานลูกหนี้เงินยืมค้างชำระต่อผู้บริหารทุกเดือน'
+    await writeReview(work, id, {opinion: 'with-observations', risksSeen: null, observations}, 0)
+    await signReview(work, then, id, (await versionOf(reportById(work.db, id))) + 1)
+  })
+  const now = () => versionOf(reportById(parts.db, id))
+  const reviewed = await now()
+  await decide(
+    parts,
+    after(82),
+    await on(79)(secretary, (work, then) => proposeReport(work, then, id, straight, reviewed)),
+    'sign',
+  )
+  const signed = await now()
+  await on(83)(secretary, (work) => sendReport(work, id, {letter: 'มห 0017.3/5120', sentOn: after(83)}, signed))
+}
+
+export async function demo(parts: Parts): Promise<void> {
+  const today = parts.clock.today()
+  const fiscalYear = fiscalYearOf(today)
+  const units = await Promise.all(['จ.มห', 'คลจ.มห', 'สนจ.มห', 'สสจ.มห'].map((short) => unitNamed(parts.db, short)))
+  const [unitId = '', ...agencies] = units.map((unit) => unit?.id ?? '')
+  await plan(parts, unitId, fiscalYear - 1, true)
+  await plan(parts, unitId, fiscalYear, false)
+  await report(parts, unitId, agencies.slice(0, 2), fiscalYear - 1)
+  const [now, dueOn] = [actingOn(parts, today), addDays(fiscalYearEnd(fiscalYear), 61)]
+  const id = await now(secretary, (work) => callAgencies(work, unitId, {fiscalYear, dueOn, agencies}))
+  const treasury = (await assessmentsOf(parts.db, id)).find((each) => each.unitId === agencies[0])
+  await now('unit-head', (work) => copyEarlier(work, treasury?.id ?? ''))
+  await exampleYears(parts, 'control', secretary)
+  await opennessDemo(parts)
+}

@@ -1,0 +1,114 @@
+// The matters of the example province: those of the last fiscal year and of this one, each on its own day.
+
+import {type Caller, console as consoleActor, inWork, type Parts} from '#core'
+import {clockOn} from '#lib'
+import {type Lists, listsOn} from '#modules/damrongtham/lists.ts'
+import {beginMatter} from '#modules/damrongtham/matter/matter.actions.ts'
+import {matters} from '#modules/damrongtham/matter/matter.store.ts'
+import {putNumber} from '#modules/damrongtham/outside/outside.actions.ts'
+import {end} from '#modules/damrongtham/telling/closing.actions.ts'
+import {unitNamed} from '#modules/personnel'
+import {actorNamed} from '#services/accounts'
+import {changeSetting} from '#services/settings'
+import {addDays, addYears, type Day, daysBetween, fiscalYearOf, fiscalYearStart, weekdayOf} from '#thai'
+import {type Example, takeAlong} from './courses.ts'
+import {deskDemo} from './desk.ts'
+import {fieldDemo} from './field.ts'
+import {permissionDemo} from './permission.ts'
+import {firstNames, lastNames, stories} from './stories.ts'
+
+/** Four more are taken at the desk today. */
+const count = 146
+
+const turn = <T>(list: readonly T[], at: number) => list[at % list.length] as T
+
+const weekday = (day: Day): Day => addDays(day, [-2, 0, 0, 0, 0, 0, -1][weekdayOf(day)] ?? 0)
+
+/** The nearer today, the closer they follow each other, so that the desk has work. */
+function dayOf(at: number, today: Day): Day {
+  const span = daysBetween(fiscalYearStart(fiscalYearOf(today) - 1), today) - 3
+  return weekday(addDays(today, -Math.round(span * (1 - at / (count - 1)) ** 2)))
+}
+
+function matterAt(at: number, today: Day, {places, channels}: Lists) {
+  const story = turn(stories, at)
+  const {district, subdistricts} = turn(places, turn([0, 2, 1, 0, 4, 3, 0, 5, 2, 6, 0], at))
+  const petitionerKind = story.topic === 'ยาเสพติด' ? 'unnamed' : story.topic === 'ผู้มีอิทธิพล' ? 'secret' : 'person'
+  const spot = `หมู่ ${1 + (at % 9)}`
+  const subdistrict = turn(subdistricts, turn([0, 0, 1, 0, 2, 1, 0, at], at))
+  const entry = {
+    receivedOn: dayOf(at, today),
+    channel: turn(channels, turn([0, 2, 0, 1, 2, 0, 4, 6, 7, 2], at)),
+    nature: story.nature,
+    topic: story.topic,
+    urgent: Number(story.nature === 'relief'),
+    title: story.title,
+    what: story.what,
+    district,
+    subdistrict,
+    spot,
+    petitionerKind,
+    replyWay: petitionerKind === 'unnamed' ? 'none' : turn(['phone', 'phone', 'letter', 'in-person'] as const, at),
+    mayShare: Number(petitionerKind === 'person' && at % 3 > 0),
+  } as const
+  const identity = {
+    name: `${turn(firstNames, at)} ${turn(lastNames, at)}`,
+    address: `${10 + at} ${spot} ตำบล${subdistrict} อำเภอ${district}`,
+    phone: `080-000-${String(at).padStart(4, '0')}`,
+    email: null,
+  }
+  return {story, entry, identity: petitionerKind === 'unnamed' ? null : identity}
+}
+
+async function callerOf(parts: Parts, actor: Caller['actor']): Promise<Caller> {
+  return {actor, ability: await parts.abilityOf(actor), address: null, requestId: null}
+}
+
+/** Matters whose time to be kept has run out. */
+async function longAgo(parts: Parts, head: Caller, unitId: string, lists: Lists): Promise<void> {
+  const receivedOn = weekday(addYears(parts.clock.today(), -11))
+  await inWork({...parts, clock: clockOn(receivedOn)}, head, async (work) => {
+    for (const at of [0, 1, 2, 3]) {
+      const {entry, identity} = matterAt(at, receivedOn, lists)
+      const {matter} = await beginMatter(work, parts, {unitId, ...entry, receivedOn}, {identity})
+      await end(
+        work,
+        parts,
+        matter,
+        {outcome: 'advised', words: 'ให้คำแนะนำแล้ว', elsewhere: null},
+        identity && 'in-person',
+      )
+    }
+  })
+}
+
+export async function demo(parts: Parts): Promise<void> {
+  const today = parts.clock.today()
+  const unitId = (await unitNamed(parts.db, 'จ.มห'))?.id ?? ''
+  const officer = await callerOf(parts, await actorNamed(parts, 'centre-officer'))
+  const head = await callerOf(parts, await actorNamed(parts, 'centre-head'))
+  const lists = await listsOn(parts.db, today)
+  const planned = Array.from({length: count}, (_, at) => matterAt(at, today, lists))
+  await longAgo(parts, head, unitId, lists)
+  const examples: Example[] = []
+  for (const [day, some] of Map.groupBy(planned, ({entry}) => entry.receivedOn))
+    await inWork({...parts, clock: clockOn(day)}, officer, async (work) => {
+      for (const {story, entry, identity} of some) {
+        const {matter} = await beginMatter(work, parts, {unitId, ...entry}, {identity})
+        examples.push({matter, story, at: examples.length})
+      }
+    })
+  await takeAlong(parts, head, examples)
+  await inWork(parts, head, (work) => permissionDemo(work, parts))
+  await fieldDemo(parts, officer, unitId)
+  await deskDemo(parts, head, unitId)
+  await inWork(parts, officer, async (work) => {
+    const ended = await matters.all(work.db, work.ability).where('closedOn', '<', addDays(today, -14)).execute()
+    for (const {id, number, fiscalYear, version} of ended) {
+      const keyed = {reference: `MDH${fiscalYear}-${1000 + number * 3}`, keyedOn: today, keyedVersion: version}
+      await putNumber(work, {unitId, systemName: '1567'}, id, keyed)
+    }
+  })
+  const open = {from: null, to: null, version: 0, value: 'on', reason: 'เปิดรับเรื่องจากประชาชนทางเว็บไซต์'} as const
+  await inWork(parts, await callerOf(parts, consoleActor('demo')), (work) => changeSetting(work, 'centre.open', open))
+}

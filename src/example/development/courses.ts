@@ -1,0 +1,113 @@
+// Development in the example province: last year's courses with their results, this year's plan, and individual plans.
+
+import {type Actor, inWork, type Parts, type Work} from '#core'
+import {clockOn} from '#lib'
+import {planCourse, recordResults, resultField} from '#modules/development/course/course.actions.ts'
+import {participantsOf} from '#modules/development/course/course.store.ts'
+import {namePeople} from '#modules/development/course/participant.actions.ts'
+import {officialsOf} from '#modules/development/names.store.ts'
+import {agreePlan, beginPlan, followActivity, writeActivity} from '#modules/development/plan/plan.actions.ts'
+import {activitiesOf} from '#modules/development/plan/plan.store.ts'
+import {plans} from '#modules/development/plan/plan.ts'
+import {planYear} from '#modules/development/year/year.actions.ts'
+import {unitNamed} from '#modules/personnel'
+import {actorNamed} from '#services/accounts'
+import {addDays, type Day, fiscalYearEnd, fiscalYearOf, fiscalYearStart, formatDay} from '#thai'
+import {exampleYears} from '../duties/years.ts'
+
+const typed = (day: Day) => formatDay(day, 'th', 'numeric')
+const analysis = 'การคิดวิเคราะห์'
+
+/** `after`: days from the beginning of its year. */
+const courses = [
+  {
+    after: 60,
+    title: 'การทำงานเป็นทีมข้ามหน่วยงาน',
+    need: 'การทำงานเป็นทีม',
+    provider: 'own',
+    budget: '48,000',
+    cost: '45,200',
+  },
+  {after: 200, title: 'การวิเคราะห์ข้อมูลเพื่อการตัดสินใจ', need: analysis, provider: 'ocsc', budget: '24,000', cost: '21,600'},
+]
+
+export async function developmentDemo(parts: Parts): Promise<void> {
+  const today = parts.clock.today()
+  const [year, unitId] = [fiscalYearOf(today), (await unitNamed(parts.db, 'จ.มห'))?.id ?? '']
+  const hr = await actorNamed(parts, 'hr-officer')
+  const people = await Promise.all(['official', 'unit-contact', 'agency-clerk'].map((it) => actorNamed(parts, it)))
+  const ids = people.map(({officialId}) => officialId ?? '')
+  const names = [...(await officialsOf(parts.db, ids)).values()].map(({name}) => name).sort()
+  const by = async <T>(actor: Actor, day: Day, act: (work: Work) => Promise<T>) =>
+    inWork(
+      {...parts, clock: clockOn(day < today ? day : today)},
+      {actor, ability: await parts.abilityOf(actor), address: null, requestId: null},
+      act,
+    )
+  for (const fiscalYear of [year - 1, year]) {
+    const start = fiscalYearStart(fiscalYear)
+    const aims = 'พัฒนาสมรรถนะที่ผลการประเมินพบว่ายังขาด โดยเน้นการเรียนรู้จากงานจริง และให้ทุกหน่วยงานมีแผนพัฒนารายบุคคล'
+    await by(hr, addDays(start, 30), (work) =>
+      planYear(work, {unitId, fiscalYear}, {aims, budget: '180,000', staffBudget: '6,400,000'}),
+    )
+    for (const {after, cost, ...course} of courses) {
+      const [startsOn, endsOn] = [addDays(start, after), addDays(start, after + 2)]
+      const days = {startsOn: typed(startsOn), endsOn: typed(endsOn), hours: '18'}
+      const id = await by(hr, addDays(start, 35), async (work) => {
+        const more = {trainingKind: 'course', places: '20', audience: 'ข้าราชการประเภทวิชาการและประเภททั่วไป'}
+        const id = await planCourse(work, unitId, {...course, ...days, ...more})
+        if (endsOn < today) await namePeople(work, id, {names: names.join('\n')})
+        return id
+      })
+      const results = (await participantsOf(parts.db, id)).map((it, at) => [
+        resultField(it),
+        at === 1 ? 'absent' : 'passed',
+      ])
+      if (endsOn < today)
+        await by(hr, addDays(endsOn, 5), (work) =>
+          recordResults(work, id, {...Object.fromEntries(results), cost, version: '1'}),
+        )
+    }
+  }
+  for (const [at, official] of people.entries()) {
+    const day = addDays(fiscalYearStart(year), 45)
+    const plan = await by(official, day, (work) => written(work, year))
+    if (at === 1) continue
+    // most superiors of the example have no account
+    const superior = plan.superiorId
+      ? {...official, accountId: null, grants: [], officialId: plan.superiorId, name: plan.superiorName}
+      : await actorNamed(parts, 'governor')
+    await by(superior, addDays(day, 3), async (work) => agreePlan(work, plan.id, await seen(work, plan.id)))
+    await by(official, addDays(today, -7), async (work) => {
+      const [{id} = {id: ''}] = await activitiesOf(work.db, plan.id)
+      await followActivity(work, plan.id, id, {
+        progress: 'running',
+        result: 'เริ่มแล้วตามแผน',
+        ...(await seen(work, plan.id)),
+      })
+    })
+  }
+  await exampleYears(parts, 'development', 'hr-officer')
+}
+
+const seen = async (work: Work, id: string) => ({version: String((await plans.locked(work, id, null)).version)})
+
+/** An official says how he will close his gaps, adds a need of his own, and agrees. */
+async function written(work: Work, year: number) {
+  const id = await beginPlan(work, null)
+  const days = {startsOn: typed(work.today), endsOn: typed(fiscalYearEnd(year))}
+  const gaps = await activitiesOf(work.db, id)
+  for (const {id: gap, need} of gaps)
+    await writeActivity(work, id, gap, {
+      need,
+      method: 'others',
+      way: 'หัวหน้าสอนงานเดือนละครั้ง',
+      ...days,
+      ...(await seen(work, id)),
+    })
+  const own = {need: analysis, method: 'course', way: 'เข้าอบรมหลักสูตรของสำนักงาน ก.พ. แล้วนำมาใช้กับรายงานประจำเดือน'}
+  if (!gaps.some(({need}) => need === analysis))
+    await writeActivity(work, id, null, {...own, ...days, ...(await seen(work, id))})
+  await agreePlan(work, id, await seen(work, id))
+  return plans.locked(work, id, null)
+}

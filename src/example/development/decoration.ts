@@ -1,0 +1,34 @@
+// Last year's list of the example province is in the gazette, and this year's is begun.
+
+import {inWork, type Parts} from '#core'
+import {advance, mayActOn} from '#modules/development/decoration/decoration.actions.ts'
+import {listOf, thisYear} from '#modules/development/decoration/list.ts'
+import {actorNamed} from '#services/accounts'
+import {buddhistOffset} from '#thai'
+
+export async function decorationsDemo(parts: Parts): Promise<void> {
+  const actor = await actorNamed(parts, 'hr-officer')
+  const caller = {actor, ability: await parts.abilityOf(actor), address: null, requestId: null}
+  await inWork(parts, caller, async (work) => {
+    const now = thisYear(work.today)
+    async function proposed(year: number, count: number) {
+      const listed = await listOf(work.db, work.ability, year, work.today)
+      const ids = listed
+        .filter((row) => row.view === 'reach' && mayActOn(work, row))
+        .slice(0, count)
+        .map(({id}) => id)
+      await advance(work, {year, view: 'reach'}, {ids})
+      return ids
+    }
+    const [year, [refused = '', ...ids]] = [now - 1, await proposed(now - 1, 7)]
+    const sent = {letter: 'มห 0017.5/412', sentOn: `${year - buddhistOffset}-02-16`}
+    await advance(work, {year, view: 'proposed'}, {ids: [refused, ...ids], ...sent})
+    await advance(work, {year, view: 'sent'}, {ids: refused, step: 'drop', whyDropped: 'กรมต้นสังกัดเสนอขอเองแล้ว'})
+    await advance(
+      work,
+      {year, view: 'sent'},
+      {ids, gazette: 'ตัวอย่าง เล่ม 000 ตอนที่ 0 ข', grantedOn: `${year - buddhistOffset}-07-28`},
+    )
+    await proposed(now, 5)
+  })
+}

@@ -1,0 +1,48 @@
+// Ethics in the example province.
+
+import type {Parts} from '#core'
+import type {DutyTable} from '#modules/duties/duty.ts'
+import {addActivity, advise, ask, nameResponsible, sendReport} from '#modules/duties/ethics/ethics.actions.ts'
+import {breaches} from '#modules/duties/ethics/ethics.store.ts'
+import {standardsOn} from '#modules/duties/ethics/ethics.ts'
+import {actorNamed} from '#services/accounts'
+import {addDays, fiscalYearEnd, fiscalYearStart} from '#thai'
+import {actingOn, exampleYears} from './years.ts'
+
+const held = [
+  [69, 'clean-thailand', 'วันต่อต้านคอร์รัปชันสากล จังหวัดมุกดาหาร', 420, 650],
+  [160, 'training', 'อบรมมาตรฐานทางจริยธรรมสำหรับข้าราชการบรรจุใหม่', 48, 0],
+  [250, 'activity', 'ประกาศเกียรติคุณข้าราชการต้นแบบด้านคุณธรรม', 180, 30],
+] as const
+
+export async function ethicsDemo(all: Parts): Promise<void> {
+  const [hr, official, today] = [actingOn(all, 'hr-officer'), actingOn(all, 'official'), all.clock.today()]
+  const {officialId} = await actorNamed(all, 'unit-contact')
+  await exampleYears(all, 'ethics', 'hr-officer', async ({id, unitId, fiscalYear}: DutyTable) => {
+    const [start, sentOn] = [fiscalYearStart(fiscalYear), addDays(fiscalYearEnd(fiscalYear), 22)]
+    const over = sentOn < today
+    const question = await official(over ? addDays(start, 80) : addDays(today, -2), (work) =>
+      ask(
+        work,
+        unitId,
+        over ? 'ใช้รถราชการแวะรับบุตรระหว่างทางกลับสำนักงานได้หรือไม่' : 'รับเชิญเป็นวิทยากรให้บริษัทที่เป็นคู่สัญญาของสำนักงานได้หรือไม่',
+      ),
+    )
+    await hr(over ? addDays(start, 83) : today, async (work) => {
+      const named = {responsible: 'กลุ่มงานบริหารทรัพยากรบุคคล สำนักงานจังหวัดมุกดาหาร', namedBy: null, remarks: null}
+      await nameResponsible(work, id, 1, named)
+      for (const [day, kind, title, staff, citizens] of held.filter(([day]) => addDays(start, day) < today))
+        await addActivity(work, id, {kind, title, staff, citizens, heldOn: addDays(start, day), words: null})
+      if (!over) return
+      const forAll = 'รถราชการใช้เพื่องานราชการเท่านั้น แม้ธุระส่วนตัวจะอยู่ในเส้นทางเดียวกัน'
+      await advise(work, question, 1, {answer: `ไม่ควร ${forAll}`, forAll})
+      await breaches.add(work, 'keep', {
+        ...{unitId, officialId: officialId ?? '', measure: 'warning', orderedOn: work.today},
+        standard: standardsOn(work.today).standards[6] ?? '',
+        what: 'ใช้ถ้อยคำไม่สุภาพกับผู้มาติดต่อ',
+        orderedBy: 'คลังจังหวัดมุกดาหาร',
+      })
+    })
+    if (over) await hr(sentOn, (work, parts) => sendReport(work, parts, id, {sentOn, letter: 'มห 0017.5/4120'}))
+  })
+}

@@ -1,0 +1,105 @@
+// Openness in the example province: last year published, scored and closed; this year begun.
+
+import type {Parts, Work} from '#core'
+import {itemsOf} from '#modules/duties'
+import type {ItemTable} from '#modules/duties/duty.ts'
+import {assignItems} from '#modules/duties/item/item.actions.ts'
+import {dueIn} from '#modules/duties/list/list.ts'
+import {produce, publishLink, publishPages, recordScore} from '#modules/duties/openness/disclosure.actions.ts'
+import {recordResult} from '#modules/duties/openness/measure/measure.actions.ts'
+import {measures} from '#modules/duties/openness/measure/measure.ts'
+import {closeDuty, openDuty} from '#modules/duties/year/year.actions.ts'
+import {unitNamed} from '#modules/personnel'
+import {fiscalYearOf} from '#thai'
+import {actingOn} from './years.ts'
+
+const [hr, strategy] = ['กลุ่มงานบริหารทรัพยากรบุคคล', 'กลุ่มงานยุทธศาสตร์และข้อมูลเพื่อการพัฒนาจังหวัด']
+
+const planned = [
+  [
+    'anti-corruption',
+    'ประกาศเจตนารมณ์ในวันต่อต้านคอร์รัปชันสากล',
+    'ส่วนราชการเข้าร่วมทุกแห่ง',
+    hr,
+    '12-09',
+    20_000,
+    'เข้าร่วมครบทุกแห่ง',
+  ],
+  [
+    'anti-corruption',
+    'อบรมเรื่องผลประโยชน์ทับซ้อน',
+    'อบรมเจ้าหน้าที่พัสดุและการเงิน 80 คน',
+    hr,
+    '03-31',
+    45_000,
+    'ผ่านการอบรม 84 คน',
+  ],
+  ['integrity', 'ปรับแนวปฏิบัติการยืมทรัพย์สินของราชการ', 'แจ้งเวียนแนวปฏิบัติและแบบขอยืม', hr, '02-28', 0, 'แจ้งเวียนทุกกลุ่มงานแล้ว'],
+  [
+    'integrity',
+    'ชี้แจงแผนการใช้จ่ายงบประมาณแก่บุคลากร',
+    'แจ้งผลการใช้จ่ายในที่ประชุมทุกเดือน',
+    strategy,
+    '03-31',
+    0,
+    'ชี้แจงแล้ว 6 ครั้ง',
+  ],
+] as const
+
+/** One white point. */
+const picture = 'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAAAAAA6fptVAAAACklEQVR4nGP4DwABAQEAsTj2FAAAAABJRU5ErkJggg=='
+
+async function publish(work: Work, parts: Parts, item: ItemTable, year: number): Promise<void> {
+  const checked = {version: null, met: JSON.parse(item.demands)}
+  if ((await produce(parts, work.db, item, year)).length > 0) return publishPages(work, parts, item.id, checked)
+  const uploads = [{field: 'files', name: `${item.code}.png`, bytes: Buffer.from(picture, 'base64')}]
+  await publishLink(work, parts, item.id, {...checked, url: `https://www.example.org/${year}/${item.code}`, uploads})
+}
+
+async function plan(work: Work, unitId: string, fiscalYear: number, today: string): Promise<void> {
+  for (const [plan, title, goal, owner, due, baht, result] of planned) {
+    const [dueOn, budget] = [dueIn(fiscalYear, due), baht * 100]
+    const done = dueOn < today && {result, spent: budget * 0.9, doneOn: dueOn}
+    await measures.add(work, 'keep', {unitId, fiscalYear, plan, title, goal, owner, dueOn, budget, ...done})
+  }
+}
+
+export async function opennessDemo(all: Parts): Promise<void> {
+  const [on, today] = [actingOn(all, 'hr-officer'), all.clock.today()]
+  const [now, unitId] = [fiscalYearOf(today), (await unitNamed(all.db, 'จ.มห'))?.id ?? '']
+  const last = now - 1
+  const analysis = 'คะแนนต่ำที่สุดในด้านการใช้ทรัพย์สินของราชการ และการรับรู้แผนการใช้จ่ายงบประมาณ'
+
+  async function begin(work: Work, parts: Parts, fiscalYear: number, iit: number) {
+    await plan(work, unitId, fiscalYear, work.today)
+    const [eit, oit] = [iit - 310, 9524]
+    const total = Math.round(0.3 * iit + 0.3 * eit + 0.4 * oit)
+    await recordResult(work, {unitId, fiscalYear: fiscalYear - 1, iit, eit, oit, total, analysis}, 0)
+    const id = await openDuty(work, parts, {unitId, kind: 'openness', fiscalYear, copy: true})
+    const items = await itemsOf(work.db, id)
+    const orphans = items.flatMap(({id, ownerId}) => (ownerId ? [] : [id]))
+    if (orphans.length > 0) await assignItems(work, id, orphans, work.actor.accountId ?? '')
+    return {id, items}
+  }
+
+  const ended = await on(dueIn(last, '04-20'), async (work, parts) => {
+    await plan(work, unitId, last - 1, work.today)
+    const year = await begin(work, parts, last, 8812)
+    for (const item of year.items) await publish(work, parts, item, last)
+    return year
+  })
+  await on(dueIn(last, '06-30'), async (work) => {
+    const full = {score: 100, remark: null, explanation: null, finalScore: 100}
+    const lower: Record<string, object> = {
+      O9: {score: 0, remark: 'ไม่พบค่าธรรมเนียม', explanation: 'ระบุไว้ในหน้า 4 ว่าไม่มีค่าธรรมเนียม'},
+      O19: {score: 0, remark: 'ไม่แสดงการนำผลไปใช้', finalScore: 0},
+    }
+    for (const {id, code} of ended.items) await recordScore(work, id, 0, {...full, ...lower[code]})
+  })
+  await on(today, async (work, parts) => {
+    await closeDuty(work, parts, ended.id)
+    const {items} = await begin(work, parts, now, 9047)
+    for (const item of items.filter(({code}) => ['O1', 'O3', 'O16', 'O18'].includes(code)))
+      await publish(work, parts, item, now)
+  })
+}

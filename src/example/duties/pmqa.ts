@@ -1,0 +1,100 @@
+// PMQA in the example province: last year's assessed and closed, this year's copied from it and under way.
+
+import type {Parts, Work} from '#core'
+import {dutySubject} from '#modules/duties'
+import {addEvidence} from '#modules/duties/evidence/evidence.actions.ts'
+import {planGap, writeAnswer} from '#modules/duties/pmqa/answer.actions.ts'
+import {
+  handOutCategories,
+  recordAssessor,
+  recordSubmission,
+  review,
+  writeProfile,
+} from '#modules/duties/pmqa/assessment.actions.ts'
+import {standingById} from '#modules/duties/pmqa/pmqa.store.ts'
+import {closeDuty, openDuty} from '#modules/duties/year/year.actions.ts'
+import {unitNamed} from '#modules/personnel'
+import {actorNamed} from '#services/accounts'
+import {openDecision, sign} from '#services/approvals'
+import {addDays, fiscalYearOf, fiscalYearStart} from '#thai'
+import {actingOn} from './years.ts'
+
+const profile = {
+  mission: 'บริหารงานจังหวัดแบบบูรณาการ ให้เป็นเมืองการค้าชายแดนที่ประชาชนมีคุณภาพชีวิตที่ดี',
+  products: 'แผนพัฒนาจังหวัด การบริการประชาชน และการแก้ไขเรื่องร้องเรียน',
+  assets: 'ศาลากลางจังหวัด ที่ว่าการอำเภอ และระบบข้อมูลของจังหวัด',
+  laws: 'กฎหมายว่าด้วยระเบียบบริหารราชการแผ่นดิน',
+  structure: 'ผู้ว่าราชการจังหวัดกำกับส่วนราชการประจำจังหวัดและอำเภอ',
+  clients: 'ประชาชน เกษตรกร และผู้ประกอบการ ต้องการบริการที่รวดเร็วและเป็นธรรม',
+  partners: 'องค์กรปกครองส่วนท้องถิ่น หอการค้า และสถาบันการศึกษา',
+  competition: 'เทียบผลกับจังหวัดชายแดนที่มีขนาดใกล้เคียงกัน',
+  challenges: 'การเพิ่มมูลค่าสินค้าเกษตร และการปรับบริการสู่ดิจิทัล',
+  improving: 'ทบทวนผลตามคำรับรองทุกไตรมาส และประเมินตนเองทุกปี',
+}
+
+/** Answers the first items, each with so many of its check points met. */
+async function answer(work: Work, parts: Parts, id: string, most: number, met: (at: number) => number) {
+  for (const [at, {item, checks, answer}] of (await standingById(work.db, id)).asked.slice(0, most).entries()) {
+    const link = {
+      form: 'link',
+      title: `รายงานเรื่อง${item.title}`,
+      url: `https://www.example.org/pmqa/${item.code}`,
+    } as const
+    const by = await addEvidence(work, parts, item.id, link)
+    await writeAnswer(work, parts, item.id, {
+      approach: `คณะทำงานกำหนดแนวทางเรื่อง${item.title} พร้อมผู้รับผิดชอบและตัวชี้วัด`,
+      deployment: 'ชี้แจงในที่ประชุมกรมการจังหวัด และให้ทุกส่วนราชการรายงานผลทุกไตรมาส',
+      outcome: 'ส่วนราชการดำเนินการได้ตามแผนเป็นส่วนใหญ่',
+      ties: ['mission', 'challenges'],
+      claims: checks
+        .flat()
+        .slice(0, met(at))
+        .map(({point}) => ({point, field: '', by})),
+      done: true,
+      version: answer?.version ?? 0,
+    })
+  }
+}
+
+export async function pmqaDemo(all: Parts): Promise<void> {
+  const [hr, today] = [actingOn(all, 'hr-officer'), all.clock.today()]
+  const [year, unitId] = [fiscalYearOf(today), (await unitNamed(all.db, 'จ.มห'))?.id ?? '']
+  const day = (days: number) => [addDays(fiscalYearStart(year), days), today].sort()[0] ?? today
+  const ownerId = (await actorNamed(all, 'head-of-office')).accountId ?? ''
+  const last = await hr(day(-330), async (work, parts) => {
+    const id = await openDuty(work, parts, {unitId, kind: 'pmqa', fiscalYear: year - 1})
+    await writeProfile(work, id, null, profile)
+    const owner = (number: number) => (number === 1 ? ownerId : (work.actor.accountId ?? ''))
+    await handOutCategories(work, id, new Map([1, 2, 3, 4, 5, 6, 7].map((number) => [number, owner(number)])))
+    return id
+  })
+  await hr(day(-1), async (work, parts) => {
+    await answer(work, parts, last, 30, (at) => [3, 2, 4, 3, 1][at % 5] ?? 0)
+    const {asked} = await standingById(work.db, last)
+    const gap = {opportunity: 'แผนยังไม่ตอบความท้าทายที่พบ', action: 'ทบทวนแผนพัฒนาจังหวัดตามความท้าทายของพื้นที่'}
+    await planGap(work, asked[4]?.item.id ?? '', {...gap, ownerId, dueOn: addDays(fiscalYearStart(year), 240)})
+    await review(work, parts, last, null, null)
+  })
+  for (const [account, outcome] of [
+    ['head-of-office', 'agree'],
+    ['governor', 'approve'],
+  ] as const)
+    await actingOn(all, account)(day(7), async (work, parts) => {
+      const paper = await openDecision(work.db, dutySubject, last)
+      if (paper) await sign(work, parts, paper.id, {outcome, words: null, returnTo: null, version: paper.version})
+    })
+  const now = await hr(day(40), async (work, parts) => {
+    await recordSubmission(work, last, null, day(19))
+    const assessorNote = 'หมวด 1 ควรแสดงผลลัพธ์เป็นตัวเลขเทียบกับเป้าหมาย'
+    await recordAssessor(work, last, null, {
+      assessedOn: work.today,
+      assessorNote,
+      scores: {'1.1': 30_000, '1.3': 35_000},
+    })
+    const id = await openDuty(work, parts, {unitId, kind: 'pmqa', fiscalYear: year, copy: true})
+    await writeProfile(work, id, null, profile)
+    await closeDuty(work, parts, last)
+    return id
+  })
+  await hr(day(98), (work, parts) => answer(work, parts, now, 6, (at) => 2 + (at % 4)))
+}

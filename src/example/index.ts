@@ -1,0 +1,40 @@
+// The example province. It is written through the same actions as the pages, so it obeys every rule that they do.
+import type {Parts} from '#core'
+import {demo as audit} from './audit/index.ts'
+import {demo as committee} from './committee/index.ts'
+import {demo as compliance} from './compliance/index.ts'
+import {demo as control} from './control/index.ts'
+import {demo as damrongtham} from './damrongtham/index.ts'
+import {demo as development} from './development/index.ts'
+import {demo as duties} from './duties/index.ts'
+import {demo as integrity} from './integrity/index.ts'
+import {demo as performance} from './performance/index.ts'
+import {demo as personnel} from './personnel/index.ts'
+import {demo as privacy} from './privacy/index.ts'
+import {seedProvince} from './province.ts'
+import {demo as quality} from './quality/index.ts'
+import {demo as settings} from './settings.ts'
+
+export {giveAddresses} from './mail.ts'
+
+/** Later modules build on the records of earlier ones. */
+const steps = [
+  seedProvince,
+  settings,
+  personnel,
+  compliance,
+  audit,
+  quality,
+  committee,
+  performance,
+  integrity,
+  damrongtham,
+  duties,
+  development,
+  control,
+  privacy,
+]
+
+export async function writeExample(parts: Parts): Promise<void> {
+  for (const step of steps) await step(parts)
+}

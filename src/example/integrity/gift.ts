@@ -1,0 +1,76 @@
+// The example province's policy of two years, some gifts, and an auditor's interest.
+
+import {inWork, type Parts, type Work} from '#core'
+import {clockOn} from '#lib'
+import {giftForms, reportGift} from '#modules/integrity/gift/gift.actions.ts'
+import {gifts} from '#modules/integrity/gift/gift.store.ts'
+import {proposePolicy, usualWords} from '#modules/integrity/gift/policy.actions.ts'
+import {agencyOptions} from '#modules/integrity/gift/report.ts'
+import {declareInterest} from '#modules/integrity/interest/interest.actions.ts'
+import {type Sent, typedDay} from '#modules/integrity/record-form.ts'
+import {actorNamed} from '#services/accounts'
+import {sign} from '#services/approvals'
+import {addDays, type Day, fiscalYearOf, fiscalYearStart} from '#thai'
+
+type Typed = Sent['body']
+
+export async function giftsDemo(parts: Parts, provinceId: string): Promise<void> {
+  const today = parts.clock.today()
+  const ago = (days: number) => addDays(today, -days)
+
+  /** With the roles that the account has today. */
+  async function as<T>(account: string, day: Day, act: (work: Work, then: Parts) => Promise<T>): Promise<T> {
+    const [actor, then] = [await actorNamed(parts, account), {...parts, clock: clockOn(day)}]
+    const caller = {actor, ability: await parts.abilityOf(actor), address: null, requestId: null}
+    return inWork(then, caller, (work) => act(work, then))
+  }
+  const report = (account: string, day: Day, typed: Typed) =>
+    as(account, day, (work, then) => {
+      const body = {giverIs: 'connected', receivedOn: typedDay(day), occasion: 'เทศกาลปีใหม่', ...typed}
+      return reportGift(work, then, {body, uploads: []})
+    })
+  const take = (account: string, day: Day, id: string, name: string, body: Typed) =>
+    as(account, day, async (work, then) => {
+      const form = giftForms.forms[name]
+      await form?.act(work, await gifts.held(work, id, form.action, null), {body, uploads: []}, then)
+    })
+
+  for (const year of [fiscalYearOf(today) - 1, fiscalYearOf(today)]) {
+    const [day, body] = [fiscalYearStart(year), {fiscalYear: String(year), words: usualWords, route: 'governor'}]
+    const paper = await as('hr-officer', day, (work, then) => proposePolicy(work, then, provinceId, body))
+    await as('governor', day, (work, then) =>
+      sign(work, then, paper, {outcome: 'approve', words: null, returnTo: null, version: 1}),
+    )
+  }
+
+  const basket = await report('official', ago(375), {what1: 'กระเช้าผลไม้', value1: '1,200', giver: 'ร้านมุกดาเครื่องเขียน'})
+  await take('governor', ago(373), basket, 'decision', {ruling: 'kept'})
+  const silk = await report('unit-head', ago(370), {
+    ...{what1: 'ผ้าไหมมัดหมี่', value1: '6,500', giver: 'ห้างหุ้นส่วนจำกัด ริมโขงการโยธา'},
+    ...{receiver: 'นางสมใจ ใจมั่น', relation: 'มารดา'},
+  })
+  await take('governor', ago(368), silk, 'decision', {ruling: 'returned'})
+  await take('unit-head', ago(367), silk, 'settlement', {outcome: 'returned', settledOn: typedDay(ago(367))})
+
+  const clock = await report('governor', ago(10), {
+    what1: 'นาฬิกาตั้งโต๊ะ',
+    value1: '8,000',
+    giver: 'บริษัท สะพานมิตรขนส่ง จำกัด',
+  })
+  const letter = {sentUpTo: 'ปลัดกระทรวงมหาดไทย', sentUpLetter: 'มห 0017.5/112', sentUpOn: typedDay(ago(8))}
+  await take('hr-officer', ago(8), clock, 'sending', letter)
+  await report('official', ago(3), {
+    ...{what1: 'กระเช้าเครื่องดื่ม', value1: '1,500', giver: 'บริษัท แก้วมุกดาก่อสร้าง จำกัด'},
+    ...{what2: 'บัตรกำนัลที่พัก', kind2: 'travel', value2: '4,000'},
+  })
+
+  const agencyId = (await agencyOptions(parts.db)).find(({label}) => label.startsWith('สำนักงานคลัง'))?.value ?? ''
+  const interest = {
+    nature: 'other',
+    heldBy: 'spouse',
+    party: 'ร้านโขงงามคอมพิวเตอร์',
+    agencyId,
+    words: 'รับซ่อมเครื่องคอมพิวเตอร์',
+  }
+  await as('auditor-2', ago(60), (work) => declareInterest(work, work.actor.officialId ?? '', interest))
+}

@@ -1,0 +1,96 @@
+// What people do with the agreements of the example province, through the same actions as the pages use.
+
+import type {Parts} from '#core'
+import {agreements} from '#modules/performance/agreement/agreement.store.ts'
+import {agreementSubject} from '#modules/performance/agreement/agreement.ts'
+import {beginChange} from '#modules/performance/agreement/change.actions.ts'
+import {proposeAgreement} from '#modules/performance/agreement/signing.actions.ts'
+import {oneUnit} from '#modules/performance/decimal.ts'
+import {draftOf} from '#modules/performance/indicator/draft.actions.ts'
+import {changeIndicator} from '#modules/performance/indicator/indicator.actions.ts'
+import {indicatorsOf} from '#modules/performance/indicator/indicator.store.ts'
+import {type IndicatorInput, targetNames, targetsOf} from '#modules/performance/indicator/indicator.ts'
+import {recordResult} from '#modules/performance/indicator/result.actions.ts'
+import {sendReport, writeReport} from '#modules/performance/report/report.actions.ts'
+import {reportsOf} from '#modules/performance/report/report.store.ts'
+import {openDecision, sign} from '#services/approvals'
+import {addDays, type Day, fiscalYearStart} from '#thai'
+import {type DemoIndicator, type Told, words} from './agreement-indicators.ts'
+import {as, onDay} from './calibration-on-day.ts'
+
+const units = (value: number): number => Math.round(value * oneUnit)
+
+type Given = Pick<DemoIndicator, 'name' | 'weight' | 'measure' | 'direction' | 'dataSource'> & {
+  targets: readonly number[]
+}
+
+/** The indicator as a form would send it. */
+export const given = ({weight, targets, ...rest}: Given): IndicatorInput => ({
+  ...rest,
+  ...targetsGiven(targets.map(units)),
+  weight: weight * 100,
+  evidence: null,
+  owner: null,
+  version: 0,
+})
+
+const targetsGiven = (targets: readonly number[]) =>
+  Object.fromEntries(targetNames.map((name, at) => [name, targets[at] ?? null])) as Record<
+    (typeof targetNames)[number],
+    number | null
+  >
+
+/** HR, or the official who gives the agreement, sends it; then each side signs in turn. */
+export async function signedBy(parts: Parts, day: Day, id: string, signers: readonly string[], sender = 'hr-head') {
+  const then = onDay(parts, day)
+  const paper = await as(then, sender, async (work) => {
+    const version = (await agreements.locked(work, id, null)).version
+    return proposeAgreement(work, then, id, {note: null, version, signedOn: null})
+  })
+  for (const [at, account] of signers.entries()) {
+    const later = onDay(parts, addDays(day, at * 2))
+    await as(later, account, async (work) => {
+      const version = (await openDecision(work.db, agreementSubject, id))?.version ?? 0
+      await sign(work, later, paper, {outcome: 'sign', words: null, returnTo: null, version})
+    })
+  }
+}
+
+/** Records the results that are known for a period and, with `sends`, the report on it. */
+export async function reported(
+  parts: Parts,
+  account: string,
+  {id, period, sends}: {id: string; period: number; sends: boolean},
+  rows: readonly {name: string; value: Told; note?: string | undefined}[],
+): Promise<void> {
+  await as(parts, account, async (work) => {
+    const known = new Map((await indicatorsOf(work.db, id)).map((each) => [each.name, each.id]))
+    for (const {name, value, note = null} of rows) {
+      if (value === undefined) continue
+      const result = {value: value === null ? null : units(value), note, version: 0}
+      await recordResult(work, known.get(name) ?? '', period, result, [])
+    }
+    if (!sends) return
+    const version = (await reportsOf(work.db, id)).find((report) => report.period === period)?.version ?? 0
+    await writeReport(work, id, period, {...words, version})
+    await sendReport(work, parts, id, period, version + 1)
+  })
+}
+
+/** In March one side cannot keep its promise, and both agree on easier targets. */
+export async function changedInMarch(parts: Parts, year: number, id: string, account: string): Promise<void> {
+  const day = addDays(fiscalYearStart(year), 165)
+  await as(onDay(parts, day), account, async (work) => {
+    const version = (await agreements.locked(work, id, null)).version
+    const reason = 'ระบบเบิกจ่ายปรับปรุงใหม่ ใช้เวลาตรวจรายการมากกว่าที่ประมาณไว้'
+    await beginChange(work, id, {reason, version})
+    const agreement = await agreements.locked(work, id, null)
+    const row = agreement && (await draftOf(work.db, agreement))?.indicators.at(-1)
+    if (!row) return
+    const {name, weight, measure, direction, dataSource, evidence} = row
+    const eased = targetsGiven(targetsOf(row).map((target) => target + units(0.2)))
+    const input = {name, weight, measure, direction, dataSource, evidence, ...eased, owner: null, version: row.version}
+    await changeIndicator(work, id, row.id, input)
+  })
+  await signedBy(parts, addDays(day, 2), id, [account, 'governor'])
+}

@@ -1,0 +1,127 @@
+// The agreements of the example province: last year's with its scores, and this year's under way, each carried by three
+// agencies.
+
+import type {Parts, Work} from '#core'
+import {draftAgreement} from '#modules/performance/agreement/agreement.actions.ts'
+import {agreements} from '#modules/performance/agreement/agreement.store.ts'
+import {recordOutsideSignature} from '#modules/performance/agreement/signing.actions.ts'
+import {settleTerms} from '#modules/performance/agreement/terms.actions.ts'
+import {handOn} from '#modules/performance/cascade/hand-on.actions.ts'
+import {addIndicator} from '#modules/performance/indicator/indicator.actions.ts'
+import {indicatorsOf} from '#modules/performance/indicator/indicator.store.ts'
+import {unitNamed} from '#modules/personnel'
+import {addDays, type Day, fiscalYearOf, fiscalYearStart} from '#thai'
+import {changedInMarch, given, reported, signedBy} from './agreement-deeds.ts'
+import {agencies, below, type DemoIndicator, ofProvince} from './agreement-indicators.ts'
+import {as, onDay} from './calibration-on-day.ts'
+
+export async function agreementsDemo(parts: Parts): Promise<void> {
+  const year = fiscalYearOf(parts.clock.today())
+  await lastYear(parts, year - 1)
+  await thisYear(parts, year)
+}
+
+type Promised = {province: string; offices: {id: string; account: string}[]}
+
+async function lastYear(parts: Parts, year: number): Promise<void> {
+  const {province, offices} = await promised(parts, year)
+  const start = fiscalYearStart(year)
+  await changedInMarch(parts, year, offices[0]?.id ?? '', 'unit-head')
+  for (const [at, [period, day]] of [[6, 190] as const, [9, 281] as const, [12, 372] as const].entries()) {
+    const then = addDays(start, day)
+    if (then > parts.clock.today()) return
+    for (const [place, {id, account}] of offices.entries()) {
+      const {carries = [], own = []} = agencies[place] ?? {}
+      await reported(onDay(parts, then), account, {id, period, sends: true}, toldBy([...carries, ...own], at))
+    }
+    await reported(
+      onDay(parts, addDays(then, 4)),
+      'hr-head',
+      {id: province, period, sends: true},
+      toldBy(ofProvince, at),
+    )
+  }
+}
+
+const toldBy = (rows: readonly Pick<DemoIndicator, 'name' | 'last'>[], at: number) =>
+  rows.map(({name, last}) => ({name, value: last[at]}))
+
+/** After the first quarter one agency has reported everything, one a part and one nothing. */
+async function thisYear(parts: Parts, year: number): Promise<void> {
+  const {province, offices} = await promised(parts, year)
+  await carriedBelow(parts, year, offices.find(({account}) => account === 'head-of-office')?.id ?? '')
+  const then = addDays(fiscalYearStart(year), 98)
+  if (then > parts.clock.today()) return
+  for (const [place, {id, account}] of offices.entries()) {
+    const {carries = [], own = []} = agencies[place] ?? {}
+    const rows = [...carries, ...own].map(({name, now}) => ({name, value: now}))
+    const sends = rows.every(({value}) => value !== undefined)
+    await reported(onDay(parts, then), account, {id, period: 3, sends}, rows)
+  }
+  const rows = ofProvince.map(({name, now, note}) => ({name, value: now, note}))
+  await reported(onDay(parts, addDays(then, 3)), 'hr-head', {id: province, period: 3, sends: false}, rows)
+}
+
+/** Agreements that were drafted, passed on to the agencies and signed by everybody before the fiscal year began. */
+async function promised(parts: Parts, year: number): Promise<Promised> {
+  const start = fiscalYearStart(year)
+  const drafted = onDay(parts, addDays(start, -25))
+  const isQuarterly = year === fiscalYearOf(parts.clock.today())
+  const found = await as(drafted, 'hr-head', async (work) => {
+    const draft = async (kind: string, unit: string) => {
+      const unitId = (await unitNamed(work.db, unit))?.id ?? null
+      const id = await draftAgreement(work, drafted, {kind, fiscalYear: year, unitId, official: null})
+      if (isQuarterly) await reportEveryQuarter(work, id)
+      return id
+    }
+    const province = await draft('ministry.province', 'จ.มห')
+    for (const each of ofProvince) await addIndicator(work, province, given(each))
+    const above = new Map((await indicatorsOf(work.db, province)).map(({id, name}) => [name, id]))
+    const offices: Promised['offices'] = []
+    for (const {account, unit, carries, own} of agencies) {
+      const id = await draft('governor.agency', unit)
+      for (const {name, weight} of carries)
+        await handOn(work, above.get(name) ?? '', {agreements: [id], weight: weight * 100})
+      for (const each of own) await addIndicator(work, id, given(each))
+      offices.push({id, account})
+    }
+    return {province, offices}
+  })
+  for (const {id, account} of found.offices) await signedBy(parts, addDays(start, -12), id, [account, 'governor'])
+  await signedBy(parts, addDays(start, -8), found.province, ['governor'])
+  await as(onDay(parts, addDays(start, -3)), 'hr-head', async (work) => {
+    const version = (await agreements.locked(work, found.province, null)).version
+    const signature = {receiverName: 'ปลัดกระทรวงมหาดไทย', signedOn: work.today, version}
+    await recordOutsideSignature(work, found.province, signature)
+  })
+  return found
+}
+
+/** How often progress is reported is for each agreement to say, as the framework allows. */
+async function reportEveryQuarter(work: Work, id: string): Promise<void> {
+  const row = await agreements.locked(work, id, null)
+  if (!row) return
+  const {makerName, makerPost, receiverName, receiverPost, scale, version} = row
+  const periods = ['3', '6', '9', '12']
+  await settleTerms(work, id, {makerName, makerPost, receiverName, receiverPost, scale, periods, version})
+}
+
+/**
+ * The Provincial Office passes indicators on to the head of a group and to one official, each in an agreement of their
+ * own.
+ */
+async function carriedBelow(parts: Parts, year: number, officeId: string): Promise<void> {
+  const above = new Map((await indicatorsOf(parts.db, officeId)).map(({id, name}) => [name, id]))
+  const day: Day = addDays(fiscalYearStart(year), -6)
+  for (const {account, kind, carries, own} of below) {
+    const then = onDay(parts, day)
+    const id = await as(then, account, (work) =>
+      draftAgreement(work, then, {kind, fiscalYear: year, unitId: null, official: null}),
+    )
+    await as(then, 'hr-head', (work) =>
+      handOn(work, above.get(carries.name) ?? '', {agreements: [id], weight: carries.weight * 100}),
+    )
+    await as(then, account, (work) => addIndicator(work, id, given(own)))
+    await signedBy(parts, day, id, ['head-of-office'], account)
+  }
+}

@@ -1,0 +1,111 @@
+// What everybody does in a round of the example province. Each assessor handles all their forms in one transaction.
+import {type Actor, inWork, type Parts, type Work} from '#core'
+import {acknowledge, reviewForm} from '#modules/performance/appraisal/appraisal.actions.ts'
+import {agreeIndicators, assessOneself, scoreShare} from '#modules/performance/appraisal/share.actions.ts'
+import type {AppraisalRoundTable} from '#modules/performance/appraisal/tables.ts'
+import {actorNamed} from '#services/accounts'
+import {formsIn, itemsIn, type ShareToDo, sharesIn} from './calibration.store.ts'
+
+type Superior = {officialId: string | null; office: string | null; name: string}
+
+/** Most officials of the example have no account, so they act without one. */
+const actorOf = (officialId: string, name: string): Actor => ({
+  kind: 'account',
+  accountId: null,
+  name,
+  officialId,
+  grants: [],
+  mandates: [],
+})
+
+async function by(parts: Parts, {officialId, name}: Superior, act: (work: Work) => Promise<void>): Promise<void> {
+  const actor = officialId === null ? await actorNamed(parts, 'governor') : actorOf(officialId, name)
+  await inWork(parts, {actor, ability: await parts.abilityOf(actor), address: null, requestId: null}, act)
+}
+
+const indicators = [
+  {name: 'งานตามแผนปฏิบัติราชการของหน่วยงานแล้วเสร็จตามกำหนด', target: 'ร้อยละ 90 ของแผนงาน', weight: 6000},
+  {name: 'การให้บริการประชาชนและหน่วยงานภายในเวลามาตรฐาน', target: 'ร้อยละ 95 ของเรื่องที่รับ', weight: 4000},
+]
+
+const assessorOf = ({assessorId, assessorOffice, assessorName}: ShareToDo): Superior => ({
+  officialId: assessorId,
+  office: assessorOffice,
+  name: assessorName,
+})
+
+async function each(shares: ShareToDo[], act: (superior: Superior, own: ShareToDo[], at: number) => Promise<void>) {
+  const groups = [...Map.groupBy(shares, ({assessorId, assessorOffice}) => assessorId ?? assessorOffice ?? '').values()]
+  for (const [at, own] of groups.entries()) if (own[0]) await act(assessorOf(own[0]), own, at)
+}
+
+/** `takesPart`: whether an assessor takes part, by their place in the list. */
+export async function agreedBy(
+  parts: Parts,
+  round: AppraisalRoundTable,
+  takesPart: (at: number) => boolean = () => true,
+): Promise<void> {
+  await each(await sharesIn(parts.db, round.id), async (superior, own, at) => {
+    if (!takesPart(at)) return
+    await by(parts, superior, async (work) => {
+      for (const {id: shareId, appraisalId, version} of own)
+        await agreeIndicators(work, {appraisalId, shareId}, {indicators, agreed: true, version})
+    })
+  })
+}
+
+/** One official in three assesses their own work. */
+export async function assessedThemselves(parts: Parts, round: AppraisalRoundTable): Promise<void> {
+  const items = await itemsIn(parts.db, round.id)
+  const some = (await sharesIn(parts.db, round.id)).filter((_, at) => at % 3 === 0)
+  for (const {id: shareId, appraisalId, version, officialId, officialName} of some) {
+    const own = (items.get(shareId) ?? []).map((id, place) => ({id, level: place % 4 === 0 ? 400 : 500, note: null}))
+    const comment = 'งานประจำเสร็จตามกำหนด และช่วยงานของกลุ่มงานอื่นในช่วงสิ้นปีงบประมาณ'
+    await by(parts, {officialId, office: null, name: officialName}, (work) =>
+      assessOneself(work, {appraisalId, shareId}, {levels: own, comment, finished: true, version}),
+    )
+  }
+}
+
+/** Levels in hundredths, spread as in a real office: most are good, a few outstanding, hardly any low. */
+const levels = [420, 450, 385, 470, 410, 435, 360, 455, 425, 480, 395, 440, 405, 460, 330, 415, 445, 430, 375, 290]
+
+export async function scoredBy(parts: Parts, round: AppraisalRoundTable): Promise<void> {
+  const items = await itemsIn(parts.db, round.id)
+  let turn = 0
+  await each(await sharesIn(parts.db, round.id), (superior, own, at) =>
+    by(parts, superior, async (work) => {
+      for (const {id: shareId, appraisalId, version} of own) {
+        const level = Math.min(500, (levels[turn++ % levels.length] ?? 400) + (at % 5) * 8 - 16)
+        const given = (items.get(shareId) ?? []).map((id, place) => ({
+          id,
+          level: Math.min(500, level + ((place % 3) - 1) * 15),
+          note: null,
+        }))
+        await scoreShare(work, {appraisalId, shareId}, {levels: given, comment: null, finished: true, version})
+      }
+    }),
+  )
+}
+
+/** All superiors agree, the nearest first. */
+export async function reviewed(parts: Parts, round: AppraisalRoundTable): Promise<void> {
+  for (const place of ['reviewer', 'upper'] as const) {
+    const forms = await formsIn(parts.db, round.id, place)
+    for (const own of Map.groupBy(forms, ({superiorId}) => superiorId ?? '').values()) {
+      const [{superiorId, superiorName} = {superiorId: null, superiorName: ''}] = own
+      await by(parts, {officialId: superiorId, office: null, name: superiorName}, async (work) => {
+        for (const {id, version} of own) await reviewForm(work, id, {agrees: true, reason: null, version})
+      })
+    }
+  }
+}
+
+/** Most officials acknowledge their result within days. */
+export async function acknowledged(parts: Parts, round: AppraisalRoundTable): Promise<void> {
+  const forms = await formsIn(parts.db, round.id, 'official')
+  for (const {id, version, superiorId, superiorName} of forms.slice(0, 40))
+    await by(parts, {officialId: superiorId, office: null, name: superiorName}, (work) =>
+      acknowledge(work, id, version),
+    )
+}

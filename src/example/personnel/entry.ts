@@ -1,0 +1,86 @@
+// The entries in the files of the example province.
+import {type Caller, inWork, type Parts} from '#core'
+import {type NewEntry, recordEntries} from '#modules/personnel/entry/entry-batch.actions.ts'
+import {type EntryKind, entryKind} from '#modules/personnel/entry/entry-kind.ts'
+import {officialsToKeep} from '#modules/personnel/official/official-records.store.ts'
+import {addDays, addYears, buddhistOffset, type Day, yearOf} from '#thai'
+
+type Person = Awaited<ReturnType<typeof officialsToKeep>>[number]
+
+const kind = (name: string) => entryKind(name) as EntryKind
+const degrees = ['รัฐศาสตรบัณฑิต', 'บริหารธุรกิจบัณฑิต', 'นิติศาสตรบัณฑิต', 'บัญชีบัณฑิต', 'ศิลปศาสตรบัณฑิต']
+const schools = ['มหาวิทยาลัยรามคำแหง', 'มหาวิทยาลัยขอนแก่น', 'มหาวิทยาลัยสุโขทัยธรรมาธิราช', 'มหาวิทยาลัยอุบลราชธานี']
+const courses = ['ระเบียบงานสารบรรณ', 'การจัดซื้อจัดจ้างภาครัฐ', 'วินัยและจริยธรรมข้าราชการ', 'การคุ้มครองข้อมูลส่วนบุคคล']
+const orders = ['เบญจมาภรณ์มงกุฎไทย (บ.ม.)', 'จัตุรถาภรณ์มงกุฎไทย (จ.ม.)', 'ตริตาภรณ์มงกุฎไทย (ต.ม.)']
+
+const pick = <T>(some: readonly T[], at: number): T => some[at % some.length] as T
+
+/** The entries of a person depend only on his place in name order, so they are the same at every start. */
+function entriesFor(person: Person, at: number, today: Day): NewEntry[] {
+  const {enteredOn, personnelType, unitId, ministry} = person
+  const official = {id: person.id, unitId}
+  const entry = (name: string, validFrom: Day | null, validTo: Day | null, details: NewEntry['given']['details']) => ({
+    official,
+    kind: kind(name),
+    given: {validFrom, validTo, details},
+  })
+  const day = (years: number) => addDays(addYears(today, -years), -(at % 200))
+  const department = `สำนักงานปลัด${ministry}`
+  const entries = [
+    entry('belonging', enteredOn, null, {
+      ministry,
+      department,
+      // for some, the office has not found out yet
+      administration: at % 25 === 3 ? null : 'provincial',
+      registerKeeper: department,
+      payer: department,
+    }),
+    entry('education', addYears(enteredOn, -1), null, {
+      educationLevel: 'bachelor',
+      degree: pick(degrees, at),
+      major: null,
+      institution: pick(schools, at),
+      country: null,
+    }),
+  ]
+  if (day(1) >= enteredOn)
+    entries.push(
+      entry('training', day(1), addDays(day(1), 1), {
+        course: pick(courses, at),
+        trainingKind: at % 3 === 0 ? 'online' : 'course',
+        organiser: 'สำนักงานจังหวัดมุกดาหาร',
+        hours: 6 + (at % 3) * 6,
+        certificate: at % 2 === 0 ? `มห ${at + 1}/2569` : null,
+      }),
+    )
+  if (personnelType === 'ข้าราชการ' && addYears(enteredOn, 10) <= today)
+    entries.push(entry('decoration', addYears(enteredOn, 9), null, {decoration: pick(orders, at), gazette: null}))
+  if (personnelType === 'พนักงานราชการ') {
+    const signed = at % 7 === 0 ? addDays(addYears(today, -4), 90) : addDays(addYears(today, -2), -(at % 90))
+    const begun = signed < enteredOn ? enteredOn : signed
+    entries.push(
+      entry('contract', begun, addDays(addYears(begun, 4), -1), {
+        contractNumber: `${at + 1}/${yearOf(begun) + buddhistOffset}`,
+        payGroup: pick(['administration', 'services', 'technical'], at),
+        insured: 'yes',
+      }),
+    )
+  }
+  if (personnelType === 'ลูกจ้างประจำ')
+    entries.push(
+      entry('wage', addDays(addYears(today, -1), 60), null, {
+        wageGroup: pick(['basic', 'support', 'craft'], at),
+        wageStep: `${15 + (at % 12)}.5`,
+        wageAmount: null,
+      }),
+    )
+  return entries
+}
+
+/** Writes all entries at once, as the first workbook from HR would. */
+export async function entriesDemo(parts: Parts, caller: Caller): Promise<void> {
+  const today = parts.clock.today()
+  const people = (await officialsToKeep(parts.db, caller.ability)).filter(({id}) => id !== caller.actor.officialId)
+  const entries = people.flatMap((person, at) => entriesFor(person, at, today))
+  await inWork(parts, caller, (work) => recordEntries(work, entries))
+}

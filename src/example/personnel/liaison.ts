@@ -1,0 +1,47 @@
+// The example province has keyed its older orders, compared one export, and has a letter to answer.
+
+import {type Caller, inWork, type Parts} from '#core'
+import {newId} from '#lib'
+import {leftService, readableNationalId} from '#modules/personnel'
+import {exportIntake} from '#modules/personnel/liaison/comparison.actions.ts'
+import {differencesFor, officialsKept} from '#modules/personnel/liaison/comparison.store.ts'
+import {decide} from '#modules/personnel/liaison/difference.actions.ts'
+import {keyOrders} from '#modules/personnel/liaison/keying.actions.ts'
+import {ordersToKey} from '#modules/personnel/liaison/keying.store.ts'
+import {answerLetter, keepLetter} from '#modules/personnel/liaison/letter.actions.ts'
+import {tableIn} from '#services/imports'
+import {addDays} from '#thai'
+
+/** The people of one unit as DPIS has them: one is missing, two have an older salary, one another surname. */
+async function exportOf({db, keys}: Parts, {ability, actor}: Caller): Promise<Uint8Array> {
+  const all = (await officialsKept(db, ability)).filter(
+    (row) => row.status !== leftService && row.id !== actor.officialId,
+  )
+  const [largest = []] = [...Map.groupBy(all, ({unitId}) => unitId).values()].sort((a, b) => b.length - a.length)
+  const rows = largest.slice(1).map((row, at) => {
+    const salary = row.salary === null ? '' : row.salary / 100 - (at < 2 ? 780 : 0)
+    return [readableNationalId(keys, row), row.title, row.firstName, at === 2 ? 'ศรีสมบัติ' : row.surname, salary]
+  })
+  return Buffer.from(['per_cardno,prename_th,per_name,per_surname,per_salary', ...rows].join('\n'))
+}
+
+export async function liaisonDemo(parts: Parts, caller: Caller): Promise<void> {
+  const ago = (days: number) => addDays(parts.clock.today(), -days)
+  const intake = await exportIntake(parts, caller, {system: 'DPIS', covers: 'named'})
+  if (!('form' in intake)) return
+  const table = await tableIn(parts, await exportOf(parts, caller), intake.form, {})
+  await inWork(parts, caller, async (work) => {
+    const id = newId()
+    await intake.take(work, {id, name: 'ข้อมูลบุคลากรจากระบบของกรม.csv', again: false}, table)
+    const first = await differencesFor(work.db, work.ability, {comparisonId: id, state: 'open'}).executeTakeFirst()
+    if (first) await decide(work, parts.keys, id, null, {right: 'ours', since: null, ticks: {ids: [first.id]}})
+    const older = (await ordersToKey(work.db, work.ability)).slice(0, -3).map((order) => order.id)
+    if (older.length > 0) await keyOrders(work, {ids: older})
+    const letter = (number: string, title: string, days: number) =>
+      keepLetter(work, null, {number, title, datedOn: ago(days), dueOn: ago(days - 30)})
+    const answered = await letter('ตัวอย่าง ว 21', 'การสำรวจข้อมูลกำลังคนของจังหวัด', 200)
+    const answer = {answeredOn: ago(180), answerer: work.actor.name, answer: 'ส่งแบบสำรวจทางระบบแล้ว', version: '1'}
+    await answerLetter(work, answered, answer)
+    await letter('ตัวอย่าง ว 2', 'การเสนอชื่อผู้เข้ารับการฝึกอบรม', 12)
+  })
+}

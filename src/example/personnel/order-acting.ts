@@ -1,0 +1,57 @@
+// Somebody in the example province acts for the head of an office: today and the next few days, and once before.
+
+import {type Caller, inWork, type Parts} from '#core'
+import {recordOrder} from '#modules/personnel/order/draft/draft.actions.ts'
+import {applyOrder} from '#modules/personnel/order/effect/effect.actions.ts'
+import {addLine, withinOffice} from '#modules/personnel/order/line/line.actions.ts'
+import {enforceRecorded} from '#modules/personnel/order/order.actions.ts'
+import {actorNamed} from '#services/accounts'
+import {confirmMandate} from '#services/mandates'
+import {addDays, buddhistOffset, type Day, yearOf} from '#thai'
+
+type Stands = {officialId: string; unitId: string; provinceId: string}
+
+export async function actingDemo(parts: Parts, caller: Caller, stands: Stands): Promise<void> {
+  const today = parts.clock.today()
+  await actsFor(parts, caller, stands, {from: addDays(today, -40), to: addDays(today, -31), number: '31'})
+  await actsFor(parts, caller, stands, {from: addDays(today, -1), to: addDays(today, 3), number: '32'})
+  const actor = await actorNamed(parts, 'governor')
+  const governor = {...caller, actor, ability: await parts.abilityOf(actor)}
+  const waiting = await parts.db.selectFrom('mandate').select('id').where('unitId', '=', stands.unitId).execute()
+  for (const {id} of waiting) await inWork(parts, governor, (work) => confirmMandate(work, id, {version: 1}))
+}
+
+type Period = {from: Day; to: Day; number: string}
+
+const actsFor = (parts: Parts, caller: Caller, {officialId, unitId, provinceId}: Stands, period: Period) =>
+  inWork(parts, caller, async (work) => {
+    const orderedOn = addDays(period.from, -2)
+    const id = await recordOrder(work, parts, provinceId, {
+      kind: 'act-for',
+      subject: 'ให้ข้าราชการรักษาราชการแทนคลังจังหวัด',
+      effectiveOn: period.from,
+      cites: null,
+      correctsOrderId: null,
+      secret: false,
+      issuer: 'กรมบัญชีกลาง',
+      number: period.number,
+      numberYear: yearOf(orderedOn) + buddhistOffset,
+      orderedOn,
+      signedByName: 'อธิบดีกรมบัญชีกลาง',
+      signedByPost: 'อธิบดีกรมบัญชีกลาง',
+    })
+    const given = await withinOffice(work, parts, {
+      officialId,
+      toUnitId: unitId,
+      office: 'unit-head',
+      position: 'นักวิชาการคลังชำนาญการ',
+      untilOn: period.to,
+      matters: [],
+      limit: null,
+      agencies: [],
+      consent: false,
+    })
+    await addLine(work, id, given)
+    await enforceRecorded(work, id, {version: 1})
+    await applyOrder(work, id)
+  })

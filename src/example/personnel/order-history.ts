@@ -1,0 +1,149 @@
+// Ten years of pay rounds and earlier posts for everybody in the example province, as if HR had copied them from the
+// old files.
+import {type Caller, insertMany, inWork, type Parts, type Work} from '#core'
+import {newId} from '#lib'
+import {levelsOf} from '#modules/personnel'
+import type {OfficialRow} from '#modules/personnel/official/official-row.ts'
+import {openLine, storedLine} from '#modules/personnel/order/line/line.ts'
+import {insertLines, orders} from '#modules/personnel/order/order.store.ts'
+import type {OrderLineTable} from '#modules/personnel/order/tables.ts'
+import type {PositionType} from '#modules/personnel/position/position-level.ts'
+import type {Day} from '#thai'
+
+const years = 10
+
+/** The days of the half-yearly pay rounds in the last ten years, earliest first. */
+export function rounds(today: Day): Day[] {
+  const year = Number(today.slice(0, 4))
+  return Array.from({length: years + 1}, (_, at) => year - years + at)
+    .flatMap((each) => [`${each}-04-01`, `${each}-10-01`])
+    .filter((day) => day <= today && day > `${year - years}${today.slice(4)}`)
+}
+
+/** The salary before this many rounds, in satang: each round raised it by about three per cent. Rounded to ten baht. */
+const payBefore = (salary: number, passed: number): number => Math.round(salary / 1.03 ** passed / 1000) * 1000
+
+/** One order for each round, for everybody in service then. The last round leads to today's salary. */
+export async function historyDemo(parts: Parts, caller: Caller): Promise<void> {
+  const today = parts.clock.today()
+  const officials = (await parts.db.selectFrom('official').selectAll().orderBy('id').execute()) as OfficialRow[]
+  const paid = officials.filter(({id, salary}) => salary !== null && id !== caller.actor.officialId)
+  const days = rounds(today)
+  const province = await parts.db
+    .selectFrom('unit')
+    .select(['id', 'name'])
+    .where('parentId', 'is', null)
+    .executeTakeFirstOrThrow()
+  await inWork(parts, caller, async (work) => {
+    const begun = new Set<string>()
+    for (const [at, day] of days.entries()) {
+      const there = paid.filter(({enteredOn}) => enteredOn < day)
+      const said = {after: {lines: there.length}}
+      const orderId = await orders.add(work, 'draft', carriedOver(work, province, day, at % 2), 'drafted', said)
+      const lines = there.map((official, place) => ({
+        ...lineOf(work, orderId, place + 1, official.id),
+        toSalary: payBefore(official.salary ?? 0, days.length - 1 - at),
+      }))
+      await insertLines(work.db, lines)
+      await insertMany(
+        work.db,
+        'officialSalary',
+        lines.map(({id, officialId, toSalary}) => dated(work, id, officialId, day, {salary: toSalary})),
+      )
+      for (const {officialId} of lines) begun.add(officialId)
+    }
+    await payAtEntry(
+      work,
+      paid.filter(({id}) => begun.has(id)),
+      days,
+    )
+    await earlierPosts(work, officials)
+  })
+}
+
+/** The row without a first day holds the salary from before the first round. */
+async function payAtEntry(work: Work, officials: readonly OfficialRow[], days: readonly Day[]): Promise<void> {
+  for (const {id, salary, enteredOn} of officials) {
+    const passed = days.filter((day) => day > enteredOn).length
+    await work.db
+      .updateTable('officialSalary')
+      .set({salary: payBefore(salary ?? 0, passed)})
+      .where('officialId', '=', id)
+      .where('validFrom', 'is', null)
+      .execute()
+  }
+}
+
+/** Gives everybody who changed posts after entering service an earlier post one level lower. */
+async function earlierPosts(work: Work, officials: readonly OfficialRow[]): Promise<void> {
+  const moved = officials.filter(
+    ({enteredOn, positionSince}) => positionSince !== null && positionSince > enteredOn && positionSince <= work.today,
+  )
+  await insertMany(
+    work.db,
+    'officialPosting',
+    moved.map((official) =>
+      dated(work, newId(), official.id, official.enteredOn, {
+        positionId: null,
+        positionNumber: null,
+        positionTitle: official.positionTitle,
+        positionType: official.positionType,
+        positionLevel: levelBelow(official),
+        positionSince: official.enteredOn,
+        unitId: official.unitId,
+      }),
+    ),
+  )
+}
+
+function levelBelow({positionType, positionLevel}: OfficialRow): string | null {
+  if (positionType === null || positionLevel === null) return positionLevel
+  const levels: readonly string[] = levelsOf[positionType as PositionType]
+  return levels[Math.max(0, levels.indexOf(positionLevel) - 1)] ?? positionLevel
+}
+
+const dated = <More extends object>(work: Work, id: string, officialId: string, validFrom: Day, more: More) => ({
+  id,
+  officialId,
+  validFrom,
+  pending: 0,
+  recordedAt: work.now,
+  supersededAt: null,
+  ...more,
+})
+
+function carriedOver(work: Work, {id, name}: {id: string; name: string}, day: Day, round: number) {
+  const year = Number(day.slice(0, 4)) + 543
+  return {
+    kind: 'salary',
+    origin: 'recorded',
+    unitId: id,
+    issuer: name,
+    orderedBy: 'governor',
+    number: `${round === 0 ? 'ง' : 'ต'} ${year}`,
+    numberYear: year,
+    subject: `เลื่อนเงินเดือน รอบ ${day.slice(5, 7) === '04' ? '1 เมษายน' : '1 ตุลาคม'} ${year}`,
+    orderedOn: day,
+    signedByName: 'ผู้ว่าราชการจังหวัดมุกดาหาร',
+    signedByPost: 'ผู้ว่าราชการจังหวัดมุกดาหาร',
+    effectiveOn: day,
+    secret: 0,
+    issued: 1,
+    state: 'applied',
+    appliedAt: work.now,
+    recordedBy: work.actor.accountId,
+  } as const
+}
+
+const lineOf = (work: Work, orderId: string, place: number, officialId: string): OrderLineTable => ({
+  ...storedLine(openLine(officialId)),
+  id: newId(),
+  backId: newId(),
+  orderId,
+  place,
+  action: 'salary',
+  toPositionId: null,
+  details: null,
+  heldBefore: null,
+  appliedAt: work.now,
+})

@@ -1,0 +1,125 @@
+// What the orders of the example province are made from: its HR staff, its officials, and orders as a ministry writes
+// them.
+
+import {type Caller, inWork, type Parts, type Work} from '#core'
+import type {OfficialRow} from '#modules/personnel/official/official-row.ts'
+import {recordOrder} from '#modules/personnel/order/draft/draft.actions.ts'
+import type {NewOrder, RecordedOrder} from '#modules/personnel/order/draft/draft.ts'
+import {applyOrder} from '#modules/personnel/order/effect/effect.actions.ts'
+import {addLine} from '#modules/personnel/order/line/line.actions.ts'
+import type {NewLine} from '#modules/personnel/order/line/line.ts'
+import {enforceRecorded} from '#modules/personnel/order/order.actions.ts'
+import type {OrderKind} from '#modules/personnel/order/order.ts'
+import {actorNamed} from '#services/accounts'
+import {addDays, addMonths, type Day} from '#thai'
+
+export type House = {
+  parts: Parts
+  caller: Caller
+  province: {id: string; name: string}
+  today: Day
+  /** The next official without an account who stays in service for years. Each is used only once. */
+  next(wanted?: (row: OfficialRow) => boolean): OfficialRow
+}
+
+export async function houseOf(parts: Parts): Promise<House> {
+  const actor = await actorNamed(parts, 'hr-head')
+  const caller = {actor, ability: await parts.abilityOf(actor), address: null, requestId: null}
+  const province = await parts.db
+    .selectFrom('unit')
+    .select(['id', 'name'])
+    .where('parentId', 'is', null)
+    .executeTakeFirstOrThrow()
+  const today = parts.clock.today()
+  const rows = (await parts.db
+    .selectFrom('official')
+    .selectAll()
+    .where('status', '=', 'ปฏิบัติราชการ')
+    .where('onProbationSince', 'is', null)
+    .where('absentSince', 'is', null)
+    .where('retiresOn', '>', addMonths(today, 24))
+    .where('enteredOn', '<', addMonths(today, -36))
+    .where((where) => where.or([where('positionSince', 'is', null), where('positionSince', '<', addDays(today, -40))]))
+    .where('id', 'not in', (accounts) =>
+      accounts
+        .selectFrom('account')
+        .select('officialId')
+        .where('officialId', 'is not', null)
+        .$castTo<{officialId: string}>(),
+    )
+    .orderBy('sortKey', 'desc')
+    .orderBy('id')
+    .execute()) as OfficialRow[]
+  const isCivil = ({personnelType}: OfficialRow) => personnelType === 'ข้าราชการ'
+  const next = (wanted = isCivil) => {
+    const at = rows.findIndex(wanted)
+    if (at < 0) throw new Error('the example workbook has nobody for this order')
+    return rows.splice(at, 1)[0] as OfficialRow
+  }
+  return {parts, caller, province, today, next}
+}
+
+const subjects: Partial<Record<OrderKind, string>> = {
+  relocate: 'ย้ายข้าราชการ',
+  promote: 'เลื่อนข้าราชการ',
+  second: 'ให้ข้าราชการช่วยราชการ',
+  resign: 'ให้ข้าราชการลาออกจากราชการ',
+  salary: 'ปรับเงินเดือนข้าราชการ',
+  renew: 'ต่อสัญญาจ้างพนักงานราชการ',
+  'end-contract': 'เลิกจ้างพนักงานราชการ',
+  'act-in': 'แต่งตั้งผู้รักษาการในตำแหน่ง',
+  transfer: 'รับโอนข้าราชการ',
+  retire: 'ให้ข้าราชการพ้นจากราชการเพราะเกษียณอายุ',
+  'probation-passed': 'ให้ข้าราชการพ้นการทดลองปฏิบัติหน้าที่ราชการ',
+  'probation-failed': 'ให้ข้าราชการออกจากราชการเพราะไม่ผ่านการทดลองปฏิบัติหน้าที่ราชการ',
+  cancel: 'ยกเลิกคำสั่ง',
+  correct: 'แก้ไขคำสั่ง',
+}
+
+export const headOf = (kind: NewOrder['kind'], effectiveOn: Day, more: Partial<NewOrder> = {}): NewOrder => ({
+  kind,
+  subject: subjects[kind] ?? kind,
+  effectiveOn,
+  cites: null,
+  correctsOrderId: null,
+  secret: false,
+  ...more,
+})
+
+let running = 0
+
+/** An order as a department writes it. */
+export function paperOf(kind: NewOrder['kind'], effectiveOn: Day, more: Partial<RecordedOrder> = {}): RecordedOrder {
+  running += 1
+  return {
+    ...headOf(kind, effectiveOn),
+    issuer: 'สำนักงานปลัดกระทรวงมหาดไทย',
+    orderedBy: 'ministry',
+    number: String(1200 + running * 7),
+    numberYear: Number(effectiveOn.slice(0, 4)) + 543,
+    orderedOn: addDays(effectiveOn, -10),
+    signedByName: 'ปลัดกระทรวงมหาดไทย',
+    signedByPost: 'ปลัดกระทรวงมหาดไทย',
+    ...more,
+  }
+}
+
+/** Records an order from another office, puts it in force, and applies it if its day has come. */
+export const recorded = (house: House, paper: RecordedOrder, lines: readonly NewLine[]): Promise<string> =>
+  issued(house, paper, async (work, id) => {
+    for (const line of lines) await addLine(work, id, line)
+  })
+
+/** The same for an order whose lines need more than a `NewLine`: `add` adds them. */
+export const issued = (
+  {parts, caller, province, today}: House,
+  paper: RecordedOrder,
+  add: (work: Work, id: string) => Promise<void>,
+): Promise<string> =>
+  inWork(parts, caller, async (work) => {
+    const id = await recordOrder(work, parts, province.id, paper)
+    await add(work, id)
+    await enforceRecorded(work, id, {version: 1})
+    if (paper.effectiveOn <= today) await applyOrder(work, id)
+    return id
+  })

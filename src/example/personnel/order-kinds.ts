@@ -1,0 +1,227 @@
+// The other orders that an office sees in a year: people come, stay, leave, or act for others.
+
+import {inWork, type Parts, type Work} from '#core'
+import {clockOn} from '#lib'
+import {createOfficial} from '#modules/personnel/official/official.actions.ts'
+import {draftOrder} from '#modules/personnel/order/draft/draft.actions.ts'
+import type {NewOrder, RecordedOrder} from '#modules/personnel/order/draft/draft.ts'
+import {applyOrder} from '#modules/personnel/order/effect/effect.actions.ts'
+import {addLine, withinOffice} from '#modules/personnel/order/line/line.actions.ts'
+import {type NewLine, openLine} from '#modules/personnel/order/line/line.ts'
+import {issueOrder, proposeOrder} from '#modules/personnel/order/order.actions.ts'
+import type {PositionLevel, PositionType} from '#modules/personnel/position/position-level.ts'
+import {actorNamed} from '#services/accounts'
+import {sign} from '#services/approvals'
+import {addDays, addMonths, type Day, formatDay} from '#thai'
+import {type House, headOf, issued, paperOf, recorded} from './order-house.ts'
+
+export async function ordersOfOtherKinds(house: House): Promise<void> {
+  await newcomers(house)
+  await transferred(house)
+  await leaving(house)
+  await actingForOthers(house)
+}
+
+/** Runs `act` as this account on another day. */
+async function acting<T>(parts: Parts, account: string, day: Day, act: (work: Work, then: Parts) => Promise<T>) {
+  const then = {...parts, clock: clockOn(day)}
+  const actor = await actorNamed(then, account)
+  const ability = await then.abilityOf(actor)
+  return inWork(then, {actor, ability, address: null, requestId: null}, (work) => act(work, then))
+}
+
+type Newcomer = {nationalId: string; title: string; firstName: string; surname: string; enteredOn: Day}
+
+/** Adds an official as HR does when his papers arrive. */
+async function newcomer({parts, caller, today}: House, post: Post, who: Newcomer): Promise<string> {
+  const {enteredOn, nationalId, title, firstName, surname} = who
+  const day = (of: Day) => formatDay(of, 'th', 'numeric')
+  return inWork(parts, caller, (work) =>
+    createOfficial(work, parts.keys, {
+      nationalId,
+      title,
+      firstName,
+      surname,
+      birthDate: day(addMonths(today, -24 * 12 - 5)),
+      enteredOn: day(enteredOn),
+      personnelType: 'ข้าราชการ',
+      unitId: post.unitId,
+      positionNumber: post.number,
+      positionTitle: post.title,
+      positionType: post.positionType ?? '',
+      positionLevel: post.levelLow ?? '',
+      status: '',
+      onProbationSince: day(enteredOn),
+      probationEvaluations: enteredOn < addMonths(today, -6) ? '2' : '0',
+    }),
+  )
+}
+
+/**
+ * One new official comes by an order of the province, shown from draft to effect. Two others have finished their
+ * probation.
+ */
+async function newcomers(house: House): Promise<void> {
+  const {parts, province, today} = house
+  const post = await vacancy(parts)
+  if (!post) throw new Error('the example has no vacant post')
+  const begins = addDays(today, -20)
+  const comes = {title: 'นางสาว', firstName: 'พิมพ์ชนก', surname: 'ศรีมุกดา', nationalId: '9490999000012'}
+  const officialId = await newcomer(house, post, {...comes, enteredOn: begins})
+  const order = await acting(parts, 'hr-head', addDays(begins, -9), async (work) => {
+    const given = headOf('instate', begins, {subject: 'บรรจุและแต่งตั้งผู้สอบแข่งขันได้'})
+    const id = await draftOrder(work, province.id, province.name, given)
+    await addLine(work, id, {...openLine(officialId), ...lineTo(post), toSalary: 1_820_000})
+    return id
+  })
+  const paper = await acting(parts, 'hr-head', addDays(begins, -8), (work, then) =>
+    proposeOrder(work, then, order, {route: 'governor', note: null}),
+  )
+  const approval = {outcome: 'approve' as const, words: null, returnTo: null, version: 1}
+  await acting(parts, 'governor', addDays(begins, -6), (work, then) => sign(work, then, paper, approval))
+  await acting(parts, 'hr-head', addDays(begins, -5), (work, then) =>
+    issueOrder(work, then, order, {
+      version: 3,
+      manner: 'next',
+      number: null,
+      reason: null,
+      orderedOn: addDays(begins, -6),
+      signedByName: `ผู้ว่าราชการ${province.name}`,
+      signedByPost: `ผู้ว่าราชการ${province.name}`,
+    }),
+  )
+  await acting(parts, 'hr-head', begins, (work) => applyOrder(work, order))
+  const entered = addMonths(today, -7)
+  for (const [kind, who] of [
+    [
+      'probation-passed',
+      {title: 'นาย', firstName: 'ธนากร', surname: 'แสงโขง', nationalId: '9490999000021', number: '9101'},
+    ],
+    [
+      'probation-failed',
+      {title: 'นาย', firstName: 'ปกรณ์', surname: 'ภูผา', nationalId: '9490999000039', number: '9102'},
+    ],
+  ] as const) {
+    const id = await newcomer(house, {...post, number: who.number}, {...who, enteredOn: entered})
+    await recorded(house, ofProvince(house, kind, addDays(today, -12)), [openLine(id)])
+  }
+}
+
+/** An order that the province issued on paper, before it made its orders in this program. */
+const ofProvince = (
+  {province}: House,
+  kind: NewOrder['kind'],
+  effectiveOn: Day,
+  more: Partial<RecordedOrder> = {},
+): RecordedOrder =>
+  paperOf(kind, effectiveOn, {
+    issuer: province.name,
+    orderedBy: 'governor',
+    signedByName: `ผู้ว่าราชการ${province.name}`,
+    signedByPost: `ผู้ว่าราชการ${province.name}`,
+    ...more,
+  })
+
+type Post = {number: string; title: string; unitId: string; positionType: string | null; levelLow: string | null}
+
+const lineTo = ({number, title, unitId, positionType, levelLow}: Post): Partial<NewLine> => ({
+  toUnitId: unitId,
+  toPositionNumber: number,
+  toPositionTitle: title,
+  toPositionType: positionType as PositionType,
+  toPositionLevel: levelLow as PositionLevel,
+})
+
+/** A vacant post at the lowest level, which a new official may take. */
+const vacancy = ({db}: Parts): Promise<Post | undefined> =>
+  db
+    .selectFrom('position')
+    .select(['number', 'title', 'unitId', 'positionType', 'levelLow'])
+    .where('kind', '=', 'ข้าราชการ')
+    .where('administration', '=', 'provincial')
+    .where('levelLow', 'in', ['ปฏิบัติการ', 'ปฏิบัติงาน'])
+    .where('frozen', '=', 0)
+    .where('abolishedOn', 'is', null)
+    .where('id', 'not in', (held) =>
+      held
+        .selectFrom('official')
+        .select('positionId')
+        .where('positionId', 'is not', null)
+        .$castTo<{positionId: string}>(),
+    )
+    .orderBy('sortKey')
+    .orderBy('id')
+    .executeTakeFirst()
+
+/** A transfer between departments, ordered by the receiving one. */
+async function transferred(house: House): Promise<void> {
+  const {today, next, province} = house
+  const row = next()
+  const belongs = {toDepartment: 'กรมการปกครอง', toRegisterKeeper: 'กรมการปกครอง', toPayer: 'กรมการปกครอง'}
+  const line = {...openLine(row.id), toUnitId: province.id, toPositionTitle: row.positionTitle, ...belongs}
+  await recorded(house, paperOf('transfer', addDays(today, -18), {orderedBy: 'department', issuer: 'กรมการปกครอง'}), [
+    line,
+  ])
+}
+
+/** Retirements, which are known long before, and the end of a contract. */
+async function leaving(house: House): Promise<void> {
+  const {parts, today, next} = house
+  const retiring = await parts.db
+    .selectFrom('official')
+    .select(['id', 'retiresOn'])
+    .where('status', '<>', 'พ้นจากราชการ')
+    .where('retiresOn', '>', today)
+    .where('id', 'not in', (accounts) =>
+      accounts
+        .selectFrom('account')
+        .select('officialId')
+        .where('officialId', 'is not', null)
+        .$castTo<{officialId: string}>(),
+    )
+    .orderBy('retiresOn')
+    .orderBy('sortKey')
+    .execute()
+  const [first] = retiring
+  const lines = retiring.filter(({retiresOn}) => retiresOn === first?.retiresOn).map(({id}) => openLine(id))
+  const orderedOn = addDays(today, -3)
+  await recorded(house, ofProvince(house, 'retire', first?.retiresOn ?? today, {orderedOn}), lines)
+  const employee = next(({personnelType}) => personnelType === 'พนักงานราชการ')
+  await recorded(house, ofProvince(house, 'end-contract', addDays(today, -5)), [openLine(employee.id)])
+}
+
+/**
+ * Somebody acts for the Chief of the Provincial Office during his absence, and the Chief delegates a power from next
+ * month on.
+ */
+async function actingForOthers(house: House): Promise<void> {
+  const {parts, today} = house
+  const people = await parts.db
+    .selectFrom('account')
+    .innerJoin('official', 'official.id', 'account.officialId')
+    .select(['account.accountName', 'official.id', 'official.unitId'])
+    .where('account.accountName', 'in', ['head-of-office', 'hr-officer'])
+    .execute()
+  const idOf = (account: string) => people.find(({accountName}) => accountName === account)
+  const [head, officer] = [idOf('head-of-office'), idOf('hr-officer')]
+  if (!head || !officer) throw new Error('the example people are others')
+  const power = {
+    officialId: officer.id,
+    toUnitId: head.unitId,
+    office: 'head-of-office' as const,
+    position: 'หัวหน้าสำนักงานจังหวัดมุกดาหาร',
+    matters: [],
+    limit: null,
+    agencies: [],
+    consent: null,
+  }
+  const was = ofProvince(house, 'act-for', addDays(today, -40), {subject: 'แต่งตั้งผู้รักษาราชการแทนหัวหน้าสำนักงานจังหวัด'})
+  const acts = (untilOn: Day) => async (work: Work, id: string) =>
+    addLine(work, id, await withinOffice(work, parts, {...power, untilOn}))
+  await issued(house, was, acts(addDays(today, -31)))
+  const comes = ofProvince(house, 'delegate', addDays(today, 25), {
+    subject: 'มอบอำนาจให้ปฏิบัติราชการแทนหัวหน้าสำนักงานจังหวัด',
+    orderedOn: addDays(today, -1),
+  })
+  await issued(house, comes, acts(addMonths(today, 9)))
+}

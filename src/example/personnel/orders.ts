@@ -1,0 +1,135 @@
+// Orders of the example province in every state: draft, proposed, issued, applied and cancelled.
+import {inWork, type Parts} from '#core'
+import {levelsOf} from '#modules/personnel'
+import {contractsOf} from '#modules/personnel/entry/entry.store.ts'
+import type {OfficialRow} from '#modules/personnel/official/official-row.ts'
+import {draftOrder, recordOrder} from '#modules/personnel/order/draft/draft.actions.ts'
+import {addLine, withinOffice} from '#modules/personnel/order/line/line.actions.ts'
+import {type NewLine, openLine} from '#modules/personnel/order/line/line.ts'
+import {enforceRecorded, proposeOrder} from '#modules/personnel/order/order.actions.ts'
+import {lineOfRenewal} from '#modules/personnel/order/renewal/renewal.ts'
+import {addDays, addMonths, type Day} from '#thai'
+import {actingDemo} from './order-acting.ts'
+import {historyDemo, rounds} from './order-history.ts'
+import {type House, headOf, houseOf, paperOf, recorded} from './order-house.ts'
+import {ordersOfOtherKinds} from './order-kinds.ts'
+
+export async function ordersDemo(parts: Parts): Promise<void> {
+  const house = await houseOf(parts)
+  await historyDemo(parts, house.caller)
+  await appliedOrders(house)
+  await comingOrders(house)
+  await ordersUnderWay(house)
+  await ordersOfOtherKinds(house)
+}
+
+/** The next level of the same type; the highest stays. */
+function levelAbove({positionType, positionLevel}: OfficialRow): NewLine['toPositionLevel'] {
+  const levels = levelsOf[positionType ?? 'วิชาการ'] as readonly NonNullable<NewLine['toPositionLevel']>[]
+  return levels[levels.indexOf(positionLevel ?? 'ปฏิบัติการ') + 1] ?? positionLevel
+}
+
+const risen = (row: OfficialRow): NewLine => ({
+  ...openLine(row.id),
+  toPositionType: row.positionType,
+  toPositionLevel: levelAbove(row),
+})
+
+const canRise = (row: OfficialRow): boolean =>
+  row.personnelType === 'ข้าราชการ' && (row.positionLevel === 'ปฏิบัติการ' || row.positionLevel === 'ปฏิบัติงาน')
+
+async function appliedOrders(house: House): Promise<void> {
+  const {today, next, province} = house
+  // after the last pay round, so that nobody's pay changes twice on one day
+  const paid = (back: number): Day => {
+    const [day, least] = [addDays(today, -back), addDays(rounds(today).at(-1) ?? today, 1)]
+    return day > least ? day : least
+  }
+  await recorded(house, paperOf('promote', addDays(today, -20)), [risen(next(canRise)), risen(next(canRise))])
+  await recorded(house, paperOf('second', addDays(today, -15)), [
+    {...openLine(next().id), toUnitId: province.id, untilOn: addMonths(today, 5)},
+  ])
+  // the letter of resignation came too late for the day it asks for
+  const leaves = {...openLine(next().id), submittedOn: addDays(today, -30), heldDays: 0, politicalOrElection: false}
+  await recorded(house, paperOf('resign', addDays(today, -9)), [leaves])
+  const raised = next()
+  const pay = {...openLine(raised.id), toSalary: (raised.salary ?? 0) + 50_000}
+  const wrong = await recorded(house, paperOf('salary', paid(8)), [pay])
+  const right = {...pay, toSalary: (raised.salary ?? 0) + 65_000}
+  await recorded(house, paperOf('correct', paid(3), {correctsOrderId: wrong}), [right])
+  const moved = next()
+  const move = {...openLine(moved.id), toUnitId: province.id, toPositionTitle: moved.positionTitle}
+  const taken = await recorded(house, paperOf('relocate', addDays(today, -6)), [move])
+  await recorded(house, paperOf('cancel', addDays(today, -1), {correctsOrderId: taken}), [])
+}
+
+const isEmployee = ({personnelType}: OfficialRow) => personnelType === 'พนักงานราชการ'
+
+async function comingOrders(house: House): Promise<void> {
+  const {parts, caller, province, today, next} = house
+  const employee = next(isEmployee)
+  const last = (await contractsOf(parts.db, [employee.id])).get(employee.id)?.at(-1)
+  const begins = addDays(last?.validTo ?? today, 1)
+  await inWork(parts, caller, async (work) => {
+    const id = await recordOrder(work, parts, province.id, paperOf('renew', begins, {orderedOn: addDays(today, -2)}))
+    const untilOn = addDays(addMonths(begins, 48), -1)
+    await addLine(work, id, lineOfRenewal({officialId: employee.id, untilOn, contractNumber: null}))
+    await enforceRecorded(work, id, {version: 1})
+  })
+  await recorded(house, paperOf('promote', addDays(today, 17), {orderedOn: addDays(today, -1)}), [risen(next(canRise))])
+}
+
+/** Whether the governor has the power to move this official. */
+const isOrdered = ({positionType, positionLevel}: OfficialRow): boolean =>
+  positionType === 'ทั่วไป' || (positionType === 'วิชาการ' && !ministryLevels.includes(positionLevel ?? ''))
+const ministryLevels: readonly string[] = ['เชี่ยวชาญ', 'ทรงคุณวุฒิ']
+
+/**
+ * Orders of the province itself: one is a draft, one waits for the governor, and one appoints the holder of an
+ * office.
+ */
+async function ordersUnderWay(house: House): Promise<void> {
+  const {parts, caller, province, today, next} = house
+  const move = () => {
+    const row = next(isOrdered)
+    return {...openLine(row.id), toUnitId: province.id, toPositionTitle: row.positionTitle}
+  }
+  await inWork(parts, caller, async (work) => {
+    const drafted = await draftOrder(work, province.id, province.name, headOf('relocate', addDays(today, 30)))
+    for (const line of [move(), move(), move()]) await addLine(work, drafted, line)
+  })
+  await inWork(parts, caller, async (work) => {
+    const given = headOf('relocate', addDays(today, 20), {subject: 'ย้ายและแต่งตั้งข้าราชการ'})
+    const proposed = await draftOrder(work, province.id, province.name, given)
+    for (const line of [move(), move()]) await addLine(work, proposed, line)
+    await proposeOrder(work, parts, proposed, {route: 'governor', note: null})
+  })
+  // promoting without a delegation from the department breaks a rule, so the page has something to warn of
+  await inWork(parts, caller, async (work) => {
+    const given = headOf('promote', addDays(today, 40), {delegationCited: false})
+    await addLine(work, await draftOrder(work, province.id, province.name, given), risen(next(canRise)))
+  })
+  const acts = await parts.db
+    .selectFrom('account')
+    .innerJoin('official', 'official.id', 'account.officialId')
+    .select(['official.id', 'official.unitId'])
+    .where('account.accountName', '=', 'unit-contact')
+    .executeTakeFirstOrThrow()
+  await actingDemo(parts, caller, {officialId: acts.id, unitId: acts.unitId, provinceId: province.id})
+  await inWork(parts, caller, async (work) => {
+    const heading = headOf('act-in', addDays(today, 5), {subject: 'แต่งตั้งผู้รักษาการในตำแหน่งคลังจังหวัด'})
+    const drafted = await draftOrder(work, province.id, province.name, heading)
+    const given = await withinOffice(work, parts, {
+      officialId: acts.id,
+      toUnitId: acts.unitId,
+      office: 'unit-head',
+      position: 'คลังจังหวัดมุกดาหาร',
+      untilOn: addMonths(today, 2),
+      matters: [],
+      limit: null,
+      agencies: [],
+      consent: null,
+    })
+    await addLine(work, drafted, given)
+  })
+}

@@ -1,0 +1,51 @@
+// Requests of officials in the example province: one certificate is issued, another one and a correction are waiting.
+
+import {type Caller, inWork, type Parts, translator} from '#core'
+import {
+  askCertificate,
+  certificateSigners,
+  settleCertificate,
+} from '#modules/personnel/certificate/certificate.actions.ts'
+import {storedValues} from '#modules/personnel/entry/entry.page.ts'
+import {entriesOf} from '#modules/personnel/entry/entry.store.ts'
+import {entryKind} from '#modules/personnel/entry/entry-kind.ts'
+import {visibleOfficial} from '#modules/personnel/official/official-file.store.ts'
+import {askCorrection, certifyFile} from '#modules/personnel/owner/owner.actions.ts'
+import {actorNamed} from '#services/accounts'
+
+export async function ownerDemo(parts: Parts): Promise<void> {
+  const owner = await callerNamed(parts, 'official')
+  const hr = await callerNamed(parts, 'hr-officer')
+  const id = owner.actor.officialId ?? ''
+  const row = await visibleOfficial(parts.db, hr.ability, id)
+  const kind = entryKind('education')
+  const [degree] = await entriesOf(parts.db, id, ['education'])
+  if (!row || !kind || !degree) throw new Error('the example official has no file')
+  const stood = storedValues(kind, degree, {t: translator('th'), lang: 'th'})
+  const [signer] = await certificateSigners(parts, parts.db, row)
+  await inWork(parts, owner, (work) => certifyFile(work, id))
+  const issued = await inWork(parts, owner, (work) =>
+    askCertificate(work, id, {purpose: 'ประกอบการขอสินเชื่อที่อยู่อาศัย', withSalary: 'yes'}),
+  )
+  await inWork(parts, hr, (work) =>
+    settleCertificate(work, parts, issued, {outcome: 'issue', signer: signer?.id ?? '', reason: '', version: '1'}),
+  )
+  await inWork(parts, owner, (work) => askCertificate(work, id, {purpose: 'ประกอบการขอวีซ่า', withSalary: ''}))
+  await inWork(parts, owner, (work) =>
+    askCorrection(
+      work,
+      id,
+      {about: kind.name, entryId: degree.entryId, stood},
+      {
+        body: {...stood, major: 'การจัดการภาครัฐ', request: 'ยังไม่มีสาขาวิชาตามปริญญาบัตร'},
+        uploads: [],
+        keys: parts.keys,
+      },
+    ),
+  )
+}
+
+async function callerNamed(parts: Parts, account: string): Promise<Caller> {
+  const actor = await actorNamed(parts, account)
+  return {actor, ability: await parts.abilityOf(actor), address: null, requestId: null}
+}

@@ -1,0 +1,89 @@
+// The example province: its record of processing, two requests, and a breach of last year and one of these days.
+
+import {inWork, type Parts, type Work} from '#core'
+import {clockOn} from '#lib'
+import {keepActivity} from '#modules/privacy/activity/activity.actions.ts'
+import type {OwnCode} from '#modules/privacy/activity/activity.tables.ts'
+import {recordBreach, takeStep} from '#modules/privacy/breach/breach.actions.ts'
+import {answerRequest, askToSee, recordRequest} from '#modules/privacy/request/request.actions.ts'
+import {actorNamed} from '#services/accounts'
+import {addDays, formatDay} from '#thai'
+import {exampleYears} from '../duties/years.ts'
+
+const purposes: Partial<Record<OwnCode, [purpose: string, recipients: string]>> = {
+  personnel: ['จัดทำทะเบียนประวัติ แต่งตั้ง และจ่ายค่าตอบแทน', 'ส่วนราชการต้นสังกัด สำนักงาน ก.พ. และกรมบัญชีกลาง'],
+  accounts: ['ยืนยันตัวผู้ใช้ และตรวจสอบย้อนหลังได้ว่าใครทำอะไร', 'ไม่เปิดเผย เว้นแต่พนักงานเจ้าหน้าที่เรียกตามกฎหมาย'],
+  performance: ['ประเมินผลการปฏิบัติราชการและเลื่อนเงินเดือน', 'ผู้บังคับบัญชาและคณะกรรมการกลั่นกรอง'],
+  discipline: ['พิจารณาเรื่องร้องเรียนและดำเนินการทางวินัย', 'คณะกรรมการสอบสวน อ.ก.พ. และ ป.ป.ช.'],
+  centre: ['รับและติดตามเรื่องร้องทุกข์ของประชาชน', 'หน่วยงานที่รับเรื่องไปดำเนินการ เท่าที่ผู้ร้องยินยอม'],
+}
+
+const contact = 'เจ้าหน้าที่คุ้มครองข้อมูลส่วนบุคคล สำนักงานจังหวัดมุกดาหาร ศาลากลางจังหวัด โทร 042-000-000'
+const usual = {basis: 'public-task', keeping: 'ตามตารางกำหนดอายุการเก็บเอกสารของสำนักงาน'}
+
+async function completeRecord(work: Work): Promise<void> {
+  for (const [code, [purpose, recipients]] of Object.entries(purposes))
+    await keepActivity(work, code, {...usual, purpose, recipients})
+  await keepActivity(work, null, {
+    ...usual,
+    name: 'กล้องวงจรปิดของศาลากลางจังหวัด',
+    whom: 'เจ้าหน้าที่และผู้มาติดต่อ',
+    held: 'ภาพเคลื่อนไหว วันและเวลา',
+    purpose: 'รักษาความปลอดภัยของอาคาร',
+    recipients: 'พนักงานสอบสวน เมื่อมีหนังสือขอ',
+    keeping: '30 วัน แล้วบันทึกทับ',
+  })
+}
+
+export async function demo(parts: Parts): Promise<void> {
+  const dayOf = (ago: number) => addDays(parts.clock.today(), -ago)
+  const typed = (ago: number) => formatDay(dayOf(ago), 'th', 'numeric')
+  async function as<T>(account: string, ago: number, act: (work: Work) => Promise<T>): Promise<T> {
+    const actor = await actorNamed(parts, account)
+    const caller = {actor, ability: await parts.abilityOf(actor), address: null, requestId: null}
+    return inWork({...parts, clock: clockOn(dayOf(ago))}, caller, act)
+  }
+  await as('privacy-officer', 200, async (work) => {
+    await completeRecord(work)
+    const id = await recordBreach(work, parts, {
+      title: 'แฟลชไดรฟ์ที่มีรายชื่อผู้เข้าอบรมสูญหาย',
+      knownOn: typed(202),
+      knownTime: '14.30',
+      kinds: ['confidentiality', 'availability'],
+      risk: 'high',
+      nature: 'แฟลชไดรฟ์ที่ไม่ได้เข้ารหัสสูญหายระหว่างเดินทาง มีชื่อ เลขประจำตัวประชาชน และเลขบัญชีธนาคาร',
+      persons: '42',
+      contact,
+      effects: 'อาจมีผู้นำข้อมูลไปแอบอ้างหรือหลอกลวง',
+      measures: 'แจ้งความไว้เป็นหลักฐาน และห้ามเก็บข้อมูลส่วนบุคคลในสื่อที่ไม่เข้ารหัส',
+    })
+    const notice = {notifiedOn: typed(201), notifiedTime: '10.00', letter: 'มห 0017.5/2140'}
+    await takeStep(work, parts, id, 'notice', {body: notice, uploads: []})
+    const told = {toldOn: typed(200), toldHow: 'หนังสือถึงแต่ละคน', remedy: 'ช่วยประสานธนาคารเพื่อเฝ้าระวังบัญชี'}
+    await takeStep(work, parts, id, 'telling', {body: told, uploads: []})
+  })
+  await exampleYears(parts, 'privacy', 'privacy-officer')
+  const asked = await as('official', 9, (work) => askToSee(work, parts, {}))
+  await as('privacy-officer', 0, async (work) => {
+    await answerRequest(work, parts, asked, {state: 'granted', answeredOn: typed(2)})
+    await recordRequest(work, parts, {
+      kind: 'see',
+      from: 'public',
+      applicant: 'นางบัวลา ริมโขง',
+      contact: '12 หมู่ 3 ตำบลบางทรายใหญ่ อำเภอเมืองมุกดาหาร',
+      identifiedBy: 'แสดงบัตรประจำตัวประชาชนต่อเจ้าหน้าที่',
+      words: 'ขอสำเนาข้อมูลของตนที่ศูนย์ดำรงธรรมเก็บไว้',
+      receivedOn: typed(18),
+    })
+    await recordBreach(work, parts, {
+      title: 'ส่งบัญชีเงินเดือนทางอีเมลผิดผู้รับ',
+      knownOn: typed(1),
+      knownTime: '16.10',
+      kinds: 'confidentiality',
+      risk: 'some',
+      nature: 'ส่งแฟ้มที่มีชื่อ ตำแหน่ง และเงินเดือน ไปยังหน่วยงานอื่นหนึ่งแห่ง',
+      persons: '18',
+      contact,
+    })
+  })
+}

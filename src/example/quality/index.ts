@@ -1,0 +1,85 @@
+// The example unit between two external assessments: the last one, a self-assessment for each year since, and the
+// preparation of the next.
+
+import type {Parts, Work} from '#core'
+import {auditUnits} from '#modules/audit'
+import {beginSelfAssessment, prepareExternalAssessment} from '#modules/quality/assessment/assessment.actions.ts'
+import {assessmentById} from '#modules/quality/assessment/assessment.store.ts'
+import {proposeAssessment} from '#modules/quality/assessment/assessment-report.actions.ts'
+import {concludeAssessment} from '#modules/quality/assessment/conclusion.actions.ts'
+import {writePractice} from '#modules/quality/assessment/practice-score.actions.ts'
+import {scoresOfAssessments} from '#modules/quality/assessment/practice-score.store.ts'
+import {practicesOf} from '#modules/quality/assessment/practice-score.ts'
+import {edition} from '#modules/quality/standard/standard.ts'
+import {sign} from '#services/approvals'
+import {addDays, addMonths, addYears, type Day, fiscalYearOf, fiscalYearStart} from '#thai'
+import {actingOn} from '../acting.ts'
+import {improve} from './improvements.ts'
+import {prepareNext} from './next-cycle.ts'
+import {lackedOf, reasonOf, scoreOf} from './scores.ts'
+
+const unitOf = async (work: Work): Promise<string> => (await auditUnits(work.db))[0]?.unitId ?? ''
+
+export async function demo(parts: Parts): Promise<void> {
+  const year = fiscalYearOf(parts.clock.today())
+  // the example people have held office since then; anything earlier they entered from its papers
+  const entered = addMonths(fiscalYearStart(year - 2), -2)
+  const lastFromOutside = addDays(fiscalYearStart(year - 5), 272)
+  await assess(parts, {year, ago: 5, on: entered, completedOn: lastFromOutside})
+  for (const ago of [4, 3, 2, 1]) {
+    const completedOn = addDays(fiscalYearStart(year - ago + 1), 19)
+    if (completedOn <= parts.clock.today())
+      await assess(parts, {year, ago, on: completedOn > entered ? completedOn : addDays(entered, 5 - ago), completedOn})
+  }
+  await prepareNext(parts, addYears(lastFromOutside, 5))
+}
+
+type Made = {year: number; ago: number; on: Day; completedOn: Day}
+
+/** Makes one year's assessment, from its scores to the governor, and carries out its improvement plan. */
+async function assess(parts: Parts, {year, ago, on, completedOn}: Made): Promise<void> {
+  const fromOutside = ago === 5
+  const fiscalYear = year - ago
+  const id = await actingOn(parts, on)('chief-auditor', async (work) => {
+    const unitId = await unitOf(work)
+    if (!fromOutside) return beginSelfAssessment(work, unitId, fiscalYear)
+    const of = {kind: 'comptroller-general', form: 'full', year: fiscalYear, dueOn: completedOn} as const
+    return prepareExternalAssessment(work, unitId, of)
+  })
+  const paper = await actingOn(parts, on)('chief-auditor', async (work, then): Promise<string | null> => {
+    await fill(work, id, ago)
+    const version = (await assessmentById(work.db, id))?.version ?? 1
+    await concludeAssessment(work, id, {
+      summary: summaryOf(fromOutside),
+      completedOn,
+      improvementPlanOn: fromOutside ? addDays(completedOn, 45) : null,
+      // the governor of that time saw the report on paper
+      reportedOn: fromOutside ? addDays(completedOn, 33) : null,
+      version,
+    })
+    return fromOutside ? null : proposeAssessment(work, then, id, {route: 'governor', note: null})
+  })
+  if (paper !== null)
+    await actingOn(parts, on)('governor', (work, then) =>
+      sign(work, then, paper, {outcome: 'note', words: null, returnTo: null, version: 1}),
+    )
+  await improve(parts, id, {on, ago})
+}
+
+const summaryOf = (fromOutside: boolean): string =>
+  fromOutside
+    ? 'การตรวจสอบภายในเป็นไปตามมาตรฐานเป็นส่วนใหญ่ ควรวางแผนจากผลการประเมินความเสี่ยงและติดตามข้อเสนอแนะให้เป็นระบบ'
+    : 'ปฏิบัติตามมาตรฐานได้ดีขึ้นจากปีก่อน เรื่องที่ยังขาดอยู่ในแผนปรับปรุงพร้อมผู้รับผิดชอบ'
+
+async function fill(work: Work, id: string, ago: number): Promise<void> {
+  const row = await assessmentById(work.db, id)
+  if (!row) return
+  const scores = await scoresOfAssessments(work.db, [id])
+  for (const [at, {practice}] of practicesOf(edition(row.edition)).entries()) {
+    const score = scoreOf(practice.code, at, ago)
+    const {gap = null, remedy = null} = lackedOf(practice.code, ago) ?? {}
+    const version = scores.find((each) => each.practice === practice.code)?.version ?? 1
+    const reason = gap ?? reasonOf(score)
+    await writePractice(work, id, practice.code, {score, reason, evidence: null, gap, remedy, version})
+  }
+}

@@ -1,0 +1,85 @@
+// The example's next external assessment: agreed upon and half prepared, with an assessor and a sample of engagements.
+
+import type {Parts} from '#core'
+import {auditUnits} from '#modules/audit'
+import {prepareExternalAssessment} from '#modules/quality/assessment/assessment.actions.ts'
+import {registerAssessor} from '#modules/quality/assessor/assessor.actions.ts'
+import type {AssessorInput} from '#modules/quality/assessor/assessor.ts'
+import {selectAssessor} from '#modules/quality/assessor/selection.actions.ts'
+import {colleaguesOf} from '#modules/quality/colleagues.ts'
+import {changeStep} from '#modules/quality/cycle/cycle-step.actions.ts'
+import {stepsOfAssessment} from '#modules/quality/cycle/cycle-step.store.ts'
+import {drawForAssessment} from '#modules/quality/sample/engagement-sample.actions.ts'
+import {addDays, addMonths, type Day, fiscalYearOf, fiscalYearStart} from '#thai'
+import {actingOn} from '../acting.ts'
+
+/** Marks the steps that were due as done, except the last of them, and makes somebody responsible for each step. */
+export async function prepareNext(parts: Parts, dueOn: Day): Promise<void> {
+  const today = parts.clock.today()
+  const asked = addMonths(dueOn, -13)
+  const id = await actingOn(parts, asked)('chief-auditor', async (work) => {
+    const unitId = (await auditUnits(work.db))[0]?.unitId ?? ''
+    return prepareExternalAssessment(work, unitId, {kind: 'peer', form: 'full', year: fiscalYearOf(dueOn), dueOn})
+  })
+  const steps = await stepsOfAssessment(parts.db, id)
+  const come = steps.filter((step) => step.dueOn < today)
+  for (const [at, step] of steps.entries()) {
+    const isDone = come.indexOf(step) >= 0 && step !== come.at(-1)
+    const doneOn = isDone ? addDays(step.dueOn, -4) : null
+    await actingOn(parts, doneOn ?? asked)('chief-auditor', async (work) => {
+      const people = await colleaguesOf(work.db, step.unitId)
+      const {name, documents, dueOn: by, version} = step
+      const reference = isDone && at === 0 ? 'มห 0017.6/214' : null
+      const ownerId = people[at % people.length]?.id ?? null
+      await changeStep(work, id, step.id, {name, documents, dueOn: by, ownerId, doneOn, reference, note: null, version})
+    })
+  }
+  await invite(parts, id, {on: addMonths(today, -2), dueOn})
+}
+
+/** Registers two assessors: one who is independent, and one whose office was assessed by this unit. */
+async function invite(parts: Parts, assessmentId: string, {on, dueOn}: {on: Day; dueOn: Day}): Promise<void> {
+  const known = {qualifications: ['internal-audit', 'assessment-training'], workedUntil: null, kin: null} as const
+  await actingOn(parts, on)('chief-auditor', async (work) => {
+    const register = (more: Pick<AssessorInput, 'name' | 'office' | 'post' | 'experience' | 'assessedByUsOn'>) =>
+      registerAssessor(work, {
+        ...known,
+        qualifications: [...known.qualifications],
+        declaredOn: addDays(on, -7),
+        version: 0,
+        ...more,
+      })
+    await register({
+      name: 'นางสาวกัลยา พรหมดี',
+      office: 'หน่วยตรวจสอบภายในจังหวัดยโสธร',
+      post: 'หัวหน้าหน่วยตรวจสอบภายใน',
+      experience: null,
+      assessedByUsOn: addMonths(on, -16),
+    })
+    const assessorId = await register({
+      name: 'นายธีรพล วัฒนโกศล',
+      office: 'หน่วยตรวจสอบภายในจังหวัดนครพนม',
+      post: 'หัวหน้าหน่วยตรวจสอบภายใน',
+      experience: 'ประเมินคุณภาพงานตรวจสอบภายในของจังหวัดสกลนครและจังหวัดบึงกาฬ',
+      assessedByUsOn: null,
+    })
+    await selectAssessor(work, assessmentId, {
+      assessorId,
+      role: 'lead',
+      reason: 'มีประสบการณ์ประเมินสองจังหวัด และไม่เกี่ยวข้องกับจังหวัดมุกดาหาร',
+      accountName: 'assessor',
+      fromDay: on,
+      toDay: dueOn,
+    })
+    const year = fiscalYearOf(on)
+    await drawForAssessment(work, assessmentId, {
+      fromDay: fiscalYearStart(year - 3),
+      toDay: on,
+      strata: 'kind',
+      size: 4,
+      seed: 'มุกดาหาร 2570',
+      reason: null,
+      version: 0,
+    })
+  })
+}

@@ -1,9 +1,0 @@
-import {canSome} from '../../platform/access/ability.ts'
-import type {PanelsFor} from '../../platform/slice.ts'
-import {interestSubject, interestsOfAddress} from './interest.ts'
-
-/** The way from an official's file to his interests. It does not tell whether he has any. */
-export const interestsPanel: PanelsFor = async (_, {ability}, {id}) =>
-  canSome(ability, 'list', interestSubject)
-    ? [{view: 'integrity/interest/way', model: {href: interestsOfAddress(id)}}]
-    : []

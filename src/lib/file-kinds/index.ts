@@ -1,0 +1,133 @@
+// Finds the kind of a file from its content, because names can be wrong.
+import {extname} from 'node:path'
+import type {Message, Problem} from '#lib'
+import {cleanText} from '#thai'
+
+type Kind = {mediaType: string; extensions: readonly [string, ...string[]]}
+
+const office = 'application/vnd.openxmlformats-officedocument.'
+/** Phones give these endings to one another's content. */
+const films = ['mp4', 'm4a', 'mov', '3gp']
+const open = 'application/vnd.oasis.opendocument.'
+
+/** The kinds of file that are accepted; the first extension is the usual one. */
+const kinds = {
+  pdf: {mediaType: 'application/pdf', extensions: ['pdf']},
+  docx: {mediaType: `${office}wordprocessingml.document`, extensions: ['docx']},
+  xlsx: {mediaType: `${office}spreadsheetml.sheet`, extensions: ['xlsx']},
+  pptx: {mediaType: `${office}presentationml.presentation`, extensions: ['pptx']},
+  odt: {mediaType: `${open}text`, extensions: ['odt']},
+  ods: {mediaType: `${open}spreadsheet`, extensions: ['ods']},
+  png: {mediaType: 'image/png', extensions: ['png']},
+  jpg: {mediaType: 'image/jpeg', extensions: ['jpg', 'jpeg', 'jfif']},
+  webp: {mediaType: 'image/webp', extensions: ['webp']},
+  txt: {mediaType: 'text/plain', extensions: ['txt']},
+  csv: {mediaType: 'text/csv', extensions: ['csv']},
+  heic: {mediaType: 'image/heic', extensions: ['heic', 'heif']},
+  m4a: {mediaType: 'audio/mp4', extensions: ['m4a', ...films]},
+  mp3: {mediaType: 'audio/mpeg', extensions: ['mp3']},
+  aac: {mediaType: 'audio/aac', extensions: ['aac']},
+  amr: {mediaType: 'audio/amr', extensions: ['amr']},
+  wav: {mediaType: 'audio/wav', extensions: ['wav']},
+  ogg: {mediaType: 'audio/ogg', extensions: ['ogg']},
+  opus: {mediaType: 'audio/opus', extensions: ['opus', 'ogg']},
+  mp4: {mediaType: 'video/mp4', extensions: ['mp4', ...films]},
+  mov: {mediaType: 'video/quicktime', extensions: ['mov', ...films]},
+  '3gp': {mediaType: 'video/3gpp', extensions: ['3gp', ...films]},
+} satisfies Record<string, Kind>
+
+export type FileKind = keyof typeof kinds
+export const fileKinds = Object.keys(kinds) as FileKind[]
+
+/** What people call a media type, such as `PDF`; the type itself when files of it are not accepted. */
+export const kindWord = (mediaType: string): string =>
+  fileKinds.find((kind) => kinds[kind].mediaType === mediaType)?.toUpperCase() ?? mediaType
+
+/** The `accept` attribute of a file input: `.pdf,.docx,...` */
+export const acceptedFiles = (some: readonly FileKind[] = fileKinds): string =>
+  [...new Set(some.flatMap((kind) => kinds[kind].extensions.map((extension) => `.${extension}`)))].join(',')
+
+/** Kinds that a browser may show in its own window: pictures, which contain no script. */
+export const shownInline = new Set(['image/png', 'image/jpeg', 'image/webp'])
+
+export type KnownFile = {ok: true; name: string; mediaType: string} | {ok: false; problem: Message}
+
+/** The kind of a file, and its name with the extension of that kind; or why it is not accepted. */
+export async function knowFile(
+  given: string,
+  bytes: Uint8Array,
+  wanted: readonly FileKind[] = fileKinds,
+): Promise<KnownFile> {
+  const name = tidyName(given)
+  const extension = extname(name).slice(1).toLowerCase()
+  const refuse = (reason: string, values: Record<string, string> = {}): KnownFile => ({
+    ok: false,
+    problem: {key: `file.${reason}`, values: {name, kinds: namesOf(wanted), ...values}},
+  })
+  if (bytes.length === 0) return refuse('empty')
+  const found = await contentOf(bytes, extension)
+  if (found === 'cfb') return refuse('oldOffice')
+  const kind = wanted.find((each) => each === found)
+  if (!kind) return found ? refuse('otherKind', {found}) : refuse('unknownKind')
+  const {mediaType, extensions} = kinds[kind] as Kind
+  if (extensions.includes(extension)) return {ok: true, name, mediaType}
+  // a script is text too, and a text may begin like any other kind: for text the name has to agree
+  if (extension !== '' && (plainText.has(kind) || plainText.has(extension)))
+    return refuse('misnamed', {extension, found: kind})
+  // phones and chat programs give pictures any ending; in 'ภาพ 12.10.69' the last part is none
+  const stem = knownExtensions.has(extension) ? name.slice(0, -extension.length - 1) : name
+  return {ok: true, name: tidyName(`${stem}.${extensions[0]}`), mediaType}
+}
+
+const plainText = new Set(['txt', 'csv'])
+const knownExtensions = new Set(Object.values(kinds).flatMap(({extensions}): readonly string[] => extensions))
+
+/** What is wrong with each of these attachments whose kind is not accepted. */
+export async function wrongKinds(files: readonly {name: string; bytes: Uint8Array}[]): Promise<Problem[]> {
+  const problems: Problem[] = []
+  for (const {name, bytes} of files) {
+    const known = await knowFile(name, bytes)
+    if (!known.ok) problems.push({field: 'files', message: known.problem})
+  }
+  return problems
+}
+
+const namesOf = (some: readonly FileKind[]) => some.map((kind) => kind.toUpperCase()).join(', ')
+
+/**
+ * The kind by its usual extension. Plain text cannot be recognised by its content, so its name decides between the two
+ * kinds.
+ */
+async function contentOf(bytes: Uint8Array, extension: string): Promise<string | null> {
+  const found = await (await import('file-type')).fileTypeFromBuffer(bytes)
+  if (found) return found.ext
+  if (!isText(bytes)) return null
+  return extension === 'csv' ? 'csv' : 'txt'
+}
+
+/**
+ * Whether the bytes are text: no control characters except tab, line and page breaks, and escape. UTF-16 must say so
+ * itself.
+ */
+function isText(bytes: Uint8Array): boolean {
+  if (bytes[0] === 0xff && bytes[1] === 0xfe) return !controls.test(new TextDecoder('utf-16le').decode(bytes))
+  return !bytes.some((byte) => byte < 0x20 && byte !== 9 && byte !== 10 && byte !== 12 && byte !== 13)
+}
+
+// biome-ignore lint/suspicious/noControlCharactersInRegex: they are what is looked for
+const controls = /[\u0000-\u0008\u000b\u000e-\u001f]/
+// biome-ignore lint/suspicious/noControlCharactersInRegex: a name has none, nor marks that turn its end around
+const unwanted = /[\u0000-\u001f\u007f\u200e\u200f\u202a-\u202e\u2066-\u2069"<>|:*?]/g
+
+const longest = 120
+
+/**
+ * The last part of a path, without characters that a file name should not contain, at most 120 characters; never empty.
+ */
+export function tidyName(given: string): string {
+  const base = given.split(/[/\\]/).at(-1) ?? ''
+  const clean = cleanText(base.replace(unwanted, '')).replace(/^\.+/, '').trim()
+  const extension = extname(clean).slice(0, 12)
+  const stem = clean.slice(0, clean.length - extname(clean).length)
+  return `${stem.slice(0, longest - extension.length).trim() || 'file'}${extension}`
+}

@@ -1,0 +1,26 @@
+export {keptCounts, keptFor, keptWhile} from './cache.ts'
+export {type Clock, clockAt, clockOn, dayBegan, systemClock} from './clock.ts'
+export {blindIndex, openBytes, seal, sealBytes, unseal} from './encryption.ts'
+export {codeOf, idPattern, idsOf, newId} from './ids.ts'
+export {later} from './lazy.ts'
+export {useLittleMemory} from './little-memory.ts'
+export {hinted, isMailAddress, longestAddress} from './mail-address.ts'
+export {networkOf} from './network.ts'
+export {once} from './once.ts'
+export {someBytes} from './random-bytes.ts'
+export {
+  conflict,
+  forbidden,
+  invalid,
+  invalidField,
+  type Message,
+  notFound,
+  type Problem,
+  Refusal,
+  type RefusalKind,
+  statusOf,
+} from './refusal.ts'
+export {release} from './release.ts'
+export {type Keys, keyFor, readKeys} from './secrets.ts'
+export {type Figure, partsShown, sum} from './small-numbers.ts'
+export {hashToken, newToken} from './tokens.ts'

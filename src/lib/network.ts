@@ -1,0 +1,11 @@
+/** The network that surely belongs to one sender: an IPv4 address, or the /64 of an IPv6 one. */
+export const networkOf = (address: string): string =>
+  address.includes(':') ? `${expanded(address).slice(0, 4).join(':')}::/64` : address
+
+function expanded(address: string): string[] {
+  const [head = '', tail] = address.split('::')
+  const groups = (part: string | undefined) => (part ? part.split(':') : [])
+  const [first, last] = [groups(head), groups(tail)]
+  const between = tail === undefined ? [] : Array<string>(Math.max(0, 8 - first.length - last.length)).fill('0')
+  return [...first, ...between, ...last].map((group) => group.toLowerCase().replace(/^0+(?=.)/, ''))
+}

@@ -1,0 +1,94 @@
+// Finds the kind of a file from its content, because names can be wrong.
+import {Refusal} from '#lib'
+import {decodeText, utf16Of} from './encoding.ts'
+import {binaryTooLarge, encrypted, limits} from './limits.ts'
+
+/** The ending under which a file is stored. A web table is an `xls`, so that a spreadsheet opens it and no browser. */
+export type SheetKind = 'xlsx' | 'csv' | 'ods' | 'xls' | 'xlsb' | 'xml'
+
+/** What decides how a file is read. */
+export type SheetFormat = SheetKind | 'web'
+
+export const mediaTypes: Record<SheetKind, string> = {
+  xlsx: 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet',
+  csv: 'text/csv',
+  ods: 'application/vnd.oasis.opendocument.spreadsheet',
+  xls: 'application/vnd.ms-excel',
+  xlsb: 'application/vnd.ms-excel.sheet.binary.macroEnabled.12',
+  xml: 'application/vnd.ms-excel',
+}
+
+/** For the `accept` attribute of a file field. */
+export const acceptedSheets = '.xlsx,.xls,.xlsb,.ods,.csv,.tsv,.txt,.xml'
+
+const zipMarks = ['504b0304', '504b0506']
+/** An .xls without its container, as simple export scripts write it. */
+const bareRecords = /^090[0248][01].00/
+const oldOfficeMark = 'd0cf11e0a1b11ae1'
+/** The name of the stream that holds an encrypted workbook. */
+const encryptedPackage = Buffer.from('EncryptedPackage', 'utf16le')
+/** The names of the stream that holds an .xls, which a Word file of the same age lacks. */
+const workbookStreams = ['Workbook', 'WORKBOOK', 'Book', 'BOOK'].map((name) => Buffer.from(`${name}\0`, 'utf16le'))
+const odsMark = `mimetype${mediaTypes.ods}`
+const markup =
+  /^\s*(?:MIME-Version:|<(?:!--|(?:!doctype|\?xml|html|head|body|meta|link|title|style|script|table|div|form|center|font|span|h\d|p|b|br|(?:ss:)?workbook)[\s/>]))/i
+const unreadableBytes = new Set([
+  0, 1, 2, 3, 4, 5, 6, 7, 8, 14, 15, 16, 17, 18, 19, 20, 21, 22, 23, 24, 25, 28, 29, 30, 31, 127,
+])
+const looked = 64 * 1024
+
+/** @throws Refusal invalid for a file that holds no table, saying what it is; too-large for a large .xls or .xlsb */
+export async function sheetKind(bytes: Uint8Array): Promise<SheetKind> {
+  const format = await sheetFormat(bytes)
+  if ((format === 'xls' || format === 'xlsb') && bytes.length > limits.binaryBytes)
+    throw binaryTooLarge(limits.binaryBytes)
+  return format === 'web' ? 'xls' : format
+}
+
+/** @throws Refusal invalid */
+export async function sheetFormat(bytes: Uint8Array): Promise<SheetFormat> {
+  const file = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length)
+  if (file.length === 0) throw refused('empty')
+  const begins = file.subarray(0, 8).toString('hex')
+  if (zipMarks.some((mark) => begins.startsWith(mark))) return zipFormat(file)
+  if (begins === oldOfficeMark) return oldFormat(file)
+  if (bareRecords.test(begins)) return 'xls'
+  const head = file.subarray(0, looked)
+  const text = decodeText(head)
+  if (!isText(utf16Of(head) ? Buffer.from(text) : head)) throw await otherKind(file)
+  if (text.startsWith('{\\rtf') || text.startsWith('%PDF-')) throw await otherKind(file)
+  return markup.test(text) ? markupFormat(decodeText(file.subarray(0, 16 * looked))) : 'csv'
+}
+
+/** The names of the parts stand in plain at the end of a zip file. A damaged one is left to the reader of .xlsx. */
+function zipFormat(file: Buffer): SheetFormat {
+  const names = file.subarray(-4 * looked)
+  if (names.includes('xl/workbook.bin')) return 'xlsb'
+  const head = file.toString('latin1', 0, 200)
+  if (head.includes('mimetypeapplication/')) return head.includes(odsMark) ? 'ods' : 'xlsx'
+  return names.includes('META-INF/manifest.xml') && names.includes('content.xml') ? 'ods' : 'xlsx'
+}
+
+function oldFormat(file: Buffer): SheetFormat {
+  if (file.includes(encryptedPackage)) throw encrypted()
+  if (!workbookStreams.some((name) => file.includes(name))) throw refused('unknownKind')
+  return 'xls'
+}
+
+function markupFormat(text: string): SheetFormat {
+  if (/<(?:ss:)?Workbook\s/.test(text) && text.includes('urn:schemas-microsoft-com:office:spreadsheet')) return 'xml'
+  if (!/<t[dh][\s>]/i.test(text) || /^\s*MIME|<frameset/i.test(text)) throw refused('markup')
+  return 'web'
+}
+
+const isText = (file: Buffer) => !file.some((byte) => unreadableBytes.has(byte))
+
+/** The library that knows many kinds is loaded only for a file that is refused. */
+async function otherKind(file: Buffer): Promise<Refusal> {
+  const {fileTypeFromBuffer} = await import('file-type')
+  const known = await fileTypeFromBuffer(file)
+  return known ? refused('otherKind', {kind: known.ext}) : refused('unknownKind')
+}
+
+const refused = (reason: string, values?: Record<string, string>) =>
+  new Refusal('invalid', values ? {key: `sheet.${reason}`, values} : {key: `sheet.${reason}`})

@@ -1,0 +1,67 @@
+// Refuses a large file with too many rows before its cells are read. A row counts here only if it surely has a value;
+// the others are counted while the file is read.
+import {tooManyRows} from '#lib/sheets'
+import type {Parts} from './zip-parts.ts'
+
+/** Less than this is read to its end in a moment. */
+const worthCounting = 2 * 1024 * 1024
+const rowEnd = '</row>'
+
+/** Sheets are inflated an extra time only if, going on as they begin, they come near the limit. */
+export async function checkRowTags(parts: Parts, sheets: readonly string[], most: number): Promise<void> {
+  if (sheets.reduce((sum, sheet) => sum + parts.size(sheet), 0) < worthCounting) return
+  let expected = 0
+  for (const sheet of sheets)
+    for await (const first of parts.read(sheet)) {
+      expected += (rowsIn(latin1(first)) * parts.size(sheet)) / first.length
+      break
+    }
+  if (expected > most * 0.9) await countRowTags(parts, sheets, most)
+}
+
+async function countRowTags(parts: Parts, sheets: readonly string[], most: number): Promise<void> {
+  let rows = 0
+  for (const sheet of sheets) {
+    let rest = ''
+    for await (const piece of parts.read(sheet)) {
+      const xml = latin1(piece)
+      const first = xml.indexOf(rowEnd) + rowEnd.length
+      rows += rowsIn(rest + xml.slice(0, first)) + rowsIn(xml.slice(first))
+      if (rows > most) throw tooManyRows(most)
+      rest = xml.slice(xml.lastIndexOf(rowEnd) + rowEnd.length)
+    }
+  }
+}
+
+const latin1 = (piece: Uint8Array) => Buffer.from(piece.buffer, piece.byteOffset, piece.length).toString('latin1')
+
+const ends = /<\/row>/g
+const values = /<[vt](?: [^<>]*)?>([^<]+)</g
+
+function rowsIn(xml: string): number {
+  let rows = 0
+  for (let from = 0; ends.test(xml); from = ends.lastIndex) if (hasValue(xml.slice(from, ends.lastIndex))) rows += 1
+  return rows
+}
+
+/** It takes two different values, because one may be the number of the empty shared text. */
+function hasValue(row: string): boolean {
+  values.lastIndex = 0
+  const first = values.exec(row)
+  for (let next = first; next; next = values.exec(row)) if (next[1] !== first?.[1]) return true
+  return false
+}
+
+/** Counts the lines of a CSV file that end outside quotes and have a letter or digit. */
+export function checkLines(text: string, most: number): void {
+  if (text.length < worthCounting) return
+  const lines = text.split('\n', most * 2)
+  if (lines.length <= most) return
+  let rows = 0
+  let quotes = 0
+  for (const line of lines) {
+    for (let at = line.indexOf('"'); at >= 0; at = line.indexOf('"', at + 1)) quotes += 1
+    if (quotes % 2 === 0 && /[\wก-๙]/.test(line)) rows += 1
+    if (rows > most) throw tooManyRows(most)
+  }
+}

@@ -1,0 +1,86 @@
+// Reads CSV files (RFC 4180) as spreadsheets and old systems write them.
+import {Refusal} from '#lib'
+import {decodeText, type Limits, type Sheet, textCell} from '#lib/sheets'
+import {checkLines} from './count-rows.ts'
+import {findSeparator} from './separator.ts'
+import {SheetBuilder} from './sheet-builder.ts'
+
+type Separator = string | null
+
+const quote = '"'
+const separatorLine = /^"?sep=([^"\r\n])"?\1*(?:\r\n?|\n)/i
+
+/**
+ * Rows are numbered as in a spreadsheet: an empty line is a row; a line break within quotes starts none, and a first
+ * line `sep=;` is none.
+ */
+export function csvSheets(bytes: Uint8Array, most: Limits): Sheet[] {
+  const whole = decodeText(bytes)
+  const [line = '', named] = separatorLine.exec(whole) ?? []
+  const text = whole.slice(line.length)
+  checkLines(text, most.rows)
+  const built = new SheetBuilder(most)
+  for (const {row, cells} of records(text, named ?? findSeparator(text))) {
+    for (let at = 0; at < cells.length; at += 1) built.add(at, textCell(cells[at]!))
+    built.endRow(row)
+  }
+  built.endSheet('')
+  return built.sheets
+}
+
+type Record = {row: number; cells: string[]}
+
+/** The records of a text. @throws Refusal invalid that names the row where a quote is never closed */
+function* records(text: string, separator: Separator): Generator<Record, void> {
+  let at = 0
+  for (let row = 1; at < text.length; row += 1) {
+    const cells: string[] = []
+    for (;;) {
+      const field = text[at] === quote ? quotedField(text, at, row) : textFormula(text, at)
+      const end = fieldEnd(text, field.end, separator)
+      cells.push(meant(field.value + text.slice(field.end, end)))
+      at = end + 1
+      if (text[end] !== separator) break
+    }
+    if (text[at - 1] === '\r' && text[at] === '\n') at += 1
+    yield {row, cells}
+  }
+}
+
+function fieldEnd(text: string, from: number, separator: Separator): number {
+  let end = from
+  while (end < text.length && text[end] !== separator && text[end] !== '\n' && text[end] !== '\r') end += 1
+  return end
+}
+
+function quotedField(text: string, start: number, row: number): {value: string; end: number} {
+  let value = ''
+  let from = start + 1
+  for (;;) {
+    const end = text.indexOf(quote, from)
+    if (end < 0) throw new Refusal('invalid', {key: 'sheet.quoteOpen', values: {row}})
+    value += text.slice(from, end)
+    if (text[end + 1] !== quote) return {value, end: end + 1}
+    value += quote
+    from = end + 2
+  }
+}
+
+const formulaOfText = /="[^"\r\n]*"/y
+
+/** `="25,470"` is one field, whatever stands between its quotes. */
+function textFormula(text: string, start: number): {value: string; end: number} {
+  if (text[start] !== '=') return {value: '', end: start}
+  formulaOfText.lastIndex = start
+  const value = formulaOfText.exec(text)?.[0] ?? ''
+  return {value, end: start + value.length}
+}
+
+/**
+ * Our own exports put an apostrophe before text that a spreadsheet would take for a formula, and other systems write
+ * `="0011"` to keep the zeros. Neither belongs to the value.
+ */
+function meant(value: string): string {
+  if (value[0] === '=') return /^="([^"]*)"$/.exec(value)?.[1] ?? value
+  return value[0] === "'" && /^'+[=+\-@\t\r]/.test(value) ? value.slice(1) : value
+}

@@ -1,0 +1,2 @@
+export {csvSheets} from './csv.ts'
+export {parseSheets} from './parse-sheet.ts'

@@ -1,0 +1,163 @@
+// Reads an OpenDocument spreadsheet (.ods) as it inflates.
+import {type Cell, encrypted, isoDay, type Limits, plainDigits, type Sheet} from '#lib/sheets'
+import {keptText, numberCell} from './cell-value.ts'
+import {readFormat} from './number-format.ts'
+import {odsStyles} from './ods-styles.ts'
+import {SheetBuilder} from './sheet-builder.ts'
+import {attribute, countIn, scanXml, type XmlSink} from './xml.ts'
+import {openParts} from './zip-parts.ts'
+
+const manifest = 'META-INF/manifest.xml'
+const longestText = 32_767
+const percent = readFormat('0%')
+/** Comments, drawings and earlier states of cells hold texts and tables that are no values. */
+const asides = new Set(
+  'annotation shapes frame custom-shape g rect ellipse line caption tracked-changes dde-links'.split(' '),
+)
+
+/** @throws Refusal invalid when damaged or locked; too-large over a limit */
+export async function odsSheets(bytes: Uint8Array, most: Limits): Promise<Sheet[]> {
+  const parts = await openParts(bytes, most.inflatedBytes)
+  const tagsOf = (part: string, open: XmlSink['open']) =>
+    parts.has(part) && scanXml(parts.read(part), {open, close() {}, text() {}})
+  await tagsOf(manifest, (tag) => {
+    if (tag === 'encryption-data') throw encrypted()
+  })
+  const content = new Content(most)
+  await tagsOf('styles.xml', content.styles.open)
+  await scanXml(parts.read('content.xml'), content)
+  return content.built.sheets
+}
+
+const isHidden = (attributes: string) => (attribute(attributes, 'table:visibility') ?? 'visible') !== 'visible'
+const defaultStyle = (attributes: string) => attribute(attributes, 'table:default-cell-style-name')
+
+class Content implements XmlSink {
+  readonly built: SheetBuilder
+  readonly styles = odsStyles()
+  readonly #mostColumns: number
+  readonly #kept = new Map<string, string>()
+  /** How deep within an element that is passed over. */
+  #aside = 0
+  #from1904 = false
+  #name = ''
+  #columnStyles: (string | null)[] = []
+  #row = {at: 1, times: 1, hidden: false, style: null as string | null}
+  #column = 0
+  #cell = {attributes: '', text: '', lines: 0, struck: false}
+  #inText = false
+
+  constructor(most: Limits) {
+    this.built = new SheetBuilder(most)
+    this.#mostColumns = most.columns
+  }
+
+  open(tag: string, attributes: string): void {
+    if (this.#aside > 0 || asides.has(tag)) this.#aside += 1
+    else if (this.#inText) this.#withinText(tag, attributes)
+    else if (tag === 'table-cell' || tag === 'covered-table-cell')
+      this.#cell = {attributes, text: '', lines: 0, struck: false}
+    else if (tag === 'p') this.#beginLine()
+    else if (tag === 'table-row') this.#beginRow(attributes)
+    else if (tag === 'table-column') this.#addColumns(attributes)
+    else if (tag === 'table') this.#beginSheet(attributes)
+    else if (tag === 'null-date') this.#from1904 = attribute(attributes, 'table:date-value') === '1904-01-01'
+    else this.styles.open(tag, attributes)
+  }
+
+  text(text: string): void {
+    if (this.#inText && this.#aside === 0 && this.#cell.text.length < longestText) this.#cell.text += text
+  }
+
+  close(tag: string): void {
+    if (this.#aside > 0) this.#aside -= 1
+    else if (tag === 'p') this.#inText = false
+    else if (tag === 'table-cell' || tag === 'covered-table-cell') this.#endCell()
+    else if (tag === 'table-row') this.built.endRow(this.#row.at, this.#row.hidden, this.#row.times)
+    else if (tag === 'table') this.built.endSheet(this.#name, {from1904: this.#from1904})
+  }
+
+  #beginSheet(attributes: string): void {
+    this.#name = attribute(attributes, 'table:name') ?? ''
+    this.#row = {at: 0, times: 1, hidden: false, style: null}
+    this.#columnStyles = []
+    if (!this.styles.isHidden(attribute(attributes, 'table:style-name'))) return
+    this.built.endSheet(this.#name, {from1904: this.#from1904, hidden: true})
+    this.#aside = 1
+  }
+
+  #addColumns(attributes: string): void {
+    const from = this.#columnStyles.length
+    const times = Math.min(countIn(attributes, 'table:number-columns-repeated', 1), this.#mostColumns - from)
+    this.#columnStyles.push(...Array.from({length: times}, () => defaultStyle(attributes)))
+    if (isHidden(attributes)) this.built.hideColumns(from, from + times - 1)
+  }
+
+  #beginRow(attributes: string): void {
+    const times = countIn(attributes, 'table:number-rows-repeated', 1)
+    this.#row = {
+      at: this.#row.at + this.#row.times,
+      times,
+      hidden: isHidden(attributes),
+      style: defaultStyle(attributes),
+    }
+    this.#column = 0
+  }
+
+  #beginLine(): void {
+    this.#inText = true
+    if (this.#cell.lines > 0) this.text('\n')
+    this.#cell.lines += 1
+  }
+
+  #withinText(tag: string, attributes: string): void {
+    if (tag === 's') this.text(' '.repeat(Math.min(countIn(attributes, 'text:c', 1), longestText)))
+    else if (tag === 'tab') this.text('\t')
+    else if (tag === 'line-break') this.text('\n')
+    else if (tag === 'span') this.#cell.struck ||= this.styles.isStruck(attribute(attributes, 'text:style-name'))
+  }
+
+  #endCell(): void {
+    const {attributes, text, lines, struck} = this.#cell
+    const style =
+      attribute(attributes, 'table:style-name') ?? this.#row.style ?? this.#columnStyles[this.#column] ?? null
+    const times = countIn(attributes, 'table:number-columns-repeated', 1)
+    const value =
+      (lines === 0 && uncalculated(attributes)) ||
+      cellOf(attributes, keptText(text, this.#kept), this.styles.isBuddhist(style))
+    this.built.add(this.#column, value, struck || this.styles.isStruck(style), times)
+    if (attributes.includes('-spanned'))
+      this.built.merge({
+        top: this.#row.at,
+        left: this.#column,
+        bottom: this.#row.at + countIn(attributes, 'table:number-rows-spanned', 1) - 1,
+        right: this.#column + countIn(attributes, 'table:number-columns-spanned', 1) - 1,
+      })
+    this.#column += times
+  }
+}
+
+function uncalculated(attributes: string): Cell {
+  const formula = attribute(attributes, 'table:formula')
+  return formula && !attributes.includes('value=') ? {bad: 'formula', text: formula.replace(/^\w+:/, '')} : null
+}
+
+/** A cell holds its value in an attribute, and as text what it shows. */
+function cellOf(attributes: string, shown: string, isBuddhist: boolean): Cell {
+  const type = attribute(attributes, 'office:value-type')
+  const formula = attribute(attributes, 'table:formula')
+  if (attributes.includes('value-type="error"') || (formula && /^#[A-Z/0]+[!?A]$/.test(shown)))
+    return {bad: 'error', text: shown}
+  if (type === 'date') return isoDay(attribute(attributes, 'office:date-value') ?? '', isBuddhist)
+  if (type === 'boolean') return attribute(attributes, 'office:boolean-value') === 'true' ? 'TRUE' : 'FALSE'
+  const written = attribute(attributes, 'office:value')
+  if (written && type !== 'string') return shownNumber(written, shown, type === 'percentage')
+  return shown || attribute(attributes, 'office:string-value') || null
+}
+
+/** A number in a pattern of digits shows its own digits, with zeros before or dashes between them. */
+function shownNumber(written: string, shown: string, isPercent: boolean): Cell {
+  const number = numberCell(Number(written), isPercent ? percent : undefined, false, written)
+  if (typeof number !== 'number' || !/^(?=0|\d+[- ])\d[\d\- ]*\d$/.test(shown)) return number
+  return shown.replace(/\D/g, '').replace(/^0+(?=\d)/, '') === plainDigits(number) ? shown : number
+}

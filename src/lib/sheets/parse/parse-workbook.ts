@@ -1,0 +1,34 @@
+// Reads the sheets of an .xlsx workbook in the thread in which it is called.
+import {type Limits, type Sheet, tooManySheets} from '#lib/sheets'
+import {checkRowTags} from './count-rows.ts'
+import {readSharedStrings} from './shared-strings.ts'
+import {SheetBuilder} from './sheet-builder.ts'
+import {readStyles} from './styles.ts'
+import {findParts} from './workbook-parts.ts'
+import {worksheetSink} from './worksheet.ts'
+import {scanXml} from './xml.ts'
+import {openParts} from './zip-parts.ts'
+
+/** Hidden rows and columns are read too. @throws Refusal invalid when damaged or no workbook; too-large over a limit */
+export async function parseWorkbook(bytes: Uint8Array, limits: Limits): Promise<Sheet[]> {
+  const parts = await openParts(bytes, limits.inflatedBytes)
+  const {sheets, sharedStrings, styles, from1904} = await findParts(parts)
+  if (sheets.length > limits.sheets) throw tooManySheets(limits.sheets)
+  const visible = sheets.filter(({hidden}) => !hidden).map(({part}) => part)
+  // opened again, so that nothing counts twice against the limit of inflating
+  await checkRowTags(await openParts(bytes, limits.inflatedBytes), visible, limits.rows)
+  const context = {
+    ...(sharedStrings
+      ? await readSharedStrings(parts.read(sharedStrings))
+      : {strings: [], struckStrings: new Set<number>()}),
+    styles: styles ? await readStyles(parts.read(styles)) : [],
+    from1904,
+    kept: new Map<string, string>(),
+  }
+  const built = new SheetBuilder(limits)
+  for (const {name, part, hidden} of sheets) {
+    if (!hidden) await scanXml(parts.read(part), worksheetSink(context, built))
+    built.endSheet(name, {from1904, hidden})
+  }
+  return built.sheets
+}

@@ -1,0 +1,105 @@
+// Puts the cells of any kind of file into sheets, and holds the file to its limits meanwhile.
+import {
+  type Cell,
+  corrupt,
+  isWords,
+  type Limits,
+  lastRow,
+  type Merge,
+  type Packed,
+  pack,
+  packedAtOnce,
+  type Row,
+  type Sheet,
+  tooManyColumns,
+  tooManyRows,
+  tooManySheets,
+  withoutHidden,
+} from '#lib/sheets'
+
+/** One for a file. For each sheet: the cells of a row, `endRow`, and so on, then `endSheet`. */
+export class SheetBuilder {
+  readonly sheets: Sheet[] = []
+  readonly #most: Limits
+  #counted = 0
+  #rows: Row[] = []
+  #further: Row[] = []
+  #packed: Packed[] = []
+  #merges: Merge[] = []
+  #endedMerges = 0
+  readonly #hiddenColumns = new Set<number>()
+  readonly #cells: Cell[] = []
+  #struck = false
+
+  constructor(most: Limits) {
+    this.#most = most
+  }
+
+  /** Empty cells count against no limit, however often they are repeated. */
+  add(column: number, cell: Cell, struck = false, times = 1): void {
+    if (cell === null) return
+    if (!(column >= 0)) throw corrupt()
+    if (column + times > this.#most.columns) throw tooManyColumns(this.#most.columns)
+    const cells = this.#cells
+    while (cells.length < column) cells.push(null)
+    for (let at = 0; at < times; at += 1) cells[column + at] = cell
+    if (struck && (typeof cell !== 'string' || cell.trim() !== '')) this.#struck = true
+  }
+
+  endRow(row: number, hidden = false, times = 1): void {
+    if (this.#cells.length === 0) return
+    this.#counted += times
+    if (this.#counted > this.#most.rows) throw tooManyRows(this.#most.rows)
+    if (!Number.isInteger(row) || row < 1 || row + times - 1 > lastRow) throw corrupt()
+    for (let at = 0; at < times; at += 1) {
+      const ended: Row = {row: row + at, cells: this.#cells.slice()}
+      if (hidden) ended.hidden = true
+      if (this.#struck) ended.struck = true
+      if (this.#rows.length < this.#most.unpackedRows) this.#rows.push(ended)
+      else if (this.#further.push(ended) >= Math.min(packedAtOnce, this.#most.unpackedRows)) this.#pack()
+    }
+    this.#cells.length = 0
+    this.#struck = false
+  }
+
+  #pack(): void {
+    const rows = this.#further
+    if (rows.length > 0)
+      this.#packed.push({first: rows[0]!.row, last: rows.at(-1)!.row, hasWords: rows.some(isWords), bytes: pack(rows)})
+    this.#further = []
+  }
+
+  /** A range is cut off at the last column that can hold a value. */
+  merge({top, left, ...end}: Merge): void {
+    const bottom = Math.min(end.bottom, lastRow)
+    const right = Math.min(end.right, this.#most.columns - 1)
+    if (top >= 1 && bottom >= top && right >= left && (bottom > top || right > left))
+      this.#merges.push({top, left, bottom, right})
+  }
+
+  /** Cuts off the ranges so far below this row. */
+  endMergesAt(row: number): void {
+    for (const merge of this.#merges.splice(this.#endedMerges))
+      this.merge({...merge, bottom: Math.min(merge.bottom, row)})
+    this.#endedMerges = this.#merges.length
+  }
+
+  hideColumns(from: number, to: number): void {
+    for (let at = Math.max(from, 0); at <= to && at < this.#most.columns; at += 1) this.#hiddenColumns.add(at)
+  }
+
+  endSheet(name: string, {from1904 = false, hidden = false} = {}): void {
+    if (this.sheets.length === this.#most.sheets) throw tooManySheets(this.#most.sheets)
+    const sheet: Sheet = {name, rows: withoutHidden(this.#rows, this.#merges), from1904}
+    this.#pack()
+    if (this.#packed.length > 0) sheet.packed = this.#packed
+    if (this.#merges.length > 0) sheet.merges = this.#merges
+    if (this.#hiddenColumns.size > 0) sheet.hiddenColumns = [...this.#hiddenColumns].sort((a, b) => a - b)
+    this.sheets.push(hidden ? {name, rows: [], from1904, hidden} : sheet)
+    this.#rows = []
+    this.#packed = []
+    this.#merges = []
+    this.#endedMerges = 0
+    this.#hiddenColumns.clear()
+  }
+}

@@ -1,0 +1,6 @@
+// The thread of readSheets.
+
+import {answerWithSheets} from '#lib/sheets'
+import {parseSheets} from './parse-sheet.ts'
+
+await answerWithSheets(parseSheets)

@@ -1,0 +1,138 @@
+// Reads the web pages that central systems give out under the name .xls. Every cell is its text: nothing is guessed.
+import {corrupt, decodeText, type Limits, type Sheet, textCell} from '#lib/sheets'
+import {scanHtml} from './html.ts'
+import {SheetBuilder} from './sheet-builder.ts'
+import type {XmlSink} from './xml.ts'
+
+const breaks = new Set('br p div li caption h1 h2 h3 h4 h5 h6'.split(' '))
+const ofTables = new Set('table thead tbody tfoot tr td th'.split(' '))
+const strikes = new Set(['s', 'strike', 'del'])
+const hidden = /display\s*:\s*none|\shidden(?:[\s=]|$)/i
+const spans = {rows: /\browspan\s*=\s*["']?(\d{1,7})/i, columns: /\b(?:col)?span\s*=\s*["']?(\d{1,7})/i}
+
+const span = (attributes: string, of: keyof typeof spans) => Number(spans[of].exec(attributes)?.[1]) || 1
+
+/**
+ * One sheet, as a spreadsheet opens the page: the tables below one another, and each line outside them as a row.
+ * @throws Refusal invalid when the page ends within a table, as a broken download does; too-large over a limit
+ */
+export function webSheets(bytes: Uint8Array, most: Limits): Sheet[] {
+  const page = new Page(most)
+  scanHtml(decodeText(bytes), page)
+  return page.end()
+}
+
+class Page implements XmlSink {
+  readonly #built: SheetBuilder
+  /** By column, the last row that a cell from above reaches down to. */
+  readonly #covered: Uint32Array
+  #row = 1
+  #column = 0
+  /** The attributes of the row and the cell that are open. */
+  #ofRow: string | null = null
+  #ofCell: string | null = null
+  #rowHasText = false
+  #text = ''
+  #struck = false
+  #tables = 0
+  /** Tables open within a row that has text: they are text of its cell. Other inner tables are the content of a layout. */
+  #inner = 0
+
+  constructor(most: Limits) {
+    this.#built = new SheetBuilder(most)
+    this.#covered = new Uint32Array(most.columns)
+  }
+
+  open(tag: string, attributes: string): void {
+    if (tag === 'table' && this.#ofCell !== null && this.#rowHasText) this.#inner += 1
+    else if (this.#isBreak(tag)) this.#endLine()
+    else if (tag === 'td' || tag === 'th') {
+      this.#endCell()
+      this.#ofRow ??= ''
+      this.#ofCell = attributes
+    } else if (tag === 'col') this.#addColumns(attributes)
+    else if (ofTables.has(tag)) this.#beginRows(tag, attributes)
+    this.#struck ||= strikes.has(tag) || attributes.includes('line-through')
+  }
+
+  text(text: string): void {
+    this.#text += text
+  }
+
+  close(tag: string): void {
+    if (tag === 'table' && this.#inner > 0) this.#inner -= 1
+    else if (this.#isBreak(tag)) this.#endLine()
+    else if (tag === 'td' || tag === 'th') this.#endCell()
+    else if (tag === 'body' || tag === 'html') this.#tables = 0
+    else if (ofTables.has(tag)) {
+      this.#endRow()
+      if (tag === 'table') this.#tables -= 1
+    }
+  }
+
+  end(): Sheet[] {
+    if (this.#tables > 0) throw corrupt()
+    this.#endRow()
+    this.#built.endSheet('')
+    return this.#built.sheets
+  }
+
+  #isBreak(tag: string): boolean {
+    return breaks.has(tag) || (this.#inner > 0 && ofTables.has(tag))
+  }
+
+  #beginRows(tag: string, attributes: string): void {
+    // the row of a layout takes no room
+    if (tag === 'table' && !this.#rowHasText) this.#ofRow = this.#ofCell = null
+    this.#endRow()
+    if (tag === 'table') this.#tables += 1
+    if (tag === 'tr') this.#ofRow = attributes
+    else this.#endSpans()
+  }
+
+  /** No cell reaches from the headings into the body, or from one table into the next. */
+  #endSpans(): void {
+    if (this.#covered.some((last) => last >= this.#row)) this.#built.endMergesAt(this.#row - 1)
+    this.#covered.fill(0)
+  }
+
+  #addColumns(attributes: string): void {
+    const from = this.#column
+    this.#column += span(attributes, 'columns')
+    if (hidden.test(attributes)) this.#built.hideColumns(from, this.#column - 1)
+  }
+
+  #endLine(): void {
+    if (this.#ofCell === null) this.#endCell()
+    else this.#text += '\n'
+  }
+
+  #endCell(): void {
+    const cell = textCell(this.#text.replace(/[ \n]{2,}/g, (gap) => (gap.includes('\n') ? '\n' : ' ')).trim())
+    if (this.#ofCell !== null) {
+      while ((this.#covered[this.#column] ?? 0) >= this.#row) this.#column += 1
+      const left = this.#column
+      const bottom = this.#row + span(this.#ofCell, 'rows') - 1
+      this.#column += span(this.#ofCell, 'columns')
+      this.#covered.fill(bottom, left, this.#column)
+      this.#built.add(left, cell, this.#struck || this.#ofRow?.includes('line-through'))
+      this.#built.merge({top: this.#row, left, bottom, right: this.#column - 1})
+      this.#rowHasText ||= cell !== null
+    } else if (cell !== null && this.#ofRow === null) {
+      this.#endSpans()
+      this.#built.add(0, cell, this.#struck)
+      this.#built.endRow(this.#row++)
+    }
+    this.#ofCell = null
+    this.#text = ''
+    this.#struck = false
+  }
+
+  #endRow(): void {
+    this.#endCell()
+    if (this.#ofRow !== null) this.#built.endRow(this.#row++, hidden.test(this.#ofRow))
+    this.#ofRow = null
+    this.#column = 0
+    this.#rowHasText = false
+  }
+}

@@ -1,0 +1,91 @@
+// Finds the parts of a workbook: the worksheets, the shared texts and the styles.
+import {Refusal} from '#lib'
+import {attribute, isTrue, scanXml, type XmlSink} from './xml.ts'
+import type {Parts} from './zip-parts.ts'
+
+export type WorkbookParts = {
+  sheets: {name: string; part: string; hidden: boolean}[]
+  sharedStrings: string | null
+  styles: string | null
+  /** Days are counted from 1904, as older Apple computers did. */
+  from1904: boolean
+}
+
+type Relation = {id: string; type: string; target: string}
+
+/** Follows the relations from the package to its workbook. @throws Refusal invalid where there is none */
+export async function findParts(parts: Parts): Promise<WorkbookParts> {
+  const workbook = (await readRelations(parts, '')).find((relation) => relation.type === 'officeDocument')?.target
+  if (!workbook || !parts.has(workbook)) throw notAWorkbook()
+  const relations = await readRelations(parts, workbook)
+  const {sheets, from1904, isWorkbook} = await readWorkbook(parts.read(workbook))
+  if (!isWorkbook) throw notAWorkbook()
+  const target = (type: string) => {
+    const part = relations.find((relation) => relation.type === type)?.target
+    return part && parts.has(part) ? part : null
+  }
+  const byId = new Map(relations.map((relation) => [relation.id, relation]))
+  const worksheets = sheets.flatMap(({name, id, hidden}) => {
+    const relation = byId.get(id)
+    return relation?.type === 'worksheet' ? [{name, hidden, part: relation.target}] : []
+  })
+  return {sheets: worksheets, sharedStrings: target('sharedStrings'), styles: target('styles'), from1904}
+}
+
+const notAWorkbook = () => new Refusal('invalid', {key: 'sheet.otherZip'})
+
+/** The relations of a part (`''` is the package). Targets are full part names; of a type only the last word is kept. */
+async function readRelations(parts: Parts, of: string): Promise<Relation[]> {
+  const folder = of.slice(0, of.lastIndexOf('/') + 1)
+  const part = `${folder}_rels/${of.slice(folder.length)}.rels`
+  if (!parts.has(part)) return []
+  const relations: Relation[] = []
+  await scanXml(parts.read(part), {
+    open(name, attributes) {
+      if (name !== 'Relationship') return
+      const type = attribute(attributes, 'Type') ?? ''
+      const target = resolve(folder, attribute(attributes, 'Target') ?? '')
+      relations.push({id: attribute(attributes, 'Id') ?? '', type: type.slice(type.lastIndexOf('/') + 1), target})
+    },
+    close() {},
+    text() {},
+  })
+  return relations
+}
+
+/**
+ * The part name of a relation's target: from the root when it begins with a slash, otherwise from its source's folder.
+ */
+function resolve(folder: string, target: string): string {
+  const steps: string[] = target.startsWith('/') ? [] : folder.split('/').filter(Boolean)
+  for (const step of target.replaceAll('\\', '/').split('/')) {
+    if (step === '..') steps.pop()
+    else if (step !== '' && step !== '.') steps.push(step)
+  }
+  return steps.join('/')
+}
+
+type SheetEntry = {name: string; id: string; hidden: boolean}
+
+async function readWorkbook(pieces: AsyncIterable<Uint8Array>) {
+  const sheets: SheetEntry[] = []
+  let from1904 = false
+  let isWorkbook = false
+  const sink: XmlSink = {
+    open(name, attributes) {
+      if (name === 'workbook') isWorkbook = true
+      if (name === 'workbookPr') from1904 = isTrue(attribute(attributes, 'date1904'))
+      if (name === 'sheet') sheets.push(sheetOf(attributes))
+    },
+    close() {},
+    text() {},
+  }
+  await scanXml(pieces, sink)
+  return {sheets, from1904, isWorkbook}
+}
+
+const sheetOf = (attributes: string): SheetEntry => ({
+  name: attribute(attributes, 'name') ?? '',
+  id: attribute(attributes, /(\S+:id)\s*=/.exec(attributes)?.[1] ?? 'r:id') ?? '',
+  hidden: (attribute(attributes, 'state') ?? 'visible') !== 'visible',
+})

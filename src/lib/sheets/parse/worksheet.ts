@@ -1,0 +1,80 @@
+// Reads the cells of one sheet, row by row.
+
+import {readMerge} from '#lib/sheets'
+import {cellOf, type SheetContext} from './cell-value.ts'
+import {textCollector} from './shared-strings.ts'
+import type {SheetBuilder} from './sheet-builder.ts'
+import type {Style} from './styles.ts'
+import {attribute, isTrue, type XmlSink} from './xml.ts'
+
+/** Hands the cells of a sheet to `built`. Rows and cells without a position follow the one before. */
+export function worksheetSink(context: SheetContext, built: SheetBuilder): XmlSink {
+  const inline = textCollector()
+  let row = 0
+  let hidden = false
+  let column = -1
+  let type: string | null = null
+  let style: Style | undefined
+  let value: string | null = null
+  let formula: string | null = null
+  let collecting = ''
+  const beginCell = (attributes: string) => {
+    const reference = attribute(attributes, 'r')
+    column = reference === null ? column + 1 : columnOf(reference)
+    type = attribute(attributes, 't')
+    style = context.styles[Number(attribute(attributes, 's'))]
+    value = formula = null
+  }
+  const endCell = () => {
+    const struck = style?.struck || (type === 's' ? context.struckStrings.has(Number(value)) : inline.isStruck())
+    built.add(column, cellOf(type, style, type === 'inlineStr' ? inline.take() : value, formula, context), struck)
+  }
+  return {
+    open(name, attributes) {
+      if (name === 'c') beginCell(attributes)
+      else if (name === 'v') {
+        collecting = name
+        value = ''
+      } else if (name === 'f') {
+        collecting = name
+        formula = ''
+      } else if (name === 'row') {
+        row = Number(attribute(attributes, 'r') ?? row + 1)
+        hidden = isHidden(attributes, 'ht')
+        column = -1
+      } else if (name === 'mergeCell') built.merge(readMerge(attribute(attributes, 'ref') ?? ''))
+      else if (name === 'col') readColumns(attributes, built)
+      else inline.open(name, attributes)
+    },
+    text(text) {
+      if (collecting === 'v') value += text
+      else if (collecting === 'f') formula += text
+      else inline.text(text)
+    },
+    close(name) {
+      if (name === 'v' || name === 'f') collecting = ''
+      else if (name === 'c') endCell()
+      else if (name === 'row') built.endRow(row, hidden)
+      else inline.close(name)
+    },
+  }
+}
+
+const isHidden = (attributes: string, size: string) =>
+  isTrue(attribute(attributes, 'hidden')) || attribute(attributes, size) === '0'
+
+function readColumns(attributes: string, built: SheetBuilder): void {
+  if (isHidden(attributes, 'width'))
+    built.hideColumns(Number(attribute(attributes, 'min')) - 1, Number(attribute(attributes, 'max')) - 1)
+}
+
+/** 0 for `A7`, 26 for `AA1`. */
+function columnOf(reference: string): number {
+  let column = 0
+  for (let at = 0; at < reference.length; at += 1) {
+    const letter = reference.charCodeAt(at) & ~32
+    if (letter < 65 || letter > 90) break
+    column = column * 26 + letter - 64
+  }
+  return column - 1
+}

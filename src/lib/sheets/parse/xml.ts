@@ -1,0 +1,147 @@
+// Reads the XML of a spreadsheet's parts as it arrives. Document types are refused, so there are no custom entities and
+// nothing is fetched.
+import {corrupt, limits} from '#lib/sheets'
+
+const space = 32
+const exclamation = 33
+const doubleQuote = 34
+const singleQuote = 39
+const slash = 47
+const colon = 58
+const greater = 62
+const question = 63
+const comment = '<!--'
+const cdata = '<![CDATA['
+
+/** Receives each tag and text in the order of the file: names without their prefix, texts decoded. */
+export type XmlSink = {
+  open(name: string, attributes: string): void
+  close(name: string): void
+  text(text: string): void
+}
+
+/** Scans one part. @throws Refusal invalid when it is not well-formed enough to be read */
+export async function scanXml(pieces: AsyncIterable<Uint8Array>, sink: XmlSink): Promise<void> {
+  const decoder = new TextDecoder()
+  let rest = ''
+  for await (const piece of pieces) {
+    rest = scan(rest + decoder.decode(piece, {stream: true}), sink)
+    if (rest.length > limits.runOfCharacters) throw corrupt()
+  }
+  scanXmlText(rest + decoder.decode(), sink)
+}
+
+/** The same for a text that is there whole. */
+export function scanXmlText(xml: string, sink: XmlSink): void {
+  if (scan(xml, sink).trim() !== '') throw corrupt()
+}
+
+/** Scans all complete tags and returns the rest. */
+function scan(xml: string, sink: XmlSink): string {
+  let at = 0
+  for (;;) {
+    const start = xml.indexOf('<', at)
+    if (start < 0) return xml.slice(at)
+    if (start > at) sink.text(decodeEntities(xml.slice(at, start)))
+    const end = scanTag(xml, start, sink)
+    if (end < 0) return xml.slice(start)
+    at = end
+  }
+}
+
+/** The position after the tag that begins at `start`, or -1 when the text ends before the tag does. */
+function scanTag(xml: string, start: number, sink: XmlSink): number {
+  const mark = xml.charCodeAt(start + 1)
+  if (mark === exclamation) return scanDeclaration(xml, start, sink)
+  if (mark === question) return after(xml, '?>', start)
+  const isClosing = mark === slash
+  let from = isClosing ? start + 2 : start + 1
+  let at = from
+  let code = xml.charCodeAt(at)
+  while (code > space && code !== slash && code !== greater) {
+    at += 1
+    if (code === colon) from = at
+    code = xml.charCodeAt(at)
+  }
+  const end = code === greater ? at : tagEnd(xml, at)
+  if (end < 0) return -1
+  const name = xml.slice(from, at)
+  if (isClosing) {
+    sink.close(name)
+    return end + 1
+  }
+  const isEmpty = xml.charCodeAt(end - 1) === slash
+  sink.open(name, xml.slice(at, isEmpty ? end - 1 : end))
+  if (isEmpty) sink.close(name)
+  return end + 1
+}
+
+/** Skips a comment and takes a CDATA section as text; a document type has no place in a workbook. */
+function scanDeclaration(xml: string, start: number, sink: XmlSink): number {
+  if (xml.startsWith(comment, start)) return after(xml, '-->', start)
+  const begun = xml.slice(start, start + cdata.length)
+  if (begun !== cdata && (comment.startsWith(begun) || cdata.startsWith(begun))) return -1
+  if (begun !== cdata) throw corrupt()
+  const end = after(xml, ']]>', start)
+  if (end > 0) sink.text(xml.slice(start + cdata.length, end - 3))
+  return end
+}
+
+function after(xml: string, mark: string, start: number): number {
+  const found = xml.indexOf(mark, start)
+  return found < 0 ? -1 : found + mark.length
+}
+
+/** Finds the `>` that ends a tag: one within a quoted value, as in a number format, does not. */
+function tagEnd(xml: string, start: number): number {
+  let end = xml.indexOf('>', start)
+  while (end > 0 && isInsideQuotes(xml, start, end)) end = xml.indexOf('>', end + 1)
+  return end
+}
+
+/** Whether a position lies within a quoted attribute value. */
+function isInsideQuotes(xml: string, start: number, end: number): boolean {
+  const last = xml.charCodeAt(end - 1)
+  if (last === doubleQuote || last === singleQuote) return false
+  const attributes = xml.slice(start, end)
+  return attributes.includes('=') && !/["']\s*[/?]?$/.test(attributes)
+}
+
+const cachedPatterns = new Map<string, RegExp>()
+
+/** The decoded value of an attribute, named with its prefix (`r:id`); null when it is missing. */
+export function attribute(attributes: string, name: string): string | null {
+  const mark = ` ${name}="`
+  const start = attributes.indexOf(mark)
+  if (start < 0) return unusualAttribute(attributes, name)
+  const from = start + mark.length
+  return decodeEntities(attributes.slice(from, attributes.indexOf('"', from)))
+}
+
+/** An attribute that is a whole number from 1 on. */
+export function countIn(attributes: string, name: string, otherwise: number): number {
+  const count = Number(attribute(attributes, name))
+  return Number.isSafeInteger(count) && count > 0 ? count : otherwise
+}
+
+export const isTrue = (value: string | null): boolean => value === '1' || value === 'true' || value === 'on'
+
+/** An attribute in single quotes, or with white space around its equals sign. */
+function unusualAttribute(attributes: string, name: string): string | null {
+  if (!attributes.includes(`${name}=`) && !attributes.includes(' =')) return null
+  const pattern = cachedPatterns.get(name) ?? new RegExp(`(?:^|\\s)${name}\\s*=\\s*(?:"([^"]*)"|'([^']*)')`)
+  cachedPatterns.set(name, pattern)
+  const found = pattern.exec(attributes)
+  return found ? decodeEntities(found[1] ?? found[2] ?? '') : null
+}
+
+const named: Record<string, string> = {amp: '&', lt: '<', gt: '>', quot: '"', apos: "'"}
+
+export function decodeEntities(text: string): string {
+  if (!text.includes('&')) return text
+  return text.replace(/&(?:#(\d{1,7})|#x([0-9a-f]{1,6})|(amp|lt|gt|quot|apos));/gi, (whole, decimal, hex, name) => {
+    if (name) return named[String(name).toLowerCase()] ?? whole
+    const code = decimal ? Number(decimal) : Number.parseInt(hex, 16)
+    return code <= 0x10ffff ? String.fromCodePoint(code) : whole
+  })
+}

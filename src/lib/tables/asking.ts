@@ -1,0 +1,69 @@
+// Collects the questions and remarks of one reading. Each question is asked once, however many rows depend on it.
+import type {Message} from '#lib'
+import type {Answers, Choice, Question, Remark} from './reading.ts'
+
+export type Asked = Omit<Question, 'choices' | 'rows' | 'answer'> & {choices(): readonly Choice[]}
+
+export type Asking = ReturnType<typeof asking>
+
+/** Nobody answers more unknown words at once. Those with most rows come first. */
+const mostWords = 50
+const mostWeighed = 500
+
+export const said = (key: string, values?: Message['values']): Message =>
+  values ? {key: `table.${key}`, values} : {key: `table.${key}`}
+
+/** Choices that have words of their own among the messages. */
+export const ways = (...values: string[]): Choice[] => values.map((value) => ({value, label: said(`way.${value}`)}))
+
+export const chosen = (choices: readonly Choice[], given: string | undefined): Choice | undefined =>
+  choices.find(({value}) => value === given) ?? choices.find(({label}) => label === given)
+
+const isOpenWord = ({answer, value}: Question) => answer === null && value !== undefined
+
+export function asking(answers: Answers) {
+  const questions = new Map<string, Question>()
+  const remarks = new Map<string, Remark>()
+  let words = 0
+  let times = 0
+  const remark = (problem: Message, where: Omit<Remark, 'problem'> = {}) => {
+    const key = JSON.stringify(problem)
+    if (!remarks.has(key)) remarks.set(key, {...where, problem})
+  }
+  return {
+    answers,
+    remark,
+    /** How often anything was asked so far. */
+    times: () => times,
+
+    /** The answer, or else what the table itself `settled`; null while the question is open. */
+    ask(asked: Asked, rows = 1, settled: string | null = null): string | null {
+      times += 1
+      let question = questions.get(asked.id)
+      if (!question) {
+        const given = answers[asked.id]
+        if (asked.value !== undefined && given === undefined && ++words > mostWeighed) return null
+        const choices = asked.choices()
+        question = {...asked, choices, rows: 0, answer: chosen(choices, given)?.value ?? settled}
+        questions.set(asked.id, question)
+      }
+      question.rows += rows
+      return question.answer
+    },
+
+    finish(): {questions: Question[]; remarks: Remark[]} {
+      const all = [...questions.values()]
+      for (const {value, column = '', answer, choices, rows} of all) {
+        const label = choices.find((choice) => choice.value === answer)?.label
+        if (value !== undefined && typeof label === 'string')
+          remark(said('remark.answered', {value, label, count: rows}), {column})
+      }
+      const open = all.filter(isOpenWord).sort((one, other) => other.rows - one.rows)
+      if (open.length > mostWords) remark(said('remark.moreWords', {count: mostWords}))
+      return {
+        questions: [...all.filter((each) => !isOpenWord(each)), ...open.slice(0, mostWords)],
+        remarks: [...remarks.values()],
+      }
+    },
+  }
+}

@@ -1,0 +1,133 @@
+// Finds the tables of a workbook by their headings, wherever these stand.
+import {Refusal} from '#lib'
+import {isDateCell, isWords, limits, type Row, type Sheet} from '#lib/sheets'
+import {said} from './asking.ts'
+import type {Heading, HeadingReader} from './headings.ts'
+import {filledCells, isNumbering, lineOf} from './lines.ts'
+import {hasLongNumber} from './texts.ts'
+
+/** The rows of one sheet under the same headings. */
+export type Found = {
+  sheet: Sheet
+  titles: string[]
+  head: readonly Row[]
+  headings: Heading[]
+  rows: readonly Row[]
+  /** About as many as it has known headings. */
+  score: number
+}
+
+/** Indexes into the rows of a sheet; `to` is the first row after the headings. */
+type Head = {from: number; to: number; score: number}
+
+const searchedRows = 50
+/** A single column with more lines is a list. */
+const coverLines = 10
+const deepest = 3
+/** A row with fewer known headings than this share of the best one's is a title or a legend. */
+const enough = 0.6
+
+/** `least`: how many known headings make a table. Where no sheet has them, tables are told by their shape. */
+export function findTables(sheets: readonly Sheet[], reader: HeadingReader, least: number): Found[] {
+  const named = sheets
+    .values()
+    .flatMap((sheet) => tablesOf(sheet, reader, least))
+    .take(limits.sheets + 1)
+    .toArray()
+  if (named.length > limits.sheets) throw new Refusal('too-large', said('problem.tooManyTables', {most: limits.sheets}))
+  if (named.length > 0) return named
+  const shaped = sheets.filter(({rows}) => rows.length > 0).map((sheet) => byShape(sheet, reader))
+  const first =
+    shaped.find(
+      ({rows}) => (least === 1 && rows.length > coverLines) || rows.some((row) => filledCells(row).length > 1),
+    ) ?? shaped[0]
+  return shaped.filter((each) => labelsOf(each) === labelsOf(first ?? each))
+}
+
+const labelsOf = ({headings}: Found): string => headings.map(({label}) => label).join('')
+
+function* tablesOf(sheet: Sheet, reader: HeadingReader, least: number): Generator<Found, undefined> {
+  const heads = sheet.rows.slice(0, searchedRows).map((_, from) => headAt(sheet, from, reader))
+  const wanted = Math.max(least, enough * Math.max(0, ...heads.map(({score}) => score)))
+  const first = heads.find(({score}) => score >= wanted)
+  if (!first) return
+  let head: Head | null = bestOf(heads.slice(first.from, first.to))
+  for (let titles = 0; head; ) {
+    const next = nextHead(sheet, head, reader, Math.max(2, wanted))
+    let end = next?.from ?? sheet.rows.length
+    while (next && end > head.to && filledCells(sheet.rows[end - 1]!).length === 1) end -= 1
+    yield tableOf(sheet, titles, head, end, reader)
+    titles = end
+    head = next
+  }
+}
+
+/** Of equals, the one that takes fewest rows. */
+const bestOf = (heads: readonly Head[]): Head =>
+  heads.reduce((best, each) =>
+    each.score > best.score || (each.score === best.score && each.to - each.from < best.to - best.from) ? each : best,
+  )
+
+const holdsValues = ({cells}: Row): boolean => cells.some((cell) => isDateCell(cell) || hasLongNumber(cell))
+
+/** Scores from 1 to 5 may be headings, but do not make a row one of headings. */
+const knownIn = ({cells}: Row, reader: HeadingReader): number =>
+  cells.filter((cell) => typeof cell === 'string' && reader.knows(cell) && /\p{L}/u.test(cell)).length
+
+/** The best headings that begin in this row. A row whose cells are merged with those above belongs to them. */
+function headAt({rows, merges = []}: Sheet, from: number, reader: HeadingReader): Head {
+  const heads: Head[] = [{from, to: from + 1, score: 0}]
+  if (!rows.slice(from, from + deepest).some((row) => !holdsValues(row) && knownIn(row, reader) > 0)) return heads[0]!
+  const begins = rows[from]!.row
+  const near = merges.filter(({top}) => top >= begins && top < begins + deepest)
+  for (const [depth, row] of rows.slice(from, from + deepest).entries()) {
+    if (holdsValues(row) || row.row !== begins + depth || (depth > 0 && isNumbering(row, rows[from]!))) break
+    const headings = reader.read(rows.slice(from, from + depth + 1), near)
+    const fields = headings.flatMap(({meanings}) => meanings[0]?.column.field ?? [])
+    const known = new Set(fields).size
+    const isJoined = depth > 0 && near.some(({top, bottom}) => top === begins && bottom >= row.row)
+    const doubled = Math.min(0.5, (fields.length - known) / 10)
+    heads.push({
+      from,
+      to: from + depth + 1,
+      score: known + (known > 0 ? 0.5 - doubled : 0) + (isJoined ? depth / 5 : 0),
+    })
+  }
+  return bestOf(heads)
+}
+
+export const isSameRow = (one: Row, other: Row): boolean =>
+  one.cells.length === other.cells.length && one.cells.every((cell, at) => cell === other.cells[at])
+
+export const mayBeHeadings = (row: Row, reader: HeadingReader): boolean => isWords(row) && knownIn(row, reader) > 1
+
+/** Where other headings follow on the same sheet. */
+function nextHead(sheet: Sheet, {from, to}: Head, reader: HeadingReader, wanted: number): Head | null {
+  const {rows} = sheet
+  const own = rows.slice(from, to)
+  for (let at = to; at < rows.length; at += 1) {
+    const row = rows[at]!
+    if (!mayBeHeadings(row, reader) || own.some((each) => isSameRow(each, row))) continue
+    const head = headAt(sheet, at, reader)
+    if (head.score >= wanted) return head
+  }
+  return null
+}
+
+function tableOf(sheet: Sheet, begins: number, {from, to, score}: Head, end: number, reader: HeadingReader): Found {
+  const [head, rows] = [sheet.rows.slice(from, to), sheet.rows.slice(to, end)]
+  const width = rows.reduce((widest, {cells}) => Math.max(widest, cells.length), 0)
+  const titles = sheet.rows.slice(begins, from).map(lineOf)
+  return {sheet, titles, head, headings: reader.read(head, sheet.merges ?? [], width), rows, score}
+}
+
+/** The first row that is about as wide as the others has the headings, unless it is a record already. */
+function byShape(sheet: Sheet, reader: HeadingReader): Found {
+  const widths = sheet.rows.slice(0, searchedRows).map((row) => filledCells(row).length)
+  const usual = widths.toSorted((one, other) => other - one)[Math.floor(widths.length / 4)] ?? 0
+  const from = widths.findIndex((width) => width >= enough * usual)
+  const top = sheet.rows[from]!
+  const bottom = sheet.merges?.find((merge) => merge.top === top.row && merge.bottom > top.row)?.bottom ?? top.row
+  const depth = holdsValues(top) ? 0 : sheet.rows.slice(from, from + deepest).filter(({row}) => row <= bottom).length
+  return tableOf(sheet, 0, {from, to: from + depth, score: 0}, sheet.rows.length, reader)
+}

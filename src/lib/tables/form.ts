@@ -1,0 +1,99 @@
+// What a slice declares of a table. Finding, reading and asking are the same for all of them.
+import type {Message} from '#lib'
+import type {Day} from '#thai'
+import type {Choice} from './reading.ts'
+
+/**
+ * `term`: one Thai expression, which a line break does not part. `lines` keeps its line breaks. `code`: a number that
+ * names something. `number` may be a percentage. `any` takes a date as text, which the others refuse.
+ */
+export type Kind =
+  | 'text'
+  | 'term'
+  | 'lines'
+  | 'any'
+  | 'code'
+  | 'number'
+  | 'money'
+  | 'day'
+  | 'nationalId'
+  | 'phone'
+  | 'email'
+
+export type Wrong = {problem: Message; hint: Message | null}
+
+/**
+ * A word that is not understood. With `choices`, nearest first, somebody is asked what it means; `scope` is what the
+ * answer depends on. `alone`: the row is refused for this, whatever else it holds.
+ */
+export type Unknown = Wrong & {choices?(): readonly Choice[]; scope?: string; alone?: true}
+
+/** The values of a column that holds one of known words: offices, levels. */
+export type Words = {
+  /** Answers are remembered under this name, for all tables that use these words. */
+  name: string
+  all: readonly Choice[]
+  /** `within` is the value of the column named so: '' if it is empty, null if it could not be read. */
+  read(text: string, within: string | null): string | Unknown
+  /** The words that a title, a sheet's name or a line between rows mentions, each as a cell would have it. */
+  inLine?(text: string): readonly string[]
+  /** The same for a title or a sheet's name alone, where the column is not needed and the table lacks it. */
+  inTitle?(text: string): readonly string[]
+}
+
+export type Column<F extends string = string> = {
+  field: F
+  heading: string
+  /**
+   * Everyday headings. A table with two of them is asked about. A pattern sees a heading without spaces and signs,
+   * after that of its group.
+   */
+  also?: readonly (string | RegExp)[]
+  /** Headings that mean it only where the table has none of the others: what was lent, for what is still owed. */
+  fallback?: readonly (string | RegExp)[]
+  /** Unknown headings that might mean it too. Beside one of them, the column that was found is asked about. */
+  rivals?: RegExp
+  /**
+   * Headings that mean it in one table and something else in the next: `เงินเดือน` may be the old pay or the new. They are
+   * asked about for each file, and so is a column that only its values would give away.
+   */
+  perhaps?: RegExp
+  kind: Kind | Words
+  needed?: boolean
+  /** It says who or what a row is about. A row without any such value is no record. */
+  key?: boolean
+  /** No two rows may have the same national id. */
+  unique?: boolean
+  /** An earlier column on which the meaning of its words depends. */
+  within?: F
+  /** Whether it means anything in a row with these earlier values. If not, its text is passed on unread. */
+  applies?(values: Partial<Record<F, string>>): boolean
+  /** Its word may stand in a line between the rows instead; if it is needed, also in the title. */
+  between?: boolean
+  /** Whether a cell looks like its values, where the kind does not tell. */
+  holds?(text: string): boolean
+  /**
+   * Takes values in one cell apart. They fill empty cells, and replace its own. `beside` gives the row's other cells,
+   * undefined for a column that the table lacks.
+   */
+  split?(text: string, beside: (field: F) => string | undefined): Partial<Record<F, string>> | null
+  /** The columns for which it stands, where it is no value of its own: a whole name. */
+  gives?: readonly F[]
+  /** Whether a day is likely beside the row's other days. By default it is, from 30 years ago to 10 years ahead. */
+  fits?(day: Day, beside: (field: F) => Day | null): boolean
+  /** Where no heading names it, it is the table's first column. */
+  first?: boolean
+}
+
+export type TableForm<F extends string = string> = {
+  /** Corrected headings are remembered under this name. */
+  name: string
+  columns: readonly Column<F>[]
+  mostRows?: number
+  /** The rows are people, so that a row with a post and nobody in it is a vacancy, not a mistake. */
+  people?: boolean
+  /** The rows are entries of a book, so that each with money counts, unless it sums up others. */
+  entries?: boolean
+}
+
+export const wordsOf = ({kind}: Pick<Column, 'kind'>): Words | null => (typeof kind === 'string' ? null : kind)

@@ -1,0 +1,131 @@
+// Reads the headings that stand in one to three rows, and tells which columns of a form each may mean.
+import {columnName, isBadCell, type Merge, type Row} from '#lib/sheets'
+import type {Column, TableForm} from './form.ts'
+import type {Answers} from './reading.ts'
+import {cleanCell, shown, wordKey} from './texts.ts'
+
+export type Heading = {
+  /** The column in the sheet, from 0. */
+  at: number
+  /** All its rows, the group first; '' if it has none. */
+  label: string
+  /** Of the question for its meaning. */
+  id: string
+  /** What it may mean, the most literal first. A lower rank is a closer match. */
+  meanings: readonly Meaning[]
+  /** It lies under the merged heading of the column before it. */
+  isCovered: boolean
+  /** It names a month or a year, which may complete the day before it. */
+  isOfDay: boolean
+  /** What it means here says nothing about the next file. */
+  isVague: boolean
+}
+
+export type Meaning = {column: Column; rank: number}
+
+/** The answer for a column that is not to be read. */
+export const unread = 'unread'
+export const answeredRank = -1
+/** From this rank on, a heading has words beside those that are known. */
+export const asideRank = 200
+export const fallbackRank = 1000
+/** Ranks below this belong to declared headings, the others to everyday ones. */
+export const everydayRank = 10
+/** From this rank on, somebody has to confirm a meaning. */
+export const vagueRank = 10_000
+
+/** Marks the value of another time or person. */
+export const ofAnother = /เดิม|เก่า|ใหม่|คู่สมรส|บิดา|มารดา|ฉุกเฉิน|อังกฤษ|หมายเหตุ|เหตุผล|reason|remark/
+const former = /เล่น|เดิม|เก่า|คู่สมรส|บิดา|มารดา|ฉุกเฉิน|อังกฤษ/
+/** Beneath a heading these say only how its values are written. */
+const measure = /^(?:ว|วัน|วันที่|วดป|วันเดือนปี|บาท|ร้อยละ|พศ|13หลัก)$/
+const notBaht = /(?:พัน|หมื่น|แสน|ล้าน)บาท|ร้อยละ|%|million|thousand/i
+const restOfDay = /^(?:ด|ป|(?:เดือน|ปี|พศ|คศ|month|year).{0,8})$/
+const longest = 200
+
+const unnumbered = (text: string) => text.replace(/^\(?[\d๐-๙]{1,2}(?:\.[\d๐-๙]{1,2})*[.)]? ?(?=\p{L})/u, '')
+const unbracketed = (text: string) => text.replace(/\([^()]*\)|（[^（）]*）|\[[^[\]]*\]| เช่น.*/g, '')
+
+export type HeadingReader = ReturnType<typeof headingReader>
+
+export function headingReader({name, columns}: TableForm, answers: Answers) {
+  const names = columns.flatMap((column) =>
+    [
+      ...[column.heading, ...(column.also ?? [])].map((name, at) => ({name, rank: at * everydayRank})),
+      ...(column.fallback ?? []).map((name) => ({name, rank: fallbackRank})),
+    ].map(({name, rank}) => ({column, rank, name: typeof name === 'string' ? wordKey(name) : name})),
+  )
+  const byKey = Map.groupBy(names, (each) => each.name)
+  const vague = columns.flatMap((column) => (column.perhaps ? {column, rank: vagueRank, name: column.perhaps} : []))
+  const patterns = [...names.filter((each) => typeof each.name !== 'string'), ...vague]
+  const known = new Map<string, boolean>()
+  const idOf = (key: string) => `column:${name}:${key}`
+
+  function meaningsOf(texts: readonly string[], id: string): Meaning[] {
+    const answered = columns.find(({field, heading}) => answers[id] === field || answers[id] === heading)
+    if (answered) return [{column: answered, rank: answeredRank}]
+    // `หน่วยงาน (ที่ไปช่วยราชการ)` yields to any heading that means the same without more words
+    const aside = /\((?!.*(?:บาท|หลัก|ร้อยละ|ปัจจุบัน|[พค]\.?ศ|[/%\d]))/.test(texts.join('')) ? asideRank : 0
+    // and so does the `วันที่` beneath `การส่งใช้`
+    const asideOf = (key: string) => (key === 'วันที่' && texts.length > 1 ? asideRank : aside)
+    return [...new Set(keysOf(texts))].filter(Boolean).flatMap((key, worse) =>
+      [...(byKey.get(key) ?? []), ...patterns.filter((each) => (each.name as RegExp).test(key))]
+        .filter(({column}) => column.kind !== 'money' || !notBaht.test(texts.join()))
+        .map(({column, rank}) => ({column, rank: rank + worse + (worse > 0 ? asideOf(key) : 0)}))
+        .sort((one, other) => one.rank - other.rank),
+    )
+  }
+
+  return {
+    knows(text: string): boolean {
+      if (!known.has(text))
+        known.set(text, text.length < longest && meaningsOf([cleanCell(text)], idOf(wordKey(text))).length > 0)
+      return known.get(text) ?? false
+    },
+
+    /** `width`: the rows beneath may have columns without a heading. */
+    read(rows: readonly Row[], merges: readonly Merge[], width = 0): Heading[] {
+      const grid = gridOf(rows, merges)
+      const met = new Map<string, number>()
+      return Array.from({length: Math.max(width, ...grid.map(({length}) => length))}, (_, at): Heading => {
+        const texts = grid.map((cells) => cells[at] ?? '').filter(Boolean)
+        const isCovered = texts.length > 0 && rows.every(({cells}) => cleanCell(cells[at]) === '')
+        const label = isCovered ? '' : shown(texts.join(' '))
+        const key = wordKey(label) || `@${columnName(at)}`
+        met.set(key, (met.get(key) ?? 0) + 1)
+        const id = idOf(met.get(key) === 1 ? key : `${key}:${met.get(key)}`)
+        const isOfDay = restOfDay.test(wordKey(texts.at(-1) ?? ''))
+        const isVague = vague.length > 0 && (meaningsOf(texts, '')[0]?.rank ?? 0) >= vagueRank
+        return {at, label, id, isVague, meanings: meaningsOf(isCovered ? [] : texts, id), isCovered, isOfDay}
+      })
+    },
+  }
+}
+
+/** The ways to read a heading, the most literal first: with its group, then without. */
+function keysOf(texts: readonly string[]): string[] {
+  const whole = texts.join('')
+  if (former.test(whole)) return [wordKey(whole)]
+  const bare = texts.map((text) => wordKey(unbracketed(unnumbered(text)))).filter(Boolean)
+  const named = bare.length > 1 && measure.test(bare.at(-1) ?? '') ? bare.slice(0, -1) : bare
+  const shorter = named.map((_, from) => named.slice(from).join(''))
+  const unmeasured = named.join('').replace(/\d+หลัก$|บาท$|พศ$/, '')
+  // under a group that means nothing, `วันที่` is a heading of its own
+  return [wordKey(whole), wordKey(unnumbered(whole)), ...shorter, unmeasured, bare.at(-1) === 'วันที่' ? 'วันที่' : '']
+}
+
+/**
+ * The texts of the rows, with a group's over all of its columns. Where nothing is merged, as in a CSV file, a group
+ * reaches over the headings beneath it up to the next one.
+ */
+function gridOf(rows: readonly Row[], merges: readonly Merge[]): string[][] {
+  const grid = rows.map(({cells}) => cells.map((cell) => (isBadCell(cell) ? '' : cleanCell(cell).slice(0, longest))))
+  for (const [line, texts] of grid.entries()) {
+    const own = merges.filter(({top}) => top === rows[line]?.row)
+    for (const {left, right} of own)
+      for (let at = left + 1; at <= Math.min(right, longest); at += 1) texts[at] = texts[left] ?? ''
+    const beneath = own.length === 0 ? (grid[line + 1] ?? []) : []
+    for (const [at, text] of beneath.entries()) if (text && beneath[at - 1]) texts[at] ||= texts[at - 1] ?? ''
+  }
+  return grid
+}

@@ -1,0 +1,21 @@
+export {chosen, said, ways} from './asking.ts'
+export type {Column, TableForm, Unknown, Words} from './form.ts'
+export {nearestNames} from './nearest-names.ts'
+export {readLargeTable} from './read-large-table.ts'
+export {type PlainTable, readTable, type Table} from './read-table.ts'
+export {
+  type Answers,
+  type CellProblem,
+  type Choice,
+  isOfExtraColumn,
+  openQuestions,
+  type Question,
+  type Reading,
+  type Remark,
+  rowAt,
+  rowsNamed,
+} from './reading.ts'
+export type {TableRow} from './rows.ts'
+export {cleanCell, isNothing, wordKey} from './texts.ts'
+export {unbroken} from './values.ts'
+export {listedWords, nearestFirst} from './words.ts'

@@ -1,0 +1,204 @@
+// Gives the columns of a table their meanings: as somebody answered, by their headings, then by what they hold.
+import {type Cell, isBadCell, isDateCell, textOf} from '#lib/sheets'
+import {readNationalId, readThaiDate} from '#thai'
+import type {Found} from './find-tables.ts'
+import {type Column, type Kind, type TableForm, wordsOf} from './form.ts'
+import {
+  answeredRank,
+  asideRank,
+  everydayRank,
+  fallbackRank,
+  type Heading,
+  ofAnother,
+  unread,
+  vagueRank,
+} from './headings.ts'
+import {filledCells, isNumbering} from './lines.ts'
+import type {Answers} from './reading.ts'
+import {cleanCell, isEmpty, isNothing, wordKey} from './texts.ts'
+
+/** A column of the sheet. */
+export type Matched = Heading & {
+  /** Its own place and those of the columns that continue it. */
+  places: number[]
+  /** Its first values. */
+  sample: Cell[]
+  column: Column | null
+  /** It was recognised by its values alone. */
+  byValues?: true
+  /** What it might mean, where somebody has to say. */
+  doubts: Column[]
+  /** The field that another column could fill as well. */
+  rivalFor?: Column
+}
+
+export type Matching = {
+  matched: Matched[]
+  /** The fields that cells give, in their own column or in another. */
+  given: Set<string>
+  /** The second of two columns with the same declared heading. */
+  doubled: Matched[]
+}
+
+const sampled = 30
+const most = 0.8
+
+/** The cells of a column and of those that continue it, as one. */
+export function cellAt(cells: readonly Cell[], places: readonly number[]): Cell {
+  if (places.length === 1) return cells[places[0]!] ?? null
+  const parts = places.map((at) => cells[at] ?? null).filter((cell) => !isEmpty(cell))
+  return parts.length < 2 ? (parts[0] ?? null) : (parts.find(isBadCell) ?? parts.map(textOf).join(' '))
+}
+
+export function matchColumns(found: Found, {columns}: TableForm, answers: Answers): Matching {
+  const first = found.rows.slice(0, 10 * sampled).filter((row) => !isNumbering(row, found.head[0]))
+  const wide = first.filter((row) => filledCells(row).length > 2)
+  const rows = (wide.length > 0 ? wide : first).map(({cells}) => cells)
+  const sampleOf = (places: number[]) =>
+    rows
+      .values()
+      .map((cells) => cellAt(cells, places))
+      .filter((cell) => !isNothing(cleanCell(cell)))
+      .take(sampled)
+      .toArray()
+  const all = found.headings
+    .filter(({label, at}) => label !== '' || found.rows.some(({cells}) => !isEmpty(cells[at])))
+    .map((each): Matched => ({...each, places: [each.at], sample: sampleOf([each.at]), column: null, doubts: []}))
+  const isFree = (each: Matched) => each.column === null && answers[each.id] !== unread
+  const doubled = byHeadings(all.filter(isFree))
+  const matched = joined(all, isFree, sampleOf)
+  for (const each of matched)
+    if (each.column?.gives?.every((field) => matched.some(({column}) => column?.field === field))) each.column = null
+  let given = fieldsGiven(matched, rows)
+  for (const column of columns.toSorted((one, other) => Number(!one.gives) - Number(!other.gives))) {
+    if ((column.gives ?? [column.field]).some((field) => given.has(field))) continue
+    const isNeeded = columns.some(({field, needed}) => needed && (column.gives ?? [column.field]).includes(field))
+    if (byValues(column, isNeeded, matched.filter(isFree))) given = fieldsGiven(matched, rows)
+  }
+  return {matched, given, doubled}
+}
+
+const looks: Partial<Record<Kind, (text: string) => boolean>> = {
+  nationalId: (text) => readNationalId(text).ok,
+  email: (text) => /^[^\s@]+@[^\s@]+$/.test(text),
+  phone: (text) => /^0\d{8,9}$/.test(text.replace(/[ -]/g, '')),
+}
+
+/** The share of a column's first values that look like those of a declared one; null where looks do not tell. */
+function share({sample}: Matched, column: Column): number | null {
+  const words = wordsOf(column)
+  const holds =
+    column.holds ?? (words ? (text: string) => typeof words.read(text, '') === 'string' : looks[column.kind as Kind])
+  return holds && sample.length > 0 ? sample.filter((cell) => holds(cleanCell(cell))).length / sample.length : null
+}
+
+const holdsDays = ({sample}: Matched): boolean =>
+  sample.some((cell) => isDateCell(cell) || readThaiDate(textOf(cell), {era: 'buddhist'}).ok)
+
+/** Whether somebody could mean this column by one that the table lacks. */
+export function mayBe(each: Matched, column: Column): boolean {
+  if (each.sample.length === 0) return false
+  if (column.kind === 'day' || holdsDays(each)) return column.kind === 'day' && holdsDays(each)
+  const hasLetters = each.sample.some((cell) => /\p{L}/u.test(textOf(cell)))
+  if (wordsOf(column)) return hasLetters
+  return share(each, column) !== 0 && (hasLetters || (column.kind !== 'text' && column.kind !== 'term'))
+}
+
+/** An everyday heading may have several meanings, or one that its words belie: `สถานภาพ` over single and married. */
+function byHeadings(free: readonly Matched[]): Matched[] {
+  const claims = free.flatMap((each) => {
+    const isElsewhere = (field: string) =>
+      free.some((other) => other !== each && other.meanings.some(({column}) => column.field === field))
+    const suits = (column: Column) =>
+      column.gives && !column.gives.some(isElsewhere) ? 1 : (share(each, column) ?? 0.5)
+    const [best] = each.meanings.toSorted((one, other) => suits(other.column) - suits(one.column))
+    if (!best) return []
+    const isBelied =
+      best.rank >= everydayRank &&
+      !best.column.needed &&
+      !best.column.perhaps &&
+      wordsOf(best.column) &&
+      suits(best.column) === 0
+    return [{...best, each, rank: isBelied ? Number.MAX_SAFE_INTEGER : best.rank}]
+  })
+  const doubled: Matched[] = []
+  for (const [column, own] of Map.groupBy(claims, (claim) => claim.column)) {
+    const lowest = Math.min(...own.map(({rank}) => rank))
+    const best = own.filter(({rank}) => rank === lowest).map(({each}) => each)
+    const couldFill = (each: Matched) => {
+      const rank = own.find((claim) => claim.each === each)?.rank
+      if (rank !== undefined) return rank < rivalsBelow(lowest, column)
+      return lowest !== answeredRank && each.meanings.length === 0 && column.rivals?.test(wordKey(each.label))
+    }
+    const rivals = free.filter((each) => best.includes(each) || (couldFill(each) && hasValuesFor(each, column)))
+    if (rivals.length === 1 && lowest < vagueRank) rivals[0]!.column = column
+    else for (const each of rivals) each.doubts.push(column)
+    if (rivals.length > 1 && lowest < vagueRank) for (const each of rivals) each.rivalFor = column
+    if (best.length > 1 && lowest < everydayRank) doubled.push(best[1]!)
+  }
+  return doubled
+}
+
+/**
+ * The rank below which a heading competes with the closest match. The declared heading wins over others, except for
+ * money: a wrong amount looks like a right one.
+ */
+function rivalsBelow(lowest: number, {kind}: Column): number {
+  if (lowest === answeredRank || (lowest < everydayRank && kind !== 'money')) return lowest
+  if (lowest >= fallbackRank) return vagueRank
+  return lowest < asideRank && kind !== 'money' ? asideRank : fallbackRank
+}
+
+const hasValuesFor = (each: Matched, column: Column): boolean =>
+  column.kind === 'money' ? each.sample.some((cell) => /[\d๐-๙]/.test(textOf(cell))) : mayBe(each, column)
+
+/** A name or a day that lies in two or three columns becomes one. */
+function joined(all: Matched[], isFree: (each: Matched) => boolean, sampleOf: (places: number[]) => Cell[]): Matched[] {
+  const taken = new Set<Matched>()
+  for (const [at, each] of all.entries()) {
+    const {column} = each
+    const isOneWord = each.sample.filter((cell) => cleanCell(cell).includes(' ')).length < each.sample.length / 2
+    const isDayAlone = () => !holdsDays(each) && !each.sample.some((cell) => typeof cell === 'number' && cell > 31)
+    const goesOn = ({label, isCovered, isOfDay}: Matched) => {
+      if (column?.kind === 'day') return (label === '' || isOfDay) && isDayAlone()
+      return (
+        column?.split && (isCovered || (label === '' && column.gives && isOneWord && (share(each, column) ?? 0) < most))
+      )
+    }
+    for (const next of all.slice(at + 1, at + 3)) {
+      if (!isFree(next) || !goesOn(next)) break
+      each.places.push(next.at)
+      each.sample = sampleOf(each.places)
+      taken.add(next)
+    }
+  }
+  return all.filter((each) => !taken.has(each))
+}
+
+function fieldsGiven(matched: readonly Matched[], rows: readonly (readonly Cell[])[]): Set<string> {
+  const places = new Map(matched.flatMap(({column, places}) => (column ? [[column.field, places]] : [])))
+  const parts = matched.flatMap(({column, places: own}) =>
+    (column?.split ? rows.slice(0, sampled) : []).flatMap((cells) => {
+      const beside = (field: string) => places.get(field) && cleanCell(cellAt(cells, places.get(field) ?? []))
+      return Object.keys(column?.split?.(textOf(cellAt(cells, own)), beside) ?? {})
+    }),
+  )
+  return new Set([...places.keys(), ...matched.flatMap(({column}) => column?.gives ?? []), ...parts])
+}
+
+/**
+ * A needed column is taken where only one has its values. Any other might be somebody else's telephone or a level that
+ * was applied for, and is asked about. @returns whether one was taken
+ */
+function byValues(column: Column, isNeeded: boolean, free: readonly Matched[]): boolean {
+  if (free.some(({rivalFor}) => rivalFor === column)) return false
+  if (column.first && free[0]) {
+    free[0].column = column
+    return true
+  }
+  const alike = free.filter((each) => !ofAnother.test(each.label.toLowerCase()) && (share(each, column) ?? 0) >= most)
+  const isSure = isNeeded && !column.perhaps && alike.length === 1
+  if (isSure) Object.assign(alike[0]!, {column, byValues: true})
+  else for (const each of alike) each.doubts.push(column)
+  return isSure
+}

@@ -1,0 +1,173 @@
+// Chooses the tables of a workbook that are read together, and says what became of each sheet and column.
+import {columnName, type Sheet} from '#lib/sheets'
+import {type Asking, said, ways} from './asking.ts'
+import {type Found, findTables} from './find-tables.ts'
+import {type Column, type TableForm, wordsOf} from './form.ts'
+import {headingReader, unread} from './headings.ts'
+import {type Matched, type Matching, matchColumns, mayBe} from './match-columns.ts'
+import {type CellProblem, placeOf} from './reading.ts'
+import {inLine, recordsOf} from './records.ts'
+import {cleanCell, shown} from './texts.ts'
+
+export type Part = Found &
+  Matching &
+  ReturnType<typeof recordsOf> & {
+    /** Its sheet among those that are read. */
+    sheetAt: number
+    /** Values that hold for the whole table, by field. */
+    whole: Map<string, string>
+    missing: Column[]
+  }
+
+/** @returns the tables that have all needed columns; if there is none, what the likeliest one lacks */
+export function partsOf(sheets: readonly Sheet[], form: TableForm, asking: Asking) {
+  const needed = form.columns.filter((column) => column.needed)
+  const found = findTables(sheets, headingReader(form, asking.answers), Math.min(2, needed.length))
+  const all = found.map((table): Part => {
+    const matching = matchColumns(table, form, asking.answers)
+    const missing = needed.filter(({field}) => !matching.given.has(field))
+    return {...table, ...matching, records: [], leftOut: [], sheetAt: 0, whole: new Map(), missing}
+  })
+  const fewest = Math.min(...all.map(({missing}) => missing.length))
+  const likely = all.filter(({missing}) => missing.length <= Math.max(fewest, needed.length / 3))
+  const isSeveral = likely.some(({sheet}) => sheet !== likely[0]?.sheet)
+  const wanted = likely.filter((part) => !isSeveral || isWanted(part, asking))
+  for (const part of wanted) {
+    Object.assign(part, recordsOf(part, form, asking))
+    part.missing = part.missing.filter((column) => !standsAbove(part, column, asking))
+    heedTitles(part, form, asking)
+  }
+  const parts = wanted.filter(({missing, doubled}) => missing.length + doubled.length === 0)
+  const read = [...new Set(parts.map(({sheet}) => sheet))]
+  for (const part of parts) part.sheetAt = read.indexOf(part.sheet)
+  for (const part of wanted) for (const each of part.matched) tellColumn(part, each, form, asking)
+  if (parts.length > 0) tellUnread(sheets, all, parts, form, asking)
+  const isLacking = parts.length === 0 && (wanted.length > 0 || likely.length === 0)
+  return {parts, sheets: read.map(({name}) => name), problems: isLacking ? lacksOf(wanted[0], needed) : []}
+}
+
+function isWanted({sheet: {name}, rows}: Part, asking: Asking): boolean {
+  const asked = {id: `sheet:${name}`, asks: said('ask.sheet', {name}), choices: () => ways('read', unread)}
+  return asking.ask(asked, rows.length, 'read') === 'read'
+}
+
+/** Whether lines between the rows, the title or somebody's answer give what no column does. */
+function standsAbove(part: Part, column: Column, asking: Asking): boolean {
+  const words = wordsOf(column)
+  if (!column.between || !words) return false
+  const rows = part.records.filter(({carried}) => !(column.field in carried)).length
+  if (rows === 0) return part.records.length > 0
+  const named = new Set([...part.titles, part.sheet.name].flatMap((title) => inLine(column, title)))
+  const [word = ''] = named
+  const read = named.size === 1 ? words.read(word, '') : null
+  if (read !== null && typeof read !== 'string' && !read.choices) {
+    // it is known and may not be used: the rows say so
+    for (const record of part.records) record.carried = {[column.field]: word, ...record.carried}
+    return true
+  }
+  const table = shown([part.sheet.name, part.titles.at(-1)].filter(Boolean).join(' · ')) || '1'
+  const asked = {
+    id: `whole:${column.field}:${part.sheet.name}:${part.head[0]?.row ?? 0}`,
+    asks: said('ask.whole', {column: column.heading, table}),
+    column: column.heading,
+    choices: () => words.all,
+  }
+  const value = asking.ask(asked, rows, typeof read === 'string' ? read : null)
+  if (value === null) return rows < part.records.length
+  part.whole.set(column.field, value)
+  if (value === read) asking.remark(said('remark.fromTitle', {column: column.heading, word}), {column: column.heading})
+  return true
+}
+
+/** A title may name a word that holds for all rows, or say that amounts are not in baht. */
+function heedTitles({titles, sheet, given, records, matched}: Part, {columns}: TableForm, asking: Asking): void {
+  for (const column of columns.filter(({field, needed}) => !needed && !given.has(field))) {
+    const [word, other] = new Set([...titles, sheet.name].flatMap((title) => wordsOf(column)?.inTitle?.(title) ?? []))
+    if (word === undefined || other !== undefined) continue
+    for (const record of records) record.carried = {[column.field]: word, ...record.carried}
+    asking.remark(said('remark.fromTitle', {column: column.heading, word}), {column: column.heading})
+  }
+  const measure = /(?:หน่วย\S*|\()[ :]*((?:พัน|หมื่น|แสน|ล้าน)บาท)/.exec(titles.join(' '))?.[1]
+  for (const each of measure ? matched : []) {
+    if (each.column?.kind !== 'money' || /\(บาท/.test(each.label)) continue
+    asking.remark(said('remark.notBaht', {name: each.label, measure: measure ?? ''}), {column: each.label})
+    each.column = null
+  }
+}
+
+/** The headings of the columns that could each fill this field; '' if there is no such doubt. */
+const rivalNames = (part: Part | undefined, column: Column): string =>
+  (part?.matched ?? []).flatMap(({rivalFor, label}) => (rivalFor === column ? `“${label}”` : [])).join(', ')
+
+function tellColumn(part: Part, each: Matched, {columns}: TableForm, asking: Asking): void {
+  const {id, label, column} = each
+  const name = label || columnName(each.at)
+  const lacking = part.missing.filter((lacked) => rivalNames(part, lacked) === '')
+  const doubts = column ? [] : [...each.doubts, ...lacking.filter((lacked) => mayBe(each, lacked))]
+  const rivalFor = column ? undefined : each.rivalFor
+  const asked = {
+    id,
+    asks: rivalFor
+      ? said('ask.rival', {name, column: rivalFor.heading, names: rivalNames(part, rivalFor)})
+      : said('ask.column', {name}),
+    column: name,
+    samples: [...new Set(each.sample.map((cell) => shown(cleanCell(cell), 60)))].slice(0, 3),
+    // a column without a heading is known only by its place in this file, and a declared heading is never remembered
+    ...(label !== '' && !each.isVague && label !== rivalFor?.heading && {lasting: true as const}),
+    choices: () => [
+      ...[...new Set([...doubts, ...columns])].map(({field, heading}) => ({value: field, label: heading})),
+      ...ways(unread),
+    ],
+  }
+  asking.ask(asked, part.records.length, column?.field ?? (doubts.length > 0 ? null : unread))
+  const where = {row: placeOf(part.sheetAt, part.head[0]?.row ?? 1), column: name}
+  if (column && each.byValues) asking.remark(said('remark.byValues', {name, column: column.heading}), where)
+  if (column && part.sheet.hiddenColumns?.includes(each.at)) asking.remark(said('remark.hiddenColumn', {name}), where)
+  // a needed column is among the problems already
+  if (column || rivalFor?.needed) return
+  if (asking.answers[id] === unread) asking.remark(said('remark.unreadColumn', {name}), where)
+  else if (rivalFor)
+    asking.remark(said('remark.rivals', {column: rivalFor.heading, names: rivalNames(part, rivalFor)}), where)
+  else asking.remark({key: `workbook.heading.${label ? 'extra' : 'nameless'}`, values: {name}}, where)
+}
+
+/** A cover is passed over without a word; a sheet that may hold records is not. */
+function tellUnread(
+  sheets: readonly Sheet[],
+  all: readonly Part[],
+  parts: readonly Part[],
+  form: TableForm,
+  asking: Asking,
+): void {
+  for (const part of all.filter((each) => !parts.includes(each) && each.rows.length > 0)) {
+    const {sheet, missing, doubled, head} = part
+    const columns = [...missing, ...doubled.flatMap(({doubts}) => doubts)].map(({heading}) => heading).join(', ')
+    const values = {name: sheet.name, row: head[0]?.row ?? 1, columns}
+    asking.remark(said(columns === '' ? 'remark.unreadSheet' : 'remark.lackingTable', values))
+  }
+  const isWide = ({rows}: Sheet) =>
+    rows.filter(({cells}) => cells.filter((cell) => cell !== null).length >= Math.min(4, form.columns.length)).length >
+    1
+  for (const sheet of sheets) {
+    if (sheet.hidden) asking.remark(said('remark.hiddenSheet', {name: sheet.name}))
+    else if (!all.some((part) => part.sheet === sheet) && isWide(sheet))
+      asking.remark(said('remark.otherSheet', {name: sheet.name}))
+  }
+}
+
+function lacksOf(part: Part | undefined, needed: readonly Column[]): CellProblem[] {
+  const problem = ({heading: column}: Column, value: string, why: string, hint: string): CellProblem => ({
+    row: part?.head[0]?.row ?? 1,
+    column,
+    value,
+    problem: {key: `workbook.heading.${why}`, values: why === 'rivals' ? {column, names: value} : {column}},
+    hint: {key: `workbook.heading.${hint}`, values: {column}},
+  })
+  const doubled = (part?.doubled ?? []).map(({doubts, label}) => problem(doubts[0]!, label, 'twice', 'keepOne'))
+  const missing = (part?.missing ?? needed).filter(({heading}) => !doubled.some(({column}) => column === heading))
+  const lacks = missing.map((column) => {
+    const names = rivalNames(part, column)
+    return names ? problem(column, names, 'rivals', 'chooseOne') : problem(column, '', 'missing', 'addColumn')
+  })
+  return [...doubled, ...lacks]
+}

@@ -1,0 +1,155 @@
+// Walks down a table and gives each record the values that merged cells, ditto marks and lines between stand for.
+
+import {type Cell, type Merge, type Row, textOf} from '#lib/sheets'
+import {type Asking, said, ways} from './asking.ts'
+import {type Found, isSameRow} from './find-tables.ts'
+import {type Column, type TableForm, wordsOf} from './form.ts'
+import {kindOfLine, type Layout, type LineKind, lineOf, mayContinue, usualWidth} from './lines.ts'
+import type {Matched} from './match-columns.ts'
+import {cleanCell, isEmpty, shown} from './texts.ts'
+
+/** Words from the lines above, by field. */
+export type Carried = Readonly<Record<string, string>>
+
+/** `waits`: the places of cells that may go on in the row beneath, until somebody says whether they do. */
+export type TableRecord = {waits?: number[]; row: Row; cells: readonly Cell[]; carried: Carried}
+
+export type LeftOut = {kind: Exclude<LineKind, 'record' | 'blank'> | 'headings' | 'continued'; row: number}
+
+const ditto = /^\s*(?:-?\s?(?:["“”„〃″](?: *["“”])?|''|’’|,,)\s?-?|-do-|ditto|เช่นเดียวกัน|ตามข้างต้น|เหมือนข้างบน)\s*$/i
+
+export const isDitto = (cell: Cell): boolean => typeof cell === 'string' && cell.length < 15 && ditto.test(cell)
+
+type Table = Found & {matched: readonly Matched[]}
+
+export function recordsOf(table: Table, form: TableForm, asking: Asking) {
+  const leftOut: LeftOut[] = []
+  return {records: [...eachRecord(table, table.rows, form, asking, (left) => leftOut.push(left))], leftOut}
+}
+
+/** A record is given when the next one begins, because until then a row may go on with it. */
+export function* eachRecord(
+  found: Table,
+  rows: Iterable<Row>,
+  form: TableForm,
+  asking: Asking,
+  leaveOut: (left: LeftOut) => void,
+): Generator<TableRecord, undefined> {
+  const layout = layoutOf(found, form)
+  const merged = mergedDown(found)
+  let last: TableRecord | undefined
+  let carried: Carried = {}
+  let lines: string[] = []
+  let noted: string | null = null
+  let above: readonly Cell[] = []
+  let endsIn = -1
+  for (const row of rows) {
+    const whole = merged(row)
+    if (last && row.row === endsIn + 1 && mayContinue(row, last.cells, layout) && continues(last, row, asking)) {
+      if (!last.waits) leaveOut({kind: 'continued', row: row.row})
+      above = last.cells
+      endsIn = row.row
+      continue
+    }
+    const kind: LineKind | 'headings' = found.head.some((each) => isSameRow(each, row))
+      ? 'headings'
+      : kindOfLine(row, whole, layout, noted)
+    if (kind === 'record' || kind === 'vacant') above = withoutDitto(whole, above)
+    if (kind === 'record') {
+      if (lines.length > 0) carried = carry(carried, lines.splice(0), form.columns)
+      if (last) yield last
+      last = {row, cells: above, carried}
+      endsIn = row.row
+    } else if (kind !== 'blank') leaveOut({kind, row: row.row})
+    if (kind === 'between') lines.push(lineOf(row))
+    // a printed page repeats the title too
+    if (kind === 'headings') lines = lines.filter((line) => !found.titles.includes(line.replace(/ ?\(ต่อ\)$/, '')))
+    if (kind === 'note') noted = lineOf(row)
+    else if (kind === 'record' || kind === 'headings') noted = null
+  }
+  if (last) yield last
+}
+
+function continues(record: TableRecord, row: Row, asking: Asking): boolean {
+  const asks = said('ask.continued', {example: shown(lineOf(row)), row: row.row})
+  const answer = asking.ask({id: 'continued', asks, choices: () => ways('joined', 'apart')})
+  const places = [...row.cells.keys()].filter((at) => !isEmpty(row.cells[at]))
+  if (answer === null) record.waits = [...(record.waits ?? []), ...places]
+  if (answer === 'joined')
+    record.cells = record.cells.map((cell, at) =>
+      places.includes(at) ? `${textOf(cell)}\n${textOf(row.cells[at])}` : cell,
+    )
+  return answer !== 'apart'
+}
+
+const withoutDitto = (cells: readonly Cell[], above: readonly Cell[]): readonly Cell[] =>
+  cells.some(isDitto) ? cells.map((cell, at) => (isDitto(cell) ? (above[at] ?? cell) : cell)) : cells
+
+function layoutOf({head, sheet, titles, rows, matched}: Table, {columns, people, entries}: TableForm): Layout {
+  const placesOf = (wanted: (column: Column) => unknown) =>
+    matched.flatMap(({column, places}) => (column && wanted(column) ? places : []))
+  const across = new Set(sheet.merges?.filter(({left, right}) => right - left > 1).map(({top}) => top))
+  const isWide = matched.length > 2
+  return {
+    head: head[0],
+    keys: placesOf(({key}) => key),
+    needed: placesOf(({needed, gives, key}) => needed || (gives && key)),
+    numbers: placesOf(({kind, key}) => key && (kind === 'nationalId' || kind === 'code')),
+    details: placesOf(({key, between}) => !key && !between).filter((at) => at > (matched[1]?.at ?? 0)),
+    people: people ?? false,
+    money: entries ? placesOf(({kind}) => kind === 'money') : [],
+    listWidth: columns.length === 1 ? usualWidth(rows.slice(0, 200)) : null,
+    needsLines: columns.some((each) => each.between && each.needed && !matched.some(({column}) => column === each)),
+    namesOffice: ({cells}) =>
+      matched.slice(0, 3).some(({at}) => {
+        const text = cleanCell(cells[at])
+        return columns.some(
+          (each) => each.needed && inLine(each, text).length === 1 && typeof wordsOf(each)?.read(text, '') === 'string',
+        )
+      }),
+    flowing: placesOf(({kind, key}) => (kind === 'term' || kind === 'text' || kind === 'lines') && !(people && key)),
+    read: placesOf(() => true),
+    standsApart: ({row}, text) =>
+      across.has(row) || titles.includes(text) || (isWide && columns.some((each) => inLine(each, text).length > 0)),
+  }
+}
+
+export const inLine = (column: Column, text: string): readonly string[] =>
+  (column.between ? wordsOf(column)?.inLine?.(text) : null) ?? []
+
+/**
+ * What holds after some lines. A line that names nothing known may name an office that is not known yet: it is taken as
+ * one, and so asked about, or the people beneath it would silently join the office above.
+ */
+function carry(before: Carried, lines: readonly string[], columns: readonly Column[]): Carried {
+  const now: Record<string, string> = {}
+  const unknown = lines.filter((line) => {
+    const named = columns.filter((column) => inLine(column, line).length === 1)
+    for (const column of named) now[column.field] = inLine(column, line)[0] ?? ''
+    return named.length === 0
+  })
+  const main = columns.find(({between, needed}) => between && needed)
+  if (main && unknown.length > 0) now[main.field] ??= unknown.at(-1) ?? ''
+  // what was named first is the outer heading: when it changes, those beneath it end
+  const held = Object.entries(before)
+  const ends = held.findIndex(
+    ([field]) => field in now || (columns.find((each) => each.field === field)?.within ?? '') in now,
+  )
+  return {...Object.fromEntries(held.filter(([field], at) => ends < 0 || at < ends || field === main?.field)), ...now}
+}
+
+/** Gives rows, asked for from top to bottom, the values of the merged cells that reach down into them. */
+function mergedDown({sheet}: Found): (row: Row) => readonly Cell[] {
+  const beginning = Map.groupBy(sheet.merges?.filter(({top, bottom}) => bottom > top) ?? [], ({top}) => top)
+  const reaching = new Map<number, Merge & {value: Cell}>()
+  return ({row, cells}) => {
+    const whole = reaching.size > 0 ? [...cells] : null
+    for (const [at, {bottom, value}] of reaching) {
+      if (bottom < row) reaching.delete(at)
+      else if (whole) whole[at] = value
+    }
+    for (const merge of beginning.get(row) ?? [])
+      if (merge.left < cells.length) reaching.set(merge.left, {...merge, value: cells[merge.left] ?? null})
+    return whole ?? cells
+  }
+}

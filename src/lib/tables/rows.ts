@@ -1,0 +1,123 @@
+// Reads the records of one table into rows of clean values.
+import {type Cell, textOf} from '#lib/sheets'
+import {type Asking, said, ways} from './asking.ts'
+import type {DayForm} from './days.ts'
+import type {Column, Unknown} from './form.ts'
+import {cellAt} from './match-columns.ts'
+import type {Part} from './parts.ts'
+import {type CellProblem, placeOf, rowsNamed} from './reading.ts'
+import type {TableRecord} from './records.ts'
+import {cleanCell, isEmpty, isNothing} from './texts.ts'
+import {valueReader} from './values.ts'
+
+export type TableRow<F extends string = string> = {
+  /** See `rowAt`. */
+  place: number
+  /**
+   * Clean texts as a form would send them: days as `YYYY-MM-DD`, words by their values. '' for a cell that is empty or
+   * has a problem; nothing for a column that the table lacks.
+   */
+  values: Partial<Record<F, string>>
+  /** The cells as they stand in the file. */
+  written: Partial<Record<F, Cell>>
+  problems: readonly CellProblem[]
+  /** It is refused for its one problem, and the rest of it does not matter. */
+  alone?: true
+}
+
+const none: readonly CellProblem[] = []
+
+/** @returns a reader for the records in their order, which gives null for one that is to be left out */
+export function rowReader(part: Part, columns: readonly Column[], days: ReadonlyMap<string, DayForm>, asking: Asking) {
+  const readers = columns
+    .filter(({gives, field}) => !gives || part.given.has(field))
+    .map((column) => ({column, read: valueReader(column, days.get(column.field), asking)}))
+  // copies of one object take far less memory than objects that grow field by field
+  const blank = Object.fromEntries(part.matched.flatMap(({column}) => (column ? [[column.field, '']] : [])))
+  const writtenOf = cellsByField(part, columns, blank, asking)
+  return (record: TableRecord): TableRow | null => {
+    const written = writtenOf(record)
+    const row: TableRow = {place: placeOf(part.sheetAt, record.row.row), values: {...blank}, written, problems: none}
+    const earlier = (field: string) => row.values[field] || (isNothing(cleanCell(written[field])) ? '' : null)
+    for (const {column, read} of readers) {
+      const {field, within} = column
+      const cell = written[field]
+      if (cell === undefined) continue
+      const fixed =
+        column.applies?.(row.values) === false ? cleanCell(cell) : cell === null ? part.whole.get(field) : undefined
+      const value = fixed ?? read(cell, within ? earlier(within) : '')
+      if (value === null) return null
+      row.values[field] = typeof value === 'string' ? value : ''
+      if (typeof value !== 'string') refuse(row, column, value)
+      if (row.alone) break
+    }
+    for (const {column, at} of record.waits ? part.matched : [])
+      if (column && record.waits?.includes(at))
+        refuse(row, column, {problem: said('problem.mayContinue'), hint: said('problem.answerFirst')})
+    return row
+  }
+}
+
+function refuse(row: TableRow, {field, heading}: Column, {problem, hint, alone}: Unknown): void {
+  const found = {row: row.place, column: heading, value: textOf(row.written[field]), problem, hint}
+  row.problems = alone ? [found] : [...row.problems, found]
+  if (alone) row.alone = true
+}
+
+/** The cells of a record by field: its own, those taken apart, and those that stand above it. */
+function cellsByField({matched, whole}: Part, columns: readonly Column[], blank: object, asking: Asking) {
+  const own = matched.flatMap(({column, places}) => (column ? [{field: column.field, places}] : []))
+  const splitting = columns.filter(({split}) => split)
+  const between = columns.filter((column) => column.between)
+  const above: Record<string, Cell> = {}
+  function fromAbove({field, heading: column}: Column): Cell {
+    if (above[field] === undefined || whole.has(field)) return null
+    const asked = {id: `above:${field}`, asks: said('ask.above', {column}), column}
+    return asking.ask({...asked, choices: () => ways('asAbove', 'notAbove')}) === 'asAbove' ? above[field] : null
+  }
+  return ({cells, carried}: TableRecord): TableRow['written'] => {
+    const written: TableRow['written'] = {...blank}
+    for (const {field, places} of own) written[field] = cellAt(cells, places)
+    for (const {field, needed} of between)
+      if (field in carried && (needed ? isEmpty(written[field]) : !(field in written))) written[field] = carried[field]
+    for (const column of splitting) takeApart(column, written)
+    for (const column of between) {
+      const cell = written[column.field] ?? null
+      if (!isEmpty(cell)) above[column.field] = cell
+      else if (column.needed) written[column.field] = fromAbove(column)
+    }
+    return written
+  }
+}
+
+function takeApart({field, split}: Column, written: TableRow['written']): void {
+  const cell = written[field]
+  if (typeof cell !== 'string') return
+  const parts = split?.(cell, (other) => (other in written ? cleanCell(written[other]) : undefined))
+  for (const other in parts) if (other === field || isNothing(cleanCell(written[other]))) written[other] = parts[other]
+}
+
+/** Rows with the same id are all refused, unless somebody says which of them counts. @returns the others then */
+export function repeatedRows(rows: readonly TableRow[], column: Column, sheets: readonly string[], asking: Asking) {
+  const byId = Map.groupBy(rows, ({values}) => values[column.field] ?? '')
+  byId.delete('')
+  const repeated = [...byId.values()].filter((same) => same.length > 1)
+  if (repeated.length === 0) return []
+  const places = repeated.flat().map(({place}) => place)
+  const asked = {
+    id: `repeated:${column.field}`,
+    asks: said('ask.repeated', {count: repeated.length, rows: rowsNamed(places, sheets)}),
+    column: column.heading,
+    choices: () => ways('firstRow', 'lastRow', 'noRow'),
+  }
+  const answer = asking.ask(asked, places.length)
+  if (answer === 'firstRow') return repeated.flatMap((same) => same.slice(1))
+  if (answer === 'lastRow') return repeated.flatMap((same) => same.slice(0, -1))
+  for (const same of repeated)
+    for (const row of same) {
+      const others = same.slice(0, 12).flatMap((each) => (each === row ? [] : each.place))
+      const problem = {key: 'workbook.id.repeated', values: {rows: rowsNamed(others, sheets)}}
+      refuse(row, column, {problem, hint: {key: 'workbook.id.keepOne'}})
+    }
+  return []
+}

@@ -1,0 +1,150 @@
+// Reads the cells of a column by its kind: the same value gives the same text, however it is written.
+import {type BadCell, type Cell, isBadCell, isDateCell, textOf} from '#lib/sheets'
+import {arabicDigits, isNationalId, plainNumber, readNationalId, readPhone, readThaiDate} from '#thai'
+import {type Asked, type Asking, said, ways} from './asking.ts'
+import {type DayForm, dayIn} from './days.ts'
+import type {Column, Kind, Unknown, Words, Wrong} from './form.ts'
+import {isDitto} from './records.ts'
+import {cleanCell, isNothing, shown, wordKey} from './texts.ts'
+
+/** '' for an empty cell; null where somebody said that rows with this word are to be left out. */
+export type ValueReader = (cell: Cell, within: string | null) => string | Unknown | null
+
+const wrong = (problem: string, hint: string, values?: Record<string, string>): Wrong => ({
+  problem: values ? {key: `workbook.${problem}`, values} : {key: `workbook.${problem}`},
+  hint: {key: `workbook.${hint}`},
+})
+
+const badCells: Record<BadCell['bad'], (value: string) => Wrong> = {
+  formula: () => wrong('cell.formula', 'cell.saveFirst'),
+  date: (value) => wrong('cell.noDay', 'cell.writeDay', {value}),
+  error: (value) => wrong('cell.error', 'cell.replaceError', {value}),
+  bytes: () => wrong('cell.bytes', 'cell.retype'),
+}
+
+/** In a text file an error is a text like any other. */
+const errorText = /^#(?:N\/A|NAME\?|(?:REF|VALUE|DIV\/0|NUM|NULL|SPILL|CALC)!|##+)$|^Err:\d{3}$/
+/** What programs and formulas write where they have nothing. */
+const noValue = /^(?:NULL|N\/A|0)$/
+const dateAsText = (day: string) => wrong('cell.dateAsText', 'cell.formatAsText', {day})
+
+const mostRemembered = 2000
+
+export function valueReader(column: Column, days: DayForm | undefined, asking: Asking): ValueReader {
+  const {kind} = column
+  const read = typeof kind === 'string' ? kindReader(kind, column, days, asking) : wordReader(kind, column, asking)
+  function readCell(cell: NonNullable<Cell>, within: string | null) {
+    if (isBadCell(cell)) return badCells[cell.bad](cell.text)
+    if (isDateCell(cell)) return days ? dayIn(cell, days) : kind === 'any' ? textOf(cell) : dateAsText(textOf(cell))
+    const text = cleanCell(kind === 'term' ? unbroken(textOf(cell)) : cell)
+    if (errorText.test(text)) return badCells.error(text)
+    if (isDitto(text)) return wrong('cell.ditto', 'cell.retype')
+    return isNothing(text) ||
+      (kind === 'term' || kind === 'phone' ? noValue.test(text) : text === 'NULL' && kind !== 'any')
+      ? ''
+      : read(text, cell, within)
+  }
+  // the same few words stand in thousands of rows; those that were asked about count their rows each time
+  const known = new Map<Cell, {value: string; within: string | null}>()
+  return (cell, within) => {
+    if (cell === null) return ''
+    if (known.size >= mostRemembered) return readCell(cell, within)
+    const before = known.get(cell)
+    if (before?.within === within) return before.value
+    const asked = asking.times()
+    const value = readCell(cell, within)
+    if (typeof value === 'string' && asked === asking.times()) known.set(cell, {value, within})
+    return value
+  }
+}
+
+/** Thai has no spaces between words, so a line that was broken to fit its column is joined without one. */
+export const unbroken = (text: string): string => text.replace(/(?<=[ก-๎])[\r\n]+(?=[ก-๎])/g, '')
+
+type Read = (text: string, cell: Cell, within: string | null) => ReturnType<ValueReader>
+
+const unlessDate = (text: string): string | Wrong =>
+  /^\d+(?:[^\d.]+\d|[ -]\p{L})/u.test(text) &&
+  readThaiDate(text.replace(/(?<=\D)$/, ' 2000'), {era: /\p{L}/u.test(text) ? 'buddhist' : null}).ok
+    ? dateAsText(text)
+    : text
+
+const rounded = /^\d(?:[.,]\d+)?E\+\d+$/i
+
+const plainKinds: Partial<Record<Kind, Read>> = {
+  term: unlessDate,
+  code: (text) => unlessDate(plainNumber(text)),
+  lines: (_, cell) =>
+    textOf(cell)
+      .split(/\r\n?|\n/)
+      .map(cleanCell)
+      .join('\n')
+      .trim(),
+  number: (text) => arabicDigits(text).replace(/^ร้อยละ ?(?=\d)|(?<=\d) ?%$/, ''),
+  money: arabicDigits,
+  phone: (text) =>
+    rounded.test(text) ? wrong('id.rounded', 'id.saveAsWorkbook') : readPhone(text.replace(/^66(?=\d{9}$)/, '')),
+}
+
+function kindReader(kind: Kind, column: Column, days: DayForm | undefined, asking: Asking): Read {
+  if (days) return (text, cell) => dayIn(typeof cell === 'number' ? cell : text, days)
+  if (kind === 'nationalId') return (text) => nationalId(text, column, asking)
+  return plainKinds[kind] ?? ((text) => text)
+}
+
+/** A spreadsheet that takes an id for a number drops a first zero, and writes only its first digits into a text file. */
+function nationalId(text: string, {field, heading: column}: Column, asking: Asking): string | Wrong {
+  if (isNationalId(text)) return text
+  const digits = /^\d\.\d{12}E\+12$/i.test(text) ? String(Number(text)) : plainNumber(text.replaceAll(',', ''))
+  const read = readNationalId(digits)
+  if (read.ok) return read.id
+  if (rounded.test(text)) {
+    asking.remark(said('remark.digitsLost', {column}), {column})
+    return wrong('id.rounded', 'id.saveAsWorkbook')
+  }
+  if (isNationalId(`0${digits}`)) {
+    const asked = {
+      id: `zero:${field}`,
+      asks: said('ask.zero', {column}),
+      column,
+      choices: () => ways('addZero', 'noZero'),
+    }
+    if (asking.ask(asked) === 'addZero') return `0${digits}`
+  }
+  return {problem: read.problem, hint: {key: `workbook.id.${/^\d{8,12}$/.test(digits) ? 'digitsLost' : 'compareCard'}`}}
+}
+
+const leaveOut = 'leaveOut'
+const asEmpty = 'asEmpty'
+
+function wordReader(words: Words, {heading: column, needed}: Column, asking: Asking): Read {
+  type Met = string | (Unknown & {asked?: Asked})
+  const met = new Map<string | null, Map<string, Met>>()
+  function meet(text: string, within: string | null): Met {
+    const read = words.read(text, within)
+    if (typeof read === 'string' || !read.choices) return read
+    const {choices, scope} = read
+    const value = shown(text)
+    const asked: Asked = {
+      id: [words.name, scope, wordKey(value) || value].filter(Boolean).join(':'),
+      asks: said(scope ? 'ask.wordIn' : 'ask.word', {column, value, scope: scope ?? ''}),
+      column,
+      value,
+      lasting: true,
+      choices: () => [...choices(), ...(needed ? [] : ways(asEmpty)), ...ways(leaveOut)],
+    }
+    return {...read, asked}
+  }
+  return (text, _, within) => {
+    const known = met.get(within) ?? new Map<string, Met>()
+    let read = known.get(text)
+    if (read === undefined) {
+      read = meet(text, within)
+      met.set(within, known.set(text, read))
+    }
+    if (typeof read === 'string' || !read.asked) return read
+    const answer = asking.ask(read.asked)
+    if (answer === asEmpty) asking.remark(said('remark.asEmpty', {column, value: shown(text)}), {column})
+    return answer === leaveOut ? null : answer === asEmpty ? '' : (answer ?? read)
+  }
+}

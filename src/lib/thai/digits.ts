@@ -1,0 +1,46 @@
+// Thai and Arabic digits.
+import {once} from '#lib'
+import {cleanText} from './clean-text.ts'
+
+/** Turns Thai digits into 0-9 and leaves everything else. */
+export const arabicDigits = (text: string): string =>
+  /[๐-๙]/.test(text)
+    ? text.replace(/[๐-๙]/g, (digit) => String.fromCharCode(digit.charCodeAt(0) - 0x0e50 + 0x30))
+    : text
+
+/** Turns 0-9 into Thai digits and leaves everything else. */
+export const thaiDigits = (text: string): string =>
+  text.replace(/[0-9]/g, (digit) => String.fromCharCode(digit.charCodeAt(0) - 0x30 + 0x0e50))
+
+/** `9,001` as `9001`. Any other text stays as it is, also a list such as `12,13`. */
+export const ungrouped = (text: string): string =>
+  /^[1-9]\d{0,2}(?:,\d{3})+(?:\.0+)?$/.test(arabicDigits(text)) ? text.replaceAll(',', '') : text
+
+/** A number that is a name, such as that of a post: as typed, in Arabic digits, without a spreadsheet's commas and `.0`. */
+export const plainNumber = (text: string): string =>
+  ungrouped(arabicDigits(cleanText(text))).replace(/^(\d+)\.0+$/, '$1')
+
+/** The form in which such numbers are compared: also without spaces and leading zeros. */
+export const numberKey = (text: string): string =>
+  plainNumber(text)
+    .replaceAll(' ', '')
+    .replace(/^0+(?=\d)/, '')
+
+/**
+ * A whole number with commas, `25,470`. Every row of a list needs it, and the standard formatter takes ten times as
+ * long.
+ */
+export function grouped(whole: number): string {
+  const digits = String(Math.abs(whole))
+  if (digits.length < 4) return String(whole)
+  let text = digits.slice(-3)
+  for (let end = digits.length - 3; end > 0; end -= 3) text = `${digits.slice(Math.max(0, end - 3), end)},${text}`
+  return whole < 0 ? `-${text}` : text
+}
+
+// making one takes 25 ms, and few pages show a fraction
+const fractions = once(() => new Intl.NumberFormat('en'))
+
+/** A number with commas and at most three decimals, `1,234.5`. */
+export const formatNumber = (value: number): string =>
+  Number.isSafeInteger(value) ? grouped(value) : fractions().format(value)

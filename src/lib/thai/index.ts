@@ -1,0 +1,52 @@
+export {bahtWords} from './baht-words.ts'
+export {formatDay, formatInstant, formatMonth} from './buddhist-date.ts'
+export {cleanLines, cleanText, isClean, sameText} from './clean-text.ts'
+export {readClockTime} from './clock-time.ts'
+export {
+  addDays,
+  addMonths,
+  addYears,
+  bangkokDay,
+  bangkokMinute,
+  buddhistOffset,
+  type Day,
+  dayFrom,
+  dayNumber,
+  dayOf,
+  daysBetween,
+  daysInMonth,
+  endOfTime,
+  isDay,
+  isInstant,
+  monthOf,
+  numberedDay,
+  weekdayOf,
+  weekdayOfNumber,
+  yearOf,
+} from './day.ts'
+export {addWorkingDays, type Calendar, calendarOf, firstWorkingDay, isWorkingDay} from './deadline.ts'
+export {arabicDigits, formatNumber, grouped, numberKey, plainNumber, thaiDigits, ungrouped} from './digits.ts'
+export {fiscalQuarterOf, fiscalYearEnd, fiscalYearOf, fiscalYearStart} from './fiscal-year.ts'
+export {type Certainty, type Holiday, shippedCalendar, shippedHolidays, shippedYears} from './holidays.ts'
+export {inThaiOrder} from './in-thai-order.ts'
+export type {Lang} from './lang.ts'
+export {comparedLength, likeThese} from './likeness.ts'
+export {
+  bareFirstNames,
+  certainMentionsOf,
+  type Mention,
+  mentionsOf,
+  withoutMentions,
+  withoutOthers,
+} from './mentions.ts'
+export {formatBaht, readBaht, readBookAmount} from './money.ts'
+export {englishMonths, thaiMonths} from './months.ts'
+export {formatNationalId, isNationalId, maskNationalId, nationalIdPurpose, readNationalId} from './national-id.ts'
+export {fullName, readPersonName} from './person-name.ts'
+export {dialled, readPhone, samePhone} from './phone.ts'
+export {hiderOf, linesOf, longestPhrases, phraseProblems} from './phrases.ts'
+export {type DateWay, readThaiDate} from './read-thai-date.ts'
+export {bareName, isCalled} from './same-name.ts'
+export {searchText, writingsOf} from './search-key.ts'
+export {sortKey} from './sort-key.ts'
+export {readTitle, splitTitle, titles} from './title.ts'

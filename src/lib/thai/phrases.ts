@@ -1,0 +1,40 @@
+// Takes chosen phrases out of a text.
+import type {Problem} from '#lib'
+import {arabicDigits, thaiDigits} from './digits.ts'
+
+export const hiddenMark = '[ปกปิด]'
+
+/** Fewer signs would take parts of other words with them. */
+export const fewestSigns = 3
+
+export const longestPhrases = 2000
+
+export const linesOf = (text: string | null | undefined) => (text ?? '').split('\n').filter(Boolean)
+
+export const signsOf = (phrase: string): string[] => [...arabicDigits(phrase).replace(/[\s-]/g, '')]
+
+/** Finds it however it is spaced, with or without dashes, in either kind of digits. */
+export function patternOf(phrase: string): RegExp {
+  const signs = signsOf(phrase).map((sign) =>
+    /\d/.test(sign) ? `[${sign}${thaiDigits(sign)}]` : `\\u{${sign.codePointAt(0)?.toString(16)}}`,
+  )
+  return new RegExp(signs.join('[\\s-]*'), 'giu')
+}
+
+/** The longest first, so that a name within a longer phrase leaves nothing of that phrase behind. */
+export function hiderOf(phrases: readonly string[]): (text: string) => string {
+  const sources = phrases
+    .toSorted((a, b) => signsOf(b).length - signsOf(a).length)
+    .map((each) => patternOf(each).source)
+  const any = new RegExp(sources.join('|'), 'giu')
+  return (text) => (phrases.length === 0 ? text : text.replace(any, hiddenMark))
+}
+
+export function phraseProblems(phrases: readonly string[], texts: readonly string[]): Problem[] {
+  const short = phrases.filter((phrase) => signsOf(phrase).length < fewestSigns)
+  const absent = phrases.filter((phrase) => !texts.some((text) => patternOf(phrase).test(text)))
+  const [key, wrong] = short.length > 0 ? ['tooShort', short] : ['notThere', absent]
+  return wrong.length > 0
+    ? [{field: 'phrases', message: {key: `desk.problem.${key}`, values: {words: wrong.join(', '), min: fewestSigns}}}]
+    : []
+}

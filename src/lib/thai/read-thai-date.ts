@@ -1,0 +1,141 @@
+// Reads dates as Thai officials write them. Nothing ambiguous is guessed.
+import type {Message} from '#lib'
+import {cleanText} from './clean-text.ts'
+import {bangkokDay, buddhistOffset, type Day, dayFrom, daysInMonth, isDay} from './day.ts'
+import {arabicDigits} from './digits.ts'
+import {englishMonths, englishMonthsShort, thaiMonths, thaiMonthsShort} from './months.ts'
+
+export type ReadDate = {ok: true; day: Day} | {ok: false; problem: Message}
+
+/** What is known of a whole column: the month stands before the day; the era of years with two digits. */
+export type DateWay = {monthFirst?: boolean; era?: 'buddhist' | 'christian' | null | undefined}
+
+/** `year` as it was written; `era` is พ.ศ. or ค.ศ. without dots, or ''. */
+type Parts = {day: number; month: number; year: string; era: string}
+
+const time = /(?:T| ?เวลา ?| )(?:[01]?\d|2[0-4])[:.][0-5]\d(?:[:.][0-5]\d(?:[.,]\d+)?)?(?: ?(?:น\.?|[AaPp][Mm]))?$/
+const zonedIso = /^(\d{4}-\d\d-\d\d)T(?:[01]\d|2[0-3]):[0-5]\d(?::[0-5]\d(?:\.\d+)?)?(?:Z|[+-](?:0\d|1[0-4]):?[0-5]\d)$/
+const iso = /^(\d{4})[-/.](\d\d?)[-/.](\d\d?)$/
+const numeric = /^(\d{1,2}) ?[/\-. ] ?(\d{1,2}) ?[/\-. ] ?(\D*)(\d+)$/
+const named = /^(\d{1,2})(\D+)(\d+)$/
+const monthBefore = /^([a-z]+)[. -]+(\d{1,2})(?:st|nd|rd|th)?[, -]+(\d+)$/i
+const separators = /[ /\-.,]/g
+const eras = /^(.*?)([พค]ศ)?$/
+
+const leastBuddhist = 2401
+const leastChristian = 1900
+const greatestChristian = 2100
+
+const monthNumbers = new Map([
+  ...[thaiMonths, thaiMonthsShort, englishMonths, englishMonthsShort].flatMap((names) =>
+    names.map((name, at) => [name.replaceAll('.', '').toLowerCase(), at + 1] as const),
+  ),
+  ['sept', 9],
+  ['กรกฏาคม', 7],
+])
+
+/**
+ * Reads `5/3/2531`, `05-03-2531`, `5 มี.ค. 2531`, `วันที่ ๕ มีนาคม พ.ศ. ๒๕๓๑`, `5 March 1988` and `1988-03-05`. A
+ * time of day may follow and is dropped. Years from 2401 are Buddhist, from 1900 to 2100 Christian; neither may be
+ * after 2100 (พ.ศ. 2643). Anything else is refused with a message that says how to write a date.
+ */
+export function readThaiDate(text: string, way: DateWay = {}): ReadDate {
+  if (text >= '19' && text < '21' && isDay(text)) return {ok: true, day: text}
+  const clean = arabicDigits(cleanText(text)).replace(/[‐-―−]/g, '-')
+  if (clean === '') return refused('missing')
+  const instant = zonedIso.exec(clean)
+  if (instant) return readInstant(clean, instant[1]!)
+  const bare = clean.replace(/^(?:วัน\D{0,9}ที่|[A-Za-z]+day,|')\s?/, '')
+  return (
+    readWritten(bare, way) ?? readWritten(bare.replace(time, ''), way) ?? refused(whyUnreadable(bare.replace(time, '')))
+  )
+}
+
+/** Late in the day an instant with a time zone falls on another day in Thailand; then neither day is taken. */
+function readInstant(text: string, written: Day): ReadDate {
+  const read = readWritten(written, {})
+  if (!read?.ok) return read ?? refused('unreadable')
+  const there = bangkokDay(text)
+  return there === written ? read : refused('zone', {written, there})
+}
+
+/** Null when the text does not have the form of a day, month and year. */
+function readWritten(text: string, way: DateWay): ReadDate | null {
+  const isoParts = iso.exec(text)
+  if (isoParts)
+    return readParts({day: Number(isoParts[3]), month: Number(isoParts[2]), year: isoParts[1]!, era: ''}, way)
+  const numbers = numeric.exec(text)
+  if (numbers) return readNumeric(numbers, way)
+  const words = named.exec(text.replace(monthBefore, '$2 $1 $3'))
+  return words ? readNamed(words, way) : null
+}
+
+function readNumeric([, first, second, between = '', year = '']: RegExpExecArray, way: DateWay): ReadDate {
+  const [day, month] = way.monthFirst ? [second, first] : [first, second]
+  const [, rest, era = ''] = eras.exec(between.replace(separators, '')) ?? []
+  return rest === '' ? readParts({day: Number(day), month: Number(month), year, era}, way) : refused('unreadable')
+}
+
+function readNamed([, day, between = '', year = '']: RegExpExecArray, way: DateWay): ReadDate | null {
+  const [, name = '', era = ''] = eras.exec(between.replace(separators, '').replace(/^(?:เดือน|st|nd|rd|th)/, '')) ?? []
+  if (name === '') return null
+  const month = monthNumbers.get(name.toLowerCase())
+  return month ? readParts({day: Number(day), month, year, era}, way) : refused('unknownMonth', {month: between.trim()})
+}
+
+function readParts(parts: Parts, {era}: DateWay): ReadDate {
+  if (parts.month < 1 || parts.month > 12) return refused('noSuchMonth', {month: parts.month})
+  const longest = daysInMonth(2000, parts.month)
+  if (parts.day < 1 || parts.day > 31) return refused('noSuchDay', {day: parts.day})
+  if (parts.day > longest) return refused(`noSuchDayIn.${parts.month}`, {day: parts.day})
+  const isShort = parts.year.length < 3
+  if (isShort && (!era || parts.year.length < 2)) return ambiguous(parts)
+  const year = isShort
+    ? withCentury(parts.year, parts.era ? parts.era === 'พศ' : era === 'buddhist')
+    : christianYear(parts)
+  if (year === null) return refused(parts.era ? 'otherEra' : 'yearOutOfRange', {year: parts.year})
+  return dayIn(year, parts) ?? refused('noLeapDay', {buddhist: year + buddhistOffset, christian: year})
+}
+
+/** The Christian year meant by a written one; null when it fits neither era, or not the one that is named. */
+function christianYear({year, era}: Parts): number | null {
+  if (year.length !== 4) return null
+  const value = Number(year)
+  const buddhist = value >= leastBuddhist
+  if ((era === 'พศ' && !buddhist) || (era === 'คศ' && buddhist)) return null
+  const christian = buddhist ? value - buddhistOffset : value
+  return christian <= greatestChristian && (buddhist || christian >= leastChristian) ? christian : null
+}
+
+const dayIn = (year: number, {day, month}: Parts): ReadDate | null =>
+  day <= daysInMonth(year, month) ? {ok: true, day: dayFrom(year, month, day)} : null
+
+/**
+ * The refusal of a two-digit year. It offers both readings, each within the hundred years from 1943 to 2042, and
+ * chooses neither.
+ */
+function ambiguous(parts: Parts): ReadDate {
+  const buddhist = dayIn(withCentury(parts.year, true), parts)
+  const christian = dayIn(withCentury(parts.year, false), parts)
+  if (!buddhist?.ok || !christian?.ok) return refused('twoDigitYear', {year: parts.year})
+  return refused('twoDigitYearReadings', {year: parts.year, buddhist: buddhist.day, christian: christian.day})
+}
+
+function withCentury(digits: string, isBuddhist: boolean): number {
+  const year = Number(digits) + (isBuddhist ? 2400 - buddhistOffset : 1900)
+  return year < 1943 ? year + 100 : year
+}
+
+function whyUnreadable(text: string): string {
+  if (/^\d{8}$/.test(text)) return 'digitsOnly'
+  if (/^([พค]\. ?ศ\. ?)?\d{4}$/.test(text)) return 'yearAlone'
+  if (/^\d+$/.test(text)) return 'number'
+  if (/^\d{4}[ /\-.]+\d{1,2}[ /\-.]+\d{1,2}$/.test(text)) return 'yearFirst'
+  if (/^(\d{1,2}[ /\-.]+|\D+)\d{4}$/.test(text)) return 'dayMissing'
+  return 'unreadable'
+}
+
+const refused = (reason: string, values?: Message['values']): ReadDate => ({
+  ok: false,
+  problem: values ? {key: `date.${reason}`, values} : {key: `date.${reason}`},
+})

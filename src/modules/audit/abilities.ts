@@ -1,0 +1,106 @@
+import type {DefineAbilities} from '#core'
+
+declare module '#core' {
+  interface Permissions {
+    Auditor: 'read' | 'record' | 'train' | 'leave' | 'correct' | 'acknowledge'
+    AuditUnit: 'read' | 'confirm' | 'correct'
+    Auditable: 'read' | 'draft'
+    RiskAssessment: 'read' | 'draft' | 'conclude'
+    PlanningBasis: 'read' | 'settle'
+    LongTermAuditPlan: 'read' | 'draft' | 'propose'
+    UniverseImport: 'read'
+    AuditCharter: 'read' | 'inspect' | 'draft' | 'propose' | 'correct'
+    AnnualAuditPlan: 'read' | 'inspect' | 'draft' | 'correct' | 'propose'
+    Engagement: 'read' | 'work' | 'review' | 'correct' | 'lead' | 'propose'
+    WorkingPaper: 'read' | 'work' | 'review'
+    Ledger: 'read' | 'work'
+    DocumentRequest: 'read' | 'ask' | 'deliver'
+    ProcedureTemplate: 'read' | 'keep'
+    Finding:
+      | 'read'
+      | 'inspect'
+      | 'draft'
+      | 'follow-up'
+      | 'verify'
+      | 'close'
+      | 'correct'
+      | 'issue'
+      | 'extend'
+      | 'answer'
+      | 'confirm'
+    AnnualAuditReport: 'read' | 'inspect' | 'draft' | 'propose'
+    AuditNotice: 'read'
+    Impairment: 'read' | 'declare' | 'disclose'
+    AuditorKin: 'read' | 'keep'
+    TortCase: 'read' | 'confide' | 'keep' | 'settle' | 'reassign'
+    MatrixTemplate: 'read' | 'keep'
+  }
+}
+
+/** Records that the audit unit keeps for its planning. */
+const planning = ['Auditable', 'RiskAssessment', 'PlanningBasis', 'LongTermAuditPlan', 'UniverseImport'] as const
+
+/** The roles that may read what the audit unit publishes: those of audited agencies and of their heads. */
+const audience = ['deputy-governor', 'head-of-office', 'front-office', 'unit-head', 'auditee-contact'] as const
+
+/** The papers that go up for a decision. The unit can follow them. */
+const matters = ['audit-charter', 'annual-audit-plan', 'long-term-audit-plan']
+
+/** The head of the unit sees who opened these, or their files. */
+const readingsRecorded = [
+  ...['Auditor', 'WorkingPaper', 'Ledger', 'DocumentRequest', 'TortCase', 'TortStep'],
+  ...['AgencyAnswer', 'AgencyFollowUp', 'FollowUp'],
+]
+
+/**
+ * Auditors draft the plans of their unit together; its head proposes and publishes them and sets the planning basis.
+ * The governor, to whom the unit reports, sees everything. The agencies see what was published, but no drafts or risk
+ * scores, and no other role sees more than they do. Auditors see each other's records and keep their own training and
+ * leave; the head keeps the records and confirms the unit's independence. 'correct' is for those who are shown where to
+ * put a failed check right.
+ */
+export const abilities: DefineAbilities = ({actor, allow, has, units, provinces}) => {
+  if (actor.kind !== 'account') return
+  const readers = ['governor', 'chief-auditor', 'auditor'] as const
+  const reached = {unitId: {$in: units(...readers)}}
+  if (has(...readers)) {
+    for (const subject of ['Auditor', 'AuditUnit', ...planning] as const) allow('read', subject, reached)
+    for (const subject of ['AuditCharter', 'AnnualAuditPlan'] as const) allow(['read', 'inspect'], subject, reached)
+  }
+  if (has('chief-auditor')) {
+    allow('read', 'Reading', {subject: {$in: readingsRecorded}})
+    allow('read', 'Reading', {type: {$in: ['audit.universe.exported', 'audit.findings.exported']}})
+  }
+  if (has(...audience)) {
+    const published = {provinceId: {$in: provinces(...audience)}, publishedOn: {$ne: null}}
+    allow('read', 'AnnualAuditPlan', published)
+    allow('read', 'AuditCharter', {...published, state: {$in: ['approved', 'superseded']}})
+  }
+  const unit = {unitId: {$in: units('chief-auditor', 'auditor')}}
+  if (has('chief-auditor', 'auditor')) {
+    for (const subject of [
+      'Auditable',
+      'RiskAssessment',
+      'LongTermAuditPlan',
+      'AuditCharter',
+      'AnnualAuditPlan',
+    ] as const)
+      allow('draft', subject, unit)
+    allow('read', 'Decision', {...unit, matter: {$in: matters}})
+    allow('correct', 'AnnualAuditPlan', unit)
+    allow('read', 'SentTable', {area: 'audit', accountId: actor.accountId, ...unit})
+    allow(['read', 'keep'], 'TableAnswer', {area: 'audit', ...unit})
+  }
+  const headed = {unitId: {$in: units('chief-auditor')}}
+  if (has('chief-auditor')) {
+    for (const subject of ['LongTermAuditPlan', 'AuditCharter', 'AnnualAuditPlan'] as const)
+      allow('propose', subject, headed)
+    allow('conclude', 'RiskAssessment', headed)
+    allow('settle', 'PlanningBasis', headed)
+    allow(['record', 'train', 'leave'], 'Auditor', headed)
+    allow('confirm', 'AuditUnit', headed)
+    for (const subject of ['AuditCharter', 'Auditor', 'AuditUnit'] as const) allow('correct', subject, headed)
+  }
+  if (actor.officialId !== null && has('chief-auditor', 'auditor'))
+    allow(['train', 'leave', 'acknowledge', 'correct'], 'Auditor', {id: actor.officialId, ...unit})
+}

@@ -1,0 +1,56 @@
+// The agencies an audit unit can audit: all units of the province's tree, from the personnel records.
+
+import type {Ability, Reader} from '#core'
+import {directoryFor} from '#modules/personnel'
+import type {Option} from '#web'
+
+/**
+ * `plainName`: the name of a group without its office. `officeId`: the unit itself or, for a group, the nearest unit
+ * above that is not a group.
+ */
+export type Agency = {
+  id: string
+  name: string
+  plainName: string
+  closedOn: string | null
+  officeId: string
+  ofProvincialOffice: boolean
+}
+
+type Kept = {list: Agency[]; byId: ReadonlyMap<string, Agency>; auditUnitIds: string[]}
+
+const kept = new WeakMap<object, Kept>()
+
+/** Cached until the directory of units changes. */
+async function known(db: Reader, ability: Ability): Promise<Kept> {
+  const directory = await directoryFor(db, ability)
+  let found = kept.get(directory)
+  if (!found) {
+    const list = [...directory.values()].map(({id, label, name, closedOn, officeId}) => ({
+      id,
+      name: label,
+      plainName: name,
+      closedOn,
+      officeId,
+      ofProvincialOffice: directory.get(officeId)?.kind === 'provincial-office',
+    }))
+    const auditUnitIds = [...directory.values()].flatMap(({id, kind}) => (kind === 'audit-unit' ? [id] : []))
+    found = {list, byId: new Map(list.map((agency) => [agency.id, agency])), auditUnitIds}
+    kept.set(directory, found)
+  }
+  return found
+}
+
+/** In the order of the office. The name of a group includes its office. */
+export const agencies = async (db: Reader, ability: Ability): Promise<Agency[]> => (await known(db, ability)).list
+
+export const agenciesById = async (db: Reader, ability: Ability): Promise<ReadonlyMap<string, Agency>> =>
+  (await known(db, ability)).byId
+
+/** All internal audit units, including closed ones. */
+export const auditUnitIds = async (db: Reader, ability: Ability): Promise<string[]> =>
+  (await known(db, ability)).auditUnitIds
+
+/** The agencies a form offers: the open ones, and the one that is selected already. */
+export const agencyOptions = (all: readonly Agency[], current: string | null = null): Option[] =>
+  all.filter(({id, closedOn}) => closedOn === null || id === current).map(({id, name}) => ({value: id, label: name}))

@@ -1,0 +1,123 @@
+import {inWork, type Parts} from '#core'
+import {notFound} from '#lib'
+import {
+  actionRoute,
+  type Ctx,
+  callerOf,
+  type Done,
+  formRoute,
+  type Given,
+  queryOf,
+  type Routes,
+  show,
+  wordsFor,
+} from '#web'
+import {readForm} from '#web/fields'
+import {askAllTests, askTests, sampleLedger} from './analysis.actions.ts'
+import {isSample, resultAddress, testsAddress} from './analysis.ts'
+import {shapeOf} from './book.store.ts'
+import {ledgerTests, offeredTests} from './ledger-tests.ts'
+import {type LedgerRead, ledgerRoute, readLedger, testedLedger} from './read-ledger.ts'
+import {resultRoutes} from './result.routes.ts'
+import {progressOf, resultsOf} from './result.store.ts'
+import {askedOf} from './result.ts'
+import {sampleForm, samplesPage} from './samples.page.ts'
+import {sampleInput, termsInput} from './terms.ts'
+import {testForm, testsPage} from './tests.page.ts'
+import {usualFor} from './usual.store.ts'
+
+/** The tests and samples of a ledger. */
+export function analysisRoutes(router: Routes, parts: Parts): void {
+  router.get(`${ledgerRoute}/tests`, (ctx) => showTests(ctx as Ctx, parts))
+  actionRoute(router, `${ledgerRoute}/tests`, (ctx) => submitAll(ctx, parts))
+  formRoute(router, {
+    path: `${ledgerRoute}/tests/:kind`,
+    show: (ctx, given) => showTestForm(ctx, parts, given),
+    submit: (ctx) => submitTest(ctx, parts),
+  })
+  router.get(`${ledgerRoute}/samples`, (ctx) => showSamples(ctx as Ctx, parts))
+  formRoute(router, {
+    path: `${ledgerRoute}/samples/new`,
+    action: `${ledgerRoute}/samples`,
+    show: (ctx, given) => showSampleForm(ctx, parts, given),
+    submit: (ctx) => submitSample(ctx, parts),
+  })
+  resultRoutes(router, parts)
+}
+
+async function showTests(ctx: Ctx, parts: Parts): Promise<void> {
+  const read = await readLedger(ctx, parts)
+  const results = await resultsOf(parts.db, read.ledger.id)
+  const latest = results.find(({kind}) => !isSample(kind))
+  const usual = await usualFor(parts.db, read.ledger, parts.clock.today())
+  const progress = await progressOf(parts.db, latest)
+  show(ctx, parts, 'audit/analysis/tests', testsPage(read, {results, usual, progress}, wordsFor(ctx)))
+}
+
+async function submitAll(ctx: Ctx, parts: Parts): Promise<Done> {
+  const {ledger} = await testedLedger(ctx, parts)
+  const location = await inWork(parts, callerOf(ctx), async (work) => {
+    await askAllTests(work, ledger)
+    return testsAddress(ledger)
+  })
+  return {location, created: true}
+}
+
+/** The test named by the address, with its defaults. */
+async function testOf(ctx: Ctx, parts: Parts, {ledger}: LedgerRead) {
+  const kind = offeredTests(shapeOf(ledger)).find((each) => each === ctx.params.kind)
+  if (!kind) throw notFound()
+  const usual = await usualFor(parts.db, ledger, parts.clock.today())
+  return {kind, usual, defaults: ledgerTests[kind].defaults?.(usual) ?? {}}
+}
+
+/** The earlier result whose parameters a form begins with. */
+async function likeOf(ctx: Ctx, parts: Parts, {ledger}: LedgerRead) {
+  const {like} = queryOf(ctx)
+  const found = like && (await resultsOf(parts.db, ledger.id)).find(({id}) => id === like)
+  return found ? askedOf(found) : null
+}
+
+async function showTestForm(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const read = await testedLedger(ctx, parts, given)
+  const {kind, usual, defaults} = await testOf(ctx, parts, read)
+  const like = await likeOf(ctx, parts, read)
+  const asked = like?.kind === kind ? like : {kind, parameters: defaults}
+  show(ctx, parts, 'form', testForm(read, asked, usual, given, wordsFor(ctx)), given.status)
+}
+
+async function submitTest(ctx: Ctx, parts: Parts): Promise<Done> {
+  const read = await testedLedger(ctx, parts)
+  const {kind, defaults} = await testOf(ctx, parts, read)
+  const parameters = {...defaults, ...readForm(termsInput(defaults), ctx.state.body)}
+  const location = await inWork(parts, callerOf(ctx), async (work) => {
+    const [id = ''] = await askTests(work, read.ledger, [{kind, parameters}])
+    return resultAddress(read.ledger, id)
+  })
+  return {location, created: true}
+}
+
+async function showSamples(ctx: Ctx, parts: Parts): Promise<void> {
+  const read = await readLedger(ctx, parts)
+  const results = await resultsOf(parts.db, read.ledger.id)
+  show(ctx, parts, 'audit/analysis/samples', samplesPage(read, results, wordsFor(ctx)))
+}
+
+async function showSampleForm(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const read = await testedLedger(ctx, parts, given)
+  const like = await likeOf(ctx, parts, read)
+  show(
+    ctx,
+    parts,
+    'form',
+    sampleForm(read, like && isSample(like.kind) ? like : null, given, wordsFor(ctx)),
+    given.status,
+  )
+}
+
+async function submitSample(ctx: Ctx, parts: Parts): Promise<Done> {
+  const {ledger} = await testedLedger(ctx, parts)
+  const asked = readForm(sampleInput(ledger.rowCount ?? 0), ctx.state.body)
+  const location = await sampleLedger(parts, callerOf(ctx), ledger, asked)
+  return {location, said: {key: 'paper.said.sampled'}, created: true}
+}

@@ -1,0 +1,86 @@
+// Tests and samples over a whole ledger: their names, their parameters, and what they find (docs/ledger-tests.md).
+import type {Message} from '#lib'
+import type {Day} from '#thai'
+import {type LedgerField, ledgerAddress} from '../ledger/ledger.ts'
+
+/** In the order in which they are shown. Words `analysis.group.<group>` and `analysis.kind.<kind>`. */
+export const testGroups = {
+  doubles: ['doubles', 'nearDoubles', 'nearAmounts', 'sameReference', 'otherParty'],
+  numbers: ['gaps', 'repeatedNumbers', 'reusedNumbers', 'outOfOrder'],
+  days: ['outsidePeriod', 'weekends', 'holidays', 'paidLate', 'ageing'],
+  amounts: ['roundSums', 'underLimit', 'splitting', 'unusual', 'oneTime', 'notPositive', 'firstDigits'],
+  balances: ['abnormalBalances', 'unfooted', 'unbalanced'],
+  cells: ['emptyCells', 'unreadCells'],
+} as const
+
+export const testKinds = Object.values(testGroups).flat()
+export type TestKind = (typeof testKinds)[number]
+
+export const sampleKinds = ['random', 'strata', 'monetary'] as const
+export type SampleKind = (typeof sampleKinds)[number]
+
+export type ResultKind = TestKind | SampleKind
+
+export const isSample = (kind: ResultKind): kind is SampleKind => sampleKinds.some((each) => each === kind)
+
+/** All that a test or sample depends on beside the rows; each has only some of them. Money is in satang. */
+export type Terms = {
+  days: number
+  percent: number
+  times: number
+  longest: number
+  limit: number
+  least: number
+  unit: number
+  from: Day
+  to: Day
+  asOf: Day
+  /** The office's holidays as they were when the test was asked for, and the years that had a table. */
+  holidays: Record<Day, string>
+  years: number[]
+  size: number
+  seed: string
+  bounds: number[]
+}
+
+export type Asked<Kind = ResultKind> = {kind: Kind; parameters: Partial<Terms>}
+
+/** One row, or rows that belong together, by their lines. `note` fills the message `analysis.kind.<kind>.note`. */
+export type Hit = {lines: ArrayLike<number> & Iterable<number>; note?: NonNullable<Message['values']>}
+
+/** A line of a result's own table: a first digit, an age or a stratum. */
+export type Part = {count: number; amount: number; drawn?: number}
+
+export type Summary = {said?: Message[]; parts?: Part[]}
+
+/** Why a row was passed over: the field that it lacks, or words under `analysis.coverage.reason`. */
+export type Reason =
+  | LedgerField
+  | 'unread'
+  | 'noClass'
+  | 'noHolidays'
+  | 'notPositive'
+  | 'zero'
+  | 'belowLeast'
+  | 'tooFew'
+  | 'fewOfParty'
+  | 'aloneInSeries'
+
+/** The rows that a test judged or a sample could draw, and the others by their reason. */
+export type Coverage = {tested: number; untested: {reason: Reason; rows: number}[]}
+
+/** Its hits come one by one, so that none has to be kept. */
+export type Found = Summary & {hits: Iterable<Hit>}
+
+/** A hit as it is stored: `count` and `amount` are of all its rows, `lines` may be only the first. */
+export type KeptHit = Pick<Hit, 'note'> & {lines: number[]; count: number; amount: number}
+
+type OfLedger = {engagementId: string; id: string}
+export const testsAddress = (ledger: OfLedger): string => `${ledgerAddress(ledger)}/tests`
+export const samplesAddress = (ledger: OfLedger): string => `${ledgerAddress(ledger)}/samples`
+export const resultAddress = (ledger: OfLedger, id: string): string => `${ledgerAddress(ledger)}/results/${id}`
+
+export const toPaperAddress = (ledger: OfLedger): string => resultAddress(ledger, 'paper')
+
+export const testLedgerJob = 'audit.test-ledger'
+export const exportHitsJob = 'audit.export-hits'

@@ -1,0 +1,127 @@
+// Reads a ledger into numbers, in one pass and a range of lines at a time. No row is kept.
+import {askPlainly, letOthersIn, type Reader} from '#core'
+import {dayNumber} from '#thai'
+import {fieldsIn} from '../ledger/ledger.ts'
+import type {LedgerTable} from '../ledger/tables.ts'
+import {sideOf} from './balances.ts'
+import {amountField, type Book, type Column, emptyBook, runs, type Shape, sinceField} from './book.ts'
+import {filledFields} from './cells.ts'
+import {hashOf, seriesReader, wordsOf} from './document-number.ts'
+
+const linesATime = 2000
+
+export const shapeOf = (ledger: Pick<LedgerTable, 'kind' | 'fields'>): Shape => ({
+  kind: ledger.kind,
+  fields: fieldsIn(ledger),
+})
+
+const net = 'coalesce(debit, 0) - coalesce(credit, 0)'
+const isRead = (field: string) => `coalesce(unread, '') not like '%"${field}":%'`
+const isEmpty = (field: string) => `(${field} is null and ${isRead(field)})`
+
+/** What the database works out for each column. */
+const selections = (shape: Shape): Record<Column, string> => ({
+  amount: `${amountField(shape)} as amount`,
+  day: 'day',
+  dueOn: 'due_on as dueOn',
+  since: `${sinceField(shape) === 'day' ? 'day' : 'due_on'} as since`,
+  party: 'party_no as party',
+  number: 'number',
+  reference: 'reference',
+  series: 'number',
+  serial: 'number',
+  side: 'account, description',
+  difference: `case when unread is null then coalesce(amount, 0) - coalesce(opening, 0) - (${net}) end as difference`,
+  net: `case when ${['debit', 'credit'].map(isRead).join(' and ')} then ${net} end as net`,
+  empty: `case when ${[...filledFields(shape).map(isEmpty), '1 = 0'].join(' or ')} then 1 end as \`empty\``,
+  unread: 'case when unread is not null then 1 end as unread',
+})
+
+type Row = Record<Column | 'account' | 'description', string | number | null>
+
+/** `step` hears which share has been read; it may throw to stop. */
+export async function readBook(
+  db: Reader,
+  ledger: LedgerTable,
+  reads: readonly Column[],
+  step: (share: number) => void = () => {},
+): Promise<Book> {
+  const book = emptyBook(ledger.rowCount ?? 0, reads)
+  if (reads.length === 0) return book
+  const all = selections(shapeOf(ledger))
+  const selected = [...new Set(reads.map((column) => all[column]))].sort().join(', ')
+  const text = `select ${selected} from ledger_row where ledger_id = ? and line >= ? and line < ? order by line`
+  const keep = keeper(book, reads)
+  for (let first = 1; first <= book.count; first += linesATime) {
+    keep(await askPlainly<Row>(db, text, [ledger.id, first, first + linesATime]), first)
+    step(first / book.count)
+    await letOthersIn()
+  }
+  for (const column of ['number', 'reference'] as const)
+    if (reads.includes(column)) await confirm(db, ledger.id, book, column)
+  return book
+}
+
+/** Puts the rows from the line `first` on into the book. */
+function keeper(book: Book, reads: readonly Column[]) {
+  const readSeries = seriesReader()
+  return (rows: readonly Row[], first: number): void => {
+    const fill = (column: Column, read: (row: Row, index: number) => number) => {
+      const numbers = book[column]
+      if (reads.includes(column)) numbers.set(rows.map(read), first)
+    }
+    const hashed = (words: readonly string[] = []) => (words.length > 0 ? hashOf(words) : Number.NaN)
+    for (const column of ['amount', 'party', 'difference', 'net', 'empty', 'unread'] as const)
+      fill(column, (row) => Number(row[column] ?? Number.NaN))
+    for (const column of ['day', 'dueOn', 'since'] as const)
+      fill(column, (row) => (row[column] === null ? Number.NaN : dayNumber(String(row[column]))))
+    fill('side', ({account, description}) => sideOf(String(account ?? ''), String(description ?? '')))
+    fill('reference', ({reference}) => hashed(wordsOf(String(reference ?? ''))))
+    if (!reads.includes('number') && !reads.includes('series')) return
+    const numbers = rows.map(({number}) => wordsOf(String(number ?? '')))
+    fill('number', (_, index) => hashed(numbers[index]))
+    if (reads.includes('series'))
+      readSeries(numbers, (index, series, serial) => {
+        book.series[first + index] = series
+        book.serial[first + index] = serial
+      })
+  }
+}
+
+const textsATime = 500
+
+/** Replaces each hash by the first line whose text means the same. Only rows that share a hash are read again. */
+async function confirm(db: Reader, ledgerId: string, book: Book, column: 'number' | 'reference'): Promise<void> {
+  const hashes = book[column]
+  const firsts = new Map<string, number>()
+  let waiting: number[] = []
+  let hash = Number.NaN
+  const settle = async () => {
+    const texts = await textsAt(db, ledgerId, column, waiting)
+    for (const line of waiting) {
+      if (hashes[line]! !== hash) firsts.clear()
+      hash = hashes[line]!
+      const text = wordsOf(texts.get(line) ?? '').join(' ')
+      if (!firsts.has(text)) firsts.set(text, line)
+      hashes[line] = firsts.get(text) ?? line
+    }
+    waiting = []
+    await letOthersIn()
+  }
+  const lines = await book.sorted([hashes])
+  const shared = new Uint8Array(book.count + 1)
+  for (const run of runs(lines, (a, b) => hashes[a] === hashes[b])) for (const line of run) shared[line] = 1
+  for (const line of lines) {
+    if (!shared[line]) hashes[line] = line
+    else if (waiting.push(line) === textsATime) await settle()
+  }
+  if (waiting.length > 0) await settle()
+}
+
+/** The list is filled up, so that the statement is always the same. */
+async function textsAt(db: Reader, ledgerId: string, column: 'number' | 'reference', lines: readonly number[]) {
+  const text = `select line, ${column} as said from ledger_row where ledger_id = ? and line in (?${', ?'.repeat(textsATime - 1)})`
+  const filled = Array.from({length: textsATime}, (_, place) => lines[place] ?? 0)
+  const rows = await askPlainly<{line: number; said: string}>(db, text, [ledgerId, ...filled])
+  return new Map(rows.map(({line, said}) => [line, said]))
+}

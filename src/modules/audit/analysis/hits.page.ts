@@ -1,0 +1,165 @@
+// The tables of a result, the same on its page, in a working paper and in a finding.
+import type {Reader, Translate} from '#core'
+import {cell, figure} from '#services/approvals'
+import {formatBaht, formatInstant, grouped, type Lang} from '#thai'
+import {rowsAt} from '../ledger/ledger.store.ts'
+import {isTied, type LedgerField, ledgerAddress} from '../ledger/ledger.ts'
+import {rowColumns} from '../ledger/rows.page.ts'
+import type {LedgerRowTable, LedgerTable} from '../ledger/tables.ts'
+import {isSample, type KeptHit, type Part, type ResultKind} from './analysis.ts'
+import {shapeOf} from './book.store.ts'
+import {amountField} from './book.ts'
+import {ages} from './days.ts'
+import {expectedShare, sharesOf} from './first-digits.ts'
+import {fieldsOfTest} from './ledger-tests.ts'
+import {askedOf, hitsOf, noteOf, summaryOf} from './result.ts'
+import type {LedgerResultTable} from './tables.ts'
+
+export type ResultRead = {ledger: LedgerTable; result: LedgerResultTable}
+export type Words = {lang: Lang; t: Translate}
+export type NumberedHit = KeptHit & {number: number}
+
+export const numberedHits = (result: LedgerResultTable): NumberedHit[] =>
+  hitsOf(result).map((hit, at) => ({...hit, number: at + 1}))
+
+/** The first hits, until they have `most` rows, each with at most `mostEach` of its own. */
+export function firstHits(hits: readonly NumberedHit[], most: number, mostEach: number): NumberedHit[] {
+  let rows = 0
+  return hits
+    .map((hit) => ({...hit, lines: hit.lines.slice(0, mostEach)}))
+    .filter(({lines}) => {
+      rows += lines.length
+      return rows - lines.length < most
+    })
+}
+
+const linesATime = 500
+
+export async function rowsByLine(db: Reader, ledgerId: string, lines: readonly number[]) {
+  const rows = new Map<number, LedgerRowTable>()
+  for (let from = 0; from < lines.length; from += linesATime)
+    for (const row of await rowsAt(db, ledgerId, lines.slice(from, from + linesATime))) rows.set(row.line, row)
+  return rows
+}
+
+/** What tells a row from others, and what the test looked at. */
+function fieldsShown(ledger: LedgerTable, kind: ResultKind): readonly LedgerField[] {
+  const shape = shapeOf(ledger)
+  if (kind === 'unreadCells' || shape.kind === 'trialBalance') return shape.fields
+  const named = shape.fields.includes('party') && shape.kind !== 'vouchers'
+  const tested = isSample(kind) ? [] : fieldsOfTest(kind, shape)
+  return [
+    'number',
+    'day',
+    ...(named ? ['party' as const] : (['account', 'description'] as const)),
+    ...(amountField(shape) === 'debit' ? (['debit', 'credit'] as const) : (['amount'] as const)),
+    ...tested,
+  ]
+}
+
+/** These hits with their rows. `more`: how many of a hit's rows are not among them. */
+export async function hitTable(
+  db: Reader,
+  {ledger, result}: ResultRead,
+  hits: readonly NumberedHit[],
+  {lang, t}: Words,
+) {
+  const shown = fieldsShown(ledger, result.kind)
+  const columns = rowColumns(ledger, lang, t).filter(({field}) => field === 'place' || shown.includes(field))
+  const lines = hits.flatMap(({lines}) => lines)
+  const rows = await rowsByLine(db, ledger.id, lines)
+  const cellsOf = (row: LedgerRowTable) =>
+    columns.map(({field, label, isNumber, of}) => ({
+      text: of(row),
+      number: isNumber && field !== 'place',
+      isDay: field === 'day' || field === 'dueOn',
+      column: label,
+    }))
+  return {
+    head: columns.map(({field, label, isNumber}) => ({text: label, number: isNumber && field !== 'place'})),
+    hits: hits.map((hit) => ({
+      place: hit.number,
+      said: [
+        ...(hit.count > 1 && result.amount !== null
+          ? [t('analysis.hit.sum', {rows: hit.count, amount: hit.amount})]
+          : []),
+        ...[noteOf(result.kind, hit, t) ?? []].flat(),
+      ],
+      more: hit.count - hit.lines.length,
+      rows: hit.lines.flatMap((line) => rows.get(line) ?? []).map(cellsOf),
+    })),
+  }
+}
+
+export type HitTable = Awaited<ReturnType<typeof hitTable>>
+
+/** A hit as `_hits.hbs` shows it: its number and its note stand beside its first row, and span the later ones. */
+export const hitOfPage = ({rows, ...hit}: HitTable['hits'][number]) => ({
+  ...hit,
+  span: rows.length,
+  first: rows[0] ?? [],
+  later: rows.slice(1),
+})
+
+const percent = (share: number): string => (share * 100).toFixed(1)
+
+/** The table of first digits, of ages or of strata; null for a result that has none. */
+export function partsTable(result: LedgerResultTable, t: Translate) {
+  const {parts} = summaryOf(result)
+  if (!parts) return null
+  const head = (first: string, ...more: string[]) => [
+    cell(t(`analysis.part.${first}`)),
+    ...['rows', ...more].map((name) => figure(t(`analysis.part.${name}`))),
+  ]
+  const rows = (labelOf: (at: number) => string, more: (part: Part, at: number) => string[]) =>
+    parts.map((part, at) => [cell(labelOf(at)), ...[grouped(part.count), ...more(part, at)].map(figure)])
+  if (result.kind === 'firstDigits') {
+    const shares = sharesOf(parts)
+    const compared = (_: Part, at: number) => [shares[at] ?? 0, expectedShare(at + 1)].map(percent)
+    return {head: head('digit', 'share', 'expected'), rows: rows((at) => String(at + 1), compared)}
+  }
+  if (result.kind === 'ageing') {
+    const label = (at: number) => (at === 0 ? t('analysis.part.notDue') : rangeOf('days', ages, at, t))
+    return {head: head('age', 'amount'), rows: rows(label, ({amount}) => [formatBaht(amount)])}
+  }
+  const {bounds = []} = askedOf(result).parameters
+  return {
+    head: head('stratum', 'amount', 'drawn'),
+    rows: rows(
+      (at) => `${at + 1}. ${rangeOf('baht', bounds, at, t)}`,
+      ({amount, drawn = 0}) => [formatBaht(amount), grouped(drawn)],
+    ),
+  }
+}
+
+function rangeOf(unit: 'days' | 'baht', bounds: readonly number[], at: number, t: Translate): string {
+  const way = at === 0 ? 'upTo' : at === bounds.length ? 'above' : 'between'
+  return t(`analysis.part.${unit}.${way}`, {above: bounds[at - 1] ?? 0, upTo: bounds[at] ?? 0})
+}
+
+/** Where a result comes from, and who asked for it. */
+export function sourceFacts({ledger, result}: ResultRead, {lang, t}: Words) {
+  const fact = (name: string, value: string | null, href: string | null = null) => ({
+    label: t(name.endsWith('Hash') ? `ledger.field.${name}` : `analysis.source.${name}`),
+    value: value ?? t('layout.none'),
+    href,
+    note: null,
+  })
+  return [
+    fact('ledger', t('analysis.source.rows', {title: ledger.title, rows: ledger.rowCount ?? 0}), ledgerAddress(ledger)),
+    fact('file', ledger.fileName),
+    fact('tie', tieSaid(ledger, t)),
+    fact('fileHash', inBlocks(ledger.fileHash)),
+    fact('rowsHash', inBlocks(ledger.rowsHash)),
+    fact('by', `${result.recordedByName} · ${formatInstant(result.recordedAt, lang)}`),
+  ]
+}
+
+/** Whether the rows are known to be all there are. */
+export const tieSaid = (ledger: LedgerTable, t: Translate): string =>
+  isTied(ledger, ledger)
+    ? t('analysis.source.tied', {total: ledger.total ?? 0, source: ledger.controlSource ?? ''})
+    : t('analysis.source.notTied', {reason: ledger.differenceReason ?? ''})
+
+/** So that it can be compared by eye, and goes on in the next line. */
+const inBlocks = (hash: string | null) => hash?.replace(/.{16}(?=.)/g, '$& ') ?? null

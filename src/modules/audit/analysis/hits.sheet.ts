@@ -1,0 +1,99 @@
+// All hits of a result as a workbook.
+import {letOthersIn, type Reader, translator} from '#core'
+import {notFound} from '#lib'
+import type {WrittenCell} from '#lib/sheets'
+import type {Sheet, SheetOf} from '#services/exports'
+import {ledgers} from '../ledger/ledger.store.ts'
+import {type RowColumn, rowColumns} from '../ledger/rows.page.ts'
+import type {LedgerRowTable} from '../ledger/tables.ts'
+import {type Hit, isSample} from './analysis.ts'
+import {numberedHits, type ResultRead, rowsByLine, sourceFacts, type Words} from './hits.page.ts'
+import {bookFor, findIn} from './outcome.ts'
+import {resultsById} from './result.store.ts'
+import {askedOf, coverageOf, isWhole, nameOf, noteOf, sentenceOf} from './result.ts'
+
+/** For the job that writes it. */
+export const hitsSheetOf: SheetOf = async ({db}, {ability}, {query, lang}) => {
+  const [result] = await resultsById(db, [query.resultId ?? ''])
+  const ledger = result && (await ledgers.one(db, ability, result.ledgerId))
+  if (!result || !ledger) throw notFound()
+  return hitsSheet(db, {ledger, result}, {lang, t: translator(lang)})
+}
+
+export function hitsSheet(db: Reader, read: ResultRead, words: Words): Sheet {
+  const {ledger, result} = read
+  const {lang, t} = words
+  const columns = rowColumns(ledger, lang, t)
+  const source = [
+    sentenceOf(ledger, askedOf(result), t),
+    coverageOf(ledger, result, t).text,
+    ...sourceFacts(read, words).map(({label, value}) => `${label}${t('layout.colon')}${value}`),
+  ]
+  const blank = isSample(result.kind) ? [t('paper.sample.heading.outcome')] : []
+  async function* rows() {
+    let said: string | null = source.join(' · ')
+    for await (const some of hitLines(db, read)) {
+      const lines = some.map(({line}) => line)
+      const found = await rowsByLine(db, ledger.id, lines)
+      for (const {number, line, hit} of some) {
+        const cells = columns.map((column) => cellOf(column, found.get(line) as LedgerRowTable))
+        yield [number, ...cells, noteOf(result.kind, hit, t), ...blank.map(() => null), said]
+        said = null
+      }
+      await letOthersIn()
+    }
+    // an empty sheet would read as if every row had been found clean
+    if (said !== null) yield [null, ...columns.map(() => null), t('analysis.found.none'), said]
+  }
+  return {
+    name: `${nameOf(result.kind, t)} ${ledger.title}`.replaceAll('/', '-'),
+    sheet: t('analysis.hit.sheet'),
+    headings: [
+      t('analysis.hit.number'),
+      ...columns.map(({label}) => label),
+      t('analysis.hit.note'),
+      ...blank,
+      t('analysis.source.title'),
+    ],
+    widths: [8, ...columns.map(({field}) => (field === 'party' || field === 'description' ? 36 : 16)), 36],
+    rows: rows(),
+    count: result.rowCount,
+    told: (count) => ({
+      type: 'audit.analysis.exported',
+      subject: 'Ledger',
+      subjectId: ledger.id,
+      unitId: ledger.unitId,
+      after: {analysis: nameOf(result.kind, translator('th')), analysisRows: count},
+    }),
+  }
+}
+
+function cellOf({field, of}: RowColumn, row: LedgerRowTable): WrittenCell {
+  const value = field === 'place' ? null : row[field]
+  if (typeof value === 'number') return value / 100
+  return value !== null && (field === 'day' || field === 'dueOn') ? {date: value} : of(row)
+}
+
+const linesATime = 500
+
+async function* hitLines(db: Reader, read: ResultRead) {
+  let some: {number: number; line: number; hit: Hit}[] = []
+  for (const hit of await allHits(db, read))
+    for (const line of hit.lines) {
+      if (some.push({number: hit.number, line, hit}) < linesATime) continue
+      yield some
+      some = []
+    }
+  yield some
+}
+
+/** What was too much to keep is found again, as neither rows nor parameters change. Kept hits keep their numbers. */
+async function allHits(db: Reader, {ledger, result}: ResultRead): Promise<Iterable<Hit & {number: number}>> {
+  const kept = numberedHits(result)
+  if (isWhole(result, kept)) return kept
+  const asked = askedOf(result)
+  const {hits} = await findIn(await bookFor(db, ledger, [asked]), asked)
+  const numbers = new Map(kept.map(({lines, number}) => [lines[0], number]))
+  let last = kept.length
+  return Iterator.from(hits).map((hit) => ({...hit, number: numbers.get(hit.lines[0]) ?? ++last}))
+}

@@ -1,0 +1,149 @@
+// Results in working papers, and findings that rest on them.
+
+import {translator, type Work} from '#core'
+import {conflict, invalidField, notFound} from '#lib'
+import {readForm} from '#web/fields'
+import {addFinding} from '../finding/draft/draft.actions.ts'
+import {findingInput} from '../finding/finding.ts'
+import {severitiesOn} from '../finding/severity.ts'
+import type {LedgerTable} from '../ledger/tables.ts'
+import {openPaper, paperToWrite, writeInPaper} from '../paper/working-paper.actions.ts'
+import {lastReference, papers} from '../paper/working-paper.store.ts'
+import {type HeldResult, nextReference, resultsIn, workingPaper} from '../paper/working-paper.ts'
+import {testedEngagement} from './analysis.actions.ts'
+import {isSample} from './analysis.ts'
+import {firstHits, hitTable, numberedHits, type ResultRead, tieSaid} from './hits.page.ts'
+import {findingsFrom, keepLedgerFinding, paperChoices, papersWith, resultsById} from './result.store.ts'
+import {askedOf, countsOf, coverageOf, hashOfResult, nameOf, outcomeText, remarksOf, sentenceOf} from './result.ts'
+import type {LedgerResultTable} from './tables.ts'
+
+const t = translator('th')
+
+/**
+ * Puts results into a paper, which is a draft again then, or into a new one (`paperId` null).
+ * @returns the paper's id @throws Refusal as `testedEngagement`; invalid at `results` or `paperId`
+ */
+export async function putInPaper(work: Work, ledger: LedgerTable, ids: readonly string[], paperId: string | null) {
+  const engagement = await testedEngagement(work, ledger)
+  const found = await resultsById(work.db, ids)
+  const chosen = ids.flatMap((id) =>
+    found.filter((it) => it.id === id && it.ledgerId === ledger.id && it.hitCount !== null),
+  )
+  if (chosen.length < ids.length) throw invalidField('results', 'form.choiceUnknown')
+  if (paperId !== null && !(await paperChoices(work.db, engagement.id)).some(({id}) => id === paperId))
+    throw invalidField('paperId', 'form.choiceUnknown')
+  const {paper} = await paperToWrite(work, engagement.id, paperId ?? (await newPaper(work, ledger, chosen)), null)
+  const held = resultsIn(paper)
+  const added = chosen
+    .filter(({id}) => !held.some((each) => each.id === id))
+    .map(
+      (result): HeldResult => ({
+        id: result.id,
+        title: `${nameOf(result.kind, t)} · ${ledger.title}`,
+        sha256: hashOfResult(ledger, result),
+      }),
+    )
+  if (added.length === 0) throw invalidField('paperId', 'analysis.problem.inPaperAlready')
+  await writeInPaper(work, paper, {ledgerResults: JSON.stringify([...held, ...added])})
+  papers.tell(work, paper, 'result-added', {after: {analysis: added.map(({title}) => title)}})
+  return paper.id
+}
+
+/** Has all parts written but the conclusion, which is the auditor's. */
+async function newPaper(work: Work, ledger: LedgerTable, chosen: readonly LedgerResultTable[]): Promise<string> {
+  const reference = nextReference(await lastReference(work.db, ledger.engagementId))
+  if (reference === '') throw conflict('analysis.problem.noReference')
+  const [first] = chosen
+  const name = first && chosen.length === 1 ? nameOf(first.kind, t) : t('analysis.tests.title')
+  const each = (say: (result: LedgerResultTable) => string) =>
+    chosen
+      .map((result) => (isSample(result.kind) ? say(result) : `${nameOf(result.kind, t)}: ${say(result)}`))
+      .join('\n')
+      .slice(0, 40_000)
+  const {title, fileName: file, rowCount} = ledger
+  const purpose = chosen.every(({kind}) => isSample(kind)) ? 'samplePurpose' : 'purpose'
+  const texts = {
+    reference,
+    title: `${name}: ${title}`.slice(0, 240),
+    purpose: t(`analysis.paper.${purpose}`, {title}),
+    source: t('analysis.paper.source', {title, file, rows: rowCount ?? 0, tie: tieSaid(ledger, t)}),
+    workDone: each((result) => sentenceOf(ledger, askedOf(result), t)),
+    // what a sample shows is known only once its items were examined
+    result:
+      purpose === 'purpose'
+        ? each((result) => [outcomeText(ledger, result, t), ...remarksOf(result, t)].join(' '))
+        : '',
+  }
+  return openPaper(work, ledger.engagementId, readForm(workingPaper, texts))
+}
+
+/** Earlier signatures still name it. @throws Refusal as `paperToWrite`; conflict: it is not in the paper */
+export async function takeFromPaper(
+  work: Work,
+  engagementId: string,
+  paperId: string,
+  resultId: string,
+): Promise<void> {
+  const {paper} = await paperToWrite(work, engagementId, paperId, null)
+  const held = resultsIn(paper)
+  const taken = held.find(({id}) => id === resultId)
+  if (!taken) throw conflict('analysis.problem.notInPaper')
+  const left = held.filter((each) => each !== taken)
+  await writeInPaper(work, paper, {ledgerResults: left.length > 0 ? JSON.stringify(left) : null})
+  papers.tell(work, paper, 'result-removed', {before: {analysis: taken.title}})
+}
+
+/**
+ * Drafts a finding from one hit, or from all (`hit` null). It cites the papers that hold the result; if none does, a
+ * new one is begun. @returns its id @throws Refusal as `testedEngagement` and `addFinding`; conflict: there is one
+ */
+export async function findingFromHit(work: Work, read: ResultRead, hit: number | null): Promise<string> {
+  const {ledger, result} = read
+  const engagement = await testedEngagement(work, ledger)
+  const hits = numberedHits(result).filter(({number}) => hit === null || number === hit)
+  if (hits.length === 0 || (hit === null && isSample(result.kind))) throw notFound()
+  const there = (await findingsFrom(work.db, result.id)).find((finding) => finding.hit === hit)
+  if (there) throw conflict('analysis.problem.findingAlready')
+  const holding = (await papersWith(work.db, engagement.id, result.id)).map(({id}) => id)
+  const cited = holding.length > 0 ? holding : [await putInPaper(work, ledger, [result.id], null)]
+  const severities = await severitiesOn(work.db, work.today)
+  const draft = {
+    ...(await wordsOfFinding(work, read, hits, hit === null)),
+    // not the gravest, with which the time to inform the governor would begin
+    severity: severities[severities.length >> 1] ?? '',
+    agencyId: engagement.agencyId,
+    papers: cited,
+  }
+  const findingId = await addFinding(work, engagement.id, readForm(findingInput, draft))
+  await keepLedgerFinding(work.db, {findingId, resultId: result.id, hit})
+  return findingId
+}
+
+const rowsInFinding = 15
+
+async function wordsOfFinding(work: Work, read: ResultRead, hits: ReturnType<typeof numberedHits>, isAll: boolean) {
+  const {ledger, result} = read
+  const table = await hitTable(work.db, read, firstHits(hits, rowsInFinding, rowsInFinding), {lang: 'th', t})
+  const lines = table.hits.flatMap(({place, said, rows}) => [
+    [...(isAll ? [t('analysis.finding.hit', {number: place})] : []), ...said].join(' '),
+    ...rows.map((cells) => `- ${cells.flatMap(({column, text}) => (text ? `${column} ${text}` : [])).join(' ')}`),
+  ])
+  const isCut = table.hits.some(({more}) => more > 0) || (isAll && table.hits.length < (result.hitCount ?? 0))
+  const how = {
+    title: ledger.title,
+    coverage: coverageOf(ledger, result, t).text,
+    does: sentenceOf(ledger, askedOf(result), t),
+  }
+  const opening = [t('analysis.finding.opening', how), isAll ? countsOf(result, t) : t('analysis.finding.these')].join(
+    ' ',
+  )
+  const told = table.hits[0]?.rows[0]?.find(({text}, at) => at > 0 && text)?.text
+  const name = isSample(result.kind) ? t('analysis.finding.sampled') : nameOf(result.kind, t)
+  return {
+    title: `${name} (${isAll || !told ? ledger.title : told})`.slice(0, 240),
+    conditionFound: [
+      [opening, ...lines].filter(Boolean).join('\n').slice(0, 7800),
+      isCut ? t('analysis.finding.more') : '',
+    ].join('\n'),
+  }
+}

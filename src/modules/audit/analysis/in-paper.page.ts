@@ -1,0 +1,183 @@
+// Results in a working paper: on its page, on paper, and the form that puts them there.
+import {type Ability, type Reader, type Translate, translator} from '#core'
+import {cell, figure, heading, type PaperBlock, text} from '#services/approvals'
+import {confirmButton, formPage, type Given} from '#web'
+import {ledgers} from '../ledger/ledger.store.ts'
+import type {WorkingPaperTable} from '../paper/tables.ts'
+import {paperAddress, resultsIn} from '../paper/working-paper.ts'
+import {isSample, resultAddress, testKinds, testsAddress, toPaperAddress} from './analysis.ts'
+import {
+  firstHits,
+  hitOfPage,
+  hitTable,
+  numberedHits,
+  partsTable,
+  type ResultRead,
+  sourceFacts,
+  type Words,
+} from './hits.page.ts'
+import {crumbsToLedger, type LedgerRead} from './read-ledger.ts'
+import {type ListedResult, type paperChoices, resultsById} from './result.store.ts'
+import {askedOf, coverageOf, nameOf, outcomeText, remarksOf, sentenceOf} from './result.ts'
+
+/** The results that a paper holds, in its order, each with its first rows. */
+async function heldBy(
+  db: Reader,
+  ability: Ability,
+  paper: WorkingPaperTable,
+  rowsOf: (read: ResultRead) => number,
+  words: Words,
+) {
+  const ids = resultsIn(paper).map(({id}) => id)
+  if (ids.length === 0) return []
+  const results = await resultsById(db, ids)
+  const sources = await ledgers.all(db, ability).where('engagementId', '=', paper.engagementId).execute()
+  const held = []
+  for (const result of ids.flatMap((id) => results.filter((each) => each.id === id))) {
+    const ledger = sources.find(({id}) => id === result.ledgerId)
+    if (!ledger) continue
+    const read = {ledger, result}
+    const table = await hitTable(db, read, firstHits(numberedHits(result), rowsOf(read), 10), words)
+    const isCut = table.hits.length < (result.hitCount ?? 0) || table.hits.some(({more}) => more > 0)
+    held.push({
+      id: result.id,
+      href: resultAddress(ledger, result.id),
+      isSample: isSample(result.kind),
+      name: nameOf(result.kind, words.t),
+      does: sentenceOf(ledger, askedOf(result), words.t),
+      counts: [outcomeText(ledger, result, words.t), ...remarksOf(result, words.t)].join(' '),
+      coverage: coverageOf(ledger, result, words.t),
+      facts: sourceFacts(read, words),
+      parts: partsTable(result, words.t),
+      cut: isCut ? words.t('analysis.paper.cut', {shown: table.hits.length, all: result.hitCount ?? 0}) : null,
+      ...table,
+    })
+  }
+  return held
+}
+
+type Shown = {paper: WorkingPaperTable; writes: boolean}
+
+export async function resultsOfPage(db: Reader, {paper, writes}: Shown, reader: Words & {ability: Ability}) {
+  const {t} = reader
+  return (await heldBy(db, reader.ability, paper, () => 10, reader)).map((held) => ({
+    ...held,
+    hits: held.hits.map((hit) => ({...hitOfPage(hit), all: null, finding: null})),
+    removal: writes
+      ? confirmButton(
+          {
+            action: `${paperAddress(paper)}/results/${held.id}/removal`,
+            label: t('analysis.paper.remove'),
+            what: t('analysis.paper.removeWhat', {name: held.name}),
+          },
+          t,
+        )
+      : null,
+  }))
+}
+
+const rowsOnPaper = 200
+
+/** A sample is printed whole, with room for what its examination shows. */
+export async function resultsInPrint(db: Reader, ability: Ability, paper: WorkingPaperTable): Promise<PaperBlock[]> {
+  const t = translator('th')
+  const rowsOf = ({result}: ResultRead) => (isSample(result.kind) ? (result.rowCount ?? 0) : rowsOnPaper)
+  const all = await heldBy(db, ability, paper, rowsOf, {lang: 'th', t})
+  return all.flatMap((held, at): PaperBlock[] => {
+    const blank = held.isSample ? [cell('')] : []
+    const hasNotes = held.hits.some(({said}) => said.length > 0)
+    const noted = (said: string) => (hasNotes ? [cell(said)] : [])
+    const rows = held.hits.flatMap(({place, said, rows}) =>
+      rows.map((cells, row) => [
+        figure(row === 0 ? String(place) : ''),
+        ...cells,
+        ...noted(row === 0 ? said.join(' ') : ''),
+        ...blank,
+      ]),
+    )
+    const head = [
+      figure(t('analysis.hit.number')),
+      ...held.head,
+      ...noted(t('analysis.hit.note')),
+      ...blank.map(() => cell(t('paper.sample.heading.outcome'))),
+    ]
+    const same = all.findIndex(({facts}) => JSON.stringify(facts) === JSON.stringify(held.facts))
+    const source =
+      same < at
+        ? [{label: t('analysis.source.title'), value: t('analysis.paper.sameSource', {number: same + 1})}]
+        : held.facts
+    return [
+      heading(t('analysis.paper.table', {number: at + 1, name: held.name})),
+      {
+        kind: 'facts',
+        rows: [
+          {label: t('analysis.paper.how'), value: held.does},
+          ...source,
+          {label: t('analysis.paper.found'), value: held.counts},
+        ],
+      },
+      ...(held.parts ? [{kind: 'table' as const, ...held.parts}] : []),
+      ...(held.parts && rows.length > 0 ? [text(t(held.isSample ? 'paper.sample.one' : 'analysis.hit.sheet'))] : []),
+      ...(rows.length > 0 ? [{kind: 'table' as const, head, rows}] : []),
+      ...(held.cut ? [text(held.cut)] : []),
+    ]
+  })
+}
+
+type Choices = {
+  results: readonly ListedResult[]
+  papers: Awaited<ReturnType<typeof paperChoices>>
+  one: string | undefined
+}
+
+/** Offers the result `one`, or else the latest of each test. */
+export function toPaperForm(read: LedgerRead, {results, papers, one}: Choices, given: Given, t: Translate) {
+  const {ledger} = read
+  const ended = results.filter(({hitCount}) => hitCount !== null)
+  const asked = ended.filter(({id}) => id === one)
+  const offered = asked.length > 0 ? asked : testKinds.flatMap((kind) => ended.find((each) => each.kind === kind) ?? [])
+  const back = asked[0] ? resultAddress(ledger, asked[0].id) : testsAddress(ledger)
+  return formPage(
+    {
+      title: t('analysis.paper.put'),
+      above: [
+        ...crumbsToLedger(read, t),
+        {label: asked[0] ? nameOf(asked[0].kind, t) : t('analysis.tests.title'), href: back},
+      ],
+      lead: t('analysis.paper.lead'),
+      verb: t('analysis.paper.put'),
+      action: toPaperAddress(ledger),
+      back,
+      hidden: asked.map(({id}) => ({name: 'result', value: id})),
+    },
+    [
+      {
+        name: 'paperId',
+        kind: 'select',
+        label: 'paper.one',
+        help: 'analysis.paper.signedHelp',
+        blank: null,
+        options: [
+          {value: 'new', label: t('analysis.paper.new')},
+          ...papers.map(({id, reference, title, state}) => ({
+            value: id,
+            label: `${reference} ${title} (${t(`paper.state.${state}`)})`,
+          })),
+        ],
+      },
+      {
+        name: 'results',
+        kind: 'checkboxes',
+        label: 'analysis.paper.results',
+        options: offered.map((result) => ({
+          value: result.id,
+          label: nameOf(result.kind, t),
+          help: outcomeText(ledger, result, t),
+        })),
+      },
+    ],
+    given,
+    t,
+    {paperId: 'new', results: offered.map(({id}) => id)},
+  )
+}

@@ -1,0 +1,104 @@
+// Runs tests and samples, and counts what they find. Of a test that hits very many rows only the largest are kept.
+import {letOthersIn, type Reader} from '#core'
+import type {LedgerTable} from '../ledger/tables.ts'
+import {
+  type Asked,
+  type Coverage,
+  type Found,
+  isSample,
+  type KeptHit,
+  type ResultKind,
+  type Summary,
+  type Terms,
+} from './analysis.ts'
+import {readBook, shapeOf} from './book.store.ts'
+import {amountField, type Book, type Column, sizeOf} from './book.ts'
+import {coverageIn} from './coverage.ts'
+import {ledgerTests} from './ledger-tests.ts'
+import {drawFrom} from './samples.ts'
+
+export const mostKeptRows = 5000
+const mostKeptOfHit = 500
+const hitsATime = 5000
+
+export type Outcome = {
+  hitCount: number
+  rowCount: number
+  amount: number | null
+  summary: Summary
+  hits: KeptHit[]
+  coverage: Coverage
+}
+
+/** One pass over the ledger serves them all. */
+export function bookFor(db: Reader, ledger: LedgerTable, asked: readonly Asked[], step?: (share: number) => void) {
+  const shape = shapeOf(ledger)
+  const amount: Column[] = shape.fields.includes(amountField(shape)) ? ['amount'] : []
+  const reads = asked.flatMap(({kind}) => (isSample(kind) ? [] : ledgerTests[kind].reads))
+  return readBook(db, ledger, [...new Set([...amount, ...reads])], step)
+}
+
+export const findIn = async (book: Book, {kind, parameters}: Asked): Promise<Found> =>
+  isSample(kind) ? drawFrom(book, kind, parameters as Terms) : ledgerTests[kind].find(book, parameters as Terms)
+
+/** Reading takes about this share of the time. */
+const reading = 0.7
+
+/** The outcome of each, in their order. `step` hears which share is done; it may throw to stop. */
+export async function outcomesOf(
+  db: Reader,
+  ledger: LedgerTable,
+  asked: readonly Asked[],
+  step: (share: number) => void = () => {},
+): Promise<Outcome[]> {
+  const book = await bookFor(db, ledger, asked, (share) => step(share * reading))
+  const outcomes: Outcome[] = []
+  for (const each of asked) {
+    const found = await counted(book, each.kind, await findIn(book, each))
+    outcomes.push({...found, coverage: coverageIn(book, shapeOf(ledger), each)})
+    step(reading + ((1 - reading) * outcomes.length) / asked.length)
+    await letOthersIn()
+  }
+  return outcomes
+}
+
+async function counted(book: Book, kind: ResultKind, {hits, ...summary}: Found): Promise<Omit<Outcome, 'coverage'>> {
+  const isSummed = book.amount.length > 0 && (isSample(kind) || !ledgerTests[kind].unsummed)
+  const seen = new Uint8Array(book.count + 1)
+  const all = {hitCount: 0, rowCount: 0, amount: 0}
+  let kept: KeptHit[] = []
+  /** A smaller hit has no chance to be kept. */
+  let least = 0
+  for (const {lines, note} of hits) {
+    let amount = 0
+    for (const line of lines) {
+      const size = isSummed ? sizeOf(book, line) : 0
+      amount += size
+      if (seen[line]) continue
+      seen[line] = 1
+      all.rowCount += 1
+      all.amount += size
+    }
+    if (amount >= least) {
+      const first = Iterator.from(lines).take(mostKeptOfHit).toArray()
+      kept.push({lines: first, count: lines.length, amount, ...(note && {note})})
+    }
+    if (++all.hitCount % hitsATime > 0) continue
+    const fewer = largest(kept)
+    if (fewer.length < kept.length) least = kept[fewer.length]?.amount ?? 0
+    kept = kept.slice(0, fewer.length + 1)
+    await letOthersIn()
+  }
+  const amount = isSummed && Number.isSafeInteger(all.amount) ? all.amount : null
+  return {...all, amount, summary, hits: isSample(kind) ? kept : largest(kept)}
+}
+
+/** Puts the largest hits first, and returns as many as may be kept. */
+function largest(hits: KeptHit[]): KeptHit[] {
+  hits.sort((a, b) => b.amount - a.amount || (a.lines[0] ?? 0) - (b.lines[0] ?? 0))
+  let rows = 0
+  return hits.filter(({lines}) => {
+    rows += lines.length
+    return rows <= mostKeptRows
+  })
+}

@@ -1,0 +1,56 @@
+// What every page about the tests and samples of a ledger reads from its address.
+import {can, type Parts, type Translate} from '#core'
+import {idPattern, type Message, notFound, Refusal} from '#lib'
+import type {Ctx, Given} from '#web'
+import {engagementAddress, engagementsAddress} from '../engagement/engagement.ts'
+import {ledgers} from '../ledger/ledger.store.ts'
+import {ledgerAddress, ledgersAddress} from '../ledger/ledger.ts'
+import {paperFileOf} from '../paper/read-paper.ts'
+import {whyNotWritten} from '../paper/working-paper.ts'
+import {isBarred} from '../team/unimpaired.ts'
+import {resultsById} from './result.store.ts'
+
+export const ledgerRoute = `${engagementsAddress}/:id/ledgers/:ledgerId`
+
+export type LedgerRead = Awaited<ReturnType<typeof readLedger>>
+
+/** `writes`: this reader may test it now. `why`: what keeps an auditor from doing so. @throws Refusal not-found */
+export async function readLedger(ctx: Ctx, parts: Parts) {
+  const {ability, actor} = ctx.state.caller
+  const {engagement, writes} = await paperFileOf(ctx, parts)
+  const id = String(ctx.params.ledgerId)
+  const ledger = idPattern.test(id) ? await ledgers.one(parts.db, ability, id) : undefined
+  if (ledger?.engagementId !== engagement.id) throw notFound()
+  const whyNot = async (): Promise<Message | null> => {
+    if (!writes) return whyNotWritten(engagement) ?? {key: 'team.problem.notMember'}
+    if (await isBarred(parts.db, engagement, actor.officialId, parts.clock.today()))
+      return {key: 'team.problem.impaired'}
+    return ledger.state === 'confirmed' ? null : {key: 'analysis.problem.notConfirmed'}
+  }
+  const works = can(ability, 'work', 'Ledger', ledger)
+  const why = works ? await whyNot() : null
+  return {engagement, ledger, writes: works && why === null, why}
+}
+
+/** The same for a form. One that was refused is shown again with what was typed. @throws Refusal */
+export async function testedLedger(ctx: Ctx, parts: Parts, given?: Given): Promise<LedgerRead> {
+  const read = await readLedger(ctx, parts)
+  if (read.writes || given?.values) return read
+  const isPersonal = read.why?.key.startsWith('team.') ?? true
+  throw new Refusal(isPersonal ? 'forbidden' : 'conflict', read.why ?? {key: 'refusal.forbidden'})
+}
+
+/** The result named by the address. @throws Refusal not-found */
+export async function resultOf(ctx: Ctx, parts: Parts, {ledger}: LedgerRead) {
+  const id = String(ctx.params.resultId)
+  const [result] = await resultsById(parts.db, idPattern.test(id) ? [id] : [])
+  if (result?.ledgerId !== ledger.id) throw notFound()
+  return result
+}
+
+export const crumbsToLedger = ({engagement, ledger}: LedgerRead, t: Translate) => [
+  {label: t('paper.engagements'), href: engagementsAddress},
+  {label: engagement.title, href: engagementAddress(engagement.id)},
+  {label: t('ledger.many'), href: ledgersAddress(engagement.id)},
+  {label: ledger.title, href: ledgerAddress(ledger)},
+]

@@ -1,0 +1,129 @@
+import {z} from 'zod'
+import {inWork, type Parts} from '#core'
+import {conflict, notFound} from '#lib'
+import {takeSheet} from '#services/exports'
+import {planJob} from '#services/jobs'
+import {
+  actionRoute,
+  type Ctx,
+  callerOf,
+  type Done,
+  formRoute,
+  type Given,
+  queryOf,
+  type Routes,
+  sendWorkbook,
+  show,
+  wordsFor,
+} from '#web'
+import {readForm, requiredText, ticked, wholeNumber} from '#web/fields'
+import {findingAddress} from '../finding/finding.ts'
+import {changePaper, paperRoute} from '../paper/paper-route.ts'
+import {paperAddress} from '../paper/working-paper.ts'
+import {readerOf} from '../reader.ts'
+import {exportHitsJob, isSample} from './analysis.ts'
+import {hitTable, numberedHits} from './hits.page.ts'
+import {hitsSheet} from './hits.sheet.ts'
+import {findingFromHit, putInPaper, takeFromPaper} from './in-paper.actions.ts'
+import {toPaperForm} from './in-paper.page.ts'
+import {mostKeptRows} from './outcome.ts'
+import {ledgerRoute, readLedger, resultOf, testedLedger} from './read-ledger.ts'
+import {hitsAsked, resultPage} from './result.page.ts'
+import {findingsFrom, paperChoices, papersWith, progressOf, resultsOf} from './result.store.ts'
+import {hitsOf, isWhole} from './result.ts'
+
+const resultPath = `${ledgerRoute}/results/:resultId`
+
+/** A result, and the workbook, working paper and finding that are made of it. */
+export function resultRoutes(router: Routes, parts: Parts): void {
+  formRoute(router, {
+    path: `${ledgerRoute}/results/paper`,
+    show: (ctx, given) => showPaperForm(ctx, parts, given),
+    submit: (ctx) => submitPaper(ctx, parts),
+  })
+  router.get(resultPath, (ctx) => showResult(ctx as Ctx, parts))
+  router.get(`${resultPath}/hits.xlsx`, (ctx) => sendHits(ctx as Ctx, parts))
+  actionRoute(router, `${resultPath}/hits.xlsx`, (ctx) => planHits(ctx, parts))
+  actionRoute(router, `${resultPath}/findings`, (ctx) => submitFinding(ctx, parts))
+  actionRoute(router, `${paperRoute}/results/:resultId/removal`, (ctx) =>
+    changePaper(ctx, parts, 'analysis.said.removed', (work, id, paperId) =>
+      takeFromPaper(work, id, paperId, String(ctx.params.resultId)),
+    ),
+  )
+}
+
+async function showResult(ctx: Ctx, parts: Parts): Promise<void> {
+  const {db} = parts
+  const reader = readerOf(ctx, parts)
+  const read = await readLedger(ctx, parts)
+  const {ledger} = read
+  const result = await resultOf(ctx, parts, read)
+  const all = isSample(result.kind) ? [] : await resultsOf(db, ledger.id)
+  const more = {
+    result,
+    table: await hitTable(db, {ledger, result}, hitsAsked(numberedHits(result), queryOf(ctx)), reader),
+    progress: await progressOf(db, result),
+    others: all.filter(({id, kind, hitCount}) => kind === result.kind && id !== result.id && hitCount !== null),
+    papers: await papersWith(db, ledger.engagementId, result.id),
+    findings: await findingsFrom(db, result.id),
+  }
+  show(ctx, parts, 'audit/analysis/result', resultPage({...read, ...more}, reader))
+}
+
+/** @throws Refusal not-found, also while its job runs */
+async function endedResult(ctx: Ctx, parts: Parts) {
+  const read = await readLedger(ctx, parts)
+  const result = await resultOf(ctx, parts, read)
+  if (result.hitCount === null) throw notFound()
+  return {ledger: read.ledger, result}
+}
+
+async function sendHits(ctx: Ctx, parts: Parts): Promise<void> {
+  const read = await endedResult(ctx, parts)
+  if (!isWhole(read.result, hitsOf(read.result))) throw conflict('analysis.problem.tooLong')
+  const sheet = hitsSheet(parts.db, read, readerOf(ctx, parts))
+  const taken = await takeSheet(parts, ctx.state.caller, sheet, {form: 'xlsx'})
+  if (taken) sendWorkbook(ctx, sheet.name, taken.bytes)
+}
+
+async function planHits(ctx: Ctx, parts: Parts): Promise<Done> {
+  const {result} = await endedResult(ctx, parts)
+  const payload = {query: {resultId: result.id}, form: 'xlsx', lang: ctx.state.lang}
+  const location = await inWork(parts, callerOf(ctx), async ({db, actor}) => {
+    return `/jobs/${await planJob(db, {kind: exportHitsJob, payload, accountId: actor.accountId})}`
+  })
+  return {location, said: {key: 'export.planned'}, created: true}
+}
+
+async function showPaperForm(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const read = await testedLedger(ctx, parts, given)
+  const choices = {
+    results: await resultsOf(parts.db, read.ledger.id),
+    papers: await paperChoices(parts.db, read.engagement.id),
+    one: String((given.values ?? queryOf(ctx)).result),
+  }
+  show(ctx, parts, 'form', toPaperForm(read, choices, given, wordsFor(ctx)), given.status)
+}
+
+const toPaper = z.object({paperId: requiredText(26), results: ticked()})
+
+async function submitPaper(ctx: Ctx, parts: Parts): Promise<Done> {
+  const {ledger} = await testedLedger(ctx, parts)
+  const {paperId, results} = readForm(toPaper, ctx.state.body)
+  const location = await inWork(parts, callerOf(ctx), async (work) => {
+    const id = await putInPaper(work, ledger, results, paperId === 'new' ? null : paperId)
+    return paperAddress({engagementId: ledger.engagementId, id})
+  })
+  return {location, said: {key: 'analysis.said.inPaper'}}
+}
+
+const ofHit = z.object({hit: wholeNumber(1, mostKeptRows)})
+
+async function submitFinding(ctx: Ctx, parts: Parts): Promise<Done> {
+  const read = await endedResult(ctx, parts)
+  const hit = ctx.state.body.hit === 'all' ? null : readForm(ofHit, ctx.state.body).hit
+  const location = await inWork(parts, callerOf(ctx), async (work) =>
+    findingAddress(await findingFromHit(work, read, hit)),
+  )
+  return {location, said: {key: 'analysis.said.finding'}, created: true}
+}

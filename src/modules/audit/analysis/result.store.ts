@@ -1,0 +1,76 @@
+// The results of a ledger. Whoever may read the ledger may read them.
+import {sql} from 'kysely'
+import {contains, type Reader, type Writer, withEvents} from '#core'
+import {type JobProgress, jobProgress} from '#services/jobs'
+import type {LedgerFindingTable, LedgerResultTable} from './tables.ts'
+
+export const results = withEvents('ledgerResult', {
+  subject: 'Ledger',
+  of: 'ledgerId',
+  event: 'audit.analysis',
+  own: ['recordedAt', 'recordedByName'],
+  // told in words, by one event for all tests of a run
+  untold: 'all',
+})
+
+export type ListedResult = Omit<LedgerResultTable, 'hits'>
+
+/** The newest first, without their hits. */
+export const resultsOf = (db: Reader, ledgerId: string): Promise<ListedResult[]> =>
+  db
+    .selectFrom('ledgerResult')
+    .select(['id', 'ledgerId', 'unitId', 'kind', 'parameters', 'jobId', 'hitCount', 'rowCount', 'amount', 'summary'])
+    .select(['coverage', 'recordedAt', 'recordedByName'])
+    .where('ledgerId', '=', ledgerId)
+    .orderBy('id', 'desc')
+    .execute()
+
+export const resultsById = async (db: Reader, ids: readonly string[]): Promise<LedgerResultTable[]> =>
+  ids.length === 0 ? [] : db.selectFrom('ledgerResult').selectAll().where('id', 'in', ids).execute()
+
+export const uncountedResults = (db: Reader) =>
+  db
+    .selectFrom('ledgerResult')
+    .select(['id', 'ledgerId', 'kind', 'parameters'])
+    .where('hitCount', 'is not', null)
+    .where('coverage', 'is', null)
+    .execute()
+
+/** How the job of a result that has not come yet is getting on; null once the result is there. */
+export async function progressOf(db: Reader, result: ListedResult | undefined): Promise<JobProgress | null> {
+  if (!result || result.hitCount !== null) return null
+  // old jobs are forgotten
+  return (await jobProgress(db, result.jobId ?? '')) ?? {state: 'failed', percent: 0, said: null, error: null}
+}
+
+/** The working papers that hold a result, in the order of the file. */
+export const papersWith = (db: Reader, engagementId: string, resultId: string) =>
+  db
+    .selectFrom('workingPaper')
+    .select(['id', 'engagementId', 'reference', 'title'])
+    .where('engagementId', '=', engagementId)
+    .where(contains(sql.ref('ledgerResults'), resultId))
+    .orderBy('referenceKey')
+    .execute()
+
+export const paperChoices = (db: Reader, engagementId: string) =>
+  db
+    .selectFrom('workingPaper')
+    .select(['id', 'reference', 'title', 'state'])
+    .where('engagementId', '=', engagementId)
+    .orderBy('referenceKey')
+    .execute()
+
+/** The findings that were drafted from a result and not withdrawn. */
+export const findingsFrom = (db: Reader, resultId: string) =>
+  db
+    .selectFrom('ledgerFinding')
+    .innerJoin('finding', 'finding.id', 'ledgerFinding.findingId')
+    .select(['finding.id', 'finding.number', 'ledgerFinding.hit'])
+    .where('resultId', '=', resultId)
+    .where('finding.state', '<>', 'withdrawn')
+    .orderBy('finding.number')
+    .execute()
+
+export const keepLedgerFinding = (db: Writer, row: LedgerFindingTable) =>
+  db.insertInto('ledgerFinding').values(row).execute()

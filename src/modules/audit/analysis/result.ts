@@ -1,0 +1,130 @@
+// A stored result, and how it is put into words.
+import {createHash} from 'node:crypto'
+import type {Translate} from '#core'
+import {formatBaht} from '#thai'
+import {ledgerFields} from '../ledger/ledger.ts'
+import {fieldLabel} from '../ledger/rows.page.ts'
+import type {LedgerTable} from '../ledger/tables.ts'
+import {
+  type Asked,
+  type Coverage,
+  isSample,
+  type KeptHit,
+  type Reason,
+  type ResultKind,
+  type Summary,
+} from './analysis.ts'
+import {shapeOf} from './book.store.ts'
+import {sinceField} from './book.ts'
+import {filledFields} from './cells.ts'
+import {ledgerTests} from './ledger-tests.ts'
+import type {Outcome} from './outcome.ts'
+import type {LedgerResultTable} from './tables.ts'
+
+export const askedOf = ({kind, parameters}: Pick<LedgerResultTable, 'kind' | 'parameters'>): Asked => ({
+  kind,
+  parameters: JSON.parse(parameters),
+})
+
+export const hitsOf = ({hits}: Pick<LedgerResultTable, 'hits'>): KeptHit[] => JSON.parse(hits ?? '[]')
+export const summaryOf = ({summary}: Pick<LedgerResultTable, 'summary'>): Summary => JSON.parse(summary ?? '{}')
+
+export const storedOutcome = ({summary, hits, coverage, ...counts}: Outcome) => ({
+  ...counts,
+  summary: JSON.stringify(summary),
+  hits: JSON.stringify(hits),
+  coverage: JSON.stringify(coverage),
+})
+
+/** Whether every hit is stored with all its rows. */
+export const isWhole = ({hitCount}: Pick<LedgerResultTable, 'hitCount'>, hits: readonly KeptHit[]): boolean =>
+  hits.length === hitCount && hits.every(({lines, count}) => lines.length === count)
+
+/** Stands for a result, with the rows in which it was found, in what a signature covers. */
+export function hashOfResult({fileHash, rowsHash}: LedgerTable, result: LedgerResultTable): string {
+  const {kind, parameters, hitCount, rowCount, amount, summary, hits, recordedAt, recordedByName} = result
+  const all = [
+    fileHash,
+    rowsHash,
+    kind,
+    parameters,
+    hitCount,
+    rowCount,
+    amount,
+    summary,
+    hits,
+    recordedAt,
+    recordedByName,
+  ]
+  return createHash('sha256').update(JSON.stringify(all)).digest('hex')
+}
+
+export const nameOf = (kind: ResultKind, t: Translate): string => t(`analysis.kind.${kind}.name`)
+
+/** What a test looks for or how a sample is drawn, with all its parameters, in the words of this kind of ledger. */
+export function sentenceOf(ledger: LedgerTable, {kind, parameters}: Asked, t: Translate): string {
+  const {holidays: _, years: __, bounds = [], ...plain} = parameters
+  const shape = shapeOf(ledger)
+  return t(`analysis.kind.${kind}.does`, {
+    ...plain,
+    bounds: bounds.map(formatBaht).join(' / '),
+    rows: ledger.rowCount ?? 0,
+    party: fieldLabel(ledger, 'party', t),
+    since: fieldLabel(ledger, sinceField(shape), t),
+    fields: filledFields(shape)
+      .map((field) => fieldLabel(ledger, field, t))
+      .join(', '),
+  })
+}
+
+type Counted = Pick<LedgerResultTable, 'kind' | 'hitCount' | 'rowCount' | 'amount'>
+
+/** How much was found: hits, rows where these are more, and their sum. */
+export function countsOf({kind, hitCount, rowCount, amount}: Counted, t: Translate): string {
+  if (!hitCount) return t('analysis.found.none')
+  const values = {hits: hitCount, rows: rowCount ?? 0}
+  const way = isSample(kind)
+    ? 'drawn'
+    : ledgerTests[kind].unsummed
+      ? 'places'
+      : hitCount === rowCount
+        ? 'rows'
+        : 'groups'
+  return [t(`analysis.found.${way}`, values), ...(amount === null ? [] : [t('analysis.found.sum', {amount})])].join(' ')
+}
+
+type Covered = Pick<LedgerResultTable, 'kind' | 'coverage'>
+
+/** 'n of N' rows, with why not the others. `tested` is null while an earlier version's result is not counted yet. */
+export function coverageOf(ledger: LedgerTable, {kind, coverage}: Covered, t: Translate) {
+  const rows = ledger.rowCount ?? 0
+  if (coverage === null) return {tested: null, rows, untested: [], text: t('analysis.coverage.unknown', {rows})}
+  const {tested, untested}: Coverage = JSON.parse(coverage)
+  const why = (reason: Reason) => {
+    const field = ledgerFields.find((each) => each === reason)
+    return field
+      ? t('analysis.coverage.lacks', {field: fieldLabel(ledger, field, t)})
+      : t(`analysis.coverage.reason.${reason}`)
+  }
+  const reasons = untested
+    .map((each) => t('analysis.coverage.rows', {why: why(each.reason), rows: each.rows}))
+    .join(', ')
+  const key = `analysis.coverage.${isSample(kind) ? 'sample' : 'test'}.${tested === rows ? 'all' : 'some'}`
+  return {tested, rows, untested, text: t(key, {tested, rows, others: rows - tested, reasons})}
+}
+
+/** What was found, never without the rows in which it was looked for. */
+export function outcomeText(ledger: LedgerTable, result: Counted & Covered, t: Translate): string {
+  const {tested, text} = coverageOf(ledger, result, t)
+  return `${tested === 0 && !result.hitCount ? t('analysis.state.noRows') : countsOf(result, t)} · ${text}`
+}
+
+export const noteOf = (kind: ResultKind, {note}: Pick<KeptHit, 'note'>, t: Translate): string | null =>
+  note ? t(`analysis.kind.${kind}.note`, note) : null
+
+const repeatsCoverage = /\.(?:noSeries|noHolidays|noClass)$/
+
+export const remarksOf = (result: Pick<LedgerResultTable, 'summary' | 'coverage'>, t: Translate): string[] =>
+  (summaryOf(result).said ?? [])
+    .filter(({key}) => result.coverage === null || !repeatsCoverage.test(key))
+    .map(({key, values}) => t(key, values))

@@ -1,0 +1,65 @@
+// Sorts the lines of a ledger by radix, in little memory, and lets pages be answered between its passes.
+import {letOthersIn} from '#core'
+
+/** A whole number for each line, or NaN where the row has none. Lines count from 1. */
+export type Numbers = Float32Array | Float64Array
+
+/**
+ * The lines that have all these keys and are `wanted`, ordered by them and then by line. The list is valid until the
+ * next one is asked for.
+ */
+export type Sorted = (keys: readonly Numbers[], wanted?: (line: number) => boolean) => Promise<Int32Array>
+
+const radix = 2 ** 16
+
+export function sorter(count: number): Sorted {
+  const lists = [new Int32Array(count), new Int32Array(count)] as const
+  const digits = new Uint16Array(count + 1)
+  const starts = new Int32Array(radix + 1)
+  return async (keys, wanted = () => true) => {
+    const size = listed(lists[0], keys, wanted)
+    let [from, to] = [lists[0].subarray(0, size), lists[1].subarray(0, size)]
+    for (const key of keys.toReversed()) {
+      const [least, most] = spanOf(key)
+      for (let unit = 1; unit <= most - least; unit *= radix) {
+        await letOthersIn()
+        takeDigits(digits, key, least, unit)
+        spread(from, to, digits, starts.fill(0))
+        ;[from, to] = [to, from]
+      }
+    }
+    await letOthersIn()
+    return from
+  }
+}
+
+function listed(list: Int32Array, keys: readonly Numbers[], wanted: (line: number) => boolean): number {
+  let size = 0
+  for (let line = 1; line <= list.length; line++) {
+    let sum = 0
+    for (const key of keys) sum += key[line]!
+    if (!Number.isNaN(sum) && wanted(line)) list[size++] = line
+  }
+  return size
+}
+
+function spanOf(key: Numbers): [least: number, most: number] {
+  let least = Number.POSITIVE_INFINITY
+  let most = Number.NEGATIVE_INFINITY
+  for (let line = 1; line < key.length; line++) {
+    if (key[line]! < least) least = key[line]!
+    if (key[line]! > most) most = key[line]!
+  }
+  return [least, most]
+}
+
+/** In the order of the lines, which is far quicker than fetching each key from wherever it lies. Keeps 16 bits. */
+function takeDigits(digits: Uint16Array, key: Numbers, least: number, unit: number): void {
+  for (let line = 1; line < key.length; line++) digits[line] = (key[line]! - least) / unit
+}
+
+function spread(from: Int32Array, to: Int32Array, digits: Uint16Array, starts: Int32Array): void {
+  for (let place = 0; place < from.length; place++) starts[digits[from[place]!]! + 1]!++
+  for (let digit = 1; digit < radix; digit++) starts[digit]! += starts[digit - 1]!
+  for (let place = 0; place < from.length; place++) to[starts[digits[from[place]!]!]!++] = from[place]!
+}

@@ -1,0 +1,136 @@
+// The tests that a ledger allows with what they found last, and the form of one test.
+
+import type {Translate} from '#core'
+import {newId} from '#lib'
+import type {JobProgress} from '#services/jobs'
+import {formPage, type Given} from '#web'
+import {fieldLabel} from '../ledger/rows.page.ts'
+import type {LedgerTable} from '../ledger/tables.ts'
+import {
+  type Asked,
+  isSample,
+  resultAddress,
+  samplesAddress,
+  type TestKind,
+  testGroups,
+  testsAddress,
+  toPaperAddress,
+} from './analysis.ts'
+import {shapeOf} from './book.store.ts'
+import type {Usual} from './book.ts'
+import {ledgerTests, testsFor} from './ledger-tests.ts'
+import {crumbsToLedger, type LedgerRead} from './read-ledger.ts'
+import type {ListedResult} from './result.store.ts'
+import {askedOf, countsOf, coverageOf, nameOf, sentenceOf, summaryOf} from './result.ts'
+import {typedTerms} from './terms.ts'
+
+/** What the lists of tests and of samples share. */
+export function listHead(read: LedgerRead, which: 'tests' | 'samples', t: Translate) {
+  const {ledger, why} = read
+  const title = t(`analysis.${which}.title`)
+  return {
+    title,
+    crumbs: [...crumbsToLedger(read, t), {label: title, href: null}],
+    lead: t(`analysis.${which}.lead`, {title: ledger.title, rows: ledger.rowCount ?? 0}),
+    why: why && t(why.key),
+    tabs: (['tests', 'samples'] as const).map((each) => ({
+      label: t(`analysis.${each}.title`),
+      href: (each === 'tests' ? testsAddress : samplesAddress)(ledger),
+      current: each === which,
+    })),
+  }
+}
+
+/** A job that is under way, or has failed. */
+export function jobOfPage(progress: JobProgress | null, href: string, t: Translate) {
+  const failed = progress?.state === 'failed'
+  const why = progress?.error ? t(progress.error.key, progress.error.values) : null
+  return {
+    running:
+      progress && !failed
+        ? {href, id: 'progress', label: t('analysis.running'), percent: progress.percent, note: t('job.mayLeave')}
+        : null,
+    failed: failed ? {tone: 'attention', title: t('analysis.failed'), text: why, items: []} : null,
+  }
+}
+
+type TestsRead = {results: readonly ListedResult[]; usual: Usual; progress: JobProgress | null}
+
+export function testsPage(read: LedgerRead, {results, usual, progress}: TestsRead, t: Translate) {
+  const {ledger, writes} = read
+  const address = testsAddress(ledger)
+  const tests = ledger.state === 'confirmed' ? testsFor(shapeOf(ledger)) : []
+  const ended = results.filter(({kind, hitCount}) => hitCount !== null && !isSample(kind))
+  const line = (kind: TestKind) => {
+    const last = ended.find((result) => result.kind === kind)
+    const asked = last ? askedOf(last) : {kind, parameters: ledgerTests[kind].defaults?.(usual) ?? {}}
+    return {
+      kind,
+      name: nameOf(kind, t),
+      does: sentenceOf(ledger, asked, t),
+      href: last ? resultAddress(ledger, last.id) : writes ? `${address}/${kind}` : null,
+      hits: last?.hitCount ?? null,
+      rows: last?.rowCount ?? null,
+      amount: last?.amount ?? null,
+      state: stateOf(ledger, last, t),
+      coverage: last ? coverageOf(ledger, last, t) : null,
+      counts: last?.hitCount ? countsOf(last, t) : null,
+    }
+  }
+  const offered = (kind: TestKind) => tests.some((test) => test.kind === kind && test.lacks.length === 0)
+  const job = jobOfPage(progress, address, t)
+  return {
+    ...listHead(read, 'tests', t),
+    ...job,
+    runAll: writes && !job.running ? {action: address, submission: newId(), again: ended.length > 0} : null,
+    toPaper: writes && ended.length > 0 ? toPaperAddress(ledger) : null,
+    groups: Object.entries(testGroups)
+      .map(([group, kinds]) => ({name: t(`analysis.group.${group}`), tests: kinds.filter(offered).map(line)}))
+      .filter((group) => group.tests.length > 0),
+    lacking: tests
+      .filter(({lacks}) => lacks.length > 0)
+      .map(({kind, lacks}) => ({
+        kind,
+        text: t('analysis.tests.lacks', {
+          name: nameOf(kind, t),
+          fields: lacks.map((field) => fieldLabel(ledger, field, t)).join(', '),
+        }),
+      })),
+  }
+}
+
+/** Green only where every row was tested. */
+export function stateOf(ledger: LedgerTable, result: ListedResult | undefined, t: Translate) {
+  if (result?.hitCount == null) return {tone: 'neutral', label: t('analysis.state.notRun')}
+  if (result.hitCount > 0) return {tone: 'attention', label: t('analysis.state.found')}
+  const isJudged = !summaryOf(result).said?.some(({key}) => key === 'analysis.remark.tooFew')
+  if (!isJudged) return {tone: 'neutral', label: t('analysis.state.tooFew')}
+  const {tested, rows} = coverageOf(ledger, result, t)
+  if (tested === rows) return {tone: 'good', label: t('analysis.found.none')}
+  return {tone: 'neutral', label: t(tested === 0 ? 'analysis.state.noRows' : 'analysis.state.someRows')}
+}
+
+/** `asked` has the parameters with which the form begins. */
+export function testForm(read: LedgerRead, asked: Asked, usual: Usual, given: Given, t: Translate) {
+  const back = testsAddress(read.ledger)
+  const terms = typedTerms(asked.parameters)
+  return formPage(
+    {
+      title: nameOf(asked.kind, t),
+      above: [...crumbsToLedger(read, t), {label: t('analysis.tests.title'), href: back}],
+      lead: `${sentenceOf(read.ledger, asked, t)} ${t(`analysis.kind.${asked.kind}.means`)}`,
+      verb: t('analysis.tests.run'),
+      action: `${back}/${asked.kind}`,
+      back,
+    },
+    terms.map(({name, kind}) => ({
+      name,
+      kind,
+      label: `analysis.kind.${asked.kind}.term.${name}`,
+      ...(name === 'limit' && {help: 'analysis.tests.limitHelp', values: {limit: usual.limit}}),
+    })),
+    given,
+    t,
+    Object.fromEntries(terms.map(({name, typed}) => [name, typed])),
+  )
+}

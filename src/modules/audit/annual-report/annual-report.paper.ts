@@ -1,0 +1,53 @@
+// The annual report as a paper for the governor.
+
+import type {Reader} from '#core'
+import type {Paper, PaperDocument, PaperKind} from '#services/approvals'
+import type {Day} from '#thai'
+import {throughDeputy, toGovernor} from '../approval.ts'
+import {auditUnitNames} from '../auditor/auditor.store.ts'
+import {memorandum} from '../memorandum.ts'
+import type {AnnualAuditReportTable} from '../tables.ts'
+import {annualReportEnded} from './annual-report.actions.ts'
+import {annualReportById} from './annual-report.store.ts'
+import {annualReportAddress, annualReportMatter} from './annual-report.ts'
+import {annualReportDocument} from './annual-report-document.ts'
+import {figuresOf} from './annual-report-figures.store.ts'
+
+export const annualReportSheet = memorandum({
+  matter: annualReportMatter,
+  subject: 'AnnualAuditReport',
+  back: annualReportAddress,
+  async draw(db, id, today) {
+    const row = await annualReportById(db, id)
+    return row ? {unitId: row.unitId, title: titleOf(row), document: await documentToday(db, row, today)} : null
+  },
+})
+
+export const annualReportPaper: PaperKind = {
+  label: 'annualReport.one',
+  subject: 'AnnualAuditReport',
+  routes: [toGovernor, throughDeputy],
+  href: annualReportAddress,
+  draw: drawAnnualReport,
+  printed: annualReportSheet,
+  ended: annualReportEnded,
+}
+
+/** The paper as it was proposed. There is none before that. */
+async function drawAnnualReport(db: Reader, id: string): Promise<Paper | null> {
+  const row = await annualReportById(db, id)
+  if (!row?.document) return null
+  const unitName = (await auditUnitNames(db, [row.unitId])).get(row.unitId) ?? ''
+  const title = titleOf(row)
+  const document = JSON.parse(row.document) as PaperDocument
+  return {unitId: row.unitId, unitName, title, amount: null, asks: 'information', document}
+}
+
+export const titleOf = ({fiscalYear}: AnnualAuditReportTable): string =>
+  `รายงานผลการตรวจสอบภายในประจำปีงบประมาณ พ.ศ. ${fiscalYear}`
+
+/** The report as it was proposed or, before that, as it would be today. */
+export async function documentToday(db: Reader, row: AnnualAuditReportTable, today: Day): Promise<PaperDocument> {
+  if (row.document) return JSON.parse(row.document) as PaperDocument
+  return annualReportDocument(row, await figuresOf(db, row.unitId, row.fiscalYear, today))
+}

@@ -1,0 +1,20 @@
+import {type Ability, noun, type Reader} from '#core'
+import type {AnnualAuditReportTable} from '../tables.ts'
+import {annualReportAddress} from './annual-report.ts'
+
+export const annualReports = noun('annualAuditReport', {
+  subject: 'AnnualAuditReport',
+  event: 'audit.annual-report',
+  name: 'fiscalYear',
+  page: {label: 'annualReport.one', table: 'annual_audit_report', href: annualReportAddress},
+  // the event's type and day, and the paper as it went up
+  untold: ['state', 'notedOn', 'document', 'figures'],
+})
+
+/** One for each year, the latest first. */
+export const visibleAnnualReports = (db: Reader, ability: Ability): Promise<AnnualAuditReportTable[]> =>
+  annualReports.all(db, ability).orderBy('fiscalYear', 'desc').orderBy('id').execute()
+
+/** For a document, so without checking what the reader may see. */
+export const annualReportById = (db: Reader, id: string): Promise<AnnualAuditReportTable | undefined> =>
+  db.selectFrom('annualAuditReport').selectAll().where('id', '=', id).executeTakeFirst()

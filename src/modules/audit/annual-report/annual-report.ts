@@ -1,0 +1,81 @@
+// The audit unit's annual report: its forms, and the figures taken from the records.
+import {z} from 'zod'
+import type {Day} from '#thai'
+import {optionalText} from '#web/fields'
+import type {AnnualAuditReportTable} from '../tables.ts'
+import {fiscalYear} from '../universe/auditable.ts'
+
+export const annualReportMatter = 'annual-audit-report'
+
+export const annualReportsAddress = '/audit/annual-reports'
+export const annualReportAddress = (id: string): string => `${annualReportsAddress}/${id}`
+
+/**
+ * The required parts of the report on risk management and internal control (IA-09). Words `annualReport.part.<part>`.
+ */
+export const lawParts = [
+  'significantRisks',
+  'fraudRisk',
+  'complaintSystem',
+  'financialControl',
+  'lawsuits',
+] as const satisfies readonly (keyof AnnualAuditReportTable)[]
+
+export const typedParts = ['overview', ...lawParts] as const
+
+export const missingOf = (row: Pick<AnnualAuditReportTable, (typeof lawParts)[number]>) =>
+  lawParts.filter((part) => (row[part] ?? '') === '')
+
+const version = z.coerce.number().int().catch(0)
+const text = () => optionalText(8000)
+
+export const newAnnualReport = z.object({year: fiscalYear()})
+export const annualReportText = z.object({
+  overview: text(),
+  significantRisks: text(),
+  fraudRisk: text(),
+  complaintSystem: text(),
+  financialControl: text(),
+  lawsuits: text(),
+  version,
+})
+
+export type AnnualReportText = z.output<typeof annualReportText>
+
+export type Counted = {label: string; count: number}
+
+/** The age of open findings, in days since their issue. Words `annualReport.age.<age>`. */
+export const ages = ['to30', 'to90', 'to180', 'over180'] as const
+
+export const ageOf = (days: number): (typeof ages)[number] =>
+  days <= 30 ? 'to30' : days <= 90 ? 'to90' : days <= 180 ? 'to180' : 'over180'
+
+/** The figures of one fiscal year as of `asOf`. Amounts are in satang, times in minutes. */
+export type Figures = {
+  asOf: Day
+  /** They lack what was destroyed. */
+  gap?: true
+  plannedItems: number
+  plannedDays: number
+  opened: number
+  special: number
+  reported: number
+  closed: number
+  minutes: number
+  submitted: number
+  inTime: number
+  issued: number
+  implemented: number
+  open: number
+  bySeverity: Counted[]
+  byAgency: Counted[]
+  ages: Counted[]
+  damage: number
+  wronglyPaid: number
+  toReturn: number
+  returned: number
+  training: {label: string; minutes: number}[]
+  colleagueReviews: number
+  peerReviews: number
+  secondLooks: number
+}

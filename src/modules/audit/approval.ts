@@ -1,0 +1,66 @@
+// What all papers of the audit unit have in common: their states, and their way to the governor.
+
+import type {Translate} from '#core'
+import type {Ended, RouteTemplate} from '#services/approvals'
+import type {Approver} from './approver.ts'
+import type {ReportState} from './finding/tables.ts'
+import type {PaperState} from './tables.ts'
+
+/** The audit unit reports to the governor, so its papers go straight to him. */
+export const toGovernor: RouteTemplate = {
+  id: 'governor',
+  label: 'audit.route.governor',
+  steps: [{office: 'governor', kind: 'decision'}],
+}
+
+/** For offices that want the opinion of a deputy first. */
+export const throughDeputy: RouteTemplate = {
+  id: 'deputy-governor',
+  label: 'audit.route.deputy',
+  steps: [
+    {office: 'deputy-governor', kind: 'opinion'},
+    {office: 'governor', kind: 'decision'},
+  ],
+}
+
+/** A decision signed on delegated authority counts as the governor's. */
+export const approverOf = ({office}: Pick<Ended, 'office'>): Approver => (office === 'governor' ? 'governor' : 'other')
+
+/** The state of a paper after the decision. If it was sent back or recalled, it is a draft again. */
+export function changesOf(ended: Ended): {
+  state: PaperState
+  approvedOn: string | null
+  approvedBy: Approver | null
+  decisionId: string
+} {
+  const {state, on, decisionId} = ended
+  if (state === 'approved') return {state, approvedOn: on, approvedBy: approverOf(ended), decisionId}
+  const became: PaperState = state === 'rejected' ? 'rejected' : 'draft'
+  return {state: became, approvedOn: null, approvedBy: null, decisionId}
+}
+
+/** Columns that no event needs tell: the one of the decision says by whom and on which day. */
+export const decided = ['state', 'approvedOn', 'approvedBy', 'decisionId'] as const
+
+/** The menu entry that discards a draft. */
+export const discardLink = (address: string, t: Translate) => ({
+  label: t('audit.discard.title'),
+  href: `${address}/removal`,
+  icon: 'trash',
+})
+
+export const stateTones = {
+  draft: 'neutral',
+  proposed: 'attention',
+  approved: 'good',
+  rejected: 'neutral',
+  superseded: 'neutral',
+} as const satisfies Record<PaperState, string>
+
+export const reportTones = {
+  draft: 'neutral',
+  proposed: 'attention',
+  noted: 'good',
+  ordered: 'good',
+  superseded: 'neutral',
+} as const satisfies Record<ReportState, string>

@@ -1,0 +1,28 @@
+// The tabs of the audit unit's pages.
+import {type Ability, canSome, type Translate} from '#core'
+
+export const auditAddress = '/audit'
+
+const places = [
+  {tab: 'overview', href: auditAddress, needs: 'RiskAssessment'},
+  {tab: 'plans', href: '/audit/plans', needs: 'AnnualAuditPlan'},
+  {tab: 'universe', href: '/audit/universe', needs: 'Auditable'},
+  {tab: 'risk', href: '/audit/risk', needs: 'RiskAssessment'},
+  {tab: 'longTerm', href: '/audit/long-term-plans', needs: 'LongTermAuditPlan'},
+  {tab: 'charter', href: '/audit/charter', needs: 'AuditCharter'},
+  {tab: 'auditors', href: '/audit/auditors', needs: 'AuditUnit'},
+] as const
+
+export type AuditTab = (typeof places)[number]['tab']
+
+/** The tabs this reader may open, and which of them is current. */
+export const auditTabs = (current: AuditTab, ability: Ability, t: Translate) => ({
+  crumbs: [
+    {label: t('audit.nav'), href: auditAddress},
+    {label: t(`audit.tab.${current}`), href: null},
+  ],
+  tabsLabel: t('audit.nav'),
+  tabs: places
+    .filter(({needs}) => canSome(ability, 'read', needs))
+    .map(({tab, href}) => ({label: t(`audit.tab.${tab}`), href, current: tab === current})),
+})

@@ -1,0 +1,65 @@
+// One row for each fiscal year of a unit's universe, so that pages and lists need not count.
+import type {Listener, Reader, Writer} from '#core'
+import {newId} from '#lib'
+import {insertAssessment, lockedAssessment} from './risk/risk-assessment.store.ts'
+import type {RiskAssessmentTable} from './tables.ts'
+
+/** All years that have data, the latest first. */
+export const auditYears = (db: Reader, unitId: string): Promise<RiskAssessmentTable[]> =>
+  db.selectFrom('riskAssessment').selectAll().where('unitId', '=', unitId).orderBy('fiscalYear', 'desc').execute()
+
+const untouched = {completedOn: null, completedByName: null, summary: null, frozenAt: null}
+
+/** A year without data. */
+export const emptyYear = (unitId: string, fiscalYear: number): RiskAssessmentTable => ({
+  id: newId(),
+  unitId,
+  fiscalYear,
+  ...untouched,
+  things: 0,
+  assessed: 0,
+  stamp: 0,
+  version: 1,
+})
+
+export const auditYearOf = (all: readonly RiskAssessmentTable[], unitId: string, year: number): RiskAssessmentTable =>
+  all.find(({fiscalYear}) => fiscalYear === year) ?? emptyYear(unitId, year)
+
+/** Recounts the items of a year. Call it after every change to them, in the same transaction. */
+export async function countYear(db: Writer, unitId: string, year: number): Promise<void> {
+  const known = await lockedAssessment(db, unitId, year)
+  if (!known) await insertAssessment(db, emptyYear(unitId, year))
+  const {things, assessed} = await db
+    .selectFrom('auditable')
+    .select(({fn}) => [fn.countAll<number>().as('things'), fn.count<number>('risk').as('assessed')])
+    .where('unitId', '=', unitId)
+    .where('fiscalYear', '=', year)
+    .executeTakeFirstOrThrow()
+  await db
+    .updateTable('riskAssessment')
+    .set((row) => ({things: Number(things), assessed: Number(assessed), stamp: row('stamp', '+', 1)}))
+    .where('unitId', '=', unitId)
+    .where('fiscalYear', '=', year)
+    .execute()
+}
+
+/** Marks a year and those after it as changed although no items were added or removed. */
+export const stampYears = (db: Writer, unitId: string, fromYear: number) =>
+  db
+    .updateTable('riskAssessment')
+    .set((row) => ({stamp: row('stamp', '+', 1)}))
+    .where('unitId', '=', unitId)
+    .where('fiscalYear', '>=', fromYear)
+    .execute()
+
+/** Engagements, findings and approved plans make the track records, which the lists of every year show. */
+export const stampOnAudits: Listener = {
+  hears: ['Engagement', 'Finding', 'AnnualAuditPlan'],
+  async listen({db}, events) {
+    if (events.every(({type}) => /\.(viewed|exported|printed|downloaded)$/.test(type))) return
+    await db
+      .updateTable('riskAssessment')
+      .set((row) => ({stamp: row('stamp', '+', 1)}))
+      .execute()
+  },
+}

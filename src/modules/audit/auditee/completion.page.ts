@@ -1,0 +1,39 @@
+// What the page of a finding says about a completion that the head of the agency has yet to confirm, or has returned.
+import {can} from '#core'
+import {confirmButton} from '#web'
+import type {FindingRow} from '../finding/follow-up/follow-up.store.ts'
+import {isFollowedUp} from '../finding/follow-up/follow-up.ts'
+import type {FollowUpKind, FollowUpTable} from '../finding/tables.ts'
+import type {PageReader} from '../reader.ts'
+import {agencyFindingAddress} from './notice.ts'
+
+type Read = {finding: FindingRow; followUps: readonly FollowUpTable[]; headed: boolean}
+
+/** Any of these steps settles what was returned before. */
+const settling = new Set<FollowUpKind>(['progress', 'done-returned', 'verified', 'not-verified', 'reopened'])
+
+export function completionOf({finding, followUps, headed}: Read, {ability, t}: PageReader) {
+  const waits = isFollowedUp(finding) && finding.doneAwaitsHeadOn !== null
+  const confirms = waits && can(ability, 'confirm', 'Finding', finding)
+  const address = `${agencyFindingAddress(finding.id)}/completion`
+  const last = followUps.findLast(({kind}) => settling.has(kind))
+  return {
+    confirmation: confirms
+      ? confirmButton(
+          {
+            action: address,
+            label: t('auditee.completion.confirm'),
+            what: t('auditee.completion.confirmWhat'),
+            version: finding.version,
+          },
+          t,
+        )
+      : null,
+    giveBack: confirms ? `${address}/return` : null,
+    awaitsHead: waits && !confirms ? t(headed ? 'auditee.completion.awaitsHead' : 'auditee.completion.noHead') : null,
+    returned:
+      last?.kind === 'done-returned' && isFollowedUp(finding)
+        ? {title: t('auditee.completion.returnedBy', {name: last.recordedByName}), words: last.words}
+        : null,
+  }
+}

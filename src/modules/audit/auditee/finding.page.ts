@@ -1,0 +1,185 @@
+import {can} from '#core'
+import type {Successor} from '#modules/personnel'
+import type {ShownFile} from '#services/files'
+import {formatBaht, formatDay} from '#thai'
+import {confirmButton} from '#web'
+import {shownAnswer} from '../finding/answer/answer.page.ts'
+import {shownEdition} from '../finding/edition/edition.page.ts'
+import {longParts} from '../finding/finding.ts'
+import type {FindingRow} from '../finding/follow-up/follow-up.store.ts'
+import {isFollowedUp, isUnderWay} from '../finding/follow-up/follow-up.ts'
+import type {FindingEditionTable, FindingResponseTable, FollowUpKind, FollowUpTable} from '../finding/tables.ts'
+import type {PageReader} from '../reader.ts'
+import {completionOf} from './completion.page.ts'
+import {mergedWords} from './notice.page.ts'
+import {
+  agencyFindingAddress,
+  agencyFindingState,
+  agencyFindingTones,
+  noticeAddress,
+  noticesAddress,
+  percentWithin,
+} from './notice.ts'
+import {mayAnswerAnew} from './response.actions.ts'
+import {currentOf} from './response.ts'
+
+export type AgencyFindingRead = {
+  finding: FindingRow
+  responses: FindingResponseTable[]
+  followUps: FollowUpTable[]
+  /** Only those that were issued. */
+  editions: FindingEditionTable[]
+  files: ReadonlyMap<string, ShownFile[]>
+  successor: Successor | null
+  /** Whether anybody can confirm in the name of the agency. */
+  headed: boolean
+}
+
+/** Steps whose text is meant for the agency. Of the others it learns only that they happened. */
+const toldWords = new Set<FollowUpKind>([
+  'progress',
+  'done-returned',
+  'extension-asked',
+  'extension-granted',
+  'extension-refused',
+  'not-verified',
+  'closed',
+  'reopened',
+])
+
+/** The agency's own steps show the names of its people; the auditors appear as their unit. */
+const own = new Set<FollowUpKind>(['progress', 'done-confirmed', 'done-returned', 'extension-asked'])
+
+function stepOf(row: FollowUpTable, files: ReadonlyMap<string, ShownFile[]>, {t}: PageReader) {
+  return {
+    what: t(`followUp.kind.${row.kind}`),
+    who: own.has(row.kind) ? row.recordedByName : t('auditee.auditUnit'),
+    onDay: row.onDay,
+    words: toldWords.has(row.kind) ? row.words : null,
+    percent: row.percent === null ? null : t('followUp.percentDone', {percent: row.percent}),
+    newDueOn: row.newDueOn,
+    files: own.has(row.kind) ? (files.get(row.id) ?? []) : [],
+  }
+}
+
+/** The page of an issued finding: what was found, the agency's response, and the progress. */
+export function agencyFindingPage(read: AgencyFindingRead, reader: PageReader) {
+  const {finding, responses, followUps, files, successor} = read
+  const {ability, t} = reader
+  const address = agencyFindingAddress(finding.id)
+  const {waiting, confirmed} = currentOf(responses)
+  const open = isFollowedUp(finding)
+  const mayAnswer = open && can(ability, 'answer', 'Finding', finding)
+  const confirms =
+    open && waiting !== null && waiting.returnedOn === null && can(ability, 'confirm', 'Finding', finding)
+  const acts = mayAnswer && isUnderWay(finding) && finding.verifiedOn === null
+  const state = agencyFindingState(finding, waiting)
+  const percent = percentWithin(finding)
+  const answers = mayAnswer && mayAnswerAnew(finding, confirmed !== null)
+  return {
+    title: finding.title,
+    crumbs: [
+      {label: t('auditee.title'), href: noticesAddress},
+      ...(finding.engagementId === null
+        ? []
+        : [{label: finding.engagementTitle ?? '', href: noticeAddress(finding.engagementId)}]),
+      {label: t('auditee.finding.one'), href: null},
+    ],
+    badge: {tone: agencyFindingTones[state], label: t(`auditee.finding.state.${state}`)},
+    merged: mergedWords(finding, successor, reader),
+    facts: factsOf(finding, reader),
+    changed: changedWords(read, t),
+    editions: read.editions.toReversed().map((row) => shownEdition(row, reader)),
+    parts: longParts.flatMap((part) => {
+      const words = finding[part]
+      return words === null ? [] : [{label: t(`finding.field.${part}`), words}]
+    }),
+    waiting: open && waiting ? shownAnswer(waiting, read, t) : null,
+    removals: mayAnswer && waiting ? (files.get(waiting.id) ?? []).map((file) => removalButton(file, address, t)) : [],
+    confirmed: confirmed && shownAnswer(confirmed, read, t),
+    earlier: responses
+      .filter((row) => row.confirmedOn !== null && row.id !== confirmed?.id)
+      .map((row) => shownAnswer(row, read, t)),
+    answer: answers
+      ? {
+          href: `${address}/response`,
+          label: t(waiting ? 'auditee.response.change' : confirmed ? 'auditee.response.anew' : 'auditee.response.give'),
+        }
+      : null,
+    confirmation: confirms ? confirmationButton(waiting, address, t) : null,
+    giveBack: confirms ? `${address}/return` : null,
+    awaitsHead:
+      open && waiting !== null && waiting.returnedOn === null && !confirms ? t('auditee.response.awaitsHead') : null,
+    completion: completionOf(read, reader),
+    progress: acts ? `${address}/progress` : null,
+    extension: acts && finding.extensionAskedOn === null ? `${address}/extension` : null,
+    percent: percent === null ? null : {id: 'done', label: t('auditee.finding.progress'), percent, note: null},
+    steps: [...followUps].reverse().map((row) => stepOf(row, files, reader)),
+  }
+}
+
+/** What the agency must not overlook: the finding was withdrawn, or it has yet to answer an amendment. */
+function changedWords({finding, editions}: AgencyFindingRead, t: PageReader['t']): string | null {
+  const last = editions.at(-1)
+  if (!last || (last.kind === 'amendment' && finding.state !== 'issued')) return null
+  return t(`edition.told.${last.kind}`, {
+    edition: last.edition,
+    day: last.endedOn ?? '',
+    due: finding.responseDueOn ?? '',
+  })
+}
+
+const removalButton = ({id, name}: ShownFile, address: string, t: PageReader['t']) =>
+  confirmButton(
+    {
+      action: `${address}/response/files/${id}/removal`,
+      label: t('finding.file.remove', {name}),
+      what: t('answer.removeWhat'),
+      danger: true,
+    },
+    t,
+  )
+
+function factsOf(finding: FindingRow, {lang, t}: PageReader) {
+  const fact = (label: string, value: string | null, more: {href?: string | null; note?: string | null} = {}) => ({
+    label: t(label),
+    value,
+    href: null,
+    note: null,
+    ...more,
+  })
+  const day = (of: string | null) => of && formatDay(of, lang, 'long')
+  const money = (label: string, amount: number | null) =>
+    amount === null ? [] : [fact(label, t('audit.baht', {amount: formatBaht(amount)}))]
+  return [
+    fact('audit.agency', finding.agencyName),
+    fact('auditee.finding.from', finding.engagementTitle ?? t(`followUp.source.${finding.source}`), {
+      href: finding.engagementId === null ? null : noticeAddress(finding.engagementId),
+      note: finding.sourceLetter,
+    }),
+    fact('auditee.finding.issuedOn', day(finding.issuedOn)),
+    ...(finding.state === 'issued' && finding.responseDueOn !== null
+      ? [fact('auditee.notice.responseDueOn', day(finding.responseDueOn))]
+      : []),
+    ...(finding.replyDueOn === null ? [] : [fact('finding.field.replyDueOn', day(finding.replyDueOn))]),
+    fact('auditee.finding.owner', finding.owner),
+    fact('auditee.finding.dueOn', day(finding.dueOn), {
+      note: finding.extensionAskedOn === null ? null : t('auditee.finding.extensionWaits'),
+    }),
+    ...money('auditee.finding.damage', finding.damage),
+    ...money('auditee.finding.wronglyPaid', finding.wronglyPaid),
+    ...money('auditee.finding.toReturn', finding.toReturn),
+    ...money('auditee.finding.returned', finding.returned),
+  ]
+}
+
+const confirmationButton = ({version}: FindingResponseTable, address: string, t: PageReader['t']) =>
+  confirmButton(
+    {
+      action: `${address}/confirmation`,
+      label: t('auditee.response.confirm'),
+      what: t('auditee.response.confirmWhat'),
+      version,
+    },
+    t,
+  )

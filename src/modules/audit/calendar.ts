@@ -1,0 +1,48 @@
+// An auditor's days on the schedule, and an agency's deadlines. No title that somebody typed stands in a calendar.
+import {type Caller, canSome, type Parts} from '#core'
+import type {CalendarEntry, Days} from '#services/calendar'
+import {openFindingsOf} from './auditee/notice.store.ts'
+import {agencyFindingAddress, agencyRequestAddress} from './auditee/notice.ts'
+import {engagementAddress} from './engagement/engagement.ts'
+import {owedRequests} from './request/document-request.store.ts'
+import {ownSlots} from './schedule/slot.store.ts'
+import {scheduleOf} from './schedule/slot.ts'
+
+/** The most urgent; the agency's page has the others. */
+const most = 200
+
+async function slots({db}: Parts, {ability, actor}: Caller, days: Days): Promise<CalendarEntry[]> {
+  if (!actor.officialId || !canSome(ability, 'read', 'Engagement')) return []
+  return (await ownSlots(db, ability, actor.officialId, days)).map((slot) => ({
+    key: `slot-${slot.id}`,
+    kind: 'audit',
+    // until the agency is told, nothing says where or what
+    ...(slot.notifiedOn === null
+      ? {label: {key: 'calendar.audit.nameless'}, href: scheduleOf(slot.fiscalYear)}
+      : {
+          label: {key: 'calendar.audit.label', values: {kind: slot.kind, agency: slot.agencyName}},
+          href: engagementAddress(slot.engagementId),
+        }),
+    day: slot.fromDay,
+    lastDay: slot.toDay,
+    sequence: slot.version + slot.engagementVersion,
+    ...(slot.state === 'cancelled' && {status: 'cancelled'}),
+  }))
+}
+
+const due = (what: string, id: string, href: string, day: string | null): CalendarEntry[] =>
+  day ? [{key: `${what}-${id}`, kind: 'deadline', label: {key: `calendar.audit.${what}`}, href, day}] : []
+
+async function owed({db}: Parts, {ability}: Caller): Promise<CalendarEntry[]> {
+  if (!canSome(ability, 'deliver', 'DocumentRequest')) return []
+  const [requests, findings] = await Promise.all([owedRequests(db, ability, most), openFindingsOf(db, ability, most)])
+  return [
+    ...requests.flatMap(({id, dueOn}) => due('request', id, agencyRequestAddress(id), dueOn)),
+    ...findings.flatMap(({id, state, nextDueOn, doneReportedOn}) =>
+      doneReportedOn ? [] : due(state === 'issued' ? 'answer' : 'action', id, agencyFindingAddress(id), nextDueOn),
+    ),
+  ]
+}
+
+export const auditEntries = async (parts: Parts, caller: Caller, days: Days): Promise<CalendarEntry[]> =>
+  (await Promise.all([slots(parts, caller, days), owed(parts, caller)])).flat()

@@ -1,0 +1,141 @@
+// The rows that belong to an engagement, and go with it.
+import {anyTable, inBatches, type Reader, type Table, type Writer} from '#core'
+import {answerFiles} from '../finding/answer/answer.ts'
+import {editionSubject} from '../finding/edition/edition.ts'
+import {agencyFiles, agencyFinding, auditorFiles} from '../finding/follow-up/follow-up.ts'
+import {replyFiles} from '../finding/others/others.ts'
+import {requestSubject} from '../request/document-request.ts'
+import {stepFiles} from '../tort/tort.store.ts'
+
+/**
+ * `by` is the column that holds the id of a row in `of`. `subjects`: its names in the trail and among files. `words`:
+ * the columns in which a name is looked for, where the rows are too many to be read whole, or have no id.
+ */
+type Belonging = {table: Table; of: Table; by: string; subjects?: string[]; words?: string[]}
+
+const under =
+  (of: Table, by: string) =>
+  (table: Table, more: Pick<Belonging, 'subjects' | 'words'> = {}) => ({
+    table,
+    of,
+    by,
+    ...more,
+  })
+const [own, ofFinding, ofLedger] = [
+  under('engagement', 'engagementId'),
+  under('finding', 'findingId'),
+  under('ledger', 'ledgerId'),
+]
+
+/** Each stands after those that it points to. */
+export const belongings: readonly Belonging[] = [
+  own('engagementStep'),
+  own('engagementObjective'),
+  own('engagementMember'),
+  own('engagementPeer'),
+  own('engagementSlot'),
+  own('impairment', {subjects: ['Impairment']}),
+  own('auditProcedure'),
+  own('auditMeeting'),
+  own('workHours'),
+  own('distribution'),
+  own('documentRequest', {subjects: [requestSubject]}),
+  own('workingPaper', {subjects: ['WorkingPaper']}),
+  own('evidence'),
+  own('reviewNote'),
+  own('signOff'),
+  own('crossReference', {words: []}),
+  own('ledger', {subjects: ['Ledger']}),
+  ofLedger('ledgerRow', {words: ['party', 'description', 'office', 'unread']}),
+  ofLedger('ledgerResult'),
+  own('finding', {subjects: ['Finding', agencyFinding]}),
+  ofFinding('findingEdition', {subjects: [editionSubject]}),
+  ofFinding('findingResponse', {subjects: [answerFiles]}),
+  ofFinding('followUp', {subjects: [agencyFiles, auditorFiles]}),
+  ofFinding('sourceReply', {subjects: [replyFiles]}),
+  ofFinding('ledgerFinding', {words: []}),
+  ofFinding('tortCase', {subjects: ['TortCase']}),
+  under('tortCase', 'caseId')('tortStep', {subjects: [stepFiles]}),
+  own('matrixRow'),
+  own('matrixLink'),
+  own('engagementReport'),
+  under('engagementReport', 'reportId')('reportOrder'),
+]
+
+/** By table, with the engagement's own. */
+export type Ids = ReadonlyMap<Table, string[]>
+
+async function rowsOf(db: Reader, {table, of, by}: Belonging, ids: Ids, column?: string) {
+  const rows: Record<string, unknown>[][] = []
+  await inBatches(ids.get(of) ?? [], async (some) => {
+    const query = anyTable(db)
+      .selectFrom(table as 'any')
+      .where(by, 'in', some)
+    rows.push(await (column ? query.select(column).distinct() : query.selectAll()).execute())
+  })
+  return rows.flat()
+}
+
+export async function idsWithin(db: Reader, engagementId: string): Promise<Ids> {
+  const ids = new Map<Table, string[]>([['engagement', [engagementId]]])
+  for (const each of belongings.filter(({words}) => !words)) {
+    const rows = await rowsOf(db, each, ids, 'id')
+    ids.set(
+      each.table,
+      rows.map(({id}) => String(id)),
+    )
+  }
+  return ids
+}
+
+/** All rows, as far as a name may stand in them. */
+export async function writtenWithin(db: Reader, ids: Ids): Promise<Record<string, unknown>[]> {
+  const rows = []
+  for (const each of [under('engagement', 'id')('engagement'), ...belongings])
+    for (const column of each.words ?? [undefined]) rows.push(await rowsOf(db, each, ids, column))
+  return rows.flat()
+}
+
+export async function deleteWithin(db: Writer, ids: Ids): Promise<void> {
+  for (const {table, of, by} of belongings.toReversed())
+    await inBatches(ids.get(of) ?? [], (some) =>
+      anyTable(db)
+        .deleteFrom(table as 'any')
+        .where(by, 'in', some)
+        .execute(),
+    )
+}
+
+/** Working papers and ledgers that were deleted by hand, of which only the trail tells. */
+export async function removedWithin(db: Reader, {id, unitId}: {id: string; unitId: string}) {
+  const told = db.selectFrom('event').select(['event.subject', 'event.subjectId']).distinct()
+  const withItsEvent = await told
+    .innerJoin('event as its', (join) =>
+      join.onRef('its.at', '=', 'event.at').onRef('its.requestId', '=', 'event.requestId'),
+    )
+    .where('its.subject', '=', 'Engagement')
+    .where('its.subjectId', '=', id)
+    .where('its.type', 'in', ['audit.ledger.removed', 'audit.engagement.paper-removed'])
+    .where('event.subject', 'in', ['Ledger', 'WorkingPaper'])
+    .execute()
+  // where no event says whose a paper was, it goes with the last engagement that it may have belonged to
+  const ofNoOther = await told
+    .innerJoin('eventPayload', 'eventPayload.eventId', 'event.id')
+    .where('event.subject', '=', 'WorkingPaper')
+    .where('event.type', '=', 'audit.working-paper.removed')
+    .where('event.unitId', '=', unitId)
+    .where(({not, exists, selectFrom}) =>
+      not(
+        exists(
+          selectFrom('engagement')
+            .select('engagement.id')
+            .where('engagement.unitId', '=', unitId)
+            .where('engagement.id', '<>', id)
+            .where('engagement.destroyedOn', 'is', null)
+            .whereRef('engagement.recordedAt', '<=', 'event.at'),
+        ),
+      ),
+    )
+    .execute()
+  return [...withItsEvent, ...ofNoOther]
+}

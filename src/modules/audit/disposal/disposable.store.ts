@@ -1,0 +1,81 @@
+// Of an engagement that is destroyed, its number, kind, agency and days stay, with its place in the plan: so plans stay
+// carried out, and what it audited stays audited.
+
+import {inBatches, lockRow, type Reader, translator, type Work} from '#core'
+import {forgetResults} from '#modules/compliance'
+import {endGrantsOverRecord} from '#services/accounts'
+import {type Content, type Disposable, wipe, wordsIn} from '#services/disposal'
+import {auditorNames} from '../auditor/auditor.store.ts'
+import {engagements} from '../engagement/engagement.store.ts'
+import {judgedEngagement} from '../engagement/engagement-judged.ts'
+import {judgedFinding} from '../finding/judged/judged.ts'
+import {peersOf} from '../team/team.store.ts'
+import {belongings, deleteWithin, idsWithin, removedWithin, writtenWithin} from './belongings.store.ts'
+import {endedEngagements, referenceOf, undestroyed} from './ended.store.ts'
+
+const placeholder = translator('th')('disposal.placeholder')
+
+const emptied = {
+  title: placeholder,
+  specialReason: null,
+  specialLetter: null,
+  scope: null,
+  criteria: null,
+  risks: null,
+  conclusion: null,
+  askedBy: null,
+  answer: null,
+  noticeLetter: null,
+  cancelReason: null,
+  atReport: null,
+}
+
+/** What people wrote, without the name of whoever typed it; and the names of its auditors. */
+async function contentOf(db: Reader, id: string): Promise<Content> {
+  const rows = await writtenWithin(db, await idsWithin(db, id))
+  const words = rows.flatMap(wordsIn)
+  const officials = new Set(rows.map((row) => String(row.officialId ?? row.auditorId ?? '')))
+  return {id, ids: [id], words: [...new Set(words), ...(await auditorNames(db, [...officials])).values()]}
+}
+
+async function destroy(work: Work, id: string): Promise<void> {
+  const {db, today} = work
+  const row = await engagements.locked(work, id, null)
+  const [ended] = await endedEngagements(db, work.ability, today, id)
+  if (!ended) throw new Error(`engagement ${id} has not ended`)
+  const ids = await idsWithin(db, id)
+  const records: Record<string, string[]> = {Engagement: [id]}
+  for (const {table, subjects = []} of belongings) for (const name of subjects) records[name] = ids.get(table) ?? []
+  for (const {subject, subjectId} of await removedWithin(db, row))
+    records[subject] = [...new Set([...(records[subject] ?? []), subjectId])]
+
+  const peer = {role: 'peer-reviewer', scopeKind: 'engagement', scopeId: id} as const
+  for (const {accountId} of await peersOf(db, id))
+    await endGrantsOverRecord(work, accountId, peer, {unitId: row.unitId, reason: placeholder})
+  // evidence holds on to its files, while signatures and follow-ups can go only after the wiping is in the trail
+  await db.deleteFrom('evidence').where('engagementId', '=', id).execute()
+  await wipe(work, records)
+  await deleteWithin(db, ids)
+  await inBatches([...ids.values()].flat(), (some) => db.deleteFrom('searchEntry').where('id', 'in', some).execute())
+  await forgetResults(db, judgedEngagement.subject.name, [id])
+  await forgetResults(db, judgedFinding.subject.name, ids.get('finding') ?? [])
+  await engagements.update(work, row, {...emptied, endedOn: ended.endedOn, destroyedOn: today})
+}
+
+export const disposableEngagements: Disposable = {
+  subject: 'Engagement',
+  ended: endedEngagements,
+  numbered: async (db, ability, reference) =>
+    (await undestroyed(db, ability).execute()).find((row) => referenceOf(row) === reference)?.id,
+  async contents({db}, ids) {
+    const contents = []
+    for (const id of ids) contents.push(await contentOf(db, id))
+    return contents
+  },
+  async lock(work, id) {
+    await engagements.locked(work, id, null)
+    // a step of a tort case locks only its finding
+    await lockRow(work.db, work.db.selectFrom('finding').select('id').where('engagementId', '=', id)).execute()
+  },
+  destroy,
+}

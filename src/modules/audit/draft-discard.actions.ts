@@ -1,0 +1,66 @@
+import {assertUnchanged, type Work} from '#core'
+import {conflict} from '#lib'
+import {withdrawReturned} from '#services/approvals'
+import {charters} from './charter/audit-charter.store.ts'
+import type {DraftDiscard} from './draft-discard.ts'
+import {longTermPlanFor} from './long-term-plan/long-term-audit-plan.actions.ts'
+import {deleteItemsOf, longTermPlans} from './long-term-plan/long-term-audit-plan.store.ts'
+import {itemsOf as longTermItemsOf} from './long-term-plan/long-term-item.store.ts'
+import {draftOf} from './plan/annual-audit-plan.actions.ts'
+import {deleteEdition, editionsOfPlans, plans} from './plan/annual-audit-plan.store.ts'
+import {itemsOf} from './plan/plan-item.store.ts'
+
+/**
+ * The history of a deleted record can no longer be reached, so the unit's history says that it existed and why it was
+ * deleted.
+ */
+const toldOfUnit = (unitId: string, name: string | undefined, reason: string) => ({
+  type: 'audit.draft.discarded',
+  subject: 'AuditUnit',
+  subjectId: unitId,
+  unitId,
+  before: {discardedDraft: name ?? ''},
+  reason,
+})
+
+/**
+ * Deletes the draft edition and, if it is the only one, the plan of the year too.
+ * @returns whether the plan was deleted
+ * @throws Refusal not-found, forbidden; conflict: no draft, or changed since
+ */
+export async function discardPlanDraft(work: Work, planId: string, {reason, version}: DraftDiscard): Promise<boolean> {
+  const {plan, edition} = await draftOf(work, planId)
+  assertUnchanged(edition, version)
+  const editions = await editionsOfPlans(work.db, [planId])
+  const items = await itemsOf(work.db, edition.id)
+  const name = (await plans.names(work.db, [planId], 'th')).get(planId)
+  const gone = editions.length === 1
+  await deleteEdition(work.db, edition.id)
+  const said = {before: {fiscalYear: plan.fiscalYear, edition: edition.number, items: items.length}, reason}
+  if (gone) await plans.remove(work, plan, 'discarded', said)
+  else plans.tell(work, plan, 'edition-discarded', said)
+  await withdrawReturned(work, 'AnnualAuditPlan', planId)
+  if (gone) work.record(toldOfUnit(plan.unitId, name, reason))
+  return gone
+}
+
+/** @throws Refusal not-found, forbidden; conflict: no draft, or changed since */
+export async function discardLongTermDraft(work: Work, id: string, {reason, version}: DraftDiscard): Promise<void> {
+  const row = await longTermPlanFor(work, id, 'draft', version)
+  const items = await longTermItemsOf(work.db, id)
+  const name = (await longTermPlans.names(work.db, [id], 'th')).get(id)
+  await deleteItemsOf(work.db, id)
+  await longTermPlans.remove(work, row, 'discarded', {before: {items: items.length}, reason})
+  await withdrawReturned(work, 'LongTermAuditPlan', id)
+  work.record(toldOfUnit(row.unitId, name, reason))
+}
+
+/** @throws Refusal not-found, forbidden; conflict: no draft, or changed since */
+export async function discardCharterDraft(work: Work, id: string, {reason, version}: DraftDiscard): Promise<void> {
+  const row = await charters.held(work, id, 'draft', version)
+  if (row.state !== 'draft') throw conflict('audit.problem.notADraft')
+  const name = (await charters.names(work.db, [id], 'th')).get(id)
+  await charters.remove(work, row, 'discarded', {reason})
+  await withdrawReturned(work, 'AuditCharter', id)
+  work.record(toldOfUnit(row.unitId, name, reason))
+}

@@ -1,0 +1,54 @@
+// The facts the rules check, as they were when the report went up. They are frozen with it, so that later changes have
+// no effect on them.
+import type {Day} from '#thai'
+import {auditorsWithinLookBack, type Impairment, impairmentsUndisclosed} from '../team/impairment.ts'
+import type {EngagementTable, WorkingPaperTable} from './tables.ts'
+
+export type AtReport = {
+  workingPapersUnreviewed: number
+  workingPapersSelfReviewed: number
+  auditorsWithinLookBack: number
+  impairmentsUndisclosed: number
+  hasObjectives: boolean
+  hasScope: boolean
+  hasConclusion: boolean
+}
+
+export type Counted = {
+  engagement: Pick<EngagementTable, 'scope' | 'conclusion' | 'answer'>
+  objectives: number
+  papers: readonly Pick<WorkingPaperTable, 'state' | 'preparerId' | 'reviewerId'>[]
+  /** The impairments of those on the team. */
+  impairments: readonly Pick<Impairment, 'officialId' | 'kind' | 'bars' | 'disclosed'>[]
+  /**
+   * Whether the report discloses how the work was reviewed if no colleague could do it. A second look that is disclosed
+   * does not count as self-review.
+   */
+  disclosed: boolean
+}
+
+/**
+ * The facts as they are now. Impairments that do not bar anybody need no disclosure. The conclusion of consulting is
+ * its advice.
+ */
+export const atReportOf = ({engagement, objectives, papers, impairments, disclosed}: Counted): AtReport => ({
+  workingPapersUnreviewed: papers.filter(({state}) => state !== 'reviewed').length,
+  workingPapersSelfReviewed: disclosed ? 0 : papers.filter(isSelfReviewed).length,
+  auditorsWithinLookBack: auditorsWithinLookBack({impairments}),
+  impairmentsUndisclosed: impairmentsUndisclosed({impairments}),
+  hasObjectives: objectives > 0,
+  hasScope: (engagement.scope ?? '') !== '',
+  hasConclusion: (engagement.conclusion ?? engagement.answer ?? '') !== '',
+})
+
+const isSelfReviewed = ({preparerId, reviewerId}: Counted['papers'][number]): boolean =>
+  reviewerId !== null && reviewerId === preparerId
+
+/** The frozen facts. Null on any day before the report went up. */
+export function readAtReport(
+  {reportSubmittedOn, atReport}: Pick<EngagementTable, 'reportSubmittedOn' | 'atReport'>,
+  day: Day,
+): AtReport | null {
+  if (atReport === null || reportSubmittedOn === null || reportSubmittedOn > day) return null
+  return JSON.parse(atReport) as AtReport
+}

@@ -1,0 +1,65 @@
+// The letter that notifies an agency of an audit.
+
+import {type Parts, type Reader, translator} from '#core'
+import {letterheadOf, officeNames, postOf} from '#services/approvals'
+import {type Named, type PaperForm, unkeptIn} from '#services/documents'
+import {formatDay} from '#thai'
+import {type EngagementRow, engagementById} from './engagement.store.ts'
+import {engagementAddress} from './engagement.ts'
+import {type EngagementFile, readEngagementFile, teamOf} from './read-engagement.ts'
+
+/** Official letters are in Thai, whatever the reader's language. */
+const words = translator('th')
+
+type Names = Awaited<ReturnType<typeof officeNames>>
+
+function noticeSheet(engagement: EngagementRow, {small}: EngagementFile, names: Names, to: string) {
+  const day = engagement.notifiedOn ?? ''
+  const slots = small.slot.flatMap(({fromDay, toDay}) => [fromDay, toDay].filter((each) => each !== null)).sort()
+  const [from, until] = [slots[0], slots.at(-1)]
+  const objectives = small.objective.map(({words: text}, at) => `${at + 1}. ${text ?? ''}`)
+  return {
+    title: `แจ้งการเข้าตรวจสอบ ${engagement.title}`,
+    crumbs: [],
+    back: engagementAddress(engagement.id),
+    letter: engagement.noticeLetter ?? '',
+    from: names.unit,
+    office: names.office,
+    date: formatDay(day, 'th', 'long'),
+    subject: 'แจ้งการเข้าตรวจสอบ',
+    to,
+    opening: `ด้วย${names.unit} จะเข้า${engagement.title.startsWith('ตรวจสอบ') ? '' : 'ตรวจสอบเรื่อง '}${engagement.title} ประเภท${words(`audit.kind.${engagement.kind}`)} ปีงบประมาณ พ.ศ. ${engagement.fiscalYear}${from && until ? ` ระหว่างวันที่ ${formatDay(from, 'th', 'long')} ถึงวันที่ ${formatDay(until, 'th', 'long')}` : ''} โดยมีวัตถุประสงค์ ดังนี้`,
+    objectives,
+    scope: engagement.scope,
+    team: teamOf(small, day).map(({whoName, more}) => `${whoName ?? ''}${more === 'lead' ? ' (หัวหน้าคณะ)' : ''}`),
+    requests: small.request.filter(({more}) => more === null).map(({words: what}) => what ?? ''),
+    closing: 'จึงเรียนมาเพื่อโปรดทราบ และขอความอนุเคราะห์จัดเตรียมเอกสารและผู้ประสานงานต่อไป',
+    signer: postOf('governor', names),
+  }
+}
+
+export const noticeLetter: PaperForm = {
+  name: 'audit-notice',
+  view: 'audit/engagement/letter',
+  async draw(parts, db, id) {
+    const engagement = await engagementById(db, id)
+    if (!engagement?.notifiedOn) return null
+    const file = await readEngagementFile(db, engagement, parts.clock.today())
+    const names = await officeNames(parts, db, engagement.unitId)
+    const to = await addresseeOf(parts, db, engagement)
+    return {model: noticeSheet(engagement, file, names, to), named: await partiesOf(parts, db, engagement)}
+  },
+  unkept: unkeptIn('audit-notice', 'engagement', 'notifiedOn'),
+}
+
+/** The head of the audited agency, by his title. */
+export const addresseeOf = async (parts: Parts, db: Reader, {agencyId}: Pick<EngagementRow, 'agencyId'>) =>
+  postOf('unit-head', await officeNames(parts, db, agencyId))
+
+/** The two units between which the audit's letters go. */
+export const partiesOf = (
+  parts: Pick<Parts, 'slices'>,
+  db: Reader,
+  {unitId, agencyId}: Pick<EngagementRow, 'unitId' | 'agencyId'>,
+): Promise<Named[]> =>
+  Promise.all([unitId, agencyId].map(async (id) => ({kind: 'Unit', id, name: await letterheadOf(parts, db, id)})))

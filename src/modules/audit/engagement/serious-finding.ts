@@ -1,0 +1,21 @@
+// Chooses the serious finding by which an engagement is judged, because the rules check a single pair of dates.
+import {addDays, type Calendar, type Day, isWorkingDay} from '#thai'
+
+export type SeriousFinding = {notedOn: Day; reportedOn: Day | null}
+
+/** The one that has waited longest to be reported. If all are reported, the one that took the most working days. */
+export function worstOf(findings: readonly SeriousFinding[], calendar: Calendar): SeriousFinding | undefined {
+  const inOrder = findings.toSorted((one, other) => (one.notedOn < other.notedOn ? -1 : 1))
+  const waiting = inOrder.find(({reportedOn}) => reportedOn === null)
+  if (waiting) return waiting
+  const taken = inOrder.map((one) => workingDaysTaken(one, calendar))
+  return inOrder[taken.indexOf(Math.max(...taken))]
+}
+
+/** If the holidays are unknown, every weekday counts. */
+function workingDaysTaken({notedOn, reportedOn}: SeriousFinding, calendar: Calendar): number {
+  let days = 0
+  for (let day = addDays(notedOn, 1); day <= (reportedOn ?? notedOn); day = addDays(day, 1))
+    if (isWorkingDay(day, calendar) !== false) days += 1
+  return days
+}

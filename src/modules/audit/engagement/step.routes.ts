@@ -1,0 +1,91 @@
+// The steps that the head of the unit takes with a date: notice, start and end of fieldwork, draft report to the
+// agency, closure.
+
+import type {Parts} from '#core'
+import {showIssued} from '#services/documents'
+import {addDays} from '#thai'
+import {type Ctx, formRoute, type Routes} from '#web'
+import {readForm} from '#web/fields'
+import {approveWhereFree} from '../programme/programme-review.actions.ts'
+import {changeEngagement, engagementOf, showOwnForm} from './engagement.routes.ts'
+import {cancellation, draftIssued, engagementsAddress, noticeIssued, stepTaken} from './engagement.ts'
+import {
+  cancellationForm,
+  closureForm,
+  draftReportForm,
+  fieldworkEndForm,
+  noticeForm,
+  startForm,
+} from './engagement-form.page.ts'
+import {noticeLetter} from './notice.page.ts'
+import {
+  cancelEngagement,
+  closeEngagement,
+  endFieldwork,
+  issueDraft,
+  issueNotice,
+  startFieldwork,
+} from './step.actions.ts'
+
+const one = `${engagementsAddress}/:id`
+
+/** How many days an agency has to answer, unless the letter names another date. The setting that rule IA-18 checks. */
+const usualAnswerDays = 30
+
+export function stepRoutes(router: Routes, parts: Parts): void {
+  const today = () => parts.clock.today()
+  const step = (place: string, form: Parameters<typeof showOwnForm>[3], said: string, act: Act) =>
+    formRoute(router, {
+      path: `${one}${place}`,
+      show: (ctx, given) => showOwnForm(ctx, parts, 'lead', form, given),
+      submit: (ctx) => changeEngagement(ctx, parts, said, (work, id) => act(work, id, ctx)),
+    })
+  step(
+    '/notice',
+    () => noticeForm(today()),
+    'engagement.said.notified',
+    async (work, id, ctx) => {
+      await issueNotice(work, parts, id, readForm(noticeIssued, ctx.state.body))
+      // a programme that was signed before the notice takes effect with it
+      await approveWhereFree(work, {id})
+    },
+  )
+  step(
+    '/start',
+    () => startForm(today()),
+    'engagement.said.started',
+    (work, id, ctx) => startFieldwork(work, id, readForm(stepTaken, ctx.state.body)),
+  )
+  step(
+    '/fieldwork-end',
+    () => fieldworkEndForm(today()),
+    'engagement.said.fieldworkEnded',
+    (work, id, ctx) => endFieldwork(work, id, readForm(stepTaken, ctx.state.body)),
+  )
+  step(
+    '/draft-report',
+    () => draftReportForm(today(), addDays(today(), usualAnswerDays)),
+    'engagement.said.draftIssued',
+    (work, id, ctx) => issueDraft(work, parts, id, readForm(draftIssued, ctx.state.body)),
+  )
+  step(
+    '/closure',
+    () => closureForm(today()),
+    'engagement.said.closed',
+    (work, id, ctx) => closeEngagement(work, id, readForm(stepTaken, ctx.state.body)),
+  )
+  step(
+    '/cancellation',
+    () => cancellationForm,
+    'engagement.said.cancelled',
+    (work, id, ctx) => cancelEngagement(work, id, readForm(cancellation, ctx.state.body)),
+  )
+  router.get(`${one}/notice/print`, (ctx) => showNotice(ctx as Ctx, parts))
+}
+
+type Act = (work: Parameters<Parameters<typeof changeEngagement>[3]>[0], id: string, ctx: Ctx) => Promise<unknown>
+
+async function showNotice(ctx: Ctx, parts: Parts): Promise<void> {
+  const {id} = await engagementOf(ctx, parts)
+  await showIssued(ctx, parts, noticeLetter, id)
+}

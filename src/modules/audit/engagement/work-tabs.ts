@@ -1,0 +1,26 @@
+// The tabs above the pages of audit work. Those of planning have their own.
+import {type Ability, canSome, type Translate} from '#core'
+import {engagementsAddress} from './engagement.ts'
+
+const places = [
+  {tab: 'engagements', href: engagementsAddress, needs: 'Engagement'},
+  {tab: 'schedule', href: '/audit/schedule', needs: 'AuditUnit'},
+  {tab: 'findings', href: '/audit/findings', needs: 'Finding'},
+  {tab: 'procedures', href: '/audit/procedures', needs: 'ProcedureTemplate'},
+  {tab: 'matrixLibrary', href: '/audit/matrix-library', needs: 'MatrixTemplate'},
+  {tab: 'annualReports', href: '/audit/annual-reports', needs: 'AnnualAuditReport'},
+] as const
+
+export type WorkTab = (typeof places)[number]['tab']
+
+/** The tabs this reader may open, and which of them is current. */
+export const workTabs = (current: WorkTab, ability: Ability, t: Translate) => ({
+  crumbs: [
+    {label: t('engagement.nav'), href: current === 'engagements' ? null : engagementsAddress},
+    ...(current === 'engagements' ? [] : [{label: t(`engagement.tab.${current}`), href: null}]),
+  ],
+  tabsLabel: t('engagement.nav'),
+  tabs: places
+    .filter(({needs}) => canSome(ability, 'read', needs))
+    .map(({tab, href}) => ({label: t(`engagement.tab.${tab}`), href, current: tab === current})),
+})

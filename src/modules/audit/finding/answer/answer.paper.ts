@@ -1,0 +1,88 @@
+// What the agency said to a finding and what the auditors replied, as the governor reads it. Always in Thai.
+import {type Reader, translator} from '#core'
+import {heading, lines, type PaperBlock, text} from '#services/approvals'
+import {filesOfRecords} from '#services/files'
+import {longDay} from '../finding.paper.ts'
+import type {FindingResponseTable, FindingTable} from '../tables.ts'
+import {answerFiles, editionOf} from './answer.ts'
+
+const words = translator('th')
+
+/** The latest answer to a finding, and the names of the files that came with it or with one before. */
+export type Answered = {answer: FindingResponseTable; files: string[]}
+
+/** By finding, of these confirmed answers. */
+export async function answeredBy(db: Reader, answers: FindingResponseTable[]): Promise<Map<string, Answered>> {
+  const ids = answers.map(({id}) => id)
+  const sent = Map.groupBy(await filesOfRecords(db, answerFiles, ids), ({subjectId}) => subjectId)
+  const found = new Map<string, Answered>()
+  for (const answer of answers) {
+    const files = [...(found.get(answer.findingId)?.files ?? []), ...(sent.get(answer.id) ?? []).map(({name}) => name)]
+    found.set(answer.findingId, {answer, files})
+  }
+  return found
+}
+
+/** `final`: the agency's time is over. */
+type Time = {responseDueOn: string | null; final: boolean}
+
+const answersIt = (finding: FindingTable, {answer}: Answered): boolean => editionOf(answer) === editionOf(finding)
+
+const silent = (final: boolean) => (final ? 'ไม่ได้ชี้แจง' : 'ยังไม่ได้ชี้แจง')
+
+/** What stands under an issued finding. Silence about an amended finding leaves the earlier answer standing. */
+export function answerBlocks(finding: FindingTable, said: Answered | undefined, time: Time): PaperBlock[] {
+  if (finding.issuedOn === null) return []
+  const name = `คำชี้แจงของหน่วยรับตรวจ${finding.engagementId === null ? '' : `ต่อข้อตรวจพบที่ ${finding.number}`}`
+  if (said && answersIt(finding, said)) return [heading(`${name}: ${stanceOf(said)}`), ...saidBlocks(finding, said)]
+  const due = finding.answerDueOn ?? time.responseDueOn
+  const which = editionOf(finding) > 1 ? `ข้อตรวจพบฉบับที่ ${editionOf(finding)} ` : ''
+  const silence = text(
+    `หน่วยรับตรวจ${silent(time.final)}${which}${due === null ? '' : `ซึ่งกำหนดให้ชี้แจงภายในวันที่ ${longDay(due)}`}`,
+  )
+  if (!said) return [heading(`${name}: ${silent(time.final)}`), silence]
+  return [
+    heading(`${name}: ${stanceOf(said)} (ต่อฉบับที่ ${editionOf(said.answer)})`),
+    silence,
+    ...saidBlocks(finding, said),
+  ]
+}
+
+const stanceOf = ({answer}: Answered) => words(`auditee.stance.${answer.stance}`)
+
+const labelled = (label: string, typed: string | null) => (typed === null ? [] : lines(`${label} ${typed}`))
+
+function saidBlocks({number, engagementId}: FindingTable, {answer, files}: Answered): PaperBlock[] {
+  const {owner, actionDueOn, reply} = answer
+  const which = engagementId === null ? '' : `ข้อที่ ${number}`
+  const plan = [
+    ...(owner === null ? [] : [`ผู้รับผิดชอบ ${owner}`]),
+    ...(actionDueOn === null ? [] : [`หน่วยรับตรวจกำหนดแล้วเสร็จ ${longDay(actionDueOn)}`]),
+  ]
+  return [
+    ...labelled('เหตุผล', answer.reasons),
+    ...labelled('สิ่งที่จะดำเนินการ', answer.action),
+    ...lines(plan.join(' ')),
+    ...labelled('เอกสารประกอบคำชี้แจง', files.join(', ') || null),
+    text(`ยืนยันคำชี้แจงโดย ${answer.confirmedByName} เมื่อวันที่ ${longDay(answer.confirmedOn)}`),
+    ...(reply === null ? [] : [heading(`ความเห็นของผู้ตรวจสอบต่อคำชี้แจง${which}`), ...lines(reply)]),
+  ]
+}
+
+/** For the head of a report: which findings the agency objects to, accepts, or has not answered. */
+export function answerFacts(findings: readonly FindingTable[], said: ReadonlyMap<string, Answered>, final: boolean) {
+  const standOf = (finding: FindingTable): string => {
+    const own = said.get(finding.id)
+    // an objection to an earlier edition is not dropped by silence
+    if (own && (own.answer.stance !== 'agree' || answersIt(finding, own))) return stanceOf(own)
+    return silent(final)
+  }
+  const issued = findings.filter(({issuedOn}) => issuedOn !== null)
+  const groups = Map.groupBy(issued, standOf)
+  const order = [...['disagree', 'in-part', 'agree'].map((stance) => words(`auditee.stance.${stance}`)), silent(final)]
+  return order.flatMap((stand) => {
+    const numbers = groups.get(stand)?.map(({number}) => number) ?? []
+    const value = `${numbers.length} ข้อ (ข้อที่ ${numbers.join(', ')})`
+    return numbers.length === 0 ? [] : [{label: `หน่วยรับตรวจ${stand}`, value}]
+  })
+}

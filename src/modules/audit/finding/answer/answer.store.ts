@@ -1,0 +1,53 @@
+import {type ExpressionBuilder, sql} from 'kysely'
+import {type Ability, type Database, type Reader, visible} from '#core'
+import type {FindingResponseTable} from '../tables.ts'
+
+/** The latest confirmed answer to the finding of the surrounding query. */
+export const latestAnswer = (select: ExpressionBuilder<Database, 'finding'>) =>
+  select
+    .selectFrom('findingResponse')
+    .whereRef('findingResponse.findingId', '=', 'finding.id')
+    .where('findingResponse.confirmedOn', 'is not', null)
+    .orderBy('findingResponse.id', 'desc')
+    .limit(sql.lit(1))
+
+/** The columns of `Heard`, for a query of findings. */
+export const heardColumns = (select: ExpressionBuilder<Database, 'finding'>) => [
+  latestAnswer(select).select('findingResponse.stance').as('stance'),
+  latestAnswer(select).select('findingResponse.repliedOn').as('repliedOn'),
+  select
+    .selectFrom('findingEdition')
+    .select('findingEdition.id')
+    .whereRef('findingEdition.findingId', '=', 'finding.id')
+    .where('findingEdition.state', 'in', ['proposed', 'with-governor'])
+    .limit(sql.lit(1))
+    .as('proposed'),
+]
+
+/** The confirmed answers to the findings of an engagement that are not withdrawn, the oldest first. */
+export const answersIn = (db: Reader, engagementId: string): Promise<FindingResponseTable[]> =>
+  db
+    .selectFrom('findingResponse')
+    .innerJoin('finding', 'finding.id', 'findingResponse.findingId')
+    .selectAll('findingResponse')
+    .where('finding.engagementId', '=', engagementId)
+    .where('finding.state', '<>', 'withdrawn')
+    .where('findingResponse.confirmedOn', 'is not', null)
+    .orderBy('findingResponse.id')
+    .execute()
+
+/** The answers whose files the reader may open, as a subquery. */
+export const readableAnswerIds = (db: Reader, ability: Ability) =>
+  db
+    .selectFrom('findingResponse')
+    .innerJoin('finding', 'finding.id', 'findingResponse.findingId')
+    .select('findingResponse.id')
+    .where((where) =>
+      where.or([
+        visible(ability, 'answer', 'Finding', 'finding'),
+        where.and([
+          visible(ability, 'inspect', 'Finding', 'finding'),
+          where('findingResponse.confirmedOn', 'is not', null),
+        ]),
+      ]),
+    )

@@ -1,0 +1,67 @@
+// Counts of open findings, by agency and by what they wait for. Read from one index, cached briefly and added up in
+// memory.
+import {askPlainly, type Reader} from '#core'
+import {keptCounts} from '#lib'
+import {addDays, type Day} from '#thai'
+import {openStates} from '../follow-up/follow-up.ts'
+import {soonDays, type What} from './board.ts'
+
+type Cell = {unitId: string; agencyId: string; state: string; total: number} & Record<
+  Exclude<What, 'response' | 'reply'>,
+  number
+>
+
+const {kept, forget} = keptCounts()
+
+/** This process has changed findings, so the next request counts again. */
+export const forgetFindingCounts = forget
+
+const sum = (condition: string, name: string) => `sum(case when ${condition} then 1 else 0 end) as ${name}`
+
+const cellsOn = kept(async (db: Reader, today: Day): Promise<Cell[]> => {
+  const states = openStates.map((state) => `'${state}'`).join(', ')
+  const rows = await askPlainly<Cell>(
+    db,
+    `select unit_id as unitId, agency_id as agencyId, state, count(*) as total, ${sum('due_on < ?', 'overdue')},
+    ${sum('due_on >= ? and due_on <= ?', 'soon')},
+    ${sum('done_reported_on is not null and verified_on is null', 'verification')},
+    ${sum('extension_asked_on is not null', 'extension')}, ${sum('verified_on is not null', 'closure')}
+    from finding where state in (${states}) group by unit_id, state, agency_id`,
+    [today, today, addDays(today, soonDays)],
+  )
+  const counted = ['total', 'overdue', 'soon', 'verification', 'extension', 'closure'] as const
+  return rows.map((row) => ({...row, ...Object.fromEntries(counted.map((name) => [name, Number(row[name])]))}))
+})
+
+/** `answered`: the agency has answered, and nobody has followed up yet. */
+export type FindingCounts = Record<Exclude<What, 'reply'> | 'all' | 'answered', number> & {
+  overdueOf: {agencyId: string; count: number}[]
+}
+
+/**
+ * Counts the open findings of these audit units. The result is at most a second old. `overdueOf` is by agency, the
+ * highest number first.
+ */
+export async function findingCounts(db: Reader, units: readonly string[], today: Day): Promise<FindingCounts> {
+  const counts: Omit<FindingCounts, 'overdueOf'> = {
+    all: 0,
+    answered: 0,
+    overdue: 0,
+    soon: 0,
+    response: 0,
+    verification: 0,
+    extension: 0,
+    closure: 0,
+  }
+  const overdue = new Map<string, number>()
+  for (const cell of await cellsOn(db, today)) {
+    if (!units.includes(cell.unitId)) continue
+    counts.all += cell.total
+    for (const name of ['overdue', 'soon', 'verification', 'extension', 'closure'] as const) counts[name] += cell[name]
+    if (cell.state === 'issued') counts.response += cell.total
+    if (cell.state === 'responded') counts.answered += cell.total
+    if (cell.overdue > 0) overdue.set(cell.agencyId, (overdue.get(cell.agencyId) ?? 0) + cell.overdue)
+  }
+  const overdueOf = [...overdue].map(([agencyId, count]) => ({agencyId, count})).sort((a, b) => b.count - a.count)
+  return {...counts, overdueOf}
+}

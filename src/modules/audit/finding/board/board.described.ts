@@ -1,0 +1,30 @@
+// The board of findings, as programs are told of it.
+import {z} from 'zod'
+import {badge, type DescribedList, day, href, id, maybeText, text} from '#services/api'
+import {findingsAddress} from '../finding.ts'
+import {boardStates, orders, whats} from './board.ts'
+
+const inWords = maybeText.describe('In words.')
+
+export const lists: Record<string, DescribedList> = {
+  [findingsAddress]: {
+    summary: 'Issued findings: the open ones, unless a state is asked for',
+    query: {
+      what: z.enum(whats).describe('What they wait for.'),
+      agency: id,
+      severity: text.describe('As `severity.label` of an item.'),
+      state: z.enum(boardStates),
+      origin: z.enum(['own', 'others']).describe('Found by the audit unit, or by other bodies.'),
+      order: z.enum(orders),
+    },
+    item: {
+      ...{id, href, title: text, agency: text, severity: badge, badge},
+      from: text.describe('The engagement, or the body that found it.'),
+      letter: maybeText,
+      reply: badge.nullable(),
+      tort: z.looseObject({words: text, money: inWords, late: z.boolean()}).nullable(),
+      ...{issuedOn: day.nullable(), dueOn: day.nullable(), late: z.boolean()},
+      ...{money: inWords, age: inWords, left: inWords, percent: inWords, extension: inWords},
+    },
+  },
+}

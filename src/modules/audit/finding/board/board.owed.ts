@@ -1,0 +1,53 @@
+// What is owed for a finding besides putting it right: a reply to the body that reported it, money, a step of tort.
+import type {Ability, Reader, Translate} from '#core'
+import type {Day} from '#thai'
+import {type Tort, tortsOf} from '../../tort/tort.store.ts'
+import {repliesTo} from '../others/others.store.ts'
+import {lastReply} from '../others/others.ts'
+import type {SourceReplyTable} from '../tables.ts'
+import type {BoardRow} from './board.store.ts'
+
+export type Owed = (findingId: string) => {reply: SourceReplyTable | undefined; tort: Tort | undefined}
+
+export async function owedFor(db: Reader, ability: Ability, rows: readonly BoardRow[], today: Day): Promise<Owed> {
+  const ids = (holds: (row: BoardRow) => boolean) => rows.filter(holds).map(({id}) => id)
+  const replies = await repliesTo(
+    db,
+    ids(({engagementId}) => engagementId === null),
+  )
+  const torts = await tortsOf(
+    db,
+    ability,
+    // a case outlasts an amendment that takes the damage away
+    ids(() => true),
+    today,
+  )
+  const byFinding = Map.groupBy(replies, ({findingId}) => findingId)
+  const tortOf = new Map(torts.map((tort) => [tort.id, tort]))
+  return (id) => ({reply: lastReply(byFinding.get(id) ?? []), tort: tortOf.get(id)})
+}
+
+/** What came back is one sum: what the agency returned, and what was paid in the tort case. */
+export function moneyLine({damage, toReturn, returned}: BoardRow, tort: Tort | undefined, t: Translate): string | null {
+  const recovered = tort?.recovered ?? 0
+  const sums = {damage, toReturn, [recovered > 0 ? 'recovered' : 'returned']: (returned ?? 0) + recovered}
+  const said = Object.entries(sums).flatMap(([part, amount]) =>
+    amount ? [t(`others.board.${part}`, {amount, recovered})] : [],
+  )
+  return said.join(' · ') || null
+}
+
+/** Until somebody has judged a case, its amount is only the damage, which may have been made good in another way. */
+export const judgedOutstanding = ({basis, outstanding}: Tort): number | null =>
+  basis === null || basis === 'reported' ? null : outstanding
+
+export function tortLine(tort: Tort, today: Day, t: Translate) {
+  const {next, due, amount, outstanding} = tort
+  const what = t(next === null ? 'tort.state.closed' : `tort.next.${next}`)
+  const late = due !== null && due.on < today
+  return {
+    words: due ? t(`tort.board.${late ? 'late' : 'due'}`, {what, day: due.on}) : t('tort.board.plain', {what}),
+    money: judgedOutstanding(tort) ? t('tort.board.money', {amount, outstanding}) : null,
+    late,
+  }
+}

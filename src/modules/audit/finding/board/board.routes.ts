@@ -1,0 +1,74 @@
+import type {Parts} from '#core'
+import {forbidden} from '#lib'
+import {exportRoutes} from '#services/exports'
+import {type Ctx, isFetched, queryOf, type Routes, show, wordsFor} from '#web'
+import {agencies, agenciesById} from '../../agencies.ts'
+import {readerOf} from '../../reader.ts'
+import {countOpenTorts} from '../../tort/tort.store.ts'
+import {findingsAddress} from '../finding.ts'
+import {countReplies} from '../others/others.store.ts'
+import {severitiesOn} from '../severity.ts'
+import {findingCounts} from './board.counts.store.ts'
+import {owedFor} from './board.owed.ts'
+import {boardFiltersPage, boardPage} from './board.page.ts'
+import {findingsSheet} from './board.sheet.ts'
+import {boardPageSize, listBoard, unitsInspected} from './board.store.ts'
+import {exportFindingsJob, readBoardFilter, readCursor} from './board.ts'
+
+/**
+ * The board of open findings. Register before the routes of a single finding, whose `:id` would match these addresses
+ * too.
+ */
+export function boardRoutes(router: Routes, parts: Parts): void {
+  router.get(findingsAddress, (ctx) => showBoard(ctx as Ctx, parts))
+  router.get(`${findingsAddress}/filters`, (ctx) => showFilters(ctx as Ctx, parts))
+  exportRoutes(router, parts, {
+    list: findingsAddress,
+    title: 'followUp.board.title',
+    forms: ['xlsx'],
+    job: exportFindingsJob,
+    sheetOf: findingsSheet,
+  })
+}
+
+/** @throws Refusal forbidden for everybody but the audit unit and the governor */
+async function unitsOf(ctx: Ctx, parts: Parts): Promise<string[]> {
+  const units = await unitsInspected(parts.db, ctx.state.caller.ability)
+  if (units.length === 0) throw forbidden()
+  return units
+}
+
+async function showBoard(ctx: Ctx, parts: Parts): Promise<void> {
+  const {db} = parts
+  const reader = readerOf(ctx, parts)
+  const units = await unitsOf(ctx, parts)
+  const query = queryOf(ctx)
+  const filter = readBoardFilter(query)
+  const from = readCursor(query.after)
+  const severities = await severitiesOn(db, reader.today)
+  const rows = await listBoard(db, units, filter, {today: reader.today, from, limit: boardPageSize + 1, severities})
+  const read = {
+    rows,
+    owed: await owedFor(db, reader.ability, rows, reader.today),
+    replies: await countReplies(db, reader.ability, reader.today),
+    torts: await countOpenTorts(db, reader.ability),
+    filter,
+    counts: await findingCounts(db, units, reader.today),
+    onFirst: from === null,
+    agencies: await agenciesById(db, reader.ability),
+    unit: units[0] ? {id: units[0]} : null,
+    severities,
+  }
+  show(ctx, parts, 'audit/follow-up/board', boardPage(read, reader))
+}
+
+async function showFilters(ctx: Ctx, parts: Parts): Promise<void> {
+  const {db, clock} = parts
+  await unitsOf(ctx, parts)
+  const read = {
+    agencies: await agencies(db, ctx.state.caller.ability),
+    severities: await severitiesOn(db, clock.today()),
+    fetched: isFetched(ctx),
+  }
+  show(ctx, parts, 'filters', boardFiltersPage(readBoardFilter(queryOf(ctx)), read, wordsFor(ctx)))
+}

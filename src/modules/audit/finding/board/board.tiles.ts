@@ -1,0 +1,79 @@
+// Tiles about findings and document requests: for the agency, for the auditors, and for the governor by agency.
+import {can, canSome, type Slice} from '#core'
+import {type Tile, tilesOf} from '#services/tasks'
+import {agenciesById} from '../../agencies.ts'
+import {agencyCounts} from '../../auditee/notice.store.ts'
+import {noticesAddress} from '../../auditee/notice.ts'
+import {countOwed, longestOwed} from '../../request/document-request.store.ts'
+import {requestsAddress} from '../../request/document-request.ts'
+import {countReplies} from '../others/others.store.ts'
+import {findingCounts} from './board.counts.store.ts'
+import {unitsInspected} from './board.store.ts'
+import {type BoardFilter, boardAddress, boardFields} from './board.ts'
+
+type Tiles = NonNullable<Slice['tiles']>
+
+/** How many agencies are named. */
+const mostAgencies = 5
+
+const counted = (
+  key: string,
+  count: number,
+  href: string,
+  tone: Tile['tone'],
+  values?: Record<string, string>,
+): Tile[] => (count > 0 ? [{label: values ? {key, values} : {key}, count, href, tone}] : [])
+
+const agencyTiles: Tiles = async ({db, clock}, {ability, actor}) => {
+  if (actor.kind !== 'account' || !canSome(ability, 'read', 'AuditNotice')) return []
+  const [owed, counts] = await Promise.all([
+    countOwed(db, ability, 'deliver', null),
+    agencyCounts(db, ability, clock.today(), canSome(ability, 'confirm', 'Finding')),
+  ])
+  const findings = `${noticesAddress}#findings`
+  const tile = (name: string, count: number, href: string, notice: 'none' | 'decide') =>
+    counted(`auditee.tile.${name}`, count, href, 'due').map((it) => ({...it, notice}))
+  return [
+    ...tile('requests', owed, `${noticesAddress}#requests`, 'none'),
+    ...tile('toAnswer', counts.toAnswer, findings, 'none'),
+    ...tile('toConfirm', counts.toConfirm, findings, 'decide'),
+    ...tile('doneToConfirm', counts.doneToConfirm, findings, 'decide'),
+    ...tile('overdue', counts.overdue, findings, 'none'),
+  ]
+}
+
+const auditTiles: Tiles = async ({db, clock}, {ability, actor}) => {
+  if (actor.kind !== 'account') return []
+  const units = await unitsInspected(db, ability)
+  if (units.length === 0) return []
+  const today = clock.today()
+  const [counts, replies, late, first] = await Promise.all([
+    findingCounts(db, units, today),
+    countReplies(db, ability, today),
+    countOwed(db, ability, 'ask', today),
+    longestOwed(db, ability, today),
+  ])
+  const board = (more: Omit<BoardFilter, 'order'>) => boardAddress(boardFields({order: 'due', ...more}))
+  const works = units.some((unitId) => can(ability, 'follow-up', 'Finding', {unitId}))
+  if (!works) {
+    const agencies = await agenciesById(db, ability)
+    const overdue = counts.overdueOf.slice(0, mostAgencies).flatMap(({agencyId, count}) =>
+      counted('followUp.tile.overdueOf', count, board({what: 'overdue', agency: agencyId}), 'due', {
+        agency: agencies.get(agencyId)?.name ?? '',
+      }),
+    )
+    return [...counted('others.tile.late', replies.late, board({what: 'reply'}), 'due'), ...overdue]
+  }
+  return [
+    ...counted('followUp.tile.verification', counts.verification, board({what: 'verification'}), 'due'),
+    ...(units.some((unitId) => can(ability, 'extend', 'Finding', {unitId}))
+      ? counted('followUp.tile.extension', counts.extension, board({what: 'extension'}), 'due')
+      : []),
+    ...counted('followUp.tile.closure', counts.closure, board({what: 'closure'}), 'due'),
+    ...counted('followUp.tile.answered', counts.answered, board({state: 'responded'}), 'info'),
+    ...counted('followUp.tile.requestsLate', late, first ? requestsAddress(first) : boardAddress([]), 'due'),
+    ...counted('followUp.tile.overdue', counts.overdue, board({what: 'overdue'}), 'due'),
+  ]
+}
+
+export const followUpTiles = tilesOf(agencyTiles, auditTiles)

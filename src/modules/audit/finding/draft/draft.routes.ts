@@ -1,0 +1,160 @@
+import {can, inWork, type Parts} from '#core'
+import {conflict, forbidden, notFound} from '#lib'
+import {
+  actionRoute,
+  type Ctx,
+  callerOf,
+  changing,
+  type Done,
+  formRoute,
+  type Given,
+  type Routes,
+  show,
+  wordsFor,
+} from '#web'
+import {readForm} from '#web/fields'
+import {agencies, agencyOptions} from '../../agencies.ts'
+import {visibleEngagement} from '../../engagement/engagement.store.ts'
+import {engagementAddress, engagementsAddress, isConsulting} from '../../engagement/engagement.ts'
+import {readerOf} from '../../reader.ts'
+import type {EngagementTable} from '../../tables.ts'
+import {inspectedEngagement} from '../../team/inspected.ts'
+import {findingStepPage} from '../finding.page.ts'
+import {findingOf} from '../finding.routes.ts'
+import {type FindingRow, inspectedFindingsOf} from '../finding.store.ts'
+import {findingAddress, findingInput, findingsAddress, findingsOfAddress, takesDrafts, withdrawal} from '../finding.ts'
+import {engagementFindingsPage} from '../finding-list.page.ts'
+import {citedBy, papersToCite} from '../finding-reference.store.ts'
+import {severitiesOn} from '../severity.ts'
+import {addFinding, changeFinding, withdrawFinding} from './draft.actions.ts'
+import {findingForm} from './draft.page.ts'
+import {attachToFinding, removeFromFinding} from './files.actions.ts'
+
+const ofEngagement = `${engagementsAddress}/:id/findings`
+const one = `${findingsAddress}/:id`
+
+/** Runs a change on the record named by the address. */
+const change = changing(findingOf, findingAddress)
+
+/** The findings of an engagement, and what its team does with the drafts. */
+export function draftRoutes(router: Routes, parts: Parts): void {
+  router.get(ofEngagement, (ctx) => showFindings(ctx as Ctx, parts))
+  formRoute(router, {
+    path: `${ofEngagement}/new`,
+    action: ofEngagement,
+    show: async (ctx, given) => showFindingForm(ctx, parts, await draftedEngagement(ctx, parts, given), given),
+    submit: (ctx) => submitNew(ctx, parts),
+  })
+  formRoute(router, {
+    path: `${one}/edit`,
+    action: one,
+    show: async (ctx, given) => showFindingForm(ctx, parts, await editable(ctx, parts, given), given),
+    submit: (ctx) =>
+      change(ctx, parts, 'finding.said.changed', (work, id) =>
+        changeFinding(work, id, readForm(findingInput, ctx.state.body)),
+      ),
+  })
+  formRoute(router, {
+    path: `${one}/withdrawal`,
+    show: (ctx, given) => showStep(ctx, parts, 'withdrawal', given),
+    submit: (ctx) =>
+      change(ctx, parts, 'finding.said.withdrawn', (work, id) =>
+        withdrawFinding(work, id, readForm(withdrawal, ctx.state.body)),
+      ),
+  })
+  formRoute(router, {
+    path: `${one}/files/new`,
+    action: `${one}/files`,
+    show: (ctx, given) => showStep(ctx, parts, 'files', given),
+    submit: (ctx) =>
+      change(ctx, parts, 'finding.said.attached', (work, id) => attachToFinding(work, id, ctx.state.uploads)),
+  })
+  actionRoute(router, `${one}/files/:file/removal`, (ctx) =>
+    change(ctx, parts, 'finding.said.fileRemoved', (work, id) => removeFromFinding(work, id, String(ctx.params.file))),
+  )
+}
+
+async function draftedEngagement(ctx: Ctx, parts: Parts, {values}: Given): Promise<EngagementTable> {
+  const engagement = await inspectedEngagement(ctx, parts)
+  if (!can(ctx.state.caller.ability, 'draft', 'Finding', {unitId: engagement.unitId})) throw forbidden()
+  if (isConsulting(engagement)) throw conflict('finding.problem.consulting')
+  if (values === null && !takesDrafts(engagement)) throw conflict('finding.problem.notNow')
+  return engagement
+}
+
+/**
+ * The finding, for a form that changes it. Opens only for a draft, but a refused form is always shown again with what
+ * was typed.
+ */
+async function editable(ctx: Ctx, parts: Parts, {values}: Given): Promise<FindingRow> {
+  const row = await findingOf(ctx, parts)
+  if (!can(ctx.state.caller.ability, 'draft', 'Finding', row)) throw forbidden()
+  if (values === null && row.state !== 'draft') throw conflict('finding.problem.notADraft')
+  return row
+}
+
+async function showFindings(ctx: Ctx, parts: Parts): Promise<void> {
+  const engagement = await inspectedEngagement(ctx, parts)
+  const rows = await inspectedFindingsOf(parts.db, ctx.state.caller.ability, engagement.id)
+  const severities = await severitiesOn(parts.db, parts.clock.today())
+  const model = engagementFindingsPage({engagement, rows, severities}, readerOf(ctx, parts))
+  show(ctx, parts, 'audit/finding/index', model)
+}
+
+const isFinding = (of: EngagementTable | FindingRow): of is FindingRow => 'severity' in of
+
+/** The form of a new or an existing finding. */
+async function showFindingForm(ctx: Ctx, parts: Parts, of: EngagementTable | FindingRow, given: Given) {
+  const {db} = parts
+  const t = wordsFor(ctx)
+  const {ability} = ctx.state.caller
+  const row = isFinding(of) ? of : null
+  const engagement = isFinding(of) ? await visibleEngagement(db, ability, of.engagementId ?? '') : of
+  if (!engagement) throw notFound()
+  const list = findingsOfAddress(engagement.id)
+  const model = findingForm(
+    {
+      place: {
+        above: [
+          {label: t('finding.engagements'), href: engagementsAddress},
+          {label: engagement.title, href: engagementAddress(engagement.id)},
+          {label: t('finding.many'), href: list},
+        ],
+        action: row ? findingAddress(row.id) : list,
+        back: row ? findingAddress(row.id) : list,
+        engagementTitle: engagement.title,
+      },
+      row,
+      usualAgencyId: engagement.agencyId,
+      agencies: agencyOptions(await agencies(db, ability), row?.agencyId ?? engagement.agencyId),
+      severities: await severitiesOn(db, parts.clock.today()),
+      papers: await papersToCite(db, engagement.id),
+      cited: row ? await citedBy(db, engagement.id, row.id) : [],
+    },
+    given,
+    ctx.state.lang,
+    t,
+  )
+  show(ctx, parts, 'audit/finding/form', model, given.status)
+}
+
+async function submitNew(ctx: Ctx, parts: Parts): Promise<Done> {
+  const {id} = await inspectedEngagement(ctx, parts)
+  const location = await inWork(parts, callerOf(ctx), async (work) =>
+    findingAddress(await addFinding(work, id, readForm(findingInput, ctx.state.body))),
+  )
+  return {location, said: {key: 'finding.said.drafted'}, created: true}
+}
+
+const fieldsOf = {
+  withdrawal: [{name: 'reason', kind: 'textarea', label: 'finding.withdrawal.reason', max: 4000}],
+  files: [{name: 'file', kind: 'file', label: 'finding.file.choose'}],
+} as const
+
+async function showStep(ctx: Ctx, parts: Parts, key: keyof typeof fieldsOf, given: Given): Promise<void> {
+  const row = await findingOf(ctx, parts)
+  if (!can(ctx.state.caller.ability, 'draft', 'Finding', row)) throw forbidden()
+  if (key === 'withdrawal' && given.values === null && row.state !== 'draft')
+    throw conflict('finding.problem.notADraft')
+  show(ctx, parts, 'form', findingStepPage(row, {key, fields: fieldsOf[key]}, given, wordsFor(ctx)), given.status)
+}

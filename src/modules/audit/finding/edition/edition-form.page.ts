@@ -1,0 +1,56 @@
+import type {Translate} from '#core'
+import {type FieldDefinition, formPage, type Given} from '#web'
+import type {EngagementTable} from '../../tables.ts'
+import {valuesOf} from '../draft/draft.page.ts'
+import {crumbsToFinding} from '../finding.page.ts'
+import type {FindingRow} from '../finding.store.ts'
+import {findingAddress, longParts} from '../finding.ts'
+import type {FindingEditionTable} from '../tables.ts'
+import {amounts, type Content, needsGovernor} from './edition.ts'
+
+type Of = {finding: FindingRow; engagement: EngagementTable}
+
+const placeOf = ({finding, engagement}: Of, kind: FindingEditionTable['kind'], t: Translate) => ({
+  title: t(`edition.form.${kind}`),
+  lead: t(needsGovernor(engagement) ? 'edition.form.leadDecided' : 'edition.form.lead'),
+  verb: t('edition.form.submit'),
+  above: crumbsToFinding(finding, t),
+  action: `${findingAddress(finding.id)}/editions/${kind}`,
+  back: findingAddress(finding.id),
+  version: finding.version,
+})
+
+const reason: FieldDefinition = {
+  name: 'reason',
+  kind: 'textarea',
+  label: 'edition.reason',
+  help: 'edition.form.reasonHelp',
+  max: 4000,
+}
+
+export const withdrawalForm = (of: Of, given: Given, t: Translate) =>
+  formPage(placeOf(of, 'withdrawal', t), [reason], given, t)
+
+/** `from`: an amendment that was dropped, whose words the form begins with. */
+type Asked = Of & {severities: readonly string[]; usualDays: number; from: (FindingEditionTable & Content) | null}
+
+export function amendmentForm({severities, usualDays, from, ...of}: Asked, given: Given, t: Translate) {
+  const {finding} = of
+  const part = (name: string) => ({name, label: `finding.field.${name}`})
+  const options = [...new Set([...severities, finding.severity])].map((word) => ({value: word, label: word}))
+  const fields: FieldDefinition[] = [
+    reason,
+    {...part('title'), kind: 'text', max: 240},
+    {...part('severity'), kind: 'select', help: 'finding.form.severityHelp', options},
+    ...longParts.map((name): FieldDefinition => ({...part(name), kind: 'textarea', max: 8000, rows: 4})),
+    {...part('owner'), kind: 'text', max: 240},
+    {...part('dueOn'), kind: 'date'},
+    ...amounts.map((name): FieldDefinition => ({...part(name), kind: 'money', optional: true, width: 'medium'})),
+    {name: 'answerDays', kind: 'number', label: 'edition.answerDays', help: 'edition.form.answerDaysHelp'},
+  ]
+  return formPage(placeOf(of, 'amendment', t), fields, given, t, {
+    ...valuesOf({...finding, ...from?.changes}, []),
+    ...(from && {reason: from.reason}),
+    ...(given.values === null && {answerDays: String(from?.answerDays ?? usualDays)}),
+  })
+}

@@ -1,0 +1,47 @@
+// The letter that tells the agency of an amendment or a withdrawal.
+import type {Reader} from '#core'
+import {letterheadOf, memo, officeNames, postOf} from '#services/approvals'
+import {type PaperForm, unkeptIn} from '#services/documents'
+import {addresseeOf, partiesOf} from '../../engagement/notice.page.ts'
+import {longDay} from '../finding.paper.ts'
+import {findingById} from '../finding.store.ts'
+import {editionById} from './edition.store.ts'
+import {contentOf, editionAddress} from './edition.ts'
+import {editionBlocks} from './edition.words.ts'
+
+/** An edition with its finding, and how papers call the two. For a document, so without checking who reads. */
+export async function editionToWrite(db: Reader, id: string) {
+  const edition = await editionById(db, id)
+  const finding = edition && (await findingById(db, edition.findingId))
+  if (!edition || !finding) return null
+  const act = `${edition.kind === 'amendment' ? 'แก้ไขเพิ่มเติม' : 'ถอน'}ข้อตรวจพบที่ ${finding.number}`
+  const about = `ข้อตรวจพบที่ ${finding.number} “${contentOf(edition).was.title}” จากการตรวจสอบเรื่อง “${finding.engagementTitle}”`
+  return {edition, finding, act, about}
+}
+
+export const editionLetter: PaperForm = {
+  name: 'finding-edition',
+  view: 'audit/letter',
+  async draw(parts, db, id) {
+    const read = await editionToWrite(db, id)
+    if (read?.edition.state !== 'issued') return null
+    const {edition, finding, act, about} = read
+    const names = await officeNames(parts, db, finding.unitId)
+    const from = await letterheadOf(parts, db, finding.unitId)
+    const who = edition.way === 'governor' ? 'ผู้ว่าราชการจังหวัดได้อนุมัติให้' : 'ได้พิจารณาทบทวนแล้ว ขอ'
+    const document = {
+      opening: `ตามที่${names.unit}ได้แจ้ง${about} เมื่อวันที่ ${longDay(finding.issuedOn)} นั้น บัดนี้${who}${act} ดังนี้`,
+      blocks: editionBlocks(edition),
+      closing:
+        edition.kind === 'amendment'
+          ? `จึงเรียนมาเพื่อโปรดพิจารณาชี้แจงข้อตรวจพบฉบับที่ ${edition.edition} นี้ ภายในวันที่ ${longDay(finding.answerDueOn)} จะขอบคุณยิ่ง`
+          : 'จึงเรียนมาเพื่อโปรดทราบ ทั้งนี้ ไม่ต้องชี้แจงหรือดำเนินการตามข้อตรวจพบนี้อีก',
+    }
+    const title = `แจ้งการ${act} ${finding.engagementTitle}`
+    const to = await addresseeOf(parts, db, finding)
+    const sheet = memo({title, to, letter: edition.letter, document, day: edition.endedOn ?? '', from})
+    const model = {...sheet, signer: postOf('unit-head', names), back: editionAddress(id)}
+    return {model, named: await partiesOf(parts, db, finding)}
+  },
+  unkept: unkeptIn('finding-edition', 'findingEdition', 'endedOn', {state: 'issued'}),
+}

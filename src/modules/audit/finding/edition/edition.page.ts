@@ -1,0 +1,143 @@
+import {can, type Translate} from '#core'
+import {newId} from '#lib'
+import {stateBadge} from '#services/approvals'
+import {addDays} from '#thai'
+import {type Crumb, formModel, type Given} from '#web'
+import {isOver} from '../../engagement/engagement.ts'
+import type {PaperRef} from '../../paper-refs.ts'
+import {type ReviewAsked, reviewWays, wayOf} from '../../programme/review-way.ts'
+import type {PageReader} from '../../reader.ts'
+import type {EngagementTable} from '../../tables.ts'
+import {findingAddress} from '../finding.ts'
+import type {FindingEditionTable, FindingTable} from '../tables.ts'
+import {amendable, contentOf, editionAddress, isWaiting, lacksLetter, needsGovernor, whyNoEdition} from './edition.ts'
+import {changesInWords, partInWords} from './edition.words.ts'
+
+type Words = Pick<PageReader, 'lang' | 't'>
+
+const tones = {proposed: 'attention', 'with-governor': 'attention', issued: 'info', dropped: 'neutral'} as const
+
+export const editionName = ({kind, edition}: FindingEditionTable, t: Translate): string =>
+  t(`edition.name.${kind}`, {edition})
+
+const badgeOf = ({state}: FindingEditionTable, t: Translate) => ({
+  tone: tones[state],
+  label: t(`edition.state.${state}`),
+})
+
+/** What both sides read of an edition (view `audit/finding/_edition`): why, what changed, and the edition before it. */
+export function shownEdition(row: FindingEditionTable, {lang, t}: Words) {
+  const {was} = contentOf(row)
+  const parts = amendable.flatMap((part) => {
+    const words = partInWords(was, part, lang)
+    return words === null ? [] : [{label: t(`finding.field.${part}`), words}]
+  })
+  return {
+    name: editionName(row, t),
+    onDay: row.endedOn ?? row.proposedOn,
+    letter: row.letter,
+    reason: row.reason,
+    changes: changesInWords(row, lang),
+    earlier: row.kind === 'amendment' ? {label: t('edition.earlier', {edition: row.edition - 1}), parts} : null,
+  }
+}
+
+/** The editions on the auditors' page of a finding, and what this reader can propose. */
+export function editionsOfFinding(
+  {finding, engagement, rows}: {finding: FindingTable; engagement: EngagementTable; rows: FindingEditionTable[]},
+  {ability, t}: PageReader,
+) {
+  const waiting = rows.find(isWaiting)
+  const why = whyNoEdition(finding, engagement)
+  const drafts = can(ability, 'draft', 'Finding', finding)
+  const proposes = drafts && why === null && !waiting
+  const address = `${findingAddress(finding.id)}/editions`
+  return {
+    amend: proposes ? `${address}/amendment` : null,
+    withdraw: proposes ? `${address}/withdrawal` : null,
+    why: drafts && why?.key === 'edition.problem.reportOnItsWay' ? t(why.key) : null,
+    waiting: waiting ? {text: t(`edition.waiting.${waiting.kind}`), href: editionAddress(waiting.id)} : null,
+    items: rows.toReversed().map((row) => ({
+      href: editionAddress(row.id),
+      name: editionName(row, t),
+      badge: badgeOf(row, t),
+      onDay: row.endedOn ?? row.proposedOn,
+      reason: row.reason,
+    })),
+  }
+}
+
+export type EditionRead = {
+  edition: FindingEditionTable
+  finding: FindingTable
+  engagement: EngagementTable
+  above: Crumb[]
+  asked: ReviewAsked & {byHead: boolean}
+  accountId: string | null
+  papers: PaperRef[]
+}
+
+/** One edition for the auditors, with the form by which the second person issues it. */
+export function editionPage(read: EditionRead, given: Given, reader: PageReader) {
+  const {edition, finding, engagement, asked} = read
+  const {ability, t} = reader
+  const address = editionAddress(edition.id)
+  const drafts = can(ability, 'draft', 'Finding', finding) && !isOver(engagement)
+  const acts = drafts && edition.state === 'proposed'
+  const governor = needsGovernor(engagement)
+  const issues = acts && !governor && wayOf(asked, read.accountId) !== null
+  const title = editionName(edition, t)
+  const letter = {name: 'letter', kind: 'text', label: 'edition.letter', optional: true, max: 120} as const
+  const form = {fields: [letter], submission: newId(), version: edition.version}
+  const again = drafts && edition.state === 'dropped' && edition.kind === 'amendment'
+  return {
+    title,
+    crumbs: [...read.above, {label: title, href: null}],
+    lead: read.above.at(-1)?.label ?? '',
+    badge: badgeOf(edition, t),
+    refused: given.refused && {tone: 'attention', title: t(given.refused.key), text: null, items: []},
+    waits: edition.state === 'proposed' && !issues ? waitsFor(read, t) : null,
+    dropped: edition.droppedWords,
+    edition: shownEdition(edition, reader),
+    facts: factsOf(edition, t),
+    issue: issues
+      ? {
+          action: `${address}/issue`,
+          follows: t(`edition.follows.${edition.kind}`, {days: edition.answerDays ?? 0}),
+          form: formModel(form, given.values ?? {}, given.problems, t),
+        }
+      : null,
+    propose: acts && governor && can(ability, 'propose', 'Engagement', engagement) ? `${address}/proposal` : null,
+    drop: acts ? `${address}/drop` : null,
+    again:
+      again && whyNoEdition(finding, engagement) === null
+        ? `${findingAddress(finding.id)}/editions/amendment?from=${edition.id}`
+        : null,
+    numbering: drafts && lacksLetter(edition, finding) ? `${address}/letter` : null,
+    print: edition.state === 'issued' ? `${address}/print` : null,
+    papers: read.papers.map((paper) => ({...paper, badge: stateBadge(paper.state, t)})),
+  }
+}
+
+function waitsFor({engagement, edition, asked}: EditionRead, t: Translate): string {
+  if (needsGovernor(engagement)) return t('edition.waits.governor')
+  if (asked.byHead) return t('edition.waits.head')
+  if (reviewWays(asked).some(({way, open}) => way === 'colleague' && open)) return t('edition.waits.colleague')
+  return t('edition.waits.secondLook', {day: addDays(edition.proposedOn, asked.secondLookDays)})
+}
+
+function factsOf(edition: FindingEditionTable, t: Translate) {
+  const {state, way, endedByName, endedOn, answerDays} = edition
+  const fact = (label: string, value: string, day: string | null) => ({
+    label: t(`edition.fact.${label}`),
+    value,
+    href: null,
+    note: day && t('edition.fact.on', {day}),
+  })
+  const ender = endedByName ?? t('decision.office.governor')
+  return [
+    fact('proposedBy', edition.recordedByName, edition.proposedOn),
+    ...(answerDays === null ? [] : [fact('answerDays', t('edition.fact.days', {days: answerDays}), null)]),
+    ...(endedOn === null ? [] : [fact(state === 'dropped' ? 'dropped' : String(way), ender, endedOn)]),
+  ]
+}

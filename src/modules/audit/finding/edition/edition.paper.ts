@@ -1,0 +1,60 @@
+// The paper that asks the governor to amend or withdraw a finding on which he has decided.
+import {heading, lines, namesSaid, type PaperBlock, type PaperKind} from '#services/approvals'
+import {throughDeputy, toGovernor} from '../../approval.ts'
+import {ordersGiven} from '../../auditee/notice.store.ts'
+import {auditUnitNames} from '../../auditor/auditor.store.ts'
+import {engagementById} from '../../engagement/engagement.store.ts'
+import {longDay} from '../finding.paper.ts'
+import type {FindingEditionTable} from '../tables.ts'
+import {editionEnded} from './edition.actions.ts'
+import {editionLetter, editionToWrite} from './edition.letter.ts'
+import {contentOf, editionAddress, editionSubject} from './edition.ts'
+import {editionBlocks} from './edition.words.ts'
+
+/** No order names its finding, so the governor is shown all that he gave this agency. */
+function orderBlocks(orders: readonly {what: string}[], {kind}: FindingEditionTable): PaperBlock[] {
+  if (orders.length === 0) return []
+  const follows = kind === 'withdrawal' ? 'เป็นอันยุติ' : 'ให้ปฏิบัติตามข้อตรวจพบฉบับที่แก้ไข'
+  return [
+    heading('ข้อสั่งการที่ให้ไว้แก่หน่วยรับตรวจ'),
+    ...orders.flatMap(({what}, at) => lines(`${at + 1}. ${what}`)),
+    ...lines(`เมื่ออนุมัติแล้ว ข้อสั่งการเฉพาะส่วนที่เกี่ยวกับข้อตรวจพบนี้${follows} ส่วนอื่นคงเดิม`),
+  ]
+}
+
+export const editionPaper: PaperKind = {
+  label: 'edition.one',
+  subject: editionSubject,
+  routes: [toGovernor, throughDeputy],
+  href: editionAddress,
+  async draw(db, id, names) {
+    const read = await editionToWrite(db, id)
+    if (!read) return null
+    const {edition, finding, act, about} = read
+    const {unitId, agencyId, agencyName, engagementId} = finding
+    const {say, said} = namesSaid(names)
+    const decidedOn = (await engagementById(db, engagementId ?? ''))?.reportDecidedOn ?? null
+    const orders = await ordersGiven(db, {id: engagementId ?? '', agencyId})
+    const {conditionFound, recommendation} = contentOf(edition).was
+    return {
+      unitId,
+      unitName: (await auditUnitNames(db, [unitId])).get(unitId) ?? '',
+      title: `ขอ${act}: ${finding.engagementTitle}`,
+      amount: null,
+      names: said,
+      document: {
+        opening: `ตามที่ได้รายงาน${about} ของ${say(agencyId, agencyName)} ซึ่งได้พิจารณาแล้วเมื่อวันที่ ${longDay(decidedOn)} นั้น ขอ${act} ดังนี้`,
+        blocks: [
+          heading('ข้อตรวจพบตามที่แจ้งไว้'),
+          ...lines(`สภาพที่พบ ${conditionFound}`),
+          ...lines(`ข้อเสนอแนะ ${recommendation}`),
+          ...editionBlocks(edition),
+          ...orderBlocks(orders, edition),
+        ],
+        closing: `จึงเรียนมาเพื่อโปรดพิจารณาอนุมัติให้${act} และแจ้งหน่วยรับตรวจต่อไป`,
+      },
+    }
+  },
+  printed: editionLetter,
+  ended: editionEnded,
+}

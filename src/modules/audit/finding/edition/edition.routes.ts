@@ -1,0 +1,213 @@
+import {type Action, can, inWork, type Parts, type Work} from '#core'
+import {conflict, forbidden, idPattern, notFound, Refusal} from '#lib'
+import {decisionAddress, proposal} from '#services/approvals'
+import {showIssued} from '#services/documents'
+import {readSetting} from '#services/settings'
+import {
+  type Ctx,
+  callerOf,
+  type Done,
+  formPage,
+  formRoute,
+  type Given,
+  queryOf,
+  type Routes,
+  show,
+  wordsFor,
+} from '#web'
+import {readForm} from '#web/fields'
+import {engagementById} from '../../engagement/engagement.store.ts'
+import {paperRefs, proposalForm} from '../../paper-refs.ts'
+import {readerOf} from '../../reader.ts'
+import {crumbsToFinding} from '../finding.page.ts'
+import {findingOf} from '../finding.routes.ts'
+import {inspectedFinding} from '../finding.store.ts'
+import {findingsAddress, withdrawal} from '../finding.ts'
+import {severitiesOn} from '../severity.ts'
+import {
+  dropEdition,
+  issueEdition,
+  numberLetter,
+  proposeAmendment,
+  proposeWithdrawal,
+  sendEditionUp,
+} from './edition.actions.ts'
+import {editionLetter} from './edition.letter.ts'
+import {editionName, editionPage} from './edition.page.ts'
+import {editionPaper} from './edition.paper.ts'
+import {editionReviewAsked} from './edition.review.ts'
+import {editionById, editionsOf} from './edition.store.ts'
+import {
+  amendment,
+  contentOf,
+  editionAddress,
+  editionDrop,
+  editionIssue,
+  editionSubject,
+  isProposed,
+  isWaiting,
+  lacksLetter,
+  letterNumber,
+  whyNoEdition,
+} from './edition.ts'
+import {amendmentForm, withdrawalForm} from './edition-form.page.ts'
+
+const ofFinding = `${findingsAddress}/:id/editions`
+const one = editionAddress(':id')
+
+/** Amending and withdrawing a finding that the agency has. */
+export function editionRoutes(router: Routes, parts: Parts): void {
+  formRoute(router, {
+    path: `${ofFinding}/amendment`,
+    show: (ctx, given) => showAmendment(ctx, parts, given),
+    submit: (ctx) =>
+      submitNew(ctx, parts, (work, id) => proposeAmendment(work, id, readForm(amendment, ctx.state.body))),
+  })
+  formRoute(router, {
+    path: `${ofFinding}/withdrawal`,
+    show: async (ctx, given) =>
+      show(ctx, parts, 'form', withdrawalForm(await revisable(ctx, parts, given), given, wordsFor(ctx)), given.status),
+    submit: (ctx) =>
+      submitNew(ctx, parts, (work, id) => proposeWithdrawal(work, id, readForm(withdrawal, ctx.state.body))),
+  })
+  formRoute(router, {
+    path: one,
+    action: `${one}/issue`,
+    show: (ctx, given) => showEdition(ctx, parts, given),
+    submit: (ctx) =>
+      change(ctx, parts, 'edition.said.issued', async (work, id) => {
+        await issueEdition(work, parts, id, readForm(editionIssue, ctx.state.body))
+        return editionAddress(id)
+      }),
+  })
+  formRoute(router, {
+    path: `${one}/drop`,
+    show: (ctx, given) => showDrop(ctx, parts, given),
+    submit: (ctx) =>
+      change(ctx, parts, 'edition.said.dropped', async (work, id) => {
+        await dropEdition(work, id, readForm(editionDrop, ctx.state.body))
+        return editionAddress(id)
+      }),
+  })
+  formRoute(router, {
+    path: `${one}/proposal`,
+    show: (ctx, given) => showProposal(ctx, parts, given),
+    submit: (ctx) =>
+      change(ctx, parts, 'edition.said.sentUp', async (work, id) =>
+        decisionAddress(await sendEditionUp(work, parts, id, readForm(proposal, ctx.state.body))),
+      ),
+  })
+  formRoute(router, {
+    path: `${one}/letter`,
+    show: (ctx, given) => showNumbering(ctx, parts, given),
+    submit: (ctx) =>
+      change(ctx, parts, 'edition.said.numbered', async (work, id) => {
+        await numberLetter(work, parts, id, readForm(letterNumber, ctx.state.body))
+        return editionAddress(id)
+      }),
+  })
+  router.get(`${one}/print`, async (ctx) =>
+    showIssued(ctx as Ctx, parts, editionLetter, (await editionOf(ctx as Ctx, parts)).edition.id),
+  )
+}
+
+/** The edition named by the address, for those who may see all of its finding. */
+async function editionOf(ctx: Ctx, {db}: Parts) {
+  const {id = ''} = ctx.params
+  const edition = idPattern.test(id) ? await editionById(db, id) : undefined
+  const finding = edition && (await inspectedFinding(db, ctx.state.caller.ability, edition.findingId))
+  const engagement = finding && (await engagementById(db, finding.engagementId ?? ''))
+  if (!edition || !finding || !engagement) throw notFound()
+  return {edition, finding, engagement, above: crumbsToFinding(finding, wordsFor(ctx))}
+}
+
+/** The finding, for a form that proposes an edition. A refused form is always shown again with what was typed. */
+async function revisable(ctx: Ctx, parts: Parts, {values}: Given) {
+  const finding = await findingOf(ctx, parts)
+  if (!can(ctx.state.caller.ability, 'draft', 'Finding', finding)) throw forbidden()
+  const engagement = await engagementById(parts.db, finding.engagementId ?? '')
+  if (!engagement) throw notFound()
+  const rows = await editionsOf(parts.db, finding.id)
+  const why = whyNoEdition(finding, engagement) ?? (rows.some(isWaiting) ? {key: 'edition.problem.waiting'} : null)
+  if (why && values === null) throw new Refusal('conflict', why)
+  return {finding, engagement, rows}
+}
+
+async function showAmendment(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const {rows, ...asked} = await revisable(ctx, parts, given)
+  const dropped = rows.find(({id}) => id === queryOf(ctx).from)
+  const from = dropped ? {...dropped, ...contentOf(dropped)} : null
+  const severities = await severitiesOn(parts.db, parts.clock.today())
+  const usualDays = await readSetting(parts.db, 'audit.answerAnewDays', parts.clock.today())
+  show(ctx, parts, 'form', amendmentForm({...asked, severities, usualDays, from}, given, wordsFor(ctx)), given.status)
+}
+
+type Act = (work: Work, id: string) => Promise<string>
+
+async function submitNew(ctx: Ctx, parts: Parts, add: Act): Promise<Done> {
+  const {id} = await findingOf(ctx, parts)
+  const location = await inWork(parts, callerOf(ctx), async (work) => editionAddress(await add(work, id)))
+  return {location, said: {key: 'edition.said.proposed'}, created: true}
+}
+
+async function change(ctx: Ctx, parts: Parts, key: string, act: Act): Promise<Done> {
+  const {edition} = await editionOf(ctx, parts)
+  return {location: await inWork(parts, callerOf(ctx), (work) => act(work, edition.id)), said: {key}}
+}
+
+async function showEdition(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const found = await editionOf(ctx, parts)
+  const read = {
+    ...found,
+    asked: await editionReviewAsked(parts.db, found.engagement, found.edition, parts.clock.today()),
+    accountId: ctx.state.caller.actor.accountId,
+    papers: await paperRefs(parts.db, editionSubject, found.edition.id),
+  }
+  show(ctx, parts, 'audit/finding/edition', editionPage(read, given, readerOf(ctx, parts)), given.status)
+}
+
+/** The place of a form below an edition that `fits` it, for those who may do this with its engagement. */
+async function placeBelow(
+  ctx: Ctx,
+  parts: Parts,
+  action: Action<'Engagement'>,
+  {values}: Given,
+  fits: typeof lacksLetter = isProposed,
+) {
+  const {edition, finding, engagement, above} = await editionOf(ctx, parts)
+  if (!can(ctx.state.caller.ability, action, 'Engagement', engagement)) throw forbidden()
+  if (values === null && !fits(edition, finding)) throw conflict('edition.problem.notProposed')
+  const [name, back] = [editionName(edition, wordsFor(ctx)), editionAddress(edition.id)]
+  return {name, back, above: [...above, {label: name, href: back}], version: edition.version}
+}
+
+async function showDrop(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const place = await placeBelow(ctx, parts, 'work', given)
+  const t = wordsFor(ctx)
+  const words = {title: t('edition.drop.title'), lead: t('edition.drop.lead'), verb: t('edition.drop.title')}
+  const fields = [{name: 'words', kind: 'textarea', label: 'edition.drop.words', max: 4000}] as const
+  show(ctx, parts, 'form', formPage({...place, ...words, action: `${place.back}/drop`}, fields, given, t), given.status)
+}
+
+async function showNumbering(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const place = await placeBelow(ctx, parts, 'work', given, lacksLetter)
+  const t = wordsFor(ctx)
+  const words = {
+    title: t('edition.numbering.title'),
+    lead: t('edition.numbering.lead'),
+    verb: t('edition.numbering.title'),
+  }
+  const fields = [{name: 'letter', kind: 'text', label: 'edition.letter', max: 120}] as const
+  show(
+    ctx,
+    parts,
+    'form',
+    formPage({...place, ...words, action: `${place.back}/letter`}, fields, given, t),
+    given.status,
+  )
+}
+
+async function showProposal(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const asked = {...(await placeBelow(ctx, parts, 'propose', given)), routes: editionPaper.routes}
+  show(ctx, parts, 'form', proposalForm(asked, given, wordsFor(ctx)), given.status)
+}

@@ -1,0 +1,74 @@
+// An edition in words: on pages, and in Thai on papers.
+
+import {type Translate, translator} from '#core'
+import {heading, lines, type PaperBlock, text} from '#services/approvals'
+import {formatBaht, formatDay, type Lang} from '#thai'
+import {longDay} from '../finding.paper.ts'
+import type {FindingEditionTable} from '../tables.ts'
+import type {IssuedEdition} from './edition.store.ts'
+import {type Amendable, amendable, contentOf, editionAddress, type Wording} from './edition.ts'
+
+export function partInWords(wording: Wording, part: Amendable, lang: Lang): string | null {
+  const value = wording[part]
+  if (typeof value === 'number') return translator(lang)('audit.baht', {amount: formatBaht(value)})
+  return part === 'dueOn' && value !== null ? formatDay(value, lang, 'long') : value
+}
+
+/** What an amendment changes, part by part. */
+export function changesInWords(edition: FindingEditionTable, lang: Lang) {
+  const t = translator(lang)
+  const {was, changes} = contentOf(edition)
+  return amendable
+    .filter((part) => part in changes)
+    .map((part) => ({
+      label: t(`finding.field.${part}`),
+      before: partInWords(was, part, lang) ?? t('layout.none'),
+      after: partInWords({...was, ...changes}, part, lang) ?? t('layout.none'),
+    }))
+}
+
+/** Stands beside a paper that went out before the edition. */
+export const editionNote = ({id, kind, number, endedOn}: IssuedEdition, t: Translate) => ({
+  text: t(`edition.since.${kind}`, {number, day: endedOn ?? ''}),
+  href: editionAddress(id),
+})
+
+/** The reason and all that changes. */
+export const editionBlocks = (edition: FindingEditionTable): PaperBlock[] => [
+  heading('เหตุผล'),
+  ...lines(edition.reason),
+  ...changesInWords(edition, 'th').flatMap(({label, before, after}) => [
+    heading(label),
+    ...lines(`เดิม ${before}`),
+    ...lines(`แก้ไขเป็น ${after}`),
+  ]),
+]
+
+/** What a report says of an edition besides: a review by its own proposer, and what the governor was told before. */
+const disclosed = ({way, seriousReportedOn, seriousLetter, endedOn}: IssuedEdition): PaperBlock[] => [
+  ...(way === 'second-look' ? [text('ผู้เสนอทบทวนซ้ำด้วยตนเองหลังเว้นระยะเวลา เนื่องจากไม่มีผู้ตรวจสอบภายในคนอื่นที่สอบทานได้')] : []),
+  ...(seriousReportedOn !== null && seriousReportedOn <= (endedOn ?? '')
+    ? [text(`ข้อตรวจพบนี้เคยรายงานด่วนตามหนังสือที่ ${seriousLetter} ลงวันที่ ${longDay(seriousReportedOn)}`)]
+    : []),
+]
+
+/** Under a finding in a report: when and why it was amended. */
+export const amendedBlocks = (issued: readonly IssuedEdition[], findingId: string): PaperBlock[] =>
+  issued
+    .filter((each) => each.findingId === findingId && each.kind === 'amendment')
+    .flatMap((each) => {
+      const parts = changesInWords(each, 'th').map(({label}) => label)
+      const what = `แก้ไขเพิ่มเติมเป็นฉบับที่ ${each.edition} เมื่อวันที่ ${longDay(each.endedOn)} (${parts.join(', ')})`
+      return [...lines(`${what} เหตุผล ${each.reason}`), ...disclosed(each)]
+    })
+
+/** A withdrawn finding keeps its number, and the governor is told why it is missing. */
+export function withdrawnBlocks(issued: readonly IssuedEdition[]): PaperBlock[] {
+  const blocks = issued
+    .filter(({kind}) => kind === 'withdrawal')
+    .flatMap((each) => [
+      ...lines(`ข้อตรวจพบที่ ${each.number} ${each.title} ถอนเมื่อวันที่ ${longDay(each.endedOn)} เหตุผล ${each.reason}`),
+      ...disclosed(each),
+    ])
+  return blocks.length === 0 ? [] : [heading('ข้อตรวจพบที่ถอนภายหลังส่งร่างรายงาน'), ...blocks]
+}

@@ -1,0 +1,172 @@
+import {can, type Translate} from '#core'
+import type {TimelineEvent} from '#services/history'
+import {formatBaht, formatDay} from '#thai'
+import {type Crumb, confirmButton, type FieldDefinition, formPage, type Given, type Panel} from '#web'
+import {engagementAddress, engagementsAddress, isOver} from '../engagement/engagement.ts'
+import type {PageReader} from '../reader.ts'
+import type {EngagementTable, FindingEditionTable} from '../tables.ts'
+import {editionsOfFinding} from './edition/edition.page.ts'
+import type {FindingRow} from './finding.store.ts'
+import {
+  findingAddress,
+  findingsOfAddress,
+  longParts,
+  missingParts,
+  moneyParts,
+  stateBadge,
+  takesDrafts,
+} from './finding.ts'
+import type {PaperReference} from './finding-reference.store.ts'
+import {isFollowedUp} from './follow-up/follow-up.ts'
+import {urgentNotice} from './urgent/urgent.page.ts'
+import type {UrgentStanding} from './urgent/urgent.ts'
+
+type Files = {id: string; name: string}[]
+
+export type FindingRead = {
+  row: FindingRow
+  engagement: EngagementTable | undefined
+  urgent: UrgentStanding | null
+  papers: PaperReference[]
+  files: Files
+  /** They belong to other findings of the same letter. */
+  filesOfLetter: boolean
+  editions: FindingEditionTable[]
+  panels: Panel[]
+  history: {events: TimelineEvent[]; all: string | null}
+}
+
+/** The breadcrumbs of a finding. Findings of other bodies belong to no engagement. */
+function crumbsAbove({engagementId, engagementTitle}: FindingRow, t: Translate): Crumb[] {
+  if (engagementId === null) return [{label: t('finding.many'), href: '/audit/findings'}]
+  return [
+    {label: t('finding.engagements'), href: engagementsAddress},
+    {label: engagementTitle ?? '', href: engagementAddress(engagementId)},
+    {label: t('finding.many'), href: findingsOfAddress(engagementId)},
+  ]
+}
+
+export const findingName = ({number, title, engagementId}: FindingRow, t: Translate): string =>
+  engagementId === null ? title : t('finding.numbered', {number, title})
+
+/** The breadcrumbs of a page below a finding. */
+export const crumbsToFinding = (row: FindingRow, t: Translate): Crumb[] => [
+  ...crumbsAbove(row, t),
+  {label: findingName(row, t), href: findingAddress(row.id)},
+]
+
+/** The finding as the audit unit and the governor see it, before and after its issue. */
+export function findingPage(read: FindingRead, reader: PageReader) {
+  const {ability, lang, t} = reader
+  const {row, engagement, urgent} = read
+  const address = findingAddress(row.id)
+  const goesOn = engagement !== undefined && !isOver(engagement)
+  const drafts = can(ability, 'draft', 'Finding', row) && goesOn
+  const edits = drafts && row.state === 'draft' && takesDrafts(engagement)
+  const corrects = row.engagementId === null && isFollowedUp(row) && can(ability, 'draft', 'Finding', row)
+  const tells = drafts && urgent !== null && urgent.reportedOn === null && row.state !== 'withdrawn'
+  const day = (of: string | null) => (of === null ? null : formatDay(of, lang, 'long'))
+  const missing = row.state === 'draft' ? missingParts(row) : []
+  const sections = read.panels.filter(({view}) => view.startsWith('audit/'))
+  return {
+    title: findingName(row, t),
+    crumbs: [...crumbsAbove(row, t), {label: findingName(row, t), href: null}],
+    badge: stateBadge(row, t),
+    missing: missing.map((part) => t(`finding.field.${part}`)).join(', ') || null,
+    urgent: urgent && urgentNotice(urgent, row, lang, t),
+    parts: longParts.map((part) => ({id: part, label: t(`finding.field.${part}`), text: row[part]})),
+    facts: factsOf(read, day, t),
+    money: moneyParts.flatMap((part) =>
+      row[part] === null
+        ? []
+        : [
+            {
+              label: t(`finding.field.${part}`),
+              href: null,
+              note: null,
+              value: `${formatBaht(row[part])} ${t('form.moneyUnit')}`,
+            },
+          ],
+    ),
+    papers: read.papers.map(({id, reference, title}) => ({
+      href: `${engagementAddress(row.engagementId ?? '')}/papers/${id}`,
+      reference,
+      title,
+    })),
+    citesPapers: row.engagementId !== null,
+    files: read.files.map((file) => ({
+      ...file,
+      removal:
+        edits && drafts
+          ? confirmButton(
+              {
+                action: `${address}/files/${file.id}/removal`,
+                label: t('finding.file.remove', {name: file.name}),
+                what: t('finding.file.removeWhat'),
+                danger: true,
+              },
+              t,
+            )
+          : null,
+    })),
+    filesOfLetter: read.filesOfLetter,
+    attach: drafts && row.state !== 'closed' && row.state !== 'withdrawn' ? `${address}/files/new` : null,
+    edit: edits ? `${address}/edit` : null,
+    correct: corrects ? `${address}/correction` : null,
+    withdraw: drafts && row.state === 'draft' ? `${address}/withdrawal` : null,
+    editions: engagement ? editionsOfFinding({finding: row, engagement, rows: read.editions}, reader) : null,
+    report: tells ? `${address}/urgent-report` : null,
+    memo: urgent === null ? null : `${address}/urgent-report/print`,
+    print: `${address}/print`,
+    /** The follow-up is part of the main column; everything else stands beside it. */
+    sections,
+    panels: read.panels.filter((panel) => !sections.includes(panel)),
+    history: read.history.events,
+    allHistory: read.history.all,
+  }
+}
+
+/** A form that changes a finding on a page of its own. `key` ends its address and begins its words. */
+export function findingStepPage(
+  row: FindingRow,
+  {key, fields, usual}: {key: string; fields: readonly FieldDefinition[]; usual?: Record<string, string>},
+  given: Given,
+  t: Translate,
+) {
+  const back = findingAddress(row.id)
+  const name = findingName(row, t)
+  return formPage(
+    {
+      title: t(`finding.${key}.title`),
+      lead: name,
+      verb: t(`finding.${key}.submit`),
+      above: crumbsToFinding(row, t),
+      action: `${back}/${key}`,
+      back,
+      version: row.version,
+    },
+    fields,
+    given,
+    t,
+    usual,
+  )
+}
+
+function factsOf({row}: FindingRead, day: (of: string | null) => string | null, t: Translate) {
+  const fact = (label: string, value: string | null, note: string | null = null) => ({
+    label: t(label),
+    value,
+    href: null,
+    note,
+  })
+  return [
+    fact('finding.field.severity', row.severity),
+    fact('audit.agency', row.agencyName, row.agencyClosedOn ? t('audit.problem.agencyClosed') : null),
+    fact('finding.field.owner', row.owner),
+    fact('finding.field.dueOn', day(row.dueOn)),
+    fact('finding.field.issuedOn', day(row.issuedOn)),
+    ...(row.edition === null ? [] : [fact('trail.field.edition', String(row.edition))]),
+    ...(row.sourceLetter ? [fact('finding.field.sourceLetter', row.sourceLetter)] : []),
+    ...(row.closedOn ? [fact('finding.field.closedOn', day(row.closedOn))] : []),
+  ]
+}

@@ -1,0 +1,64 @@
+import {translator} from '#core'
+import {cell, figure, heading, type PaperBlock, type PaperDocument, text} from '#services/approvals'
+import {formatBaht, formatDay} from '#thai'
+import type {FindingRow} from './finding.store.ts'
+import {longParts, moneyParts} from './finding.ts'
+import type {PaperReference} from './finding-reference.store.ts'
+
+const words = translator('th')
+const named = (part: string) => words(`finding.field.${part}`)
+
+export const longDay = (day: string | null): string => (day === null ? '-' : formatDay(day, 'th', 'long'))
+
+/** A table of the amounts, if there are any. */
+export function moneyBlocks(row: FindingRow): PaperBlock[] {
+  const rows = moneyParts.flatMap((part) =>
+    row[part] === null ? [] : [[cell(named(part)), figure(formatBaht(row[part]))]],
+  )
+  return rows.length === 0 ? [] : [{kind: 'table', head: [cell('รายการ'), figure('จำนวนเงิน (บาท)')], rows}]
+}
+
+/** The five parts of a finding, without those that are still empty. */
+export const partBlocks = (row: FindingRow): PaperBlock[] =>
+  longParts.flatMap((part) =>
+    (row[part] ?? '') === '' ? [] : [text(`${named(part)} ${(row[part] ?? '').replaceAll('\n', ' ')}`)],
+  )
+
+/** One finding within a report. */
+export const findingBlocks = (row: FindingRow): PaperBlock[] => [
+  heading(`ข้อตรวจพบที่ ${row.number} ${row.title} (ระดับ${row.severity})`),
+  ...partBlocks(row),
+  ...moneyBlocks(row),
+  text(`หน่วยรับตรวจ ${row.agencyName} ผู้รับผิดชอบ ${row.owner ?? '-'} กำหนดแล้วเสร็จ ${longDay(row.dueOn)}`),
+]
+
+/** The sheet of one finding, for the file. */
+export const findingSheet = (
+  row: FindingRow,
+  papers: readonly PaperReference[],
+  heard: PaperBlock[],
+): PaperDocument => ({
+  opening: `การตรวจสอบ: ${row.engagementTitle}`,
+  blocks: [
+    {
+      kind: 'facts',
+      rows: [
+        {label: 'หน่วยรับตรวจ', value: row.agencyName},
+        {label: 'ระดับความสำคัญ', value: row.severity},
+        {label: 'ผู้รับผิดชอบ', value: row.owner ?? '-'},
+        {label: 'กำหนดแล้วเสร็จ', value: longDay(row.dueOn)},
+        {label: 'แจ้งหน่วยรับตรวจเมื่อ', value: longDay(row.issuedOn)},
+        ...(row.state === 'withdrawn' ? [{label: 'สถานะ', value: words('finding.state.withdrawn')}] : []),
+        ...(row.edition === null ? [] : [{label: 'ฉบับที่', value: String(row.edition)}]),
+        {label: 'กระดาษทำการอ้างอิง', value: papers.map(({reference}) => reference).join(', ') || '-'},
+      ],
+    },
+    ...longParts.flatMap((part) => [
+      heading(named(part)),
+      ...(row[part] ?? '-').split(/\n+/).map((line) => text(line)),
+    ]),
+    ...(moneyBlocks(row).length > 0 ? [heading('จำนวนเงินที่เกี่ยวข้อง'), ...moneyBlocks(row)] : []),
+    ...heard,
+  ],
+  closing: '',
+})

@@ -1,0 +1,77 @@
+import {type Parts, translator} from '#core'
+import {idPattern, notFound} from '#lib'
+import {shownDocument} from '#services/approvals'
+import {showDocument} from '#services/documents'
+import {filesFor, filesForMany} from '#services/files'
+import {timelineFor} from '#services/history'
+import {type Ctx, panelsOf, type Routes, show, wordsFor} from '#web'
+import {engagementById} from '../engagement/engagement.store.ts'
+import {readerOf} from '../reader.ts'
+import {heardBlocks} from './answer/answer.print.ts'
+import {editionsOf} from './edition/edition.store.ts'
+import {findingName, findingPage} from './finding.page.ts'
+import {findingSheet} from './finding.paper.ts'
+import {type FindingRow, inspectedFinding} from './finding.store.ts'
+import {findingAddress, findingsAddress} from './finding.ts'
+import {papersOfFinding} from './finding-reference.store.ts'
+import {otherFindingSheet} from './others/others.paper.ts'
+import {ofSameLetter, repliesTo} from './others/others.store.ts'
+import {urgentClock, urgentStanding} from './urgent/urgent.ts'
+
+const one = `${findingsAddress}/:id`
+
+/** The page of a finding, and its sheet. */
+export function findingRoutes(router: Routes, parts: Parts): void {
+  router.get(one, (ctx) => showFinding(ctx as Ctx, parts))
+  router.get(`${one}/print`, (ctx) => showSheet(ctx as Ctx, parts))
+}
+
+/** The finding named by the address, for those who may see all of it. */
+export async function findingOf(ctx: Ctx, parts: Parts): Promise<FindingRow> {
+  const {id = ''} = ctx.params
+  const row = idPattern.test(id) ? await inspectedFinding(parts.db, ctx.state.caller.ability, id) : undefined
+  if (!row) throw notFound()
+  return row
+}
+
+async function showFinding(ctx: Ctx, parts: Parts): Promise<void> {
+  const {caller, lang} = ctx.state
+  const {db} = parts
+  const row = await findingOf(ctx, parts)
+  const {id, engagementId} = row
+  const today = parts.clock.today()
+  const clock = row.seriousNotedOn === null ? null : await urgentClock(parts, db, today)
+  const files = await filesFor(parts, 'Finding', id, wordsFor(ctx))
+  // the scan of a letter is sent once, with one of its findings
+  const siblings = engagementId === null && files.length === 0 ? await ofSameLetter(db, row) : []
+  const ofSiblings = await filesForMany(
+    parts,
+    'Finding',
+    siblings.map((each) => each.id),
+    wordsFor(ctx),
+  )
+  const read = {
+    row,
+    engagement: engagementId === null ? undefined : await engagementById(db, engagementId),
+    urgent: clock && urgentStanding(row, clock, today),
+    papers: engagementId === null ? [] : await papersOfFinding(db, engagementId, id),
+    files: [...files, ...[...ofSiblings.values()].flat()],
+    filesOfLetter: ofSiblings.size > 0,
+    editions: row.issuedOn === null ? [] : await editionsOf(db, id),
+    panels: await panelsOf(parts, caller, {subject: 'Finding', id}, lang),
+    history: await timelineFor(parts, caller, 'Finding', id, lang),
+  }
+  show(ctx, parts, 'audit/finding/show', findingPage(read, readerOf(ctx, parts)))
+}
+
+async function showSheet(ctx: Ctx, parts: Parts): Promise<void> {
+  const row = await findingOf(ctx, parts)
+  const title = findingName(row, translator('th'))
+  const heard = await heardBlocks(parts.db, row, parts.clock.today())
+  const document = shownDocument(
+    row.engagementId === null
+      ? otherFindingSheet(row, await repliesTo(parts.db, [row.id]), heard)
+      : findingSheet(row, await papersOfFinding(parts.db, row.engagementId, row.id), heard),
+  )
+  await showDocument(ctx, parts, 'audit/finding/sheet', {title, crumbs: [], document, back: findingAddress(row.id)})
+}

@@ -1,0 +1,96 @@
+// A finding: its five parts, owner and due date, the amounts concerned, and what can be done with a draft.
+import {z} from 'zod'
+import type {Translate} from '#core'
+import type {Problem} from '#lib'
+import {alsoBetween, optionalBaht, optionalText, optionalThaiDate, problemAt, requiredText} from '#web/fields'
+import {engagementAddress} from '../engagement/engagement.ts'
+import type {EngagementTable, FindingState, FindingTable} from '../tables.ts'
+
+export const findingsAddress = '/audit/findings'
+export const findingAddress = (id: string): string => `${findingsAddress}/${id}`
+export const findingsOfAddress = (engagementId: string): string => `${engagementAddress(engagementId)}/findings`
+
+/** The parts a finding needs before it is issued (internal audit practice). Words `finding.field.<part>`. */
+export const findingParts = [
+  'criteria',
+  'conditionFound',
+  'cause',
+  'effect',
+  'recommendation',
+  'owner',
+  'dueOn',
+] as const satisfies readonly (keyof FindingTable)[]
+
+/** Texts that the form, both pages, the paper and the report show in this order. Words `finding.field.<part>`. */
+export const longParts = ['criteria', 'conditionFound', 'cause', 'effect', 'recommendation'] as const
+
+export type FindingPart = (typeof findingParts)[number]
+
+/** The parts that are still missing, in order. */
+export const missingParts = (finding: Pick<FindingTable, FindingPart>): FindingPart[] =>
+  findingParts.filter((part) => (finding[part] ?? '') === '')
+
+export const moneyParts = ['damage', 'wronglyPaid', 'toReturn', 'returned'] as const
+
+const tones = {
+  draft: 'neutral',
+  issued: 'attention',
+  responded: 'attention',
+  'in-progress': 'info',
+  closed: 'good',
+  withdrawn: 'neutral',
+} as const satisfies Record<FindingState, string>
+
+export const stateBadge = ({state}: Pick<FindingTable, 'state'>, t: Translate) => ({
+  tone: tones[state],
+  label: t(`finding.state.${state}`),
+})
+
+/** Findings can be drafted from the start of fieldwork until the draft report is issued. */
+export const takesDrafts = ({state}: Pick<EngagementTable, 'state'>): boolean =>
+  state === 'fieldwork' || state === 'draft-report'
+
+const version = z.coerce.number().int().catch(0)
+export const each = <Name extends string, Field>(names: readonly Name[], field: () => Field) =>
+  Object.fromEntries(names.map((name) => [name, field()])) as Record<Name, Field>
+export const many = z
+  .union([z.string(), z.array(z.string())])
+  .nullish()
+  .transform((given) => [...new Set([given ?? []].flat().filter(Boolean))])
+
+/** Only title, severity and agency are required. The page shows what is still missing. */
+export const findingInput = alsoBetween(
+  z.object({
+    title: requiredText(240),
+    severity: requiredText(60),
+    seriousNotedOn: optionalThaiDate(),
+    agencyId: requiredText(26),
+    ...each(longParts, () => optionalText(8000)),
+    owner: optionalText(240),
+    dueOn: optionalThaiDate(),
+    ...each(moneyParts, () => optionalBaht({zero: true})),
+    papers: many,
+    version,
+  }),
+  ({toReturn, returned}) => moneyProblems({toReturn, returned}),
+)
+
+type Part = (typeof longParts)[number] | (typeof moneyParts)[number]
+type Read = z.output<typeof findingInput>
+
+/** A part without a value can be left out. */
+export type FindingInput = Omit<Read, Part> & Partial<Pick<Read, Part>>
+
+/** Nobody can have repaid more than was to be repaid. */
+export const moneyProblems = ({
+  toReturn,
+  returned,
+}: {
+  toReturn?: number | null | undefined
+  returned?: number | null | undefined
+}): Problem[] =>
+  returned != null && toReturn !== undefined && returned > (toReturn ?? 0)
+    ? [problemAt('returned', 'finding.problem.returnedMore')]
+    : []
+
+export const withdrawal = z.object({reason: requiredText(4000), version})

@@ -1,0 +1,51 @@
+import {sql} from 'kysely'
+import type {Reader} from '#core'
+import type {Day} from '#thai'
+import {agencyColumns, withAgency} from '../../agency.store.ts'
+import {paidInTort} from '../../tort/tort.store.ts'
+import {openStates} from '../follow-up/follow-up.ts'
+
+/** The most findings a report lists. It says so if there are more. */
+export const mostReported = 500
+
+export type ReportedFinding = Awaited<ReturnType<typeof findingsReported>>[number]
+
+/**
+ * The issued findings of an engagement, or those of a unit that were open at any time in a period, ordered by agency.
+ * Each has the text of its latest follow-up, without what the head of an agency told his own people.
+ */
+export async function findingsReported(db: Reader, of: {engagementId: string} | {unitId: string; from: Day; to: Day}) {
+  let query = db
+    .selectFrom('finding')
+    .innerJoin('unit as agency', 'agency.id', 'finding.agencyId')
+    .leftJoin('unit as above', 'above.id', 'agency.parentId')
+    .selectAll('finding')
+    .select(agencyColumns)
+    .select((select) =>
+      select
+        .selectFrom('followUp')
+        .select('followUp.words')
+        .whereRef('followUp.findingId', '=', 'finding.id')
+        .where('followUp.kind', 'not in', ['done-confirmed', 'done-returned'])
+        .orderBy('followUp.id', 'desc')
+        .limit(sql.lit(1))
+        .as('lastWords'),
+    )
+    .select(paidInTort.as('recovered'))
+    .where('finding.issuedOn', 'is not', null)
+    .where('finding.state', '<>', 'withdrawn')
+  if ('engagementId' in of) query = query.where('finding.engagementId', '=', of.engagementId)
+  else
+    query = query
+      .where('finding.unitId', '=', of.unitId)
+      .where('finding.state', 'in', [...openStates, 'closed'])
+      .where('finding.issuedOn', '<=', of.to)
+      .where((where) => where.or([where('finding.closedOn', 'is', null), where('finding.closedOn', '>=', of.from)]))
+  const rows = await query
+    .orderBy('agency.name')
+    .orderBy('finding.issuedOn')
+    .orderBy('finding.id')
+    .limit(sql.lit(mostReported + 1))
+    .execute()
+  return rows.map(withAgency)
+}

@@ -1,0 +1,213 @@
+import type {Action, Work} from '#core'
+import {conflict, forbidden, invalidField, notFound, Refusal} from '#lib'
+import {type Attached, attachAll} from '#services/files'
+import type {Day} from '#thai'
+import type {Upload} from '#web'
+import {engagements} from '../../engagement/engagement.store.ts'
+import {keepInSight} from '../../tort/tort.actions.ts'
+import {barsOf, requireUnbarred} from '../bars.ts'
+import {editionsOf} from '../edition/edition.store.ts'
+import {isWaiting} from '../edition/edition.ts'
+import {findings, lockedFindingsOf} from '../finding.store.ts'
+import type {FindingTable, FollowUpKind, FollowUpTable} from '../tables.ts'
+import {type FindingRow, findingFor, followUps, hasEvidence} from './follow-up.store.ts'
+import {
+  agencyFinding,
+  auditorFiles,
+  type ExtensionDecision,
+  type FollowedUp,
+  isFollowedUp,
+  notHeard,
+  type Verification,
+} from './follow-up.ts'
+
+type Followed = FindingTable & Pick<FindingRow, 'responseDueOn'>
+
+/**
+ * The finding, locked, for an auditor who may do this.
+ * @throws Refusal not-found, forbidden; conflict: changed meanwhile
+ */
+export async function findingToFollow(
+  work: Work,
+  id: string,
+  action: Action<'Finding'>,
+  version: number,
+): Promise<Followed> {
+  const seen = await findingFor(work.db, work.ability, 'inspect', id)
+  if (!seen) throw notFound()
+  work.require(action, 'Finding', seen)
+  await requireUnbarred(work, seen)
+  const row = await findings.locked(work, id, version)
+  return {...row, responseDueOn: seen.responseDueOn}
+}
+
+export const assertFollowedUp = (finding: FindingTable): void => {
+  if (!isFollowedUp(finding)) throw conflict('followUp.problem.notOpen')
+}
+
+/** @throws Refusal conflict: the agency has not answered, and still has time to */
+function assertHeard(finding: Followed, today: Day): void {
+  const waiting = notHeard(finding, today)
+  if (waiting) throw new Refusal('conflict', waiting)
+}
+
+type Step = Pick<FollowUpTable, 'onDay' | 'words'> & Partial<Pick<FollowUpTable, 'percent' | 'newDueOn' | 'returned'>>
+
+/** Adds a step to the history of a finding and updates the finding. @returns the id of the step */
+export async function keepFollowUp(
+  work: Work,
+  finding: FindingTable,
+  kind: FollowUpKind,
+  step: Step,
+  changes: Partial<FindingTable>,
+): Promise<string> {
+  const {accountId, officialId} = work.actor
+  const {id, said} = await followUps.insert(work, {...step, findingId: finding.id, kind, accountId, officialId})
+  // what the head of an agency returns to its contact is recorded where the auditors do not read it
+  const within = kind === 'done-returned' ? {subject: agencyFinding, unitId: finding.agencyId} : {}
+  await findings.change(work, finding, changes, kind, {...said, ...within, ...(step.words && {reason: step.words})})
+  return id
+}
+
+/** The day must lie between the issue of the finding and today. @throws Refusal invalid at `onDay` */
+function assertDay({issuedOn}: FindingTable, onDay: Day, today: Day): void {
+  if (onDay > today) throw invalidField('onDay', 'audit.problem.notYet')
+  if (issuedOn !== null && onDay < issuedOn)
+    throw invalidField('onDay', 'followUp.problem.beforeIssue', {day: issuedOn})
+}
+
+const latest = (one: Day | null, other: Day): Day => (one !== null && one > other ? one : other)
+
+/** Once an agency has answered, any further step means that it is working on the finding. */
+const onward = ({state}: FindingTable): Partial<FindingTable> => (state === 'responded' ? {state: 'in-progress'} : {})
+
+const repaid = (returned: number | null) => (returned === null ? {} : {returned})
+
+/** After the governor's decision, findings that were answered are to be put right. */
+export async function beginRemedies(work: Work, engagementId: string): Promise<void> {
+  for (const row of await lockedFindingsOf(work.db, engagementId, 'responded')) {
+    await findings.change(work, row, {state: 'in-progress'}, 'in-progress')
+  }
+}
+
+/** Records what an auditor found when following up. */
+export async function recordFollowUp(work: Work, id: string, {version, returned, ...step}: FollowedUp) {
+  const finding = await findingToFollow(work, id, 'follow-up', version)
+  assertFollowedUp(finding)
+  assertDay(finding, step.onDay, work.today)
+  await keepFollowUp(
+    work,
+    finding,
+    'followed-up',
+    {...step, returned},
+    {lastFollowedUpOn: latest(finding.lastFollowedUpOn, step.onDay), ...onward(finding), ...repaid(returned)},
+  )
+}
+
+/**
+ * Grants the extension, to the day asked for or to another one, or refuses it.
+ * @throws Refusal conflict: none was asked for
+ */
+export async function decideExtension(work: Work, id: string, given: ExtensionDecision): Promise<void> {
+  const {outcome, newDueOn, words, version} = given
+  const finding = await findingToFollow(work, id, 'extend', version)
+  assertFollowedUp(finding)
+  if (finding.extensionAskedOn === null) throw conflict('followUp.problem.noExtensionAsked')
+  const step = {onDay: work.today, words}
+  if (outcome === 'refuse' || newDueOn === null) {
+    await keepFollowUp(work, finding, 'extension-refused', step, {extensionAskedOn: null})
+    return
+  }
+  if (finding.dueOn !== null && newDueOn <= finding.dueOn)
+    throw invalidField('newDueOn', 'followUp.problem.notLater', {day: finding.dueOn})
+  await keepFollowUp(work, finding, 'extension-granted', {...step, newDueOn}, {dueOn: newDueOn, extensionAskedOn: null})
+}
+
+/**
+ * An auditor who worked at the agency within a year, or is impaired otherwise, may not judge.
+ * @throws Refusal forbidden
+ */
+async function assertUnbiased(work: Work, finding: FindingTable): Promise<void> {
+  const {kind, officialId} = work.actor
+  if (kind === 'account' && officialId === null) throw forbidden('followUp.problem.unknownOfficial')
+  if (officialId === null) return
+  const [bar] = await barsOf(work.db, finding, officialId, work.today)
+  if (bar) throw forbidden('followUp.problem.barred', {what: bar.what})
+}
+
+/**
+ * Records whether an auditor found the matter put right. The evidence is his own files or those the agency sent.
+ * @throws Refusal conflict: the agency still has time to answer; forbidden: barred; invalid: no evidence
+ */
+export async function verifyFinding(
+  work: Work,
+  id: string,
+  {outcome, version, returned, ...step}: Verification,
+  uploads: readonly Upload[],
+): Promise<Attached> {
+  const finding = await findingToFollow(work, id, 'verify', version)
+  assertFollowedUp(finding)
+  assertHeard(finding, work.today)
+  await assertUnbiased(work, finding)
+  assertDay(finding, step.onDay, work.today)
+  const verified = outcome === 'verified'
+  if (verified && uploads.length === 0 && !(await hasEvidence(work.db, id)))
+    throw invalidField('files', 'followUp.problem.noEvidence')
+  const row = await keepFollowUp(
+    work,
+    finding,
+    outcome,
+    {...step, returned},
+    {
+      verifiedOn: verified ? step.onDay : null,
+      ...(verified ? {} : {doneReportedOn: null}),
+      doneAwaitsHeadOn: null,
+      lastFollowedUpOn: latest(finding.lastFollowedUpOn, step.onDay),
+      ...onward(finding),
+      ...repaid(returned),
+    },
+  )
+  return attachAll(work, uploads, {subject: auditorFiles, subjectId: row, unitId: finding.unitId})
+}
+
+type Said = {words: string; version: number}
+
+/** Closes a finding. @throws Refusal conflict: not verified, or an edition waits; forbidden: barred */
+export async function closeFinding(work: Work, id: string, {words, version}: Said): Promise<void> {
+  const finding = await findingToFollow(work, id, 'close', version)
+  assertFollowedUp(finding)
+  assertHeard(finding, work.today)
+  if (finding.verifiedOn === null) throw conflict('followUp.problem.notVerified')
+  if ((await editionsOf(work.db, id)).some(isWaiting)) throw conflict('edition.problem.waiting')
+  await assertUnbiased(work, finding)
+  const closed: Partial<FindingTable> = {
+    state: 'closed',
+    closedOn: work.today,
+    closureVerified: 1,
+    extensionAskedOn: null,
+  }
+  await keepFollowUp(work, finding, 'closed', {onDay: work.today, words}, closed)
+  await keepInSight(work, finding)
+}
+
+/**
+ * Reopens a finding that recurred or was not put right after all.
+ * @throws Refusal conflict: not closed, or its engagement is closed
+ */
+export async function reopenFinding(work: Work, id: string, {words, version}: Said): Promise<void> {
+  const seen = await findingFor(work.db, work.ability, 'inspect', id)
+  // locks the engagement first, in the same order as closing it does: a closed engagement has no open findings
+  const engagement = seen?.engagementId ? await engagements.locked(work, seen.engagementId, null) : undefined
+  const finding = await findingToFollow(work, id, 'close', version)
+  if (finding.state !== 'closed') throw conflict('followUp.problem.notClosed')
+  if (engagement?.state === 'closed') throw conflict('followUp.problem.engagementClosed')
+  const reopened: Partial<FindingTable> = {
+    state: finding.respondedOn === null ? 'issued' : 'in-progress',
+    closedOn: null,
+    closureVerified: 0,
+    verifiedOn: null,
+    doneReportedOn: null,
+    percent: null,
+  }
+  await keepFollowUp(work, finding, 'reopened', {onDay: work.today, words}, reopened)
+}

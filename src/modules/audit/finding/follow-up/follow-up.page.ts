@@ -1,0 +1,124 @@
+import {type Action, type Caller, can, type Parts, type Slice, type Translate, translator} from '#core'
+import type {Message} from '#lib'
+import {filesForMany, type ShownFile} from '#services/files'
+import {formatDay} from '#thai'
+import type {Panel} from '#web'
+import type {PageReader} from '../../reader.ts'
+import {shownAnswer} from '../answer/answer.page.ts'
+import {answerFiles, isConfirmed, mayReply} from '../answer/answer.ts'
+import {dueWords, standingBadge} from '../board/board.page.ts'
+import {findingAddress} from '../finding.ts'
+import type {FindingResponseTable, FollowUpTable} from '../tables.ts'
+import {type FindingRow, findingFor, followUpsOf, responsesOf} from './follow-up.store.ts'
+import {agencyFiles, auditorFiles, isFollowedUp, notHeard} from './follow-up.ts'
+
+type Read = {
+  finding: FindingRow
+  responses: FindingResponseTable[]
+  steps: FollowUpTable[]
+  files: ReadonlyMap<string, ShownFile[]>
+}
+
+/** The agency's answer, the history of the follow-up, and what this reader can do next. */
+export function followUpPanel({finding, responses, steps, files}: Read, {ability, lang, today, t}: PageReader) {
+  const address = findingAddress(finding.id)
+  const open = isFollowedUp(finding)
+  const way = (action: Action<'Finding'>, end: string, holds: boolean) =>
+    holds && can(ability, action, 'Finding', finding) ? `${address}/${end}` : null
+  const waiting = notHeard(finding, today)
+  const due = dueWords(finding, today, t)
+  const day = (of: string | null) => (of === null ? null : formatDay(of, lang, 'long'))
+  const fact = (label: string, value: string | null, note: string | null = null) => ({
+    label: t(label),
+    value,
+    href: null,
+    note,
+  })
+  const confirmed = responses.filter(isConfirmed)
+  const response = confirmed.at(-1)
+  const goesOn = open && finding.engagementState !== 'cancelled'
+  const replies = response && way('follow-up', 'reply', goesOn && mayReply(response, finding.reportSubmittedOn))
+  const asked = finding.extensionAskedOn === null ? undefined : steps.findLast(({kind}) => kind === 'extension-asked')
+  return {
+    badge: standingBadge(finding, t),
+    facts: [
+      fact('followUp.column.dueOn', day(finding.dueOn), due.words),
+      fact('followUp.column.respondedOn', day(finding.respondedOn)),
+      fact('followUp.column.lastFollowedUpOn', day(finding.lastFollowedUpOn)),
+      fact('followUp.verifiedOn', day(finding.verifiedOn)),
+    ],
+    percent:
+      finding.percent === null
+        ? null
+        : {id: 'done', label: t('auditee.finding.progress'), percent: finding.percent, note: null},
+    response: response ? shownAnswer(response, {finding, files}, t) : null,
+    earlier: confirmed
+      .slice(0, -1)
+      .toReversed()
+      .map((row) => shownAnswer(row, {finding, files}, t)),
+    reply: replies
+      ? {href: `${address}/reply`, label: t(response.reply === null ? 'finding.reply.title' : 'answer.changeReply')}
+      : null,
+    extensionAsked: asked?.newDueOn
+      ? {text: t('followUp.extensionAsked', {day: formatDay(asked.newDueOn, lang, 'long')}), words: asked.words}
+      : null,
+    steps: steps
+      .filter(({kind}) => kind !== 'done-returned')
+      .reverse()
+      .map((row) => ({
+        what: t(`followUp.kind.${row.kind}`),
+        who: row.recordedByName,
+        onDay: row.onDay,
+        words: row.words,
+        percent: row.percent === null ? null : t('followUp.percentDone', {percent: row.percent}),
+        newDueOn: row.newDueOn,
+        files: files.get(row.id) ?? [],
+      })),
+    ways: {
+      followUp: way('follow-up', 'follow-ups', open),
+      extension: way('extend', 'extension', open && finding.extensionAskedOn !== null),
+      verification: way('verify', 'verification', open && waiting === null),
+      closure: way('close', 'closure', open && finding.verifiedOn !== null),
+      reopening: way('close', 'reopening', finding.state === 'closed' && finding.engagementState !== 'closed'),
+    },
+    notYet: notYetOf(open && finding.verifiedOn === null, waiting, t),
+  }
+}
+
+function notYetOf(toVerify: boolean, waiting: Message | null, t: Translate): string | null {
+  if (waiting) return t(waiting.key, waiting.values)
+  return toVerify ? t('followUp.closedAfterVerification') : null
+}
+
+/**
+ * The follow-up panel of a finding (view `audit/follow-up/_panel`), for those who may see all of the finding. Null if
+ * it is not issued or does not exist.
+ */
+export async function followUpOf(
+  parts: Parts,
+  {ability}: Pick<Caller, 'ability'>,
+  id: string,
+  lang: PageReader['lang'],
+): Promise<Panel | null> {
+  const {db, clock} = parts
+  const finding = await findingFor(db, ability, 'inspect', id)
+  if (!finding || finding.issuedOn === null) return null
+  const t = translator(lang)
+  const steps = await followUpsOf(db, id)
+  const ids = steps.map((row) => row.id)
+  const responses = await responsesOf(db, id)
+  const answered = responses.filter(isConfirmed).map((row) => row.id)
+  const files = new Map([
+    ...(await filesForMany(parts, answerFiles, answered, t)),
+    ...(await filesForMany(parts, agencyFiles, ids, t)),
+    ...(await filesForMany(parts, auditorFiles, ids, t)),
+  ])
+  const read = {finding, responses, steps, files}
+  return {view: 'audit/follow-up/_panel', model: followUpPanel(read, {ability, lang, today: clock.today(), t})}
+}
+
+/** The panel on the page of every issued finding. */
+export const followUpPanels: NonNullable<Slice['panels']> = async (parts, caller, {subject, id}, lang) => {
+  const panel = subject === 'Finding' ? await followUpOf(parts, caller, id, lang) : null
+  return panel ? [panel] : []
+}

@@ -1,0 +1,50 @@
+import {canSome, type RecordKind} from '#core'
+import {agencyFindingAddress} from '../../auditee/notice.ts'
+import {readableAnswerIds} from '../answer/answer.store.ts'
+import {answerFiles} from '../answer/answer.ts'
+import {inspectedEditionIds} from '../edition/edition.store.ts'
+import {editionAddress, editionSubject} from '../edition/edition.ts'
+import {findings} from '../finding.store.ts'
+import {replyIds} from '../others/others.store.ts'
+import {replyFiles} from '../others/others.ts'
+import {answeredFindingIds, followUpIds} from './follow-up.store.ts'
+import {agencyFiles, agencyFinding, auditorFiles} from './follow-up.ts'
+
+/**
+ * Files that an agency sends with its progress are open to both sides. Files that an auditor adds to a verification are
+ * open to the audit unit. What happens to a finding within its agency is open to the agency alone.
+ */
+export const followUpRecords: Record<string, RecordKind> = {
+  [agencyFinding]: {
+    label: 'followUp.record.finding',
+    readable: (db, ability) => (canSome(ability, 'answer', 'Finding') ? answeredFindingIds(db, ability) : null),
+    href: agencyFindingAddress,
+    names: findings.names,
+  },
+  [editionSubject]: {
+    label: 'edition.one',
+    readable: (db, ability) => (canSome(ability, 'inspect', 'Finding') ? inspectedEditionIds(db, ability) : null),
+    href: editionAddress,
+  },
+  [answerFiles]: {
+    label: 'answer.files',
+    readable: (db, ability) => (canSome(ability, 'read', 'Finding') ? readableAnswerIds(db, ability) : null),
+    confidential: true,
+  },
+  [agencyFiles]: {
+    label: 'followUp.record.agency',
+    readable: (db, ability) =>
+      canSome(ability, 'read', 'Finding') ? followUpIds(db, ability, 'read', ['progress', 'extension-asked']) : null,
+    confidential: true,
+  },
+  [replyFiles]: {
+    label: 'others.reply.record',
+    readable: (db, ability) => (canSome(ability, 'inspect', 'Finding') ? replyIds(db, ability) : null),
+  },
+  [auditorFiles]: {
+    label: 'followUp.record.auditor',
+    readable: (db, ability) =>
+      canSome(ability, 'inspect', 'Finding') ? followUpIds(db, ability, 'inspect', null) : null,
+    confidential: true,
+  },
+}

@@ -1,0 +1,109 @@
+import {type Ability, type Reader, visible, withEvents} from '#core'
+import {filesOfRecords} from '#services/files'
+import {agencyColumns, withAgency} from '../../agency.store.ts'
+import type {EngagementTable} from '../../engagement/tables.ts'
+import {answerFiles, isConfirmed} from '../answer/answer.ts'
+import type {FindingResponseTable, FindingTable, FollowUpKind, FollowUpTable} from '../tables.ts'
+import {agencyFiles} from './follow-up.ts'
+
+export const followUps = withEvents('followUp', {
+  subject: 'Finding',
+  of: 'findingId',
+  event: 'audit.finding',
+  own: ['recordedAt', 'recordedByName'],
+  as: {returned: 'returnedAmount'},
+  // the event's type, its reason and its actor
+  untold: ['kind', 'words', 'accountId', 'officialId'],
+})
+
+export const answers = withEvents('findingResponse', {
+  subject: 'Finding',
+  of: 'findingId',
+  event: 'audit.finding',
+  own: ['recordedAt', 'version'],
+  untold: ['givenBy', 'returnedWords'],
+})
+
+export type FindingRow = FindingTable & {
+  agencyName: string
+  agencyClosedOn: string | null
+  engagementTitle: string | null
+  engagementState: EngagementTable['state'] | null
+  reportSubmittedOn: string | null
+  /** The last day for an answer to its present edition. */
+  responseDueOn: string | null
+}
+
+/**
+ * A finding, if the reader may do this with it: 'inspect' is for the audit unit and the governor, 'answer' for the
+ * agency. Undefined if it does not exist or the reader may not see it.
+ */
+export async function findingFor(
+  db: Reader,
+  ability: Ability,
+  action: 'inspect' | 'answer',
+  id: string,
+): Promise<FindingRow | undefined> {
+  const row = await db
+    .selectFrom('finding')
+    .innerJoin('unit as agency', 'agency.id', 'finding.agencyId')
+    .leftJoin('unit as above', 'above.id', 'agency.parentId')
+    .leftJoin('engagement', 'engagement.id', 'finding.engagementId')
+    .selectAll('finding')
+    .select(agencyColumns)
+    .select([
+      'engagement.title as engagementTitle',
+      'engagement.state as engagementState',
+      'engagement.reportSubmittedOn as reportSubmittedOn',
+    ])
+    .select(({fn}) => fn.coalesce('finding.answerDueOn', 'engagement.responseDueOn').as('responseDueOn'))
+    .where('finding.id', '=', id)
+    .where(visible(ability, action, 'Finding', 'finding'))
+    .executeTakeFirst()
+  return row && withAgency(row)
+}
+
+/** The history of a finding, the oldest step first. */
+export const followUpsOf = (db: Reader, findingId: string): Promise<FollowUpTable[]> =>
+  db.selectFrom('followUp').selectAll().where('findingId', '=', findingId).orderBy('id').execute()
+
+/** Whether the agency has sent files with its answers or progress reports since the finding was last reopened. */
+export async function hasEvidence(db: Reader, findingId: string): Promise<boolean> {
+  const rows = await followUpsOf(db, findingId)
+  const since = rows.findLastIndex(({kind}) => kind === 'reopened')
+  const told = rows.slice(since + 1).filter(({kind}) => kind === 'progress')
+  const files = await filesOfRecords(
+    db,
+    agencyFiles,
+    told.map(({id}) => id),
+  )
+  if (files.length > 0 || since >= 0) return files.length > 0
+  const given = (await responsesOf(db, findingId)).filter(isConfirmed).map(({id}) => id)
+  return (await filesOfRecords(db, answerFiles, given)).length > 0
+}
+
+/** The agency's responses, the oldest first. */
+export const responsesOf = (db: Reader, findingId: string): Promise<FindingResponseTable[]> =>
+  db.selectFrom('findingResponse').selectAll().where('findingId', '=', findingId).orderBy('id').execute()
+
+/** The follow-up steps of these kinds whose findings the reader may do this with, as a subquery. */
+export const followUpIds = (
+  db: Reader,
+  ability: Ability,
+  action: 'inspect' | 'read',
+  kinds: readonly FollowUpKind[] | null,
+) => {
+  const query = db
+    .selectFrom('followUp')
+    .innerJoin('finding', 'finding.id', 'followUp.findingId')
+    .select('followUp.id')
+    .where(visible(ability, action, 'Finding', 'finding'))
+  return kinds === null ? query : query.where('followUp.kind', 'in', kinds)
+}
+
+/** The findings that the reader answers for his agency, as a subquery. */
+export const answeredFindingIds = (db: Reader, ability: Ability) =>
+  db
+    .selectFrom('finding')
+    .select('finding.id')
+    .where(visible(ability, 'answer', 'Finding', 'finding'))

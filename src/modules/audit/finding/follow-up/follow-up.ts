@@ -1,0 +1,79 @@
+// The follow-up of an issued finding: its states, what can happen next, and the forms.
+import {z} from 'zod'
+import type {Message} from '#lib'
+import type {Day} from '#thai'
+import {alsoBetween, choice, optionalBaht, optionalThaiDate, problemAt, requiredText, thaiDate} from '#web/fields'
+import type {FindingState, FindingTable} from '../tables.ts'
+
+/** Issued and not yet closed. These are on the board. */
+export const openStates = ['issued', 'responded', 'in-progress'] as const satisfies readonly FindingState[]
+
+export const isFollowedUp = ({state}: Pick<FindingTable, 'state'>): boolean =>
+  (openStates as readonly FindingState[]).includes(state)
+
+/** The agency has answered and is working on it. */
+export const isUnderWay = ({state}: Pick<FindingTable, 'state'>): boolean =>
+  state === 'responded' || state === 'in-progress'
+
+/**
+ * Whether the agency still has time to answer a finding of an engagement. Until then, nobody may report the finding as
+ * unanswered or judge it.
+ */
+export const awaitsAnswer = (
+  {state, engagementId}: Pick<FindingTable, 'state' | 'engagementId'>,
+  responseDueOn: Day | null,
+  today: Day,
+): boolean => engagementId !== null && state === 'issued' && (responseDueOn === null || today <= responseDueOn)
+
+/** Why nobody may judge it yet. Null once the agency has answered, or its time is over. */
+export function notHeard(
+  finding: Pick<FindingTable, 'state' | 'engagementId'> & {responseDueOn: Day | null},
+  today: Day,
+): Message | null {
+  const {responseDueOn} = finding
+  if (!awaitsAnswer(finding, responseDueOn, today)) return null
+  return responseDueOn === null
+    ? {key: 'followUp.problem.notAnswered'}
+    : {key: 'followUp.problem.stillAnswering', values: {day: responseDueOn}}
+}
+
+/** The agency reports it as put right, and no auditor has checked yet. */
+export const awaitsVerification = (finding: Pick<FindingTable, 'state' | 'doneReportedOn' | 'verifiedOn'>): boolean =>
+  isFollowedUp(finding) && finding.doneReportedOn !== null && finding.verifiedOn === null
+
+/** Files an agency sends with its progress, which both sides can read, and files an auditor adds to a verification. */
+export const agencyFiles = 'AgencyFollowUp'
+export const auditorFiles = 'FollowUp'
+
+/** A finding within its agency: events that do not concern the auditors. */
+export const agencyFinding = 'AgencyFinding'
+
+const version = z.coerce.number().int().catch(0)
+
+/** `returned`: the total repaid so far, in satang. Null if it has not changed. */
+export const followedUp = z.object({
+  onDay: thaiDate(),
+  words: requiredText(8000),
+  returned: optionalBaht({zero: true}),
+  version,
+})
+
+export const extensionDecision = alsoBetween(
+  z.object({outcome: choice(['grant', 'refuse']), newDueOn: optionalThaiDate(), words: requiredText(4000), version}),
+  ({outcome, newDueOn}) => (outcome === 'grant' && newDueOn === null ? [problemAt('newDueOn', 'form.required')] : []),
+)
+
+export const verification = z.object({
+  outcome: choice(['verified', 'not-verified']),
+  onDay: thaiDate(),
+  words: requiredText(8000),
+  returned: optionalBaht({zero: true}),
+  version,
+})
+
+export const closure = z.object({words: requiredText(4000), version})
+export const reopening = z.object({words: requiredText(4000), version})
+
+export type FollowedUp = z.output<typeof followedUp>
+export type ExtensionDecision = z.output<typeof extensionDecision>
+export type Verification = z.output<typeof verification>

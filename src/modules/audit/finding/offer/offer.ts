@@ -1,0 +1,31 @@
+// A finding that is offered to a committee to follow up. The committee sees what the agency was told, and nothing of
+// the audit's own papers.
+import {canSome} from '#core'
+import type {OfferKind} from '#services/agenda-offers'
+import {formatDay} from '#thai'
+import {findingsToOffer, ownerOf} from './offer.store.ts'
+
+const long = (day: string | null) => (day === null ? '-' : formatDay(day, 'th', 'long'))
+
+export const offeredFindings: OfferKind = {
+  label: 'finding.offered',
+  may: (ability) => canSome(ability, 'follow-up', 'Finding'),
+  async offers({db, clock}, ability, which) {
+    const rows = await findingsToOffer(db, ability, 'ids' in which ? which : {...which, overdueOn: clock.today()})
+    return rows.map(({id, unitId, title, agencyName, issuedOn, dueOn, recommendation}) => ({
+      id,
+      unitId,
+      title: `ติดตามข้อตรวจพบ: ${title}`,
+      background: [
+        `${agencyName} ได้รับแจ้งข้อตรวจพบเมื่อวันที่ ${long(issuedOn)} กำหนดแล้วเสร็จวันที่ ${long(dueOn)}`,
+        ...(recommendation === null ? [] : [`ข้อเสนอแนะ: ${recommendation}`]),
+      ].join('\n'),
+      proposal: `ให้${agencyName}เร่งดำเนินการตามข้อเสนอแนะ และรายงานผลต่อที่ประชุม`,
+      secret: false,
+    }))
+  },
+  async concerned(db, id) {
+    const owner = (await ownerOf(db, id))?.owner ?? null
+    return owner === null ? [] : [{officialId: null, name: owner}]
+  },
+}

@@ -1,0 +1,45 @@
+// A finding of another body on paper. Always in Thai, as official papers are.
+
+import {translator} from '#core'
+import {heading, type PaperBlock, type PaperDocument, text} from '#services/approvals'
+import {longDay, moneyBlocks} from '../finding.paper.ts'
+import type {FindingRow} from '../finding.store.ts'
+import {longParts} from '../finding.ts'
+import type {FindingTable, SourceReplyTable} from '../tables.ts'
+
+const words = translator('th')
+
+export const whoseFinding = ({source, sourceLetter}: Pick<FindingTable, 'source' | 'sourceLetter'>): string =>
+  `ข้อตรวจพบของ${words(`followUp.source.${source}`)} ตามหนังสือที่ ${sourceLetter}`
+
+/** Its sheet for the file, without the parts that its letter does not have. */
+export function otherFindingSheet(
+  row: FindingRow,
+  replies: readonly SourceReplyTable[],
+  heard: PaperBlock[],
+): PaperDocument {
+  const facts: [string, string | null][] = [
+    ['หน่วยรับตรวจ', row.agencyName],
+    ['ระดับความสำคัญ', row.severity],
+    ['ผู้รับผิดชอบ', row.owner],
+    ['กำหนดแล้วเสร็จ', longDay(row.dueOn)],
+    ['รับหนังสือเมื่อ', row.receivedOn && longDay(row.receivedOn)],
+    ...replies
+      .filter(({withdrawnReason}) => withdrawnReason === null)
+      .map(({letter, sentOn}): [string, string] => ['หนังสือตอบ', `ที่ ${letter} ลงวันที่ ${longDay(sentOn)}`]),
+    ['กำหนดตอบหนังสือ', row.replyDueOn && longDay(row.replyDueOn)],
+  ]
+  const money = moneyBlocks(row)
+  return {
+    opening: `${whoseFinding(row)} ลงวันที่ ${longDay(row.issuedOn)}`,
+    blocks: [
+      {kind: 'facts', rows: facts.flatMap(([label, value]) => (value ? [{label, value}] : []))},
+      ...longParts.flatMap((part) =>
+        row[part] ? [heading(words(`finding.field.${part}`)), ...row[part].split(/\n+/).map((line) => text(line))] : [],
+      ),
+      ...(money.length > 0 ? [heading('จำนวนเงินที่เกี่ยวข้อง'), ...money] : []),
+      ...heard,
+    ],
+    closing: '',
+  }
+}

@@ -1,0 +1,95 @@
+import {can, inWork, type Parts} from '#core'
+import {conflict, forbidden, idPattern, notFound} from '#lib'
+import {uploadsOf} from '#services/files'
+import {fiscalYearOf} from '#thai'
+import {type Ctx, callerOf, changing, type Done, formRoute, type Given, queryOf, type Routes, show} from '#web'
+import {readForm} from '#web/fields'
+import {agenciesById, agencyOptions} from '../../agencies.ts'
+import {ownAuditUnit} from '../../own-unit.ts'
+import {readerOf} from '../../reader.ts'
+import {findingOf} from '../finding.routes.ts'
+import {findings} from '../finding.store.ts'
+import {findingAddress, findingsAddress} from '../finding.ts'
+import {isFollowedUp} from '../follow-up/follow-up.ts'
+import {severitiesOn} from '../severity.ts'
+import type {FindingTable} from '../tables.ts'
+import {correctOtherFinding, registerFinding} from './others.actions.ts'
+import {correctionPage, newOtherFindingPage, type OtherFindingChoices} from './others.page.ts'
+import {subjectOf, subjectsSince} from './others.store.ts'
+import {otherFinding, otherFindingCorrection, othersAddress} from './others.ts'
+import {replyRoutes} from './reply.routes.ts'
+
+/** Runs a change on the record named by the address. */
+const change = changing(findingOf, findingAddress, 'followUp.said.')
+
+/**
+ * Findings of other bodies. Register before the routes of a single finding, whose `:id` would match these addresses
+ * too.
+ */
+export function otherFindingRoutes(router: Routes, parts: Parts): void {
+  formRoute(router, {
+    path: `${othersAddress}/new`,
+    action: othersAddress,
+    show: (ctx, given) => showNew(ctx, parts, given),
+    submit: (ctx) => submitNew(ctx, parts),
+  })
+  formRoute(router, {
+    path: `${findingsAddress}/:id/correction`,
+    show: (ctx, given) => showCorrection(ctx, parts, given),
+    submit: (ctx) =>
+      change(ctx, parts, 'corrected', (work, id) =>
+        correctOtherFinding(work, id, readForm(otherFindingCorrection, ctx.state.body)),
+      ),
+  })
+  replyRoutes(router, parts)
+}
+
+/** Other bodies look back: the subjects of this many earlier years are offered too. */
+const yearsBack = 3
+
+async function choicesFor(ctx: Ctx, parts: Parts, row: FindingTable | undefined): Promise<OtherFindingChoices> {
+  const {ability} = ctx.state.caller
+  const agencies = await agenciesById(parts.db, ability)
+  const offered = await subjectsSince(parts.db, ability, fiscalYearOf(parts.clock.today()) - yearsBack)
+  const chosen = await subjectOf(parts.db, ability, row?.auditableId ?? null)
+  return {
+    agencies: agencyOptions([...agencies.values()], row?.agencyId),
+    subjects: [...(chosen ? [chosen] : []), ...offered.filter(({id}) => id !== chosen?.id)].map((subject) => ({
+      value: subject.id,
+      label: `${subject.name} · ${agencies.get(subject.agencyId)?.name ?? ''} (${subject.fiscalYear})`,
+    })),
+    severities: await severitiesOn(parts.db, parts.clock.today()),
+  }
+}
+
+async function showNew(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const reader = readerOf(ctx, parts)
+  const unit = await ownAuditUnit(parts.db, reader.ability, 'draft', 'Finding')
+  if (!can(reader.ability, 'draft', 'Finding', {unitId: unit.id})) throw forbidden()
+  const {letterOf} = queryOf(ctx)
+  const found =
+    letterOf && idPattern.test(letterOf) ? await findings.one(parts.db, reader.ability, letterOf) : undefined
+  const before = found?.engagementId === null ? found : undefined
+  const page = newOtherFindingPage(await choicesFor(ctx, parts, before), before, given, reader.t)
+  show(ctx, parts, 'form', page, given.status)
+}
+
+async function showCorrection(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const row = await findingOf(ctx, parts)
+  const reader = readerOf(ctx, parts)
+  if (row.engagementId !== null) throw notFound()
+  if (!can(reader.ability, 'draft', 'Finding', row)) throw forbidden()
+  if (given.values === null && !isFollowedUp(row)) throw conflict('followUp.problem.notOpen')
+  const page = correctionPage(row, await choicesFor(ctx, parts, row), given, reader)
+  show(ctx, parts, 'audit/finding/form', page, given.status)
+}
+
+async function submitNew(ctx: Ctx, parts: Parts): Promise<Done> {
+  const unit = await ownAuditUnit(parts.db, ctx.state.caller.ability, 'draft', 'Finding')
+  const location = await inWork(parts, callerOf(ctx), async (work) =>
+    findingAddress(
+      await registerFinding(work, unit.id, readForm(otherFinding, ctx.state.body), uploadsOf(ctx.state.uploads)),
+    ),
+  )
+  return {location, said: {key: 'followUp.said.registered'}, created: true}
+}

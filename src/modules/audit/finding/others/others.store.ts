@@ -1,0 +1,78 @@
+import {sql} from 'kysely'
+import {type Ability, type Reader, visible, withEvents} from '#core'
+import type {Day} from '#thai'
+import type {FindingTable, SourceReplyTable} from '../tables.ts'
+
+export const replies = withEvents('sourceReply', {
+  subject: 'Finding',
+  of: 'findingId',
+  event: 'audit.finding',
+  own: ['recordedAt', 'recordedByName'],
+  as: {letter: 'replyLetter', sentOn: 'replySentOn'},
+  known: ['letter'],
+  // the event's reason, and what the finding's day was before
+  untold: ['words', 'withdrawnReason', 'wasDueOn'],
+})
+
+/** The replies to these findings in the order in which they were recorded, with those that were withdrawn. */
+export const repliesTo = async (db: Reader, findingIds: readonly string[]): Promise<SourceReplyTable[]> =>
+  findingIds.length === 0
+    ? []
+    : db.selectFrom('sourceReply').selectAll().where('findingId', 'in', findingIds).orderBy('id').execute()
+
+/** The replies whose findings the reader oversees, as a subquery. */
+export const replyIds = (db: Reader, ability: Ability) =>
+  db
+    .selectFrom('sourceReply')
+    .innerJoin('finding', 'finding.id', 'sourceReply.findingId')
+    .select('sourceReply.id')
+    .where(visible(ability, 'inspect', 'Finding', 'finding'))
+
+/** The other findings that the same letter reported. */
+export const ofSameLetter = (db: Reader, row: FindingTable) =>
+  db
+    .selectFrom('finding')
+    .select(['id', 'title', 'replyDueOn'])
+    .where('engagementId', 'is', null)
+    .where('unitId', '=', row.unitId)
+    .where('source', '=', row.source)
+    .where('sourceLetter', '=', row.sourceLetter)
+    .where('issuedOn', '=', row.issuedOn)
+    .where('id', '<>', row.id)
+    .orderBy('id')
+    .execute()
+
+/** Findings to which a reply is still owed, whether they are open or closed. */
+export const owingReply = (db: Reader, ability: Ability) =>
+  db
+    .selectFrom('finding')
+    .where(visible(ability, 'inspect', 'Finding', 'finding'))
+    .where('finding.replyDueOn', '>', '')
+
+export async function countReplies(db: Reader, ability: Ability, today: Day): Promise<{all: number; late: number}> {
+  const {owed, late} = await owingReply(db, ability)
+    .select(({fn}) => [fn.countAll().as('owed'), sql<number>`sum(reply_due_on < ${today})`.as('late')])
+    .executeTakeFirstOrThrow()
+  return {all: Number(owed), late: Number(late)}
+}
+
+const subjectColumns = ['id', 'name', 'kind', 'agencyId', 'fiscalYear'] as const
+
+const subjects = (db: Reader, ability: Ability) =>
+  db
+    .selectFrom('auditable')
+    .select(subjectColumns)
+    .where(visible(ability, 'read', 'Auditable', 'auditable'))
+
+export const subjectOf = async (db: Reader, ability: Ability, id: string | null) =>
+  id === null ? undefined : subjects(db, ability).where('id', '=', id).executeTakeFirst()
+
+/** The subjects of the universe since a fiscal year, each once, as it stands in its latest year. */
+export async function subjectsSince(db: Reader, ability: Ability, fiscalYear: number) {
+  const rows = await subjects(db, ability)
+    .where('fiscalYear', '>=', fiscalYear)
+    .orderBy('sortKey')
+    .orderBy('fiscalYear')
+    .execute()
+  return [...new Map(rows.map((row) => [`${row.agencyId} ${row.kind} ${row.name}`, row])).values()]
+}

@@ -1,0 +1,97 @@
+import {can, type Parts} from '#core'
+import {conflict, forbidden, notFound} from '#lib'
+import {uploadsOf} from '#services/files'
+import {
+  type Ctx,
+  changing,
+  type FieldDefinition,
+  formPage,
+  formRoute,
+  type Given,
+  type Routes,
+  show,
+  wordsFor,
+} from '#web'
+import {alsoBetween, readForm} from '#web/fields'
+import {findingOf} from '../finding.routes.ts'
+import {findingAddress, findingsAddress} from '../finding.ts'
+import type {FindingTable} from '../tables.ts'
+import {recordReply, withdrawReply} from './others.actions.ts'
+import {scanField} from './others.page.ts'
+import {ofSameLetter, repliesTo} from './others.store.ts'
+import {lastReply, reply, replyProblems, replyWithdrawal} from './others.ts'
+
+const change = changing(findingOf, findingAddress, 'others.said.')
+
+export function replyRoutes(router: Routes, parts: Parts): void {
+  formRoute(router, {
+    path: `${findingsAddress}/:id/source-reply`,
+    show: (ctx, given) => showReply(ctx, parts, given),
+    submit: async (ctx) => {
+      const row = await ofOthers(ctx, parts)
+      const schema = alsoBetween(reply, (read) => replyProblems(read, row, parts.clock.today()))
+      return change(ctx, parts, 'replied', (work, id) =>
+        recordReply(work, id, readForm(schema, ctx.state.body), uploadsOf(ctx.state.uploads)),
+      )
+    },
+  })
+  formRoute(router, {
+    path: `${findingsAddress}/:id/source-reply/withdrawal`,
+    show: (ctx, given) => showWithdrawal(ctx, parts, given),
+    submit: (ctx) =>
+      change(ctx, parts, 'withdrawn', (work, id) => withdrawReply(work, id, readForm(replyWithdrawal, ctx.state.body))),
+  })
+}
+
+async function ofOthers(ctx: Ctx, parts: Parts): Promise<FindingTable> {
+  const row = await findingOf(ctx, parts)
+  if (row.engagementId !== null) throw notFound()
+  if (!can(ctx.state.caller.ability, 'follow-up', 'Finding', row)) throw forbidden()
+  return row
+}
+
+type Form = {title: string; lead: string; end: string; fields: FieldDefinition[]; values?: Given['values']}
+
+function showForm(ctx: Ctx, parts: Parts, row: FindingTable, {title, lead, end, fields, values}: Form, given: Given) {
+  const t = wordsFor(ctx)
+  const back = findingAddress(row.id)
+  const above = [
+    {label: t('followUp.board.title'), href: findingsAddress},
+    {label: row.title, href: back},
+  ]
+  const place = {title, lead, verb: title, above, action: `${back}/${end}`, back, version: row.version}
+  show(ctx, parts, 'form', formPage(place, fields, given, t, given.values ? {} : values), given.status)
+}
+
+async function showReply(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const row = await ofOthers(ctx, parts)
+  const t = wordsFor(ctx)
+  const same = await ofSameLetter(parts.db, row)
+  const options = same.map(({id, title}) => ({value: id, label: title}))
+  const also: FieldDefinition = {name: 'also', kind: 'checkboxes', label: 'others.reply.also', optional: true, options}
+  const fields: FieldDefinition[] = [
+    {name: 'letter', kind: 'text', label: 'finding.field.replyLetter', max: 120, width: 'medium'},
+    {name: 'sentOn', kind: 'date', label: 'finding.field.replySentOn'},
+    ...(same.length > 0 ? [also] : []),
+    {name: 'words', kind: 'textarea', label: 'others.reply.words', optional: true, max: 4000, rows: 3},
+    {name: 'nextDueOn', kind: 'date', label: 'others.reply.nextDueOn', help: 'others.reply.nextHelp', optional: true},
+    {...scanField, label: 'others.reply.files'},
+  ]
+  const lead = t('others.reply.lead', {source: t(`followUp.source.${row.source}`), letter: row.sourceLetter ?? ''})
+  const values = {also: same.filter(({replyDueOn}) => replyDueOn !== null).map(({id}) => id)}
+  showForm(ctx, parts, row, {title: t('others.reply.title'), lead, end: 'source-reply', fields, values}, given)
+}
+
+async function showWithdrawal(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const row = await ofOthers(ctx, parts)
+  const t = wordsFor(ctx)
+  const last = lastReply(await repliesTo(parts.db, [row.id]))
+  if (!last) throw conflict('others.problem.noReply')
+  const form: Form = {
+    title: t('others.withdrawal.title'),
+    lead: t('others.withdrawal.lead', {letter: last.letter, day: last.sentOn}),
+    end: 'source-reply/withdrawal',
+    fields: [{name: 'reason', kind: 'textarea', label: 'others.withdrawal.reason', max: 2000, rows: 3}],
+  }
+  showForm(ctx, parts, row, form, given)
+}

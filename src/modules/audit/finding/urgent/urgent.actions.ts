@@ -1,0 +1,32 @@
+// A serious finding is reported to the governor at once, by letter.
+
+import type {Parts, Work} from '#core'
+import {conflict, invalidField, notFound} from '#lib'
+import {keepIssued} from '#services/documents'
+import {engagementOfTeam} from '../../engagement/engagement.actions.ts'
+import {findings, inspectedFinding} from '../finding.store.ts'
+import {urgentLetter} from './urgent.paper.ts'
+import type {UrgentReport} from './urgent.ts'
+
+/**
+ * Records the letter that informed the governor.
+ * @throws Refusal invalid: before the finding was noted, or in the future; conflict: not serious, or reported already
+ */
+export async function reportUrgently(
+  work: Work,
+  parts: Parts,
+  id: string,
+  {reportedOn, letter, version}: UrgentReport,
+): Promise<void> {
+  const seen = await inspectedFinding(work.db, work.ability, id)
+  if (!seen || seen.engagementId === null) throw notFound()
+  await engagementOfTeam(work, seen.engagementId)
+  const row = await findings.held(work, id, 'draft', version)
+  if (row.seriousNotedOn === null) throw conflict('finding.problem.notSerious')
+  if (row.seriousReportedOn !== null) throw conflict('finding.problem.reportedAlready')
+  if (reportedOn > work.today) throw invalidField('reportedOn', 'audit.problem.notYet')
+  if (reportedOn < row.seriousNotedOn)
+    throw invalidField('reportedOn', 'finding.problem.beforeNoted', {day: row.seriousNotedOn})
+  await findings.change(work, row, {seriousReportedOn: reportedOn, seriousLetter: letter}, 'serious-reported')
+  await keepIssued(work, parts, urgentLetter, id, {on: reportedOn})
+}

@@ -1,0 +1,61 @@
+import type {Translate} from '#core'
+import {formatDay, type Lang} from '#thai'
+import type {PageReader} from '../../reader.ts'
+import type {FindingRow} from '../finding.store.ts'
+import {findingAddress, findingsAddress} from '../finding.ts'
+import {severityBadge} from '../severity.ts'
+import type {FindingTable} from '../tables.ts'
+import {type UrgentClock, type UrgentStanding, urgentStanding} from './urgent.ts'
+
+/** One sentence: when and by which letter the governor was informed, or by when he must be. */
+export function urgentNotice(
+  {dueOn, left, reportedOn, late}: UrgentStanding,
+  {seriousLetter, seriousNotedOn}: Pick<FindingTable, 'seriousLetter' | 'seriousNotedOn'>,
+  lang: Lang,
+  t: Translate,
+) {
+  const noted = formatDay(seriousNotedOn ?? '', lang, 'long')
+  if (reportedOn !== null)
+    return {
+      tone: late ? 'danger' : 'good',
+      text: t(late ? 'finding.urgent.toldLate' : 'finding.urgent.told', {
+        noted,
+        day: formatDay(reportedOn, lang, 'long'),
+        letter: seriousLetter ?? '',
+      }),
+    }
+  if (dueOn === null || left === null) return {tone: 'attention', text: t('finding.urgent.unknown', {noted})}
+  const values = {noted, day: formatDay(dueOn, lang, 'long'), count: Math.abs(left)}
+  if (late) return {tone: 'danger', text: t('finding.urgent.late', values)}
+  return {tone: 'attention', text: t(left === 0 ? 'finding.urgent.today' : 'finding.urgent.left', values)}
+}
+
+type Urgent = {rows: FindingRow[]; severities: readonly string[]; clock: UrgentClock}
+
+/** `/audit/findings/urgent`: findings the governor must be informed of, the longest waiting first. */
+export function urgentPage({rows, severities, clock}: Urgent, {lang, today, t}: PageReader) {
+  const items = rows.map((row) => {
+    const standing = urgentStanding(row, clock, today)
+    return {
+      id: row.id,
+      href: findingAddress(row.id),
+      title: row.title,
+      agency: row.agencyName,
+      engagement: row.engagementTitle,
+      severity: severityBadge(row, severities),
+      notice: standing && urgentNotice(standing, row, lang, t),
+    }
+  })
+  return {
+    title: t('finding.urgent.title'),
+    crumbs: [
+      {label: t('finding.many'), href: findingsAddress},
+      {label: t('finding.urgent.title'), href: null},
+    ],
+    lead: t('finding.urgent.lead', {count: clock.workingDays}),
+    items,
+    next: null,
+    total: items.length,
+    empty: {why: t('finding.urgent.none'), todo: null, action: null},
+  }
+}

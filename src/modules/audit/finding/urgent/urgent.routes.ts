@@ -1,0 +1,75 @@
+import {can, type Parts} from '#core'
+import {conflict, forbidden, notFound} from '#lib'
+import {showIssued} from '#services/documents'
+import {formatDay} from '#thai'
+import {type Ctx, changing, formRoute, type Given, type Routes, show, wordsFor} from '#web'
+import {readForm} from '#web/fields'
+import {readerOf} from '../../reader.ts'
+import {unitsInspected} from '../board/board.store.ts'
+import {editionsIssuedIn} from '../edition/edition.store.ts'
+import {editionNote} from '../edition/edition.words.ts'
+import {findingStepPage} from '../finding.page.ts'
+import {findingOf} from '../finding.routes.ts'
+import {urgentFindings} from '../finding.store.ts'
+import {findingAddress, findingsAddress} from '../finding.ts'
+import {severitiesOn} from '../severity.ts'
+import {reportUrgently} from './urgent.actions.ts'
+import {urgentPage} from './urgent.page.ts'
+import {urgentLetter} from './urgent.paper.ts'
+import {urgentAddress, urgentClock, urgentReport} from './urgent.ts'
+
+const report = `${findingsAddress}/:id/urgent-report`
+
+/** Runs a change on the record named by the address. */
+const change = changing(findingOf, findingAddress)
+
+/**
+ * Findings the governor must be informed of, and the letter about one. Register before the routes of a single finding,
+ * whose `:id` would match the list too.
+ */
+export function urgentRoutes(router: Routes, parts: Parts): void {
+  router.get(urgentAddress, (ctx) => showUrgent(ctx as Ctx, parts))
+  router.get(`${report}/print`, (ctx) => showLetter(ctx as Ctx, parts))
+  formRoute(router, {
+    path: report,
+    show: (ctx, given) => showReport(ctx, parts, given),
+    submit: (ctx) =>
+      change(ctx, parts, 'finding.said.told', (work, id) =>
+        reportUrgently(work, parts, id, readForm(urgentReport, ctx.state.body)),
+      ),
+  })
+}
+
+const mostUrgent = 200
+
+async function showUrgent(ctx: Ctx, parts: Parts): Promise<void> {
+  const {ability} = ctx.state.caller
+  if ((await unitsInspected(parts.db, ability)).length === 0) throw notFound()
+  const today = parts.clock.today()
+  const read = {
+    rows: await urgentFindings(parts.db, ability, mostUrgent),
+    severities: await severitiesOn(parts.db, today),
+    clock: await urgentClock(parts, parts.db, today),
+  }
+  show(ctx, parts, 'audit/finding/urgent', urgentPage(read, readerOf(ctx, parts)))
+}
+
+async function showLetter(ctx: Ctx, parts: Parts): Promise<void> {
+  const {id, engagementId} = await findingOf(ctx, parts)
+  const editions = (await editionsIssuedIn(parts.db, engagementId ?? '')).filter(({findingId}) => findingId === id)
+  await showIssued(ctx, parts, urgentLetter, id, {since: editions.map((each) => editionNote(each, wordsFor(ctx)))})
+}
+
+const fields = [
+  {name: 'reportedOn', kind: 'date', label: 'finding.urgent.reportedOn'},
+  {name: 'letter', kind: 'text', label: 'finding.urgent.letter', help: 'finding.urgent.letterHelp', max: 120},
+] as const
+
+async function showReport(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const row = await findingOf(ctx, parts)
+  if (!can(ctx.state.caller.ability, 'draft', 'Finding', row)) throw forbidden()
+  if (row.seriousNotedOn === null) throw conflict('finding.problem.notSerious')
+  const usual = {reportedOn: formatDay(parts.clock.today(), 'th', 'numeric')}
+  const page = findingStepPage(row, {key: 'urgent-report', fields, usual}, given, wordsFor(ctx))
+  show(ctx, parts, 'form', page, given.status)
+}

@@ -1,0 +1,149 @@
+import {canSome, type Slice} from '#core'
+import {later} from '#lib'
+import {exportJob} from '#services/exports'
+import {counting} from '#services/live-pages'
+import {abilities} from './abilities.ts'
+import {exportHitsJob, testLedgerJob} from './analysis/analysis.ts'
+import {annualReportMatter} from './annual-report/annual-report.ts'
+import {auditAddress} from './audit-tabs.ts'
+import {stampOnAudits} from './audit-year.store.ts'
+import {noticesAddress} from './auditee/notice.ts'
+import {charterMatter} from './charter/audit-charter.ts'
+import {judgedCharter} from './charter/charter-judged.ts'
+import {engagementAbilities} from './engagement/abilities.ts'
+import {engagementsAddress} from './engagement/engagement.ts'
+import {judgedEngagement} from './engagement/engagement-judged.ts'
+import {judgedAuditor, judgedAuditUnit} from './facts.ts'
+import {forgetFindingCounts} from './finding/board/board.counts.store.ts'
+import {exportFindingsJob} from './finding/board/board.ts'
+import {editionMatter} from './finding/edition/edition.ts'
+import {judgedFinding} from './finding/judged/judged.ts'
+import {offeredFindings} from './finding/offer/offer.ts'
+import {readLedgerJob} from './ledger/ledger.ts'
+import {longTermMatter} from './long-term-plan/long-term-audit-plan.ts'
+import {auditDeadline} from './my-work/deadline.ts'
+import {planMatter} from './plan/annual-audit-plan.ts'
+import {judgedPlan} from './plan/plan-judged.ts'
+import {records} from './records.ts'
+import {auditRecords} from './records-begin.store.ts'
+import {reportMatter} from './report/report.ts'
+import {teamAbilities} from './team/team.abilities.ts'
+import {renewTortTies, tortTies} from './tort/tort.ties.ts'
+
+export {type Attached, attachAll, saidOf, uploadsOf} from '#services/files'
+export {ageOf, ages} from './annual-report/annual-report.ts'
+export {changesOf, throughDeputy, toGovernor} from './approval.ts'
+export {type AuditorRow, type AuditUnit, auditorsToJudge, auditUnitNames, auditUnits} from './auditor/auditor.store.ts'
+export {conductRows} from './conduct/conduct.store.ts'
+export {type Conduct, type ConductRows, conductOn} from './conduct/conduct.ts'
+export {type ConductRecords, type RecordLink, recordLinks} from './conduct/record-link.ts'
+export {sayingGap} from './disposal/gap.store.ts'
+export {completedEngagements, engagementsById, type ToldEngagement} from './engagement/completed.store.ts'
+export {engagementAddress, engagementsAddress} from './engagement/engagement.ts'
+export {levelOf, levelsFrom} from './matrix/matrix.ts'
+export {memorandum} from './memorandum.ts'
+export {ownAuditUnit, ownAuditUnits} from './own-unit.ts'
+export {drawSample, hashOfLines} from './paper/sample.ts'
+export {type PaperRef, paperRefs, proposalForm, returnedNotice} from './paper-refs.ts'
+export {type PageReader, readerOf} from './reader.ts'
+export {standings} from './standing.ts'
+export {kinOfUnit} from './team/auditor-kin.store.ts'
+
+export const audit: Slice = {
+  name: 'audit',
+  programs: {
+    area: 'audit',
+    closed: /^\/audit\/.*\/(programme\/effect|team\/peers)/,
+    lists: async () => (await import('./finding/board/board.described.ts')).lists,
+  },
+  abilities(define) {
+    abilities(define)
+    engagementAbilities(define)
+    teamAbilities(define)
+  },
+  scopes: {engagement: async (_db, grants) => new Map(grants.map(({id, scopeId}) => [id, [scopeId ?? []].flat()]))},
+  ties: tortTies,
+  pages: {under: ['audit', 'audits'], read: async () => (await import('./routes.ts')).routes},
+  sends: async () => [
+    (await import('./charter/audit-charter.paper.ts')).charterSheet,
+    (await import('./long-term-plan/long-term-audit-plan.paper.ts')).longTermSheet,
+    (await import('./plan/annual-audit-plan.paper.ts')).planSheet,
+    (await import('./engagement/notice.page.ts')).noticeLetter,
+    (await import('./finding/urgent/urgent.paper.ts')).urgentLetter,
+    (await import('./finding/edition/edition.letter.ts')).editionLetter,
+    (await import('./report/draft-letter.page.ts')).draftReportLetter,
+    (await import('./report/report.paper.ts')).reportSheet,
+    (await import('./annual-report/annual-report.paper.ts')).annualReportSheet,
+  ],
+  dispatches: {Engagement: async () => (await import('./report/distribution.mail.ts')).auditMail},
+  papers: {
+    [planMatter]: async () => (await import('./plan/annual-audit-plan.paper.ts')).planPaper,
+    [longTermMatter]: async () => (await import('./long-term-plan/long-term-audit-plan.paper.ts')).longTermPaper,
+    [charterMatter]: async () => (await import('./charter/audit-charter.paper.ts')).charterPaper,
+    [editionMatter]: async () => (await import('./finding/edition/edition.paper.ts')).editionPaper,
+    [reportMatter]: async () => (await import('./report/report.paper.ts')).reportPaper,
+    [annualReportMatter]: async () => (await import('./annual-report/annual-report.paper.ts')).annualReportPaper,
+  },
+  records,
+  tables: {
+    universe: later(async () => (await import('./universe/universe-import.actions.ts')).universeIntake),
+    ledger: later(async () => (await import('./ledger/ledger.actions.ts')).ledgerIntake),
+    population: later(async () => (await import('./paper/sample.actions.ts')).populationIntake),
+  },
+  calendar: {deadline: auditDeadline, entries: later(async () => (await import('./calendar.ts')).auditEntries)},
+  tiles: later(async () => (await import('./tiles.ts')).tiles),
+  tasks: later(async () => (await import('./tiles.ts')).tasks),
+  monday: later(async () => (await import('./monday.store.ts')).mondayNews),
+  panels: later(async () => (await import('./panels.ts')).panels),
+  live: {
+    'audit-results': counting(
+      auditRecords,
+      later(async () => (await import('./annual-report/live.ts')).auditResults),
+    ),
+  },
+  search: {
+    hears: ['Finding', 'Engagement', 'Unit', 'TortCase', 'DocumentRequest'],
+    sources: async () => (await import('./search.store.ts')).sources,
+  },
+  disposes: {audit: async () => (await import('./disposal/disposable.store.ts')).disposableEngagements},
+  offers: {Finding: offeredFindings},
+  listeners: [{hears: ['Finding'], listen: forgetFindingCounts}, stampOnAudits, renewTortTies],
+  jobs: {
+    'audit.renew-keys': later(async () => (await import('./renew-keys.ts')).renewAuditKeys),
+    [readLedgerJob]: later(async () => (await import('./ledger/ledger.job.ts')).readLedger),
+    [testLedgerJob]: later(async () => (await import('./analysis/analysis.actions.ts')).testLedger),
+    'audit.count-coverage': later(async () => (await import('./analysis/coverage.job.ts')).countCoverage),
+    [exportHitsJob]: exportJob(later(async () => (await import('./analysis/hits.sheet.ts')).hitsSheetOf)),
+    [exportFindingsJob]: exportJob(later(async () => (await import('./finding/board/board.sheet.ts')).findingsSheet)),
+  },
+  judged: [judgedAuditor, judgedAuditUnit, judgedCharter, judgedPlan, judgedEngagement, judgedFinding],
+  nav: [
+    {
+      label: 'audit.nav',
+      href: auditAddress,
+      icon: 'shield',
+      seldom: (ability) => !canSome(ability, 'read', 'Engagement'),
+      shows: (ability) => canSome(ability, 'read', 'AnnualAuditPlan'),
+    },
+    {
+      label: 'engagement.nav',
+      href: engagementsAddress,
+      icon: 'briefcase',
+      under: [
+        '/audit/schedule',
+        '/audit/findings',
+        '/audit/torts',
+        '/audit/procedures',
+        '/audit/matrix-library',
+        '/audit/annual-reports',
+      ],
+      shows: (ability) => canSome(ability, 'read', 'Engagement'),
+    },
+    {
+      label: 'auditee.nav',
+      href: noticesAddress,
+      icon: 'inbox',
+      shows: (ability, actor) => actor.kind === 'account' && canSome(ability, 'read', 'AuditNotice'),
+    },
+  ],
+}

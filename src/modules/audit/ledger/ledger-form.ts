@@ -1,0 +1,142 @@
+// The columns of each kind of ledger, under the headings that New GFMIS Thai, e-GP and registers kept by hand give them.
+import type {Column, TableForm} from '#lib/tables'
+import {type LedgerField, type LedgerKind, mostLedgerRows} from './ledger.ts'
+
+/** A balance may stand in two columns, one for each side, and a number beside that of its `book`. */
+export type FormField = LedgerField | 'book' | `${'opening' | 'closing'}${'Debit' | 'Credit'}`
+
+type Names = [heading: string, ...also: (string | RegExp)[]]
+
+const column = (field: FormField, kind: Column['kind'], [heading, ...also]: Names, more = {}): Column<FormField> => ({
+  field,
+  kind,
+  heading,
+  also,
+  ...more,
+})
+
+const number = (...names: Names) =>
+  column('number', 'code', [...names, 'เลขที่เอกสาร', 'เลขเอกสาร', 'ที่เอกสาร', 'เลขที่', /^doc(?:ument)?n(?:o|umber)$/], {
+    key: true,
+  })
+
+const day = (...names: Names) =>
+  column('day', 'day', [...names, 'วันที่เอกสาร', 'วันที่', 'วันเดือนปี', 'ว/ด/ป', 'Posting date', 'Date'], {needed: true})
+
+const party = (...names: Names) => column('party', 'text', names, {key: true})
+
+const sums = ['จำนวนเงินรวม', 'รวมเป็นเงิน', 'เป็นเงิน', 'ยอดเงิน', 'ยอดรวม', 'Amount']
+/** Any heading of money, unless it names a tax, a rate, a balance, a budget or a whole project. */
+const otherSums =
+  /^(?!.*(?:^(?:จำนวนเงิน|ยอด|มูลค่า)(?:ภาษี|หัก)|^(?:vat|tax)|ต่อหน่วย|ลิตร|คงเหลือ|ยกมา|ยกไป|สะสม|ราคากลาง|ที่เสนอ|ที่จะ|โครงการ|งบประมาณ(?!.*สัญญา)))(?:จำนวนเงิน|ยอด|มูลค่า|วงเงิน|ราคา|รวม|.*(?:สุทธิ|amount|total))/
+const amount = (...names: Names) =>
+  column('amount', 'money', [...names, 'จำนวนเงิน', ...sums], {needed: true, rivals: otherSums})
+
+const payee = party(
+  'ผู้รับเงิน',
+  /^(?:ชื่อ)?(?:ผู้ขาย|ผู้รับเงิน|ผู้มีสิทธิ(?:รับเงิน)?|เจ้าหนี้|ร้านค้า|ผู้ขายผู้รับจ้าง|ผู้รับจ้าง)$/,
+  'จ่ายให้',
+  'สั่งจ่าย',
+  /^(?:payee|vendor|supplier)(?:name)?$/,
+)
+const reference = column('reference', 'code', [
+  'เลขที่อ้างอิง',
+  /^(?:เลขที่)?(?:ใบแจ้งหนี้|ใบกำกับภาษี|ใบส่งของ|ใบเสร็จ(?:รับเงิน)?)$/,
+  /^(?:การ|เอกสาร)?อ้างอิง$/,
+  /^(?:reference|invoice)(?:no)?$/,
+])
+const accountNames: Names = ['รหัสบัญชี', /^(?:รหัส|เลขที่)?บัญชีแยกประเภท$/, /^(?:gl)?account(?:code|no)?$/, 'G/L']
+const account = column('account', 'code', accountNames)
+const description = (...more: (string | RegExp)[]) =>
+  column('description', 'text', ['รายการ', ...more, 'รายละเอียด', 'คำอธิบาย', 'คำอธิบายรายการ', 'Description'])
+const office = column('office', 'text', [
+  'หน่วยงาน',
+  /^(?:ชื่อ|รหัส)?(?:หน่วยเบิกจ่าย|ศูนย์ต้นทุน|หน่วยงาน)$/,
+  'ส่วนราชการ',
+  'Office',
+])
+
+const sides = {debit: '(?:เดบิต|เดบิท|debit|dr)', credit: '(?:เครดิต|เครดิท|credit|cr)'}
+const opening = '(?:(?:ยอด|คงเหลือ)*ยกมา|(?:ยอด|คงเหลือ)*ต้นงวด|opening(?:balance)?)'
+const closing = '(?:(?:ยอด|คงเหลือ)*ยกไป|(?:ยอด|คงเหลือ)*ปลายงวด|(?:ยอด)?คงเหลือ|closing(?:balance)?|balance)'
+const whole = (...patterns: string[]) => new RegExp(`^${patterns.join('')}$`)
+const debit = column('debit', 'money', ['เดบิต', whole(sides.debit)])
+const credit = column('credit', 'money', ['เครดิต', whole(sides.credit)])
+
+const columns: Record<LedgerKind, readonly Column<FormField>[]> = {
+  payments: [
+    number('เลขที่เอกสาร', /^เลขที่(?:เอกสาร)?(?:ขอเบิก|ขบ|ฎีกา|ใบสำคัญ(?:จ่าย)?|จ่าย)$/),
+    day('วันที่', /^วัน(?:ที่)?(?:สั่ง)?จ่าย(?:เงิน)?$/, 'วันที่ผ่านรายการ', 'วันผ่านรายการ', 'วันที่เบิก'),
+    column('dueOn', 'day', ['วันครบกำหนด', /^วัน(?:ที่)?ครบกำหนด(?:ชำระ|จ่าย)?(?:เงิน)?$/, 'Due date']),
+    payee,
+    reference,
+    account,
+    description(),
+    office,
+    amount('จำนวนเงิน', /^(?:จำนวนเงิน|ยอด)(?:ที่)?(?:ขอ)?(?:เบิก|จ่าย|เบิกจ่าย)$/, /^(?:จำนวนเงิน|ยอด|จ่าย)(?:ขอรับ|สุทธิ)$/),
+  ],
+  contracts: [
+    number('เลขที่สัญญา', /^เลขที่(?:สัญญา|ใบสั่ง)/, 'เลขคุมสัญญา'),
+    day('วันที่', /^วัน(?:ที่)?(?:ลงนาม(?:ใน)?|ทำ|ของ)?(?:สัญญา|ใบสั่ง)/, 'ลงวันที่'),
+    column('dueOn', 'day', ['วันสิ้นสุดสัญญา', /^วัน(?:ที่)?(?:สิ้นสุด|ครบกำหนด)/]),
+    party('คู่สัญญา', /^(?:ราย)?(?:ชื่อ)?ผู้(?:ชนะ|ได้รับการคัดเลือก|ประกอบการ)/, ...(payee.also ?? []), 'Contractor'),
+    column('reference', 'code', ['เลขที่อ้างอิง', /^(?:เลขที่|รหัส)โครงการ/]),
+    description(/^ชื่อโครงการ/, 'งานที่จัดซื้อหรือจัดจ้าง', 'ชื่อรายการของงานที่ซื้อหรือจ้าง'),
+    office,
+    // e-GP repeats the price of a whole project beside each of its contracts
+    amount('จำนวนเงิน', /^(?:วงเงิน(?:งบประมาณ)?|มูลค่า|งบ)(?:ตาม|ใน)?สัญญา$/, /^ราคา(?:ที่)?ตกลง(?!.*ทุกสัญญา)/),
+  ],
+  vouchers: [
+    number('เลขที่เอกสาร', /^(?:เลขที่)?(?:ใบสำคัญ|ฎีกา)/),
+    day('วันที่', 'วันที่ผ่านรายการ', 'วันผ่านรายการ'),
+    payee,
+    reference,
+    account,
+    description(),
+    office,
+    debit,
+    credit,
+    {...amount('จำนวนเงิน'), needed: false},
+  ],
+  fuel: [
+    number('เลขที่เอกสาร', /^(?:เลขที่)?(?:ใบสั่งจ่าย|ใบสั่งซื้อ|ใบเบิก|บิล|ใบเสร็จ)(?!.*เล่มที่$)/, 'เล่มที่/เลขที่'),
+    column('book', 'code', ['เล่มที่']),
+    day('วันที่', /^วันที่(?:เติม|สั่งจ่าย)/),
+    party('ทะเบียนรถ', /^(?:หมาย)?(?:เลข)?ทะเบียน(?:รถ(?:ยนต์)?)?$/, 'รถ', 'Vehicle'),
+    description('ชนิดน้ำมัน', 'สถานีบริการ'),
+    office,
+    amount('จำนวนเงิน'),
+  ],
+  advances: [
+    number('เลขที่สัญญายืม', /^(?:เลขที่สัญญา|สัญญา.*เลขที่|เลขที่ใบยืม)/),
+    day('วันที่', /^วัน(?:ที่)?(?:ยืม|จ่าย|รับเงิน)/),
+    column('dueOn', 'day', ['วันครบกำหนด', /^(?:วัน(?:ที่)?)?(?:ครบ)?กำหนด(?:ส่งใช้|ชำระ|คืน)?(?:เงินยืม)?$/, 'Due date']),
+    party('ผู้ยืม', /^(?:ชื่อ)?(?:ผู้ยืม(?:เงิน)?|ลูกหนี้)$/, 'ชื่อ - สกุล', 'Borrower'),
+    description('วัตถุประสงค์'),
+    office,
+    column('amount', 'money', ['ยอดคงค้าง', /^(?:ยอด|จำนวนเงิน)?(?:คงค้าง|คงเหลือ|ค้างชำระ)$/], {
+      needed: true,
+      fallback: ['จำนวนเงินยืม', 'จำนวนเงิน', ...sums],
+    }),
+  ],
+  trialBalance: [
+    column('account', 'code', [...accountNames, 'เลขที่บัญชี', 'รหัส'], {needed: true, key: true}),
+    column('description', 'text', ['ชื่อบัญชี', 'ชื่อบัญชีแยกประเภท', 'รายการ', 'Account name'], {key: true}),
+    office,
+    column('opening', 'money', ['ยอดยกมา', whole(opening)]),
+    column('openingDebit', 'money', ['ยอดยกมา เดบิต', whole(opening, sides.debit)]),
+    column('openingCredit', 'money', ['ยอดยกมา เครดิต', whole(opening, sides.credit)]),
+    debit,
+    credit,
+    column('amount', 'money', ['ยอดยกไป', whole(closing)]),
+    column('closingDebit', 'money', ['ยอดยกไป เดบิต', whole(closing, sides.debit)]),
+    column('closingCredit', 'money', ['ยอดยกไป เครดิต', whole(closing, sides.credit)]),
+  ],
+}
+
+export const ledgerForm = (kind: LedgerKind): TableForm<FormField> => ({
+  name: `ledger:${kind}`,
+  mostRows: mostLedgerRows,
+  entries: true,
+  columns: columns[kind],
+})

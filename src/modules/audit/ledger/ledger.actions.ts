@@ -1,0 +1,80 @@
+import {type Caller, can, letOthersIn, type Parts, type Work} from '#core'
+import {conflict, forbidden, notFound} from '#lib'
+import {type About, dropTable, type Intake} from '#services/imports'
+import {jobProgress, planJob} from '#services/jobs'
+import {engagements} from '../engagement/engagement.store.ts'
+import {writtenEngagement} from '../paper/working-paper.actions.ts'
+import {requireTeam} from '../team/team.ts'
+import {deleteSomeRows, ledgers} from './ledger.store.ts'
+import {isUnderWay, type LedgerKind, ledgerAddress, ledgersAddress, readLedgerJob, type Tie} from './ledger.ts'
+import type {LedgerTable} from './tables.ts'
+
+/** The file of a ledger is read by a job. @throws Refusal not-found, forbidden */
+export async function ledgerIntake({db}: Parts, {ability}: Caller, about: About): Promise<Intake> {
+  const {engagementId = '', kind, title = ''} = about
+  const engagement = await engagements.one(db, ability, engagementId)
+  if (!engagement) throw notFound()
+  const {unitId} = engagement
+  if (!can(ability, 'work', 'Ledger', {unitId})) throw forbidden()
+  return {
+    office: {area: 'audit', unitId},
+    from: {label: 'ledger.many', href: ledgersAddress(engagementId)},
+    keptWith: (subjectId) => ({subject: 'Ledger', subjectId, unitId}),
+    isEvidence: true,
+    async later(work, {id, name: fileName, again}) {
+      const plan = () =>
+        planJob(work.db, {kind: readLedgerJob, payload: {ledgerId: id}, accountId: work.actor.accountId})
+      if (again) {
+        const ledger = await unconfirmed(work, engagementId, id, null)
+        await ledgers.change(work, ledger, {...unread, jobId: await plan()}, 'reading-requested')
+      } else {
+        await requireTeam(work, await writtenEngagement(work, engagementId, 'work'))
+        const given = {engagementId, unitId, kind: kind as LedgerKind, title, fileName, ...unread, jobId: await plan()}
+        const {said} = await ledgers.insert(work, given, id)
+        ledgers.tell(work, {id, unitId}, 'sent', said)
+      }
+      return {location: ledgerAddress({engagementId, id})}
+    },
+  }
+}
+
+const unread = {
+  state: 'reading',
+  rowsHash: null,
+  rowCount: null,
+  unreadCount: null,
+  total: null,
+  firstDay: null,
+  lastDay: null,
+} as const
+
+/** The ledger, locked, for a member of the team. @throws Refusal conflict: confirmed, being read, or changed since */
+async function unconfirmed(work: Work, engagementId: string, id: string, version: number | null): Promise<LedgerTable> {
+  await requireTeam(work, await writtenEngagement(work, engagementId, 'work'))
+  const ledger = await ledgers.held(work, id, 'work', null)
+  if (ledger.state === 'confirmed') throw conflict('ledger.problem.confirmed')
+  if (isUnderWay(await jobProgress(work.db, ledger.jobId ?? ''))) throw conflict('ledger.problem.underWay')
+  if (version !== null && version !== ledger.version) throw conflict('ledger.problem.readMeanwhile')
+  return ledger
+}
+
+/** Ties a ledger to what another source says of it. From then on it stays as it is. @throws Refusal conflict */
+export async function confirmLedger(
+  work: Work,
+  {engagementId, id}: LedgerTable,
+  {version, ...tie}: Tie,
+): Promise<void> {
+  const ledger = await unconfirmed(work, engagementId, id, version)
+  if (ledger.state !== 'read') throw conflict('ledger.problem.notRead')
+  const confirmed = {state: 'confirmed', confirmedOn: work.today, confirmedByName: work.actor.name} as const
+  await ledgers.change(work, ledger, {...tie, ...confirmed}, 'confirmed')
+}
+
+/** Deletes a ledger that was not confirmed, with its file and rows. */
+export async function removeLedger(work: Work, {engagementId, id}: LedgerTable): Promise<void> {
+  const ledger = await unconfirmed(work, engagementId, id, null)
+  while (await deleteSomeRows(work.db, id)) await letOthersIn()
+  await dropTable(work, id)
+  // its own history can no longer be reached
+  await ledgers.remove(work, ledger, 'removed', {subject: 'Engagement', subjectId: engagementId})
+}

@@ -1,0 +1,82 @@
+// Reads the file of a ledger and stores its rows. If it runs again, it replaces what it had stored.
+import {hash} from 'node:crypto'
+import {inWork, type Parts} from '#core'
+import {notFound, Refusal} from '#lib'
+import {inWorker, unpack} from '#lib/sheets'
+import {type CellProblem, openQuestions} from '#lib/tables'
+import {keepReading, keptTable} from '#services/imports'
+import type {JobRun, JobRunner} from '#services/jobs'
+import {deleteSomeRows, insertRows, ledgers} from './ledger.store.ts'
+import {ledgerAddress} from './ledger.ts'
+import type {RowRead, RowsAsked, RowsRead} from './read-rows.ts'
+import type {LedgerTable} from './tables.ts'
+import {tally} from './tally.ts'
+
+const worker = new URL('./read-rows.worker.ts', import.meta.url)
+/** A thread that may have less collects its garbage sooner. */
+const workerMb = 256
+const piecesAtOnce = 10
+/** The share of the progress bar for reading the file. */
+const reading = 0.6
+
+export const readLedger: JobRunner = async (parts, run) => {
+  const {caller, progress, signal} = run
+  const ledger = await ledgers.one(parts.db, caller.ability, String(run.payload.ledgerId))
+  if (!ledger) throw notFound()
+  progress(0.05, {key: 'ledger.doing.reading'})
+  while (await inWork(parts, caller, (work) => deleteSomeRows(work.db, ledger.id)));
+  const {fileHash, ...read} = await readFile(parts, ledger)
+  if (read.reading.questions.length === 0) throw new Refusal('invalid', {key: 'table.problem.empty'})
+  const problems = problemsOf(read)
+  const isWhole = problems.length === 0 && openQuestions(read.reading).length === 0
+  const tallied = tally(ledger.id, read)
+  for (let at = 0; isWhole && at < read.pieces.length; at += piecesAtOnce) {
+    if (signal.aborted) return null
+    progress(reading + ((1 - reading) * at) / read.pieces.length, {key: 'ledger.doing.storing'})
+    const rows = read.pieces
+      .slice(at, at + piecesAtOnce)
+      .flatMap((piece) => unpack<RowRead>(piece))
+      .map(tallied.add)
+    await inWork(parts, caller, (work) => insertRows(work.db, rows))
+  }
+  const remarks = [...read.reading.remarks, ...(isWhole ? tallied.remarks() : [])]
+  const figures = {...tallied.figures(), fileHash, sheets: JSON.stringify(read.reading.sheets), state: 'read'} as const
+  return conclude(parts, run, ledger, isWhole ? figures : null, {...read.reading, problems, remarks})
+}
+
+async function readFile(parts: Parts, {id, kind}: LedgerTable) {
+  const {bytes, answers} = await keptTable(parts, id)
+  const fileHash = hash('sha256', bytes)
+  const task = {bytes, kind, answers, today: parts.clock.today()}
+  return {
+    fileHash,
+    ...(await inWorker<RowsAsked, never, RowsRead>(worker, task, undefined, {
+      handed: [bytes.buffer],
+      mostMb: workerMb,
+    })),
+  }
+}
+
+function problemsOf({reading: {problems}, fields, pieces}: RowsRead): CellProblem[] {
+  if (problems.length > 0) return problems
+  const hasAmounts = fields.some((field) => field === 'amount' || field === 'debit' || field === 'credit')
+  if (hasAmounts && pieces.length > 0) return []
+  const key = hasAmounts ? 'table.problem.empty' : 'ledger.problem.noAmounts'
+  return [{row: 0, column: '', value: '', problem: {key}, hint: null}]
+}
+
+async function conclude(
+  parts: Parts,
+  run: JobRun,
+  ledger: LedgerTable,
+  figures: Partial<LedgerTable> | null,
+  how: RowsRead['reading'],
+) {
+  const result = {location: ledgerAddress(ledger)}
+  await inWork(parts, run.caller, async (work) => {
+    if (figures) await ledgers.change(work, await ledgers.locked(work, ledger.id, ledger.version), figures, 'read')
+    await keepReading(work, parts.keys, ledger.id, how)
+    await run.conclude(work, result)
+  })
+  return result
+}

@@ -1,0 +1,156 @@
+import {assertUnchanged, can, type Parts, type Work} from '#core'
+import {conflict, invalidField, notFound, Refusal} from '#lib'
+import {type Ended, propose} from '#services/approvals'
+import {changesOf} from '../approval.ts'
+import {auditUnits} from '../auditor/auditor.store.ts'
+import type {LongTermAuditPlanTable} from '../tables.ts'
+import {lockedLongTermPlans, longTermPlans, supersedeLongTermPlans} from './long-term-audit-plan.store.ts'
+import {
+  inForceFrom,
+  inTheWay,
+  itemYears,
+  type LongTermPlanInput,
+  longTermMatter,
+  type Span,
+  whyNotProposed,
+  yearsOf,
+} from './long-term-audit-plan.ts'
+import {items, itemsOf} from './long-term-item.store.ts'
+
+const draftOf = (unitId: string, {fromYear, toYear, strategy}: LongTermPlanInput, plans: LongTermAuditPlanTable[]) => ({
+  unitId,
+  fromYear,
+  toYear,
+  edition: nextEdition(plans, fromYear),
+  strategy,
+  state: 'draft' as const,
+})
+
+const nextEdition = (plans: LongTermAuditPlanTable[], fromYear: number): number =>
+  Math.max(0, ...plans.filter((plan) => plan.fromYear === fromYear).map(({edition}) => edition)) + 1
+
+const takenBy = ({fromYear, toYear, state}: LongTermAuditPlanTable) => ({
+  key: 'audit.longTerm.problem.yearsTaken',
+  values: {from: fromYear, to: toYear, state},
+})
+
+/**
+ * Creates a plan as a draft.
+ * @throws Refusal not-found, forbidden; invalid at `fromYear`: another plan covers some of these years
+ */
+export async function draftLongTermPlan(work: Work, unitId: string, input: LongTermPlanInput): Promise<string> {
+  const unit = (await auditUnits(work.db)).find(({id}) => id === unitId)
+  if (!unit || !can(work.ability, 'read', 'AuditUnit', unit)) throw notFound()
+  work.require('draft', 'LongTermAuditPlan', {unitId})
+  const plans = await lockedLongTermPlans(work.db, unitId)
+  const taken = inTheWay(plans, input, [])
+  if (taken) throw invalidField('fromYear', takenBy(taken).key, takenBy(taken).values)
+  return longTermPlans.add(work, 'draft', draftOf(unitId, input, plans), 'drafted')
+}
+
+/**
+ * The draft, locked, if the actor may do this.
+ * @throws Refusal not-found, forbidden; conflict: no draft, or changed since
+ */
+export async function longTermPlanFor(
+  work: Work,
+  id: string,
+  action: 'draft' | 'propose',
+  version: number | null = null,
+): Promise<LongTermAuditPlanTable> {
+  const row = await longTermPlans.held(work, id, action, null)
+  if (row.state !== 'draft') throw conflict('audit.problem.notADraft')
+  if (version !== null) assertUnchanged(row, version)
+  return row
+}
+
+/**
+ * @throws Refusal invalid at `fromYear` or `toYear`: another plan covers these years, or an item needs a year outside
+ * them
+ */
+export async function editLongTermPlan(work: Work, id: string, given: LongTermPlanInput & {version: number}) {
+  const seen = await longTermPlans.one(work.db, work.ability, id)
+  if (!seen) throw notFound()
+  const plans = await lockedLongTermPlans(work.db, seen.unitId)
+  const row = await longTermPlanFor(work, id, 'draft', given.version)
+  const {fromYear, toYear, strategy} = given
+  const inForce = inForceFrom(plans, row.fromYear)
+  if (inForce && fromYear !== row.fromYear)
+    throw invalidField('fromYear', 'audit.longTerm.problem.sameStart', {year: row.fromYear})
+  const taken = inTheWay(plans, given, inForce ? [id, inForce.id] : [id])
+  if (taken) throw invalidField(inForce ? 'toYear' : 'fromYear', takenBy(taken).key, takenBy(taken).values)
+  await assertItemsFit(work, id, given)
+  const edition = fromYear === row.fromYear ? row.edition : nextEdition(plans, fromYear)
+  await longTermPlans.change(work, row, {fromYear, toYear, strategy, edition}, 'edited')
+}
+
+/** A plan cannot lose a year for which it has items. */
+async function assertItemsFit(work: Work, id: string, span: Span): Promise<void> {
+  const years = new Set(yearsOf(span))
+  const outside = (await itemsOf(work.db, id)).flatMap((item) =>
+    itemYears(item)
+      .filter((year) => !years.has(year))
+      .map((year) => ({year, what: item.what})),
+  )
+  const [first] = outside
+  if (!first) return
+  const field = first.year < span.fromYear ? 'fromYear' : 'toYear'
+  throw invalidField(field, 'audit.longTerm.problem.itemsOutside', first)
+}
+
+/**
+ * Creates the next edition as a draft with the same items. This edition stays in force until the new one is approved. A
+ * rejected edition can be continued too, so that its work is not lost.
+ * @throws Refusal conflict: it is waiting for a decision
+ */
+export async function nextLongTermEdition(work: Work, id: string): Promise<string> {
+  const seen = await longTermPlans.one(work.db, work.ability, id)
+  if (!seen) throw notFound()
+  work.require('draft', 'LongTermAuditPlan', seen)
+  const plans = await lockedLongTermPlans(work.db, seen.unitId)
+  const from = plans.find((plan) => plan.id === id)
+  if (!from || (from.state !== 'approved' && from.state !== 'rejected')) throw conflict('audit.longTerm.problem.noNext')
+  const inForce = inForceFrom(plans, from.fromYear)
+  const taken = inTheWay(plans, from, inForce ? [inForce.id] : [])
+  if (taken) throw new Refusal('conflict', takenBy(taken))
+  const copied = await itemsOf(work.db, id)
+  const next = draftOf(from.unitId, from, plans)
+  const planId = await longTermPlans.add(work, 'draft', next, 'edition-begun', {after: {copiedItems: copied.length}})
+  await items.insertAll(
+    work,
+    copied.map(({position, what, agencyId, auditableId, kind, years, why}) => ({
+      planId,
+      position,
+      what,
+      agencyId,
+      auditableId,
+      kind,
+      years,
+      why,
+    })),
+  )
+  return planId
+}
+
+/** Sends the plan to the governor. @throws Refusal conflict: no draft, empty, or items of closed agencies */
+export async function proposeLongTermPlan(
+  work: Work,
+  parts: Parts,
+  id: string,
+  given: {route: string | null; note: string | null},
+): Promise<string> {
+  const row = await longTermPlanFor(work, id, 'propose')
+  const why = whyNotProposed(await itemsOf(work.db, id))
+  if (why) throw new Refusal('conflict', why)
+  await longTermPlans.update(work, row, {state: 'proposed'})
+  const decisionId = await propose(work, parts, {matter: longTermMatter, subjectId: id, ...given})
+  longTermPlans.tell(work, row, 'proposed', {after: {edition: row.edition}})
+  return decisionId
+}
+
+export async function longTermPlanEnded(work: Work, id: string, ended: Ended): Promise<void> {
+  const row = await longTermPlans.locked(work, id, null)
+  const said = {after: {day: ended.on}, ...(ended.words && {reason: ended.words})}
+  await longTermPlans.change(work, row, changesOf(ended), ended.state, said)
+  if (ended.state === 'approved') await supersedeLongTermPlans(work.db, row)
+}

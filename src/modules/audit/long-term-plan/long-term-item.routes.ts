@@ -1,0 +1,75 @@
+import {can, inWork, type Parts, type Work} from '#core'
+import {forbidden, notFound} from '#lib'
+import {actionRoute, type Ctx, callerOf, type Done, formRoute, type Given, type Routes, show, wordsFor} from '#web'
+import {agencies} from '../agencies.ts'
+import type {LongTermAuditPlanTable} from '../tables.ts'
+import {readWithSubject} from '../universe/subject-choice.routes.ts'
+import {subjectField} from '../universe/subject-choice.ts'
+import {longTermItemInput, longTermPlanAddress, longTermPlansAddress, yearsOf} from './long-term-audit-plan.ts'
+import {longTermItemForm} from './long-term-form.page.ts'
+import {addLongTermItem, changeLongTermItem, removeLongTermItem} from './long-term-item.actions.ts'
+import {itemsOf} from './long-term-item.store.ts'
+import {longTermDraftOf, longTermPlanOf} from './long-term-plan-of.routes.ts'
+import {subjectsFor} from './long-term-subjects.store.ts'
+
+const items = `${longTermPlansAddress}/:id/items`
+
+/** The items of a long-term plan, which can be changed while it is a draft. */
+export function longTermItemRoutes(router: Routes, parts: Parts): void {
+  formRoute(router, {
+    path: `${items}/new`,
+    action: items,
+    show: (ctx, given) => showItem(ctx, parts, given, null),
+    submit: (ctx) =>
+      change(ctx, parts, 'audit.longTerm.said.itemAdded', async (work, plan) => {
+        const {version: _, ...input} = await readWithSubject(work, longTermItemInput(yearsOf(plan)), ctx.state.body)
+        await addLongTermItem(work, plan.id, input)
+      }),
+  })
+  formRoute(router, {
+    path: `${items}/:item/edit`,
+    action: `${items}/:item`,
+    show: (ctx, given) => showItem(ctx, parts, given, String(ctx.params.item)),
+    submit: (ctx) =>
+      change(ctx, parts, 'audit.said.edited', async (work, plan) =>
+        changeLongTermItem(
+          work,
+          plan.id,
+          String(ctx.params.item),
+          await readWithSubject(work, longTermItemInput(yearsOf(plan)), ctx.state.body),
+        ),
+      ),
+  })
+  actionRoute(router, `${items}/:item/removal`, (ctx) =>
+    change(ctx, parts, 'audit.longTerm.said.itemRemoved', (work, plan) =>
+      removeLongTermItem(work, plan.id, String(ctx.params.item)),
+    ),
+  )
+}
+
+async function showItem(ctx: Ctx, parts: Parts, given: Given, id: string | null): Promise<void> {
+  const plan = await longTermDraftOf(ctx, parts, 'draft', given)
+  const item = id === null ? null : (await itemsOf(parts.db, plan.id)).find((each) => each.id === id)
+  if (item === undefined) throw notFound()
+  const offered = await agencies(parts.db, ctx.state.caller.ability)
+  const things = await subjectsFor(parts.db, plan, item ? [item] : [])
+  const subject = subjectField(things, [item?.auditableId, given.values?.auditableId], offered)
+  const page = longTermItemForm({plan, item, agencies: offered, subject}, given, wordsFor(ctx))
+  show(ctx, parts, 'audit/long-term-plan/item', page, given.status)
+}
+
+/** Changes the plan named by the address and returns to its page. */
+async function change(
+  ctx: Ctx,
+  parts: Parts,
+  said: string,
+  act: (work: Work, plan: LongTermAuditPlanTable) => Promise<void>,
+): Promise<Done> {
+  const plan = await longTermPlanOf(ctx, parts)
+  if (!can(ctx.state.caller.ability, 'draft', 'LongTermAuditPlan', plan)) throw forbidden()
+  const location = await inWork(parts, callerOf(ctx), async (work) => {
+    await act(work, plan)
+    return longTermPlanAddress(plan.id)
+  })
+  return {location, said: {key: said}}
+}

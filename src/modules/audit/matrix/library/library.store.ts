@@ -1,0 +1,30 @@
+import {type Ability, namesFrom, noun, type Reader} from '#core'
+import {libraryFrom, templateAddress} from './library.ts'
+
+export const templates = noun('matrixTemplate', {
+  subject: 'MatrixTemplate',
+  event: 'audit.matrix-template',
+  name: namesFrom('matrixTemplate', ({subject}) => subject),
+  page: {
+    label: 'matrix.library.one',
+    words: 'matrix',
+    href: templateAddress,
+    abilities({allow, units}) {
+      allow('read', 'MatrixTemplate', {unitId: {$in: units('governor', 'chief-auditor', 'auditor')}})
+      allow('keep', 'MatrixTemplate', {unitId: {$in: units('chief-auditor', 'auditor')}})
+    },
+  },
+  known: ['risk'],
+  // the event's type
+  untold: ['withdrawn'],
+})
+
+/** The library of one unit or, with null, of all that the reader may see. */
+export const libraryOf = async (db: Reader, ability: Ability, unitId: string | null) =>
+  libraryFrom(
+    await templates
+      .all(db, ability)
+      .$if(unitId !== null, (query) => query.where('unitId', '=', unitId))
+      .orderBy('id')
+      .execute(),
+  )

@@ -1,0 +1,78 @@
+import {z} from 'zod'
+import type {Parts} from '#core'
+import {type Ctx, changing, formRoute, type Given, queryOf, type Routes, show, wordsFor} from '#web'
+import {flag, readForm, ticked} from '#web/fields'
+import {engagementsAddress} from '../engagement/engagement.ts'
+import {teamOf} from '../engagement/read-engagement.ts'
+import {periodLeft} from '../programme/period.store.ts'
+import {programmeAddress} from '../programme/procedure.ts'
+import {engagementOf} from '../programme/programme-reading.ts'
+import {latestWithMatrix, matricesToCopy} from './earlier.store.ts'
+import {libraryOf} from './library/library.store.ts'
+import {matrixAddress, testsForm} from './matrix.ts'
+import {copyEarlier, makeProcedures, takeFromLibrary} from './matrix-filling.actions.ts'
+import {copyingPage, takingPage, testsPage} from './matrix-filling.page.ts'
+import {workedOn} from './matrix-reading.ts'
+
+const base = `${engagementsAddress}/:id/matrix`
+const fill = changing(engagementOf, matrixAddress, 'matrix.said.')
+const plan = changing(engagementOf, programmeAddress, 'matrix.said.')
+const taking = z.object({ids: ticked(), withProcedures: flag()})
+
+/** Fills a matrix from the library and from last time, and the programme from the matrix. */
+export function matrixFillingRoutes(router: Routes, parts: Parts): void {
+  formRoute(router, {
+    path: `${base}/library`,
+    show: (ctx, given) => showTaking(ctx, parts, given),
+    submit: (ctx) =>
+      fill(ctx, parts, 'taken', (work, id) => takeFromLibrary(work, id, readForm(taking, ctx.state.body).ids)),
+  })
+  formRoute(router, {
+    path: `${base}/earlier`,
+    show: (ctx, given) => showCopying(ctx, parts, given),
+    submit: (ctx) =>
+      fill(ctx, parts, 'copied', (work, id) =>
+        copyEarlier(work, id, {...readForm(taking, ctx.state.body), from: queryOf(ctx).from}),
+      ),
+  })
+  formRoute(router, {
+    path: `${base}/tests`,
+    show: (ctx, given) => showTests(ctx, parts, given),
+    submit: (ctx) =>
+      plan(ctx, parts, 'made', (work, id) => makeProcedures(work, id, readForm(testsForm, ctx.state.body))),
+  })
+}
+
+async function showTaking(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const {engagement, file} = await workedOn(ctx, parts, given)
+  const {inUse} = await libraryOf(parts.db, ctx.state.caller.ability, engagement.unitId)
+  const page = takingPage({file, library: inUse, subject: queryOf(ctx).subject}, given, wordsFor(ctx))
+  show(ctx, parts, 'audit/matrix/taking', page, given.status)
+}
+
+async function showCopying(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const {engagement, file} = await workedOn(ctx, parts, given)
+  const earlier = await matricesToCopy(parts.db, engagement, queryOf(ctx).from)
+  const others = await latestWithMatrix(parts.db, engagement)
+  const period = await periodLeft(parts.db, engagement, parts.clock.today())
+  show(
+    ctx,
+    parts,
+    'audit/matrix/taking',
+    copyingPage({file, earlier, others, period}, given, wordsFor(ctx)),
+    given.status,
+  )
+}
+
+async function showTests(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const {engagement, file} = await workedOn(ctx, parts, given)
+  const today = parts.clock.today()
+  const team = teamOf(file.small, today).map(({who, whoName}) => ({value: who ?? '', label: whoName ?? ''}))
+  const asked = {
+    file,
+    team,
+    self: ctx.state.caller.actor.officialId,
+    period: await periodLeft(parts.db, engagement, today),
+  }
+  show(ctx, parts, 'form', testsPage(asked, given, wordsFor(ctx)), given.status)
+}

@@ -1,0 +1,173 @@
+import {can, inWork, type Parts, type Translate, type Work} from '#core'
+import {conflict} from '#lib'
+import {showDocument} from '#services/documents'
+import {
+  actionRoute,
+  type Ctx,
+  callerOf,
+  type Done,
+  formRoute,
+  type Given,
+  queryOf,
+  type Routes,
+  show,
+  wordsFor,
+} from '#web'
+import {readForm} from '#web/fields'
+import {engagementsAddress, hasReached} from '../engagement/engagement.ts'
+import {matrixSheet} from '../engagement/engagement-plan.paper.ts'
+import {findingAddress, takesDrafts} from '../finding/finding.ts'
+import {severitiesOn} from '../finding/severity.ts'
+import {engagementOf, type FileRead, workReaderOf} from '../programme/programme-reading.ts'
+import {inspects} from '../team/inspected.ts'
+import {isBarred} from '../team/unimpaired.ts'
+import {earlierMatrices, latestWithMatrix} from './earlier.store.ts'
+import {keepInLibrary} from './library/library.actions.ts'
+import {libraryOf} from './library/library.store.ts'
+import {addRow, changeRow, recordResult, removeRow} from './matrix.actions.ts'
+import {type MatrixRead, matrixPage, rowPage} from './matrix.page.ts'
+import {draftForm, linkForm, matrixAddress, resultForm, rowAddress, rowForm} from './matrix.ts'
+import {draftFromRow, linkFinding, unlinkFinding} from './matrix-finding.actions.ts'
+import * as forms from './matrix-form.page.ts'
+import {matrixFileOf, rowIn, workedOn} from './matrix-reading.ts'
+
+const base = `${engagementsAddress}/:id/matrix`
+const row = `${base}/rows/:row`
+
+type Form = Parameters<typeof forms.matrixForm>[1]
+/** The ids in the address. */
+type Ids = {engagementId: string; id: string}
+
+/** The matrix of an engagement: its rows, their results and their findings. */
+export function matrixRoutes(router: Routes, parts: Parts): void {
+  const form = (make: (read: FileRead, ctx: Ctx, t: Translate, fresh: boolean) => Form | Promise<Form>) =>
+    async function showForm(ctx: Ctx, given: Given) {
+      const [read, t] = [await workedOn(ctx, parts, given), wordsFor(ctx)]
+      const made = await make(read, ctx, t, given.values === null)
+      show(ctx, parts, 'form', forms.matrixForm(read.file, made, given, t), given.status)
+    }
+  const change = (act: (work: Work, ids: Ids, ctx: Ctx) => Promise<[location: string, said: string]>) =>
+    async function submit(ctx: Ctx): Promise<Done> {
+      const ids = {engagementId: (await engagementOf(ctx, parts)).id, id: String(ctx.params.row)}
+      let said = ''
+      const location = await inWork(parts, callerOf(ctx), async (work) => {
+        const [to, key] = await act(work, ids, ctx)
+        said = key
+        return to
+      })
+      return {location, said: {key: `matrix.said.${said}`}}
+    }
+  const subjectsFor = async ({engagement}: FileRead, ctx: Ctx) =>
+    (await libraryOf(parts.db, ctx.state.caller.ability, engagement.unitId)).inUse.map(({subject}) => subject)
+
+  router.get(base, (ctx) => showMatrix(ctx as Ctx, parts))
+  router.get(`${base}/print`, (ctx) => showPrint(ctx as Ctx, parts))
+  formRoute(router, {
+    path: `${base}/rows/new`,
+    action: `${base}/rows`,
+    show: form(async (read, ctx, t) => {
+      const like = read.file.matrix.find(({id}) => id === queryOf(ctx).like)
+      return forms.newRowForm(read.file, await subjectsFor(read, ctx), like, t)
+    }),
+    submit: change(async (work, {engagementId}, ctx) => {
+      await addRow(work, engagementId, readForm(rowForm, ctx.state.body))
+      return [matrixAddress(engagementId), 'added']
+    }),
+  })
+  router.get(row, (ctx) => showRow(ctx as Ctx, parts))
+  formRoute(router, {
+    path: `${row}/edit`,
+    show: form(async (read, ctx, t) => forms.editRowForm(read.file, await subjectsFor(read, ctx), rowIn(ctx, read), t)),
+    submit: change(async (work, ids, ctx) => {
+      const untested = await changeRow(work, ids.engagementId, ids.id, readForm(rowForm, ctx.state.body))
+      return [rowAddress(ids), untested ? 'untested' : 'changed']
+    }),
+  })
+  formRoute(router, {
+    path: `${row}/result`,
+    show: form((read, ctx, t, fresh) => {
+      if (fresh && !hasReached(read.engagement, 'fieldwork')) throw conflict('matrix.problem.notBegun')
+      if (fresh && rowIn(ctx, read).control === null) throw conflict('matrix.problem.nothingToTest')
+      return forms.resultForm(rowIn(ctx, read), t)
+    }),
+    submit: change(async (work, ids, ctx) => {
+      await recordResult(work, ids.engagementId, ids.id, readForm(resultForm, ctx.state.body))
+      return [matrixAddress(ids.engagementId), 'recorded']
+    }),
+  })
+  actionRoute(
+    router,
+    `${row}/removal`,
+    change(async (work, {engagementId, id}) => {
+      await removeRow(work, engagementId, id)
+      return [matrixAddress(engagementId), 'removed']
+    }),
+  )
+  actionRoute(
+    router,
+    `${row}/library`,
+    change(async (work, ids) => {
+      await keepInLibrary(work, ids.engagementId, ids.id)
+      return [rowAddress(ids), 'kept']
+    }),
+  )
+  formRoute(router, {
+    path: `${row}/findings/new`,
+    action: `${row}/findings`,
+    show: form(async (read, ctx, _, fresh) => {
+      if (fresh && !takesDrafts(read.engagement)) throw conflict('finding.problem.notNow')
+      return forms.draftForm(rowIn(ctx, read), await severitiesOn(parts.db, parts.clock.today()))
+    }),
+    submit: change(async (work, {engagementId, id}, ctx) => {
+      const findingId = await draftFromRow(work, engagementId, id, readForm(draftForm, ctx.state.body))
+      return [findingAddress(findingId), 'drafted']
+    }),
+  })
+  formRoute(router, {
+    path: `${base}/findings`,
+    show: form(({file}, ctx, t) => forms.linkForm(file, queryOf(ctx), t)),
+    submit: change(async (work, {engagementId}, ctx) => {
+      const given = readForm(linkForm, ctx.state.body)
+      await linkFinding(work, engagementId, given)
+      return [rowAddress({engagementId, id: given.rowId}), 'linked']
+    }),
+  })
+  actionRoute(
+    router,
+    `${row}/findings/:finding/removal`,
+    change(async (work, ids, ctx) => {
+      await unlinkFinding(work, ids.engagementId, {rowId: ids.id, findingId: String(ctx.params.finding)})
+      return [rowAddress(ids), 'unlinked']
+    }),
+  )
+}
+
+async function readMatrix(ctx: Ctx, parts: Parts): Promise<MatrixRead> {
+  const read = await matrixFileOf(ctx, parts)
+  const {engagement} = read
+  const {ability, actor} = ctx.state.caller
+  // a peer and an assessor read this engagement, and none that came before
+  const readsAll = can(ability, 'read', 'MatrixTemplate', engagement)
+  return {
+    ...read,
+    earlier: readsAll ? await earlierMatrices(parts.db, engagement) : [],
+    barred: await isBarred(parts.db, engagement, actor.officialId, parts.clock.today()),
+  }
+}
+
+async function showMatrix(ctx: Ctx, parts: Parts): Promise<void> {
+  const read = await readMatrix(ctx, parts)
+  const copies = (await latestWithMatrix(parts.db, read.engagement)).length > 0
+  show(ctx, parts, 'audit/matrix/show', matrixPage({...read, copies}, workReaderOf(ctx, parts)))
+}
+
+async function showRow(ctx: Ctx, parts: Parts): Promise<void> {
+  const read = await readMatrix(ctx, parts)
+  show(ctx, parts, 'audit/matrix/row', rowPage(rowIn(ctx, read), read, workReaderOf(ctx, parts)))
+}
+
+async function showPrint(ctx: Ctx, parts: Parts): Promise<void> {
+  const read = await matrixFileOf(ctx, parts)
+  const sheet = await matrixSheet(parts, read, inspects(ctx.state.caller.ability, read.engagement))
+  await showDocument(ctx, parts, 'audit/matrix/print', sheet)
+}

@@ -1,0 +1,68 @@
+import {type Reader, type Work, withEvents} from '#core'
+import type {EngagementTable} from '../engagement/tables.ts'
+import type {MatrixRow} from './matrix.ts'
+import type {MatrixLinkTable} from './tables.ts'
+
+const history = {subject: 'Engagement', of: 'engagementId', event: 'audit.matrix'} as const
+
+export const rows = withEvents('matrixRow', {
+  ...history,
+  own: ['version'],
+  as: {subject: 'auditSubject', risk: 'matrixRisk', result: 'testResult'},
+  known: ['risk'],
+  // puts rows in order; the event says who and when
+  untold: ['position', 'hands', 'resultOn', 'resultByName', 'afterDraftOn'],
+})
+
+/** A finding is told by its id, so that the history names it only to those who may read it. */
+export const links = withEvents('matrixLink', {...history, own: [], untold: ['rowId', 'procedureId']})
+
+export const linksWhere = (
+  db: Reader,
+  where: Partial<Pick<MatrixLinkTable, 'rowId' | 'procedureId' | 'findingId'>>,
+): Promise<MatrixLinkTable[]> =>
+  db
+    .selectFrom('matrixLink')
+    .selectAll()
+    .where((row) => row.and(where))
+    .orderBy('id')
+    .execute()
+
+/** The matrices of these engagements. Rows of one subject stand together, and so do those of one risk. */
+export async function matricesOf(db: Reader, ids: readonly string[]): Promise<Map<string, MatrixRow[]>> {
+  if (ids.length === 0) return new Map()
+  const [found, hung] = await Promise.all([
+    db.selectFrom('matrixRow').selectAll().where('engagementId', 'in', ids).orderBy('position').orderBy('id').execute(),
+    db.selectFrom('matrixLink').selectAll().where('engagementId', 'in', ids).orderBy('id').execute(),
+  ])
+  const byRow = Map.groupBy(hung, ({rowId}) => rowId)
+  const hungOn = (id: string, what: 'procedureId' | 'findingId') =>
+    (byRow.get(id) ?? []).flatMap((it) => it[what] ?? [])
+  const numbered = (own: typeof found): MatrixRow[] =>
+    together(own, 'subject')
+      .flatMap((some) => together(some, 'risk').flat())
+      .map((row, at) => ({
+        ...row,
+        number: at + 1,
+        procedureIds: hungOn(row.id, 'procedureId'),
+        findingIds: hungOn(row.id, 'findingId'),
+      }))
+  return new Map([...Map.groupBy(found, ({engagementId}) => engagementId)].map(([id, own]) => [id, numbered(own)]))
+}
+
+const together = <T>(some: readonly T[], by: keyof T): T[][] => [...Map.groupBy(some, (each) => each[by]).values()]
+
+export const matrixOf = async (db: Reader, engagementId: string): Promise<MatrixRow[]> =>
+  (await matricesOf(db, [engagementId])).get(engagementId) ?? []
+
+/** Takes a procedure that is about to be removed off the rows it hangs on. */
+export async function unlinkProcedure(
+  work: Work,
+  {unitId}: Pick<EngagementTable, 'unitId'>,
+  {id, subject}: {id: string; subject: string},
+): Promise<void> {
+  for (const link of await linksWhere(work.db, {procedureId: id})) {
+    const {risk} = await rows.locked(work, link.rowId, null)
+    await links.remove(work, link, 'procedure-unlinked', {unitId, before: {matrixRisk: risk, auditSubject: subject}})
+  }
+}

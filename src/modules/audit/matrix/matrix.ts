@@ -1,0 +1,108 @@
+// The risk and control matrix of an engagement: its rows, how grave a risk is, its gaps, and what a signature covers.
+import {z} from 'zod'
+import {alsoBetween, choice, optionalChoice, optionalText, problemAt, requiredText, ticked} from '#web/fields'
+import {engagementAddress} from '../engagement/engagement.ts'
+import type {FindingTable} from '../finding/tables.ts'
+import type {MatrixRowTable, RowWords, TestResult} from './tables.ts'
+
+export const matrixAddress = (engagementId: string): string => `${engagementAddress(engagementId)}/matrix`
+export const rowAddress = ({engagementId, id}: Pick<MatrixRowTable, 'engagementId' | 'id'>): string =>
+  `${matrixAddress(engagementId)}/rows/${id}`
+
+/** A row with its number in the matrix, and the ids of what hangs on it. */
+export type MatrixRow = MatrixRowTable & {number: number; procedureIds: string[]; findingIds: string[]}
+
+export const mostRows = 200
+
+/** Words `matrix.<column>.<value>`. */
+export const scores = ['1', '2', '3', '4', '5'] as const
+export const frequencies = ['each-time', 'daily', 'weekly', 'monthly', 'quarterly', 'yearly', 'occasional'] as const
+export const controlKinds = ['preventive', 'detective', 'corrective', 'directive'] as const
+export const results = ['effective', 'in-part', 'failed', 'not-tested'] as const satisfies readonly TestResult[]
+
+const version = z.coerce.number().int().catch(0)
+const score = () => z.preprocess((it) => (typeof it === 'number' ? String(it) : it), choice(scores)).transform(Number)
+const someIds = z
+  .union([z.string(), z.array(z.string())])
+  .nullish()
+  .transform((given) => [...new Set([given ?? []].flat().filter(Boolean))])
+
+const words = {
+  subject: requiredText(240),
+  objective: requiredText(2000),
+  risk: requiredText(2000),
+  likelihood: score(),
+  impact: score(),
+  control: optionalText(2000),
+  controlOwner: optionalText(240),
+  frequency: optionalChoice(frequencies),
+  controlKind: optionalChoice(controlKinds),
+  test: optionalText(4000),
+}
+
+const controlProblems = ({control, controlOwner, frequency, controlKind}: Partial<RowWords>) =>
+  control === null && (controlOwner || frequency || controlKind)
+    ? [problemAt('control', 'matrix.problem.noControl')]
+    : []
+
+export const templateForm = alsoBetween(z.object({...words, version}), controlProblems)
+export const rowForm = alsoBetween(z.object({...words, procedures: someIds, version}), controlProblems)
+export const resultForm = z.object({result: choice(results), resultNote: requiredText(2000), version})
+export const testsForm = z.object({ids: ticked(), officialId: optionalText(26)})
+export const linkForm = z.object({rowId: requiredText(26), findingId: requiredText(26)})
+export const draftForm = z.object({title: requiredText(240), severity: requiredText(60)})
+
+export type RowInput = RowWords & {procedures: string[]; version: number}
+
+const wordNames = Object.keys(words) as (keyof RowWords)[]
+
+export const wordsOf = (row: RowWords): RowWords =>
+  Object.fromEntries(wordNames.map((name) => [name, row[name]])) as RowWords
+
+export const sameRisk = (one: RowWords, other: RowWords): boolean =>
+  one.subject === other.subject && one.risk === other.risk
+
+/** A risk has a row for each of its controls, or a single one that says it has none. */
+export const clashes = (one: RowWords, other: RowWords): boolean =>
+  sameRisk(one, other) && (one.control === other.control || one.control === null || other.control === null)
+
+/** The scores from which a risk is medium and high. The program's own convention, and said wherever levels are shown. */
+export const levelsFrom = {medium: 5, high: 10}
+
+export function levelOf({likelihood, impact}: Pick<RowWords, 'likelihood' | 'impact'>) {
+  const score = likelihood * impact
+  const level = score >= levelsFrom.high ? 'high' : score >= levelsFrom.medium ? 'medium' : 'low'
+  return {score, level} as const
+}
+
+/** `open`: there is a control, and no result yet. Words `matrix.standing.<standing>`. */
+export type Standing = TestResult | 'no-control' | 'open'
+
+export const standingOf = ({control, result}: Pick<MatrixRowTable, 'control' | 'result'>): Standing =>
+  control === null ? 'no-control' : (result ?? 'open')
+
+/** Risks without a control, and controls that failed or were not tested: the gravest risk first. */
+export const gapsOf = (matrix: readonly MatrixRow[]): MatrixRow[] =>
+  matrix.filter((row) => standingOf(row) !== 'effective').sort((a, b) => levelOf(b).score - levelOf(a).score)
+
+/** The auditors know that something is amiss here, so a finding is to be expected. */
+export const isWeak = (row: MatrixRow): boolean => ['no-control', 'in-part', 'failed'].includes(standingOf(row))
+
+/** Withdrawn after the agency had it. */
+export const isRetracted = ({state, issuedOn}: FindingTable): boolean => state === 'withdrawn' && issuedOn !== null
+
+export const retractedOn = ({findingIds}: MatrixRow, findings: readonly FindingTable[]): FindingTable[] =>
+  findings.filter((each) => findingIds.includes(each.id) && isRetracted(each))
+
+/** Its result may rest on what the auditors no longer hold, so they record it again before the report goes up. */
+export const isInDoubt = (row: MatrixRow, findings: readonly FindingTable[]): boolean =>
+  (row.result === 'failed' || row.result === 'in-part') && retractedOn(row, findings).length > 0
+
+/** It says how to test, but no procedure of the programme does so. */
+export const lacksProcedure = ({test, procedureIds}: MatrixRow): boolean => test !== null && procedureIds.length === 0
+
+/** What the signatures of the programme cover. Results and findings come later, and are no part of it. */
+export const plannedOf = (matrix: readonly MatrixRow[]) =>
+  matrix.map((row) => ({id: row.id, ...wordsOf(row), procedures: row.procedureIds.toSorted()}))
+
+export const handsOf = ({hands}: Pick<MatrixRowTable, 'hands'>): string[] => JSON.parse(hands) as string[]

@@ -1,0 +1,20 @@
+import {type Reader, withEvents} from '#core'
+import type {AuditMeetingTable} from '../engagement/tables.ts'
+
+export const meetings = withEvents('auditMeeting', {
+  subject: 'Engagement',
+  of: 'engagementId',
+  event: 'audit.meeting',
+  as: {kind: 'meetingKind', minutes: 'meetingMinutes'},
+  known: ['kind', 'heldOn'],
+})
+
+const meetingsIn = (db: Reader, engagementId: string) =>
+  db.selectFrom('auditMeeting').selectAll().where('engagementId', '=', engagementId)
+
+/** In the order they were held. */
+export const meetingsOf = (db: Reader, engagementId: string): Promise<AuditMeetingTable[]> =>
+  meetingsIn(db, engagementId).orderBy('heldOn').orderBy('id').execute()
+
+export const meetingOf = (db: Reader, engagementId: string, id: string): Promise<AuditMeetingTable | undefined> =>
+  meetingsIn(db, engagementId).where('id', '=', id).executeTakeFirst()

@@ -1,0 +1,51 @@
+// For the Monday page: findings that agencies are late with, and the serious ones that are still open.
+
+import type {Slice} from '#core'
+import {asText, lateByAgency, mostLines} from '#services/briefing'
+import {agenciesById} from './agencies.ts'
+import {findingCounts} from './finding/board/board.counts.store.ts'
+import {unitsInspected} from './finding/board/board.store.ts'
+import {boardAddress, boardFields} from './finding/board/board.ts'
+import {findingAddress} from './finding/finding.ts'
+import {openStates} from './finding/follow-up/follow-up.ts'
+import {severitiesOn} from './finding/severity.ts'
+
+export const mondayNews: NonNullable<Slice['monday']> = async ({db}, {ability}, {from}) => {
+  const units = await unitsInspected(db, ability)
+  if (units.length === 0) return []
+  const [severity = ''] = await severitiesOn(db, from)
+  const serious = db
+    .selectFrom('finding')
+    .where('unitId', 'in', units)
+    .where('state', 'in', openStates)
+    .where('severity', '=', severity)
+  const [{overdueOf}, agencies, {count}, rows] = await Promise.all([
+    findingCounts(db, units, from),
+    agenciesById(db, ability),
+    serious.select(({fn}) => fn.countAll<number>().as('count')).executeTakeFirstOrThrow(),
+    serious.select(['id', 'title']).orderBy('issuedOn').orderBy('id').limit(mostLines).execute(),
+  ])
+  const overdue = {what: 'overdue', order: 'due'} as const
+  return [
+    lateByAgency(
+      'monday.list.findings',
+      boardAddress(boardFields(overdue)),
+      overdueOf.map(({agencyId: agency, count}) => ({
+        agency: agencies.get(agency)?.name ?? '',
+        count,
+        href: boardAddress(boardFields({...overdue, agency})),
+      })),
+    ),
+    {
+      part: 'risks',
+      count: Number(count),
+      list: 'monday.list.serious',
+      href: boardAddress(boardFields({severity, order: 'age'})),
+      lines: rows.map(({id, title}) => ({
+        text: asText(title),
+        note: {key: 'monday.list.findings'},
+        href: findingAddress(id),
+      })),
+    },
+  ]
+}

@@ -1,0 +1,147 @@
+// What is an auditor's own. No query needs the answer of another, so that all of them go out together.
+import {type Ability, type Reader, visible} from '#core'
+import type {Day} from '#thai'
+import {openStates} from '../finding/follow-up/follow-up.ts'
+import {owingReply} from '../finding/others/others.store.ts'
+
+export type Me = {db: Reader; ability: Ability; accountId: string; officialId: string; today: Day}
+
+const over = ['closed', 'cancelled'] as const
+
+/** The teams he is on, or will join. */
+export const teamsOf = ({db, officialId, today}: Me) =>
+  db
+    .selectFrom('engagementMember')
+    .select('engagementMember.engagementId')
+    .where('engagementMember.officialId', '=', officialId)
+    .where((where) =>
+      where.or([where('engagementMember.toDay', 'is', null), where('engagementMember.toDay', '>=', today)]),
+    )
+
+/** With the first and the last day that the schedule gives each. */
+export function engagementsLed(me: Me) {
+  const slots = me.db.selectFrom('engagementSlot')
+  return me.db
+    .selectFrom('engagement')
+    .select(['id', 'title', 'state', 'responseDueOn'])
+    .select(({ref}) => {
+      const own = slots.where('engagementSlot.engagementId', '=', ref('engagement.id'))
+      return [
+        own.select(({fn}) => fn.min('fromDay').as('day')).as('firstDay'),
+        own.select(({fn}) => fn.max('toDay').as('day')).as('lastDay'),
+      ]
+    })
+    .where('engagement.id', 'in', teamsOf(me).where('engagementMember.role', '=', 'lead'))
+    .where('state', 'not in', over)
+    .where(visible(me.ability, 'work', 'Engagement', 'engagement'))
+    .orderBy('id')
+    .execute()
+}
+
+/** Assigned to him, and without a working paper or with one that is not signed. */
+export const proceduresToDo = ({db, ability, officialId}: Me) =>
+  db
+    .selectFrom('auditProcedure')
+    .innerJoin('engagement', 'engagement.id', 'auditProcedure.engagementId')
+    .select(['auditProcedure.id', 'engagementId', 'subject', 'dueOn', 'engagement.title'])
+    .where('auditProcedure.officialId', '=', officialId)
+    .where('engagement.state', 'in', ['planned', 'notified', 'programme-approved', 'fieldwork'])
+    .where(visible(ability, 'work', 'Engagement', 'engagement'))
+    .where((where) => {
+      const papers = where
+        .selectFrom('workingPaper')
+        .select('workingPaper.id')
+        .whereRef('workingPaper.engagementId', '=', 'engagement.id')
+        .whereRef('workingPaper.procedureId', '=', 'auditProcedure.id')
+      return where.or([
+        where.exists(papers.where('workingPaper.state', '=', 'draft')),
+        where.and([where('notDoneReason', 'is', null), where.not(where.exists(papers))]),
+      ])
+    })
+    .orderBy('engagementId')
+    .orderBy('position')
+    .execute()
+
+/** Review notes that are not cleared, in engagements that go on. */
+export const openNotes = ({db, ability}: Me) =>
+  db
+    .selectFrom('engagement')
+    .innerJoin('workingPaper', 'workingPaper.engagementId', 'engagement.id')
+    .innerJoin('reviewNote', 'reviewNote.paperId', 'workingPaper.id')
+    .select(['reviewNote.id', 'paperId', 'notedBy', 'notedAt', 'answeredAt', 'reviewNote.engagementId'])
+    .select(['workingPaper.reference', 'workingPaper.title', 'hands', 'engagement.title as engagementTitle'])
+    .where('engagement.state', 'not in', over)
+    .where('clearedAt', 'is', null)
+    .where(visible(ability, 'read', 'WorkingPaper', 'workingPaper'))
+    .orderBy('reviewNote.id')
+    .execute()
+
+/**
+ * The latest answers to open findings. An objection waits for the auditors' reply; an agreement only until it is
+ * followed up or has gone to the governor. Not narrowed to his teams: that would walk all their closed findings too.
+ */
+export const answersThatCame = ({db, ability}: Me) =>
+  db
+    .selectFrom('finding')
+    .innerJoin('findingResponse as answer', 'answer.findingId', 'finding.id')
+    .leftJoin('engagement', 'engagement.id', 'finding.engagementId')
+    .select(['finding.id', 'finding.title', 'finding.source', 'engagement.title as engagementTitle'])
+    .select(['finding.engagementId', 'answer.stance', 'answer.confirmedOn'])
+    .where(visible(ability, 'follow-up', 'Finding', 'finding'))
+    .where('finding.state', 'in', openStates)
+    .where('answer.confirmedOn', 'is not', null)
+    .where('answer.repliedOn', 'is', null)
+    .where((where) =>
+      where.and([
+        where.or([
+          where('answer.stance', '<>', 'agree'),
+          where.and([
+            where('finding.state', '=', 'responded'),
+            where.or([
+              where('engagement.reportSubmittedOn', 'is', null),
+              where('answer.confirmedOn', '>', where.ref('engagement.reportSubmittedOn')),
+            ]),
+          ]),
+        ]),
+        where.not(
+          where.exists(
+            where
+              .selectFrom('findingResponse as later')
+              .select('later.id')
+              .whereRef('later.findingId', '=', 'finding.id')
+              .whereRef('later.id', '>', 'answer.id')
+              .where('later.confirmedOn', 'is not', null),
+          ),
+        ),
+      ]),
+    )
+    .orderBy('answer.id')
+    .execute()
+
+/** Proposed editions of findings: all for the head of the unit, and for others those they might be the second person of. */
+export const editionsProposed = ({db, ability, accountId}: Me) =>
+  db
+    .selectFrom('findingEdition')
+    .innerJoin('finding', 'finding.id', 'findingEdition.findingId')
+    .innerJoin('engagement', 'engagement.id', 'finding.engagementId')
+    .select([
+      'findingEdition.id',
+      'findingEdition.kind',
+      'proposedOn',
+      'finding.title',
+      'engagement.title as engagementTitle',
+    ])
+    .where('findingEdition.state', '=', 'proposed')
+    .where('finding.state', 'in', openStates)
+    .where(visible(ability, 'draft', 'Finding', 'finding'))
+    .where((where) =>
+      where.or([
+        visible(ability, 'issue', 'Finding', 'finding'),
+        where.and([where('proposedBy', '<>', accountId), where('engagement.reportDecidedOn', 'is', null)]),
+      ]),
+    )
+    .orderBy('findingEdition.id')
+    .execute()
+
+export const repliesDue = ({db, ability}: Me) =>
+  owingReply(db, ability).select(['id', 'title', 'source', 'sourceLetter', 'replyDueOn']).execute()

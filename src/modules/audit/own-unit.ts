@@ -1,0 +1,35 @@
+// The audit unit somebody works for. A province has one.
+import {type Ability, type Action, can, type Reader, type Subject} from '#core'
+import {forbidden} from '#lib'
+import {type AuditUnit, auditUnits} from './auditor/auditor.store.ts'
+
+/** Cached by ability: abilities are rebuilt whenever units change. */
+const kept = new WeakMap<Ability, Map<string, AuditUnit[]>>()
+
+/** The open audit units for which the reader may do this. */
+export async function ownAuditUnits<S extends Subject>(
+  db: Reader,
+  ability: Ability,
+  action: Action<S>,
+  subject: S,
+): Promise<AuditUnit[]> {
+  const found = kept.get(ability) ?? new Map<string, AuditUnit[]>()
+  kept.set(ability, found)
+  const known = found.get(`${action} ${subject}`)
+  if (known) return known
+  const units = (await auditUnits(db)).filter((each) => can(ability, action, subject, each))
+  found.set(`${action} ${subject}`, units)
+  return units
+}
+
+/** The first of them. @throws Refusal forbidden if there is none */
+export async function ownAuditUnit<S extends Subject>(
+  db: Reader,
+  ability: Ability,
+  action: Action<S>,
+  subject: S,
+): Promise<AuditUnit> {
+  const [unit] = await ownAuditUnits(db, ability, action, subject)
+  if (!unit) throw forbidden('audit.problem.noUnit')
+  return unit
+}

@@ -1,0 +1,68 @@
+// The decisions on one record, for its page, and the form that sends it up.
+
+import type {Reader, Translate} from '#core'
+import {type DecisionTable, decisionAddress, decisionsOf, type RouteTemplate} from '#services/approvals'
+import {type Crumb, formPage, type Given} from '#web'
+
+export type PaperRef = {
+  href: string
+  title: string
+  state: DecisionTable['state']
+  proposedOn: string
+  closedOn: string | null
+}
+
+export async function paperRefs(db: Reader, subject: string, id: string): Promise<PaperRef[]> {
+  const rows = await decisionsOf(db, subject, id)
+  return rows.map((row) => ({
+    href: decisionAddress(row.id),
+    title: row.title,
+    state: row.state,
+    proposedOn: row.proposedOn,
+    closedOn: row.closedOn,
+  }))
+}
+
+/** A notice that the latest paper of a draft was sent back, with a link to the reason. */
+export function returnedNotice([latest]: PaperRef[], isDraft: boolean, t: Translate) {
+  if (!isDraft || latest?.state !== 'returned') return null
+  return {
+    tone: 'attention',
+    title: t('audit.returned.title', {day: latest.closedOn ?? latest.proposedOn}),
+    text: null,
+    items: [{text: t('audit.returned.why'), href: latest.href}],
+  }
+}
+
+type Proposed = {name: string; back: string; above: Crumb[]; routes: readonly RouteTemplate[]}
+
+/** The form: which way the paper goes, and a message to those who decide. */
+export function proposalForm({name, back, above, routes}: Proposed, given: Given, t: Translate) {
+  const words = {
+    title: t('audit.propose.title', {name}),
+    lead: t('audit.propose.lead'),
+    verb: t('audit.propose.submit'),
+  }
+  return formPage(
+    {...words, above, action: `${back}/proposal`, back},
+    [
+      {
+        name: 'route',
+        kind: 'radios',
+        label: 'audit.propose.route',
+        options: routes.map(({id, label}) => ({value: id, label: t(label)})),
+      },
+      {
+        name: 'note',
+        kind: 'textarea',
+        label: 'audit.propose.note',
+        help: 'audit.propose.noteHelp',
+        optional: true,
+        max: 2000,
+      },
+    ],
+    given,
+    t,
+    {route: routes[0]?.id ?? ''},
+  )
+}

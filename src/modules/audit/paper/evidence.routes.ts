@@ -1,0 +1,90 @@
+import type {Parts} from '#core'
+import {invalidField, notFound} from '#lib'
+import {fileById, sendFile} from '#services/files'
+import {actionRoute, type Ctx, formRoute, type Given, type Routes, show, wordsFor} from '#web'
+import {readForm} from '#web/fields'
+import {addEvidence, removeEvidence, replaceEvidence, useAsEvidence} from './evidence.actions.ts'
+import {sentFiles} from './evidence-sent.store.ts'
+import {mostSent, originOf, sentChosen} from './evidence-sent.ts'
+import {evidenceForm, sentEvidenceForm} from './paper-form.page.ts'
+import {changePaper, paperRoute} from './paper-route.ts'
+import {paperFileHeadOf, paperOf, writtenFileOf} from './read-paper.ts'
+import {evidenceOf} from './working-paper.store.ts'
+
+const one = `${paperRoute}/evidence/:evidenceId`
+
+/** The files of a working paper. */
+export function evidenceRoutes(router: Routes, parts: Parts): void {
+  formRoute(router, {
+    path: `${paperRoute}/evidence/new`,
+    action: `${paperRoute}/evidence`,
+    show: (ctx, given) => showForm(ctx, parts, given),
+    submit: (ctx) =>
+      changePaper(ctx, parts, 'paper.said.attached', (work, id, paperId) =>
+        addEvidence(work, id, paperId, uploadOf(ctx)),
+      ),
+  })
+  formRoute(router, {
+    path: `${paperRoute}/evidence/sent`,
+    show: (ctx, given) => showSent(ctx, parts, given),
+    submit: (ctx) =>
+      changePaper(ctx, parts, 'paper.said.attached', (work, id, paperId) =>
+        useAsEvidence(work, id, paperId, readForm(sentChosen, ctx.state.body).sent),
+      ),
+  })
+  router.get(`${one}/file`, (ctx) => download(ctx as Ctx, parts))
+  formRoute(router, {
+    path: `${one}/replacement`,
+    show: (ctx, given) => showForm(ctx, parts, given),
+    submit: (ctx) =>
+      changePaper(ctx, parts, 'paper.said.replaced', (work, id, paperId) =>
+        replaceEvidence(work, id, paperId, String(ctx.params.evidenceId), uploadOf(ctx)),
+      ),
+  })
+  actionRoute(router, `${one}/removal`, (ctx) =>
+    changePaper(ctx, parts, 'paper.said.evidenceRemoved', (work, id, paperId) =>
+      removeEvidence(work, id, paperId, String(ctx.params.evidenceId)),
+    ),
+  )
+}
+
+/** Whoever reads a paper reads its evidence, a peer from outside too, wherever the file is kept. */
+async function download(ctx: Ctx, parts: Parts): Promise<void> {
+  const paper = await paperOf(ctx, parts, (await paperFileHeadOf(ctx, parts)).engagement.id)
+  const row = (await evidenceOf(parts.db, paper.id)).find(({id}) => id === ctx.params.evidenceId)
+  const file = row && (await fileById(parts.db, row.fileId))
+  if (!file) throw notFound()
+  await sendFile(ctx, parts, file, true)
+}
+
+async function showSent(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const engagement = await writtenFileOf(ctx, parts, given)
+  const paper = await paperOf(ctx, parts, engagement.id)
+  const options = (await sentFiles(parts.db, engagement, {most: mostSent})).map((file) => ({
+    value: file.id,
+    label: file.name,
+    help: originOf(file, engagement.id, ctx.state.lang),
+  }))
+  show(
+    ctx,
+    parts,
+    'audit/paper/sent',
+    sentEvidenceForm({engagement, paper}, options, given, wordsFor(ctx)),
+    given.status,
+  )
+}
+
+function uploadOf(ctx: Ctx) {
+  const upload = ctx.state.uploads.find(({field}) => field === 'file')
+  if (!upload) throw invalidField('file', 'form.required')
+  return upload
+}
+
+async function showForm(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const engagement = await writtenFileOf(ctx, parts, given)
+  const paper = await paperOf(ctx, parts, engagement.id)
+  const {evidenceId} = ctx.params
+  const replaced = evidenceId ? (await evidenceOf(parts.db, paper.id)).find(({id}) => id === evidenceId) : null
+  if (replaced === undefined) throw notFound()
+  show(ctx, parts, 'form', evidenceForm({engagement, paper}, replaced, given, wordsFor(ctx)), given.status)
+}

@@ -1,0 +1,116 @@
+// Lists of an engagement's working papers, ordered by reference and without their long texts.
+import {type Ability, askPlainly, askTexts, isServer, keptTextsQuery, type Reader, reaches, textsQuery} from '#core'
+import type {AuditProcedureTable, WorkingPaperTable} from '../engagement/tables.ts'
+
+const notes = '(select count(*) from review_note where paper_id = working_paper.id and cleared_at is null)'
+
+const shown = {
+  id: 'working_paper.id',
+  engagementId: 'working_paper.engagement_id',
+  reference: 'reference',
+  referenceKey: 'reference_key',
+  title: 'title',
+  state: 'state',
+  preparedOn: 'prepared_on',
+  preparerName: 'preparer.name',
+  reviewerName: 'reviewer.name',
+  procedurePosition: 'audit_procedure.position',
+  openNotes: notes,
+} as const
+
+/** Each paper with the names of its people and the number of its open notes. */
+export type ListedPaper = Pick<
+  WorkingPaperTable,
+  'id' | 'engagementId' | 'reference' | 'referenceKey' | 'title' | 'state' | 'preparedOn'
+> & {
+  preparerName: string | null
+  reviewerName: string | null
+  procedurePosition: AuditProcedureTable['position'] | null
+  openNotes: number
+}
+
+/**
+ * `mine` is the account of the preparer; `notes` keeps only papers with open notes. Filters that are absent add no
+ * condition. Papers carry the unit of their engagement.
+ */
+export type PapersAsked = {
+  engagementId: string
+  unitId: string
+  state?: WorkingPaperTable['state'] | undefined
+  mine?: string | undefined
+  procedure?: string | undefined
+  notes?: 'yes' | undefined
+  after?: string | undefined
+}
+
+type Condition = readonly [text: string, ...values: string[]]
+
+function conditionsOf({engagementId, state, mine, procedure, notes: open, after}: Omit<PapersAsked, 'unitId'>) {
+  const given = (text: string, value: string | undefined): Condition[] => (value === undefined ? [] : [[text, value]])
+  const all: Condition[] = [
+    ['working_paper.engagement_id = ?', engagementId],
+    ...given('state = ?', state),
+    ...given('preparer_id = ?', mine),
+    ...given('procedure_id = ?', procedure),
+    ...(open === undefined ? [] : [[`${notes} > 0`] as const]),
+    ...given('reference_key > ?', after),
+  ]
+  return {where: all.map(([text]) => text).join(' and '), values: all.flatMap(([, ...values]) => values)}
+}
+
+const queryOf = (db: Reader, where: string, limit: number) =>
+  keptTextsQuery(`papers|${isServer(db)}|${limit}|${where}`, () =>
+    textsQuery<ListedPaper>(
+      db,
+      {columns: shown, order: ['referenceKey'], numbers: ['procedurePosition', 'openNotes']},
+      (selected) => `select ${selected} from working_paper
+        left join account as preparer on preparer.id = preparer_id
+        left join account as reviewer on reviewer.id = reviewer_id
+        left join audit_procedure on audit_procedure.id = procedure_id
+        where ${where} order by reference_key limit ${limit}`,
+    ),
+  )
+
+export const papersPageSize = 50
+
+/** One page of them, continued after the sort key of a reference, plus the first row of the next page. */
+export async function listPapers(db: Reader, ability: Ability, asked: PapersAsked): Promise<ListedPaper[]> {
+  if (!reaches(ability, 'read', 'WorkingPaper', asked)) return []
+  const {where, values} = conditionsOf(asked)
+  return askTexts(db, queryOf(db, where, papersPageSize + 1), values)
+}
+
+type PapersOf = Pick<PapersAsked, 'engagementId' | 'unitId'>
+
+/** All of them, for the printed index. */
+export async function allPapers(db: Reader, ability: Ability, of: PapersOf): Promise<ListedPaper[]> {
+  const all: ListedPaper[] = []
+  if (!reaches(ability, 'read', 'WorkingPaper', of)) return all
+  for (let after: string | undefined; ; ) {
+    const {where, values} = conditionsOf({...of, after})
+    const some = await askTexts(db, queryOf(db, where, stretch), values)
+    all.push(...some)
+    if (some.length < stretch) return all
+    after = some.at(-1)?.referenceKey
+  }
+}
+
+const stretch = 500
+
+export type PaperCounts = Record<WorkingPaperTable['state'], number>
+
+/** How many papers of the engagement are in each state. */
+export async function papersByState(db: Reader, engagementId: string): Promise<PaperCounts> {
+  const text = 'select state, count(*) as count from working_paper where engagement_id = ? group by state'
+  const counts: PaperCounts = {draft: 0, prepared: 0, reviewed: 0}
+  for (const {state, count} of await askPlainly<{state: keyof PaperCounts; count: number}>(db, text, [engagementId]))
+    counts[state] = Number(count)
+  return counts
+}
+
+/** The same count, for papers that have been read already. */
+export function countByState(rows: readonly Pick<ListedPaper, 'state'>[]): PaperCounts {
+  const counts: PaperCounts = {draft: 0, prepared: 0, reviewed: 0}
+  for (const {state} of rows) counts[state] += 1
+  return counts
+}

@@ -1,0 +1,60 @@
+import {type Caller, can, type Parts, type Work} from '#core'
+import {forbidden, invalidField, notFound} from '#lib'
+import type {About, Intake} from '#services/imports'
+import {drawSample, hashOfLines, type Sample} from './sample.ts'
+import {type Population, populationForm, populationIn} from './sample-asked.ts'
+import {paperToWrite, writeInPaper} from './working-paper.actions.ts'
+import {papers, visiblePaper} from './working-paper.store.ts'
+import {paperAddress} from './working-paper.ts'
+
+type Drawing = Pick<Sample, 'size' | 'method' | 'seed'> & {version: number}
+type SampleAsked = Population & Drawing
+
+/** A population from a file. `drawing` is the rest of the form, as JSON. @throws Refusal not-found, forbidden */
+export async function populationIntake({db}: Parts, {ability}: Caller, about: About): Promise<Intake> {
+  const {id = '', paperId = '', column = '', drawing = ''} = about
+  const paper = await visiblePaper(db, ability, id, paperId)
+  if (!paper) throw notFound()
+  if (!can(ability, 'work', 'WorkingPaper', paper)) throw forbidden()
+  return {
+    office: {area: 'audit', unitId: paper.unitId},
+    from: {label: 'paper.sample.draw', href: `${paperAddress(paper)}/sample`},
+    form: populationForm(column),
+    atOnce: true,
+    async take(work, {name}, table) {
+      await samplePaper(work, id, paperId, {...populationIn(table, name), ...(JSON.parse(drawing) as Drawing)})
+      return {location: paperAddress(paper), said: {key: 'paper.said.sampled'}}
+    },
+  }
+}
+
+/** Draws the sample and stores it with its seed. An earlier sample remains in the trail. */
+export async function samplePaper(
+  work: Work,
+  engagementId: string,
+  paperId: string,
+  {version, ...asked}: SampleAsked,
+): Promise<void> {
+  const {lines, count} = asked
+  if (asked.size > count) throw invalidField('size', 'paper.problem.sampleTooLarge', {count})
+  const {paper} = await paperToWrite(work, engagementId, paperId, version)
+  const sample: Sample = {
+    ...asked,
+    populationHash: lines && hashOfLines(lines),
+    drawn: drawSample(asked).map((number) => ({number, text: lines?.[number - 1] ?? null})),
+    drawnOn: work.today,
+    drawnByName: work.actor.name,
+  }
+  await writeInPaper(work, paper, {sample: JSON.stringify(sample)})
+  papers.tell(work, paper, 'sampled', {
+    ...(paper.sample === null ? {} : {before: saidOf(JSON.parse(paper.sample) as Sample)}),
+    after: saidOf(sample),
+  })
+}
+
+const saidOf = ({count, size, method, seed}: Sample) => ({
+  population: count,
+  sampleSize: size,
+  sampleMethod: method,
+  seed,
+})

@@ -1,0 +1,97 @@
+import {sql} from 'kysely'
+import {type Ability, namesFrom, noun, type Reader, unlessThere, visible} from '#core'
+import {invalidField} from '#lib'
+import type {EvidenceTable, ReviewNoteTable, SignOffTable, WorkingPaperTable} from '../engagement/tables.ts'
+
+/** Whoever may read a working paper may read its history and download its files. Each download is recorded. */
+export const papers = noun('workingPaper', {
+  subject: 'WorkingPaper',
+  event: 'audit.working-paper',
+  name: namesFrom('workingPaper', ({reference, title}) => `${reference} ${title}`),
+  page: {label: 'paper.one', table: 'working_paper', href: (id) => `/audit/papers/${id}`, confidential: true},
+  as: {title: 'paperTitle'},
+  // where it stands; told by name and in parts; the event's type, actor and day
+  untold: [
+    'engagementId',
+    'referenceKey',
+    'procedureId',
+    'sample',
+    'ledgerResults',
+    'state',
+    'preparerId',
+    'reviewerId',
+    'editedById',
+    'hands',
+    'preparedOn',
+  ],
+})
+
+export type PaperRow = WorkingPaperTable & {preparerName: string | null; reviewerName: string | null}
+
+export const visiblePaper = (
+  db: Reader,
+  ability: Ability,
+  engagementId: string,
+  id: string,
+): Promise<PaperRow | undefined> =>
+  db
+    .selectFrom('workingPaper')
+    .leftJoin('account as preparer', 'preparer.id', 'workingPaper.preparerId')
+    .leftJoin('account as reviewer', 'reviewer.id', 'workingPaper.reviewerId')
+    .selectAll('workingPaper')
+    .select(['preparer.name as preparerName', 'reviewer.name as reviewerName'])
+    .where('workingPaper.id', '=', id)
+    .where('workingPaper.engagementId', '=', engagementId)
+    .where(visible(ability, 'read', 'WorkingPaper', 'workingPaper'))
+    .executeTakeFirst()
+
+/** @throws Refusal invalid at `reference`: another paper of the engagement has it */
+export const unlessTaken = <R>(execute: () => Promise<R>): Promise<R> =>
+  unlessThere({execute}, () => invalidField('reference', 'paper.problem.referenceTaken'))
+
+/** The last reference in the file. */
+export async function lastReference(db: Reader, engagementId: string): Promise<string | null> {
+  const row = await db
+    .selectFrom('workingPaper')
+    .select('reference')
+    .where('engagementId', '=', engagementId)
+    .orderBy('referenceKey', 'desc')
+    .limit(sql.lit(1))
+    .executeTakeFirst()
+  return row?.reference ?? null
+}
+
+/** The signatures of a paper, the oldest first. */
+export const signaturesOf = (db: Reader, paperId: string): Promise<SignOffTable[]> =>
+  db
+    .selectFrom('signOff')
+    .selectAll()
+    .where('subjectId', '=', paperId)
+    .where('subject', '=', 'paper')
+    .orderBy('id')
+    .execute()
+
+/** All editions of its files, in the order they were added. */
+export const evidenceOf = (db: Reader, paperId: string): Promise<EvidenceTable[]> =>
+  db.selectFrom('evidence').selectAll().where('paperId', '=', paperId).orderBy('id').execute()
+
+export const notesOf = (db: Reader, paperId: string): Promise<ReviewNoteTable[]> =>
+  db.selectFrom('reviewNote').selectAll().where('paperId', '=', paperId).orderBy('id').execute()
+
+/** The procedures of the programme, to choose from in the form of a paper. */
+export const procedureChoices = (db: Reader, engagementId: string) =>
+  db
+    .selectFrom('auditProcedure')
+    .select(['id', 'position', 'subject', 'purpose', 'what'])
+    .where('engagementId', '=', engagementId)
+    .orderBy('position')
+    .orderBy('id')
+    .execute()
+
+export const visiblePaperById = (db: Reader, ability: Ability, id: string) =>
+  db
+    .selectFrom('workingPaper')
+    .select(['id', 'engagementId'])
+    .where('id', '=', id)
+    .where(visible(ability, 'read', 'WorkingPaper', 'workingPaper'))
+    .executeTakeFirst()

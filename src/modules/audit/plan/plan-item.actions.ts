@@ -1,0 +1,84 @@
+import type {Work} from '#core'
+import {conflict, invalid, newId, notFound, type Problem} from '#lib'
+import {agencies} from '../agencies.ts'
+import {visibleAuditors} from '../auditor/auditor.store.ts'
+import type {PlanItemTable} from '../tables.ts'
+import {visibleAuditable} from '../universe/auditable.store.ts'
+import {agencyProblems} from '../universe/subject-choice.ts'
+import {type DraftPlan, draftOf} from './annual-audit-plan.actions.ts'
+import {plans} from './annual-audit-plan.store.ts'
+import type {PlanItemInput} from './annual-audit-plan.ts'
+import {deleteOmission, insertOmissions, items, itemsOf} from './plan-item.store.ts'
+
+type Given = Omit<PlanItemInput, 'version'>
+
+/** Checks what the form alone cannot tell. @throws Refusal invalid, with all fields at once */
+async function assertKnown(work: Work, {plan}: DraftPlan, given: Given, current: PlanItemTable | null): Promise<void> {
+  const problems: Problem[] = []
+  const wrong = (field: string, key: string) => problems.push({field, message: {key}})
+  const agency = (await agencies(work.db, work.ability)).find(({id}) => id === given.agencyId)
+  if (!agency) wrong('agencyId', 'form.choiceUnknown')
+  else if (agency.closedOn !== null) wrong('agencyId', 'audit.problem.agencyClosed')
+  if (given.auditableId !== null) {
+    const thing = await visibleAuditable(work.db, work.ability, given.auditableId)
+    if (!thing || thing.unitId !== plan.unitId || thing.fiscalYear !== plan.fiscalYear)
+      wrong('auditableId', 'form.choiceUnknown')
+    else if (thing.withinRemit === 0) wrong('auditableId', 'audit.problem.outsideRemit')
+    else problems.push(...agencyProblems(thing, given.agencyId))
+  }
+  const people = new Set((await visibleAuditors(work.db, work.ability)).map(({id}) => id))
+  const before = current ? (JSON.parse(current.auditors) as string[]) : []
+  if (given.auditors.some((id) => !people.has(id) && !before.includes(id))) wrong('auditors', 'form.choiceUnknown')
+  if (given.orderedOn !== null && given.orderedOn > work.today) wrong('orderedOn', 'audit.problem.notYet')
+  if (problems.length > 0) throw invalid(problems)
+}
+
+const columnsOf = ({months, auditors, ...rest}: Given) => ({
+  ...rest,
+  months: JSON.stringify(months),
+  auditors: JSON.stringify(auditors),
+})
+
+const ofPlan = ({plan}: DraftPlan) => ({subjectId: plan.id, unitId: plan.unitId})
+
+/** Adds an audit to the plan. If its item had been left out with a reason, that reason is removed. */
+export async function addItem(
+  work: Work,
+  planId: string,
+  {version: _version, ...given}: PlanItemInput,
+): Promise<string> {
+  const draft = await draftOf(work, planId)
+  await assertKnown(work, draft, given, null)
+  const editionId = draft.edition.id
+  const id = newId()
+  const position = ((await itemsOf(work.db, editionId)).at(-1)?.position ?? 0) + 1
+  if (given.auditableId) await deleteOmission(work.db, editionId, given.auditableId)
+  const row = {editionId, lineageId: id, position, ...columnsOf(given)}
+  return items.add(work, row, 'item-added', ofPlan(draft), id)
+}
+
+export async function changeItem(work: Work, planId: string, itemId: string, {version, ...given}: PlanItemInput) {
+  const draft = await draftOf(work, planId)
+  const item = await items.locked(work, itemId, version, {editionId: draft.edition.id})
+  await assertKnown(work, draft, given, item)
+  if (given.auditableId) await deleteOmission(work.db, draft.edition.id, given.auditableId)
+  await items.change(work, item, columnsOf(given), 'item-changed', ofPlan(draft))
+}
+
+export async function removeItem(work: Work, planId: string, itemId: string): Promise<void> {
+  const draft = await draftOf(work, planId)
+  const item = await items.locked(work, itemId, null, {editionId: draft.edition.id})
+  await items.remove(work, item, 'item-removed', ofPlan(draft))
+}
+
+/** Saves why a high-risk item is not in the plan. Replaces an earlier reason. */
+export async function leaveOut(work: Work, planId: string, auditableId: string, {reason}: {reason: string}) {
+  const {plan, edition} = await draftOf(work, planId)
+  const thing = await visibleAuditable(work.db, work.ability, auditableId)
+  if (!thing || thing.unitId !== plan.unitId || thing.fiscalYear !== plan.fiscalYear) throw notFound()
+  if ((await itemsOf(work.db, edition.id)).some((item) => item.auditableId === auditableId))
+    throw conflict('audit.problem.inPlan')
+  await deleteOmission(work.db, edition.id, auditableId)
+  await insertOmissions(work.db, [{editionId: edition.id, auditableId, reason}])
+  plans.tell(work, plan, 'left-out', {after: {auditableId}, reason})
+}

@@ -1,0 +1,100 @@
+import {can, canSome, inWork, type Parts} from '#core'
+import {forbidden, idPattern, notFound} from '#lib'
+import {
+  actionRoute,
+  type Ctx,
+  callerOf,
+  changing,
+  type Done,
+  formRoute,
+  type Given,
+  type Routes,
+  show,
+  wordsFor,
+} from '#web'
+import {readForm} from '#web/fields'
+import {ownAuditUnit} from '../own-unit.ts'
+import {readerOf} from '../reader.ts'
+import {readUniversePlace} from '../universe/auditable.ts'
+import {libraryPage} from './library.page.ts'
+import {templatePage} from './procedure-form.page.ts'
+import {addTemplate, changeTemplate, withdrawTemplate} from './procedure-template.actions.ts'
+import {countTemplates, library, listTemplates, pageSize, templateSubjects} from './procedure-template.store.ts'
+import {libraryAddress, readLibraryFilter, templateForm} from './procedure-template.ts'
+
+/** Runs a change on the record named by the address. */
+const change = changing(templateOf, () => libraryAddress, 'programme.said.')
+
+const one = `${libraryAddress}/:id`
+
+/** The library of procedures, ordered by subject. */
+export function libraryRoutes(router: Routes, parts: Parts): void {
+  router.get(libraryAddress, (ctx) => showLibrary(ctx as Ctx, parts))
+  formRoute(router, {
+    path: `${libraryAddress}/new`,
+    action: libraryAddress,
+    show: (ctx, given) => showNew(ctx, parts, given),
+    submit: (ctx) => submitNew(ctx, parts),
+  })
+  formRoute(router, {
+    path: `${one}/edit`,
+    action: one,
+    show: (ctx, given) => showEdit(ctx, parts, given),
+    submit: (ctx) =>
+      change(ctx, parts, 'templateChanged', (work, id) =>
+        changeTemplate(work, id, readForm(templateForm, ctx.state.body)),
+      ),
+  })
+  actionRoute(router, `${one}/withdrawal`, (ctx) =>
+    change(ctx, parts, 'withdrawn', (work, id) => withdrawTemplate(work, id, true)),
+  )
+  actionRoute(router, `${one}/restoration`, (ctx) =>
+    change(ctx, parts, 'restored', (work, id) => withdrawTemplate(work, id, false)),
+  )
+}
+
+async function showLibrary(ctx: Ctx, parts: Parts): Promise<void> {
+  const {ability} = ctx.state.caller
+  if (!canSome(ability, 'read', 'ProcedureTemplate')) throw notFound()
+  const filter = readLibraryFilter(ctx.query)
+  const after = readUniversePlace(ctx.query)
+  const page = libraryPage(
+    {
+      filter,
+      onFirst: after === null,
+      rows: await listTemplates(parts.db, ability, filter, {after, limit: pageSize + 1}),
+      subjects: await templateSubjects(parts.db, ability, filter.withdrawn),
+      total: await countTemplates(parts.db, ability, filter),
+    },
+    readerOf(ctx, parts),
+  )
+  show(ctx, parts, 'audit/procedure/index', page)
+}
+
+async function showNew(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  if (!canSome(ctx.state.caller.ability, 'keep', 'ProcedureTemplate')) throw forbidden()
+  show(ctx, parts, 'form', templatePage(null, given, wordsFor(ctx)), given.status)
+}
+
+async function submitNew(ctx: Ctx, parts: Parts): Promise<Done> {
+  const unit = await ownAuditUnit(parts.db, ctx.state.caller.ability, 'keep', 'ProcedureTemplate')
+  const location = await inWork(parts, callerOf(ctx), async (work) => {
+    await addTemplate(work, unit.id, readForm(templateForm, ctx.state.body))
+    return libraryAddress
+  })
+  return {location, said: {key: 'programme.said.templateAdded'}, created: true}
+}
+
+/** The template named by the address, if this reader may see it. */
+async function templateOf(ctx: Ctx, parts: Parts) {
+  const {id = ''} = ctx.params
+  const row = idPattern.test(id) ? await library.one(parts.db, ctx.state.caller.ability, id) : undefined
+  if (!row) throw notFound()
+  return row
+}
+
+async function showEdit(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const row = await templateOf(ctx, parts)
+  if (!can(ctx.state.caller.ability, 'keep', 'ProcedureTemplate', row)) throw forbidden()
+  show(ctx, parts, 'form', templatePage(row, given, wordsFor(ctx)), given.status)
+}

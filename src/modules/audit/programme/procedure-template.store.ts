@@ -1,0 +1,100 @@
+import {type Expression, type SqlBool, sql} from 'kysely'
+import {type Ability, matches, noun, type Reader, visible} from '#core'
+import type {ProcedureTemplateTable} from '../engagement/tables.ts'
+import type {Words} from './procedure.ts'
+import {type LibraryFilter, libraryAddress} from './procedure-template.ts'
+
+/** Whoever may read the library may read the history of its procedures. */
+export const library = noun('procedureTemplate', {
+  subject: 'ProcedureTemplate',
+  event: 'audit.procedure-template',
+  name: 'subject',
+  page: {label: 'programme.library.one', href: () => libraryAddress},
+  as: {subject: 'auditSubject', what: 'procedure'},
+  known: ['subject'],
+  // puts rows in order; the event's type
+  untold: ['sortKey', 'withdrawn'],
+})
+
+export const pageSize = 50
+
+const templates = (db: Reader, ability: Ability) =>
+  db.selectFrom('procedureTemplate').where(visible(ability, 'read', 'ProcedureTemplate', 'procedureTemplate'))
+
+const asked = ({text, subject, withdrawn}: LibraryFilter): Expression<SqlBool>[] => [
+  sql<SqlBool>`${sql.ref('procedureTemplate.withdrawn')} = ${withdrawn ? 1 : 0}`,
+  ...(subject ? [sql<SqlBool>`${sql.ref('procedureTemplate.subject')} = ${subject}`] : []),
+  ...(text
+    ? [
+        sql<SqlBool>`(${matches(sql.ref('procedureTemplate.subject'), text)} or ${matches(
+          sql.ref('procedureTemplate.purpose'),
+          text,
+        )} or ${matches(sql.ref('procedureTemplate.what'), text)})`,
+      ]
+    : []),
+]
+
+export type TemplatePlace = Pick<ProcedureTemplateTable, 'sortKey' | 'id'>
+
+/** Ordered by subject, and continued after a sort key and id. */
+export const listTemplates = (
+  db: Reader,
+  ability: Ability,
+  filter: LibraryFilter,
+  {after, limit}: {after: TemplatePlace | null; limit: number},
+): Promise<ProcedureTemplateTable[]> =>
+  library
+    .all(db, ability)
+    .where((where) => where.and(asked(filter)))
+    .$if(after !== null, (query) =>
+      query.where((where) =>
+        where.and([
+          where('sortKey', '>=', after?.sortKey ?? ''),
+          where.or([where('sortKey', '>', after?.sortKey ?? ''), where('id', '>', after?.id ?? '')]),
+        ]),
+      ),
+    )
+    .orderBy('sortKey')
+    .orderBy('id')
+    .limit(sql.lit(limit))
+    .execute()
+
+export async function countTemplates(db: Reader, ability: Ability, filter: LibraryFilter): Promise<number> {
+  const {count} = await templates(db, ability)
+    .select(({fn}) => fn.countAll<number>().as('count'))
+    .where((where) => where.and(asked(filter)))
+    .executeTakeFirstOrThrow()
+  return Number(count)
+}
+
+/** The subjects that occur, in order. */
+export async function templateSubjects(db: Reader, ability: Ability, withdrawn: boolean): Promise<string[]> {
+  const rows = await templates(db, ability)
+    .select(['subject', 'sortKey'])
+    .distinct()
+    .where('withdrawn', '=', withdrawn ? 1 : 0)
+    .orderBy('sortKey')
+    .orderBy('subject')
+    .limit(sql.lit(500))
+    .execute()
+  return [...new Set(rows.map(({subject}) => subject))]
+}
+
+export const visibleTemplates = (
+  db: Reader,
+  ability: Ability,
+  ids: readonly string[],
+): Promise<ProcedureTemplateTable[]> =>
+  library.all(db, ability).where('id', 'in', ids).where('withdrawn', '=', 0).orderBy('sortKey').orderBy('id').execute()
+
+/** A procedure in use with the same subject and the same work. */
+export const sameTemplate = (db: Reader, unitId: string, {subject, what}: Words) =>
+  db
+    .selectFrom('procedureTemplate')
+    .select('id')
+    .where('unitId', '=', unitId)
+    .where('withdrawn', '=', 0)
+    .where('subject', '=', subject)
+    .where('what', '=', what)
+    .limit(sql.lit(1))
+    .executeTakeFirst()

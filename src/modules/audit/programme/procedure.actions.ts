@@ -1,0 +1,164 @@
+// The procedures of a programme: adding, ordering and assigning them, or leaving them out with a reason.
+
+import type {Work} from '#core'
+import {conflict, invalidField, notFound} from '#lib'
+import {engagementOfTeam} from '../engagement/engagement.actions.ts'
+import {hasReached} from '../engagement/engagement.ts'
+import {proceduresInFile} from '../engagement/engagement-file.store.ts'
+import type {AuditProcedureTable, EngagementTable} from '../engagement/tables.ts'
+import {unlinkProcedure} from '../matrix/matrix.store.ts'
+import {isMember} from '../team/team.store.ts'
+import {dueDays} from './due-days.ts'
+import {periodLeft} from './period.store.ts'
+import {earlierProgramme, papersOfProcedure, placeProcedure, procedures, tellOfProgramme} from './procedure.store.ts'
+import {draftersOf, type ProcedureInput, sameProcedure, type Words, wordsOf} from './procedure.ts'
+import {approveWhereFree} from './programme-review.actions.ts'
+
+/** The engagement, locked, while its programme can still change. @throws Refusal conflict: the report has gone up */
+export async function programmeFor(work: Work, id: string): Promise<EngagementTable> {
+  const engagement = await engagementOfTeam(work, id)
+  if (hasReached(engagement, 'final-report')) throw conflict('programme.problem.reported')
+  return engagement
+}
+
+/** @throws Refusal invalid at `officialId`: neither on the team today nor assigned already */
+async function assertOnTeam(
+  work: Work,
+  engagement: EngagementTable,
+  {officialId}: Pick<ProcedureInput, 'officialId'>,
+  before: string | null,
+) {
+  if (officialId === null || officialId === before) return
+  if (!(await isMember(work.db, engagement.id, officialId, work.today)))
+    throw invalidField('officialId', 'programme.problem.notOnTeam')
+}
+
+/** @returns the id of the new procedure, which comes last */
+export async function addProcedure(
+  work: Work,
+  engagementId: string,
+  {version: _, ...given}: ProcedureInput,
+): Promise<string> {
+  const engagement = await programmeFor(work, engagementId)
+  await assertOnTeam(work, engagement, given, null)
+  const position = ((await proceduresInFile(work.db, engagementId)).at(-1)?.position ?? 0) + 1
+  const row = {...given, engagementId, position, draftedBy: work.actor.accountId}
+  return procedures.add(work, row, 'procedure-added', {unitId: engagement.unitId})
+}
+
+/** @throws Refusal conflict with `theirs`, the present row: changed meanwhile; invalid at `officialId` */
+export async function changeProcedure(
+  work: Work,
+  engagementId: string,
+  id: string,
+  {version, ...given}: ProcedureInput,
+): Promise<void> {
+  const engagement = await programmeFor(work, engagementId)
+  const before = await procedures.locked(work, id, version, {engagementId})
+  await assertOnTeam(work, engagement, given, before.officialId)
+  const changes = {...given, ...redrafted(work, before, given)}
+  await procedures.change(work, before, changes, 'procedure-changed', {unitId: engagement.unitId})
+  await approveWhereFree(work, engagement)
+}
+
+/** Records who changed the text. A new assignee or due date does not count. */
+function redrafted(work: Work, before: AuditProcedureTable, given: Words): Partial<AuditProcedureTable> {
+  const {accountId} = work.actor
+  if (JSON.stringify(wordsOf(before)) === JSON.stringify(wordsOf(given))) return {}
+  const drafters = draftersOf(before)
+  if (accountId === null || drafters.includes(accountId)) return {}
+  const later = drafters.filter((each) => each !== before.draftedBy)
+  return {redraftedBy: JSON.stringify([...later, accountId])}
+}
+
+/** Moves a procedure one place up or down. @throws Refusal conflict: it is at the end already */
+export async function moveProcedure(
+  work: Work,
+  engagementId: string,
+  id: string,
+  {to}: {to: 'up' | 'down'},
+): Promise<void> {
+  const engagement = await programmeFor(work, engagementId)
+  const rows = await proceduresInFile(work.db, engagement.id)
+  const at = rows.findIndex((row) => row.id === id)
+  const [row, other] = [rows[at], rows[to === 'up' ? at - 1 : at + 1]]
+  if (!row) throw notFound()
+  if (!other) throw conflict('programme.problem.atTheEnd')
+  await placeProcedure(work.db, row.id, other.position)
+  await placeProcedure(work.db, other.id, row.position)
+  const after = {auditSubject: row.subject, direction: to}
+  tellOfProgramme(work, engagement, 'procedure-moved', {after})
+}
+
+/** @throws Refusal conflict: it has working papers */
+export async function removeProcedure(work: Work, engagementId: string, id: string): Promise<void> {
+  const engagement = await programmeFor(work, engagementId)
+  const row = await procedures.locked(work, id, null, {engagementId})
+  if ((await papersOfProcedure(work.db, id)) > 0) throw conflict('programme.problem.papersRest')
+  await unlinkProcedure(work, engagement, row)
+  await procedures.remove(work, row, 'procedure-removed', {unitId: engagement.unitId})
+}
+
+/** Marks a procedure as not done, with the reason. With null, it is to be done after all. */
+export async function leaveUndone(
+  work: Work,
+  engagementId: string,
+  id: string,
+  {reason, version}: {reason: string | null; version: number},
+): Promise<void> {
+  const engagement = await programmeFor(work, engagementId)
+  const row = await procedures.locked(work, id, version, {engagementId})
+  const verb = reason === null ? 'procedure-resumed' : 'procedure-left-undone'
+  const {unitId} = engagement
+  await procedures.change(work, row, {notDoneReason: reason}, verb, {unitId, ...(reason === null ? {} : {reason})})
+}
+
+/** A procedure from elsewhere, with the day it had there. */
+export type Brought = Words & Partial<Pick<AuditProcedureTable, 'dueOn'>>
+
+/** Adds those of `some` that the programme does not have yet, with days that fit this engagement. @returns how many */
+export async function appendProcedures(
+  work: Work,
+  engagement: EngagementTable,
+  some: readonly Brought[],
+  officialId: string | null = null,
+): Promise<number> {
+  await assertOnTeam(work, engagement, {officialId}, null)
+  const held = await proceduresInFile(work.db, engagement.id)
+  const missing = some.filter((each) => !held.some((there) => sameProcedure(there, each)))
+  if (missing.length === 0) return 0
+  const period = await periodLeft(work.db, engagement, work.today)
+  const before = missing.map(({dueOn}) => dueOn ?? null)
+  const days = period ? dueDays(before, period) : []
+  const next = (held.at(-1)?.position ?? 0) + 1
+  const own = {engagementId: engagement.id, draftedBy: work.actor.accountId, officialId}
+  const rows = missing.map((each, at) => ({...wordsOf(each), ...own, position: next + at, dueOn: days[at] ?? null}))
+  await procedures.addAll(work, rows, 'procedure-added', {unitId: engagement.unitId})
+  return missing.length
+}
+
+/** The same, and says where they come from. @throws Refusal conflict: the programme has them all */
+export async function appendMissing(
+  work: Work,
+  engagement: EngagementTable,
+  some: readonly Brought[],
+  verb: string,
+  from: Record<string, string | number>,
+): Promise<void> {
+  const count = await appendProcedures(work, engagement, some)
+  if (count === 0) throw conflict('programme.problem.allThere')
+  tellOfProgramme(work, engagement, verb, {after: {...from, count}})
+}
+
+/**
+ * Copies the procedures of the previous engagement without their populations, which have to be stated anew.
+ * @throws Refusal not-found: there is no previous engagement
+ */
+export async function copyEarlierProgramme(work: Work, engagementId: string): Promise<void> {
+  const engagement = await programmeFor(work, engagementId)
+  const earlier = await earlierProgramme(work.db, engagement)
+  if (!earlier) throw notFound()
+  const from = {title: earlier.title, fiscalYear: earlier.fiscalYear, number: earlier.number}
+  const some = (await proceduresInFile(work.db, earlier.id)).map((each) => ({...each, population: null}))
+  await appendMissing(work, engagement, some, 'copied', from)
+}

@@ -1,0 +1,42 @@
+import {type More, type Reader, type Work, type Writer, withEvents} from '#core'
+import {type Earlier, earlierWith, ofSameThing} from '../engagement/earlier.store.ts'
+import type {EngagementTable} from '../engagement/tables.ts'
+
+export const procedures = withEvents('auditProcedure', {
+  subject: 'Engagement',
+  of: 'engagementId',
+  event: 'audit.programme',
+  own: ['version'],
+  as: {subject: 'auditSubject', what: 'procedure', officialId: 'auditorId'},
+  known: ['subject'],
+  // puts rows in order; who wrote it is said by the event, and why it is left out is the event's reason
+  untold: ['position', 'draftedBy', 'redraftedBy', 'notDoneReason'],
+})
+
+/** An event about the programme as a whole. */
+export const tellOfProgramme = (work: Work, {id, unitId}: EngagementTable, verb: string, more: More) =>
+  procedures.tell(work, {engagementId: id, unitId}, verb, more)
+
+/** Leaves the version alone, so that somebody who is editing the text meanwhile can still save it. */
+export const placeProcedure = (db: Writer, id: string, position: number) =>
+  db.updateTable('auditProcedure').set({position}).where('id', '=', id).execute()
+
+export async function papersOfProcedure(db: Reader, procedureId: string): Promise<number> {
+  const {count} = await db
+    .selectFrom('workingPaper')
+    .select(({fn}) => fn.countAll<number>().as('count'))
+    .where('procedureId', '=', procedureId)
+    .executeTakeFirstOrThrow()
+  return Number(count)
+}
+
+/**
+ * The latest earlier engagement that has a programme: for the same item of the audit universe, or else for the same
+ * agency and kind of audit.
+ */
+export const earlierProgramme = async (db: Reader, engagement: EngagementTable): Promise<Earlier | undefined> =>
+  (await ofSameThing(db, engagement, 'auditProcedure')) ??
+  earlierWith(db, engagement, 'auditProcedure')
+    .where('engagement.agencyId', '=', engagement.agencyId)
+    .where('engagement.kind', '=', engagement.kind)
+    .executeTakeFirst()

@@ -1,0 +1,72 @@
+// A procedure of the work programme: its form and its progress.
+import {z} from 'zod'
+import type {Day} from '#thai'
+import {choice, optionalText, optionalThaiDate, requiredText} from '#web/fields'
+import {engagementAddress} from '../engagement/engagement.ts'
+import type {PaperInFile} from '../engagement/engagement-file.store.ts'
+import type {AuditProcedureTable} from '../engagement/tables.ts'
+
+export const programmeAddress = (engagementId: string): string => `${engagementAddress(engagementId)}/programme`
+export const procedureAddress = (engagementId: string, id: string): string =>
+  `${programmeAddress(engagementId)}/procedures/${id}`
+
+const version = z.coerce.number().int().catch(0)
+
+/** The text of a procedure, in a programme as well as in the library. */
+export const procedureWords = {
+  subject: requiredText(240),
+  purpose: requiredText(2000),
+  what: requiredText(8000),
+  population: optionalText(2000),
+  sample: optionalText(2000),
+}
+
+export const procedureForm = z.object({
+  ...procedureWords,
+  officialId: optionalText(26),
+  dueOn: optionalThaiDate(),
+  version,
+})
+
+export type ProcedureInput = z.output<typeof procedureForm>
+
+export const notDone = z.object({reason: requiredText(2000), version})
+export const move = z.object({to: choice(['up', 'down'])})
+
+export type Words = Pick<AuditProcedureTable, 'subject' | 'purpose' | 'what' | 'population' | 'sample'>
+
+export const wordsOf = ({subject, purpose, what, population, sample}: Words): Words => ({
+  subject,
+  purpose,
+  what,
+  population,
+  sample,
+})
+
+/** Procedures count as the same if subject and work are the same. */
+export const sameProcedure = (one: Words, other: Words): boolean =>
+  one.subject === other.subject && one.what === other.what
+
+/** The accounts that wrote part of its text. */
+export const draftersOf = ({
+  draftedBy,
+  redraftedBy,
+}: Pick<AuditProcedureTable, 'draftedBy' | 'redraftedBy'>): string[] => [
+  ...new Set([...(draftedBy === null ? [] : [draftedBy]), ...(JSON.parse(redraftedBy ?? '[]') as string[])]),
+]
+
+/**
+ * 'done': all its working papers are reviewed; 'not-done': left out for a reason; 'late': no paper yet, and overdue.
+ */
+export type Progress = 'done' | 'under-way' | 'not-done' | 'late' | 'to-do'
+
+export function progressOf(
+  {id, notDoneReason, dueOn}: Pick<AuditProcedureTable, 'id' | 'notDoneReason' | 'dueOn'>,
+  papers: readonly Pick<PaperInFile, 'procedureId' | 'state'>[],
+  today: Day,
+): Progress {
+  const own = papers.filter(({procedureId}) => procedureId === id)
+  if (own.length > 0) return own.every(({state}) => state === 'reviewed') ? 'done' : 'under-way'
+  if (notDoneReason !== null) return 'not-done'
+  return dueOn !== null && dueOn < today ? 'late' : 'to-do'
+}

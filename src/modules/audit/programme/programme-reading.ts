@@ -1,0 +1,52 @@
+// What the pages of programmes, meetings and hours read of a request, and who may write there.
+import {type Actor, can, type Parts, type Translate} from '#core'
+import {forbidden, idPattern, notFound} from '#lib'
+import type {Crumb, Ctx} from '#web'
+import {type EngagementRow, visibleEngagement} from '../engagement/engagement.store.ts'
+import {engagementAddress, engagementsAddress, isOver} from '../engagement/engagement.ts'
+import {type EngagementFile, readEngagementFile, teamOf} from '../engagement/read-engagement.ts'
+import {type PageReader, readerOf} from '../reader.ts'
+
+export type WorkReader = PageReader & {actor: Actor}
+
+export const workReaderOf = (ctx: Ctx, parts: Parts): WorkReader => ({
+  ...readerOf(ctx, parts),
+  actor: ctx.state.caller.actor,
+})
+
+/** The engagement named by the address, if this reader may see it. */
+export async function engagementOf(ctx: Ctx, parts: Parts): Promise<EngagementRow> {
+  const {id = ''} = ctx.params
+  const row = idPattern.test(id) ? await visibleEngagement(parts.db, ctx.state.caller.ability, id) : undefined
+  if (!row) throw notFound()
+  return row
+}
+
+export type FileRead = {engagement: EngagementRow; file: EngagementFile}
+
+export async function fileOf(ctx: Ctx, parts: Parts): Promise<FileRead> {
+  const engagement = await engagementOf(ctx, parts)
+  return {engagement, file: await readEngagementFile(parts.db, engagement, parts.clock.today())}
+}
+
+/**
+ * Only the team of the day and the head of the unit, and only until the engagement is over. The same rule as
+ * `requireTeam`.
+ */
+export function mayWork({engagement, small}: EngagementFile, {ability, actor, today}: WorkReader): boolean {
+  if (isOver(engagement) || !can(ability, 'work', 'Engagement', engagement)) return false
+  if (can(ability, 'lead', 'Engagement', engagement)) return true
+  return actor.officialId !== null && teamOf(small, today).some(({who}) => who === actor.officialId)
+}
+
+/** Forms are shown only to those who may submit them. @throws Refusal forbidden */
+export function assertWorks({engagement, file}: FileRead, reader: WorkReader): void {
+  if (!can(reader.ability, 'work', 'Engagement', engagement)) throw forbidden()
+  if (isOver(engagement)) throw forbidden('engagement.problem.over')
+  if (!mayWork(file, reader)) throw forbidden('team.problem.notMember')
+}
+
+export const above = ({id, title}: Pick<EngagementRow, 'id' | 'title'>, t: Translate): Crumb[] => [
+  {label: t('programme.engagements'), href: engagementsAddress},
+  {label: title, href: engagementAddress(id)},
+]

@@ -1,0 +1,107 @@
+// The signatures on a programme: the preparer's and the reviewer's. It takes effect as soon as nothing prevents that.
+
+import type {Work} from '#core'
+import {conflict, invalidField} from '#lib'
+import {engagementFor, engagementOfTeam} from '../engagement/engagement.actions.ts'
+import {engagements} from '../engagement/engagement.store.ts'
+import {hasReached, nextState} from '../engagement/engagement.ts'
+import {blocksBefore} from '../engagement/gates.ts'
+import {type EngagementFile, readEngagementFile} from '../engagement/read-engagement.ts'
+import {comeInto} from '../engagement/step.actions.ts'
+import type {EngagementTable, SignOffTable, SignOffWay} from '../engagement/tables.ts'
+import {keepSignOff} from '../paper/sign-off.store.ts'
+import {requireUnimpaired} from '../team/unimpaired.ts'
+import {tellOfProgramme} from './procedure.store.ts'
+import {contentOf} from './programme.ts'
+import {checklist, editionOf, fingerprint, openWay, programmeState} from './programme-review.ts'
+import {programmeReviewAsked} from './review-people.ts'
+
+type Signature = Pick<SignOffTable, 'role' | 'checklist' | 'note'> & {way: SignOffWay}
+
+const sign = (work: Work, file: EngagementFile, signature: Signature) =>
+  keepSignOff(work, {
+    engagementId: file.engagement.id,
+    unitId: file.engagement.unitId,
+    subject: 'programme',
+    subjectId: file.engagement.id,
+    signedVersion: editionOf(file),
+    content: contentOf(file),
+    ...signature,
+  })
+
+/**
+ * Signs the programme as its preparer and submits it for review.
+ * @throws Refusal forbidden: impaired; conflict: nothing to sign, or signed already
+ */
+export async function submitProgramme(work: Work, id: string): Promise<void> {
+  const engagement = await engagementOfTeam(work, id)
+  if (hasReached(engagement, 'final-report')) throw conflict('programme.problem.reported')
+  await requireUnimpaired(work, engagement)
+  const file = await readEngagementFile(work.db, engagement, work.today)
+  const state = programmeState(file)
+  if (state === 'empty') throw conflict('programme.problem.empty')
+  if (state === 'submitted' || state === 'approved') throw conflict('programme.problem.signedAlready')
+  if (state === 'returned') throw conflict('programme.problem.unchangedSinceReturn')
+  await sign(work, file, {role: 'preparer', way: 'own', checklist: null, note: null})
+  const after = {edition: editionOf(file), count: file.procedures.length}
+  tellOfProgramme(work, engagement, 'submitted', {after})
+}
+
+export type Review = {note: string | null; checks: string[]; content: string}
+export type Return = {note: string; content: string}
+
+/**
+ * Signs the programme as its reviewer saw it. It then takes effect, unless a gate prevents that.
+ * @throws Refusal not-found; forbidden: not a reviewer, wrote part of it, or impaired; conflict: changed since he saw
+ * it, not submitted, too early for a second look, or signed already
+ */
+export async function reviewProgramme(work: Work, id: string, {note, checks, content}: Review): Promise<void> {
+  const {engagement, file, way} = await reviewed(work, id, content)
+  const missing = way === 'second-look' && checklist.some((item) => !checks.includes(item))
+  if (missing) throw invalidField('checks', 'programme.problem.checklist')
+  const gone = way === 'second-look' ? JSON.stringify(checklist) : null
+  await sign(work, file, {role: 'reviewer', way, checklist: gone, note})
+  const after = {edition: editionOf(file), way}
+  tellOfProgramme(work, engagement, 'approved', {after, ...(note ? {reason: note} : {})})
+  await approveWhereFree(work, engagement)
+}
+
+/**
+ * Returns the programme to its authors with a reason. Open to the same people as the approval.
+ * @throws Refusal as `reviewProgramme`
+ */
+export async function returnProgramme(work: Work, id: string, {note, content}: Return): Promise<void> {
+  const {engagement, file, way} = await reviewed(work, id, content)
+  await sign(work, file, {role: 'returner', way, checklist: null, note})
+  tellOfProgramme(work, engagement, 'returned', {after: {edition: editionOf(file), way}, reason: note})
+}
+
+/** The programme as its reviewer saw it, and the way in which he may sign or return it. */
+async function reviewed(work: Work, id: string, content: string) {
+  const engagement = await engagementFor(work, id, 'review', null)
+  const file = await readEngagementFile(work.db, engagement, work.today)
+  await requireUnimpaired(work, engagement)
+  const asked = await programmeReviewAsked(work.db, file, work.today)
+  const way = openWay(file, asked, work.actor.accountId)
+  if (content !== fingerprint(file)) throw conflict('programme.problem.changedSinceSeen')
+  return {engagement, file, way}
+}
+
+/** Moves the engagement to its next state if the signature is valid and no gate prevents it. */
+export async function approveWhereFree(work: Work, {id}: Pick<EngagementTable, 'id'>): Promise<boolean> {
+  const engagement = await engagements.locked(work, id, null)
+  if (nextState(engagement) !== 'programme-approved') return false
+  const file = await readEngagementFile(work.db, engagement, work.today)
+  if (blocksBefore('programme-approved', file, work.today).length > 0) return false
+  await comeInto(work, engagement, 'programme-approved', work.today, {programmeApprovedOn: work.today})
+  return true
+}
+
+/**
+ * Puts a programme into effect that was signed while a gate still prevented it.
+ * @throws Refusal conflict: a gate prevents it
+ */
+export async function effectProgramme(work: Work, id: string): Promise<void> {
+  const engagement = await engagementOfTeam(work, id)
+  await comeInto(work, engagement, 'programme-approved', work.today, {programmeApprovedOn: work.today})
+}

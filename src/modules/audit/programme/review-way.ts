@@ -1,0 +1,100 @@
+// Who may review work: another auditor of the unit, a peer from outside, or the preparer himself in a second look.
+import type {Message} from '#lib'
+import {addDays, type Day} from '#thai'
+import type {SignOffWay} from '../engagement/tables.ts'
+
+export type ReviewWay = Exclude<SignOffWay, 'own'>
+
+/** Somebody who can sign: his account, and the official it belongs to, if any. */
+export type Signer = {accountId: string; officialId: string | null}
+
+export type ReviewAsked = {
+  /** The unit's auditors who are in service on the day and can sign. */
+  auditors: readonly Signer[]
+  /** The accounts or officials (or both) of everybody who helped to prepare it. */
+  preparerIds: readonly string[]
+  /** The peer reviewers of this engagement on the day. */
+  peers: readonly {accountId: string}[]
+  /** The day the preparer signed it. Null if he has not. */
+  preparedOn: Day | null
+  today: Day
+  /** How many days must pass before a second look at one's own work. Set by the office. */
+  secondLookDays: number
+  /** How many auditors are missing from `auditors` because their objectivity is impaired. */
+  barred?: number
+}
+
+/** `reason`: who can review if the way is open, otherwise why it is not. */
+export type WayFound = {way: ReviewWay; open: boolean; reason: Message}
+
+/**
+ * All ways, open or not, with the reason. A second look is open only if all auditors in service helped to prepare the
+ * work (as with a single auditor) and there is no peer. So there is always a way forward, even if it is to wait or to
+ * ask a peer.
+ */
+export function reviewWays(asked: ReviewAsked): WayFound[] {
+  if (asked.preparedOn === null) return ways.map((way) => closed(way, 'notPrepared'))
+  return [colleague(asked), peer(asked), secondLook(asked, asked.preparedOn)]
+}
+
+const ways: readonly ReviewWay[] = ['colleague', 'peer', 'second-look']
+
+function colleague(asked: ReviewAsked): WayFound {
+  const count = colleagues(asked).length
+  if (count > 0) return opened('colleague', 'colleague', {count})
+  if (asked.barred) return closed('colleague', 'barred', {count: asked.barred})
+  return closed('colleague', asked.auditors.length > 1 ? 'allPrepared' : 'singleAuditor')
+}
+
+function peer(asked: ReviewAsked): WayFound {
+  const count = outsiders(asked).length
+  return count > 0 ? opened('peer', 'peer', {count}) : closed('peer', 'noPeer')
+}
+
+function secondLook(asked: ReviewAsked, preparedOn: Day): WayFound {
+  const way = 'second-look'
+  if (colleagues(asked).length > 0) return closed(way, 'colleagueThere')
+  if (outsiders(asked).length > 0) return closed(way, 'peerThere')
+  const from = addDays(preparedOn, asked.secondLookDays)
+  const values = {day: from, days: asked.secondLookDays}
+  return asked.today < from ? closed(way, 'tooEarly', values) : opened(way, 'secondLook', values)
+}
+
+/** The way that is open to this person, or null. */
+export function wayOf(asked: ReviewAsked, accountId: string | null): ReviewWay | null {
+  const open = (way: ReviewWay) => reviewWays(asked).some((found) => found.way === way && found.open)
+  const among = (some: readonly {accountId: string}[]) => some.some((each) => each.accountId === accountId)
+  if (among(colleagues(asked)) && open('colleague')) return 'colleague'
+  if (among(outsiders(asked)) && open('peer')) return 'peer'
+  return among(asked.auditors) && open('second-look') ? 'second-look' : null
+}
+
+/**
+ * Whether this person can be a reviewer at all: he did not help to prepare the work, and is an auditor of the unit or a
+ * peer.
+ */
+export const isReviewer = (asked: ReviewAsked, accountId: string | null): boolean =>
+  [...colleagues(asked), ...outsiders(asked)].some((each) => each.accountId === accountId)
+
+const colleagues = ({auditors, preparerIds}: ReviewAsked): Signer[] =>
+  auditors.filter(
+    ({accountId, officialId}) =>
+      !preparerIds.includes(accountId) && (officialId === null || !preparerIds.includes(officialId)),
+  )
+
+const outsiders = ({peers, auditors, preparerIds}: ReviewAsked) =>
+  peers.filter(
+    ({accountId}) => !preparerIds.includes(accountId) && !auditors.some((each) => each.accountId === accountId),
+  )
+
+const opened = (way: ReviewWay, key: string, values: Message['values'] = {}): WayFound => ({
+  way,
+  open: true,
+  reason: {key: `reviewWay.open.${key}`, values},
+})
+
+const closed = (way: ReviewWay, key: string, values: Message['values'] = {}): WayFound => ({
+  way,
+  open: false,
+  reason: {key: `reviewWay.closed.${key}`, values},
+})

@@ -1,0 +1,49 @@
+import type {Work} from '#core'
+import {conflict, invalid, type Problem} from '#lib'
+import {engagements} from '../engagement/engagement.store.ts'
+import {isOver} from '../engagement/engagement.ts'
+import {requireTeam} from '../team/team.ts'
+import {distributions} from './distribution.store.ts'
+import {allRecipients, type IssuedPaper, issuedSince, type NewDistribution} from './distribution.ts'
+
+const longest = 240
+
+/**
+ * Records the recipients of an issued paper, one or several in a single step.
+ * @throws Refusal not-found, forbidden; conflict: not issued yet, or over; invalid: no recipient, or a day before the
+ * issue
+ */
+export async function distribute(work: Work, id: string, paper: IssuedPaper, given: NewDistribution): Promise<void> {
+  const engagement = await engagements.held(work, id, 'work', null)
+  await requireTeam(work, engagement)
+  // papers about the follow-up are also sent after an engagement is closed
+  if (
+    engagement.state === 'cancelled' ||
+    engagement.destroyedOn ||
+    (isOver(engagement) && paper !== 'follow-up-report')
+  )
+    throw conflict('distribution.problem.over')
+  const since = issuedSince(engagement, paper)
+  if (since === null) throw conflict('distribution.problem.notIssued')
+  const recipients = allRecipients(given)
+  const problems: Problem[] = []
+  if (recipients.length === 0) problems.push({field: 'others', message: {key: 'distribution.problem.nobody'}})
+  const long = recipients.find((name) => name.length > longest)
+  if (long)
+    problems.push({
+      field: 'others',
+      message: {key: 'form.lineTooLong', values: {line: long.slice(0, 30), max: longest}},
+    })
+  if (given.sentOn > work.today) problems.push({field: 'sentOn', message: {key: 'audit.problem.notYet'}})
+  else if (given.sentOn < since)
+    problems.push({field: 'sentOn', message: {key: 'distribution.problem.beforeIssue', values: {day: since}}})
+  if (problems.length > 0) throw invalid(problems)
+  const {letter, sentOn, way} = given
+  await distributions.insertAll(
+    work,
+    recipients.map((recipient) => ({engagementId: id, paper, recipient, letter, sentOn, way})),
+  )
+  engagements.tell(work, engagement, 'distributed', {
+    after: {issuedPaper: paper, recipients, sentOn, sendingWay: way, letter},
+  })
+}

@@ -1,0 +1,63 @@
+// The letters of an audit by mail. What the server took enters the distribution list.
+import {can, canSome, translator} from '#core'
+import {type Dispatching, holdersOver, type Outgoing} from '#services/dispatch'
+import {issuedEnclosure, lastEdition} from '#services/documents'
+import {noticesAddress} from '../auditee/notice.ts'
+import {engagements, visibleEngagement} from '../engagement/engagement.store.ts'
+import {engagementAddress} from '../engagement/engagement.ts'
+import {isMember} from '../team/team.store.ts'
+import {distributions, distributionsOf} from './distribution.store.ts'
+import {issuedSince} from './distribution.ts'
+import {reportMatter} from './report.ts'
+
+const thai = translator('th')
+
+/** The papers of the distribution list, with their names among the kept ones. */
+const kept = [
+  ['notice', 'audit-notice'],
+  ['draft-report', 'draft-report'],
+  ['report', reportMatter],
+] as const
+
+export const auditMail: Dispatching = {
+  async papers(parts, {ability, actor}, id) {
+    const {db, clock} = parts
+    const row = canSome(ability, 'work', 'Engagement') ? await visibleEngagement(db, ability, id) : undefined
+    if (!row || row.state === 'cancelled' || !can(ability, 'work', 'Engagement', row)) return []
+    if (!can(ability, 'lead', 'Engagement', row) && !(await isMember(db, id, actor.officialId, clock.today())))
+      return []
+    const issued = kept.filter(([name]) => issuedSince(row, name) !== null)
+    const papers = issued.map(async ([name, kind]): Promise<Outgoing> => {
+      const label = thai(`distribution.paper.${name}`)
+      return {
+        name,
+        label,
+        edition: await lastEdition(db, kind, id),
+        unitId: row.unitId,
+        back: engagementAddress(id),
+        recipients: () => holdersOver(parts, ['unit-head', 'head-of-office', 'auditee-contact'], row.agencyId),
+        contentFor: async () => ({
+          subject: `${label} ${row.agencyName}`,
+          enclosures: [await issuedEnclosure(db, kind, id)],
+          href: noticesAddress,
+        }),
+      }
+    })
+    return (await Promise.all(papers)).filter(({edition}) => edition > 0)
+  },
+
+  lock: (work, id) => engagements.locked(work, id, null),
+
+  async taken(work, {id, paper, recipients, on: sentOn}) {
+    const engagement = await engagements.locked(work, id, null)
+    const letter = (await distributionsOf(work.db, id)).find((row) => row.paper === paper)?.letter ?? '-'
+    const way = 'e-mail'
+    await distributions.insertAll(
+      work,
+      recipients.map((recipient) => ({engagementId: id, paper, recipient, letter, sentOn, way})),
+    )
+    engagements.tell(work, engagement, 'distributed', {
+      after: {issuedPaper: paper, recipients, sentOn, sendingWay: way, letter},
+    })
+  },
+}

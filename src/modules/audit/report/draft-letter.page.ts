@@ -1,0 +1,48 @@
+// The letter that sends the agency the draft report.
+
+import {letterheadOf, memo, officeNames, type PaperBlock, type PaperDocument, postOf} from '#services/approvals'
+import {type PaperForm, unkeptIn} from '#services/documents'
+import {formatDay} from '#thai'
+import {type EngagementRow, engagementById} from '../engagement/engagement.store.ts'
+import {addresseeOf, partiesOf} from '../engagement/notice.page.ts'
+import {findingBlocks} from '../finding/finding.paper.ts'
+import {type FindingRow, findingsOf} from '../finding/finding.store.ts'
+import {gapBlocks} from '../matrix/matrix.paper.ts'
+import {matrixOf} from '../matrix/matrix.store.ts'
+import {distributionsOf} from './distribution.store.ts'
+import {reportAddress} from './report.ts'
+
+export const draftReportLetter: PaperForm = {
+  name: 'draft-report',
+  view: 'audit/letter',
+  async draw(parts, db, id) {
+    const engagement = await engagementById(db, id)
+    if (!engagement?.draftIssuedOn) return null
+    const findings = (await findingsOf(db, id)).filter(({issuedOn}) => issuedOn !== null)
+    const names = await officeNames(parts, db, engagement.unitId)
+    const from = await letterheadOf(parts, db, engagement.unitId)
+    const letter = (await distributionsOf(db, id)).find(({paper}) => paper === 'draft-report')?.letter ?? null
+    const to = await addresseeOf(parts, db, engagement)
+    const sheet = memo({
+      ...draftLetter(engagement, findings, names.unit, gapBlocks({matrix: await matrixOf(db, id), findings})),
+      to,
+      letter,
+      day: engagement.draftIssuedOn,
+      from,
+    })
+    const model = {...sheet, signer: postOf('unit-head', names), back: reportAddress(id)}
+    return {model, named: await partiesOf(parts, db, engagement)}
+  },
+  unkept: unkeptIn('draft-report', 'engagement', 'draftIssuedOn'),
+}
+
+/** The letter to the agency, with all findings and the date by which to answer. */
+function draftLetter(engagement: EngagementRow, findings: readonly FindingRow[], unitName: string, gaps: PaperBlock[]) {
+  const due = engagement.responseDueOn
+  const document: PaperDocument = {
+    opening: `ตามที่${unitName}ได้ตรวจสอบเรื่อง “${engagement.title}” นั้น บัดนี้การปฏิบัติงานเสร็จสิ้นแล้ว ขอส่งร่างรายงานผลการตรวจสอบจำนวน ${findings.length} ข้อตรวจพบ มาเพื่อโปรดพิจารณาชี้แจง ดังนี้`,
+    blocks: [...findings.flatMap(findingBlocks), ...gaps],
+    closing: `จึงเรียนมาเพื่อโปรดแจ้งผลการพิจารณาเป็นรายข้อ ว่าเห็นด้วย เห็นด้วยบางส่วน หรือไม่เห็นด้วยพร้อมเหตุผล ตลอดจนการดำเนินการ ผู้รับผิดชอบ และกำหนดเวลา${due ? ` ภายในวันที่ ${formatDay(due, 'th', 'long')}` : ''} จะขอบคุณยิ่ง`,
+  }
+  return {title: `ร่างรายงานผลการตรวจสอบ ${engagement.title}`, document}
+}

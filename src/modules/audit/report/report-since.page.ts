@@ -1,0 +1,52 @@
+// What happened to findings after a paper about them went out. It stands beside the paper, never within it.
+import {canSome, type Reader, type Slice, type Translate, translator} from '#core'
+import {knownDecision, openDecision} from '#services/approvals'
+import {engagementById} from '../engagement/engagement.store.ts'
+import {shownAnswer} from '../finding/answer/answer.page.ts'
+import {answersIn} from '../finding/answer/answer.store.ts'
+import {editionsIssuedIn} from '../finding/edition/edition.store.ts'
+import {editionNote} from '../finding/edition/edition.words.ts'
+import {findingsOf} from '../finding/finding.store.ts'
+import {findingAddress} from '../finding/finding.ts'
+import type {EngagementTable} from '../tables.ts'
+
+type Reported = Pick<EngagementTable, 'id' | 'reportSubmittedOn'>
+
+/** The findings whose latest answer the report does not have. */
+async function answersSince(db: Reader, {id, reportSubmittedOn}: Reported) {
+  if (reportSubmittedOn === null) return []
+  const latest = new Map((await answersIn(db, id)).map((answer) => [answer.findingId, answer]))
+  const missing = [...latest.values()].filter(({reportedOn}) => reportedOn === null)
+  return (missing.length === 0 ? [] : await findingsOf(db, id)).flatMap((finding) =>
+    missing.filter(({findingId}) => findingId === finding.id).map((answer) => ({finding, answer})),
+  )
+}
+
+/** The amendments and withdrawals that the governor approved after he had decided on the report. */
+export const editionsSince = async (db: Reader, engagementId: string, t: Translate) =>
+  (await editionsIssuedIn(db, engagementId))
+    .filter(({way}) => way === 'governor')
+    .map((each) => ({...editionNote(each, t), findingId: each.findingId}))
+
+/** The answers and editions that the report does not have. */
+export async function sinceReport(db: Reader, engagement: Reported, t: Translate) {
+  if (engagement.reportSubmittedOn === null) return []
+  const answers = (await answersSince(db, engagement)).map(({finding, answer}) => ({
+    text: t('answer.since', {number: finding.number, stance: answer.stance, day: answer.confirmedOn ?? ''}),
+    href: findingAddress(finding.id),
+  }))
+  return [...answers, ...(await editionsSince(db, engagement.id, t))]
+}
+
+/** While the report waits for its decision, whoever reads it also reads the answers that it does not have. */
+export const lateAnswerPanels: NonNullable<Slice['panels']> = async ({db}, {ability}, {subject, id}, lang) => {
+  if (subject !== 'Engagement' || !canSome(ability, 'decide', 'DecisionStep')) return []
+  const paper = await openDecision(db, subject, id)
+  const engagement = paper && (await knownDecision(db, ability, paper.id))?.readable && (await engagementById(db, id))
+  const t = translator(lang)
+  const items = (engagement ? await answersSince(db, engagement) : []).map(({finding, answer}) => ({
+    name: t('finding.numbered', {number: finding.number, title: finding.title}),
+    response: shownAnswer(answer, {finding, files: new Map()}, t),
+  }))
+  return items.length === 0 ? [] : [{view: 'audit/report/_late', model: {items}}]
+}

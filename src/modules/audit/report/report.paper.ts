@@ -1,0 +1,58 @@
+// The report as a paper for the governor.
+
+import type {Reader} from '#core'
+import type {Paper, PaperDocument, PaperKind} from '#services/approvals'
+import {throughDeputy, toGovernor} from '../approval.ts'
+import {auditUnitNames} from '../auditor/auditor.store.ts'
+import {type EngagementRow, engagementById} from '../engagement/engagement.store.ts'
+import {isConsulting} from '../engagement/engagement.ts'
+import {readEngagementFile} from '../engagement/read-engagement.ts'
+import {memorandum} from '../memorandum.ts'
+import {reportEnded} from './report.actions.ts'
+import {ordersOf, reportsOf} from './report.store.ts'
+import {disclosureOf, reportAddress, reportMatter} from './report.ts'
+import {reportDocument} from './report-document.ts'
+import {editionsSince} from './report-since.page.ts'
+
+export const reportSheet = memorandum({
+  matter: reportMatter,
+  subject: 'Engagement',
+  back: reportAddress,
+  draw: (db, id) => drawReport(db, id),
+})
+
+export const reportPaper: PaperKind = {
+  label: 'report.one',
+  subject: 'Engagement',
+  routes: [toGovernor, throughDeputy],
+  href: reportAddress,
+  draw: drawReport,
+  printed: reportSheet,
+  since: editionsSince,
+  ended: reportEnded,
+}
+
+/** The latest edition: as it was proposed or, before that, as it is now. */
+async function drawReport(db: Reader, engagementId: string): Promise<Paper | null> {
+  const engagement = await engagementById(db, engagementId)
+  const [report] = await reportsOf(db, engagementId)
+  if (!engagement || !report) return null
+  const unitName = (await auditUnitNames(db, [engagement.unitId])).get(engagement.unitId) ?? ''
+  const more = report.edition > 1 ? ` ฉบับที่ ${report.edition}` : ''
+  const about = isConsulting(engagement) ? 'รายงานผลการให้คำปรึกษา' : 'รายงานผลการตรวจสอบ'
+  return {
+    unitId: engagement.unitId,
+    unitName,
+    title: `${about}: ${engagement.title}${more}`,
+    amount: null,
+    asks: (await ordersOf(db, report.id)).length > 0 ? 'orders' : 'information',
+    document: report.document
+      ? (JSON.parse(report.document) as PaperDocument)
+      : await liveDocument(db, engagement, report),
+  }
+}
+
+async function liveDocument(db: Reader, engagement: EngagementRow, report: Awaited<ReturnType<typeof reportsOf>>[0]) {
+  const file = await readEngagementFile(db, engagement, engagement.startedOn ?? engagement.recordedAt.slice(0, 10))
+  return reportDocument(db, file, {...report, disclosure: disclosureOf(file)})
+}

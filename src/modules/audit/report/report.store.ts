@@ -1,0 +1,51 @@
+import {type Reader, withEvents} from '#core'
+import {agencyColumns, withAgency} from '../agency.store.ts'
+import type {EngagementReportTable, ReportOrderTable} from '../tables.ts'
+
+export const reports = withEvents('engagementReport', {
+  subject: 'Engagement',
+  of: 'engagementId',
+  event: 'audit.engagement',
+  as: {summary: 'length'},
+  long: ['summary'],
+  // the event's type; the paper and what the governor decided about it
+  untold: ['state', 'disclosure', 'document', 'governorWords', 'decisionId'],
+})
+
+export const orders = withEvents('reportOrder', {
+  subject: 'Engagement',
+  of: 'reportId',
+  event: 'audit.engagement',
+  own: [],
+  known: ['what'],
+  untold: ['position'],
+})
+
+/** All editions, the latest first. */
+export const reportsOf = (db: Reader, engagementId: string): Promise<EngagementReportTable[]> =>
+  db
+    .selectFrom('engagementReport')
+    .selectAll()
+    .where('engagementId', '=', engagementId)
+    .orderBy('edition', 'desc')
+    .execute()
+
+export type OrderRow = ReportOrderTable & {agencyName: string}
+
+/** The orders proposed to the governor, in order. */
+export async function ordersOf(db: Reader, reportId: string): Promise<OrderRow[]> {
+  const rows = await db
+    .selectFrom('reportOrder')
+    .innerJoin('unit as agency', 'agency.id', 'reportOrder.agencyId')
+    .leftJoin('unit as above', 'above.id', 'agency.parentId')
+    .selectAll('reportOrder')
+    .select(agencyColumns)
+    .where('reportOrder.reportId', '=', reportId)
+    .orderBy('reportOrder.position')
+    .orderBy('reportOrder.id')
+    .execute()
+  return rows.map((row) => {
+    const {agencyClosedOn: _, ...rest} = withAgency(row)
+    return rest
+  })
+}

@@ -1,0 +1,186 @@
+import {can, canSome, inWork, type Parts} from '#core'
+import {forbidden, notFound} from '#lib'
+import {letterheadOf, memo, officeNames, postOf} from '#services/approvals'
+import {showDocument} from '#services/documents'
+import {fiscalYearOf} from '#thai'
+import {
+  actionRoute,
+  type Ctx,
+  callerOf,
+  type Done,
+  formRoute,
+  type Given,
+  panelsOf,
+  type Routes,
+  show,
+  wordsFor,
+} from '#web'
+import {readForm} from '#web/fields'
+import {agenciesById} from '../agencies.ts'
+import {auditYearOf, auditYears} from '../audit-year.store.ts'
+import {ownAuditUnit} from '../own-unit.ts'
+import {basesOf, basisOfYear} from '../plan/planning-basis.store.ts'
+import {boundsOf, newBasis} from '../plan/planning-basis.ts'
+import {readerOf} from '../reader.ts'
+import {assertYearOpen, auditableOf} from '../universe/auditable.routes.ts'
+import {auditablesOfYear} from '../universe/auditable.store.ts'
+import {auditableAddress, readUniverseFilter, universeAddress} from '../universe/auditable.ts'
+import {asked, pageSize, rankAuditables} from '../universe/auditable-list.store.ts'
+import {concludeAssessment, giveOpinion, reopenAssessment, settleBasis} from './risk-assessment.actions.ts'
+import {riskPage} from './risk-assessment.page.ts'
+import {riskDocument} from './risk-assessment.paper.ts'
+import {heatOf, opinionsOf} from './risk-assessment.store.ts'
+import {conclusion, newOpinion, reopening, riskAddress} from './risk-assessment.ts'
+import {basisForm, conclusionForm, opinionForm} from './risk-form.page.ts'
+import {groundsOf} from './risk-grounds.store.ts'
+
+export function riskRoutes(router: Routes, parts: Parts): void {
+  router.get(riskAddress, (ctx) => showRisk(ctx as Ctx, parts))
+  router.get(`${riskAddress}/print`, (ctx) => showPrint(ctx as Ctx, parts))
+  formRoute(router, {
+    path: `${riskAddress}/conclusion`,
+    show: (ctx, given) => showConclusion(ctx, parts, given),
+    submit: (ctx) => submitConclusion(ctx, parts),
+  })
+  actionRoute(router, `${riskAddress}/reopening/:year`, (ctx) => submitReopening(ctx, parts))
+  formRoute(router, {
+    path: `${riskAddress}/basis`,
+    show: (ctx, given) => showBasis(ctx, parts, given),
+    submit: (ctx) => submitBasis(ctx, parts),
+  })
+  formRoute(router, {
+    path: `${universeAddress}/:id/risk`,
+    show: (ctx, given) => showOpinion(ctx, parts, given),
+    submit: (ctx) => submitOpinion(ctx, parts),
+  })
+}
+
+export async function yearAsked(ctx: Ctx, parts: Parts) {
+  const {ability} = ctx.state.caller
+  if (!canSome(ability, 'read', 'RiskAssessment')) throw notFound()
+  const unit = await ownAuditUnit(parts.db, ability, 'read', 'RiskAssessment')
+  const {year} = readUniverseFilter(
+    {...(ctx.query as Record<string, string>), ...(ctx.state.body as Record<string, string>)},
+    fiscalYearOf(parts.clock.today()),
+  )
+  return {unit, year, basis: await basisOfYear(parts.db, unit.id, year)}
+}
+
+/** What other slices know of the risks of all agencies, or of one. */
+export const riskPanels = (ctx: Ctx, parts: Parts, subject: 'RiskAssessment' | 'AuditedAgency', id: string) =>
+  panelsOf(parts, ctx.state.caller, {subject, id}, ctx.state.lang)
+
+/** A place in the ranking: the risk, the id, and how many items come before it. */
+function readRank(after: unknown) {
+  const [, risk, id, before] = /^(\d{1,4})\.([0-9A-HJKMNP-TV-Z]{26})\.(\d{1,7})$/.exec(String(after ?? '')) ?? []
+  return risk && id ? {risk: Number(risk), id, before: Number(before)} : null
+}
+
+async function showRisk(ctx: Ctx, parts: Parts): Promise<void> {
+  const {ability} = ctx.state.caller
+  const {unit, year, basis} = await yearAsked(ctx, parts)
+  const from = readRank(ctx.query.after)
+  const where = asked({year}, unit.id, boundsOf(basis))
+  const years = await auditYears(parts.db, unit.id)
+  const current = auditYearOf(years, unit.id, year)
+  const model = riskPage(
+    {
+      unitId: unit.id,
+      year,
+      basis,
+      years: years.map(({fiscalYear}) => fiscalYear),
+      assessment: current,
+      heat: await heatOf(parts.db, current),
+      agencies: await agenciesById(parts.db, ability),
+      rows: await rankAuditables(parts.db, ability, where, {from, limit: pageSize + 1}),
+      before: from?.before ?? 0,
+    },
+    readerOf(ctx, parts),
+  )
+  show(ctx, parts, 'audit/risk/index', {...model, panels: await riskPanels(ctx, parts, 'RiskAssessment', unit.id)})
+}
+
+async function showPrint(ctx: Ctx, parts: Parts): Promise<void> {
+  const {unit, year} = await yearAsked(ctx, parts)
+  const names = await officeNames(parts, parts.db, unit.id)
+  const to = postOf('governor', names)
+  const from = await letterheadOf(parts, parts.db, unit.id)
+  const document = await riskDocument(parts.db, unit, year)
+  const title = `รายงานผลการประเมินความเสี่ยงเพื่อวางแผนการตรวจสอบ ปีงบประมาณ พ.ศ. ${year}`
+  const sheet = memo({title, day: parts.clock.today(), to, from, document})
+  await showDocument(ctx, parts, 'audit/print', {
+    ...sheet,
+    signer: postOf('unit-head', names),
+    back: `${riskAddress}?year=${year}`,
+  })
+}
+
+async function showConclusion(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const {unit, year} = await yearAsked(ctx, parts)
+  if (!can(ctx.state.caller.ability, 'conclude', 'RiskAssessment', {unitId: unit.id})) throw forbidden()
+  const assessment = auditYearOf(await auditYears(parts.db, unit.id), unit.id, year)
+  show(ctx, parts, 'form', conclusionForm(assessment, given, wordsFor(ctx)), given.status)
+}
+
+async function submitConclusion(ctx: Ctx, parts: Parts): Promise<Done> {
+  const unit = await ownAuditUnit(parts.db, ctx.state.caller.ability, 'conclude', 'RiskAssessment')
+  const location = await inWork(parts, callerOf(ctx), async (work) => {
+    const given = readForm(conclusion, ctx.state.body)
+    await concludeAssessment(work, unit.id, given)
+    return `${riskAddress}?year=${given.year}`
+  })
+  return {location, said: {key: 'audit.said.concluded'}}
+}
+
+async function submitReopening(ctx: Ctx, parts: Parts): Promise<Done> {
+  const unit = await ownAuditUnit(parts.db, ctx.state.caller.ability, 'conclude', 'RiskAssessment')
+  const location = await inWork(parts, callerOf(ctx), async (work) => {
+    const given = readForm(reopening, {year: String(ctx.params.year)})
+    await reopenAssessment(work, unit.id, given)
+    return `${riskAddress}?year=${given.year}`
+  })
+  return {location, said: {key: 'audit.said.reopened'}}
+}
+
+async function showBasis(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const {unit, year, basis} = await yearAsked(ctx, parts)
+  if (!can(ctx.state.caller.ability, 'settle', 'PlanningBasis', {unitId: unit.id})) throw forbidden()
+  const rows = await basesOf(parts.db, unit.id)
+  show(ctx, parts, 'form', basisForm({basis, year, rows}, given, wordsFor(ctx)), given.status)
+}
+
+async function submitBasis(ctx: Ctx, parts: Parts): Promise<Done> {
+  const unit = await ownAuditUnit(parts.db, ctx.state.caller.ability, 'settle', 'PlanningBasis')
+  const location = await inWork(parts, callerOf(ctx), async (work) => {
+    const given = readForm(newBasis, ctx.state.body)
+    await settleBasis(work, unit.id, given)
+    return `${riskAddress}?year=${given.fromYear}`
+  })
+  return {location, said: {key: 'audit.said.settled'}}
+}
+
+async function showOpinion(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const {caller} = ctx.state
+  const row = await auditableOf(ctx, parts)
+  if (!can(caller.ability, 'draft', 'Auditable', row)) throw forbidden()
+  await assertYearOpen(parts, row, given)
+  const own = (await opinionsOf(parts.db, row.id)).find(({accountId}) => accountId === caller.actor.accountId)
+  const basis = await basisOfYear(parts.db, row.unitId, row.fiscalYear)
+  const things = await auditablesOfYear(parts.db, row.unitId, row.fiscalYear)
+  const [grounds] = await groundsOf(parts.db, {...row, scale: basis.scale, things}, [row])
+  if (!grounds) throw notFound()
+  const officeId = (await agenciesById(parts.db, caller.ability)).get(row.agencyId)?.officeId ?? row.agencyId
+  const panels = await riskPanels(ctx, parts, 'AuditedAgency', officeId)
+  const page = opinionForm({row, basis, own, grounds}, given, wordsFor(ctx))
+  show(ctx, parts, 'audit/risk/opinion', {...page, panels}, given.status)
+}
+
+async function submitOpinion(ctx: Ctx, parts: Parts): Promise<Done> {
+  const row = await auditableOf(ctx, parts)
+  const location = await inWork(parts, callerOf(ctx), async (work) => {
+    const basis = await basisOfYear(work.db, row.unitId, row.fiscalYear)
+    await giveOpinion(work, row.id, readForm(newOpinion(basis), ctx.state.body))
+    return auditableAddress(row.id)
+  })
+  return {location, said: {key: 'audit.said.scored'}}
+}

@@ -1,0 +1,85 @@
+import {can, inWork, type Parts} from '#core'
+import {conflict, forbidden} from '#lib'
+import {
+  type Ctx,
+  callerOf,
+  type Done,
+  type FieldDefinition,
+  formPage,
+  formRoute,
+  type Given,
+  type Routes,
+  show,
+  wordsFor,
+} from '#web'
+import {readForm} from '#web/fields'
+import {agenciesById} from '../agencies.ts'
+import {ownAuditUnit} from '../own-unit.ts'
+import {assertYearOpen} from '../universe/auditable.routes.ts'
+import {auditablesOfYear} from '../universe/auditable.store.ts'
+import {readTrackRecords} from '../universe/track-record.store.ts'
+import {trackWords} from '../universe/track-record.ts'
+import {lastScores} from './last-score.store.ts'
+import {yearAsked} from './risk-assessment.routes.ts'
+import {assessmentOf} from './risk-assessment.store.ts'
+import {carryAddress, carrying, riskAddress, sayRisk} from './risk-assessment.ts'
+import {carryScores} from './risk-carry.actions.ts'
+
+export function riskCarryRoutes(router: Routes, parts: Parts): void {
+  formRoute(router, {
+    path: carryAddress,
+    show: (ctx, given) => showCarry(ctx, parts, given),
+    submit: (ctx) => submitCarry(ctx, parts),
+  })
+}
+
+/** The rest are offered once these are done. */
+const mostOffered = 500
+
+async function showCarry(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const {db} = parts
+  const {ability} = ctx.state.caller
+  const {unit, year} = await yearAsked(ctx, parts)
+  if (!can(ability, 'conclude', 'RiskAssessment', {unitId: unit.id})) throw forbidden()
+  await assertYearOpen(parts, {unitId: unit.id, fiscalYear: year}, given)
+  if (!given.values && (await assessmentOf(db, unit.id, year))?.completedOn) throw conflict('audit.problem.concluded')
+  const t = wordsFor(ctx)
+  const unscored = (await auditablesOfYear(db, unit.id, year)).filter(({risk}) => risk === null)
+  const [lastOf, trackOf] = [await lastScores(db, unit.id, year), await readTrackRecords(db, unit.id)]
+  const agencies = await agenciesById(db, ability)
+  const scoredOnce = unscored.flatMap((thing) => [lastOf(thing) ?? []].flat().map((last) => ({thing, last})))
+  const options = scoredOnce.slice(0, mostOffered).map(({thing, last}) => ({
+    value: thing.id,
+    label: `${thing.name} · ${agencies.get(thing.agencyId)?.name ?? ''}`,
+    help: `${t('audit.risk.lastYear', {year: last.fiscalYear, risk: sayRisk(last.risk)})} · ${trackWords(trackOf(thing), t)}`,
+  }))
+  const never = unscored.length - scoredOnce.length
+  const back = `${riskAddress}?year=${year}`
+  const place = {
+    title: t('risk.carry.title'),
+    lead: [
+      t(options.length > 0 ? 'risk.carry.lead' : 'risk.carry.none', {year}),
+      ...(never > 0 ? [t('risk.carry.never', {count: never})] : []),
+    ].join(' '),
+    verb: t('risk.carry.submit'),
+    above: [{label: t('audit.risk.title'), href: back}],
+    action: carryAddress,
+    back,
+    hidden: [{name: 'year', value: String(year)}],
+  }
+  const fields: FieldDefinition[] = [
+    {name: 'things', kind: 'checkboxes', label: 'risk.carry.things', options},
+    {name: 'reason', kind: 'textarea', label: 'audit.risk.reason', help: 'risk.carry.reasonHelp', max: 2000},
+  ]
+  show(ctx, parts, 'form', formPage(place, fields, given, t, {things: options.map(({value}) => value)}), given.status)
+}
+
+async function submitCarry(ctx: Ctx, parts: Parts): Promise<Done> {
+  const unit = await ownAuditUnit(parts.db, ctx.state.caller.ability, 'conclude', 'RiskAssessment')
+  const given = readForm(carrying, ctx.state.body)
+  const location = await inWork(parts, callerOf(ctx), async (work) => {
+    await carryScores(work, unit.id, given)
+    return `${riskAddress}?year=${given.year}`
+  })
+  return {location, said: {key: 'risk.carry.said', values: {count: given.things.length}}}
+}

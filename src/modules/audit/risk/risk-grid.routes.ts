@@ -1,0 +1,75 @@
+import {can, inWork, type Parts} from '#core'
+import {searchText} from '#thai'
+import {type Ctx, callerOf, type Done, formRoute, type Given, queryOf, type Routes, show} from '#web'
+import {readForm} from '#web/fields'
+import {agenciesById} from '../agencies.ts'
+import {auditYearOf, auditYears} from '../audit-year.store.ts'
+import {ownAuditUnit} from '../own-unit.ts'
+import {readerOf} from '../reader.ts'
+import type {AuditableTable} from '../tables.ts'
+import {auditablesOfYear} from '../universe/auditable.store.ts'
+import {yearForm} from '../universe/auditable.ts'
+import {riskPanels, yearAsked} from './risk-assessment.routes.ts'
+import {opinionsOfYear} from './risk-assessment.store.ts'
+import {gridAddress} from './risk-assessment.ts'
+import {scoreGrid} from './risk-grid.actions.ts'
+import {gridPage} from './risk-grid.page.ts'
+import {differing, type GridFilter, gridAddressOf, gridPageSize, readGridFilter, thingsSent} from './risk-grid.ts'
+import {groundsOf} from './risk-grounds.store.ts'
+
+export function riskGridRoutes(router: Routes, parts: Parts): void {
+  formRoute(router, {
+    path: gridAddress,
+    show: (ctx, given) => showGrid(ctx, parts, given),
+    submit: (ctx) => submitGrid(ctx, parts),
+  })
+}
+
+async function showGrid(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const {db} = parts
+  const {ability, actor} = ctx.state.caller
+  const {unit, year, basis} = await yearAsked(ctx, parts)
+  const filter = readGridFilter(queryOf(ctx))
+  const years = await auditYears(db, unit.id)
+  const things = await auditablesOfYear(db, unit.id, year)
+  const opinions = await opinionsOfYear(db, unit.id, year)
+  const agencies = await agenciesById(db, ability)
+  const views: Record<GridFilter['show'], (thing: AuditableTable) => boolean> = {
+    all: () => true,
+    mine: ({id}) => !opinions.get(id)?.some(({accountId}) => accountId === actor.accountId),
+    none: ({risk}) => risk === null,
+    differs: ({id}) => differing(opinions.get(id) ?? []).length > 0,
+  }
+  const sought = filter.q.split(/\s+/).map((word) => searchText(word))
+  const isSought = ({name, agencyId}: AuditableTable) =>
+    filter.q === '' || sought.every((word) => searchText(name, agencies.get(agencyId)?.name ?? '').includes(word))
+  const found = things
+    .slice(things.findIndex(({id}) => id === filter.after) + 1)
+    .filter((thing) => (filter.thing ? thing.id === filter.thing : views[filter.show](thing) && isSought(thing)))
+  // a refused grid comes back with the rows that were sent, whatever the filter finds by now
+  const sent = given.values && new Set(thingsSent(given.values))
+  const shown = sent ? things.filter(({id}) => sent.has(id)) : found.slice(0, gridPageSize)
+  const read = {
+    assessment: auditYearOf(years, unit.id, year),
+    years: years.map(({fiscalYear}) => fiscalYear),
+    basis,
+    filter,
+    rows: await groundsOf(db, {unitId: unit.id, fiscalYear: year, scale: basis.scale, things}, shown),
+    more: found.length > gridPageSize,
+    countOf: (view: GridFilter['show']) => things.filter(views[view]).length,
+    opinions,
+    agencies,
+    scorer: can(ability, 'draft', 'Auditable', {unitId: unit.id}) ? actor.accountId : null,
+  }
+  const panels = await riskPanels(ctx, parts, 'RiskAssessment', unit.id)
+  show(ctx, parts, 'audit/risk/grid', {...gridPage(read, given, readerOf(ctx, parts)), panels}, given.status)
+}
+
+async function submitGrid(ctx: Ctx, parts: Parts): Promise<Done> {
+  const {body} = ctx.state
+  const unit = await ownAuditUnit(parts.db, ctx.state.caller.ability, 'draft', 'Auditable')
+  const {year} = readForm(yearForm, body)
+  const filter = readGridFilter({...queryOf(ctx), ...(typeof body.after === 'string' && {after: body.after})})
+  await inWork(parts, callerOf(ctx), (work) => scoreGrid(work, unit.id, year, body))
+  return {location: gridAddressOf(year, filter), ...(filter.thing === '' && {said: {key: 'audit.said.scored'}})}
+}

@@ -1,0 +1,25 @@
+// Days on which an auditor is not available for audits: leave, training, other work.
+import {z} from 'zod'
+import type {Day} from '#thai'
+import {alsoBetween, choice, optionalText, problemAt, requiredText, thaiDate} from '#web/fields'
+import {scheduleAddress} from './slot.ts'
+
+export const leavesAddress = `${scheduleAddress}/leaves`
+export const leaveAddress = (id: string): string => `${leavesAddress}/${id}`
+
+/** Words `schedule.leave.kind.<kind>`. */
+export const leaveKinds = ['vacation', 'sick', 'training', 'other-work'] as const
+export type LeaveKind = (typeof leaveKinds)[number]
+
+const days = {
+  kind: choice(leaveKinds),
+  fromDay: thaiDate(),
+  toDay: thaiDate(),
+  note: optionalText(240),
+}
+
+const inOrder = ({fromDay, toDay}: {fromDay?: Day; toDay?: Day}) =>
+  fromDay && toDay && toDay < fromDay ? [problemAt('toDay', 'audit.problem.endsBeforeItBegins')] : []
+
+export const newLeave = alsoBetween(z.object({officialId: requiredText(26), ...days}), inOrder)
+export const leaveChange = alsoBetween(z.object({...days, version: z.coerce.number().int().catch(0)}), inOrder)

@@ -1,0 +1,42 @@
+// The schedule of a year on one A4 sheet in landscape format.
+import {translator} from '#core'
+import {rowsOf, type ScheduleRead} from './schedule.page.ts'
+import {scheduleOf} from './slot.ts'
+import {monthsOfYear, type Span, workingDaysIn} from './working-time.ts'
+
+/** Official papers are in Thai, whatever the reader's language. */
+const words = translator('th')
+
+const daysOf = ({fromDay, toDay}: Span): string => {
+  const [from, to] = [Number(fromDay.slice(8)), Number(toDay.slice(8))]
+  return from === to ? String(from) : `${from}–${to}`
+}
+
+export function scheduleSheet(read: ScheduleRead & {unitName: string}, hasGap: boolean) {
+  const {year, calendar, unitName} = read
+  const months = monthsOfYear(year)
+  return {
+    title: words('schedule.sheet', {year}),
+    crumbs: [],
+    back: scheduleOf(year),
+    unit: unitName,
+    gap: hasGap ? words('engagement.gap') : null,
+    months: months.map((month) => ({
+      label: words(`audit.month.${month.month}`),
+      working: workingDaysIn(month, calendar),
+    })),
+    items: rowsOf(read, months).map(({name, months: own}) => ({
+      name,
+      taken: own.reduce((sum, {taken}) => sum + taken, 0),
+      months: own.map(({slots, leaves, taken}) => ({
+        lines: [
+          ...slots.map(({slot, span, days}) => `${daysOf(span)}: ${slot.title} (${days})`),
+          // the sheet hangs on a wall, so it does not say why somebody is absent
+          ...leaves.map(({span}) => `${daysOf(span)}: ${words('schedule.away')}`),
+        ],
+        taken,
+      })),
+    })),
+    next: null,
+  }
+}

@@ -1,0 +1,131 @@
+// A slot: the time an auditor works on an engagement. Some conditions forbid it, others only raise a warning.
+import {z} from 'zod'
+import type {Message, Problem} from '#lib'
+import {addDays, type Calendar, type Day, fiscalYearEnd, fiscalYearStart, monthOf} from '#thai'
+import {alsoBetween, choices, optionalText, problemAt, requiredText, thaiDate, wholeNumber} from '#web/fields'
+import type {EngagementSlotTable} from '../engagement/tables.ts'
+import {
+  lengthOf,
+  monthsIn,
+  overlap,
+  personDaysByMonth,
+  type Span,
+  spread,
+  workingDaysIn,
+  workingDaysInAny,
+} from './working-time.ts'
+
+export const scheduleAddress = '/audit/schedule'
+export const slotAddress = (id: string): string => `${scheduleAddress}/slots/${id}`
+export const scheduleOf = (year: number): string => `${scheduleAddress}?year=${year}`
+
+/** The warnings. Each has to be ticked, with one reason for all. Words `schedule.warning.<kind>`. */
+export const warningKinds = ['leave', 'engagement', 'tooManyDays', 'capacity', 'outsideMonths'] as const
+export type WarningKind = (typeof warningKinds)[number]
+export type Warning = {kind: WarningKind; message: Message}
+
+const placing = {
+  officialId: requiredText(26),
+  fromDay: thaiDate(),
+  toDay: thaiDate(),
+  personDays: wholeNumber(1, 400),
+  accept: choices(warningKinds),
+  reason: optionalText(2000),
+}
+
+type Days = {fromDay?: Day; toDay?: Day; personDays?: number}
+
+const betweenDays = ({fromDay, toDay, personDays}: Days): Problem[] => {
+  if (!fromDay || !toDay) return []
+  if (toDay < fromDay) return [problemAt('toDay', 'audit.problem.endsBeforeItBegins')]
+  const days = lengthOf({fromDay, toDay})
+  if (personDays === undefined || personDays <= days) return []
+  return [problemAt('personDays', 'schedule.problem.moreThanDays', {count: days})]
+}
+
+/** `what`: `engagement.<id>`, or `item.<lineage>` for an item of the plan, for which this opens an engagement. */
+export const newSlot = alsoBetween(z.object({what: requiredText(60), ...placing}), betweenDays)
+export const slotChange = alsoBetween(z.object({...placing, version: z.coerce.number().int().catch(0)}), betweenDays)
+export const slotSplit = z.object({onDay: thaiDate(), version: z.coerce.number().int().catch(0)})
+
+export type Placing = Pick<EngagementSlotTable, 'officialId' | 'fromDay' | 'toDay' | 'personDays'>
+export type Accepted = {accept: readonly WarningKind[]; reason: string | null}
+
+/** The auditor's other commitments around these days. `slots` does not contain the one that is being moved. */
+export type Around = {
+  engagementId: string
+  fiscalYear: number
+  /** The calendar months (1 to 12) planned for the item. Null outside the plan. */
+  plannedMonths: readonly number[] | null
+  slots: readonly (Placing & {engagementId: string; title: string})[]
+  leaves: readonly Span[]
+  calendar: Calendar
+}
+
+/** Problems that no reason can overrule. */
+export function problemsOf(slot: Placing, {engagementId, fiscalYear, slots}: Around): Problem[] {
+  const first = fiscalYearStart(fiscalYear)
+  const last = fiscalYearEnd(fiscalYear + 1)
+  const same = slots.find((each) => each.engagementId === engagementId && overlap(each, slot))
+  return [
+    ...(slot.fromDay < first ? [problemAt('fromDay', 'schedule.problem.beforeYear', {day: first})] : []),
+    ...(slot.toDay > last ? [problemAt('toDay', 'schedule.problem.afterYear', {day: last})] : []),
+    ...(same ? [problemAt('fromDay', 'schedule.problem.placedAlready', {from: same.fromDay, to: same.toDay})] : []),
+  ]
+}
+
+/** Warnings that can be accepted with a reason. */
+export function warningsOf(slot: Placing, around: Around): Warning[] {
+  const {engagementId, slots, leaves, calendar, plannedMonths} = around
+  const away = leaves.filter((leave) => overlap(leave, slot))
+  const busy = slots.filter((each) => each.engagementId !== engagementId && overlap(each, slot))
+  const working = workingDaysIn(slot, calendar)
+  const over = firstMonthOver(slot, around)
+  const outside = plannedMonths && !monthsIn(slot).some(({month}) => plannedMonths.includes(month))
+  return [
+    ...away.slice(0, 1).map(({fromDay, toDay}) => warning('leave', {from: fromDay, to: toDay})),
+    ...busy.slice(0, 1).map(({title, fromDay, toDay}) => warning('engagement', {title, from: fromDay, to: toDay})),
+    ...(slot.personDays > working ? [warning('tooManyDays', {count: working})] : []),
+    ...(over ? [warning('capacity', over)] : []),
+    ...(outside ? [warning('outsideMonths', {month: monthOf(slot.fromDay)})] : []),
+  ]
+}
+
+const warning = (kind: WarningKind, values: Record<string, string | number>): Warning => ({
+  kind,
+  message: {key: `schedule.warning.${kind}`, values},
+})
+
+/** The first month in which the auditor would have more person-days than working days without leave. */
+function firstMonthOver(slot: Placing, {slots, leaves, calendar}: Around) {
+  const own = personDaysByMonth(slot, calendar)
+  const others = slots.map((each) => personDaysByMonth(each, calendar))
+  for (const month of monthsIn(slot)) {
+    const away = leaves.flatMap((leave) => overlap(leave, month) ?? [])
+    const taken = others.reduce((sum, shares) => sum + (shares.get(month.key) ?? 0), 0)
+    const left = Math.max(0, workingDaysIn(month, calendar) - workingDaysInAny(away, calendar) - taken)
+    const days = own.get(month.key) ?? 0
+    if (days > left) return {month: month.month, left, days}
+  }
+  return null
+}
+
+/** The two parts of a slot that is split on a day. Together they have the same days and person-days as before. */
+export function splitAt(slot: Span & {personDays: number}, onDay: Day, calendar: Calendar) {
+  const spans = [
+    {fromDay: slot.fromDay, toDay: addDays(onDay, -1)},
+    {fromDay: onDay, toDay: slot.toDay},
+  ] as const
+  const working = spans.map((span) => workingDaysIn(span, calendar))
+  const weights = working.some((days) => days > 0) ? working : spans.map(lengthOf)
+  const [share = 0] = spread(slot.personDays, weights)
+  // each part gets at least one person-day, and at most as many as it has days
+  const [first, second] = spans
+  const least = Math.max(1, slot.personDays - lengthOf(second))
+  const most = Math.min(slot.personDays - 1, lengthOf(first))
+  const days = Math.min(most, Math.max(least, share))
+  return [
+    {...first, personDays: days},
+    {...second, personDays: slot.personDays - days},
+  ] as const
+}

@@ -1,0 +1,157 @@
+// What the search finds of audits. An agency finds what it was told, and is led to its own pages.
+import {type SqlBool, sql} from 'kysely'
+import {can, canSome, type Reader, translator, visible} from '#core'
+import {indexed} from '#services/search'
+import {bangkokDay} from '#thai'
+import {agencyColumns, withAgency} from './agency.store.ts'
+import {agencyFindingAddress, agencyRequestAddress, noticeAddress} from './auditee/notice.ts'
+import {engagementAddress} from './engagement/engagement.ts'
+import {findingAddress, longParts} from './finding/finding.ts'
+import {distributionAddress} from './report/distribution.ts'
+import {requestsAddress} from './request/document-request.ts'
+import {tortAddress} from './tort/tort.ts'
+
+const findings = indexed({
+  kind: 'findings',
+  part: 6,
+  erasable: true,
+  table: 'finding',
+  rows: (db: Reader) =>
+    db
+      .selectFrom('finding')
+      .innerJoin('unit as agency', 'agency.id', 'finding.agencyId')
+      .leftJoin('unit as above', 'above.id', 'agency.parentId')
+      .select(['finding.id', 'finding.unitId', 'title', 'sourceLetter', 'issuedOn', 'recordedAt', ...longParts])
+      .select(agencyColumns),
+  follows: {Finding: 'finding.id', Unit: 'finding.agencyId'},
+  texts: (row) => [row.title, row.unitName, row.sourceLetter, ...longParts.map((part) => row[part])],
+  day: ({issuedOn, recordedAt}) => issuedOn ?? bangkokDay(recordedAt),
+  may: (ability) => canSome(ability, 'read', 'Finding'),
+  readable: (ability) => visible(ability, 'read', 'Finding', 'finding'),
+  show: (row, ability) => ({
+    href: (can(ability, 'inspect', 'Finding', row) ? findingAddress : agencyFindingAddress)(row.id),
+    title: row.title,
+    under: withAgency(row).agencyName,
+  }),
+})
+
+const engagements = indexed({
+  kind: 'engagements',
+  part: 7,
+  erasable: true,
+  table: 'engagement',
+  rows: (db: Reader) =>
+    db
+      .selectFrom('engagement')
+      .innerJoin('unit as agency', 'agency.id', 'engagement.agencyId')
+      .leftJoin('unit as above', 'above.id', 'agency.parentId')
+      .select(['engagement.id', 'engagement.unitId', 'title', 'fiscalYear', 'noticeLetter', 'notifiedOn', 'recordedAt'])
+      .select(agencyColumns)
+      .where('engagement.destroyedOn', 'is', null),
+  follows: {Engagement: 'engagement.id', Unit: 'engagement.agencyId'},
+  texts: ({title, unitName, noticeLetter, fiscalYear}) => [title, unitName, noticeLetter, String(fiscalYear)],
+  day: ({notifiedOn, recordedAt}) => notifiedOn ?? bangkokDay(recordedAt),
+  may: (ability) => canSome(ability, 'read', 'Engagement') || canSome(ability, 'read', 'AuditNotice'),
+  readable: (ability) =>
+    sql<SqlBool>`(${visible(ability, 'read', 'Engagement', 'engagement')} or ${visible(ability, 'read', 'AuditNotice', 'engagement')})`,
+  show: (row, ability) => ({
+    href: (can(ability, 'read', 'Engagement', row) ? engagementAddress : noticeAddress)(row.id),
+    title: row.title,
+    under: `${withAgency(row).agencyName} · ${row.fiscalYear}`,
+  }),
+})
+
+/** Whoever sees where a case stands sees the numbers of its letters; never who may be liable. */
+const tortLetters = indexed({
+  kind: 'letters',
+  part: 12,
+  erasable: true,
+  table: 'tortStep',
+  rows: (db: Reader) =>
+    db
+      .selectFrom('tortStep')
+      .innerJoin('tortCase', 'tortCase.id', 'tortStep.caseId')
+      .innerJoin('finding', 'finding.id', 'tortCase.findingId')
+      .select(['tortStep.id', 'tortStep.letter', 'tortStep.onDay', 'findingId', 'finding.title'])
+      .where('tortStep.letter', 'is not', null),
+  follows: {TortCase: 'tortStep.caseId'},
+  texts: ({letter}) => [letter],
+  day: ({onDay}) => onDay,
+  may: (ability) => canSome(ability, 'read', 'TortCase'),
+  readable: (ability) =>
+    sql<SqlBool>`(${visible(ability, 'read', 'TortCase', 'tortCase')} and ${visible(ability, 'inspect', 'Finding', 'finding')})`,
+  show: ({findingId, letter, title}, _, lang) => ({
+    href: `${tortAddress(findingId)}#steps`,
+    title: letter ?? '',
+    under: `${translator(lang)('tort.one')} · ${title}`,
+  }),
+})
+
+const requestLetters = indexed({
+  kind: 'letters',
+  part: 14,
+  erasable: true,
+  table: 'documentRequest',
+  rows: (db: Reader) =>
+    db
+      .selectFrom('documentRequest')
+      .select(['documentRequest.id', 'letter', 'askedOn', 'engagementId', 'unitId', 'what'])
+      .where('letter', 'is not', null),
+  follows: {DocumentRequest: 'documentRequest.id'},
+  texts: ({letter}) => [letter],
+  day: ({askedOn}) => askedOn,
+  may: (ability) => canSome(ability, 'read', 'DocumentRequest'),
+  readable: (ability) => visible(ability, 'read', 'DocumentRequest', 'documentRequest'),
+  show: ({id, letter, engagementId, unitId, what}, ability, lang) => ({
+    href: can(ability, 'read', 'DocumentRequest', {unitId}) ? requestsAddress(engagementId) : agencyRequestAddress(id),
+    title: letter ?? '',
+    under: `${translator(lang)('auditee.request.one')} · ${what.slice(0, 120)}`,
+  }),
+})
+
+const sentPapers = indexed({
+  kind: 'letters',
+  part: 15,
+  erasable: true,
+  table: 'distribution',
+  rows: (db: Reader) =>
+    db
+      .selectFrom('distribution')
+      // its page opens for those who may inspect the findings of its audit
+      .innerJoin(
+        db.selectFrom('engagement').select(['id as engagementId', 'unitId']).as('audit'),
+        'audit.engagementId',
+        'distribution.engagementId',
+      )
+      .select(['distribution.id', 'letter', 'sentOn', 'audit.engagementId', 'paper', 'recipient']),
+  follows: {Engagement: 'distribution.engagementId'},
+  writtenAt: 'distribution.recordedAt',
+  texts: ({letter}) => [letter],
+  day: ({sentOn}) => sentOn,
+  may: (ability) => canSome(ability, 'inspect', 'Finding'),
+  readable: (ability) => visible(ability, 'inspect', 'Finding', 'audit'),
+  show: ({letter, engagementId, paper, recipient}, _, lang) => ({
+    href: distributionAddress(engagementId),
+    title: letter,
+    under: `${translator(lang)(`distribution.paper.${paper}`)} · ${recipient}`,
+  }),
+})
+
+const repliesToOthers = indexed({
+  kind: 'letters',
+  part: 16,
+  table: 'sourceReply',
+  rows: (db: Reader) =>
+    db
+      .selectFrom('sourceReply')
+      .innerJoin('finding', 'finding.id', 'sourceReply.findingId')
+      .select(['sourceReply.id', 'sourceReply.letter', 'sourceReply.sentOn', 'findingId', 'finding.title']),
+  follows: {Finding: 'sourceReply.findingId'},
+  texts: ({letter}) => [letter],
+  day: ({sentOn}) => sentOn,
+  may: (ability) => canSome(ability, 'inspect', 'Finding'),
+  readable: (ability) => visible(ability, 'inspect', 'Finding', 'finding'),
+  show: ({letter, findingId, title}) => ({href: findingAddress(findingId), title: letter, under: title}),
+})
+
+export const sources = [findings, engagements, tortLetters, requestLetters, sentPapers, repliesToOthers]

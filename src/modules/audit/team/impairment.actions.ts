@@ -1,0 +1,88 @@
+// Impairments that auditors declare themselves, and the chief auditor's disclosure of his own to the governor.
+
+import {assertUnchanged, type Work} from '#core'
+import {conflict, invalidField, notFound} from '#lib'
+import type {Day} from '#thai'
+import {engagementFor} from '../engagement/engagement.actions.ts'
+import {engagements} from '../engagement/engagement.store.ts'
+import {impairments, impairmentsOf} from './impairment.store.ts'
+import {type Impairment, keyOf} from './impairment.ts'
+
+/**
+ * Declares an impairment of the auditor's own objectivity. Nobody can do this for him.
+ * @throws Refusal forbidden; invalid at `declaredOn`
+ */
+export async function declareImpairment(
+  work: Work,
+  id: string,
+  {what, declaredOn}: {what: string; declaredOn: Day},
+): Promise<void> {
+  const row = await engagementFor(work, id, 'work', null)
+  const officialId = work.actor.officialId ?? ''
+  work.require('declare', 'Impairment', {officialId, unitId: row.unitId})
+  if (declaredOn > work.today) throw invalidField('declaredOn', 'audit.problem.notYet')
+  const {unitId} = row
+  await impairments.add(work, {engagementId: id, officialId, kind: 'declared', what, declaredOn}, 'declared', {unitId})
+  engagements.tell(work, row, 'impairment-declared', {after: {auditor: work.actor.name}})
+}
+
+/** Ends an impairment on a day, with a reason. @throws Refusal invalid at `endedOn`; conflict: changed meanwhile */
+export async function endImpairment(
+  work: Work,
+  id: string,
+  impairmentId: string,
+  {endedOn, endReason, version}: {endedOn: Day; endReason: string; version: number},
+): Promise<void> {
+  const row = await engagementFor(work, id, 'work', null)
+  const impairment = await impairments.locked(work, impairmentId, null, {engagementId: id, kind: 'declared'})
+  work.require('declare', 'Impairment', {officialId: impairment.officialId, unitId: row.unitId})
+  assertUnchanged(impairment, version)
+  if (impairment.endedOn !== null) throw conflict('refusal.changed')
+  if (endedOn < impairment.declaredOn) throw invalidField('endedOn', 'team.problem.endsBeforeDeclared')
+  const more = {unitId: row.unitId, reason: endReason}
+  await impairments.change(work, impairment, {endedOn, endReason}, 'ended', more)
+  engagements.tell(work, row, 'impairment-ended', {after: {auditor: work.actor.name, toDay: endedOn}})
+}
+
+type Disclosure = {safeguard: string; disclosureLetter: string; disclosedOn: Day; version: number}
+
+/**
+ * Records that the chief auditor disclosed his own impairment to the governor, and how the work is safeguarded.
+ * @returns the id of the record from which the memorandum is printed
+ * @throws Refusal not-found, forbidden; conflict: it comes from earlier work, which always bars, or is disclosed
+ * already; invalid at `disclosedOn`
+ */
+export async function discloseImpairment(
+  work: Work,
+  id: string,
+  key: string,
+  {version, ...given}: Disclosure,
+): Promise<string> {
+  const row = await engagementFor(work, id, 'lead', null)
+  const officialId = work.actor.officialId ?? ''
+  work.require('disclose', 'Impairment', {officialId, unitId: row.unitId})
+  const impairment = (await impairmentsOf(work.db, row, [officialId], work.today)).find((each) => keyOf(each) === key)
+  if (!impairment) throw notFound()
+  if (impairment.kind === 'look-back') throw conflict('team.problem.lookBackAlwaysBars')
+  if (impairment.disclosed) throw conflict('team.problem.disclosedAlready')
+  if (given.disclosedOn > work.today) throw invalidField('disclosedOn', 'audit.problem.notYet')
+  const disclosed = await keepDisclosure(work, row, impairment, version, given)
+  engagements.tell(work, row, 'impairment-disclosed', {after: {auditor: work.actor.name, day: given.disclosedOn}})
+  return disclosed
+}
+
+async function keepDisclosure(
+  work: Work,
+  {id: engagementId, unitId}: {id: string; unitId: string},
+  {officialId, kind, reference, what, row}: Impairment,
+  version: number,
+  given: Omit<Disclosure, 'version'>,
+): Promise<string> {
+  if (row) {
+    assertUnchanged(row, version)
+    await impairments.change(work, row, given, 'disclosed', {unitId})
+    return row.id
+  }
+  const stated = {engagementId, officialId, kind, reference, what, declaredOn: given.disclosedOn}
+  return impairments.add(work, {...stated, ...given}, 'disclosed', {unitId})
+}

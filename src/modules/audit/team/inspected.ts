@@ -1,0 +1,17 @@
+import {type Ability, can, type Parts} from '#core'
+import {idPattern, notFound} from '#lib'
+import type {Ctx} from '#web'
+import {type EngagementRow, visibleEngagement} from '../engagement/engagement.store.ts'
+
+/** Whether the reader may see the findings of an engagement. A peer sees only the work he reviews. */
+export const inspects = (ability: Ability, {id, unitId}: {id: string; unitId: string}): boolean =>
+  can(ability, 'inspect', 'Finding', {unitId, engagementId: id})
+
+/** The engagement named by the address, for those who may see its findings. */
+export async function inspectedEngagement(ctx: Ctx, parts: Parts): Promise<EngagementRow> {
+  const {id = ''} = ctx.params
+  const {ability} = ctx.state.caller
+  const row = idPattern.test(id) ? await visibleEngagement(parts.db, ability, id) : undefined
+  if (!row || !inspects(ability, row)) throw notFound()
+  return row
+}

@@ -1,0 +1,35 @@
+import type {Work} from '#core'
+import {addDays} from '#thai'
+import {auditorNames} from '../auditor/auditor.store.ts'
+import type {EngagementTable} from '../engagement/tables.ts'
+import {teamFrom} from '../schedule/slot.store.ts'
+import type {Span} from '../schedule/working-time.ts'
+import {members} from './team.store.ts'
+
+/**
+ * Adds somebody who works on an engagement to its team, from today or from the day he worked. The first member becomes
+ * its lead.
+ */
+export async function joinTeam(
+  work: Work,
+  engagement: EngagementTable,
+  officialId: string,
+  {fromDay, toDay}: Span,
+): Promise<void> {
+  const since = fromDay < work.today ? fromDay : work.today
+  const team = await teamFrom(work.db, engagement.id, since)
+  const own = team.filter((each) => each.officialId === officialId)
+  if (own.some((each) => each.toDay === null || each.toDay >= toDay)) return
+  // he had left the team, so he rejoins it on the day after
+  const left = own
+    .map((each) => each.toDay ?? '')
+    .sort()
+    .at(-1)
+  const joined = {officialId, fromDay: left ? addDays(left, 1) : since}
+  const led = team.some(({role, toDay: until}) => role === 'lead' && (until === null || until >= work.today))
+  const names = await auditorNames(work.db, [officialId])
+  await members.add(work, {engagementId: engagement.id, ...joined, role: led ? 'member' : 'lead'}, 'member-assigned', {
+    unitId: engagement.unitId,
+    after: {auditor: names.get(officialId) ?? null},
+  })
+}

@@ -1,0 +1,146 @@
+// The team of an engagement: who joins, leads and leaves it, and the reviewer from outside.
+
+import type {Work} from '#core'
+import {conflict, invalid, invalidField, notFound, type Problem} from '#lib'
+import {accountIdOf, endGrantsOverRecord, grantOverRecord} from '#services/accounts'
+import {addDays, type Day, fullName} from '#thai'
+import {auditorNames, visibleAuditor} from '../auditor/auditor.store.ts'
+import {engagementFor} from '../engagement/engagement.actions.ts'
+import {engagements, visibleEngagement} from '../engagement/engagement.store.ts'
+import type {EngagementMemberTable} from '../engagement/tables.ts'
+import {impairmentsOf} from './impairment.store.ts'
+import {members, membersOf, officialOfAccount, peers, peersOf} from './team.store.ts'
+import {isOn, isOnFrom, type memberRoles, overlaps} from './team.ts'
+
+type MemberRole = (typeof memberRoles)[number]
+
+type NewMember = {officialId: string; role: MemberRole; fromDay: Day}
+
+/**
+ * Adds an auditor of the unit to the team from a day on.
+ * @throws Refusal invalid at `officialId`: not an auditor of this unit, on the team already, or barred, with the
+ * reason; at `role`: the team has a lead
+ */
+export async function assignMember(work: Work, id: string, given: NewMember): Promise<void> {
+  const row = await engagementFor(work, id, 'lead', null)
+  const auditor = await visibleAuditor(work.db, work.ability, given.officialId)
+  if (!auditor || auditor.unitId !== row.unitId) throw invalidField('officialId', 'form.choiceUnknown')
+  const team = (await membersOf(work.db, id)).filter((member) => isOnFrom(member, given.fromDay))
+  const problems: Problem[] = (await impairmentsOf(work.db, row, [auditor.id], work.today))
+    .filter(({bars}) => bars)
+    .map(({message}) => ({
+      field: 'officialId',
+      message: {key: 'team.problem.barred', values: {why: message.key, ...message.values}},
+    }))
+  if (team.some(({officialId}) => officialId === auditor.id))
+    problems.push({field: 'officialId', message: {key: 'team.problem.memberAlready'}})
+  if (given.role === 'lead' && team.some(({role}) => role === 'lead'))
+    problems.push({field: 'role', message: {key: 'team.problem.leadAlready'}})
+  if (problems.length > 0) throw invalid(problems)
+  const after = {auditor: fullName(auditor)}
+  await members.add(work, {engagementId: id, ...given}, 'member-assigned', {unitId: row.unitId, after})
+}
+
+/** Makes a present member the lead. The previous lead stays as a member. @throws Refusal conflict: changed meanwhile */
+export async function changeLead(
+  work: Work,
+  id: string,
+  memberId: string,
+  {version}: {version: number},
+): Promise<void> {
+  const row = await engagementFor(work, id, 'lead', null)
+  const chosen = await members.locked(work, memberId, version, {engagementId: id})
+  if (chosen.role === 'lead' || !isOn(chosen, work.today)) throw conflict('refusal.changed')
+  const leads = (await membersOf(work.db, id)).filter(
+    (member) => member.role === 'lead' && isOnFrom(member, work.today),
+  )
+  for (const lead of leads) await standAs(work, lead, 'member')
+  await standAs(work, chosen, 'lead')
+  const names = await namesOf(work, [chosen, ...leads])
+  engagements.tell(work, row, 'lead-changed', {
+    before: {auditor: leads.map(({officialId}) => names.get(officialId)).join(', ') || null},
+    after: {auditor: names.get(chosen.officialId) ?? null},
+  })
+}
+
+/** Gives a member another role from today. His earlier role is kept on record. */
+async function standAs(work: Work, member: EngagementMemberTable, role: MemberRole): Promise<void> {
+  const {engagementId, officialId, fromDay, toDay} = member
+  const isNew = fromDay >= work.today
+  await members.update(work, member, isNew ? {role} : {toDay: addDays(work.today, -1)})
+  if (!isNew) await members.insert(work, {engagementId, officialId, role, fromDay: work.today, toDay})
+}
+
+/**
+ * Removes a member after a day, with a reason. His papers and signatures are kept.
+ * @throws Refusal invalid at `toDay`
+ */
+export async function removeMember(
+  work: Work,
+  id: string,
+  memberId: string,
+  {toDay, reason, version}: {toDay: Day; reason: string; version: number},
+): Promise<void> {
+  const row = await engagementFor(work, id, 'lead', null)
+  const member = await members.locked(work, memberId, version, {engagementId: id})
+  if (toDay < member.fromDay) throw invalidField('toDay', 'audit.problem.endsBeforeItBegins')
+  const after = {auditor: (await namesOf(work, [member])).get(member.officialId) ?? null}
+  await members.change(work, member, {toDay, reason}, 'member-removed', {unitId: row.unitId, after, reason})
+}
+
+const namesOf = (work: Work, some: readonly EngagementMemberTable[]): Promise<Map<string, string>> =>
+  auditorNames(
+    work.db,
+    some.map(({officialId}) => officialId),
+  )
+
+type NewPeer = {accountName: string; office: string; fromDay: Day; toDay: Day | null}
+
+const role = 'peer-reviewer'
+
+/**
+ * Opens the engagement to an auditor from outside, through the account the administrator created for him.
+ * @throws Refusal invalid at `accountName`: no such account, one of this unit or of the agency, or a reviewer already
+ */
+export async function namePeer(work: Work, id: string, given: NewPeer): Promise<void> {
+  const row = await engagementFor(work, id, 'lead', null)
+  const accountId = await accountIdOf(work.db, given.accountName.toLowerCase())
+  const account = accountId === null ? undefined : await officialOfAccount(work.db, accountId)
+  if (!accountId || !account) throw invalidField('accountName', 'team.problem.noAccount')
+  const isOurs = account.unitId !== null && [row.unitId, row.agencyId].includes(account.unitId)
+  if (isOurs || accountId === work.actor.accountId) throw invalidField('accountName', 'team.problem.notOutside')
+  if (given.toDay !== null && given.toDay < work.today) throw invalidField('toDay', 'team.problem.overAlready')
+  const there = (await peersOf(work.db, id)).filter((each) => each.accountId === accountId)
+  if (there.some((peer) => peer.reason === null && overlaps(peer, given)))
+    throw invalidField('accountName', 'team.problem.peerAlready')
+  const {office, fromDay, toDay} = given
+  const grant = {role, scopeKind: 'engagement', scopeId: id, fromDay, toDay, reason: office} as const
+  await grantOverRecord(work, accountId, grant, row.unitId)
+  const peer = {engagementId: id, accountId, name: account.name, office, fromDay, toDay}
+  await peers.add(work, peer, 'peer-named', {unitId: row.unitId})
+}
+
+/**
+ * Ends a peer's access to the engagement, even if that is closed. His reviews are kept.
+ * @throws Refusal conflict: changed meanwhile
+ */
+export async function endPeer(
+  work: Work,
+  id: string,
+  peerId: string,
+  {reason, version}: {reason: string; version: number},
+): Promise<void> {
+  const row = await visibleEngagement(work.db, work.ability, id)
+  if (!row) throw notFound()
+  work.require('lead', 'Engagement', row)
+  const peer = await peers.locked(work, peerId, version, {engagementId: id})
+  if (peer.reason !== null || !isOnFrom(peer, work.today)) throw conflict('refusal.changed')
+  await endGrantsOverRecord(
+    work,
+    peer.accountId,
+    {role, scopeKind: 'engagement', scopeId: id},
+    {unitId: row.unitId, reason},
+  )
+  const toDay = peer.fromDay > work.today ? peer.fromDay : work.today
+  await peers.change(work, peer, {toDay, reason}, 'peer-ended', {unitId: row.unitId, reason})
+}

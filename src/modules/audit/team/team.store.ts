@@ -1,0 +1,69 @@
+// The team of an engagement, and its reviewers from outside.
+import {type Reader, withEvents} from '#core'
+import type {Day} from '#thai'
+import type {EngagementMemberTable, EngagementPeerTable} from '../engagement/tables.ts'
+
+export const members = withEvents('engagementMember', {
+  subject: 'Engagement',
+  of: 'engagementId',
+  event: 'audit.engagement',
+  as: {role: 'teamRole'},
+  // told by name, and as the event's reason
+  untold: ['officialId', 'reason'],
+})
+
+export const peers = withEvents('engagementPeer', {
+  subject: 'Engagement',
+  of: 'engagementId',
+  event: 'audit.engagement',
+  as: {name: 'peer'},
+  known: ['name'],
+  // told by name, and as the event's reason
+  untold: ['accountId', 'reason'],
+})
+
+/** Whether an official is on the team on a day. */
+export async function isMember(
+  db: Reader,
+  engagementId: string,
+  officialId: string | null,
+  day: Day,
+): Promise<boolean> {
+  if (officialId === null) return false
+  const membership = await db
+    .selectFrom('engagementMember')
+    .select('id')
+    .where('engagementId', '=', engagementId)
+    .where('officialId', '=', officialId)
+    .where('fromDay', '<=', day)
+    .where((where) => where.or([where('toDay', 'is', null), where('toDay', '>=', day)]))
+    .executeTakeFirst()
+  return membership !== undefined
+}
+
+export const membersOf = (db: Reader, engagementId: string): Promise<EngagementMemberTable[]> =>
+  db.selectFrom('engagementMember').selectAll().where('engagementId', '=', engagementId).orderBy('id').execute()
+
+export const peersOf = (db: Reader, engagementId: string): Promise<EngagementPeerTable[]> =>
+  db.selectFrom('engagementPeer').selectAll().where('engagementId', '=', engagementId).orderBy('id').execute()
+
+/** The official an account belongs to, with the unit he is posted to. Null if it belongs to none. */
+export const officialOfAccount = (db: Reader, accountId: string) =>
+  db
+    .selectFrom('account')
+    .leftJoin('official', 'official.id', 'account.officialId')
+    .select(['account.name', 'account.officialId', 'official.unitId'])
+    .where('account.id', '=', accountId)
+    .executeTakeFirst()
+
+/** The official behind each account that prepared papers of an engagement. */
+export async function preparersOf(db: Reader, engagementId: string): Promise<Map<string, string | null>> {
+  const rows = await db
+    .selectFrom('account')
+    .select(['id', 'officialId'])
+    .where('id', 'in', (query) =>
+      query.selectFrom('workingPaper').select('preparerId').where('engagementId', '=', engagementId),
+    )
+    .execute()
+  return new Map(rows.map(({id, officialId}) => [id, officialId]))
+}

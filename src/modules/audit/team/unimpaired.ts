@@ -1,0 +1,24 @@
+import type {Reader, Work} from '#core'
+import {forbidden} from '#lib'
+import type {Day} from '#thai'
+import type {EngagementTable} from '../engagement/tables.ts'
+import {impairmentsOf} from './impairment.store.ts'
+
+/**
+ * Whoever may not audit the agency may not sign any work on it, whether his own or another's, even as head of the unit.
+ * @throws Refusal forbidden
+ */
+export async function requireUnimpaired(work: Work, engagement: EngagementTable): Promise<void> {
+  if (await isBarred(work.db, engagement, work.actor.officialId, work.today)) throw forbidden('team.problem.impaired')
+}
+
+/** Whether an impairment keeps this official from auditing the agency today. */
+export async function isBarred(
+  db: Reader,
+  engagement: EngagementTable,
+  officialId: string | null,
+  today: Day,
+): Promise<boolean> {
+  if (officialId === null) return false
+  return (await impairmentsOf(db, engagement, [officialId], today)).some(({bars}) => bars)
+}

@@ -1,0 +1,44 @@
+// The units that an audit of an agency concerns: the agency, the units that belong or report to it, and those merged
+// into any of them.
+import type {Day} from '#thai'
+
+/** The place of a unit in the tree from a day (null: as far back as is known) until its next row. */
+export type UnitState = {
+  unitId: string
+  parentId: string | null
+  reportsToId: string | null
+  mergedIntoId: string | null
+  validFrom: Day | null
+}
+
+/**
+ * The units that an audit of the agency concerns at any time between two days. The audit unit itself is never one of
+ * them.
+ */
+export function unitsConcerned(
+  states: readonly UnitState[],
+  {agencyId, unitId}: {agencyId: string; unitId: string},
+  since: Day,
+  until: Day,
+): ReadonlySet<string> {
+  const under = new Map<string, string[]>()
+  for (const [unit, rows] of Map.groupBy(states, (state) => state.unitId)) {
+    if (unit === unitId) continue
+    for (const above of abovesOf(rows, since, until)) under.set(above, [...(under.get(above) ?? []), unit])
+  }
+  const concerned = new Set([agencyId])
+  // the set grows during this loop, which also visits what is added
+  for (const each of concerned) for (const unit of under.get(each) ?? []) concerned.add(unit)
+  return concerned
+}
+
+/** Mergers count for ever, because whoever worked in a merged unit did the work of the present agency. */
+function abovesOf(rows: readonly UnitState[], since: Day, until: Day): string[] {
+  const own = [...rows].sort((a, b) => ((a.validFrom ?? '') < (b.validFrom ?? '') ? -1 : 1))
+  return own.flatMap(({parentId, reportsToId, mergedIntoId, validFrom}, at) => {
+    if (validFrom !== null && validFrom > until) return []
+    const next = own[at + 1]?.validFrom ?? null
+    const stood = next === null || next > since ? [parentId, reportsToId] : []
+    return [...stood, mergedIntoId].filter((each) => each !== null)
+  })
+}

@@ -1,0 +1,169 @@
+import {can, canSome, type Parts, recordSeen} from '#core'
+import {conflict, forbidden, notFound} from '#lib'
+import {filesForMany, uploadsOf} from '#services/files'
+import {timelineFor} from '#services/history'
+import {fullName} from '#thai'
+import {type Ctx, changing, formRoute, type Given, queryOf, type Routes, show, wordsFor} from '#web'
+import {readForm} from '#web/fields'
+import {agenciesById} from '../agencies.ts'
+import {auditorNames, visibleAuditors} from '../auditor/auditor.store.ts'
+import {sayingGap} from '../disposal/gap.store.ts'
+import {barsOf, requireUnbarred} from '../finding/bars.ts'
+import {findingOf} from '../finding/finding.routes.ts'
+import {ownAuditUnits} from '../own-unit.ts'
+import {readerOf} from '../reader.ts'
+import type {StepKind} from './tables.ts'
+import {correctStep, handOver, recordStep, withdrawStep} from './tort.actions.ts'
+import {type TortRead, tortPage} from './tort.page.ts'
+import {caseOf, cases, limitsOn, stepFiles, stepsOf, tortsOf} from './tort.store.ts'
+import {counting, hasDamage, nextStage, possibleSteps, stepKinds, tortAddress, tortsAddress} from './tort.ts'
+import {handoverPage, newStepPage, stepCorrectionPage, stepWithdrawalPage} from './tort-form.page.ts'
+import {tortsPage} from './tort-standing.page.ts'
+import {handover, withReason} from './tort-step.ts'
+
+const one = tortAddress(':id')
+const change = changing(findingOf, tortAddress, 'tort.said.')
+
+/** The cases of tort liability. Each stands under the address of its finding. */
+export function tortRoutes(router: Routes, parts: Parts): void {
+  router.get(tortsAddress, (ctx) => showList(ctx as Ctx, parts))
+  router.get(`${tortsAddress}/:id`, (ctx) => leadToCase(ctx as Ctx, parts))
+  router.get(one, (ctx) => showCase(ctx as Ctx, parts))
+  formRoute(router, {
+    path: `${one}/steps/new/:kind`,
+    show: (ctx, given) => showNewStep(ctx, parts, given),
+    submit: (ctx) =>
+      change(ctx, parts, 'recorded', (work, id) =>
+        recordStep(work, id, kindOf(ctx), ctx.state.body, {uploads: uploadsOf(ctx.state.uploads), keys: parts.keys}),
+      ),
+  })
+  formRoute(router, {
+    path: `${one}/steps/:step`,
+    show: (ctx, given) => showCorrection(ctx, parts, given),
+    submit: (ctx) =>
+      change(ctx, parts, 'corrected', (work, id) =>
+        correctStep(work, id, String(ctx.params.step), ctx.state.body, {
+          uploads: uploadsOf(ctx.state.uploads),
+          keys: parts.keys,
+        }),
+      ),
+  })
+  formRoute(router, {
+    path: `${one}/withdrawal`,
+    show: async (ctx, given) => {
+      const page = stepWithdrawalPage(await toChange(ctx, parts, 'keep'), given, wordsFor(ctx))
+      show(ctx, parts, 'form', page, given.status)
+    },
+    submit: (ctx) =>
+      change(ctx, parts, 'withdrawn', (work, id) => withdrawStep(work, id, readForm(withReason, ctx.state.body))),
+  })
+  formRoute(router, {
+    path: `${one}/handover`,
+    show: (ctx, given) => showHandover(ctx, parts, given),
+    submit: (ctx) =>
+      change(ctx, parts, 'handedOver', (work, id) => handOver(work, id, readForm(handover, ctx.state.body))),
+  })
+}
+
+function kindOf(ctx: Ctx): StepKind {
+  const kind = stepKinds.find((each) => each === ctx.params.kind)
+  if (!kind) throw notFound()
+  return kind
+}
+
+async function readTort(ctx: Ctx, parts: Parts): Promise<TortRead> {
+  const {ability, actor} = ctx.state.caller
+  const finding = await findingOf(ctx, parts)
+  const today = parts.clock.today()
+  await requireUnbarred({db: parts.db, actor, ability, today}, finding)
+  const row = await caseOf(parts.db, ability, finding.id)
+  if (!row && !hasDamage(finding)) throw notFound()
+  const of = row ?? {unitId: finding.unitId, auditorId: actor.officialId}
+  const [bar] = row?.auditorId ? await barsOf(parts.db, finding, row.auditorId, today) : []
+  return {finding, row, of, bar: bar?.what ?? null, steps: row ? await stepsOf(parts.db, row.id) : []}
+}
+
+async function toChange(ctx: Ctx, parts: Parts, action: 'keep' | 'settle'): Promise<TortRead> {
+  const read = await readTort(ctx, parts)
+  if (!can(ctx.state.caller.ability, action, 'TortCase', read.of)) throw forbidden('tort.problem.notInCharge')
+  return read
+}
+
+/** Whoever is shown a name is on record. */
+async function noteViewed(ctx: Ctx, parts: Parts, {row, steps}: TortRead): Promise<void> {
+  const {caller} = ctx.state
+  if (row && can(caller.ability, 'confide', 'TortCase', row) && steps.some(({persons}) => persons !== null))
+    await recordSeen(parts, caller, async (work) => cases.tell(work, row, 'viewed'))
+}
+
+async function showList(ctx: Ctx, parts: Parts): Promise<void> {
+  const reader = readerOf(ctx, parts)
+  const {ability, today} = reader
+  if (!canSome(ability, 'read', 'TortCase')) throw forbidden()
+  const closed = queryOf(ctx).state === 'closed'
+  const torts = await tortsOf(parts.db, ability, closed ? 'closed' : 'open', today)
+  const page = tortsPage({torts, closed, agencies: await agenciesById(parts.db, ability)}, reader)
+  const [unit] = closed ? await ownAuditUnits(parts.db, ability, 'read', 'TortCase') : []
+  show(ctx, parts, 'list', unit ? await sayingGap(page, parts.db, {unitId: unit.id}, reader.t) : page)
+}
+
+/** The trail knows a case by its own id. */
+async function leadToCase(ctx: Ctx, parts: Parts): Promise<void> {
+  const row = await cases.one(parts.db, ctx.state.caller.ability, String(ctx.params.id))
+  if (!row) throw notFound()
+  ctx.status = 303
+  ctx.redirect(tortAddress(row.findingId))
+}
+
+async function showCase(ctx: Ctx, parts: Parts): Promise<void> {
+  const read = await readTort(ctx, parts)
+  const reader = readerOf(ctx, parts)
+  const {row, steps} = read
+  const auditorId = row?.auditorId ?? ''
+  await noteViewed(ctx, parts, read)
+  const beside = {
+    limits: await limitsOn(parts.db, reader.today),
+    auditorName: (await auditorNames(parts.db, [auditorId])).get(auditorId) ?? null,
+    files: await filesForMany(
+      parts,
+      stepFiles,
+      steps.map(({id}) => id),
+      reader.t,
+    ),
+    history: row
+      ? await timelineFor(parts, ctx.state.caller, 'TortCase', row.id, reader.lang, 5)
+      : {events: [], all: null},
+  }
+  show(ctx, parts, 'audit/tort/show', tortPage(read, beside, reader))
+}
+
+async function showNewStep(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const kind = kindOf(ctx)
+  // who was second to begin a case is not in charge of it, and still gets back what he typed
+  const read = given.values === null ? await toChange(ctx, parts, 'keep') : await readTort(ctx, parts)
+  const taken = counting(read.steps)
+  if (given.values === null) {
+    if (!possibleSteps(read.finding, taken).includes(kind)) throw conflict('tort.problem.notNow')
+    const early = kind === 'closed' && nextStage(read.finding, taken) !== 'closing'
+    if (early && !can(ctx.state.caller.ability, 'settle', 'TortCase', read.of))
+      throw forbidden('tort.problem.endsEarly')
+    if (kind === 'order') await noteViewed(ctx, parts, read)
+  }
+  show(ctx, parts, 'form', newStepPage(read, kind, given, wordsFor(ctx)), given.status)
+}
+
+async function showCorrection(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const read = await toChange(ctx, parts, 'keep')
+  const step = (given.values === null ? counting(read.steps) : read.steps).find(({id}) => id === ctx.params.step)
+  if (!step) throw notFound()
+  await noteViewed(ctx, parts, {...read, steps: [step]})
+  show(ctx, parts, 'form', stepCorrectionPage(read, step, given, wordsFor(ctx)), given.status)
+}
+
+async function showHandover(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const read = await toChange(ctx, parts, 'settle')
+  const auditors = (await visibleAuditors(parts.db, ctx.state.caller.ability))
+    .filter(({unitId}) => unitId === read.of.unitId)
+    .map((auditor) => ({value: auditor.id, label: fullName(auditor)}))
+  show(ctx, parts, 'form', handoverPage(read, auditors, given, wordsFor(ctx)), given.status)
+}

@@ -1,0 +1,204 @@
+import {sql} from 'kysely'
+import {type Ability, canSome, noun, type Reader, type RecordKind, visible, withEvents} from '#core'
+import {readSettings} from '#services/settings'
+import type {Day} from '#thai'
+import {openStates} from '../finding/follow-up/follow-up.ts'
+import type {FindingTable} from '../finding/tables.ts'
+import type {TortCaseTable, TortStepTable} from './tables.ts'
+import {type Limits, limitNames, type Standing, standingOf, tortsAddress} from './tort.ts'
+
+declare module '#core' {
+  interface TieLists {
+    'audit.barred-torts': string[]
+    'audit.torts-to-hand-over': string[]
+  }
+}
+
+/** A case is known by the title of its finding. */
+async function caseNames(db: Reader, ids: string[]): Promise<Map<string, string>> {
+  const rows = await db
+    .selectFrom('tortCase')
+    .innerJoin('finding', 'finding.id', 'tortCase.findingId')
+    .select(['tortCase.id', 'finding.title'])
+    .where('tortCase.id', 'in', ids)
+    .execute()
+  return new Map(rows.map(({id, title}) => [id, title]))
+}
+
+/** Ties, by the ids of findings: cases that are closed to an auditor, and those whose auditor in charge is impaired. */
+export const barredTorts = 'audit.barred-torts'
+export const tortsToHandOver = 'audit.torts-to-hand-over'
+
+/**
+ * The audit unit and the governor see where each case stands, and its money. 'confide': who may be liable, the notes,
+ * the files and the history are for the governor, the head of the unit and the one auditor in charge. The agency sees
+ * nothing, since its own head or contact may be the one. 'settle': handing a case over, and ending it early. An
+ * auditor who is impaired with regard to the agency sees nothing of its cases.
+ */
+export const cases = noun('tortCase', {
+  subject: 'TortCase',
+  event: 'audit.tort',
+  toldTo: 'confide',
+  name: caseNames,
+  page: {
+    label: 'tort.one',
+    words: 'tort',
+    href: (id) => `${tortsAddress}/${id}`,
+    routine: ['audit.tort.viewed'],
+    abilities({actor, allow, forbid, has, tied, units}) {
+      if (actor.kind !== 'account') return
+      const of = (...roles: Parameters<typeof units>) => ({unitId: {$in: units(...roles)}})
+      if (has('governor')) allow(['read', 'confide'], 'TortCase', of('governor'))
+      if (has('chief-auditor')) allow(['read', 'confide', 'keep', 'settle'], 'TortCase', of('chief-auditor'))
+      if (has('auditor')) allow('read', 'TortCase', of('auditor'))
+      if (has('auditor') && actor.officialId !== null)
+        allow(['confide', 'keep'], 'TortCase', {...of('auditor'), auditorId: actor.officialId})
+      allow('reassign', 'TortCase', {...of('chief-auditor'), findingId: {$in: tied(tortsToHandOver)}})
+      if (tied(barredTorts).length > 0)
+        forbid(['read', 'confide', 'keep'], 'TortCase', {findingId: {$in: tied(barredTorts)}})
+    },
+  },
+})
+
+export const steps = withEvents('tortStep', {
+  subject: 'TortCase',
+  of: 'caseId',
+  event: 'audit.tort',
+  own: ['recordedAt', 'recordedByName'],
+  known: ['kind'],
+  // the event's reason
+  untold: ['withdrawnReason'],
+})
+
+export const stepFiles = 'TortStep'
+
+export const tortRecords: Record<string, RecordKind> = {
+  ...cases.record,
+  [stepFiles]: {
+    label: 'tort.stepRecord',
+    confidential: true,
+    isSecret: async () => true,
+    readable: (db, ability) =>
+      canSome(ability, 'confide', 'TortCase')
+        ? db
+            .selectFrom('tortStep')
+            .innerJoin('tortCase', 'tortCase.id', 'tortStep.caseId')
+            .select('tortStep.id')
+            .where(visible(ability, 'confide', 'TortCase', 'tortCase'))
+        : null,
+  },
+}
+
+export const caseOf = (db: Reader, ability: Ability, findingId: string): Promise<TortCaseTable | undefined> =>
+  cases.all(db, ability).where('findingId', '=', findingId).executeTakeFirst()
+
+/** In the order in which they were recorded, with those that were withdrawn. */
+export const stepsOf = (db: Reader, caseId: string): Promise<TortStepTable[]> =>
+  db.selectFrom('tortStep').selectAll().where('caseId', '=', caseId).orderBy('id').execute()
+
+/** What was paid in the case of the `finding` of a query; null if nothing. */
+export const paidInTort = sql<number | null>`(select sum(tort_step.amount) from tort_case
+  join tort_step on tort_step.case_id = tort_case.id
+  where tort_case.finding_id = finding.id and tort_step.kind = 'payment' and tort_step.withdrawn_reason is null)`
+
+export async function limitsOn(db: Reader, day: Day): Promise<Limits> {
+  const keyOf = (name: keyof Limits) => `audit.tort.${name}` as const
+  const setting = await readSettings(db, limitNames.map(keyOf), day)
+  return Object.fromEntries(limitNames.map((name) => [name, setting(keyOf(name))])) as Limits
+}
+
+const findingColumns = [
+  'finding.id',
+  'finding.unitId',
+  'finding.title',
+  'finding.agencyId',
+  'finding.engagementId',
+  'finding.state',
+  'finding.damage',
+  'finding.issuedOn',
+  'finding.receivedOn',
+] as const
+
+/** Open cases, closed ones, or those of these findings. */
+export type Which = 'open' | 'closed' | readonly string[]
+
+const begun = (db: Reader, ability: Ability, which: Which) => {
+  const all = db.selectFrom('tortCase').where(visible(ability, 'read', 'TortCase', 'tortCase'))
+  if (typeof which !== 'string') return all.where('tortCase.findingId', 'in', which)
+  return all.where('tortCase.closedOn', which === 'open' ? 'is' : 'is not', null)
+}
+
+/** Damage in an open finding is followed up from its issue, before anybody has recorded a step. */
+const notBegun = (db: Reader, ability: Ability) =>
+  db
+    .selectFrom('finding')
+    .innerJoin(
+      db.selectFrom('finding').select(['id as findingId', 'unitId']).as('coming'),
+      'coming.findingId',
+      'finding.id',
+    )
+    .where(visible(ability, 'inspect', 'Finding', 'finding'))
+    .where(visible(ability, 'read', 'TortCase', 'coming'))
+    .where('finding.state', 'in', openStates)
+    .where('finding.damage', '>', sql.lit(0))
+    .where(({not, exists, selectFrom}) =>
+      not(exists(selectFrom('tortCase').select('tortCase.id').whereRef('tortCase.findingId', '=', 'finding.id'))),
+    )
+
+/** All findings that have a case or may get one, whoever asks. */
+export const findingsInTort = (db: Reader) =>
+  db
+    .selectFrom('finding')
+    .leftJoin('tortCase', 'tortCase.findingId', 'finding.id')
+    .select(['finding.id', 'finding.unitId', 'finding.agencyId', 'finding.engagementId'])
+    .select(['tortCase.auditorId', 'tortCase.closedOn'])
+    .where((eb) => eb.or([eb('finding.damage', '>', sql.lit(0)), eb('tortCase.id', 'is not', null)]))
+
+export async function countOpenTorts(db: Reader, ability: Ability): Promise<number> {
+  const count = sql<number>`count(*)`.as('count')
+  const open = await begun(db, ability, 'open').select(count).executeTakeFirstOrThrow()
+  const waiting = await notBegun(db, ability).select(count).executeTakeFirstOrThrow()
+  return Number(open.count) + Number(waiting.count)
+}
+
+/** `id` is the finding's. `caseId` is null until a step was recorded. */
+export type Tort = Standing &
+  Pick<FindingTable, 'state' | 'damage'> & {
+    id: string
+    unitId: string
+    title: string
+    agencyId: string
+    engagementId: string | null
+    caseId: string | null
+    auditorId: string | null
+    closedOn: string | null
+  }
+
+/** Where the cases stand, with nothing that is confidential. All its queries are asked at once. */
+export async function tortsOf(db: Reader, ability: Ability, which: Which, today: Day): Promise<Tort[]> {
+  if (which.length === 0) return []
+  const [limits, rows, taken, waiting] = await Promise.all([
+    limitsOn(db, today),
+    begun(db, ability, which)
+      .innerJoin('finding', 'finding.id', 'tortCase.findingId')
+      .select([...findingColumns, 'tortCase.id as caseId', 'tortCase.auditorId', 'tortCase.closedOn'])
+      .execute(),
+    begun(db, ability, which)
+      .innerJoin('tortStep', 'tortStep.caseId', 'tortCase.id')
+      .select(['caseId', 'kind', 'onDay', 'outcome', 'amount', 'occurredOn', 'nextDueOn'])
+      .where('withdrawnReason', 'is', null)
+      .orderBy('tortStep.id')
+      .execute(),
+    which === 'closed'
+      ? []
+      : notBegun(db, ability)
+          .select(findingColumns)
+          .$if(which !== 'open', (query) => query.where('finding.id', 'in', which as readonly string[]))
+          .execute(),
+  ])
+  const byCase = Map.groupBy(taken, ({caseId}) => caseId)
+  return [...rows, ...waiting.map((row) => ({...row, caseId: null, auditorId: null, closedOn: null}))].map((row) => ({
+    ...row,
+    ...standingOf(row, byCase.get(row.caseId ?? '') ?? [], limits),
+  }))
+}

@@ -1,0 +1,54 @@
+// Keeps the cases of an agency from auditors who are impaired with regard to it, through their abilities.
+import {hasRole, type Listener, type Reader, type Recorded, type TiesOf} from '#core'
+import {bumpAccess, holders} from '#services/accounts'
+import {barsOf} from '../finding/bars.ts'
+import {barredTorts, findingsInTort, tortsToHandOver} from './tort.store.ts'
+
+/** The head of the unit is barred from no case, because only he hands one over. He gets those that need it. */
+export const tortTies: TiesOf = async (db, actor, day) => {
+  const isHead = hasRole(actor, 'chief-auditor')
+  if (!isHead && !hasRole(actor, 'auditor')) return {}
+  const known = new Map<string, boolean>()
+  const ids: string[] = []
+  for (const finding of await findingsInTort(db).execute()) {
+    const isOthers = finding.closedOn === null && finding.auditorId !== actor.officialId
+    const officialId = isHead ? (isOthers ? finding.auditorId : null) : actor.officialId
+    if (officialId === null) continue
+    const key = [officialId, finding.unitId, finding.agencyId, finding.engagementId].join()
+    if (!known.has(key)) known.set(key, (await barsOf(db, finding, officialId, day)).length > 0)
+    if (known.get(key)) ids.push(finding.id)
+  }
+  return isHead ? {[tortsToHandOver]: ids} : {[barredTorts]: ids}
+}
+
+/** Abilities are cached, so those of auditors are renewed when a record changes from which these ties follow. */
+export const renewTortTies: Listener = {
+  hears: ['Impairment', 'AuditorKin', 'Auditor', 'Official', 'Engagement', 'Finding', 'TortCase'],
+  async listen({db, today}, events) {
+    const changes = events.filter(mayChangeTies)
+    if (changes.length === 0) return
+    const auditors = await db
+      .selectFrom('account')
+      .select(['id', 'officialId'])
+      .where('id', 'in', holders(db, ['auditor', 'chief-auditor'], today))
+      .orderBy('id')
+      .execute()
+    if (await concerns(db, changes, auditors)) for (const {id} of auditors) await bumpAccess(db, id)
+  },
+}
+
+function mayChangeTies({subject, type}: Recorded): boolean {
+  if (subject === 'Engagement') return type.includes('.member-')
+  return !/\.(viewed|exported|printed|downloaded)$/.test(type)
+}
+
+async function concerns(db: Reader, changes: Recorded[], auditors: {officialId: string | null}[]): Promise<boolean> {
+  if (changes.some(({subject}) => !['Official', 'Engagement', 'Finding'].includes(subject))) return true
+  if (changes.some(({subjectId}) => auditors.some(({officialId}) => officialId === subjectId))) return true
+  const ids = changes.flatMap(({subject, subjectId}) => (subject !== 'Official' && subjectId) || [])
+  if (ids.length === 0) return false
+  // of the teams, only one that advises an agency impairs its members
+  const advice = db.selectFrom('engagement').select('id').where('id', 'in', ids).where('kind', '=', 'consulting')
+  const damage = findingsInTort(db).where('finding.id', 'in', ids)
+  return Boolean((await advice.executeTakeFirst()) ?? (await damage.executeTakeFirst()))
+}

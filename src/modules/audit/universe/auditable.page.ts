@@ -1,0 +1,233 @@
+import {can, type Translate} from '#core'
+import {keptFor} from '#lib'
+import type {TimelineEvent} from '#services/history'
+import {formatBaht, formatDay} from '#thai'
+import {confirmButton, type FieldDefinition, formPage, type Given, type Option} from '#web'
+import {type Agency, agencyOptions} from '../agencies.ts'
+import {planAddress} from '../plan/annual-audit-plan.ts'
+import {budgetSources, factorKeys, levelOf, type PlanningBasis} from '../plan/planning-basis.ts'
+import type {PageReader} from '../reader.ts'
+import {sayRisk} from '../risk/risk-assessment.ts'
+import type {AuditableTable, RiskOpinionTable} from '../tables.ts'
+import type {AuditableRow} from './auditable.store.ts'
+import {auditableAddress, auditableKinds, universeAddress} from './auditable.ts'
+import {dutyWords} from './office-duties.ts'
+import {trackCards} from './track-record.page.ts'
+import type {TrackRecord} from './track-record.ts'
+
+export const levelTones = {high: 'danger', medium: 'attention', low: 'good'} as const
+
+export function riskBadge(risk: number | null, basis: PlanningBasis, t: Translate) {
+  if (risk === null) return null
+  const badges = keptBadges(t, String(basis.highFrom), () => [])
+  const known = badges[risk]
+  if (known) return known
+  const level = levelOf(risk, basis)
+  const badge = {tone: levelTones[level], label: `${sayRisk(risk)} ${t(`audit.level.${level}`)}`}
+  badges[risk] = badge
+  return badge
+}
+
+/** Cached by risk, because every row of a list has one and there are at most 500 values. */
+const keptBadges = keptFor<Translate, ({tone: string; label: string} | undefined)[]>(10)
+
+const baht = (satang: number | null, t: Translate) =>
+  satang === null ? null : t('audit.baht', {amount: formatBaht(satang)})
+
+export const options = (values: readonly string[], key: string, t: Translate): Option[] =>
+  values.map((value) => ({value, label: t(`${key}.${value}`)}))
+
+type OneRead = {
+  row: AuditableRow
+  track: TrackRecord
+  /** The id of the year's plan, while it is a draft. */
+  drafted: string | null
+  opinions: RiskOpinionTable[]
+  basis: PlanningBasis
+  /** The same item in other years. */
+  past: AuditableTable[]
+  plans: {fiscalYear: number; href: string; what: string}[]
+  open: boolean
+  /** Whether the risk assessment of the year was concluded. */
+  concluded: boolean
+  history: {events: TimelineEvent[]; all: string | null}
+}
+
+/** The page of one item: its money, each auditor's assessment of its risk, and its history. */
+export function auditablePage(read: OneRead, {ability, lang, t}: PageReader) {
+  const {row, track, drafted, opinions, basis, past, plans, open, concluded, history} = read
+  const address = auditableAddress(row.id)
+  const may = can(ability, 'draft', 'Auditable', row)
+  const draft = open && may
+  const fact = (label: string, value: string | null, note: string | null = null) => ({
+    label: t(label),
+    value,
+    href: null,
+    note,
+  })
+  return {
+    title: row.name,
+    crumbs: [
+      {label: t('audit.universe.title'), href: `${universeAddress}?year=${row.fiscalYear}`},
+      {label: row.name, href: null},
+    ],
+    lead: [row.agencyName, t('audit.year', {year: row.fiscalYear})].join(' · '),
+    risk: riskBadge(row.risk, basis, t),
+    facts: [
+      fact('audit.auditable.kindLabel', t(`audit.auditable.kind.${row.kind}`)),
+      fact(
+        'audit.sourceLabel',
+        row.budgetSource ? t(`audit.source.${row.budgetSource}`) : null,
+        row.withinRemit === 1 ? t('audit.universe.within') : t('audit.universe.outside'),
+      ),
+      fact('audit.auditable.budget', baht(row.budget, t)),
+      fact('audit.auditable.disbursed', baht(row.disbursed, t)),
+      fact('audit.auditable.contract', row.contract),
+      fact('audit.auditable.lastAuditedOn', track.lastAuditedOn && formatDay(track.lastAuditedOn, lang, 'long')),
+      fact(
+        'audit.auditable.openFindings',
+        String(track.openFindings),
+        row.openFindings > 0 ? t('track.typed', {count: row.openFindings}) : null,
+      ),
+    ],
+    ...trackCards(track, t),
+    tie: may ? `${address}/audits` : null,
+    putIn: may && drafted && row.withinRemit === 1 ? `${planAddress(drafted)}/items/new?thing=${row.id}` : null,
+    carried: row.carriedFromYear && {words: t('risk.carried', {year: row.carriedFromYear}), reason: row.carriedReason},
+    detail: row.detail,
+    factors: factorKeys.map((key) => ({
+      label: t(`audit.factor.${key}`),
+      weight: `${basis.factors.find((factor) => factor.key === key)?.weight ?? 0} %`,
+      scores: opinions.map(({accountName, scores}) => ({
+        name: accountName,
+        score: (JSON.parse(scores) as Record<string, number>)[key] ?? 0,
+      })),
+    })),
+    assessors: opinions.map(({accountName, risk}) => ({name: accountName, risk: sayRisk(risk)})),
+    opinions: opinions.map(({accountName, reason, evidence, givenAt}) => ({
+      name: accountName,
+      reason,
+      evidence,
+      givenAt,
+    })),
+    lastYear:
+      row.lastRisk === null ? null : t('audit.risk.lastYear', {year: row.fiscalYear - 1, risk: sayRisk(row.lastRisk)}),
+    score: draft && !concluded ? `${address}/risk` : null,
+    edit: draft ? `${address}/edit` : null,
+    removal: draft
+      ? confirmButton(
+          {
+            action: `${address}/removal`,
+            label: t('audit.auditable.remove'),
+            what: t('audit.auditable.removeWhat'),
+            danger: true,
+          },
+          t,
+        )
+      : null,
+    past: past.map((each) => ({
+      year: t('audit.year', {year: each.fiscalYear}),
+      href: auditableAddress(each.id),
+      risk: each.risk === null ? null : sayRisk(each.risk),
+    })),
+    plans: plans.map(({fiscalYear, href, what}) => ({year: t('audit.year', {year: fiscalYear}), href, what})),
+    history: history.events,
+    allHistory: history.all,
+  }
+}
+
+/** The fields of an item's form. */
+const fieldsOf = (agencies: readonly Agency[], current: string | null, t: Translate): FieldDefinition[] => [
+  {name: 'agencyId', kind: 'select', label: 'audit.agency', options: agencyOptions(agencies, current)},
+  {
+    name: 'kind',
+    kind: 'select',
+    label: 'audit.auditable.kindLabel',
+    options: options(auditableKinds, 'audit.auditable.kind', t),
+  },
+  {
+    name: 'name',
+    kind: 'text',
+    label: 'audit.auditable.name',
+    help: 'audit.auditable.nameHelp',
+    max: 240,
+    suggestions: dutyWords,
+  },
+  {
+    name: 'budgetSource',
+    kind: 'select',
+    label: 'audit.sourceLabel',
+    help: 'audit.auditable.sourceHelp',
+    optional: true,
+    options: options(budgetSources, 'audit.source', t),
+  },
+  {name: 'budget', kind: 'money', label: 'audit.auditable.budget', optional: true},
+  {name: 'disbursed', kind: 'money', label: 'audit.auditable.disbursed', optional: true},
+  {
+    name: 'contract',
+    kind: 'text',
+    label: 'audit.auditable.contract',
+    help: 'audit.auditable.contractHelp',
+    optional: true,
+    max: 240,
+  },
+  {
+    name: 'lastAuditedOn',
+    kind: 'date',
+    label: 'audit.auditable.lastAuditedOn',
+    help: 'track.lastAuditedHelp',
+    optional: true,
+  },
+  {
+    name: 'openFindings',
+    kind: 'number',
+    label: 'audit.auditable.openFindings',
+    help: 'track.openFindingsHelp',
+    optional: true,
+  },
+  {name: 'detail', kind: 'textarea', label: 'audit.auditable.detail', optional: true, max: 4000},
+]
+
+/** An amount in satang, as it would be typed. */
+const typed = (satang: number | null) => (satang === null ? '' : formatBaht(satang))
+
+const typedDay = (day: string | null) => (day === null ? '' : formatDay(day, 'th', 'numeric'))
+
+export function auditableForm(
+  row: AuditableRow | null,
+  year: number,
+  agencies: readonly Agency[],
+  given: Given,
+  t: Translate,
+) {
+  const back = row ? auditableAddress(row.id) : `${universeAddress}?year=${year}`
+  const above = [
+    {label: t('audit.universe.title'), href: `${universeAddress}?year=${year}`},
+    ...(row ? [{label: row.name, href: back}] : []),
+  ]
+  const key = row ? 'edit' : 'new'
+  const words = {
+    title: t(`audit.auditable.${key}`),
+    lead: t(`audit.auditable.${key}Lead`, {year}),
+    verb: t(`audit.auditable.${key}Submit`),
+  }
+  const values: Record<string, string> = row
+    ? {
+        agencyId: row.agencyId,
+        kind: row.kind,
+        name: row.name,
+        budgetSource: row.budgetSource ?? '',
+        budget: typed(row.budget),
+        disbursed: typed(row.disbursed),
+        contract: row.contract ?? '',
+        lastAuditedOn: typedDay(row.lastAuditedOn),
+        openFindings: String(row.openFindings),
+        detail: row.detail ?? '',
+      }
+    : {}
+  const action = row ? auditableAddress(row.id) : universeAddress
+  const version = row ? {version: row.version} : {}
+  const hidden = row ? [] : [{name: 'year', value: String(year)}]
+  const fields = fieldsOf(agencies, row?.agencyId ?? null, t)
+  return formPage({...words, above, action, back, hidden, ...version}, fields, given, t, values)
+}

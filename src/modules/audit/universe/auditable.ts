@@ -1,0 +1,142 @@
+// The audit universe: everything that can be audited in a fiscal year, with the sources of its money.
+import {z} from 'zod'
+import {idPattern} from '#lib'
+import {
+  alsoBetween,
+  choice,
+  optionalBaht,
+  optionalChoice,
+  optionalText,
+  optionalThaiDate,
+  optionalWholeNumber,
+  problemAt,
+  requiredText,
+  wholeNumber,
+} from '#web/fields'
+import {budgetSources} from '../plan/planning-basis.ts'
+
+export const auditableKinds = [
+  'project',
+  'fund',
+  'finance',
+  'procurement',
+  'assets',
+  'vehicles',
+  'advances',
+  'information-system',
+  'duty',
+] as const
+export type AuditableKind = (typeof auditableKinds)[number]
+
+/** For projects and funds, the source of the money must be given. */
+const withMoney: readonly AuditableKind[] = ['project', 'fund']
+
+export const universeAddress = '/audit/universe'
+export const universeFiltersAddress = `${universeAddress}/filters`
+export const auditableAddress = (id: string): string => `${universeAddress}/${id}`
+
+/** The fiscal years (Buddhist Era) that can be planned for. */
+export const fiscalYear = () => wholeNumber(2550, 2650)
+
+const fields = {
+  agencyId: requiredText(26),
+  kind: choice(auditableKinds),
+  name: requiredText(240),
+  budgetSource: optionalChoice(budgetSources),
+  budget: optionalBaht({zero: true}),
+  disbursed: optionalBaht({zero: true}),
+  contract: optionalText(240),
+  detail: optionalText(4000),
+  lastAuditedOn: optionalThaiDate(),
+  openFindings: optionalWholeNumber(0, 9999),
+}
+
+type Read = Partial<z.output<z.ZodObject<typeof fields>>>
+
+function moneyProblems({kind, budgetSource, budget, disbursed}: Read) {
+  const problems = []
+  if (kind && withMoney.includes(kind) && budgetSource === null)
+    problems.push(problemAt('budgetSource', 'audit.problem.sourceNeeded'))
+  if (budget != null && disbursed != null && disbursed > budget)
+    problems.push(problemAt('disbursed', 'audit.problem.overBudget'))
+  return problems
+}
+
+export const newAuditable = alsoBetween(z.object({...fields, year: fiscalYear()}), moneyProblems)
+export const auditableChange = alsoBetween(
+  z.object({...fields, version: z.coerce.number().int().catch(0)}),
+  moneyProblems,
+)
+export const yearForm = z.object({year: fiscalYear()})
+
+export type AuditableInput = Omit<z.output<typeof auditableChange>, 'version'>
+
+export const unspaced = (name: string): string => name.replace(/\s/g, '')
+
+/** What a row and all its copies in later years have in common. */
+export const lineOf = ({id, originId}: {id: string; originId: string | null}): string => originId ?? id
+
+/** Two rows with the same key are the same item. */
+export const sameness = ({agencyId, kind, name}: {agencyId: string; kind: string; name: string}): string =>
+  `${agencyId} ${kind} ${unspaced(name)}`
+
+export const riskLevels = ['high', 'medium', 'low', 'none'] as const
+
+/** The filter of a list. The year is always set. */
+export type UniverseFilter = {
+  year: number
+  text?: string
+  agency?: string
+  kind?: AuditableKind
+  source?: string
+  level?: (typeof riskLevels)[number]
+}
+
+type Query = Record<string, string | string[] | undefined>
+
+const askedYear = fiscalYear()
+const plainYear = /^25[5-9]\d$/
+
+const yearOf = (text: string, thisYear: number): number =>
+  plainYear.test(text) ? Number(text) : (askedYear.safeParse(text).data ?? thisYear)
+
+const single = (value: string | string[] | undefined): string =>
+  ((Array.isArray(value) ? value[0] : value) ?? '').trim().slice(0, 255)
+
+/** Reads the filter from an address and ignores impossible values. */
+export function readUniverseFilter(query: Query, thisYear: number): UniverseFilter {
+  const year = yearOf(single(query.year), thisYear)
+  const agency = single(query.agency)
+  const kind = auditableKinds.find((each) => each === single(query.kind))
+  const source = budgetSources.find((each) => each === single(query.source))
+  const level = riskLevels.find((each) => each === single(query.level))
+  const text = single(query.q)
+  return {
+    year,
+    ...(text ? {text} : {}),
+    ...(idPattern.test(agency) ? {agency} : {}),
+    ...(kind ? {kind} : {}),
+    ...(source ? {source} : {}),
+    ...(level ? {level} : {}),
+  }
+}
+
+export const filterFields = (filter: UniverseFilter, without?: keyof UniverseFilter): [string, string][] =>
+  (['year', 'text', 'agency', 'kind', 'source', 'level'] as const).flatMap((key): [string, string][] => {
+    const value = filter[key]
+    return value === undefined || key === without ? [] : [[key === 'text' ? 'q' : key, String(value)]]
+  })
+
+export const addressWith = (path: string, of: [string, string][]): string =>
+  of.length === 0 ? path : `${path}?${new URLSearchParams(of)}`
+
+/** A place in the list: a sort key and an id. */
+export type UniversePlace = {sortKey: string; id: string}
+
+export const cursorOf = ({sortKey, id}: UniversePlace): string => Buffer.from(`${id}${sortKey}`).toString('base64url')
+
+export function readUniversePlace(query: Query): UniversePlace | null {
+  const text = Buffer.from(single(query.after), 'base64url').toString('latin1')
+  const [, id, sortKey] = /^([0-9A-HJKMNP-TV-Z]{26})([\x20-\x7e]{1,255})$/.exec(text) ?? []
+  return id && sortKey ? {id, sortKey} : null
+}

@@ -1,0 +1,20 @@
+import {canSome, type Parts} from '#core'
+import {notFound} from '#lib'
+import {fiscalYearOf} from '#thai'
+import {type Ctx, queryOf} from '#web'
+import {ownAuditUnit} from '../own-unit.ts'
+import {boundsOf} from '../plan/planning-basis.ts'
+import {planningYears} from '../plan/planning-years.store.ts'
+import {readUniverseFilter} from './auditable.ts'
+import {asked} from './auditable-list.store.ts'
+
+/** What a request for a list of the universe asks for, and the unit's planning basis for the year. */
+export async function universeAsked(ctx: Ctx, parts: Parts) {
+  const {ability} = ctx.state.caller
+  if (!canSome(ability, 'read', 'Auditable')) throw notFound()
+  const unit = await ownAuditUnit(parts.db, ability, 'read', 'Auditable')
+  const query = queryOf(ctx)
+  const filter = readUniverseFilter(query, fiscalYearOf(parts.clock.today()))
+  const {years, basis} = await planningYears(parts.db, unit.id, filter.year)
+  return {unit, query, filter, years, basis, asks: asked(filter, unit.id, boundsOf(basis))}
+}

@@ -1,0 +1,51 @@
+// The columns of a workbook of the audit universe, for export and import alike.
+import type {Column} from '#lib/tables'
+import type {AuditableInput} from './auditable.ts'
+
+export type UniverseField = keyof AuditableInput | 'followed'
+
+/** A province has a few thousand items to audit in a year. A file with more rows is something else. */
+export const mostRows = 20_000
+
+/** In the order of the sheet. `universeForm` gives agencies, kinds and sources their words. */
+export const universeColumns: readonly Column<UniverseField>[] = [
+  {
+    field: 'agencyId',
+    heading: 'หน่วยรับตรวจ',
+    also: ['หน่วยงาน', 'ส่วนราชการ', /^(?:ชื่อ)?หน่วย(?:งาน)?(?:ที่)?(?:รับตรวจ|รับผิดชอบ|ดำเนินการ)$/, 'ชื่อหน่วยงาน', 'agency'],
+    kind: 'term',
+    needed: true,
+    between: true,
+  },
+  {
+    field: 'kind',
+    heading: 'ประเภท',
+    also: ['ประเภทกิจกรรม', 'ประเภทงาน', 'kind'],
+    kind: 'term',
+    needed: true,
+    between: true,
+  },
+  {
+    field: 'name',
+    heading: 'ชื่อโครงการ/กิจกรรม',
+    also: [/^(?:ชื่อ)?(?:แผนงาน|งาน)?โครงการ(?:กิจกรรม)?$/, /^(?:ชื่อ)?กิจกรรม$/, 'ชื่อ', /^เรื่อง(?:ที่ตรวจ(?:สอบ)?)?$/, 'name'],
+    kind: 'text',
+    needed: true,
+    key: true,
+  },
+  {field: 'budgetSource', heading: 'แหล่งเงิน', also: ['แหล่งงบประมาณ', 'แหล่งงบ', 'source'], kind: 'term'},
+  {field: 'budget', heading: 'งบประมาณ (บาท)', also: ['งบประมาณ', 'วงเงิน', 'วงเงินงบประมาณ', 'budget'], kind: 'money'},
+  {field: 'disbursed', heading: 'เบิกจ่ายแล้ว (บาท)', also: ['เบิกจ่าย', 'เบิกจ่ายแล้ว', 'ผลการเบิกจ่าย'], kind: 'money'},
+  {field: 'contract', heading: 'สัญญา', also: ['เลขที่สัญญา', 'สัญญาเลขที่'], kind: 'text'},
+  {field: 'lastAuditedOn', heading: 'ตรวจครั้งล่าสุด', also: [/^(?:วันที่)?ตรวจ(?:สอบ)?(?:ครั้ง)?ล่าสุด$/], kind: 'day'},
+  {field: 'openFindings', heading: 'ข้อตรวจพบค้าง', also: ['ข้อตรวจพบที่ยังไม่ยุติ'], kind: 'number'},
+  {field: 'detail', heading: 'รายละเอียด', also: ['หมายเหตุ'], kind: 'lines'},
+]
+
+/** An exported sheet says how many of the open findings are followed up here, so that an import does not add them again. */
+export const followedColumn: Column<UniverseField> = {
+  field: 'followed',
+  heading: 'ในจำนวนนี้ติดตามในระบบ',
+  also: [],
+  kind: 'number',
+}

@@ -1,0 +1,125 @@
+import type {Caller, Parts, Work} from '#core'
+import {conflict, invalidField, notFound} from '#lib'
+import type {Table} from '#lib/tables'
+import {directoryFor, unitsFor, unitWords} from '#modules/personnel'
+import {type About, dropTable, type Intake, type Taken} from '#services/imports'
+import {agenciesById} from '../agencies.ts'
+import {countYear} from '../audit-year.store.ts'
+import {ownAuditUnit} from '../own-unit.ts'
+import type {UniverseImportTable} from '../tables.ts'
+import {columnsOf, newRow, openYear} from './auditable.actions.ts'
+import {auditables, auditablesOfYear} from './auditable.store.ts'
+import {sameness, universeAddress} from './auditable.ts'
+import {mostRows} from './universe-columns.ts'
+import {
+  deleteUniverseImport,
+  insertUniverseImport,
+  lockedUniverseImport,
+  updateUniverseImport,
+  visibleUniverseImport,
+} from './universe-import.store.ts'
+import {readUniverse, type UniverseRow, universeForm} from './universe-reading.ts'
+
+/** An imported file is temporary, so its history is kept with the audit unit. */
+const told = (verb: string, {unitId}: UniverseImportTable) => ({
+  type: `audit.universe-import.${verb}`,
+  subject: 'AuditUnit',
+  subjectId: unitId,
+  unitId,
+})
+
+export const rowsOf = ({content}: Pick<UniverseImportTable, 'content'>): UniverseRow[] =>
+  JSON.parse(content) as UniverseRow[]
+
+export const countRows = (rows: readonly UniverseRow[]) => ({
+  new: rows.filter(({outcome}) => outcome === 'new').length,
+  same: rows.filter(({outcome}) => outcome === 'same').length,
+  refused: rows.filter(({outcome}) => outcome === 'refused').length,
+})
+
+/** A preview is stored in one row. */
+const mostBytes = 12 * 1024 * 1024
+
+/** @throws Refusal forbidden */
+export async function universeIntake({db}: Parts, {ability}: Caller, {year}: About): Promise<Intake> {
+  const {id: unitId} = await ownAuditUnit(db, ability, 'draft', 'Auditable')
+  const units = unitsFor((await directoryFor(db, ability)).values(), () => true)
+  return {
+    office: {area: 'audit', unitId},
+    from: {label: 'audit.import.title', href: `${universeAddress}/import?year=${year}`},
+    form: universeForm(unitWords(units).unit),
+    async take(work, taken, table) {
+      await keepImport(work, {...taken, unitId, year: Number(year)}, table)
+      return {location: `${universeAddress}/imports/${taken.id}`}
+    },
+  }
+}
+
+type Sent = Taken & {unitId: string; year: number}
+
+/** Stores what a table gives, to be checked before it is applied. @throws Refusal conflict; invalid at `file` */
+async function keepImport(work: Work, {id, name, again, unitId, year}: Sent, table: Table): Promise<void> {
+  const before = again ? await importFor(work, id) : null
+  await openYear(work, unitId, year)
+  const known = new Set((await auditablesOfYear(work.db, unitId, year)).map(sameness))
+  const rows = readUniverse(table, await agenciesById(work.db, work.ability), known)
+  const content = JSON.stringify(rows)
+  if (Buffer.byteLength(content) > mostBytes) throw tooMuch()
+  const row: UniverseImportTable = {
+    id,
+    unitId,
+    fiscalYear: year,
+    fileName: name.slice(0, 200),
+    content,
+    state: 'read',
+    recordedAt: work.now,
+    recordedByName: work.actor.name,
+    version: 1,
+  }
+  if (before) await updateUniverseImport(work.db, before, {content})
+  else await insertUniverseImport(work.db, row)
+  work.record({...told('read', row), after: {file: row.fileName, fiscalYear: year, rows: rows.length}})
+}
+
+const tooMuch = () => invalidField('file', 'audit.import.tooMuch', {most: mostRows.toLocaleString('en')})
+
+async function importFor(work: Work, id: string): Promise<UniverseImportTable> {
+  const seen = await visibleUniverseImport(work.db, work.ability, id)
+  const row = seen && (await lockedUniverseImport(work.db, id))
+  if (!row) throw notFound()
+  if (row.state === 'applied') throw conflict('audit.import.appliedAlready')
+  return row
+}
+
+/** Adds the new items to the year, all or none. Items that the year has by now stay as they are. */
+export async function applyImport(
+  work: Work,
+  id: string,
+  version: number | null,
+): Promise<{year: number; count: number}> {
+  const row = await importFor(work, id)
+  if (version !== null && version !== row.version) throw conflict('table.problem.readMeanwhile')
+  const basis = await openYear(work, row.unitId, row.fiscalYear)
+  const open = await agenciesById(work.db, work.ability)
+  const known = new Set((await auditablesOfYear(work.db, row.unitId, row.fiscalYear)).map(sameness))
+  const fresh = rowsOf(row).flatMap((each) => {
+    if (each.outcome !== 'new' || known.has(sameness(each.input))) return []
+    const agency = open.get(each.input.agencyId)
+    if (!agency || agency.closedOn !== null) throw conflict('audit.import.agencyGone')
+    return [newRow(row.unitId, row.fiscalYear, columnsOf(each.input, agency, basis))]
+  })
+  await auditables.insertAll(work, fresh)
+  await countYear(work.db, row.unitId, row.fiscalYear)
+  await updateUniverseImport(work.db, row, {state: 'applied'})
+  work.record({...told('applied', row), after: {fiscalYear: row.fiscalYear, created: fresh.length}})
+  return {year: row.fiscalYear, count: fresh.length}
+}
+
+export async function discardImport(work: Work, id: string): Promise<number> {
+  const row = await importFor(work, id)
+  work.require('draft', 'Auditable', row)
+  await dropTable(work, id)
+  await deleteUniverseImport(work.db, id)
+  work.record({...told('discarded', row), before: {file: row.fileName}})
+  return row.fiscalYear
+}

@@ -1,0 +1,176 @@
+import {can, canSome, inWork, type Parts} from '#core'
+import {forbidden, idPattern, notFound} from '#lib'
+import {writeWorkbook} from '#lib/sheets'
+import {readingPanel, receiveTable, saidAt, sentOf, tableField, versionSeen} from '#services/imports'
+import {fiscalYearOf} from '#thai'
+import {
+  actionRoute,
+  type Ctx,
+  callerOf,
+  confirmButton,
+  type Done,
+  formPage,
+  formRoute,
+  type Given,
+  type Routes,
+  show,
+  wordsFor,
+} from '#web'
+import {readForm} from '#web/fields'
+import {ownAuditUnit} from '../own-unit.ts'
+import type {UniverseImportTable} from '../tables.ts'
+import {readUniverseFilter, universeAddress, yearForm} from './auditable.ts'
+import {mostRows, universeColumns} from './universe-columns.ts'
+import {applyImport, countRows, discardImport, rowsOf} from './universe-import.actions.ts'
+import {visibleUniverseImport} from './universe-import.store.ts'
+
+const address = `${universeAddress}/import`
+const one = `${universeAddress}/imports/:import`
+
+/**
+ * Imports a workbook into the universe: upload, preview, apply. Register before the routes of a single item, whose
+ * `:id` would match these addresses too.
+ */
+export function universeImportRoutes(router: Routes, parts: Parts): void {
+  formRoute(router, {
+    path: address,
+    show: (ctx, given) => showUpload(ctx, parts, given),
+    submit: (ctx) => submitUpload(ctx, parts),
+  })
+  router.get(`${universeAddress}/import/example.xlsx`, (ctx) => sendExample(ctx as Ctx))
+  router.get(one, (ctx) => showPreview(ctx as Ctx, parts))
+  actionRoute(router, `${one}/application`, (ctx) => submitApplication(ctx, parts))
+  actionRoute(router, `${one}/removal`, (ctx) => submitRemoval(ctx, parts))
+}
+
+async function showUpload(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const {ability} = ctx.state.caller
+  if (!canSome(ability, 'draft', 'Auditable')) throw forbidden()
+  const asks = {...(ctx.query as Record<string, string>), ...ctx.state.body} as Record<string, string>
+  const {year} = readUniverseFilter(asks, fiscalYearOf(parts.clock.today()))
+  const t = wordsFor(ctx)
+  const back = `${universeAddress}?year=${year}`
+  const page = formPage(
+    {
+      title: t('audit.import.title'),
+      lead: t('audit.import.lead', {year, columns: universeColumns.map(({heading}) => heading).join(', ')}),
+      verb: t('audit.import.submit'),
+      above: [{label: t('audit.universe.title'), href: back}],
+      action: address,
+      back,
+      hidden: [{name: 'year', value: String(year)}],
+    },
+    [tableField('audit.import.file', mostRows)],
+    given,
+    t,
+  )
+  show(ctx, parts, 'audit/universe/upload', {...page, example: `${address}/example.xlsx`}, given.status)
+}
+
+async function submitUpload(ctx: Ctx, parts: Parts): Promise<Done> {
+  await ownAuditUnit(parts.db, ctx.state.caller.ability, 'draft', 'Auditable')
+  return receiveTable(ctx, parts, 'universe', {year: String(readForm(yearForm, ctx.state.body).year)})
+}
+
+async function sendExample(ctx: Ctx): Promise<void> {
+  if (!canSome(ctx.state.caller.ability, 'draft', 'Auditable')) throw forbidden()
+  const bytes = await writeWorkbook({
+    sheet: 'ขอบเขตงานตรวจสอบ',
+    headings: universeColumns.map(({heading}) => heading),
+    rows: [],
+  })
+  ctx.attachment(`${wordsFor(ctx)('audit.import.exampleName')}.xlsx`)
+  ctx.body = Buffer.from(bytes)
+}
+
+async function importOf(ctx: Ctx, parts: Parts): Promise<UniverseImportTable> {
+  const id = String(ctx.params.import)
+  const row = idPattern.test(id) ? await visibleUniverseImport(parts.db, ctx.state.caller.ability, id) : undefined
+  if (!row) throw notFound()
+  return row
+}
+
+const shownRows = 500
+
+async function showPreview(ctx: Ctx, parts: Parts): Promise<void> {
+  const row = await importOf(ctx, parts)
+  const t = wordsFor(ctx)
+  const rows = rowsOf(row)
+  const counts = countRows(rows)
+  const order = {refused: 0, new: 1, same: 2}
+  const tones = {refused: 'danger', new: 'good', same: 'neutral'} as const
+  const open = row.state === 'read' && can(ctx.state.caller.ability, 'draft', 'Auditable', row)
+  const here = `${universeAddress}/imports/${row.id}`
+  const back = `${universeAddress}?year=${row.fiscalYear}`
+  show(ctx, parts, 'audit/universe/preview', {
+    title: t('audit.import.previewTitle', {file: row.fileName}),
+    crumbs: [
+      {label: t('audit.universe.title'), href: back},
+      {label: t('audit.import.preview'), href: null},
+    ],
+    lead: t(row.state === 'applied' ? 'audit.import.applied' : 'audit.import.counts', {
+      ...counts,
+      year: row.fiscalYear,
+    }),
+    reading: readingPanel(ctx, await sentOf(parts, row.id), open),
+    apply:
+      open && counts.new > 0
+        ? confirmButton(
+            {
+              action: `${here}/application`,
+              version: row.version,
+              label: t('audit.import.apply', {count: counts.new}),
+              what: t('audit.import.applyWhat', {count: counts.new, year: row.fiscalYear}),
+            },
+            t,
+          )
+        : null,
+    discard: open
+      ? confirmButton(
+          {
+            action: `${here}/removal`,
+            label: t('audit.import.discard'),
+            what: t('audit.import.discardWhat'),
+            danger: true,
+          },
+          t,
+        )
+      : null,
+    items: [...rows]
+      .sort((a, b) => order[a.outcome] - order[b.outcome])
+      .slice(0, shownRows)
+      .map((each) => ({
+        row: each.row,
+        sheet: each.sheet ?? null,
+        name: each.name,
+        agency: each.agency,
+        badge: {tone: tones[each.outcome], label: t(`audit.import.outcome.${each.outcome}`)},
+        problems: each.outcome === 'refused' ? each.problems.map((problem) => saidAt(problem, t)) : [],
+      })),
+    more: rows.length > shownRows ? t('audit.import.more', {count: rows.length - shownRows}) : null,
+    next: null,
+    total: rows.length,
+    back,
+  })
+}
+
+async function submitApplication(ctx: Ctx, parts: Parts): Promise<Done> {
+  const {id} = await importOf(ctx, parts)
+  let count = 0
+  const location = await inWork(parts, callerOf(ctx), async (work) => {
+    const done = await applyImport(work, id, versionSeen(ctx.state.body))
+    count = done.count
+    return `${universeAddress}?year=${done.year}`
+  })
+  return {location, said: {key: 'audit.said.imported', values: {count}}}
+}
+
+async function submitRemoval(ctx: Ctx, parts: Parts): Promise<Done> {
+  const {id} = await importOf(ctx, parts)
+  const location = await inWork(
+    parts,
+    callerOf(ctx),
+    async (work) => `${universeAddress}?year=${await discardImport(work, id)}`,
+  )
+  return {location, said: {key: 'audit.said.discarded'}}
+}

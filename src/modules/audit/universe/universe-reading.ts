@@ -1,0 +1,78 @@
+// The words of a table of the audit universe, and what becomes of each of its rows.
+
+import {translator} from '#core'
+import {cleanCell, listedWords, rowAt, type Table, type TableForm, type TableRow, type Words} from '#lib/tables'
+import {type AtColumn, atColumns} from '#services/imports'
+import {zodProblems} from '#web/fields'
+import type {Agency} from '../agencies.ts'
+import {budgetSources} from '../plan/planning-basis.ts'
+import {type AuditableInput, auditableChange, auditableKinds, sameness} from './auditable.ts'
+import {followedColumn, mostRows, type UniverseField, universeColumns} from './universe-columns.ts'
+
+const columnsRead = [...universeColumns, followedColumn]
+
+/** One row: either its values or everything that is wrong with it. */
+export type UniverseRow = {row: number; sheet?: string; name: string; agency: string} & (
+  | {outcome: 'new' | 'same'; input: AuditableInput}
+  | {outcome: 'refused'; problems: AtColumn[]}
+)
+
+/** In both languages in which they are exported. */
+const wordsUnder = (key: string, values: readonly string[]): Words =>
+  listedWords(
+    key,
+    values.map((value) => ({
+      value,
+      label: translator('th')(`${key}.${value}`),
+      also: [translator('en')(`${key}.${value}`)],
+    })),
+  )
+
+export function universeForm(units: Words): TableForm<UniverseField> {
+  /** This table has no column for groups: one that several offices have is written with its office. */
+  const read: Words['read'] = (name, within) => {
+    const unit = units.read(name, within)
+    const isSeveral = typeof unit !== 'string' && unit.problem.key === 'workbook.unit.several'
+    return isSeveral ? {problem: {key: 'audit.import.agencySeveral', values: {name}}, hint: null} : unit
+  }
+  const words: Partial<Record<UniverseField, Words>> = {
+    agencyId: {...units, read},
+    // lines between name agencies; a table without kinds is asked for its one kind
+    kind: {...wordsUnder('audit.auditable.kind', auditableKinds), inLine: () => []},
+    budgetSource: wordsUnder('audit.source', budgetSources),
+  }
+  const columns = columnsRead.map((column) => ({...column, kind: words[column.field] ?? column.kind}))
+  return {name: 'universe', mostRows, columns}
+}
+
+/** What a formula calculated is rounded to satang. */
+const amountIn = ({values, written}: TableRow, field: UniverseField) =>
+  typeof written[field] === 'number' ? written[field].toFixed(2) : values[field]
+
+/** The open findings that are not followed up here. */
+const earlierOf = (open: number, followed = ''): number =>
+  /^\d+$/.test(followed) ? Math.max(0, open - Number(followed)) : open
+
+const twice = {field: 'name', message: {key: 'audit.import.twice'}}
+
+/** `known`: the `sameness` of the items that the year has. */
+export function readUniverse(
+  {rows, reading}: Table<UniverseField>,
+  agencies: ReadonlyMap<string, Agency>,
+  known: ReadonlySet<string>,
+): UniverseRow[] {
+  const seen = new Set<string>()
+  return rows.map((row) => {
+    const {values, written} = row
+    const agency = agencies.get(values.agencyId ?? '')?.name ?? cleanCell(written.agencyId)
+    const said = {...rowAt(row.place, reading.sheets), name: cleanCell(written.name), agency}
+    const amounts = {budget: amountIn(row, 'budget'), disbursed: amountIn(row, 'disbursed')}
+    const {data, error} = auditableChange.safeParse({...values, ...amounts, version: 0})
+    const problems = atColumns(row, columnsRead, error ? zodProblems(error) : seen.has(sameness(data)) ? [twice] : [])
+    if (!data || problems.length > 0) return {...said, outcome: 'refused', problems}
+    const {version: _, ...read} = data
+    const input = {...read, openFindings: read.openFindings && earlierOf(read.openFindings, values.followed)}
+    seen.add(sameness(input))
+    return {...said, outcome: known.has(sameness(input)) ? 'same' : 'new', input}
+  })
+}

@@ -1,0 +1,64 @@
+import type {DefineAbilities} from '#core'
+import {barredItems, entrustedItems, entrustedMeetings} from './ties.ts'
+
+declare module '#core' {
+  interface Permissions {
+    AgendaItem: 'read' | 'hear' | 'keep'
+    Committee: 'read' | 'keep'
+    Meeting: 'read' | 'keep' | 'answer'
+    Resolution: 'read' | 'keep'
+    Minutes: 'read' | 'keep' | 'comment'
+    OversightProject: 'read' | 'keep'
+    OversightVisit: 'read' | 'keep'
+    AgendaOffer: 'place'
+  }
+}
+
+/** Records of the work that a committee of good governance does. */
+const oversight = ['OversightProject', 'OversightVisit'] as const
+const papers = ['Committee', 'Meeting', 'AgendaItem', 'Resolution', 'Minutes', ...oversight] as const
+
+/**
+ * A secretary keeps the committees of his office. A member reads the meetings of his own committee once the notice is
+ * sent. If he had to leave the room for an item, no other role shows it to him. The governor, the Chief of the
+ * Provincial Office and the head of HR see which committees there are and who sits on them, but read meetings only as
+ * members. An item that concerns the secretary himself is kept by another secretary or by the chair.
+ */
+export const abilities: DefineAbilities = ({actor, allow, forbid, has, units, tied}) => {
+  if (actor.kind !== 'account') return
+  // whoever reads a record that was put before a committee sees on its page what the committee decided
+  allow('hear', 'AgendaItem', {sourceId: {$ne: null}})
+  const overseers = ['governor', 'head-of-office', 'hr-head'] as const
+  if (has(...overseers)) allow('read', 'Committee', {unitId: {$in: units(...overseers)}})
+  if (has('committee-secretary')) {
+    const kept = {unitId: {$in: units('committee-secretary')}}
+    for (const subject of papers) allow(['read', 'keep'], subject, kept)
+    allow('place', 'AgendaOffer', kept)
+    allow('read', 'Reading', {...kept, subject: {$in: [...papers]}})
+    // people and posts to which he may give a seat; he sees only their names
+    for (const subject of ['Official', 'Position'] as const) allow('seat', subject, kept)
+    allow(['grant', 'revoke'], 'RoleGrant', {...kept, role: 'committee-member', scopeKind: 'committee'})
+  }
+  if (has('committee-member')) {
+    const committees = units('committee-member')
+    const own = {committeeId: {$in: committees}}
+    allow('read', 'Committee', {id: {$in: committees}})
+    allow(['read', 'answer'], 'Meeting', {...own, state: {$ne: 'draft'}})
+    allow('read', 'AgendaItem', {...own, toldOn: {$ne: null}})
+    allow('read', 'Resolution', own)
+    allow('read', 'Minutes', {...own, state: {$ne: 'draft'}})
+    allow('comment', 'Minutes', {...own, state: 'sent'})
+    for (const subject of oversight) allow('read', subject, own)
+  }
+  const entrusted = tied(entrustedItems)
+  if (entrusted.length > 0) {
+    allow(['read', 'keep'], 'Meeting', {id: {$in: tied(entrustedMeetings)}})
+    allow(['read', 'keep'], 'AgendaItem', {id: {$in: entrusted}})
+    allow('read', 'Reading', {subject: 'AgendaItem', subjectId: {$in: entrusted}})
+    allow(['read', 'keep'], 'Resolution', {itemId: {$in: entrusted}})
+  }
+  const barred = tied(barredItems)
+  if (barred.length === 0) return
+  forbid(['read', 'keep', 'hear'], 'AgendaItem', {id: {$in: barred}})
+  forbid(['read', 'keep'], 'Resolution', {itemId: {$in: barred}})
+}

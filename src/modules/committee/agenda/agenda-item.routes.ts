@@ -1,0 +1,189 @@
+import {inWork, type Parts, type Work} from '#core'
+import {conflict, idPattern, notFound} from '#lib'
+import {filesFor} from '#services/files'
+import {timelineFor} from '#services/history'
+import {actionRoute, type Ctx, callerOf, type Done, formRoute, type Given, panelsOf, type Routes, show} from '#web'
+import {readForm} from '#web/fields'
+import {meetingAddress, reasonForm, roomAddress} from '../meeting/meeting.ts'
+import {readSitting} from '../meeting/meeting-file.ts'
+import {isFirstShown, keptMeetingOf, meetingOf, meetingReader} from '../meeting/meeting-reading.ts'
+import {visibleMinutes} from '../minutes/minutes.store.ts'
+import {ballotsOf, tasksOf} from '../resolution/resolution.store.ts'
+import {resolutionSubject} from '../resolution/resolution.ts'
+import {addItem, changeItem, moveItem, withdrawItem} from './agenda-item.actions.ts'
+import {itemFormPage, itemPage, papersFormPage, withdrawalFormPage} from './agenda-item.page.ts'
+import {carriedFrom, itemPlaces, partiesOf, visibleItem} from './agenda-item.store.ts'
+import {parts as agendaParts, itemAddress, itemForm, itemNumbers, itemSubject, moveForm} from './agenda-item.ts'
+import {addPapers, removePaper} from './agenda-papers.actions.ts'
+import {copiesOf} from './item-copy.store.ts'
+import {ownNote} from './item-note.store.ts'
+import {readableNote} from './item-note.ts'
+import {keeperRecusalsOf} from './keeper-recusal.store.ts'
+import {leadersOf} from './recusal.store.ts'
+import {tiedMembers} from './tied-members.ts'
+
+const items = `${meetingAddress(':id')}/items`
+const one = `${items}/:item`
+
+export function agendaRoutes(router: Routes, parts: Parts): void {
+  formRoute(router, {
+    path: `${items}/new`,
+    action: items,
+    show: (ctx, given) => showNew(ctx, parts, given),
+    submit: (ctx) => submitNew(ctx, parts),
+  })
+  router.get(one, (ctx) => showItem(ctx as Ctx, parts))
+  formRoute(router, {
+    path: `${one}/edit`,
+    show: async (ctx, given) => {
+      const {row, item} = await keptItemOf(ctx, parts, given)
+      const parties = await partiesOf(parts.db, [item.id])
+      const page = itemFormPage({row, item, parties, part: ''}, given, meetingReader(ctx, parts))
+      show(ctx, parts, 'form', page, given.status)
+    },
+    submit: async (ctx) => {
+      const done = await changeOfItem(ctx, parts, 'agenda.said.changed', (work, id, item) =>
+        changeItem(work, id, item, readForm(itemForm, ctx.state.body)),
+      )
+      return unlessConcerned(ctx, parts, done)
+    },
+  })
+  actionRoute(router, `${one}/place`, async (ctx) => {
+    const {id} = await meetingOf(ctx, parts)
+    const location = await inWork(parts, callerOf(ctx), async (work) => {
+      await moveItem(work, id, String(ctx.params.item), readForm(moveForm, ctx.state.body).to)
+      return meetingAddress(id)
+    })
+    return {location}
+  })
+  formRoute(router, {
+    path: `${one}/withdrawal`,
+    show: async (ctx, given) => {
+      const place = await keptItemOf(ctx, parts, given)
+      show(ctx, parts, 'form', withdrawalFormPage(place, given, meetingReader(ctx, parts)), given.status)
+    },
+    submit: async (ctx) => {
+      const done = await changeOfItem(ctx, parts, 'agenda.said.withdrawn', (work, id, item) =>
+        withdrawItem(work, id, item, readForm(reasonForm, ctx.state.body)),
+      )
+      return {...done, location: meetingAddress(String(ctx.params.id))}
+    },
+  })
+  formRoute(router, {
+    path: `${one}/papers`,
+    show: async (ctx, given) => {
+      const place = await keptItemOf(ctx, parts, null)
+      show(ctx, parts, 'form', papersFormPage(place, given, meetingReader(ctx, parts)), given.status)
+    },
+    submit: (ctx) =>
+      changeOfItem(ctx, parts, 'agenda.said.papers', (work, id, item) =>
+        addPapers(
+          work,
+          parts.keys,
+          id,
+          item,
+          ctx.state.uploads.filter((upload) => upload.field === 'files'),
+        ),
+      ),
+  })
+  actionRoute(router, `${one}/papers/:file/removal`, async (ctx) => {
+    const {item} = await keptItemOf(ctx, parts, null)
+    const files = await filesFor(parts, itemSubject, item.id, meetingReader(ctx, parts).t)
+    return changeOfItem(ctx, parts, 'agenda.said.paperRemoved', (work, meetingId, id) =>
+      removePaper(work, {meetingId, id, file: String(ctx.params.file)}, files),
+    )
+  })
+}
+
+/** Changes the item of the address and leads back to its page. */
+export async function changeOfItem(
+  ctx: Ctx,
+  parts: Parts,
+  said: string,
+  act: (work: Work, id: string, item: string) => Promise<unknown>,
+): Promise<Done> {
+  const {id} = await meetingOf(ctx, parts)
+  const item = String(ctx.params.item)
+  const location = await inWork(parts, callerOf(ctx), async (work) => {
+    await act(work, id, item)
+    return itemAddress({id: item, meetingId: id})
+  })
+  return {location, said: {key: said}}
+}
+
+/** A secretary who enters himself as concerned loses the item at once. He is told so and led to the meeting instead. */
+export async function unlessConcerned(ctx: Ctx, parts: Parts, done: Done): Promise<Done> {
+  const [meetingId = '', id = ''] = done.location.slice(meetingAddress('').length).split('/items/')
+  const ability = await parts.abilityOf(ctx.state.caller.actor)
+  if (await visibleItem(parts.db, ability, meetingId, id)) return done
+  return {...done, location: meetingAddress(meetingId), said: {key: 'agenda.said.concernsYou'}}
+}
+
+/** The item of the address, if the reader may see it. */
+export async function itemOf(ctx: Ctx, parts: Parts) {
+  const row = await meetingOf(ctx, parts)
+  const {item: id = ''} = ctx.params
+  const item = idPattern.test(id) ? await visibleItem(parts.db, ctx.state.caller.ability, row.id, id) : undefined
+  if (!item) throw notFound()
+  return {row, item}
+}
+
+/**
+ * The same for whoever keeps it. @throws Refusal conflict when the form is first shown for an item already dealt with
+ */
+async function keptItemOf(ctx: Ctx, parts: Parts, given: Given | null) {
+  await keptMeetingOf(ctx, parts)
+  const {row, item} = await itemOf(ctx, parts)
+  if (given && isFirstShown(given) && item.state !== 'waiting') throw conflict('agenda.problem.dealtWith')
+  return {row, item, number: itemNumbers(await itemPlaces(parts.db, row.id)).get(item.id) ?? ''}
+}
+
+async function showNew(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const row = await keptMeetingOf(ctx, parts)
+  const part = agendaParts.find((each) => each === ctx.query.part) ?? '4'
+  const fromRoom = (given.values?.from ?? ctx.query.from) === 'room'
+  const page = itemFormPage({row, item: null, parties: [], part, fromRoom}, given, meetingReader(ctx, parts))
+  show(ctx, parts, 'form', page, given.status)
+}
+
+async function submitNew(ctx: Ctx, parts: Parts): Promise<Done> {
+  const {id} = await keptMeetingOf(ctx, parts)
+  const location = await inWork(parts, callerOf(ctx), async (work) =>
+    itemAddress({id: await addItem(work, id, readForm(itemForm, ctx.state.body)), meetingId: id}),
+  )
+  const done = await unlessConcerned(ctx, parts, {location, said: {key: 'agenda.said.added'}, created: true})
+  return ctx.state.body.from === 'room' ? {...done, location: roomAddress(id)} : done
+}
+
+async function showItem(ctx: Ctx, parts: Parts): Promise<void> {
+  const {caller, lang} = ctx.state
+  const {row, item} = await itemOf(ctx, parts)
+  const reader = meetingReader(ctx, parts)
+  const sitting = await readSitting(parts, row, reader)
+  const resolution = sitting.resolutions.find(({itemId}) => itemId === item.id)
+  const parties = await partiesOf(parts.db, [item.id])
+  const keepers = await keeperRecusalsOf(parts.db, [item.id])
+  const officials = (rows: readonly {officialId: string | null}[]) => rows.flatMap(({officialId}) => officialId ?? [])
+  const [before] = item.carriedFrom ? await carriedFrom(parts.db, caller.ability, [item.carriedFrom]) : []
+  const note =
+    reader.accountId === null || caller.actor.token ? undefined : await ownNote(parts.db, item.id, reader.accountId)
+  const read = {
+    sitting,
+    item,
+    keepers,
+    note: note ? (readableNote(parts.keys, note) ?? reader.t('agenda.note.lost')) : null,
+    papers: await filesFor(parts, itemSubject, item.id, reader.t),
+    parties,
+    copies: await copiesOf(parts.db, item.id),
+    leaders: await leadersOf(parts.db, officials(sitting.seats), officials(parties)),
+    from: before ? {...before, href: itemAddress(before)} : null,
+    ballots: resolution ? await ballotsOf(parts.db, resolution.id) : [],
+    confirmed: (await visibleMinutes(parts.db, caller.ability, row.id))?.state === 'confirmed',
+    tasks: resolution ? await tasksOf(parts.db, resolution.id) : [],
+    brought: await panelsOf(parts, caller, {subject: itemSubject, id: item.id}, lang),
+    panels: resolution ? await panelsOf(parts, caller, {subject: resolutionSubject, id: resolution.id}, lang) : [],
+    history: await timelineFor(parts, caller, itemSubject, item.id, lang),
+  }
+  const tied = await tiedMembers(parts, sitting, item, reader)
+  show(ctx, parts, 'committee/agenda/show', {...itemPage(read, reader), tied})
+}

@@ -1,0 +1,150 @@
+import {sql} from 'kysely'
+import {type Ability, can, insertMany, noun, type Reader, visible, type Writer} from '#core'
+import {newId} from '#lib'
+import type {Concerned} from '#services/agenda-offers'
+import type {AgendaItemTable, ItemPartyTable} from '../tables.ts'
+import {itemSubject} from './agenda-item.ts'
+import type {AgendaChangeTable} from './tables.ts'
+
+/** Whoever reads the item may read its history, but these fields are for whoever keeps it. */
+const forKeepers = new Set(['discussion', 'parties', 'copies'])
+
+export const items = noun('agendaItem', {
+  subject: itemSubject,
+  event: 'committee.agenda-item',
+  name: 'title',
+  page: {
+    label: 'agenda.one',
+    words: 'agenda',
+    table: 'agenda_item',
+    confidential: true,
+    fields: (ability, {subjectId, unitId}) => {
+      const keeps = can(ability, 'keep', itemSubject, {id: subjectId, unitId})
+      return (field) => keeps || !forKeepers.has(field)
+    },
+  },
+  untold: [
+    // the events' types tell its state and their times the hours
+    'state',
+    'openedAt',
+    'closedAt',
+    'toldOn',
+    // where it came from does not change, and its place is only meant for the agenda
+    'meetingId',
+    'committeeId',
+    'place',
+    'sourceSubject',
+    'sourceId',
+    'carriedFrom',
+    // notes are saved while they are typed, and the resolution has events of its own
+    'discussion',
+    'resolution',
+  ],
+})
+
+const inOrder = (db: Reader, meetingId: string) =>
+  db.selectFrom('agendaItem').where('meetingId', '=', meetingId).orderBy('part').orderBy('place').orderBy('id')
+
+/** The items of the agenda that the reader may see. */
+export const visibleItems = (db: Reader, ability: Ability, meetingId: string): Promise<AgendaItemTable[]> =>
+  inOrder(db, meetingId)
+    .selectAll()
+    .where(visible(ability, 'read', 'AgendaItem', 'agendaItem'))
+    .execute()
+
+export const visibleItem = (
+  db: Reader,
+  ability: Ability,
+  meetingId: string,
+  id: string,
+): Promise<AgendaItemTable | undefined> =>
+  items.all(db, ability).where('id', '=', id).where('meetingId', '=', meetingId).executeTakeFirst()
+
+/**
+ * The positions of all items, from which their numbers are counted. Nothing else is read of items hidden from the
+ * reader.
+ */
+export const itemPlaces = (db: Reader, meetingId: string) =>
+  inOrder(db, meetingId).select(['id', 'part', 'place', 'state', 'toldOn']).execute()
+
+/** All items whoever asks, for changes that affect the whole meeting. */
+export const allItems = (db: Reader, meetingId: string): Promise<AgendaItemTable[]> =>
+  inOrder(db, meetingId).selectAll().execute()
+
+/**
+ * Shows the agenda to the members from the notice on. Items carried over from a meeting that was called off before its
+ * notice are shown too, because their papers are still needed.
+ */
+export async function tellItems(db: Writer, meetingId: string, toldOn: string): Promise<void> {
+  const known = await db
+    .selectFrom('agendaItem')
+    .select(['id', 'carriedFrom'])
+    .where('meetingId', '=', meetingId)
+    .where('state', '<>', 'withdrawn')
+    .execute()
+  const ids = known.flatMap(({id, carriedFrom}) => [id, ...(carriedFrom === null ? [] : [carriedFrom])])
+  if (ids.length === 0) return
+  await db.updateTable('agendaItem').set({toldOn}).where('id', 'in', ids).where('toldOn', 'is', null).execute()
+}
+
+/** Deferred items that are not on a later agenda yet. */
+export const leftUndecided = (db: Reader, committeeId: string): Promise<AgendaItemTable[]> =>
+  db
+    .selectFrom('agendaItem')
+    .selectAll('agendaItem')
+    .where('committeeId', '=', committeeId)
+    .where('state', '=', 'deferred')
+    .where(({not, exists, selectFrom}) =>
+      not(
+        exists(
+          selectFrom('agendaItem as later')
+            .select(sql.lit(1).as('one'))
+            .whereRef('later.carriedFrom', '=', 'agendaItem.id')
+            .where('later.state', '<>', 'withdrawn'),
+        ),
+      ),
+    )
+    .orderBy('id')
+    .execute()
+
+/** The meetings from which these items were carried over, if the reader may see them. */
+export const carriedFrom = (db: Reader, ability: Ability, ids: readonly string[]) =>
+  ids.length === 0
+    ? Promise.resolve([])
+    : db
+        .selectFrom('agendaItem')
+        .innerJoin('meeting', 'meeting.id', 'agendaItem.meetingId')
+        .select(['agendaItem.id', 'agendaItem.meetingId', 'meeting.number', 'meeting.year'])
+        .where('agendaItem.id', 'in', ids)
+        .where(visible(ability, 'read', 'AgendaItem', 'agendaItem'))
+        .execute()
+
+export const partiesOf = (db: Reader, itemIds: readonly string[]): Promise<ItemPartyTable[]> =>
+  itemIds.length === 0
+    ? Promise.resolve([])
+    : db.selectFrom('itemParty').selectAll().where('itemId', 'in', itemIds).orderBy('id').execute()
+
+export async function setParties(db: Writer, itemId: string, people: readonly Concerned[]): Promise<void> {
+  await db.deleteFrom('itemParty').where('itemId', '=', itemId).execute()
+  const rows = people.map(({officialId, name}) => ({id: newId(), itemId, officialId, name}))
+  await insertMany(db, 'itemParty', rows)
+}
+
+export const insertChange = (db: Writer, row: AgendaChangeTable) => db.insertInto('agendaChange').values(row).execute()
+
+/** Changes since the notice to items that the reader may see, the newest first. */
+export const visibleChanges = (db: Reader, ability: Ability, meetingId: string): Promise<AgendaChangeTable[]> =>
+  db
+    .selectFrom('agendaChange')
+    .innerJoin('agendaItem', 'agendaItem.id', 'agendaChange.itemId')
+    .selectAll('agendaChange')
+    .where('agendaChange.meetingId', '=', meetingId)
+    .where(visible(ability, 'read', 'AgendaItem', 'agendaItem'))
+    .orderBy('agendaChange.id', 'desc')
+    .execute()
+
+export const visibleItemIds = (db: Reader, ability: Ability) =>
+  db
+    .selectFrom('agendaItem')
+    .select('agendaItem.id')
+    .where(visible(ability, 'read', 'AgendaItem', 'agendaItem'))

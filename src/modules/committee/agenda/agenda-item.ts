@@ -1,0 +1,82 @@
+// An item of the agenda. The agenda has the five parts used by every office (SB-04), and items are numbered within
+// them.
+import {z} from 'zod'
+import {choice, optionalChoice, optionalText, requiredText} from '#web/fields'
+import {meetingAddress} from '../meeting/meeting.ts'
+import type {AgendaItemTable, ItemState} from '../tables.ts'
+
+export const itemSubject = 'AgendaItem'
+
+export const itemAddress = ({id, meetingId}: Pick<AgendaItemTable, 'id' | 'meetingId'>): string =>
+  `${meetingAddress(meetingId)}/items/${id}`
+
+/** Messages `agenda.part.<part>`. */
+export const parts = ['1', '2', '3', '4', '5'] as const
+
+/** The classes of the Regulation on Official Secrets (SB-08). Messages `agenda.secrecy.<secrecy>`. */
+export const secrecies = ['open', 'secret', 'very-secret', 'top-secret'] as const
+
+/** Kinds of matter that have a model resolution. The kind of committee says which of them it may deal with. */
+export const itemKinds = [
+  'guideline',
+  'serious-discipline',
+  'removal',
+  'delegated',
+  'assistance',
+  'oversight',
+  'advice',
+  'notice-of-neglect',
+  'ethics-complaint',
+] as const
+
+export const itemTones = {
+  waiting: 'neutral',
+  open: 'attention',
+  noted: 'good',
+  decided: 'good',
+  deferred: 'info',
+  withdrawn: 'neutral',
+} as const satisfies Record<ItemState, string>
+
+const version = z.coerce.number().int().catch(0)
+
+export const itemForm = z.object({
+  part: choice(parts),
+  kind: optionalChoice(itemKinds),
+  title: requiredText(240),
+  background: optionalText(20_000),
+  proposal: optionalText(20_000),
+  secrecy: choice(secrecies),
+  parties: optionalText(60_000),
+  version,
+})
+export type ItemInput = z.output<typeof itemForm>
+
+export const moveForm = z.object({to: choice(['up', 'down'])})
+
+export type Placed = Pick<AgendaItemTable, 'id' | 'part' | 'place' | 'state' | 'toldOn'>
+
+/**
+ * Numbers the items, such as `4.2`. An item withdrawn before the notice gets no number. After the notice a withdrawn
+ * item keeps its number, so that everybody in the room means the same item by it.
+ */
+export function itemNumbers(items: readonly Placed[]): Map<string, string> {
+  const counted = items
+    .filter(({state, toldOn}) => state !== 'withdrawn' || toldOn !== null)
+    .sort((a, b) => a.part - b.part || a.place - b.place || (a.id < b.id ? -1 : 1))
+  const last = new Map<number, number>()
+  return new Map(
+    counted.map(({id, part}) => {
+      const number = (last.get(part) ?? 0) + 1
+      last.set(part, number)
+      return [id, `${part}.${number}`]
+    }),
+  )
+}
+
+/** One name on each line. The number of a post in brackets tells officials of the same name apart. */
+export const namesTyped = (text: string | null): {name: string; positionNumber: string | null}[] =>
+  [...new Set((text ?? '').split('\n').map((line) => line.trim()))].filter(Boolean).map((line) => {
+    const found = /^(.*?)\s*\(([^()]+)\)$/.exec(line)
+    return found ? {name: found[1] ?? '', positionNumber: found[2] ?? ''} : {name: line, positionNumber: null}
+  })

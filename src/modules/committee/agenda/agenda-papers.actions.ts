@@ -1,0 +1,47 @@
+import type {Work} from '#core'
+import {invalidField, type Keys, notFound} from '#lib'
+import {removeFile, type ShownFile, storeFile} from '#services/files'
+import type {Upload} from '#web'
+import {agendaOf, itemKept, tellChange} from './agenda-item.actions.ts'
+import {itemSubject} from './agenda-item.ts'
+import {laterItems} from './papers.store.ts'
+
+/**
+ * Attaches papers to an item, and to the one that waits if it was carried over. Papers of a secret item are encrypted.
+ * @throws Refusal invalid at `files`
+ */
+export async function addPapers(
+  work: Work,
+  keys: Pick<Keys, 'file'>,
+  meetingId: string,
+  id: string,
+  uploads: readonly Upload[],
+): Promise<void> {
+  await agendaOf(work, meetingId)
+  const row = await itemKept(work, meetingId, id, null)
+  if (uploads.length === 0) throw invalidField('files', 'form.required')
+  const later = await laterItems(work.db, id)
+  const sealing = [row, ...later].every(({secrecy}) => secrecy === 'open') ? {} : {sealWith: keys}
+  for (const item of [row, ...later.filter(({state}) => state === 'waiting')]) {
+    const owner = {subject: itemSubject, subjectId: item.id, unitId: item.unitId}
+    for (const {name, bytes} of uploads) await storeFile(work, {name, bytes, ...owner, field: 'files', ...sealing})
+    if (item.toldOn !== null)
+      await tellChange(work, item, {kind: 'papers', titleBefore: item.title, titleAfter: item.title})
+  }
+}
+
+/** Withdraws a paper and tells members who may have read it. `files`: all papers of the item. */
+export async function removePaper(
+  work: Work,
+  {meetingId, id, file}: {meetingId: string; id: string; file: string},
+  files: readonly Pick<ShownFile, 'id' | 'name' | 'sealed'>[],
+): Promise<void> {
+  await agendaOf(work, meetingId)
+  const row = await itemKept(work, meetingId, id, null)
+  const paper = files.find((each) => each.id === file)
+  if (!paper) throw notFound()
+  await removeFile(work, file)
+  // the name of an encrypted paper is stored nowhere in plain text
+  const titleBefore = paper.sealed ? null : paper.name
+  if (row.toldOn !== null) await tellChange(work, row, {kind: 'paperWithdrawn', titleBefore, titleAfter: row.title})
+}

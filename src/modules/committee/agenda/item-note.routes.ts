@@ -1,0 +1,44 @@
+import type {Parts} from '#core'
+import {type Ctx, formPage, formRoute, type Given, type Routes, show} from '#web'
+import {readForm} from '#web/fields'
+import {meetingAddress} from '../meeting/meeting.ts'
+import {meetingCrumbs, meetingReader} from '../meeting/meeting-reading.ts'
+import {changeOfItem, itemOf} from './agenda-item.routes.ts'
+import {itemAddress} from './agenda-item.ts'
+import {writeNote} from './item-note.actions.ts'
+import {ownNote} from './item-note.store.ts'
+import {noteForm, readableNote} from './item-note.ts'
+
+export function noteRoutes(router: Routes, parts: Parts): void {
+  formRoute(router, {
+    path: `${meetingAddress(':id')}/items/:item/note`,
+    show: (ctx, given) => showNote(ctx, parts, given),
+    submit: (ctx) =>
+      changeOfItem(ctx, parts, 'agenda.note.said', (work, meetingId, itemId) =>
+        writeNote(work, parts.keys, {meetingId, itemId}, readForm(noteForm, ctx.state.body)),
+      ),
+  })
+}
+
+async function showNote(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const {row, item} = await itemOf(ctx, parts)
+  const {accountId, t} = meetingReader(ctx, parts)
+  const note = accountId === null ? undefined : await ownNote(parts.db, item.id, accountId)
+  const address = itemAddress(item)
+  const page = formPage(
+    {
+      title: t('agenda.note.title'),
+      lead: t('agenda.note.lead'),
+      verb: t('agenda.note.submit'),
+      above: [...meetingCrumbs(row, t), {label: item.title, href: address}],
+      action: `${address}/note`,
+      back: address,
+      version: note?.version ?? 0,
+    },
+    [{name: 'text', kind: 'textarea', label: 'agenda.note.text', optional: true, max: 20_000, rows: 10}],
+    given,
+    t,
+    {text: (note && readableNote(parts.keys, note)) ?? ''},
+  )
+  show(ctx, parts, 'form', page, given.status)
+}

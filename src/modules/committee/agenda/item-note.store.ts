@@ -1,0 +1,21 @@
+import {lockRow, type Reader, type RecordKind, type Writer, withEvents} from '#core'
+import type {ItemNoteTable} from './tables.ts'
+
+/** No one can find out from the trail who is preparing for an item, or how. */
+export const noteRecord: RecordKind = {label: 'agenda.note.title', readable: () => null, personal: 'item-note'}
+
+export const notes = withEvents('itemNote', {
+  subject: 'ItemNote',
+  event: 'committee.item-note',
+  own: ['version'],
+  untold: 'all',
+})
+
+const own = (db: Reader, itemId: string, accountId: string) =>
+  db.selectFrom('itemNote').selectAll().where('itemId', '=', itemId).where('accountId', '=', accountId)
+
+export const ownNote = (db: Reader, itemId: string, accountId: string): Promise<ItemNoteTable | undefined> =>
+  own(db, itemId, accountId).executeTakeFirst()
+
+export const lockedNote = (db: Writer, itemId: string, accountId: string): Promise<ItemNoteTable | undefined> =>
+  lockRow(db, own(db, itemId, accountId)).executeTakeFirst()

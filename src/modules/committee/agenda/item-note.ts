@@ -1,0 +1,22 @@
+// A private note on an agenda item. Neither the secretary nor anybody else can read it, and the trail does not contain
+// it.
+import {z} from 'zod'
+import {type Keys, seal, unseal} from '#lib'
+import {optionalText} from '#web/fields'
+import type {ItemNoteTable} from './tables.ts'
+
+export const noteForm = z.object({text: optionalText(20_000), version: z.coerce.number().int().catch(0)})
+export type NoteInput = z.output<typeof noteForm>
+
+const purpose = 'item_note.text'
+
+export const sealNote = (keys: Pick<Keys, 'field'>, text: string): string => seal(keys, purpose, text)
+
+/** Null if the key that encrypted the note is lost, for example after a restore without keys. */
+export function readableNote(keys: Pick<Keys, 'field'>, {textSealed}: ItemNoteTable): string | null {
+  try {
+    return unseal(keys, purpose, textSealed)
+  } catch {
+    return null
+  }
+}

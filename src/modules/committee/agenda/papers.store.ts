@@ -1,0 +1,67 @@
+import type {Reader, Writer} from '#core'
+import type {AgendaItemTable} from '../tables.ts'
+import {itemSubject} from './agenda-item.ts'
+
+export const itemById = (db: Reader, id: string): Promise<AgendaItemTable> =>
+  db.selectFrom('agendaItem').selectAll().where('id', '=', id).executeTakeFirstOrThrow()
+
+/** The items to which this one was carried over, in that order. */
+export async function laterItems(db: Reader, id: string): Promise<AgendaItemTable[]> {
+  const next = await db.selectFrom('agendaItem').selectAll().where('carriedFrom', '=', id).executeTakeFirst()
+  return next ? [next, ...(await laterItems(db, next.id))] : []
+}
+
+/** Whether the item got the papers of the one it was carried over from. Items of earlier versions did not. */
+export async function gotEarlierPapers(db: Reader, id: string): Promise<boolean> {
+  const event = await db
+    .selectFrom('event')
+    .select('id')
+    .where('subject', '=', itemSubject)
+    .where('subjectId', '=', id)
+    .where('type', '=', 'committee.agenda-item.papers-carried')
+    .executeTakeFirst()
+  return event !== undefined
+}
+
+/** Whether the notices of changes to the agenda name a paper that was withdrawn from the item. */
+export async function hasWithdrawnNames(db: Reader, itemId: string): Promise<boolean> {
+  const change = await db
+    .selectFrom('agendaChange')
+    .select('id')
+    .where('itemId', '=', itemId)
+    .where('kind', '=', 'paperWithdrawn')
+    .where('titleBefore', 'is not', null)
+    .executeTakeFirst()
+  return change !== undefined
+}
+
+export const forgetWithdrawnNames = (db: Writer, itemId: string) =>
+  db
+    .updateTable('agendaChange')
+    .set({titleBefore: null})
+    .where('itemId', '=', itemId)
+    .where('kind', '=', 'paperWithdrawn')
+    .execute()
+
+export const secretItemIds = (db: Reader) =>
+  db.selectFrom('agendaItem').select('id').where('secrecy', '<>', 'open').execute()
+
+/** Items that were carried over and are still to be dealt with. */
+export const carriedAhead = (db: Reader) =>
+  db
+    .selectFrom('agendaItem')
+    .select('id')
+    .where('carriedFrom', 'is not', null)
+    .where('state', 'in', ['waiting', 'open'])
+    .where('meetingId', 'in', db.selectFrom('meeting').select('id').where('state', 'in', ['draft', 'called', 'open']))
+    .execute()
+
+/** The offer that became this item, if the record's attachments were to come with it. */
+export const offerWithFiles = (db: Reader, {id, sourceId}: AgendaItemTable) =>
+  db
+    .selectFrom('agendaOffer')
+    .select(['subject', 'subjectId', 'recordedAt'])
+    .where('subjectId', '=', sourceId ?? '')
+    .where('itemId', '=', id)
+    .where('withFiles', '=', 1)
+    .executeTakeFirst()

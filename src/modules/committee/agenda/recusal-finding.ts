@@ -1,0 +1,114 @@
+// Keeps recusals in step with the people whom an item concerns.
+
+import type {Reader, Work} from '#core'
+import {newId} from '#lib'
+import {relativesOf} from '#modules/personnel'
+import {renewAbilities} from '#services/accounts'
+import type {Concerned} from '#services/agenda-offers'
+import type {Day} from '#thai'
+import type {Seat} from '../meeting/seat.store.ts'
+import type {AgendaItemTable, RecusalTable} from '../tables.ts'
+import {partiesOf} from './agenda-item.store.ts'
+import {keeperRecusals, keeperRecusalsOf, secretariesOn} from './keeper-recusal.store.ts'
+import {insertRecusals, recusals, recusalsOf} from './recusal.store.ts'
+import {type Conflict, conflictsOf, isOut, type Person, personOf} from './recusal.ts'
+
+const officialsIn = (rows: readonly {officialId: string | null}[]) =>
+  rows.flatMap(({officialId}) => (officialId === null ? [] : [officialId]))
+
+/** Conflicts of interest that the personnel records show, whether or not a recusal was recorded. */
+export const conflictsFound = async (
+  work: {db: Reader; today: Day},
+  seats: readonly Person[],
+  parties: readonly Concerned[],
+): Promise<Conflict[]> => (await conflictsAmong(work, seats, [parties]))[0] ?? []
+
+/** The same for several matters at once. Each matter is given by the people it concerns, and gets its own list. */
+export async function conflictsAmong(
+  work: {db: Reader; today: Day},
+  people: readonly Person[],
+  matters: readonly (readonly Concerned[])[],
+): Promise<Conflict[][]> {
+  const parties = matters.flat()
+  if (parties.length === 0) return matters.map(() => [])
+  const relatives = await relativesOf(work.db, [...officialsIn(people), ...officialsIn(parties)], work.today)
+  return matters.map((concerned) => conflictsOf(people, concerned, relatives))
+}
+
+/**
+ * Recuses members whom the item now concerns, which also hides the item from them, and readmits those whom it no longer
+ * concerns. Recusals that a person recorded are left alone.
+ */
+export async function findRecusals(work: Work, item: AgendaItemTable, seats: readonly Seat[]): Promise<void> {
+  const parties = await partiesOf(work.db, [item.id])
+  const changed = [await findMembers(work, item, seats, parties), await findKeepers(work, item, seats, parties)]
+  if (changed.includes(true)) await renewAbilities(work)
+}
+
+/** @returns whether anybody was recused or readmitted */
+async function findMembers(
+  work: Work,
+  item: AgendaItemTable,
+  seats: readonly Seat[],
+  parties: readonly Concerned[],
+): Promise<boolean> {
+  const conflicts = await conflictsFound(work, seats, parties)
+  const known = await recusalsOf(work.db, [item.id])
+  const fresh = conflicts.filter(
+    ({memberId, ground}) =>
+      !known.some((row) => row.memberId === memberId && (row.liftedAt === null || row.ground === ground)),
+  )
+  const gone = known.filter(
+    ({way, liftedAt, memberId}) =>
+      way === 'found' && liftedAt === null && !conflicts.some((conflict) => conflict.memberId === memberId),
+  )
+  const {id: itemId, unitId} = item
+  const named = (memberId: string) => ({unitId, after: {name: seats.find(({id}) => id === memberId)?.name ?? ''}})
+  for (const conflict of fresh)
+    await recusals.add(work, {...conflict, itemId, way: 'found', kept: 0}, 'recusal-found', named(conflict.memberId))
+  for (const row of gone) await recusals.change(work, row, {liftedAt: work.now}, 'recusal-lifted', named(row.memberId))
+  return fresh.length + gone.length > 0
+}
+
+/** Does the same for secretaries without a seat. Another secretary or the chair then keeps the item. */
+async function findKeepers(
+  work: Work,
+  item: AgendaItemTable,
+  seats: readonly Seat[],
+  parties: readonly Concerned[],
+): Promise<boolean> {
+  const known = (await keeperRecusalsOf(work.db, [item.id])).filter(({liftedAt}) => liftedAt === null)
+  if (parties.length === 0 && known.length === 0) return false
+  const seated = new Set(seats.flatMap(({accountId, officialId}) => [accountId, officialId]))
+  const keepers = (await secretariesOn(work.db, work.today)).filter(
+    ({accountId, officialId}) => !seated.has(accountId) && (officialId === null || !seated.has(officialId)),
+  )
+  const conflicts = await conflictsFound(work, keepers, parties)
+  const fresh = conflicts.filter(({memberId}) => !known.some(({accountId}) => accountId === memberId))
+  const gone = known.filter(({accountId}) => !conflicts.some(({memberId}) => memberId === accountId))
+  const {id: itemId, unitId} = item
+  for (const {memberId: accountId, ground} of fresh) {
+    const name = keepers.find(({id}) => id === accountId)?.name ?? ''
+    await keeperRecusals.add(work, {itemId, accountId, name, ground}, 'recusal-found', {unitId})
+  }
+  for (const row of gone) {
+    const named = {unitId, after: {name: row.name}}
+    await keeperRecusals.change(work, row, {liftedAt: work.now}, 'recusal-lifted', named)
+  }
+  return fresh.length + gone.length > 0
+}
+
+/** Copies recusals to an item that was carried over, also for members who have a different seat by now. */
+export async function copyRecusals(work: Work, from: AgendaItemTable, to: AgendaItemTable, seats: readonly Seat[]) {
+  const out = (await recusalsOf(work.db, [from.id])).filter(isOut)
+  if (out.length > 0) {
+    const seatOf = ({memberId, personId}: RecusalTable) =>
+      seats.find((seat) => personOf(seat) === personId)?.id ?? memberId
+    await insertRecusals(
+      work.db,
+      out.map((row) => ({...row, id: newId(), itemId: to.id, memberId: seatOf(row)})),
+    )
+    await renewAbilities(work)
+  }
+  await findRecusals(work, to, seats)
+}

@@ -1,0 +1,45 @@
+import {type Reader, type Writer, withEvents} from '#core'
+import type {RecusalTable} from '../tables.ts'
+import {itemSubject} from './agenda-item.ts'
+
+/** The history names who must leave, but not why. */
+export const recusals = withEvents('recusal', {
+  subject: itemSubject,
+  of: 'itemId',
+  event: 'committee.agenda-item',
+  own: ['recordedAt', 'recordedByName'],
+  untold: 'all',
+})
+
+/** All recusals ever recorded for these items, lifted ones included. */
+export const recusalsOf = (db: Reader, itemIds: readonly string[]): Promise<RecusalTable[]> =>
+  itemIds.length === 0
+    ? Promise.resolve([])
+    : db.selectFrom('recusal').selectAll().where('itemId', 'in', itemIds).orderBy('id').execute()
+
+export const insertRecusals = (db: Writer, rows: RecusalTable[]) => db.insertInto('recusal').values(rows).execute()
+
+const leading = ['บริหาร', 'อำนวยการ']
+
+/**
+ * Officials who lead the unit in which one of the others works. Whether that makes them superiors is for people to
+ * judge.
+ */
+export async function leadersOf(
+  db: Reader,
+  officialIds: readonly string[],
+  others: readonly string[],
+): Promise<{leaderId: string; officialId: string}[]> {
+  if (officialIds.length === 0 || others.length === 0) return []
+  return db
+    .selectFrom('official as leader')
+    .innerJoin('official', 'official.unitId', 'leader.unitId')
+    .select(['leader.id as leaderId', 'official.id as officialId'])
+    .where('leader.id', 'in', officialIds)
+    .where('official.id', 'in', others)
+    .where('leader.positionType', 'in', leading)
+    .where((where) =>
+      where.or([where('official.positionType', 'is', null), where('official.positionType', 'not in', leading)]),
+    )
+    .execute()
+}

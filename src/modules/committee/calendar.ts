@@ -1,0 +1,23 @@
+import {type Caller, can, canSome, type Parts} from '#core'
+import type {CalendarEntry, Days} from '#services/calendar'
+import {meetingEntries} from './meeting/meeting.calendar.ts'
+import {openTasks} from './register/register.store.ts'
+import {tasksAddress} from './register/register.ts'
+import {resolutionSubject} from './resolution/resolution.ts'
+
+/** As many as the page of the tasks shows. */
+const most = 200
+
+/** What follows from resolutions, for the secretary who follows it up; never with its subject. */
+async function taskEntries({db}: Parts, {ability}: Caller): Promise<CalendarEntry[]> {
+  if (!canSome(ability, 'keep', resolutionSubject)) return []
+  const label = {key: 'calendar.resolution'}
+  return (await openTasks(db, ability, most)).flatMap((task): CalendarEntry[] =>
+    task.dueOn && can(ability, 'keep', resolutionSubject, task)
+      ? [{key: `resolution-${task.id}`, kind: 'deadline', label, href: tasksAddress, day: task.dueOn}]
+      : [],
+  )
+}
+
+export const committeeEntries = async (parts: Parts, caller: Caller, days: Days): Promise<CalendarEntry[]> =>
+  (await Promise.all([meetingEntries(parts, caller, days), taskEntries(parts, caller)])).flat()

@@ -1,0 +1,201 @@
+import {can} from '#core'
+import type {TimelineEvent} from '#services/history'
+import {addDays, type Day, formatDay} from '#thai'
+import {formModel, type Panel} from '#web'
+import type {CommitteeMemberTable} from '../tables.ts'
+import {committeeAddress, committeesAddress} from './committee.ts'
+import {kindName} from './committee-kind.ts'
+import type {PageReader} from './committees.page.ts'
+import type {Seated} from './member.store.ts'
+import {sitsOn} from './member.ts'
+import type {CommitteeRead} from './read-committee.ts'
+import type {Forewarning, SeatCount} from './standing.ts'
+
+/** `day`: the day whose members are shown. `typed` and `problem`: what the reader entered, and why it was refused. */
+export type DayAsked = {
+  day: Day
+  typed: string
+  problem: {key: string; values?: Record<string, string | number>} | null
+}
+
+type Around = {
+  asked: DayAsked
+  office: string | null
+  panels: Panel[]
+  history: {events: TimelineEvent[]; all: string | null}
+}
+
+/** `/committees/:id`, as the committee stands today or stood on another day. */
+export function committeePage(read: CommitteeRead, {asked, office, panels, history}: Around, reader: PageReader) {
+  const {row, kind, seats, members, counts, warnings} = read
+  const {ability, lang, today, t} = reader
+  const address = committeeAddress(row.id)
+  const isNow = asked.day === today
+  const keeps = can(ability, 'keep', 'Committee', row) && row.closedOn === null && isNow
+  const past = seats.filter((seat) => !sitsOn(seat, asked.day) && seat.fromDay <= asked.day)
+  const followed = new Set(seats.map(({replacesId}) => replacesId))
+  const coming = seats.filter((seat) => seat.fromDay > asked.day)
+  return {
+    title: row.name,
+    crumbs: [
+      {label: t('committee.many'), href: committeesAddress},
+      {label: row.name, href: null},
+    ],
+    lead: t('committee.lead', {kind: kindName(row.kind, lang), count: members.filter(({counted}) => counted).length}),
+    status: row.closedOn === null ? null : {tone: 'neutral', label: t('committee.closed')},
+    add: keeps ? `${address}/members/new` : null,
+    menu: keeps
+      ? [
+          {label: t('committee.form.change.title'), href: `${address}/change`, icon: 'pencil'},
+          {label: t('committee.form.closure.title'), href: `${address}/closure`, icon: 'circle-minus'},
+        ]
+      : [],
+    past: isNow ? null : {day: asked.day, back: address},
+    warnings:
+      isNow && row.closedOn === null
+        ? warnings.map((warning) => warningOf(warning, keeps ? address : null, reader))
+        : [],
+    groups: counts.map((count) => groupOf(count, keeps ? address : null, reader)),
+    members: members.map((member) => memberOf(member, read, keeps ? address : null, reader)),
+    law: {
+      citation: kind.citation.instrument ?? t('committee.law.office'),
+      certainty: kind.citation.certainty === 'office' ? null : t(`rules.certainty.${kind.citation.certainty}`),
+      said: lawOf(read, reader),
+    },
+    coming: coming.map((seat) => stayOf(seat, null, reader)),
+    former: past
+      .sort((a, b) => (b.endedOn ?? '').localeCompare(a.endedOn ?? ''))
+      .map((seat) => stayOf(seat, keeps && !followed.has(seat.id) ? address : null, reader)),
+    facts: [
+      {label: t('committee.kind'), value: kindName(row.kind, lang), href: null, note: null},
+      {label: t('committee.unitId'), value: office, href: null, note: null},
+      {
+        label: t('committee.establishedOn'),
+        value: row.establishedOn && formatDay(row.establishedOn, lang, 'long'),
+        href: null,
+        note: row.letter,
+      },
+      ...(row.closedOn
+        ? [
+            {
+              label: t('committee.closedOn'),
+              value: formatDay(row.closedOn, lang, 'long'),
+              href: null,
+              note: row.closedReason,
+            },
+          ]
+        : []),
+    ],
+    asOf: {
+      action: address,
+      form: formModel(
+        {fields: [{name: 'on', kind: 'date', label: 'committee.asOf'}], submission: null},
+        {on: isNow || asked.problem ? asked.typed : formatDay(asked.day, lang, 'numeric')},
+        asked.problem ? [{field: 'on', message: asked.problem}] : [],
+        t,
+      ),
+    },
+    panels: isNow ? panels : [],
+    history: history.events,
+    allHistory: history.all,
+  }
+}
+
+/** What the law sets for this kind besides the number of seats, such as days of notice and lengths of terms. */
+function lawOf({kind}: CommitteeRead, {t}: PageReader): string[] {
+  const {termYears, renewDays, vacancyDays, vacancyLeftDays} = kind
+  return [
+    ...(termYears === null ? [] : [t('committee.law.term', {years: termYears})]),
+    ...(renewDays === null ? [] : [t('committee.law.renewal', {days: renewDays})]),
+    ...(vacancyDays === null ? [] : [t('committee.law.vacancy', {days: vacancyDays, left: vacancyLeftDays ?? 0})]),
+  ]
+}
+
+/** The seats of one capacity, with the number the law requires. */
+function groupOf(count: SeatCount, keeps: string | null, {t}: PageReader) {
+  const {capacity, least, most, have, state} = count
+  const wanted =
+    most === null
+      ? t('committee.wanted.least', {least})
+      : least === most
+        ? t('committee.wanted.exactly', {least})
+        : t('committee.wanted.between', {least, most})
+  const missing = state === 'short' ? least - have : have - (most ?? have)
+  return {
+    capacity,
+    title: t(`committee.capacity.${capacity}`),
+    wanted,
+    badge: {
+      tone: state === 'full' ? 'good' : 'attention',
+      label: t(`committee.seats.${state}`, {count: missing, have}),
+    },
+    add: keeps && (most === null || have < most) ? `${keeps}/members/new?capacity=${capacity}` : null,
+  }
+}
+
+function memberOf(member: Seated, {seats}: CommitteeRead, keeps: string | null, {today, t}: PageReader) {
+  const seat = seats.find(({id}) => id === member.id) as CommitteeMemberTable
+  const fields = seat.fields === null ? [] : (JSON.parse(seat.fields) as string[])
+  const own = keeps ? `${keeps}/members/${seat.id}` : null
+  const isOver = seat.toDay !== null && seat.toDay < today
+  return {
+    id: seat.id,
+    capacity: t(`committee.capacity.${member.capacity}`),
+    name: member.name ?? t('committee.postVacant'),
+    vacant: member.name === null,
+    post: member.post,
+    notes: [
+      ...(member.acting ? [t('committee.acting')] : []),
+      ...(member.standIn ? [t('committee.standIn', {name: member.standIn.name})] : []),
+      ...(seat.office === 'inspector' ? [t('committee.inspector')] : []),
+      ...(fields.length > 0 ? [fields.map((field) => t(`committee.field.${field}`)).join(', ')] : []),
+      ...(seat.ministry ? [seat.ministry] : []),
+      ...(seat.localExecutive === 1 ? [t('committee.isExecutive')] : []),
+      ...(seat.letter ? [seat.letter] : []),
+    ],
+    fromDay: seat.fromDay,
+    toDay: seat.toDay,
+    heldOver: isOver ? {tone: 'attention', label: t('committee.heldOver')} : null,
+    menu: own && {
+      label: t('committee.memberMenu', {name: member.name ?? seat.name}),
+      items: [
+        {label: t('committee.form.memberChange.title'), href: `${own}/change`, icon: 'pencil'},
+        // an ex officio seat has no term
+        ...(seat.toDay === null
+          ? []
+          : [{label: t('committee.form.renewal.title'), href: `${own}/renewal`, icon: 'history'}]),
+        {label: t('committee.form.end.title'), href: `${own}/end`, icon: 'circle-minus'},
+      ],
+    },
+  }
+}
+
+/** A former member. `keeps`: the committee's address for readers who may still correct his last day. */
+const stayOf = (seat: CommitteeMemberTable, keeps: string | null, {t}: PageReader) => ({
+  name: seat.name,
+  capacity: t(`committee.capacity.${seat.capacity}`),
+  fromDay: seat.fromDay,
+  lastDay: seat.endedOn === null ? null : addDays(seat.endedOn, -1),
+  reason: seat.endedReason,
+  end: keeps ? `${keeps}/members/${seat.id}/end` : null,
+})
+
+/** What has to be done, by which day, and where to do it. */
+function warningOf(warning: Forewarning, keeps: string | null, {today, t}: PageReader) {
+  const tone = warning.dueOn !== null && warning.dueOn < today ? 'danger' : 'attention'
+  const until = warning.dueOn === null ? '' : t('committee.warning.until', {day: warning.dueOn})
+  if (warning.about !== 'vacancy') {
+    const said = t(`committee.warning.${warning.about}`, {count: warning.seats.length, on: warning.on})
+    return {tone, title: null, text: `${said} ${until}`.trim(), items: []}
+  }
+  const {seat, since, optional} = warning
+  const values = {name: seat.name, capacity: t(`committee.capacity.${seat.capacity}`), since}
+  const said = t(`committee.warning.${optional ? 'vacancyOptional' : 'vacancy'}`, values)
+  const href = `${keeps}/members/new?capacity=${seat.capacity}&replacesId=${seat.id}`
+  return {
+    tone,
+    title: null,
+    text: `${said} ${until}`.trim(),
+    items: keeps ? [{text: t('committee.warning.fill'), href}] : [],
+  }
+}

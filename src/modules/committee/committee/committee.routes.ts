@@ -1,0 +1,142 @@
+import {can, canSome, inWork, type Parts} from '#core'
+import {forbidden, idPattern, notFound} from '#lib'
+import {directoryFor, isGroup} from '#modules/personnel'
+import {timelineFor} from '#services/history'
+import {type Day, isDay, readThaiDate} from '#thai'
+import {
+  type Ctx,
+  callerOf,
+  changing,
+  type Done,
+  formRoute,
+  type Given,
+  panelsOf,
+  type Routes,
+  show,
+  wordsFor,
+} from '#web'
+import {readForm} from '#web/fields'
+import type {CommitteeTable} from '../tables.ts'
+import {changeCommittee, closeCommittee, establishCommittee} from './committee.actions.ts'
+import {committeePage, type DayAsked} from './committee.page.ts'
+import {committees, visibleCommittees} from './committee.store.ts'
+import {committeeAddress, committeeChange, committeeClosure, committeesAddress, newCommittee} from './committee.ts'
+import {changeForm, closureForm, establishmentForm} from './committee-form.page.ts'
+import {committeeKinds} from './committee-kind.ts'
+import {committeesPage, type PageReader} from './committees.page.ts'
+import {readCommittees} from './read-committee.ts'
+
+export const readerOf = (ctx: Ctx, parts: Parts): PageReader => ({
+  ability: ctx.state.caller.ability,
+  lang: ctx.state.lang,
+  today: parts.clock.today(),
+  t: wordsFor(ctx),
+})
+
+const one = `${committeesAddress}/:id`
+const change = changing(committeeOf, committeeAddress, 'committee.said.')
+
+export function committeeRoutes(router: Routes, parts: Parts): void {
+  router.get(committeesAddress, (ctx) => showCommittees(ctx as Ctx, parts))
+  formRoute(router, {
+    path: `${committeesAddress}/new`,
+    action: committeesAddress,
+    show: (ctx, given) => showEstablishment(ctx, parts, given),
+    submit: (ctx) => submitEstablishment(ctx, parts),
+  })
+  router.get(one, (ctx) => showCommittee(ctx as Ctx, parts))
+  formRoute(router, {
+    path: `${one}/change`,
+    show: async (ctx, given) => {
+      const page = changeForm(await committeeToKeep(ctx, parts), given, readerOf(ctx, parts))
+      show(ctx, parts, 'form', page, given.status)
+    },
+    submit: (ctx) =>
+      change(ctx, parts, 'changed', (work, id) => changeCommittee(work, id, readForm(committeeChange, ctx.state.body))),
+  })
+  formRoute(router, {
+    path: `${one}/closure`,
+    show: async (ctx, given) => {
+      const page = closureForm(await committeeToKeep(ctx, parts), given, readerOf(ctx, parts))
+      show(ctx, parts, 'form', page, given.status)
+    },
+    submit: (ctx) =>
+      change(ctx, parts, 'closed', (work, id) => closeCommittee(work, id, readForm(committeeClosure, ctx.state.body))),
+  })
+}
+
+/** The number of events in the history on the page; a link leads to the rest. */
+const told = 6
+
+const text = (value: unknown): string => (typeof value === 'string' ? value.trim().slice(0, 100) : '')
+
+async function showCommittees(ctx: Ctx, parts: Parts): Promise<void> {
+  const reader = readerOf(ctx, parts)
+  if (!canSome(reader.ability, 'read', 'Committee')) throw forbidden()
+  const {query} = ctx
+  const filter = {
+    kind: committeeKinds.find((kind) => kind === query.kind) ?? null,
+    closed: query.closed === 'yes',
+    text: text(query.q),
+  }
+  const rows = await visibleCommittees(parts.db, reader.ability, filter)
+  const read = await readCommittees(parts.db, rows, reader.today)
+  show(ctx, parts, 'committee/committee/index', committeesPage(read, filter, reader))
+}
+
+/** The committee of the address, if the reader may see it. */
+export async function committeeOf(ctx: Ctx, parts: Parts): Promise<CommitteeTable> {
+  const {id = ''} = ctx.params
+  const row = idPattern.test(id) ? await committees.one(parts.db, ctx.state.caller.ability, id) : undefined
+  if (!row) throw notFound()
+  return row
+}
+
+/** The same, but only for readers who may change it. */
+export async function committeeToKeep(ctx: Ctx, parts: Parts): Promise<CommitteeTable> {
+  const row = await committeeOf(ctx, parts)
+  if (!can(ctx.state.caller.ability, 'keep', 'Committee', row)) throw forbidden()
+  return row
+}
+
+function dayAsked(value: unknown, today: Day): DayAsked {
+  const typed = text(value)
+  if (typed === '') return {day: today, typed, problem: null}
+  if (isDay(typed)) return {day: typed, typed, problem: null}
+  const read = readThaiDate(typed)
+  return read.ok ? {day: read.day, typed, problem: null} : {day: today, typed, problem: read.problem}
+}
+
+async function showCommittee(ctx: Ctx, parts: Parts): Promise<void> {
+  const row = await committeeOf(ctx, parts)
+  const {caller, lang} = ctx.state
+  const reader = readerOf(ctx, parts)
+  const asked = dayAsked(ctx.query.on, reader.today)
+  const [read] = await readCommittees(parts.db, [row], asked.day)
+  if (!read) throw notFound()
+  const around = {
+    asked,
+    office: (await directoryFor(parts.db, caller.ability)).get(row.unitId)?.label ?? null,
+    panels: await panelsOf(parts, caller, {subject: 'Committee', id: row.id}, lang),
+    history: await timelineFor(parts, caller, 'Committee', row.id, lang, told),
+  }
+  show(ctx, parts, 'committee/committee/show', committeePage(read, around, reader))
+}
+
+async function showEstablishment(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const reader = readerOf(ctx, parts)
+  if (!canSome(reader.ability, 'keep', 'Committee')) throw forbidden()
+  const offices = [...(await directoryFor(parts.db, reader.ability)).values()]
+    .filter((unit) => unit.closedOn === null && !isGroup(unit))
+    .filter(({id}) => can(reader.ability, 'keep', 'Committee', {unitId: id}))
+    .map(({id, label}) => ({value: id, label}))
+  show(ctx, parts, 'form', establishmentForm(offices, given, reader), given.status)
+}
+
+async function submitEstablishment(ctx: Ctx, parts: Parts): Promise<Done> {
+  if (!canSome(ctx.state.caller.ability, 'keep', 'Committee')) throw forbidden()
+  const location = await inWork(parts, callerOf(ctx), async (work) =>
+    committeeAddress(await establishCommittee(work, readForm(newCommittee, ctx.state.body))),
+  )
+  return {location, said: {key: 'committee.said.established'}, created: true}
+}

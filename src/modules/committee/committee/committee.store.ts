@@ -1,0 +1,36 @@
+import {type Ability, matches, noun, type Reader} from '#core'
+import type {CommitteeTable} from '../tables.ts'
+import {committeeAddress} from './committee.ts'
+
+/** Whoever may read a committee may also read the history of its members. */
+export const committees = noun('committee', {
+  subject: 'Committee',
+  event: 'committee.committee',
+  name: 'name',
+  page: {label: 'committee.one', table: 'committee', href: committeeAddress},
+  as: {kind: 'committeeKind'},
+  // the event's reason
+  untold: ['closedReason'],
+})
+
+export type CommitteeFilter = {kind: string | null; closed: boolean; text: string}
+
+/** The committees that the reader may see, by name. An office has a few dozen at most. */
+export async function visibleCommittees(
+  db: Reader,
+  ability: Ability,
+  {kind, closed, text}: CommitteeFilter,
+): Promise<CommitteeTable[]> {
+  let query = committees.all(db, ability).where('closedOn', closed ? 'is not' : 'is', null)
+  if (kind !== null) query = query.where('kind', '=', kind)
+  if (text !== '') query = query.where(({ref}) => matches(ref('committee.name'), text))
+  return query.orderBy('name').orderBy('id').execute()
+}
+
+/** All committees that are not closed, whoever asks: for the check of rules and the nightly job. */
+export const openCommittees = (db: Reader): Promise<CommitteeTable[]> =>
+  db.selectFrom('committee').selectAll().where('closedOn', 'is', null).orderBy('id').execute()
+
+/** All committees, because one that is closed now was open on an earlier day. */
+export const allCommittees = (db: Reader): Promise<CommitteeTable[]> =>
+  db.selectFrom('committee').selectAll().orderBy('id').execute()

@@ -1,0 +1,23 @@
+import {can, canSome, type Slice} from '#core'
+import {visibleCommittees} from './committee.store.ts'
+import {committeesAddress} from './committee.ts'
+import {readCommittees} from './read-committee.ts'
+
+/** Tells a secretary of vacant seats and of terms about to end. */
+export const committeeTiles: NonNullable<Slice['tiles']> = async ({db, clock}, {ability}) => {
+  if (!canSome(ability, 'keep', 'Committee')) return []
+  const today = clock.today()
+  const rows = await visibleCommittees(db, ability, {kind: null, closed: false, text: ''})
+  const kept = rows.filter((row) => can(ability, 'keep', 'Committee', row))
+  const warnings = (await readCommittees(db, kept, today)).flatMap((read) => read.warnings)
+  if (warnings.length === 0) return []
+  const isLate = warnings.some(({dueOn}) => dueOn !== null && dueOn < today)
+  return [
+    {
+      label: {key: 'committee.tile'},
+      count: warnings.length,
+      href: committeesAddress,
+      tone: isLate ? 'breached' : 'due',
+    },
+  ]
+}

@@ -1,0 +1,105 @@
+// Writes seats and finds people who may be given one.
+import {sql} from 'kysely'
+import {type Ability, inBatches, type Reader, visible, type Writer, withEvents} from '#core'
+import {isFoundNow, leftService} from '#modules/personnel'
+import {searchText} from '#thai'
+import type {CommitteeMemberTable} from '../tables.ts'
+
+export const members = withEvents('committeeMember', {
+  subject: 'Committee',
+  of: 'committeeId',
+  event: 'committee.member',
+  as: {name: 'member', capacity: 'seatCapacity', fields: 'expertIn'},
+  lists: ['fields'],
+  untold: [
+    // the name says who or which post it is, and his access has events of its own
+    'positionId',
+    'office',
+    'officialId',
+    'grantId',
+    // told as the predecessor's name, the last day and the event's reason
+    'replacesId',
+    'endedOn',
+    'endedReason',
+  ],
+})
+
+/** Leaves `version` alone, because nobody has to see this change before making another. */
+export const setAccess = (db: Writer, id: string, access: Pick<CommitteeMemberTable, 'accountId' | 'grantId'>) =>
+  db.updateTable('committeeMember').set(access).where('id', '=', id).execute()
+
+/** The accounts among these that are open. */
+export async function openAmong(db: Reader, accountIds: readonly string[]): Promise<Set<string>> {
+  if (accountIds.length === 0) return new Set()
+  const rows = await db
+    .selectFrom('account')
+    .select('id')
+    .where('id', 'in', accountIds)
+    .where('closedAt', 'is', null)
+    .execute()
+  return new Set(rows.map(({id}) => id))
+}
+
+/** The officials among these who are civil servants in service. */
+export async function civilServantsAmong(db: Reader, officialIds: readonly string[]): Promise<Set<string>> {
+  const found = new Set<string>()
+  await inBatches([...new Set(officialIds)], async (batch) => {
+    const rows = await db
+      .selectFrom('official')
+      .select('id')
+      .where('id', 'in', batch)
+      .where('personnelType', '=', 'ข้าราชการ')
+      .where('status', '<>', leftService)
+      .execute()
+    for (const {id} of rows) found.add(id)
+  })
+  return found
+}
+
+const seatable = (db: Reader, ability: Ability) =>
+  db
+    .selectFrom('official')
+    .innerJoin('unit', 'unit.id', 'official.unitId')
+    .select([
+      'official.id',
+      'official.title',
+      'official.firstName',
+      'official.surname',
+      'official.positionTitle',
+      'unit.name as unitName',
+      'unit.ministry',
+    ])
+    .where('official.status', '<>', leftService)
+    .where(visible(ability, 'seat', 'Official', 'official'))
+
+/** Officials in service who may be given a seat, found by part of their name. */
+export const officialsToSeat = (db: Reader, ability: Ability, text: string, limit: number) =>
+  seatable(db, ability)
+    .where(isFoundNow(searchText(text)))
+    .orderBy('official.sortKey')
+    .orderBy('official.id')
+    .limit(sql.lit(limit))
+    .execute()
+
+export const officialToSeat = (db: Reader, ability: Ability, id: string) =>
+  seatable(db, ability).where('official.id', '=', id).executeTakeFirst()
+
+export async function accountNameOf(db: Reader, accountId: string | null): Promise<string | null> {
+  if (accountId === null) return null
+  const row = await db.selectFrom('account').select('accountName').where('id', '=', accountId).executeTakeFirst()
+  return row?.accountName ?? null
+}
+
+/** The official who heads the agency of this name, found by his type of post; null if there is none. */
+export async function headOfAgency(db: Reader, agency: string): Promise<string | null> {
+  const row = await db
+    .selectFrom('official')
+    .innerJoin('unit', 'unit.id', 'official.unitId')
+    .select('official.id')
+    .where('unit.name', '=', agency)
+    .where('official.positionType', '=', 'อำนวยการ')
+    .where('official.status', '<>', leftService)
+    .orderBy('official.sortKey')
+    .executeTakeFirst()
+  return row?.id ?? null
+}

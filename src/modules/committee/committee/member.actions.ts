@@ -1,0 +1,185 @@
+// Gives people a seat, renews their terms and ends their membership.
+
+import {assertUnchanged, type Work} from '#core'
+import {conflict, invalidField, notFound} from '#lib'
+import {postAllowed} from '#modules/personnel'
+import {accountIdOf} from '#services/accounts'
+import {addDays, type Day, fullName} from '#thai'
+import type {CommitteeMemberTable, CommitteeTable} from '../tables.ts'
+import {committeeKept} from './committee.actions.ts'
+import type {MemberEnd, TermRenewal} from './committee.ts'
+import {kindOn} from './committee-kind.ts'
+import {seatsOf} from './member.store.ts'
+import {sitsOn} from './member.ts'
+import {settleAccess} from './member-access.actions.ts'
+import {type Asked, governorPost, type MemberChange, type NewMember} from './member-form.ts'
+import {members, officialToSeat} from './member-record.store.ts'
+import {termEnd} from './standing.ts'
+
+type Who = Pick<CommitteeMemberTable, 'officialId' | 'positionId' | 'office' | 'name' | 'post' | 'accountId'> & {
+  ministry: string | null
+}
+
+const nobody: Who = {
+  officialId: null,
+  positionId: null,
+  office: null,
+  name: '',
+  post: null,
+  accountId: null,
+  ministry: null,
+}
+
+/** @throws Refusal invalid at the field that names the person */
+async function whoIs(work: Work, {way}: Asked, given: NewMember): Promise<Who> {
+  if (way === 'official') {
+    const official = await officialToSeat(work.db, work.ability, given.officialId ?? '')
+    if (!official) throw invalidField('officialId', 'form.choiceUnknown')
+    return {...nobody, officialId: official.id, name: fullName(official), ministry: official.ministry}
+  }
+  if (way === 'person') return {...nobody, ...(await named(work, given))}
+  if (given.positionId === governorPost) return {...nobody, office: 'governor', name: 'ผู้ว่าราชการจังหวัด'}
+  const post = await postAllowed(work.db, work.ability, 'seat', given.positionId ?? '')
+  if (!post) throw invalidField('positionId', 'form.choiceUnknown')
+  return {...nobody, positionId: post.id, name: post.title}
+}
+
+/** A member from outside, with the account he signs in with, if any. @throws Refusal invalid at `accountName` */
+async function named(work: Work, {name = '', post = null, inspector, accountName}: Partial<NewMember>) {
+  const accountId = accountName ? await accountIdOf(work.db, accountName.toLowerCase()) : null
+  if (accountName && accountId === null) throw invalidField('accountName', 'committee.problem.noAccount')
+  return {name, post, accountId, office: inspector ? ('inspector' as const) : null}
+}
+
+const detailsOf = ({fields, otherCommittees, localExecutive}: Partial<NewMember>) => ({
+  fields: fields ? JSON.stringify(fields) : null,
+  otherCommittees: otherCommittees ?? null,
+  localExecutive: localExecutive === undefined ? null : Number(localExecutive === 'yes'),
+})
+
+const isSame = (seat: CommitteeMemberTable, who: Who): boolean =>
+  seat.officialId === who.officialId &&
+  seat.positionId === who.positionId &&
+  (seat.officialId !== null || seat.positionId !== null || seat.name === who.name)
+
+/**
+ * Gives somebody a seat from a day on. If no last day is given, a successor serves the rest of his predecessor's term,
+ * and anybody else the full term set by law.
+ * @throws Refusal invalid at the field: an unknown person, already a member, or a seat that is taken
+ */
+export async function nameMember(work: Work, id: string, asked: Asked, given: NewMember): Promise<void> {
+  const committee = await committeeKept(work, id)
+  const who = await whoIs(work, asked, given)
+  const {fromDay} = given
+  const seats = await seatsOf(work.db, [id])
+  const before = seats.find((seat) => seat.id === given.replacesId && seat.capacity === asked.capacity)
+  if (given.replacesId !== null && !before) throw invalidField('replacesId', 'form.choiceUnknown')
+  if (before && fromDay <= before.fromDay) throw invalidField('fromDay', 'committee.problem.beforeHisTerm')
+  const sitting = seats.filter((seat) => seat.id !== before?.id && (sitsOn(seat, fromDay) || seat.fromDay > fromDay))
+  const field = {official: 'officialId', post: 'positionId', person: 'name'}[asked.way]
+  if (sitting.some((seat) => isSame(seat, who))) throw invalidField(field, 'committee.problem.memberAlready')
+  if (asked.capacity === 'chair' && sitting.some(({capacity}) => capacity === 'chair'))
+    throw invalidField('replacesId', 'committee.problem.chairTaken')
+  const {ministry, ...known} = who
+  const row = {
+    committeeId: id,
+    ...known,
+    capacity: asked.capacity,
+    ...detailsOf(given),
+    ministry: asked.capacity === 'elected' ? (given.ministry ?? ministry) : null,
+    replacesId: before?.id ?? null,
+    letter: given.letter,
+    fromDay,
+    toDay: given.toDay ?? lastDayOf(committee, asked, before, fromDay),
+  }
+  if (before) await followed(work, before, fromDay)
+  await members.add(work, row, 'named', {unitId: committee.unitId, ...(before && {after: {replaces: before.name}})})
+  await settleAccess(work, committee)
+}
+
+/** Only people have terms. An ex officio seat lasts as long as the committee. */
+function lastDayOf(
+  {kind}: CommitteeTable,
+  {way, capacity}: Asked,
+  before: CommitteeMemberTable | undefined,
+  from: Day,
+) {
+  const {termYears} = kindOn(kind, from)
+  if (way === 'post' || termYears === null || ['chair', 'vice-chair', 'secretary'].includes(capacity)) return null
+  return before?.toDay && before.toDay >= from ? before.toDay : termEnd(from, termYears)
+}
+
+/** Ends the predecessor's membership if he was still holding over. */
+async function followed(work: Work, seat: CommitteeMemberTable, on: Day): Promise<void> {
+  if (seat.endedOn === null || seat.endedOn > on) await members.update(work, seat, {endedOn: on})
+}
+
+/** @throws Refusal not-found; conflict when somebody else has changed it */
+async function seatSeen(work: Work, committeeId: string, id: string, version: number): Promise<CommitteeMemberTable> {
+  const seat = await members.locked(work, id, null)
+  if (seat.committeeId !== committeeId) throw notFound()
+  assertUnchanged(seat, version)
+  return seat
+}
+
+/** The same for a seat whose holder is still a member. @throws Refusal conflict when his membership has ended */
+async function standingSeat(work: Work, committeeId: string, id: string, version: number) {
+  const seat = await seatSeen(work, committeeId, id, version)
+  if (seat.endedOn !== null) throw conflict('committee.problem.endedAlready')
+  return seat
+}
+
+type Changing = {asked: Asked; given: MemberChange}
+
+export async function changeMember(work: Work, id: string, seatId: string, {asked, given}: Changing): Promise<void> {
+  const committee = await committeeKept(work, id)
+  const seat = await standingSeat(work, id, seatId, given.version)
+  const {letter, fromDay, ministry} = given
+  const toDay = given.toDay ?? lastDayOf(committee, asked, undefined, fromDay)
+  const changes = {
+    ...(asked.way === 'person' ? await named(work, given) : {}),
+    ...detailsOf(given),
+    ...(ministry ? {ministry} : {}),
+    letter,
+    fromDay,
+    toDay,
+  }
+  const who = {before: {member: seat.name}, after: {member: given.name ?? seat.name}}
+  await members.change(work, seat, changes, 'changed', {unitId: committee.unitId, ...who})
+  await settleAccess(work, committee)
+}
+
+/** Gives the holder of a seat another term and keeps the old one on record. @throws Refusal invalid at `fromDay` */
+export async function renewMember(work: Work, id: string, seatId: string, given: TermRenewal): Promise<void> {
+  const committee = await committeeKept(work, id)
+  const seat = await standingSeat(work, id, seatId, given.version)
+  const {fromDay, letter} = given
+  if (fromDay <= seat.fromDay) throw invalidField('fromDay', 'committee.problem.beforeHisTerm')
+  const {termYears} = kindOn(committee.kind, fromDay)
+  const toDay = given.toDay ?? (termYears === null ? null : termEnd(fromDay, termYears))
+  await followed(work, seat, fromDay)
+  const row = {...seat, grantId: null, replacesId: seat.id, letter, fromDay, toDay}
+  await members.add(work, row, 'renewed', {unitId: committee.unitId})
+  await settleAccess(work, committee)
+}
+
+/**
+ * Ends a membership after a day; votes and signatures stay. A wrong day can be corrected in the same way until the
+ * member has a successor.
+ * @throws Refusal invalid at `lastDay`; conflict when he has a successor
+ */
+export async function endMember(
+  work: Work,
+  id: string,
+  seatId: string,
+  {lastDay, reason, version}: MemberEnd,
+): Promise<void> {
+  const committee = await committeeKept(work, id)
+  const seat = await seatSeen(work, id, seatId, version)
+  const isFollowed = (await seatsOf(work.db, [id])).some(({replacesId}) => replacesId === seat.id)
+  if (isFollowed) throw conflict('committee.problem.endedAlready')
+  if (lastDay < seat.fromDay) throw invalidField('lastDay', 'committee.problem.endsBeforeItBegins')
+  const said = {unitId: committee.unitId, after: {member: seat.name, toDay: lastDay}, reason}
+  await members.change(work, seat, {endedOn: addDays(lastDay, 1), endedReason: reason}, 'ended', said)
+  await settleAccess(work, committee)
+}

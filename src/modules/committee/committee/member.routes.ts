@@ -1,0 +1,142 @@
+import type {Parts} from '#core'
+import {invalidField, notFound} from '#lib'
+import {postsFound} from '#modules/personnel'
+import {fullName} from '#thai'
+import {type Ctx, changing, type Done, formRoute, type Given, type Routes, show} from '#web'
+import {readForm} from '#web/fields'
+import type {CommitteeMemberTable, CommitteeTable} from '../tables.ts'
+import {committeeOf, committeeToKeep, readerOf} from './committee.routes.ts'
+import {committeeAddress, committeesAddress, memberEnd, termRenewal} from './committee.ts'
+import {endForm, renewalForm} from './committee-form.page.ts'
+import {kindOn} from './committee-kind.ts'
+import {changeMember, endMember, nameMember, renewMember} from './member.actions.ts'
+import {seatsOf} from './member.store.ts'
+import {chooseForm, memberChangeForm, memberForm} from './member-form.page.ts'
+import {type Asked, askedOf, governorPost, memberChange, newMember} from './member-form.ts'
+import {accountNameOf, officialsToSeat} from './member-record.store.ts'
+
+const members = `${committeesAddress}/:id/members`
+const change = changing(committeeOf, committeeAddress, 'committee.said.')
+const offered = 20
+
+export function memberRoutes(router: Routes, parts: Parts): void {
+  formRoute(router, {
+    path: `${members}/new`,
+    action: members,
+    show: (ctx, given) => showNew(ctx, parts, given),
+    submit: (ctx) => submitNew(ctx, parts),
+  })
+  formRoute(router, {
+    path: `${members}/:member/change`,
+    show: (ctx, given) => showChange(ctx, parts, given),
+    submit: (ctx) => submitChange(ctx, parts),
+  })
+  formRoute(router, {
+    path: `${members}/:member/renewal`,
+    show: async (ctx, given) => {
+      const {committee, seat} = await seatToKeep(ctx, parts)
+      show(ctx, parts, 'form', renewalForm(committee, seat, given, readerOf(ctx, parts)), given.status)
+    },
+    submit: (ctx) =>
+      change(ctx, parts, 'renewed', (work, id) =>
+        renewMember(work, id, String(ctx.params.member), readForm(termRenewal, ctx.state.body)),
+      ),
+  })
+  formRoute(router, {
+    path: `${members}/:member/end`,
+    show: async (ctx, given) => {
+      const {committee, seat} = await seatToKeep(ctx, parts)
+      show(ctx, parts, 'form', endForm(committee, seat, given, readerOf(ctx, parts)), given.status)
+    },
+    submit: (ctx) =>
+      change(ctx, parts, 'ended', (work, id) =>
+        endMember(work, id, String(ctx.params.member), readForm(memberEnd, ctx.state.body)),
+      ),
+  })
+}
+
+async function seatToKeep(ctx: Ctx, parts: Parts): Promise<{committee: CommitteeTable; seat: CommitteeMemberTable}> {
+  const committee = await committeeToKeep(ctx, parts)
+  const seat = (await seatsOf(parts.db, [committee.id])).find(({id}) => id === ctx.params.member)
+  if (!seat) throw notFound()
+  return {committee, seat}
+}
+
+const text = (value: unknown): string => (typeof value === 'string' ? value.trim().slice(0, 100) : '')
+
+async function showNew(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const committee = await committeeToKeep(ctx, parts)
+  const reader = readerOf(ctx, parts)
+  const kind = kindOn(committee.kind, reader.today)
+  const from = {...ctx.query, ...ctx.state.body}
+  const asked = askedOf(from, kind)
+  const replacesId = text(from.replacesId)
+  if (!asked) {
+    const capacity = kind.seats.find((seat) => seat.capacity === from.capacity)?.capacity ?? null
+    return show(
+      ctx,
+      parts,
+      'committee/member/choose',
+      chooseForm({committee, kind, capacity, replacesId}, reader),
+      given.status,
+    )
+  }
+  const seats = await seatsOf(parts.db, [committee.id])
+  const followed = new Set(seats.flatMap(({replacesId}) => replacesId ?? []))
+  const before = seats.filter(({id, capacity}) => capacity === asked.capacity && !followed.has(id))
+  const q = text(from.q)
+  const form = {committee, kind, asked, q, found: await foundFor(ctx, parts, asked, q), before, replacesId}
+  show(ctx, parts, 'committee/member/form', memberForm(form, given, reader), given.status)
+}
+
+/** Officials or posts found by part of their name. The governor's post is always offered. */
+async function foundFor(ctx: Ctx, parts: Parts, {way}: Asked, q: string) {
+  const {ability} = ctx.state.caller
+  if (way === 'person') return []
+  if (way === 'official') {
+    const rows = q === '' ? [] : await officialsToSeat(parts.db, ability, q, offered)
+    return rows.map((row) => ({
+      value: row.id,
+      label: [fullName(row), row.positionTitle, row.unitName].filter(Boolean).join(' · '),
+    }))
+  }
+  const posts = q === '' ? [] : await postsFound(parts.db, ability, 'seat', q, offered)
+  return [
+    {value: governorPost, label: readerOf(ctx, parts).t('committee.governor')},
+    ...posts.map(({id, number, title, unitName}) => ({value: id, label: `${title} (${number}) · ${unitName}`})),
+  ]
+}
+
+async function submitNew(ctx: Ctx, parts: Parts): Promise<Done> {
+  const committee = await committeeToKeep(ctx, parts)
+  const kind = kindOn(committee.kind, parts.clock.today())
+  const asked = askedOf(ctx.state.body, kind)
+  if (!asked) throw invalidField('capacity', 'form.required')
+  return change(ctx, parts, 'named', (work, id) =>
+    nameMember(work, id, asked, readForm(newMember(asked, kind), ctx.state.body)),
+  )
+}
+
+/** How the person was named when he was given the seat. */
+const askedBefore = ({capacity, officialId, positionId, office}: CommitteeMemberTable): Asked => ({
+  capacity,
+  way: officialId !== null ? 'official' : positionId !== null || office === 'governor' ? 'post' : 'person',
+})
+
+async function showChange(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const {committee, seat} = await seatToKeep(ctx, parts)
+  const reader = readerOf(ctx, parts)
+  const asked = askedBefore(seat)
+  const account = asked.way === 'person' ? await accountNameOf(parts.db, seat.accountId) : null
+  const form = {committee, kind: kindOn(committee.kind, reader.today), asked, seat, account}
+  show(ctx, parts, 'form', memberChangeForm(form, given, reader), given.status)
+}
+
+async function submitChange(ctx: Ctx, parts: Parts): Promise<Done> {
+  const {committee, seat} = await seatToKeep(ctx, parts)
+  const asked = askedBefore(seat)
+  const schema = memberChange(asked, kindOn(committee.kind, parts.clock.today()))
+  return change(ctx, parts, 'memberChanged', (work, id) =>
+    changeMember(work, id, seat.id, {asked, given: readForm(schema, ctx.state.body)}),
+  )
+}

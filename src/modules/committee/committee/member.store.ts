@@ -1,0 +1,172 @@
+// Who sits on committees on a day: people by name, and whoever holds the post of an ex officio seat.
+
+import {inBatches, type Reader} from '#core'
+import {type PostOnDay, postsOnDay} from '#modules/personnel'
+import {holders} from '#services/accounts'
+import {mandatesBetween} from '#services/mandates'
+import {type Day, fullName} from '#thai'
+import type {CommitteeMemberTable} from '../tables.ts'
+import {bySeat, counts, sitsOn} from './member.ts'
+
+/**
+ * A seat on a day. `name`: null if the post is vacant and nobody acts in it. `counted`: he is a member with a vote,
+ * which a secretary is not. `accountId`: null if he has no account. `standIn`: who acts for the holder of the post
+ * while that one is away.
+ */
+export type Seated = {
+  id: string
+  committeeId: string
+  capacity: string
+  counted: boolean
+  name: string | null
+  post: string | null
+  officialId: string | null
+  accountId: string | null
+  acting: boolean
+  standIn: Person | null
+}
+
+type Person = {name: string; officialId: string | null; accountId: string | null}
+
+type SeatRow = CommitteeMemberTable & {provinceId: string}
+
+/** All seats of these committees, past ones included. */
+export async function seatsOf(db: Reader, committeeIds: readonly string[]): Promise<SeatRow[]> {
+  const found: SeatRow[] = []
+  await inBatches([...new Set(committeeIds)], async (batch) => {
+    const rows = await db
+      .selectFrom('committeeMember')
+      .innerJoin('committee', 'committee.id', 'committeeMember.committeeId')
+      .innerJoin('unit', 'unit.id', 'committee.unitId')
+      .selectAll('committeeMember')
+      .select('unit.provinceId')
+      .where('committeeMember.committeeId', 'in', batch)
+      .execute()
+    found.push(...rows)
+  })
+  return found.sort(bySeat)
+}
+
+/**
+ * All seats of these committees with their holders on a day, in the order of seats. The number of queries does not grow
+ * with the number of committees.
+ */
+export async function membersOn(db: Reader, committeeIds: readonly string[], day: Day): Promise<Seated[]> {
+  const seats = (await seatsOf(db, committeeIds)).filter((seat) => sitsOn(seat, day))
+  return seatedOn(db, seats, day)
+}
+
+/** The same for seats that were already read. */
+export async function seatedOn(db: Reader, seats: readonly SeatRow[], day: Day): Promise<Seated[]> {
+  const posts = await postsOnDay(db, [...new Set(seats.flatMap(({positionId}) => positionId ?? []))], day)
+  const provinceIds = [...new Set(seats.flatMap(({office, provinceId}) => (office === 'governor' ? provinceId : [])))]
+  const governors = await governorsOn(db, provinceIds, day)
+  const acting = await actingOn(db, [...provinceIds, ...[...posts.values()].map(({unitId}) => unitId)], day)
+  const people = await peopleOf(
+    db,
+    [
+      ...seats.flatMap(({officialId}) => officialId ?? []),
+      ...[...posts.values()].flatMap((post) => post.officialId ?? []),
+    ],
+    [...governors.values(), ...acting.values()],
+  )
+  const counted = new Set<string>()
+  return seats.map((seat) => {
+    const {id, committeeId, capacity} = seat
+    const holder = holderOf(seat, {posts, governors, acting, people})
+    // somebody with two seats, one of them by his post, is one member with one vote
+    const person = `${committeeId} ${holder.officialId ?? holder.accountId ?? id}`
+    const isMember = counts(capacity) && holder.name !== null && !counted.has(person)
+    if (isMember) counted.add(person)
+    return {id, committeeId, capacity, counted: isMember, ...holder}
+  })
+}
+
+type Known = {
+  posts: Map<string, PostOnDay>
+  governors: Map<string, string>
+  acting: Map<string, string>
+  people: {officials: Map<string, Person & {post: string | null}>; accounts: Map<string, Person>}
+}
+
+type Holder = Omit<Seated, 'id' | 'committeeId' | 'capacity' | 'counted'>
+
+function holderOf(seat: SeatRow, {posts, governors, acting, people}: Known): Holder {
+  const {officialId, accountId, positionId, office, provinceId} = seat
+  if (positionId === null && office !== 'governor') {
+    const official = people.officials.get(officialId ?? '')
+    const name = official?.name ?? seat.name
+    const post = seat.post ?? official?.post ?? null
+    return {name, post, officialId, accountId: accountId ?? official?.accountId ?? null, acting: false, standIn: null}
+  }
+  const post = posts.get(positionId ?? '')
+  const holder = post
+    ? people.officials.get(post.officialId ?? '')
+    : people.accounts.get(governors.get(provinceId) ?? '')
+  const unitId = post ? (post.heads ? post.unitId : '') : provinceId
+  const actor = people.accounts.get(acting.get(unitId) ?? '') ?? null
+  const sits = holder ?? actor
+  return {
+    name: sits?.name ?? null,
+    post: post?.title ?? seat.name,
+    officialId: sits?.officialId ?? null,
+    accountId: sits?.accountId ?? null,
+    acting: !holder && actor !== null,
+    standIn: holder ? actor : null,
+  }
+}
+
+/** The governor's account, by province. */
+async function governorsOn(db: Reader, provinceIds: readonly string[], day: Day): Promise<Map<string, string>> {
+  if (provinceIds.length === 0) return new Map()
+  const rows = await holders(db, ['governor'], day)
+    .select('roleGrant.scopeId')
+    .where('roleGrant.scopeId', 'in', provinceIds)
+    .orderBy('roleGrant.id')
+    .execute()
+  return new Map(rows.map(({scopeId, accountId}) => [scopeId ?? '', accountId]))
+}
+
+/** The account of whoever acts for the head of a unit, by unit. */
+async function actingOn(db: Reader, unitIds: readonly string[], day: Day): Promise<Map<string, string>> {
+  if (unitIds.length === 0) return new Map()
+  const rows = (await mandatesBetween(db, [...new Set(unitIds)], day, day)).filter(
+    ({kind, office, awaitsSecond, confirmedAt}) =>
+      kind !== 'delegated' && office !== 'deputy-governor' && (awaitsSecond === 0 || confirmedAt !== null),
+  )
+  return new Map(rows.map(({unitId, accountId}) => [unitId, accountId]))
+}
+
+async function peopleOf(db: Reader, officialIds: readonly string[], accountIds: readonly string[]) {
+  const accounts = new Map<string, Person>()
+  const byOfficial = new Map<string, string>()
+  const officials = new Map<string, Person & {post: string | null}>()
+  if (officialIds.length + accountIds.length === 0) return {accounts, officials}
+  const accountRows = await db
+    .selectFrom('account')
+    .select(['id', 'name', 'officialId'])
+    .where('closedAt', 'is', null)
+    .where((where) =>
+      where.or([where('id', 'in', ['', ...accountIds]), where('officialId', 'in', ['', ...officialIds])]),
+    )
+    .execute()
+  for (const {id, name, officialId} of accountRows) {
+    accounts.set(id, {name, officialId, accountId: id})
+    if (officialId !== null) byOfficial.set(officialId, id)
+  }
+  await inBatches([...new Set(officialIds)], async (batch) => {
+    const rows = await db
+      .selectFrom('official')
+      .select(['id', 'title', 'firstName', 'surname', 'positionTitle'])
+      .where('id', 'in', batch)
+      .execute()
+    for (const row of rows)
+      officials.set(row.id, {
+        name: fullName(row),
+        officialId: row.id,
+        accountId: byOfficial.get(row.id) ?? null,
+        post: row.positionTitle,
+      })
+  })
+  return {accounts, officials}
+}

@@ -1,0 +1,46 @@
+// Reads what the pages show of committees, for many at once.
+import type {Reader} from '#core'
+import type {Day} from '#thai'
+import type {CommitteeMemberTable, CommitteeTable} from '../tables.ts'
+import {type KindVersion, kindOn} from './committee-kind.ts'
+import {type Seated, seatedOn, seatsOf} from './member.store.ts'
+import {sitsOn} from './member.ts'
+import {composition, type Forewarning, forewarnings, type SeatCount} from './standing.ts'
+
+export type CommitteeRead = {
+  row: CommitteeTable
+  kind: KindVersion
+  seats: CommitteeMemberTable[]
+  /** The seats with their holders on that day. */
+  members: Seated[]
+  counts: SeatCount[]
+  warnings: Forewarning[]
+}
+
+/** Reads these committees as they stood on a day. */
+export async function readCommittees(db: Reader, rows: readonly CommitteeTable[], day: Day): Promise<CommitteeRead[]> {
+  const seats = await seatsOf(
+    db,
+    rows.map(({id}) => id),
+  )
+  const members = await seatedOn(
+    db,
+    seats.filter((seat) => sitsOn(seat, day)),
+    day,
+  )
+  return rows.map((row) => {
+    const own = seats.filter(({committeeId}) => committeeId === row.id)
+    const now = members.filter(({committeeId}) => committeeId === row.id)
+    const kind = kindOn(row.kind, day)
+    const filled = now.filter(({name}) => name !== null).map(({capacity}) => capacity)
+    const counts = composition(filled, kind)
+    return {row, kind, seats: own, members: now, counts, warnings: forewarnings(own, kind, day)}
+  })
+}
+
+/** The number of people missing: those below the kind's minimum or the vacated seats, whichever is more. */
+export const vacant = ({counts, warnings}: Pick<CommitteeRead, 'counts' | 'warnings'>): number =>
+  Math.max(
+    counts.reduce((sum, {least, have}) => sum + Math.max(0, least - have), 0),
+    warnings.filter((warning) => warning.about === 'vacancy' && !warning.optional).length,
+  )

@@ -1,0 +1,122 @@
+// How a committee stands on a day: which seats are vacant, whose term has ended, and by when the law wants this
+// settled.
+import {addDays, addMonths, type Day, daysBetween} from '#thai'
+import type {CommitteeMemberTable} from '../tables.ts'
+import type {KindVersion} from './committee-kind.ts'
+import {sitsOn} from './member.ts'
+
+export type SeatTerm = Pick<
+  CommitteeMemberTable,
+  'id' | 'capacity' | 'name' | 'officialId' | 'fromDay' | 'toDay' | 'endedOn' | 'replacesId'
+>
+
+/** The last day of a term that begins on this day. */
+export const termEnd = (fromDay: Day, years: number): Day => addDays(addMonths(fromDay, years * 12), -1)
+
+/**
+ * The length of a term in years. A month begun counts as a whole one, so a term counted from the next day is no longer.
+ */
+export function termYears({fromDay, toDay}: Pick<SeatTerm, 'fromDay' | 'toDay'>): number {
+  let months = 0
+  while (toDay !== null && addMonths(fromDay, months) < toDay) months += 1
+  return months / 12
+}
+
+/**
+ * A seat vacated before the end of its term and not filled since. `daysLeft`: the rest of the term, including the day
+ * on which the seat became vacant.
+ */
+export type Vacancy = {seat: SeatTerm; since: Day; daysLeft: number}
+
+/** Vacancies on a day, the oldest first. Once the term is over, its seats no longer count as vacant. */
+export function vacanciesOn(seats: readonly SeatTerm[], day: Day): Vacancy[] {
+  const taken = new Set(seats.flatMap(({replacesId, fromDay}) => (replacesId && fromDay <= day ? replacesId : [])))
+  return seats
+    .flatMap((seat): Vacancy[] => {
+      const {id, toDay, endedOn} = seat
+      const isOpen = toDay !== null && endedOn !== null && endedOn <= day && endedOn <= toDay && toDay >= day
+      return isOpen && !taken.has(id) ? [{seat, since: endedOn, daysLeft: daysBetween(endedOn, toDay) + 1}] : []
+    })
+    .sort((a, b) => a.since.localeCompare(b.since))
+}
+
+/**
+ * When the last term ended, and when the last of its members was succeeded; `renewedOn` is null while somebody holds
+ * over.
+ */
+export function lastTerm(seats: readonly SeatTerm[], day: Day): {endedOn: Day | null; renewedOn: Day | null} {
+  const past = seats.filter(({toDay}) => toDay !== null && toDay < day)
+  const heldOver = past.filter((seat) => sitsOn(seat, day)).map(({toDay}) => toDay ?? '')
+  if (heldOver.length > 0) return {endedOn: heldOver.sort()[0] ?? null, renewedOn: null}
+  const served = past.filter(({toDay, endedOn}) => endedOn !== null && toDay !== null && endedOn > toDay)
+  const endedOn =
+    served
+      .map(({toDay}) => toDay ?? '')
+      .sort()
+      .at(-1) ?? null
+  const followed = served.filter(({toDay}) => toDay === endedOn).map(({endedOn: on}) => on ?? '')
+  return {endedOn, renewedOn: followed.sort().at(-1) ?? null}
+}
+
+const isSame = (a: SeatTerm, b: SeatTerm): boolean =>
+  a.capacity === b.capacity && (a.officialId === null ? a.name === b.name : a.officialId === b.officialId)
+
+/** How many terms in a row the holder has served, including this one. */
+export function termsInRow(seat: SeatTerm, seats: readonly SeatTerm[]): number {
+  const before = seats.find(
+    (each) => each.id !== seat.id && isSame(each, seat) && each.endedOn === seat.fromDay && each.fromDay < seat.fromDay,
+  )
+  return before ? 1 + termsInRow(before, seats) : 1
+}
+
+/** Something to be settled. `dueOn`: the last day that the law allows, null if it sets none. */
+export type Forewarning =
+  | {about: 'vacancy'; seat: SeatTerm; since: Day; dueOn: Day | null; optional: boolean}
+  | {about: 'term-ends' | 'term-ended'; seats: SeatTerm[]; on: Day; dueOn: Day | null}
+
+/** How early the end of a term is announced. */
+const aheadMonths = 4
+
+export function forewarnings(seats: readonly SeatTerm[], kind: KindVersion, day: Day): Forewarning[] {
+  const {vacancyDays, vacancyLeftDays, renewDays} = kind
+  const vacant = vacanciesOn(seats, day).map(({seat, since, daysLeft}): Forewarning => {
+    const optional = vacancyLeftDays !== null && daysLeft < vacancyLeftDays
+    const dueOn = vacancyDays === null || optional ? null : addDays(since, vacancyDays)
+    return {about: 'vacancy', seat, since, dueOn, optional}
+  })
+  const soon = addMonths(day, aheadMonths)
+  const ending = seats.filter((seat) => seat.toDay !== null && seat.toDay <= soon && sitsOn(seat, day))
+  const terms = [...Map.groupBy(ending, ({toDay}) => toDay ?? '')].sort(([a], [b]) => a.localeCompare(b))
+  return [
+    ...vacant,
+    ...terms.map(([on, ofThem]): Forewarning => {
+      const dueOn = renewDays === null ? null : addDays(on, renewDays)
+      return {about: on < day ? 'term-ended' : 'term-ends', seats: ofThem, on, dueOn}
+    }),
+  ]
+}
+
+export type SeatCount = {
+  capacity: string
+  least: number
+  most: number | null
+  have: number
+  state: 'full' | 'short' | 'over'
+}
+
+/** Compares the number of members in each capacity with what the law requires. A capacity that it has no more is over. */
+export function composition(capacities: readonly string[], kind: KindVersion): SeatCount[] {
+  const former = [...new Set(capacities)].filter((each) => !kind.seats.some(({capacity}) => capacity === each))
+  return [...kind.seats, ...former.map((capacity) => ({capacity, least: 0, most: 0}))].map(
+    ({capacity, least, most}) => {
+      const have = capacities.filter((each) => each === capacity).length
+      return {
+        capacity,
+        least,
+        most,
+        have,
+        state: have < least ? 'short' : most !== null && have > most ? 'over' : 'full',
+      }
+    },
+  )
+}

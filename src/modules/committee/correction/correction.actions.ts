@@ -1,0 +1,112 @@
+import type {Work} from '#core'
+import {conflict, invalid, invalidField, newId, notFound} from '#lib'
+import {itemKept} from '../agenda/agenda-item.actions.ts'
+import {allItems, items} from '../agenda/agenda-item.store.ts'
+import {recusalsOf} from '../agenda/recusal.store.ts'
+import {type MeetingRow, meetings} from '../meeting/meeting.store.ts'
+import {seatsOn} from '../meeting/seat.store.ts'
+import {resolutionOfItem, resolutions} from '../resolution/resolution.store.ts'
+import {choicesIn, resolutionSubject} from '../resolution/resolution.ts'
+import {tallyOf} from '../resolution/vote.ts'
+import {assertUnconfirmed} from '../room/item-in-room.actions.ts'
+import {refused, roomOf} from '../room/room.actions.ts'
+import {quorumIn, tookPart} from '../room/sitting.ts'
+import type {AttendanceTable} from '../tables.ts'
+import {replaceBallots, replaceStays} from './correction.store.ts'
+import {instantOn, movedInto, type RecordInput, type VoteCorrection} from './correction.ts'
+
+/** @throws Refusal conflict: the meeting is not over, or its minutes are confirmed */
+async function endedMeeting(work: Work, id: string) {
+  const read = await roomOf(work, id)
+  const {openedAt, endedAt, state} = read.row
+  if (state !== 'ended' || openedAt === null || endedAt === null) throw conflict('minutes.problem.notEnded')
+  await assertUnconfirmed(work, id)
+  return {...read, was: {from: openedAt, to: endedAt}}
+}
+
+/**
+ * Corrects when the meeting began and ended, and who came. @throws Refusal conflict; invalid at `ended`, or at `came`:
+ * without them there was no quorum
+ */
+export async function correctRecord(work: Work, id: string, given: RecordInput): Promise<void> {
+  const {opened, ended, came, reason, version} = given
+  await meetings.held(work, id, 'keep', version)
+  const {row, room, was} = await endedMeeting(work, id)
+  if (ended <= opened) throw invalidField('ended', 'correction.problem.endsBefore')
+  const is = {from: instantOn(row.heldOn, opened), to: instantOn(row.heldOn, ended)}
+  const seats = await seatsOn(
+    work.db,
+    row.committeeId,
+    row.heldOn,
+    room.stays.map(({memberId}) => memberId),
+  )
+  const stays = room.stays
+    .filter(({memberId}) => came.includes(memberId))
+    .map((stay) => ({
+      ...stay,
+      arrivedAt: movedInto(stay.arrivedAt, was, is),
+      leftAt: movedInto(stay.leftAt ?? was.to, was, is),
+    }))
+  const added = seats
+    .filter((seat) => came.includes(seat.id) && !stays.some(({memberId}) => memberId === seat.id))
+    .map(({id: memberId}) => stayOf(row, memberId, is))
+  const there = [...stays, ...added].map((stay) => ({...stay, leftAt: null}))
+  const {holds, present, needed, entitled: members} = quorumIn({...room, seats, stays: there})
+  if (!holds) throw invalidField('came', 'room.problem.noQuorum', {present, needed})
+
+  await replaceStays(work.db, id, [...stays, ...added])
+  for (const item of await allItems(work.db, id)) {
+    const {openedAt, closedAt} = item
+    const moved = (at: string | null) => at && movedInto(at, was, is)
+    if (openedAt ?? closedAt) await items.update(work, item, {openedAt: moved(openedAt), closedAt: moved(closedAt)})
+  }
+  const names = (ids: readonly string[]) =>
+    seats
+      .filter(({id: seat}) => ids.includes(seat))
+      .map(({name}) => name)
+      .join(', ')
+  const corrected = {openedAt: is.from, endedAt: is.to, members, present}
+  await meetings.change(work, row, corrected, 'record-corrected', {
+    before: {present: names(room.stays.map(({memberId}) => memberId))},
+    after: {present: names(came)},
+    reason,
+  })
+}
+
+const stayOf = ({id}: MeetingRow, memberId: string, {from, to}: {from: string; to: string}): AttendanceTable => ({
+  id: newId(),
+  meetingId: id,
+  memberId,
+  arrivedAt: from,
+  leftAt: to,
+  substitute: null,
+  version: 1,
+})
+
+/** Corrects how an item was decided. @throws Refusal conflict; invalid: the votes do not add up */
+export async function correctVote(work: Work, id: string, itemId: string, given: VoteCorrection): Promise<void> {
+  const {room} = await roomOf(work, id)
+  await assertUnconfirmed(work, id)
+  const item = await itemKept(work, id, itemId, given.version)
+  const resolution = await resolutionOfItem(work.db, work.ability, itemId)
+  if (!resolution) throw notFound()
+  work.require('keep', resolutionSubject, resolution)
+  const present = tookPart(room, item, await recusalsOf(work.db, [itemId])).map((seat) => seat.id)
+  if (present.length === 0) throw refused('room.problem.noQuorum', {present: 0, needed: 1})
+  const counted = tallyOf({...given, choices: choicesIn(given)}, present)
+  if ('problems' in counted)
+    throw invalid(counted.problems.map(({field, key, values = {}}) => ({field, message: {key, values}})))
+  const {tally} = counted
+  const vote = {
+    way: given.way,
+    votesFor: tally.for,
+    votesAgainst: tally.against,
+    abstained: tally.abstained,
+    casting: tally.casting,
+    carried: tally.carried ? 1 : 0,
+    text: given.text,
+  }
+  await resolutions.change(work, resolution, vote, 'corrected', {reason: given.reason})
+  if (given.way === 'by-name') await replaceBallots(work.db, resolution.id, choicesIn(given))
+  await items.update(work, item, {resolution: given.text})
+}

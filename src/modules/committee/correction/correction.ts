@@ -1,0 +1,35 @@
+// What was recorded in the room can be corrected until the minutes are confirmed.
+import type {z} from 'zod'
+import {requiredText, ticked} from '#web/fields'
+import {itemAddress} from '../agenda/agenda-item.ts'
+import {hour, meetingAddress, reasonForm} from '../meeting/meeting.ts'
+import {voteForm} from '../resolution/resolution.ts'
+import type {AgendaItemTable} from '../tables.ts'
+
+export const recordAddress = (meetingId: string): string => `${meetingAddress(meetingId)}/record`
+export const voteAddress = (item: Pick<AgendaItemTable, 'id' | 'meetingId'>): string => `${itemAddress(item)}/vote`
+
+export const recordForm = reasonForm.extend({opened: hour, ended: hour, came: ticked()})
+export type RecordInput = z.output<typeof recordForm>
+
+export const voteCorrection = voteForm.extend({text: requiredText(20_000), reason: requiredText(2000)})
+export type VoteCorrection = z.output<typeof voteCorrection>
+
+/** The instant of an hour on the day of a meeting. */
+export const instantOn = (day: string, time: string): string => new Date(`${day}T${time}:00+07:00`).toISOString()
+
+type Span = {from: string; to: string}
+
+/**
+ * Moves a moment of the meeting as it was recorded into the meeting as it really was, so that everything keeps its order.
+ */
+export function movedInto(at: string, was: Span, is: Span): string {
+  const [from, to, begin, end] = [was.from, was.to, is.from, is.to].map((each) => Date.parse(each)) as [
+    number,
+    number,
+    number,
+    number,
+  ]
+  const share = to === from ? 0 : (Date.parse(at) - from) / (to - from)
+  return new Date(Math.round(begin + Math.min(1, Math.max(0, share)) * (end - begin))).toISOString()
+}

@@ -1,0 +1,119 @@
+import {canSome, type Slice} from '#core'
+import {later} from '#lib'
+import {abilities} from './abilities.ts'
+import {items} from './agenda/agenda-item.store.ts'
+import {itemSubject} from './agenda/agenda-item.ts'
+import {noteRecord} from './agenda/item-note.store.ts'
+import {committees} from './committee/committee.store.ts'
+import {committeesAddress, followSeatsJob} from './committee/committee.ts'
+import {judgedCommittee} from './committee/committee-judged.ts'
+import {meetings} from './meeting/meeting.store.ts'
+import {meetingSubject, meetingsAddress} from './meeting/meeting.ts'
+import {judgedMeeting} from './meeting/meeting-judged.ts'
+import {allMinutes} from './minutes/minutes.store.ts'
+import {oversightRecords} from './oversight/oversight.store.ts'
+import {oversightAddress} from './oversight/oversight.ts'
+import {resolutionsAddress} from './register/register.ts'
+import {resolutions} from './resolution/resolution.store.ts'
+import {resolutionSubject} from './resolution/resolution.ts'
+import {judgedResolution} from './resolution/resolution-judged.ts'
+import {committeeTies} from './ties.ts'
+
+export {namesTyped} from './agenda/agenda-item.ts'
+export {conflictsOf} from './agenda/recusal.ts'
+export type {Reached} from './offer/source.actions.ts'
+export {committeeOfProvince, itemBefore, type Matter, mattersOf, meetingsAhead} from './offer/source.store.ts'
+export {noPenalty, type Penalty, penalties, penaltiesIn} from './resolution/penalty.ts'
+export {committeeNamed, committeesOfKind, meetingsHeld} from './screened.store.ts'
+
+export const conflictsAmong = later(async () => (await import('./agenda/recusal-finding.ts')).conflictsAmong)
+
+export const meetingEntry = later(async () => (await import('./meeting/meeting.calendar.ts')).meetingEntry)
+
+const source = () => import('./offer/source.actions.ts')
+export const offerSecret = later(async () => (await source()).offerSecret)
+export const peopleReached = later(async () => (await source()).peopleReached)
+export const addParties = later(async () => (await source()).addParties)
+export const makeSecret = later(async () => (await source()).makeSecret)
+export const takeBack = later(async () => (await source()).takeBack)
+export const placePastSecretary = later(async () => (await source()).placePastSecretary)
+
+export const committee: Slice = {
+  name: 'committee',
+  programs: {
+    area: 'committee',
+    closed: /^\/meetings\/.*\/(note|vote)\b/,
+    lists: async () => (await import('./described.ts')).lists,
+  },
+  abilities,
+  scopes: {committee: async (_db, grants) => new Map(grants.map(({id, scopeId}) => [id, [scopeId ?? []].flat()]))},
+  ties: committeeTies,
+  pages: {
+    under: ['committees', 'meetings', 'resolutions', 'oversight'],
+    read: async () => (await import('./routes.ts')).routes,
+  },
+  records: {
+    ...committees.record,
+    ItemNote: noteRecord,
+    ...meetings.record,
+    ...items.record,
+    ...resolutions.record,
+    ...allMinutes.record,
+    ...oversightRecords,
+  },
+  search: {
+    hears: [meetingSubject, 'Committee', resolutionSubject, 'OversightProject'],
+    sources: async () => (await import('./search.store.ts')).sources,
+  },
+  judged: [judgedCommittee, judgedMeeting, judgedResolution],
+  panels: later(async () => (await import('./panels.ts')).panels),
+  tiles: later(async () => (await import('./tiles.ts')).tiles),
+  calendar: {entries: later(async () => (await import('./calendar.ts')).committeeEntries)},
+  monday: later(async () => (await import('./meeting/monday.ts')).mondayNews),
+  listeners: (parts) => [
+    {
+      hears: [itemSubject, resolutionSubject, meetingSubject],
+      listen: later(async () => (await import('./minutes/redraw.ts')).redrawChanged(parts)),
+    },
+    {
+      hears: [itemSubject],
+      listen: later(async () => (await import('./meeting/agenda-kept.ts')).keepChangedAgenda(parts)),
+    },
+    {
+      hears: [itemSubject],
+      listen: later(async () => (await import('./agenda/follow-papers.ts')).followPapers(parts)),
+    },
+    {hears: ['Order'], listen: later(async () => (await import('./offer/secret-order.ts')).hearOrders)},
+  ],
+  sends: async () => [
+    (await import('./meeting/agenda.paper.ts')).agenda,
+    (await import('./meeting/invitation.paper.ts')).invitation,
+    (await import('./resolution/resolution-letter.page.ts')).resolutionLetter,
+  ],
+  dispatches: {
+    [meetingSubject]: async () => (await import('./meeting/meeting.mail.ts')).meetingMail,
+    [resolutionSubject]: async () => (await import('./resolution/resolution-letter.mail.ts')).resolutionMail,
+  },
+  jobs: {
+    [followSeatsJob]: later(async () => (await import('./committee/member-access.actions.ts')).followSeats),
+    'committee.upgrade-papers': later(async () => (await import('./agenda/upgrade-papers.ts')).upgradePapers),
+    'committee.keep-sent-minutes': later(async () => (await import('./minutes/keep-sent.ts')).keepSentMinutes),
+  },
+  nav: [
+    {
+      label: 'committee.many',
+      href: committeesAddress,
+      icon: 'gavel',
+      under: [oversightAddress],
+      seldom: (ability) => !canSome(ability, 'read', meetingSubject),
+      shows: (ability, actor) => actor.kind === 'account' && canSome(ability, 'read', 'Committee'),
+    },
+    {
+      label: 'meeting.nav',
+      href: meetingsAddress,
+      icon: 'calendar',
+      under: [resolutionsAddress],
+      shows: (ability, actor) => actor.kind === 'account' && canSome(ability, 'read', meetingSubject),
+    },
+  ],
+}

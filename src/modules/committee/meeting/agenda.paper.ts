@@ -1,0 +1,102 @@
+// ระเบียบวาระการประชุม: the agenda as an A4 paper, in the five parts used by every office (SB-02, SB-04).
+
+import {translator} from '#core'
+import {type Named, type PaperForm, unkeptIn, withheld} from '#services/documents'
+import {formatDay} from '#thai'
+import {allItems} from '../agenda/agenda-item.store.ts'
+import {itemAddress, itemNumbers, parts, secrecies} from '../agenda/agenda-item.ts'
+import type {ItemCopyTable} from '../agenda/tables.ts'
+import {afterWord} from '../committee/committee.ts'
+import type {AgendaItemTable} from '../tables.ts'
+import {type MeetingRow, meetingById} from './meeting.store.ts'
+import {meetingAddress} from './meeting.ts'
+
+const thai = translator('th')
+
+/** The heading that names a meeting on its papers. */
+export const paperHead = (row: Pick<MeetingRow, 'number' | 'year' | 'heldOn' | 'startsAt' | 'place'>) => ({
+  nth: `ครั้งที่ ${row.number}/${row.year}`,
+  when: `วันที่ ${formatDay(row.heldOn, 'th', 'long')} เวลา ${row.startsAt.replace(':', '.')} น.`,
+  where: row.place ? `ณ ${row.place}` : thai('meeting.online'),
+})
+
+/** The mark of the most secret item on the paper (SB-08); null if all items are open. */
+export function secrecyMark(items: readonly Pick<AgendaItemTable, 'secrecy' | 'state'>[]): string | null {
+  const told = items.filter(({state}) => state !== 'withdrawn')
+  const most = secrecies.findLast((each) => told.some(({secrecy}) => secrecy === each)) ?? 'open'
+  return most === 'open' ? null : thai(`agenda.secrecy.${most}`)
+}
+
+/**
+ * Everybody called to the meeting gets this paper, so secret items are only numbered: they go out as enclosures. An item
+ * is withheld from whoever takes no part in it.
+ */
+export const agenda: PaperForm = {
+  name: 'agenda',
+  view: 'committee/meeting/print',
+  async draw(_parts, db, id) {
+    const row = await meetingById(db, id)
+    if (!row) return null
+    const items = (await allItems(db, id)).filter(({toldOn}) => row.state === 'draft' || toldOn !== null)
+    return {model: agendaSheet(row, items), named: [committeeOf(row)]}
+  },
+  unkept: unkeptIn('agenda', 'meeting', 'noticeSentOn'),
+}
+
+export const committeeOf = ({committeeId, committeeName}: MeetingRow): Named => ({
+  kind: 'Committee',
+  id: committeeId,
+  name: committeeName,
+})
+
+function agendaSheet(row: MeetingRow, items: readonly AgendaItemTable[]) {
+  const numbers = itemNumbers(items)
+  return {
+    ...paperHead(row),
+    title: `ระเบียบวาระการประชุม${afterWord(row.committeeName)}`,
+    crumbs: [],
+    back: meetingAddress(row.id),
+    secrecy: null,
+    agenda: parts.map((part) => {
+      const own = items.filter((item) => item.part === Number(part) && item.state !== 'withdrawn')
+      return {
+        heading: `ระเบียบวาระที่ ${part} ${thai(`agenda.part.${part}`)}`,
+        none: own.length === 0 ? 'ไม่มี' : null,
+        items: own.map((item) => ({
+          title: `${numbers.get(item.id) ?? ''} ${item.secrecy === 'open' ? withheld(item.id, item.title) : thai('agenda.enclosed')}`,
+          ...(item.secrecy === 'open' ? withheldFacts(item) : {background: null, proposal: null}),
+        })),
+      }
+    }),
+  }
+}
+
+const factsOf = ({background, proposal}: AgendaItemTable) => ({
+  background,
+  proposal: proposal === null ? null : `ข้อเสนอ ${proposal}`,
+})
+
+/** @see factsOf */
+const withheldFacts = (item: AgendaItemTable) => {
+  const {background, proposal} = factsOf(item)
+  return {background: background && withheld(item.id, background), proposal: proposal && withheld(item.id, proposal)}
+}
+
+type Enclosed = {row: MeetingRow; item: AgendaItemTable; number: string; copies: readonly ItemCopyTable[]}
+
+/** The papers of one secret item, a numbered copy for each member who has been given one. */
+export function enclosureSheet({row, item, number, copies}: Enclosed) {
+  return {
+    ...paperHead(row),
+    title: `เอกสารประกอบวาระที่ ${number} การประชุม${afterWord(row.committeeName)}`,
+    crumbs: [],
+    back: itemAddress(item),
+    secrecy: thai(`agenda.secrecy.${item.secrecy}`),
+    copies: copies.map((copy, at) => ({
+      isFirst: at === 0,
+      line: `ฉบับที่ ${copy.number} จาก ${copies.length} ฉบับ ${copy.memberName}`,
+      subject: item.title,
+      ...factsOf(item),
+    })),
+  }
+}

@@ -1,0 +1,43 @@
+// ใบลงชื่อผู้มาประชุม: the attendance sheet, with a line for each person called to the meeting.
+import {translator} from '#core'
+import {afterWord} from '../committee/committee.ts'
+import type {MeetingReplyTable} from '../tables.ts'
+import {paperHead} from './agenda.paper.ts'
+import type {MeetingRow} from './meeting.store.ts'
+import {meetingAddress} from './meeting.ts'
+import type {Seat} from './seat.store.ts'
+
+const thai = translator('th')
+
+type Called = {row: MeetingRow; seats: readonly Seat[]; replies: readonly MeetingReplyTable[]}
+
+export function attendanceSheet({row, seats, replies}: Called) {
+  const substituteOf = (seat: Seat) => replies.find(({memberId}) => memberId === seat.id)?.substitute ?? null
+  const lines = (heading: string, own: Seat[]) => ({
+    heading,
+    items: own.map((seat, at) => {
+      const substitute = substituteOf(seat)
+      return {
+        place: at + 1,
+        name: substitute ? `${substitute} แทน ${seat.name}` : seat.name,
+        capacity: thai(`committee.capacity.${seat.capacity}`),
+      }
+    }),
+  })
+  return {
+    title: `ใบลงชื่อผู้มาประชุม${afterWord(row.committeeName)}`,
+    crumbs: [],
+    back: meetingAddress(row.id),
+    ...paperHead(row),
+    groups: [
+      lines(
+        'ผู้มาประชุม',
+        seats.filter(({counts}) => counts),
+      ),
+      lines(
+        'ผู้เข้าร่วมประชุม',
+        seats.filter(({counts}) => !counts),
+      ),
+    ].filter(({items}) => items.length > 0),
+  }
+}

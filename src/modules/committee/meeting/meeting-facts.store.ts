@@ -1,0 +1,96 @@
+// The facts about meetings that the rules look at, read for many meetings at once.
+import {sql} from 'kysely'
+import {inBatches, type Reader, type Recorded} from '#core'
+
+export type Which = {ids: string[]} | {after: string | null; limit: number}
+
+/** Meetings that were held, with their committee, their minutes and the day of the failed meeting that they repeat. */
+export async function heldMeetings(db: Reader, which: Which) {
+  const query = db
+    .selectFrom('meeting')
+    .innerJoin('committee', 'committee.id', 'meeting.committeeId')
+    .leftJoin('meeting as failed', 'failed.id', 'meeting.recallOf')
+    .leftJoin('minutes', 'minutes.meetingId', 'meeting.id')
+    .selectAll('meeting')
+    .select(['committee.name as committeeName', 'committee.kind as committeeKind', 'failed.heldOn as failedOn'])
+    .select(['minutes.takenBy', 'minutes.confirmedOn'])
+    .where('meeting.state', '=', 'ended')
+    .orderBy('meeting.id')
+  if (!('ids' in which))
+    return query
+      .$if(which.after !== null, (all) => all.where('meeting.id', '>', which.after ?? ''))
+      .limit(sql.lit(which.limit))
+      .execute()
+  const found: Awaited<ReturnType<typeof query.execute>> = []
+  await inBatches(which.ids, async (batch) => {
+    found.push(...(await query.where('meeting.id', 'in', batch).execute()))
+  })
+  return found
+}
+
+/** The days on which these committees met or are to meet, the earliest first. */
+export const daysOfMeetings = (db: Reader, committeeIds: string[]) =>
+  committeeIds.length === 0
+    ? Promise.resolve([])
+    : db
+        .selectFrom('meeting')
+        .select(['id', 'committeeId', 'heldOn', 'state'])
+        .where('committeeId', 'in', committeeIds)
+        .where('state', 'not in', ['failed', 'cancelled'])
+        .orderBy('heldOn')
+        .orderBy('id')
+        .execute()
+
+/** For each meeting, the members who came or gave a reason for their absence. */
+export async function accountedFor(db: Reader, meetingIds: string[]): Promise<Map<string, Set<string>>> {
+  const found = new Map<string, Set<string>>()
+  await inBatches(meetingIds, async (batch) => {
+    const came = await db
+      .selectFrom('attendance')
+      .innerJoin('committeeMember', 'committeeMember.id', 'attendance.memberId')
+      .select(['attendance.meetingId', 'attendance.memberId'])
+      .distinct()
+      .where('attendance.meetingId', 'in', batch)
+      .where('committeeMember.capacity', '<>', 'secretary')
+      .execute()
+    const explained = await db
+      .selectFrom('meetingReply')
+      .innerJoin('committeeMember', 'committeeMember.id', 'meetingReply.memberId')
+      .select(['meetingReply.meetingId', 'meetingReply.memberId'])
+      .where('meetingReply.meetingId', 'in', batch)
+      .where('meetingReply.reason', 'is not', null)
+      .where('committeeMember.capacity', '<>', 'secretary')
+      .execute()
+    for (const {meetingId, memberId} of [...came, ...explained])
+      found.set(meetingId, (found.get(meetingId) ?? new Set()).add(memberId))
+  })
+  return found
+}
+
+/** Events that change whether or when a meeting takes place. */
+const datings = ['planned', 'changed', 'postponed', 'cancelled', 'failed', 'ended'].map(
+  (verb) => `committee.meeting.${verb}`,
+)
+
+/** Meetings whose facts change when their minutes or the following meeting change. */
+export async function meetingsTouched(db: Reader, events: readonly Recorded[]): Promise<string[]> {
+  const idsOf = (found: readonly Recorded[]) => [...new Set(found.map(({subjectId}) => subjectId))]
+  const minutes = idsOf(events.filter(({subject}) => subject === 'Minutes'))
+  const meetings = idsOf(events.filter(({type}) => datings.includes(type)))
+  const ofMinutes =
+    minutes.length === 0 ? [] : await db.selectFrom('minutes').select('meetingId').where('id', 'in', minutes).execute()
+  const before =
+    meetings.length === 0
+      ? []
+      : await db
+          .selectFrom('meeting')
+          .innerJoin('meeting as earlier', 'earlier.committeeId', 'meeting.committeeId')
+          .select('earlier.id')
+          .where('meeting.id', 'in', meetings)
+          .whereRef('earlier.heldOn', '<=', 'meeting.heldOn')
+          .where('earlier.state', '=', 'ended')
+          .orderBy('earlier.heldOn', 'desc')
+          .limit(sql.lit(2))
+          .execute()
+  return [...ofMinutes.map(({meetingId}) => meetingId), ...before.map(({id}) => id)]
+}

@@ -1,0 +1,49 @@
+// What the pages of a meeting show, as far as this reader may see it, in a fixed number of queries.
+
+import type {Parts} from '#core'
+import {filesForMany} from '#services/files'
+import {itemPlaces, visibleChanges, visibleItems} from '../agenda/agenda-item.store.ts'
+import {itemNumbers, itemSubject} from '../agenda/agenda-item.ts'
+import {recusalsOf} from '../agenda/recusal.store.ts'
+import {withheldItems} from '../agenda/withheld-item.ts'
+import {resolutionsOf} from '../resolution/resolution.store.ts'
+import {staysOf} from '../room/attendance.store.ts'
+import {recalledOf} from '../room/sitting.ts'
+import {type MeetingRow, repliesOf} from './meeting.store.ts'
+import type {MeetingReader} from './meeting-reading.ts'
+import {seatsOn} from './seat.store.ts'
+
+export type MeetingFile = Awaited<ReturnType<typeof readMeeting>>
+
+/** What is going on in the room. Every page that follows a meeting asks for it again every few seconds. */
+export async function readSitting({db}: Pick<Parts, 'db'>, row: MeetingRow, {ability}: Pick<MeetingReader, 'ability'>) {
+  const items = await visibleItems(db, ability, row.id)
+  const ids = items.map(({id}) => id)
+  const places = await itemPlaces(db, row.id)
+  const stays = await staysOf(db, row.id)
+  const there = stays.map(({memberId}) => memberId)
+  return {
+    row,
+    items,
+    numbers: itemNumbers(places),
+    withheld: withheldItems({row, places, ability}, items),
+    seats: await seatsOn(db, row.committeeId, row.heldOn, there),
+    stays,
+    recalled: recalledOf(row),
+    recusals: await recusalsOf(db, ids),
+    resolutions: await resolutionsOf(db, ability, row.id),
+  }
+}
+
+export type Sitting = Awaited<ReturnType<typeof readSitting>>
+
+export async function readMeeting(parts: Pick<Parts, 'db' | 'keys'>, row: MeetingRow, reader: MeetingReader) {
+  const sitting = await readSitting(parts, row, reader)
+  const ids = sitting.items.map(({id}) => id)
+  return {
+    ...sitting,
+    replies: await repliesOf(parts.db, row.id),
+    changes: await visibleChanges(parts.db, reader.ability, row.id),
+    files: await filesForMany(parts, itemSubject, ids, reader.t),
+  }
+}

@@ -1,0 +1,68 @@
+import type {JudgedSubject} from '#core/rules'
+import {kindOn} from '../committee/committee-kind.ts'
+import {electronicControls, meetingAddress, meetingSubject} from './meeting.ts'
+import {accountedFor, daysOfMeetings, heldMeetings, meetingsTouched} from './meeting-facts.store.ts'
+import {meetingFacts} from './meeting-facts.ts'
+
+type Held = Awaited<ReturnType<typeof heldMeetings>>[number]
+
+/** Most parts of form 11 are drawn from the records of the meeting and cannot be missing. */
+const partsMissing = ({place, electronic, takenBy}: Held): string[] => [
+  ...(place === null && electronic === 0 ? ['place'] : []),
+  ...(takenBy === null ? ['taken-by'] : []),
+]
+
+function controlsOf({electronic, electronicControls: kept}: Held) {
+  const there = kept === null ? [] : (JSON.parse(kept) as string[])
+  return {
+    electronic: electronic === 1,
+    procurementItem: electronic === 1 && !there.includes('no-procurement'),
+    electronicControlsMissing: electronicControls.filter((each) => each !== 'no-procurement' && !there.includes(each)),
+  }
+}
+
+/** Meetings that were held, as the rules look at them. */
+export const judgedMeeting: JudgedSubject = {
+  subject: meetingFacts,
+  record: meetingSubject,
+  keeper: 'committee-secretary',
+  async facts({db}, which, on = null) {
+    const rows = (await heldMeetings(db, which)).filter(({heldOn}) => on === null || heldOn <= on)
+    const days = await daysOfMeetings(db, [...new Set(rows.map(({committeeId}) => committeeId))])
+    const accounted = await accountedFor(
+      db,
+      rows.map(({id}) => id),
+    )
+    return rows.map((row) => {
+      const members = row.members ?? 0
+      const later = days.filter(
+        ({committeeId, heldOn, id}) =>
+          committeeId === row.committeeId && (heldOn > row.heldOn || (heldOn === row.heldOn && id > row.id)),
+      )
+      return {
+        id: row.id,
+        unitId: row.unitId,
+        label: `${row.committeeName} ครั้งที่ ${row.number}/${row.year}`,
+        facts: {
+          members,
+          present: row.present ?? 0,
+          heldOn: row.heldOn,
+          noticeSentOn: row.noticeSentOn,
+          urgent: row.urgentReason !== null,
+          announcedAtPreviousMeeting: row.announcedBefore === 1,
+          recallOf: row.failedOn,
+          recallStated: row.recallStated === 1,
+          decidesDisputes: kindOn(row.committeeKind, row.heldOn).decidesDisputes,
+          absentWithoutReason: Math.max(0, members - (accounted.get(row.id)?.size ?? 0)),
+          minutesPartsMissing: partsMissing(row),
+          minutesConfirmedOn: row.confirmedOn,
+          nextMeetingHeldOn: later.find(({state}) => state === 'ended')?.heldOn ?? null,
+          nextMeetingPlannedOn: later[0]?.heldOn ?? null,
+          ...controlsOf(row),
+        },
+      }
+    })
+  },
+  mend: meetingAddress,
+  touchedBy: {hears: [meetingSubject, 'Minutes'], ids: meetingsTouched},
+}

@@ -1,0 +1,48 @@
+// Helpers shared by all pages of a meeting.
+import {type Ability, can, type Parts, type Translate} from '#core'
+import {forbidden, idPattern, notFound} from '#lib'
+import type {Day, Lang} from '#thai'
+import {type Ctx, changing, type Given, wordsFor} from '#web'
+import {type MeetingRow, visibleMeeting} from './meeting.store.ts'
+import {meetingAddress, meetingSubject, meetingsAddress} from './meeting.ts'
+
+export type MeetingReader = {ability: Ability; accountId: string | null; lang: Lang; today: Day; t: Translate}
+
+export const meetingReader = (ctx: Ctx, parts: Parts): MeetingReader => ({
+  ability: ctx.state.caller.ability,
+  accountId: ctx.state.caller.actor.accountId,
+  lang: ctx.state.lang,
+  today: parts.clock.today(),
+  t: wordsFor(ctx),
+})
+
+/** The meeting of the address, if the reader may see it. */
+export async function meetingOf(ctx: Ctx, parts: Parts): Promise<MeetingRow> {
+  const {id = ''} = ctx.params
+  const row = idPattern.test(id) ? await visibleMeeting(parts.db, ctx.state.caller.ability, id) : undefined
+  if (!row) throw notFound()
+  return row
+}
+
+export const mayKeep = (row: MeetingRow, {ability}: Pick<MeetingReader, 'ability'>): boolean =>
+  can(ability, 'keep', meetingSubject, row)
+
+/** The same, but only for whoever keeps the meeting. */
+export async function keptMeetingOf(ctx: Ctx, parts: Parts): Promise<MeetingRow> {
+  const row = await meetingOf(ctx, parts)
+  if (!mayKeep(row, ctx.state.caller)) throw forbidden()
+  return row
+}
+
+/** Changes the meeting of the address and leads back to its page. */
+export const changeOfMeeting = changing(meetingOf, meetingAddress, 'meeting.said.')
+
+export const meetingName = ({committeeName, number, year}: MeetingRow, t: Translate): string =>
+  t('meeting.named', {committee: committeeName, number, year})
+
+export const meetingCrumbs = (row: MeetingRow, t: Translate) => [
+  {label: t('meeting.many'), href: meetingsAddress},
+  {label: meetingName(row, t), href: meetingAddress(row.id)},
+]
+
+export const isFirstShown = ({values}: Given): boolean => values === null

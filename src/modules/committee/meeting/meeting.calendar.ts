@@ -1,0 +1,39 @@
+// Meetings as calendars show them: never with their agenda, and those of an inquiry with nothing but their time.
+import {type Caller, canSome, type Parts, type Reader} from '#core'
+import type {CalendarEntry, Days} from '#services/calendar'
+import {type MeetingRow, meetingById, meetingsBetween} from './meeting.store.ts'
+import {isInquiry, meetingAddress, meetingSubject} from './meeting.ts'
+
+function entryOf(row: MeetingRow): CalendarEntry {
+  const {id, committeeName: committee, number, year, heldOn: day, startsAt, state} = row
+  const entry: CalendarEntry = {
+    key: `meeting-${id}`,
+    kind: 'meeting',
+    label: {key: 'calendar.meeting.nameless'},
+    note: {key: 'calendar.meeting.note', values: {day, startsAt}},
+    href: meetingAddress(id),
+    day,
+    startsAt,
+    sequence: row.version,
+    ...(state === 'draft' && {status: 'tentative'}),
+    ...(state === 'cancelled' && {status: 'cancelled'}),
+  }
+  if (isInquiry(row)) return entry
+  entry.label = {key: 'calendar.meeting.label', values: {committee, number, year}}
+  // the place of an electronic meeting may be the link and the code that let anybody in
+  if (row.electronic === 1) entry.place = {key: 'calendar.meeting.electronic'}
+  else if (row.place) entry.place = {key: 'calendar.meeting.place', values: {place: row.place}}
+  return entry
+}
+
+export async function meetingEntries({db}: Parts, {ability}: Caller, days: Days): Promise<CalendarEntry[]> {
+  if (!canSome(ability, 'read', meetingSubject)) return []
+  const rows = await meetingsBetween(db, ability, days)
+  return rows.filter(({state, noticeSentOn}) => state !== 'cancelled' || noticeSentOn !== null).map(entryOf)
+}
+
+/** For the committee's own mail to those it calls. */
+export async function meetingEntry(db: Reader, id: string): Promise<CalendarEntry | undefined> {
+  const row = await meetingById(db, id)
+  return row && entryOf(row)
+}

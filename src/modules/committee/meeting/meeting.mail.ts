@@ -1,0 +1,99 @@
+// The invitation, its postponement or cancellation, and the minutes by mail: without the items that are secret, and
+// without those in which a recipient takes no part.
+import {type Ability, can, type Parts, type Reader, translator} from '#core'
+import type {Content, Dispatching, Outgoing} from '#services/dispatch'
+import {drawnEnclosure, issuedEnclosure, lastEdition} from '#services/documents'
+import {allItems, visibleItems} from '../agenda/agenda-item.store.ts'
+import {itemNumbers} from '../agenda/agenda-item.ts'
+import {recusalsOf} from '../agenda/recusal.store.ts'
+import {isOut} from '../agenda/recusal.ts'
+import {visibleMinutes} from '../minutes/minutes.store.ts'
+import {minutesAddress, minutesSubject} from '../minutes/minutes.ts'
+import {keptMinutes} from '../minutes/minutes-document.ts'
+import {paperHead, secrecyMark} from './agenda.paper.ts'
+import {meetingEntry} from './meeting.calendar.ts'
+import {type MeetingRow, visibleMeeting} from './meeting.store.ts'
+import {isInquiry, meetingAddress, meetingSubject} from './meeting.ts'
+import {meetingName} from './meeting-reading.ts'
+import {seatsOn} from './seat.store.ts'
+
+const thai = translator('th')
+
+export const meetingMail: Dispatching = {
+  async papers(parts, {ability}, id) {
+    const row = await visibleMeeting(parts.db, ability, id)
+    if (!row?.noticeSentOn || !can(ability, 'keep', meetingSubject, row)) return []
+    const papers = [await invitationOf(parts, row, ability), await minutesOf(parts, row, ability)]
+    const recipients = () => seatsOn(parts.db, row.committeeId, row.heldOn)
+    return papers.flatMap((paper) =>
+      paper ? {...paper, unitId: row.unitId, back: meetingAddress(id), recipients} : [],
+    )
+  },
+}
+
+type Paper = Omit<Outgoing, 'unitId' | 'back' | 'recipients'>
+
+/** An address outside may be any member's: it gets what the sender reads, and nobody had to leave the room for. */
+async function openItems(db: Reader, id: string, sender: Ability, reader: Ability | null): Promise<Set<string>> {
+  const items = (await visibleItems(db, reader ?? sender, id)).filter(({secrecy}) => secrecy === 'open')
+  const open = new Set(items.map((item) => item.id))
+  if (!reader) for (const recusal of await recusalsOf(db, [...open])) if (isOut(recusal)) open.delete(recusal.itemId)
+  return open
+}
+
+async function invitationOf({db}: Parts, row: MeetingRow, sender: Ability): Promise<Paper | null> {
+  const {id, state} = row
+  const edition = await lastEdition(db, 'invitation', id)
+  if (edition === 0) return null
+  const kind = state === 'cancelled' ? 'cancellation' : row.postponedFrom === null ? 'invitation' : 'postponement'
+  const label = thai(`dispatch.paper.${kind}`)
+  const isBare = state === 'cancelled' || isInquiry(row)
+  const isMarked = secrecyMark(await allItems(db, id)) !== null
+  async function contentFor(reader: Ability | null): Promise<Content | null> {
+    const entry = await meetingEntry(db, id)
+    if (!entry || (reader && !can(reader, 'read', meetingSubject, row))) return null
+    const open = await openItems(db, id, sender, reader)
+    const {when} = paperHead(row)
+    const letters = isBare ? [] : isMarked ? ['agenda'] : ['invitation', 'agenda']
+    return {
+      subject: isInquiry(row) ? label : `${label} ${meetingName(row, thai)}`,
+      text: [when, entry.place && thai(entry.place.key, entry.place.values)].filter(Boolean).join('\n'),
+      enclosures: await Promise.all(letters.map((kind) => issuedEnclosure(db, kind, id, {may: (it) => open.has(it)}))),
+      entry,
+      discreet: isInquiry(row),
+      href: meetingAddress(id),
+    }
+  }
+  const help = `dispatch.help.${isBare ? 'entry' : isMarked ? 'marked' : 'invitation'}`
+  return {name: 'invitation', label, edition, over: state !== 'called' && state !== 'cancelled', help, contentFor}
+}
+
+/** They go out twice: for the members' remarks, and as they were confirmed. */
+async function minutesOf(parts: Parts, row: MeetingRow, sender: Ability): Promise<Paper | null> {
+  const {db} = parts
+  const minutes = await visibleMinutes(db, sender, row.id)
+  if (!minutes?.document || minutes.state === 'draft' || !can(sender, 'keep', minutesSubject, minutes)) return null
+  const {document, state} = minutes
+  const label = thai(`dispatch.paper.minutes.${state}`)
+  async function contentFor(reader: Ability | null): Promise<Content | null> {
+    if (reader && !(await visibleMinutes(db, reader, row.id))) return null
+    const open = await openItems(db, row.id, sender, reader)
+    const items = await allItems(db, row.id)
+    const numbers = itemNumbers(items)
+    const kept = keptMinutes(document, open)
+    const agenda = kept.parts.map((part, at) => {
+      const left = items.filter((item) => item.part === at + 1 && item.state !== 'withdrawn' && !open.has(item.id))
+      const named = left.map((item) => numbers.get(item.id)).join(', ')
+      return {...part, withheld: left.length > 0 ? thai('dispatch.leftOut', {numbers: named}) : null}
+    })
+    const subject = `${label} ${meetingName(row, thai)}`
+    const sheet = {...kept, parts: agenda, heading: kept.title, title: subject, secrecy: null, crumbs: [], back: ''}
+    return {
+      subject,
+      enclosures: [drawnEnclosure(parts, 'committee/minutes/print', sheet)],
+      href: minutesAddress(row.id),
+    }
+  }
+  const edition = state === 'sent' ? 1 : 2
+  return {name: 'minutes', label, edition, secret: isInquiry(row), help: 'dispatch.help.minutes', contentFor}
+}

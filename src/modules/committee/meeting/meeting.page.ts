@@ -1,0 +1,183 @@
+import type {TimelineEvent} from '#services/history'
+import {lineAddress} from '#services/notifications'
+import type {Panel} from '#web'
+import {agendaOf} from '../agenda/agenda.page.ts'
+import {copiesNotice} from '../agenda/item-copy.page.ts'
+import type {CopyOut} from '../agenda/item-copy.store.ts'
+import {kindOn} from '../committee/committee-kind.ts'
+import {minutesAddress} from '../minutes/minutes.ts'
+import type {MeetingReplyTable, MinutesTable} from '../tables.ts'
+import {lastNoticeDay, lastRecallDay, meetingAddress, meetingsAddress, roomAddress} from './meeting.ts'
+import type {MeetingFile} from './meeting-file.ts'
+import {type MeetingReader, mayKeep, meetingCrumbs, meetingName} from './meeting-reading.ts'
+import {meetingBadge} from './meetings.page.ts'
+import {nowOf} from './now.page.ts'
+import {press} from './press.ts'
+import type {Seat} from './seat.store.ts'
+
+type Read = {
+  file: MeetingFile
+  /** Null until the meeting is over and its minutes are open to the reader. */
+  minutes: MinutesTable | null
+  /** Earlier minutes that items of this meeting were to confirm. */
+  unconfirmed: readonly MinutesTable[]
+  /** Copies of secret papers that were not returned after the meeting. */
+  out: readonly CopyOut[]
+  panels: Panel[]
+  history: {events: TimelineEvent[]; all: string | null}
+}
+
+const answerTones = {attends: 'good', cannot: 'attention', substitute: 'info'} as const
+
+export function meetingPage({file, minutes, unconfirmed, out, panels, history}: Read, reader: MeetingReader) {
+  const {row, seats, replies, changes} = file
+  const {t, accountId} = reader
+  const keeps = mayKeep(row, reader)
+  const address = meetingAddress(row.id)
+  const own = seats.find((seat) => accountId !== null && seat.accountId === accountId)
+  const asked = row.state === 'called'
+  const came = new Set(file.stays.map(({memberId}) => memberId))
+  // after the meeting only the reasons for absence are still recorded
+  const asksFor = ({id, counts}: Seat) => keeps && counts && (asked || (row.state === 'ended' && !came.has(id)))
+  const asks = {address, label: asked ? 'meeting.reply.record' : 'meeting.reply.recordAbsence'}
+  const begins = keeps && row.state === 'ended' && minutes === null
+  const crumbs = meetingCrumbs(row, t)
+  return {
+    title: meetingName(row, t),
+    crumbs: crumbs.map((crumb, at) => (at === crumbs.length - 1 ? {...crumb, href: null} : crumb)),
+    badge: meetingBadge(row, t),
+    lead: t('meeting.when', {day: row.heldOn, hour: row.startsAt, place: row.place ?? t('meeting.online')}),
+    notices: [
+      ...noticesOf(file, keeps, reader),
+      ...(begins ? [{tone: 'info', title: t('minutes.begin.what'), text: null, items: []}] : []),
+      ...(out.length > 0 ? [copiesNotice(out, t)] : []),
+    ],
+    main: minutes
+      ? {href: minutesAddress(row.id), label: t('minutes.link'), icon: 'file'}
+      : keeps
+        ? mainAction(row.state, address, row.id, t)
+        : null,
+    begin: begins ? press({action: minutesAddress(row.id), label: t('minutes.begin.title'), main: true}, t) : null,
+    menu: menuOf(row, address, keeps, row.state === 'ended' && minutes?.state !== 'confirmed', t),
+    now: row.state === 'open' ? nowOf(file, reader) : null,
+    reply: own?.counts && asked ? replyOf(own, replies, address, t) : null,
+    changes: changes.map((change) => ({
+      what: t(
+        `agenda.change.${change.kind === 'paperWithdrawn' && !change.titleBefore ? 'secretWithdrawn' : change.kind}`,
+        {
+          before: change.titleBefore ?? '',
+          after: change.titleAfter ?? '',
+        },
+      ),
+      at: change.recordedAt,
+    })),
+    agenda: agendaOf(file, unconfirmed, keeps, reader),
+    facts: factsOf(file, reader),
+    members: seats.map((seat) => memberOf(seat, replies, asksFor(seat) ? asks : null, t)),
+    panels,
+    history: history.events,
+    allHistory: history.all,
+  }
+}
+
+const fact = (label: string, value: string | null, note: string | null = null) => ({label, value, href: null, note})
+
+function factsOf({row}: MeetingFile, {t}: MeetingReader) {
+  const day = (of: string | null) => (of === null ? null : t('meeting.onDay', {day: of}))
+  return [
+    fact(t('meeting.field.heldOn'), t('meeting.atHour', {day: row.heldOn, hour: row.startsAt})),
+    fact(t('meeting.field.place'), row.place, row.electronic === 1 ? t('meeting.online') : null),
+    fact(t('meeting.field.sentOn'), day(row.noticeSentOn), row.noticeLetter),
+    ...(row.urgentReason ? [fact(t('meeting.field.urgentReason'), row.urgentReason)] : []),
+  ]
+}
+
+function noticesOf({row}: MeetingFile, keeps: boolean, {today, t}: MeetingReader) {
+  const law = kindOn(row.committeeKind, row.heldOn)
+  const notice = (tone: string, title: string, text: string | null) => ({tone, title, text, items: []})
+  if (row.state === 'draft' && keeps) {
+    const last = lastNoticeDay(row.heldOn, law)
+    const late = today > last
+    return [
+      notice(
+        late ? 'attention' : 'info',
+        t(late ? 'meeting.noticeOver' : 'meeting.noticeBy', {last, days: law.noticeDays}),
+        null,
+      ),
+    ]
+  }
+  if (row.state === 'failed')
+    return [
+      notice(
+        'attention',
+        t('meeting.failed'),
+        t('meeting.recallBy', {last: lastRecallDay(row.heldOn, law), days: law.recallDays}),
+      ),
+    ]
+  if (row.state === 'called' && row.postponedFrom !== null)
+    return [notice('info', t('meeting.postponedFrom', {day: row.postponedFrom}), row.postponeReason)]
+  if (row.state === 'cancelled') return [notice('info', t('meeting.cancelled'), row.endedReason)]
+  return []
+}
+
+/** The secretary's next step. */
+function mainAction(state: string, address: string, id: string, t: MeetingReader['t']) {
+  if (state === 'draft') return {href: `${address}/notice`, label: t('meeting.notice.title'), icon: 'mail'}
+  if (state === 'called' || state === 'open') return {href: roomAddress(id), label: t('room.enter'), icon: 'people'}
+  if (state === 'failed')
+    return {href: `${meetingsAddress}/new?recall=${id}`, label: t('meeting.recall.title'), icon: 'calendar'}
+  return null
+}
+
+function menuOf(
+  {state, heldOn}: MeetingFile['row'],
+  address: string,
+  keeps: boolean,
+  corrects: boolean,
+  t: MeetingReader['t'],
+) {
+  const entry = (label: string, href: string, icon: string) => ({label: t(label), href, icon})
+  return [
+    ...(keeps && state !== 'cancelled' ? [entry('meeting.printInvitation', `${address}/invitation`, 'printer')] : []),
+    entry('meeting.print', `${address}/print`, 'printer'),
+    ...(keeps && state !== 'cancelled' ? [entry('meeting.printAttendance', `${address}/attendance`, 'printer')] : []),
+    ...(keeps && state === 'draft' ? [entry('meeting.edit.title', `${address}/edit`, 'pencil')] : []),
+    ...(keeps && state === 'ended' ? [entry('room.look', `${address}/room`, 'people')] : []),
+    ...(keeps && corrects ? [entry('correction.record.title', `${address}/record`, 'pencil')] : []),
+    ...(keeps && state === 'called'
+      ? [entry('notice.line.other', lineAddress('meeting', address, heldOn), 'link')]
+      : []),
+    ...(keeps && state === 'called' ? [entry('meeting.postpone.title', `${address}/postponement`, 'calendar')] : []),
+    ...(keeps && (state === 'draft' || state === 'called')
+      ? [entry('meeting.cancel.title', `${address}/cancellation`, 'close')]
+      : []),
+  ]
+}
+
+/** A member accepts at one press; any other answer has a form. */
+function replyOf(seat: Seat, replies: readonly MeetingReplyTable[], address: string, t: MeetingReader['t']) {
+  const reply = replies.find(({memberId}) => memberId === seat.id)
+  const action = `${address}/members/${seat.id}/reply`
+  return {
+    title: t(reply ? `meeting.said.${reply.answer}` : 'meeting.reply.asked'),
+    tone: reply ? answerTones[reply.answer] : 'attention',
+    attends:
+      reply?.answer === 'attends'
+        ? null
+        : press({action, label: t('meeting.answer.attends'), hidden: {answer: 'attends'}, main: true}, t),
+    other: action,
+  }
+}
+
+type Asks = {address: string; label: string}
+
+function memberOf(seat: Seat, replies: readonly MeetingReplyTable[], asks: Asks | null, t: MeetingReader['t']) {
+  const reply = replies.find(({memberId}) => memberId === seat.id)
+  return {
+    name: seat.name,
+    capacity: t(`committee.capacity.${seat.capacity}`),
+    badge: reply ? {tone: answerTones[reply.answer], label: t(`meeting.answer.${reply.answer}`)} : null,
+    note: reply?.substitute ?? reply?.reason ?? null,
+    answer: asks ? {href: `${asks.address}/members/${seat.id}/reply`, label: t(asks.label)} : null,
+  }
+}

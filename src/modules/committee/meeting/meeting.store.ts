@@ -1,0 +1,225 @@
+import {sql} from 'kysely'
+import {type Ability, lockRow, noun, type Reader, visible, type Writer, withEvents} from '#core'
+import type {CommitteeTable, MeetingReplyTable, MeetingTable} from '../tables.ts'
+import {meetingAddress, meetingSubject} from './meeting.ts'
+
+export type MeetingRow = MeetingTable & {committeeName: string; committeeKind: string; failedOn: string | null}
+
+/** Whoever may read a meeting may also read its history and its papers. */
+export const meetings = noun('meeting', {
+  subject: meetingSubject,
+  event: 'committee.meeting',
+  name: meetingNames,
+  page: {
+    label: 'meeting.one',
+    words: 'meeting',
+    table: 'meeting',
+    href: meetingAddress,
+    routine: ['committee.meeting.arrived', 'committee.meeting.left'],
+  },
+  as: {heldOn: 'day', electronicControls: 'control', noticeLetter: 'publishedLetter', noticeSentOn: 'sentOn'},
+  lists: ['electronicControls'],
+  untold: [
+    'committeeId',
+    // the events' types tell the state, and their reasons why
+    'state',
+    'postponeReason',
+    'endedReason',
+    // told as the day before, by name, and when the record is corrected
+    'postponedFrom',
+    'recallOf',
+    'presiderId',
+    'members',
+    'present',
+  ],
+})
+
+export const replies = withEvents('meetingReply', {
+  subject: meetingSubject,
+  of: 'meetingId',
+  event: 'committee.meeting',
+  own: ['recordedAt', 'recordedByName'],
+  // told by name
+  untold: ['memberId'],
+})
+
+const withCommittee = (db: Reader) =>
+  db
+    .selectFrom('meeting')
+    .innerJoin('committee', 'committee.id', 'meeting.committeeId')
+    .leftJoin('meeting as failed', 'failed.id', 'meeting.recallOf')
+    .selectAll('meeting')
+    .select(['committee.name as committeeName', 'committee.kind as committeeKind', 'failed.heldOn as failedOn'])
+
+/** The columns that a list of meetings shows. */
+const listed = (db: Reader) =>
+  db
+    .selectFrom('meeting')
+    .innerJoin('committee', 'committee.id', 'meeting.committeeId')
+    .select(['meeting.id', 'meeting.number', 'meeting.year', 'meeting.heldOn', 'meeting.startsAt', 'meeting.place'])
+    .select(['meeting.state', 'committee.name as committeeName'])
+
+export type MeetingLine = Awaited<ReturnType<ReturnType<typeof listed>['execute']>>[number]
+
+/** The number of meetings on a page. One more is read to find out whether there is another page. */
+export const meetingsAtOnce = 30
+
+/**
+ * Filters of the list; a missing one selects everything. `day` and `id` are those of the last meeting on the page
+ * before.
+ */
+type Wanted = {committeeId?: string; year?: number; day?: string; id?: string}
+
+/** The latest first. */
+export function visibleMeetings(
+  db: Reader,
+  ability: Ability,
+  {committeeId, year, day, id}: Wanted,
+): Promise<MeetingLine[]> {
+  let query = listed(db).where(visible(ability, 'read', 'Meeting', 'meeting'))
+  if (committeeId !== undefined) query = query.where('meeting.committeeId', '=', committeeId)
+  if (year !== undefined) query = query.where('meeting.year', '=', year)
+  if (day !== undefined && id !== undefined)
+    query = query
+      .where('meeting.heldOn', '<=', day)
+      .where((where) => where.or([where('meeting.heldOn', '<', day), where('meeting.id', '<', id)]))
+  return query
+    .orderBy('meeting.heldOn', 'desc')
+    .orderBy('meeting.id', 'desc')
+    .limit(sql.lit(meetingsAtOnce + 1))
+    .execute()
+}
+
+/** Meetings that are coming or under way, the nearest first. */
+export const nextMeetings = (db: Reader, ability: Ability, today: string, most: number): Promise<MeetingRow[]> =>
+  withCommittee(db)
+    .where(visible(ability, 'read', 'Meeting', 'meeting'))
+    .where('meeting.state', 'in', ['draft', 'called', 'open'])
+    .where('meeting.heldOn', '>=', today)
+    .orderBy('meeting.heldOn')
+    .orderBy('meeting.id')
+    .limit(sql.lit(most))
+    .execute()
+
+export const meetingsBetween = (
+  db: Reader,
+  ability: Ability,
+  days: {from: string; to: string},
+): Promise<MeetingRow[]> =>
+  withCommittee(db)
+    .where(visible(ability, 'read', 'Meeting', 'meeting'))
+    .where('meeting.heldOn', '>=', days.from)
+    .where('meeting.heldOn', '<=', days.to)
+    .execute()
+
+/** For the committee's own letters, whoever reads them. */
+export const meetingById = (db: Reader, id: string): Promise<MeetingRow | undefined> =>
+  withCommittee(db).where('meeting.id', '=', id).executeTakeFirst()
+
+export const visibleMeeting = (db: Reader, ability: Ability, id: string): Promise<MeetingRow | undefined> =>
+  withCommittee(db)
+    .where('meeting.id', '=', id)
+    .where(visible(ability, 'read', 'Meeting', 'meeting'))
+    .executeTakeFirst()
+
+/** Years with meetings that the reader may see, the latest first. */
+export async function meetingYears(db: Reader, ability: Ability): Promise<number[]> {
+  const rows = await db
+    .selectFrom('meeting')
+    .select('year')
+    .distinct()
+    .where(visible(ability, 'read', 'Meeting', 'meeting'))
+    .orderBy('year', 'desc')
+    .execute()
+  return rows.map(({year}) => year)
+}
+
+export type CommitteeRef = Pick<CommitteeTable, 'id' | 'unitId' | 'name' | 'kind' | 'closedOn'>
+
+/** The committees whose records this reader may read or keep. */
+export const committeesFor = (db: Reader, ability: Ability, action: 'read' | 'keep'): Promise<CommitteeRef[]> =>
+  db
+    .selectFrom('committee')
+    .select(['id', 'unitId', 'name', 'kind', 'closedOn'])
+    .where(visible(ability, action, 'Committee', 'committee'))
+    .orderBy('name')
+    .orderBy('id')
+    .execute()
+
+export const lockedCommittee = (db: Writer, id: string) =>
+  lockRow(db, db.selectFrom('committee').selectAll().where('id', '=', id)).executeTakeFirst()
+
+export async function lastNumber(db: Reader, committeeId: string, year: number): Promise<number> {
+  const row = await db
+    .selectFrom('meeting')
+    .select(({fn}) => fn.max('number').as('last'))
+    .where('committeeId', '=', committeeId)
+    .where('year', '=', year)
+    .executeTakeFirst()
+  return Number(row?.last ?? 0)
+}
+
+export const meetingNumbered = (db: Reader, committeeId: string, year: number, number: number) =>
+  db
+    .selectFrom('meeting')
+    .select('id')
+    .where('committeeId', '=', committeeId)
+    .where('year', '=', year)
+    .where('number', '=', number)
+    .executeTakeFirst()
+
+/** The committee's latest meeting that was held on or before a day. */
+export const meetingBefore = (db: Reader, committeeId: string, day: string): Promise<MeetingTable | undefined> =>
+  db
+    .selectFrom('meeting')
+    .selectAll()
+    .where('committeeId', '=', committeeId)
+    .where('state', '=', 'ended')
+    .where('heldOn', '<=', day)
+    .orderBy('heldOn', 'desc')
+    .orderBy('id', 'desc')
+    .limit(sql.lit(1))
+    .executeTakeFirst()
+
+/** The committee's next meeting that has not begun. */
+export const meetingAfter = (db: Reader, {committeeId, id}: MeetingTable): Promise<MeetingTable | undefined> =>
+  db
+    .selectFrom('meeting')
+    .selectAll()
+    .where('committeeId', '=', committeeId)
+    .where('id', '<>', id)
+    .where('state', 'in', ['draft', 'called'])
+    .orderBy('heldOn')
+    .orderBy('id')
+    .limit(sql.lit(1))
+    .executeTakeFirst()
+
+/** The committee's meetings on or after the day of this one that have not begun. */
+export const comingMeetings = (db: Reader, {committeeId, heldOn, id}: MeetingTable): Promise<MeetingTable[]> =>
+  db
+    .selectFrom('meeting')
+    .selectAll()
+    .where('committeeId', '=', committeeId)
+    .where('id', '<>', id)
+    .where('state', 'in', ['draft', 'called'])
+    .where('heldOn', '>=', heldOn)
+    .orderBy('id')
+    .execute()
+
+export const repliesOf = (db: Reader, meetingId: string): Promise<MeetingReplyTable[]> =>
+  db.selectFrom('meetingReply').selectAll().where('meetingId', '=', meetingId).orderBy('id').execute()
+
+export const dropReplies = (db: Writer, meetingId: string) =>
+  db.deleteFrom('meetingReply').where('meetingId', '=', meetingId).execute()
+
+async function meetingNames(db: Reader, ids: string[]): Promise<Map<string, string>> {
+  const rows = await withCommittee(db).where('meeting.id', 'in', ids).execute()
+  return new Map(rows.map(({id, committeeName, number, year}) => [id, `${committeeName} ${number}/${year}`]))
+}
+
+export const committeeOf = (db: Reader, id: string): Promise<CommitteeRef> =>
+  db
+    .selectFrom('committee')
+    .select(['id', 'unitId', 'name', 'kind', 'closedOn'])
+    .where('id', '=', id)
+    .executeTakeFirstOrThrow()

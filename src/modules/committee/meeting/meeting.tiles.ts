@@ -1,0 +1,48 @@
+import {canSome, type Slice} from '#core'
+import {nextMeetings, repliesOf} from './meeting.store.ts'
+import {isInquiry, meetingAddress, meetingSubject, roomAddress} from './meeting.ts'
+import {mayKeep} from './meeting-reading.ts'
+import {seatsOn} from './seat.store.ts'
+
+const looksAt = 5
+
+/**
+ * A member is asked to answer a notice, and then led to the meeting and its papers until it is over; a secretary is led
+ * to today's meeting.
+ */
+export const meetingTiles: NonNullable<Slice['tiles']> = async ({db, clock}, {ability, actor}) => {
+  if (actor.accountId === null || !canSome(ability, 'read', meetingSubject)) return []
+  const today = clock.today()
+  const rows = (await nextMeetings(db, ability, today, looksAt)).filter(({state}) => state !== 'draft')
+  const found = await Promise.all(
+    rows.map((row) => Promise.all([seatsOn(db, row.committeeId, row.heldOn), repliesOf(db, row.id)])),
+  )
+  const tiles = []
+  for (const [at, row] of rows.entries()) {
+    const [seats = [], replies = []] = found[at] ?? []
+    const values = {committee: row.committeeName, day: row.heldOn}
+    const unlisted = isInquiry(row)
+    if (row.heldOn === today && mayKeep(row, {ability}))
+      tiles.push({
+        label: {key: 'meeting.tile.today', values},
+        count: null,
+        href: roomAddress(row.id),
+        tone: 'due' as const,
+        unlisted,
+      })
+    const own = seats.find(({accountId}) => accountId === actor.accountId)
+    if (!own?.counts) continue
+    const answered = replies.some(({memberId}) => memberId === own.id)
+    const asks = row.state === 'called' && !answered
+    // only a postponement changes a called meeting, if just by an hour
+    const latest = String(row.version).padStart(6, '0')
+    tiles.push({
+      label: {key: `meeting.tile.${asks ? 'answer' : 'next'}`, values},
+      count: null,
+      href: `${meetingAddress(row.id)}${asks ? '#reply' : ''}`,
+      tone: asks ? ('due' as const) : ('neutral' as const),
+      ...(asks ? {notice: 'meeting' as const, dueOn: row.heldOn, latest, unlisted} : {icon: 'calendar'}),
+    })
+  }
+  return tiles
+}

@@ -1,0 +1,119 @@
+// A committee's meeting: its states, its forms, and the days set by law.
+import {z} from 'zod'
+import {addDays, buddhistOffset, type Day, readClockTime, yearOf} from '#thai'
+import {choice, choices, flag, optionalText, optionalWholeNumber, requiredText, thaiDate} from '#web/fields'
+import type {KindVersion} from '../committee/committee-kind.ts'
+import type {MeetingState, MeetingTable} from '../tables.ts'
+
+export const meetingsAddress = '/meetings'
+export const meetingAddress = (id: string): string => `${meetingsAddress}/${id}`
+export const roomAddress = (id: string): string => `${meetingAddress(id)}/room`
+
+export const meetingSubject = 'Meeting'
+
+export const meetingTones = {
+  draft: 'neutral',
+  called: 'info',
+  open: 'attention',
+  ended: 'good',
+  failed: 'attention',
+  cancelled: 'neutral',
+} as const satisfies Record<MeetingState, string>
+
+/**
+ * What the law requires of a meeting held through electronic media (EM-01, EM-02). Messages
+ * `meeting.control.<control>`.
+ */
+export const electronicControls = ['identity', 'voting', 'minutes', 'recording', 'traffic', 'no-procurement'] as const
+
+const version = z.coerce.number().int().catch(0)
+
+/** A time of day as people write it. */
+export const hour = z
+  .string('form.unreadable')
+  .nullish()
+  .transform((text, context) => {
+    const read = readClockTime(text ?? '')
+    if (read) return read
+    context.addIssue({code: 'custom', message: text ? 'meeting.problem.hour' : 'form.required'})
+    return z.NEVER
+  })
+
+export const meetingForm = z.object({
+  committeeId: optionalText(26),
+  recallOf: optionalText(26),
+  number: optionalWholeNumber(1, 999),
+  heldOn: thaiDate(),
+  startsAt: hour,
+  place: optionalText(240),
+  electronic: flag(),
+  controls: choices(electronicControls),
+  version,
+})
+export type MeetingInput = z.output<typeof meetingForm>
+
+export const noticeForm = z.object({
+  sentOn: thaiDate(),
+  letter: requiredText(120),
+  announcedBefore: flag(),
+  urgentReason: optionalText(2000),
+  recallStated: flag(),
+  version,
+})
+export type NoticeInput = z.output<typeof noticeForm>
+
+export const postponementForm = z.object({
+  heldOn: thaiDate(),
+  startsAt: hour,
+  place: optionalText(240),
+  reason: requiredText(2000),
+  letter: requiredText(120),
+  sentOn: thaiDate(),
+  urgentReason: optionalText(2000),
+  version,
+})
+export type PostponementInput = z.output<typeof postponementForm>
+
+export const answers = ['attends', 'cannot', 'substitute'] as const
+
+export const replyForm = z.object({
+  answer: choice(answers),
+  reason: optionalText(2000),
+  substitute: optionalText(240),
+})
+export type ReplyInput = z.output<typeof replyForm>
+
+export const reasonForm = z.object({reason: requiredText(2000), version})
+
+/** Meetings are numbered within the calendar year, here in the Buddhist Era. */
+export const meetingYearOf = (day: Day): number => yearOf(day) + buddhistOffset
+
+/** The last day on which a written notice is in time (s.80). */
+export const lastNoticeDay = (heldOn: Day, {noticeDays}: Pick<KindVersion, 'noticeDays'>): Day =>
+  addDays(heldOn, -noticeDays)
+
+/** The last day on which a meeting that failed can be repeated with the smaller quorum (s.79). */
+export const lastRecallDay = (failedOn: Day, {recallDays}: Pick<KindVersion, 'recallDays'>): Day =>
+  addDays(failedOn, recallDays)
+
+type Recall = Pick<MeetingTable, 'heldOn' | 'recallStated'> & {failedOn: Day | null}
+
+/**
+ * Whether a third of the members is a quorum: the meeting repeats a failed one in time, the notice said so, and the
+ * committee does not decide disputes.
+ */
+export const isRecalled = (
+  {heldOn, recallStated, failedOn}: Recall,
+  kind: Pick<KindVersion, 'recallDays' | 'decidesDisputes'>,
+): boolean =>
+  failedOn !== null &&
+  recallStated === 1 &&
+  !kind.decidesDisputes &&
+  heldOn > failedOn &&
+  heldOn <= lastRecallDay(failedOn, kind)
+
+export const isOver = ({state}: Pick<MeetingTable, 'state'>): boolean =>
+  state === 'ended' || state === 'failed' || state === 'cancelled'
+
+/** Such a committee is often named after the accused, so only the time of its meeting leaves the program. */
+export const isInquiry = ({committeeKind}: {committeeKind: string}): boolean => committeeKind === 'fact-finding'

@@ -1,0 +1,87 @@
+import {canSome, type Translate} from '#core'
+import {keptFor} from '#lib'
+import {daysBetween} from '#thai'
+import type {CommitteeRef, MeetingLine} from './meeting.store.ts'
+import {meetingAddress, meetingsAddress, meetingTones} from './meeting.ts'
+import type {MeetingReader} from './meeting-reading.ts'
+
+export const meetingBadge = ({state}: Pick<MeetingLine, 'state'>, t: Translate) => ({
+  tone: meetingTones[state],
+  label: t(`meeting.state.${state}`),
+})
+
+type Asked = {committeeId: string | null; year: number | null; before: string | null}
+
+export type ListRead = {
+  asked: Asked
+  rows: MeetingLine[]
+  more: boolean
+  next: MeetingLine[]
+  committees: CommitteeRef[]
+  years: number[]
+}
+
+const addressOf = ({committeeId, year, before}: Partial<Asked>) => {
+  const asked = [
+    committeeId ? `committee=${committeeId}` : '',
+    year ? `year=${year}` : '',
+    before ? `before=${before.replace(' ', '+')}` : '',
+  ].filter(Boolean)
+  return asked.length > 0 ? `${meetingsAddress}?${asked.join('&')}` : meetingsAddress
+}
+
+const keptBadges = keptFor<Translate, ReturnType<typeof meetingBadge>>(Object.keys(meetingTones).length)
+
+const lineOf = (row: MeetingLine, t: Translate) => ({
+  id: row.id,
+  href: meetingAddress(row.id),
+  name: t('meeting.number', {number: row.number, year: row.year}),
+  committee: row.committeeName,
+  heldOn: row.heldOn,
+  startsAt: row.startsAt,
+  place: row.place ?? t('meeting.online'),
+  badge: keptBadges(t, row.state, () => meetingBadge(row, t)),
+})
+
+/** The coming meetings, followed by all meetings of the chosen committee and year, the latest first. */
+export function meetingsPage({asked, rows, more, next, committees, years}: ListRead, reader: MeetingReader) {
+  const {ability, today, t} = reader
+  const title = t('meeting.many')
+  const {committeeId, year} = asked
+  const last = rows.at(-1)
+  const plans = canSome(ability, 'keep', 'Committee') && committees.length > 0
+  const tab = (label: string, href: string, current: boolean) => ({label, href, current})
+  return {
+    title,
+    crumbs: [{label: title, href: null}],
+    lead: t('meeting.lead', {count: committees.length}),
+    add: plans ? `${meetingsAddress}/new${committeeId ? `?committee=${committeeId}` : ''}` : null,
+    coming: next.map((row) => ({
+      ...lineOf(row, t),
+      days: row.heldOn === today ? t('meeting.today') : t('meeting.inDays', {count: daysBetween(today, row.heldOn)}),
+    })),
+    committeesLabel: t('meeting.field.committee'),
+    yearsLabel: t('meeting.year'),
+    committees: [
+      tab(t('meeting.allCommittees'), addressOf({year}), committeeId === null),
+      ...committees.map(({id, name}) => tab(name, addressOf({committeeId: id, year}), id === committeeId)),
+    ],
+    years: [
+      tab(t('meeting.allYears'), addressOf({committeeId}), year === null),
+      ...years.map((each) => tab(String(each), addressOf({committeeId, year: each}), each === year)),
+    ],
+    items: rows.map((row) => lineOf(row, t)),
+    next: more && last ? addressOf({...asked, before: `${last.heldOn} ${last.id}`}) : null,
+    first: asked.before ? addressOf({committeeId, year}) : null,
+    pager: {
+      more: more || asked.before !== null,
+      first: asked.before ? addressOf({committeeId, year}) : null,
+      next: more && last ? addressOf({...asked, before: `${last.heldOn} ${last.id}`}) : null,
+    },
+    empty: {
+      why: t('meeting.none'),
+      todo: plans ? t('meeting.noneTodo') : null,
+      action: plans ? {label: t('meeting.new.title'), href: `${meetingsAddress}/new`} : null,
+    },
+  }
+}

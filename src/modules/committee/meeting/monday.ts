@@ -1,0 +1,16 @@
+import type {Slice} from '#core'
+import {meetingEntries} from './meeting.calendar.ts'
+import {meetingsAddress} from './meeting.ts'
+
+/** The meetings to which the reader was called, told as his calendar tells them. */
+export const mondayNews: NonNullable<Slice['monday']> = async (parts, caller, week) => {
+  const lines = (await meetingEntries(parts, caller, week))
+    .filter(({status}) => status === undefined)
+    .sort((one, other) => `${one.day} ${one.startsAt}`.localeCompare(`${other.day} ${other.startsAt}`))
+    .map(({label, day, startsAt = '', href}) => ({
+      text: {key: 'monday.meeting', values: {...label.values, label: label.key, time: startsAt.replace(':', '.')}},
+      note: {key: 'monday.day', values: {day}},
+      href,
+    }))
+  return [{part: 'meetings', count: lines.length, list: 'monday.list.meetings', href: meetingsAddress, lines}]
+}

@@ -1,0 +1,140 @@
+// Calling the members to a meeting, moving it to another day, and their answers.
+import {can, type Parts, type Work} from '#core'
+import {conflict, forbidden, invalid, invalidField, notFound, type Problem} from '#lib'
+import {keepIssued} from '#services/documents'
+import {allItems, tellItems} from '../agenda/agenda-item.store.ts'
+import {findRecusals} from '../agenda/recusal-finding.ts'
+import {kindOn} from '../committee/committee-kind.ts'
+import type {MeetingTable} from '../tables.ts'
+import {agenda} from './agenda.paper.ts'
+import {invitation} from './invitation.paper.ts'
+import {placeProblems} from './meeting.actions.ts'
+import {committeeOf, dropReplies, lastNumber, meetings, replies, repliesOf, visibleMeeting} from './meeting.store.ts'
+import {
+  isOver,
+  lastNoticeDay,
+  meetingSubject,
+  meetingYearOf,
+  type NoticeInput,
+  type PostponementInput,
+  type ReplyInput,
+} from './meeting.ts'
+import {seatsOn} from './seat.store.ts'
+
+/**
+ * Records that the written notice went to every member, which also shows them the agenda.
+ * @throws Refusal invalid: dated in the future, or later than the law allows without a reason why it is urgent
+ */
+export async function sendNotice(work: Work, parts: Parts, id: string, given: NoticeInput): Promise<void> {
+  const row = await meetings.held(work, id, 'keep', given.version)
+  if (row.state !== 'draft') throw conflict('meeting.problem.calledAlready')
+  const problems = await noticeProblems(work, row, given)
+  if (row.heldOn < work.today) problems.push({field: 'sentOn', message: {key: 'meeting.problem.past'}})
+  if (problems.length > 0) throw invalid(problems)
+  const sent = {
+    state: 'called',
+    noticeSentOn: given.sentOn,
+    noticeLetter: given.letter,
+    urgentReason: given.urgentReason,
+    announcedBefore: given.announcedBefore ? 1 : 0,
+    recallStated: row.recallOf !== null && given.recallStated ? 1 : 0,
+  } as const
+  await meetings.change(work, row, sent, 'called', {after: {day: row.heldOn}})
+  await tellItems(work.db, id, work.today)
+  await keepIssued(work, parts, invitation, id, {on: given.sentOn})
+  await keepIssued(work, parts, agenda, id, {on: given.sentOn})
+}
+
+type Notice = Pick<NoticeInput, 'sentOn' | 'announcedBefore' | 'urgentReason'>
+
+/** What is wrong with a notice for a meeting on this day. */
+async function noticeProblems(
+  work: Work,
+  {committeeId, heldOn}: Pick<MeetingTable, 'committeeId' | 'heldOn'>,
+  {sentOn, announcedBefore, urgentReason}: Notice,
+): Promise<Problem[]> {
+  const problems: Problem[] = []
+  if (sentOn > work.today) problems.push({field: 'sentOn', message: {key: 'meeting.problem.sentAhead'}})
+  const {kind} = await committeeOf(work.db, committeeId)
+  const law = kindOn(kind, heldOn)
+  const last = lastNoticeDay(heldOn, law)
+  if (sentOn > last && !announcedBefore && urgentReason === null)
+    problems.push({
+      field: 'urgentReason',
+      message: {key: 'meeting.problem.noticeLate', values: {days: law.noticeDays, last}},
+    })
+  const seats = await seatsOn(work.db, committeeId, heldOn)
+  if (!seats.some(({counts}) => counts)) problems.push({field: '', message: {key: 'meeting.problem.noMembers'}})
+  return problems
+}
+
+/**
+ * Moves a meeting to which the members were called to another day or hour, with a notice of its own. The agenda, its
+ * papers and whoever must leave for an item stay. The members' answers do not: they were given for the old day.
+ * @throws Refusal conflict: not called yet, under way or over; invalid: the notice comes later than the law allows
+ *   without a reason why it is urgent
+ */
+export async function postponeMeeting(work: Work, parts: Parts, id: string, given: PostponementInput): Promise<void> {
+  const row = await meetings.held(work, id, 'keep', given.version)
+  if (row.state === 'draft') throw conflict('meeting.problem.notCalled')
+  if (row.state !== 'called') throw conflict(isOver(row) ? 'meeting.problem.over' : 'meeting.problem.goingOn')
+  const {heldOn, startsAt, place, letter, sentOn, urgentReason, reason} = given
+  if (heldOn < work.today) throw invalidField('heldOn', 'meeting.problem.past')
+  const problems = [
+    ...placeProblems({place, electronic: row.electronic === 1}),
+    ...(await noticeProblems(work, {...row, heldOn}, {sentOn, urgentReason, announcedBefore: false})),
+  ]
+  const {closedOn} = await committeeOf(work.db, row.committeeId)
+  if (closedOn !== null && closedOn <= heldOn)
+    problems.push({field: 'heldOn', message: {key: 'meeting.problem.committeeClosed', values: {day: closedOn}}})
+  else if (heldOn === row.heldOn && startsAt === row.startsAt)
+    problems.push({field: 'heldOn', message: {key: 'meeting.problem.sameTime'}})
+  if (problems.length > 0) throw invalid(problems)
+  const year = meetingYearOf(heldOn)
+  const number = year === row.year ? row.number : (await lastNumber(work.db, row.committeeId, year)) + 1
+  const notice = {noticeLetter: letter, noticeSentOn: sentOn, urgentReason, announcedBefore: 0}
+  const before = {postponedFrom: row.heldOn, postponeReason: reason}
+  const moved = {heldOn, startsAt, place, number, year, ...notice, ...before}
+  await meetings.change(work, row, moved, 'postponed', {reason})
+  await dropReplies(work.db, id)
+  // somebody else may be a member on the new day
+  const seats = await seatsOn(work.db, row.committeeId, heldOn)
+  for (const item of await allItems(work.db, id)) if (item.state === 'waiting') await findRecusals(work, item, seats)
+  await keepIssued(work, parts, invitation, id, {on: sentOn, reason})
+  await keepIssued(work, parts, agenda, id, {on: sentOn, reason})
+}
+
+/** Records whether a member will come. Members answer for themselves; the secretary enters what a member told him. */
+export async function replyToNotice(work: Work, id: string, memberId: string, given: ReplyInput): Promise<void> {
+  const seen = await visibleMeeting(work.db, work.ability, id)
+  if (!seen) throw notFound()
+  const row = await meetings.locked(work, id, null)
+  const seat = (await seatsOn(work.db, row.committeeId, row.heldOn)).find((each) => each.id === memberId)
+  if (!seat) throw notFound()
+  const own = seat.accountId !== null && seat.accountId === work.actor.accountId
+  const keeps = can(work.ability, 'keep', meetingSubject, row)
+  if (!keeps && !(own && can(work.ability, 'answer', meetingSubject, row))) throw forbidden()
+  // the reason for an absence is often known only afterwards
+  if (row.state !== 'called' && !(keeps && row.state === 'ended')) throw conflict('meeting.problem.notAnswered')
+  const {substitutes} = kindOn(seen.committeeKind, row.heldOn)
+  const problems: Problem[] = []
+  if (given.answer === 'cannot' && given.reason === null)
+    problems.push({field: 'reason', message: {key: 'meeting.problem.whyNot'}})
+  if (given.answer === 'substitute' && !substitutes)
+    problems.push({field: 'answer', message: {key: 'meeting.problem.noSubstitutes'}})
+  else if (given.answer === 'substitute' && given.substitute === null)
+    problems.push({field: 'substitute', message: {key: 'form.required'}})
+  if (problems.length > 0) throw invalid(problems)
+  const reply = {
+    answer: given.answer,
+    reason: given.answer === 'attends' ? null : given.reason,
+    substitute: given.answer === 'substitute' ? given.substitute : null,
+  }
+  const said = {unitId: row.unitId, after: {name: seat.name}}
+  const before = (await repliesOf(work.db, id)).find((each) => each.memberId === memberId)
+  if (!before) await replies.add(work, {...reply, meetingId: id, memberId}, 'answered', said)
+  else {
+    const recorded = {recordedAt: work.now, recordedByName: work.actor.name}
+    await replies.change(work, before, {...reply, ...recorded}, 'answered', said)
+  }
+}

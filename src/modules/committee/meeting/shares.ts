@@ -1,0 +1,21 @@
+// Terms that the rules of meetings and resolutions may compute.
+import type {Term} from '#core/rules'
+
+/** The fewest people who make up this share, at least one: half of seven is four. */
+const shareOf: Term = {
+  gives: 'int',
+  params: {
+    of: {from: 'fact', type: 'int'},
+    parts: {from: 'parameter', type: 'int'},
+    outOf: {from: 'parameter', type: 'int'},
+  },
+  compute: ({of, parts, outOf}) => Math.max(1, Math.ceil(((of as number) * (parts as number)) / (outOf as number))),
+}
+
+const countOf: Term = {
+  gives: 'int',
+  params: {of: {from: 'fact', type: 'list'}},
+  compute: ({of}) => (of as readonly string[]).length,
+}
+
+export const meetingTerms = {shareOf, countOf}

@@ -1,0 +1,35 @@
+// รายงานการประชุมเฉพาะเรื่อง: an extract of the minutes about one item, for those whom it concerns.
+import {translator} from '#core'
+import {formatDay} from '#thai'
+import {itemAddress} from '../agenda/agenda-item.ts'
+import type {AgendaItemTable, MinutesTable} from '../tables.ts'
+import {minutesAddress} from './minutes.ts'
+import type {MinutesDocument} from './minutes-document.ts'
+
+const thai = translator('th')
+
+export const extractAddress = ({id, meetingId}: Pick<AgendaItemTable, 'id' | 'meetingId'>): string =>
+  `${minutesAddress(meetingId)}/items/${id}/extract`
+
+type Extracted = {item: AgendaItemTable; minutes: MinutesTable; document: MinutesDocument}
+
+/** Null if the minutes do not contain the item. */
+export function extractSheet({item, minutes, document}: Extracted) {
+  const part = document.parts.find(({items}) => items.some(({itemId}) => itemId === item.id))
+  const said = part?.items.find(({itemId}) => itemId === item.id)
+  if (!part || !said) return null
+  return {
+    title: `${document.title} (เฉพาะเรื่อง)`,
+    crumbs: [],
+    back: itemAddress(item),
+    secrecy: item.secrecy === 'open' ? null : thai(`agenda.secrecy.${item.secrecy}`),
+    nth: document.number,
+    when: document.when,
+    where: document.where,
+    heading: part.heading,
+    item: said,
+    standing: minutes.confirmedOn
+      ? `ที่ประชุมรับรองรายงานการประชุมนี้แล้วเมื่อวันที่ ${formatDay(minutes.confirmedOn, 'th', 'long')}`
+      : 'ที่ประชุมยังไม่ได้รับรองรายงานการประชุมนี้',
+  }
+}

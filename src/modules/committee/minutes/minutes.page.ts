@@ -1,0 +1,209 @@
+import {can} from '#core'
+import type {TimelineEvent} from '#services/history'
+import {formatDay} from '#thai'
+import {confirmButton, formPage, type Given} from '#web'
+import type {MeetingRow} from '../meeting/meeting.store.ts'
+import {meetingAddress, meetingsAddress} from '../meeting/meeting.ts'
+import {type MeetingReader, mayKeep, meetingCrumbs, meetingName} from '../meeting/meeting-reading.ts'
+import {press} from '../meeting/press.ts'
+import type {AgendaItemTable, MeetingTable, MinutesTable} from '../tables.ts'
+import type {Comment} from './minutes.store.ts'
+import {minutesAddress, minutesSubject, minutesTones, nothingToCorrect, wordingsToMend} from './minutes.ts'
+import type {MinutesCopy, MinutesDocument, MinutesItem} from './minutes-document.ts'
+
+export type MinutesRead = {
+  meeting: MeetingRow
+  minutes: MinutesTable
+  document: MinutesCopy
+  comments: Comment[]
+  /** Whether a later meeting was held that could have confirmed them, and the next one that is planned. */
+  confirmable: boolean
+  next: MeetingTable | null
+  history: {events: TimelineEvent[]; all: string | null}
+}
+
+export function minutesPage(read: MinutesRead, reader: MeetingReader) {
+  const {meeting, minutes, document, comments, history} = read
+  const {t, ability} = reader
+  const address = minutesAddress(meeting.id)
+  const keeps = mayKeep(meeting, reader) && minutes.state !== 'confirmed'
+  const confirmed = minutes.state === 'confirmed'
+  const remarks = can(ability, 'comment', minutesSubject, minutes)
+  return {
+    title: t('minutes.one'),
+    crumbs: [...meetingCrumbs(meeting, t), {label: t('minutes.one'), href: null}],
+    lead: meetingName(meeting, t),
+    badge: {tone: minutesTones[minutes.state], label: t(`minutes.state.${minutes.state}`)},
+    print: `${address}/print`,
+    edit: keeps ? `${address}/edit` : null,
+    send:
+      keeps && minutes.state === 'draft'
+        ? confirmButton({action: `${address}/sending`, label: t('minutes.send.title'), what: t('minutes.send.what')}, t)
+        : null,
+    confirm: keeps && minutes.state === 'sent' && read.confirmable ? `${address}/confirmation` : null,
+    remark: remarks ? `${address}/remarks` : null,
+    agree:
+      remarks && !comments.some(({accountId}) => accountId === reader.accountId)
+        ? press({action: `${address}/remarks`, label: t('minutes.remark.none'), hidden: {text: nothingToCorrect}}, t)
+        : null,
+    notices: keeps ? [...awaitsMeeting(read, t), ...wordingNotices(document, t)] : [],
+    document: {...document, parts: document.parts.map((part) => partOf(part, keeps ? address : null, t))},
+    remarks: comments.map((comment) => ({
+      by: comment.memberName,
+      about: itemsOf(document).find(({itemId}) => itemId === comment.itemId)?.title ?? null,
+      text: comment.text,
+      at: comment.recordedAt,
+      answer: comment.answer,
+      reply:
+        keeps && comment.answer === null && comment.text !== nothingToCorrect
+          ? `${address}/remarks/${comment.id}/answer`
+          : null,
+    })),
+    facts: [
+      {label: t('minutes.field.sentOn'), value: dayOr(minutes.sentOn, reader), href: null, note: null},
+      {
+        label: t('minutes.field.confirmedOn'),
+        value: dayOr(minutes.confirmedOn, reader),
+        href: null,
+        note: confirmed ? (minutes.corrections ?? t('minutes.noCorrections')) : null,
+      },
+      ...(minutes.documentHash
+        ? [{label: t('minutes.field.hash'), value: minutes.documentHash.slice(0, 16), href: null, note: null}]
+        : []),
+    ],
+    history: history.events,
+    allHistory: history.all,
+  }
+}
+
+const dayOr = (day: string | null, {lang}: MeetingReader) => (day === null ? null : formatDay(day, lang, 'long'))
+
+const itemsOf = ({parts}: MinutesDocument): MinutesItem[] => parts.flatMap(({items}) => items)
+
+function partOf({heading, items, withheld}: MinutesCopy['parts'][number], edits: string | null, t: MeetingReader['t']) {
+  return {
+    heading,
+    none: withheld ?? (items.length === 0 ? t('layout.none') : null),
+    items: items.map((item) => ({...item, edit: edits ? `${edits}/items/${item.itemId}` : null})),
+  }
+}
+
+/** Says what comes next while no later meeting could have confirmed the minutes. */
+function awaitsMeeting({minutes, confirmable, next}: MinutesRead, t: MeetingReader['t']) {
+  if (minutes.state !== 'sent' || confirmable) return []
+  const planned = next && {
+    text: t('minutes.laterMeeting', {number: next.number, year: next.year, day: next.heldOn}),
+    href: meetingAddress(next.id),
+  }
+  const plan = {text: t('meeting.new.title'), href: `${meetingsAddress}/new?committee=${minutes.committeeId}`}
+  return [{tone: 'info', title: t('minutes.awaits.title'), text: t('minutes.awaits.text'), items: [planned ?? plan]}]
+}
+
+/** Suggests the Regulation's own terms where others were typed. */
+function wordingNotices(document: MinutesDocument, t: MeetingReader['t']) {
+  const typed = itemsOf(document).flatMap(({paragraphs, resolution}) => [...paragraphs, ...resolution])
+  const found = wordingsToMend([document.opening, document.closing, ...typed])
+  if (found.length === 0) return []
+  const items = found.map(({said, better}) => ({text: t('minutes.wording', {said, better}), href: null}))
+  return [{tone: 'info', title: t('minutes.wordings'), text: null, items}]
+}
+
+type FormOf = {meeting: MeetingRow; form: 'edit' | 'discussion' | 'remark' | 'answer' | 'confirmation'; path: string}
+
+const placeOf = ({meeting, form, path}: FormOf, version: number | null, t: MeetingReader['t'], lead?: string) => ({
+  title: t(`minutes.${form}.title`),
+  lead: lead ?? t(`minutes.${form}.lead`),
+  verb: t(`minutes.${form}.submit`),
+  above: [...meetingCrumbs(meeting, t), {label: t('minutes.one'), href: minutesAddress(meeting.id)}],
+  action: `${minutesAddress(meeting.id)}/${path}`,
+  back: minutesAddress(meeting.id),
+  ...(version === null ? {} : {version}),
+})
+
+export const minutesFormPage = (meeting: MeetingRow, row: MinutesTable, given: Given, {t}: MeetingReader) =>
+  formPage(
+    placeOf({meeting, form: 'edit', path: 'edit'}, row.version, t),
+    [
+      {name: 'opening', kind: 'textarea', label: 'minutes.field.opening', optional: true, max: 20_000, rows: 6},
+      {name: 'closing', kind: 'textarea', label: 'minutes.field.closing', optional: true, max: 20_000, rows: 4},
+      {name: 'takenBy', kind: 'text', label: 'minutes.field.takenBy', max: 240},
+      {name: 'checkedBy', kind: 'text', label: 'minutes.field.checkedBy', optional: true, max: 240},
+    ],
+    given,
+    t,
+    {
+      opening: row.opening ?? '',
+      closing: row.closing ?? '',
+      takenBy: row.takenBy ?? '',
+      checkedBy: row.checkedBy ?? '',
+    },
+  )
+
+export const discussionPage = (meeting: MeetingRow, item: AgendaItemTable, given: Given, {t}: MeetingReader) =>
+  formPage(
+    placeOf({meeting, form: 'discussion', path: `items/${item.id}`}, item.version, t, item.title),
+    [{name: 'discussion', kind: 'textarea', label: 'minutes.field.discussion', optional: true, max: 60_000, rows: 16}],
+    given,
+    t,
+    {discussion: item.discussion ?? ''},
+  )
+
+export const remarkPage = (meeting: MeetingRow, document: MinutesDocument, given: Given, {t}: MeetingReader) =>
+  formPage(
+    placeOf({meeting, form: 'remark', path: 'remarks'}, null, t),
+    [
+      {
+        name: 'itemId',
+        kind: 'select',
+        label: 'minutes.field.item',
+        optional: true,
+        blank: 'minutes.field.whole',
+        options: itemsOf(document).map(({itemId, title}) => ({value: itemId, label: title})),
+      },
+      {name: 'text', kind: 'textarea', label: 'minutes.field.text', max: 8000, rows: 6},
+    ],
+    given,
+    t,
+  )
+
+export const answerPage = (meeting: MeetingRow, comment: Comment, given: Given, {t}: MeetingReader) =>
+  formPage(
+    placeOf({meeting, form: 'answer', path: `remarks/${comment.id}/answer`}, comment.version, t, comment.text),
+    [{name: 'answer', kind: 'textarea', label: 'minutes.field.answer', max: 8000, rows: 4}],
+    given,
+    t,
+  )
+
+export function confirmationPage(
+  {meeting, minutes, later}: {meeting: MeetingRow; minutes: MinutesTable; later: MeetingTable[]},
+  given: Given,
+  {t}: MeetingReader,
+) {
+  return formPage(
+    placeOf({meeting, form: 'confirmation', path: 'confirmation'}, minutes.version, t),
+    [
+      {
+        name: 'meetingId',
+        kind: 'select',
+        label: 'minutes.field.meeting',
+        help: 'minutes.field.meetingHelp',
+        options: later.map(({id, number, year, heldOn}) => ({
+          value: id,
+          label: t('minutes.laterMeeting', {number, year, day: heldOn}),
+        })),
+      },
+      {
+        name: 'corrections',
+        kind: 'textarea',
+        label: 'minutes.field.corrections',
+        help: 'minutes.field.correctionsHelp',
+        optional: true,
+        max: 20_000,
+        rows: 6,
+      },
+    ],
+    given,
+    t,
+    {meetingId: later[0]?.id ?? '', corrections: ''},
+  )
+}

@@ -1,0 +1,34 @@
+import {type Ability, type Parts, translator} from '#core'
+import type {Panel, PanelsFor} from '#web'
+import {meetingSubject} from '../meeting/meeting.ts'
+import {resolutions} from '../resolution/resolution.store.ts'
+import {resolutionSubject} from '../resolution/resolution.ts'
+import {extractAddress} from './extract.paper.ts'
+import {visibleMinutes} from './minutes.store.ts'
+import {minutesAddress, minutesTones} from './minutes.ts'
+
+/** Shows the state of the minutes on the meeting's page, and links a resolution to its extract. */
+export const minutesPanels: PanelsFor = async ({db}, {ability}, {subject, id}, lang) => {
+  if (subject === resolutionSubject) return extractPanel(db, ability, id)
+  if (subject !== meetingSubject) return []
+  const minutes = await visibleMinutes(db, ability, id)
+  if (!minutes) return []
+  const label = translator(lang)(`minutes.state.${minutes.state}`)
+  return [
+    {
+      view: 'committee/minutes/_panel',
+      model: {
+        href: minutesAddress(id),
+        badge: {tone: minutesTones[minutes.state], label},
+      },
+    },
+  ]
+}
+
+/** Only for readers to whom the minutes are open. */
+async function extractPanel(db: Parts['db'], ability: Ability, id: string): Promise<Panel[]> {
+  const resolution = await resolutions.one(db, ability, id)
+  if (!resolution || !(await visibleMinutes(db, ability, resolution.meetingId))) return []
+  const href = extractAddress({id: resolution.itemId, meetingId: resolution.meetingId})
+  return [{view: 'committee/minutes/_extract', model: {href}}]
+}

@@ -1,0 +1,182 @@
+import {sql} from 'kysely'
+import {type Ability, noun, type Reader, visible, withEvents} from '#core'
+import {visibleItemIds} from '../agenda/agenda-item.store.ts'
+import type {AgendaItemTable, BallotTable, MeetingTable, MinutesTable, ResolutionTaskTable} from '../tables.ts'
+import {minutesSubject, nothingToCorrect} from './minutes.ts'
+import type {MinutesCommentTable} from './tables.ts'
+
+const event = 'committee.minutes'
+
+export const allMinutes = noun('minutes', {
+  subject: minutesSubject,
+  event,
+  name: minutesNames,
+  page: {label: 'minutes.one', words: 'minutes', table: 'minutes'},
+  as: {sentOn: 'day', documentHash: 'contentHash'},
+  // the event's type tells the state, and the document is the whole of the minutes
+  untold: ['meetingId', 'committeeId', 'state', 'document'],
+})
+
+/** Somebody who reads the history of the minutes may be barred from the item that a remark is about. */
+export const remarks = withEvents('minutesComment', {
+  subject: minutesSubject,
+  of: 'minutesId',
+  event,
+  untold: 'all',
+})
+
+export const visibleMinutes = (db: Reader, ability: Ability, meetingId: string): Promise<MinutesTable | undefined> =>
+  allMinutes.all(db, ability).where('meetingId', '=', meetingId).executeTakeFirst()
+
+/** Unconfirmed minutes that these agenda items are about, if the reader keeps them. */
+export async function minutesToConfirm(
+  db: Reader,
+  ability: Ability,
+  items: readonly Pick<AgendaItemTable, 'sourceSubject' | 'sourceId'>[],
+): Promise<MinutesTable[]> {
+  const meetings = items.flatMap(({sourceSubject, sourceId}) =>
+    sourceSubject === 'Meeting' && sourceId !== null ? [sourceId] : [],
+  )
+  if (meetings.length === 0) return []
+  return db
+    .selectFrom('minutes')
+    .selectAll()
+    .where('meetingId', 'in', meetings)
+    .where('state', '<>', 'confirmed')
+    .where(visible(ability, 'keep', 'Minutes', 'minutes'))
+    .execute()
+}
+
+export type Comment = MinutesCommentTable & {memberName: string; accountId: string | null}
+
+/** Members' remarks in the order of writing, without those about items hidden from the reader. */
+export const visibleComments = (db: Reader, minutesId: string, itemIds: readonly string[]): Promise<Comment[]> =>
+  db
+    .selectFrom('minutesComment')
+    .innerJoin('committeeMember', 'committeeMember.id', 'minutesComment.memberId')
+    .selectAll('minutesComment')
+    .select(['committeeMember.name as memberName', 'committeeMember.accountId'])
+    .where('minutesId', '=', minutesId)
+    .where((where) =>
+      where.or([where('itemId', 'is', null), ...(itemIds.length > 0 ? [where('itemId', 'in', itemIds)] : [])]),
+    )
+    .orderBy('minutesComment.id')
+    .execute()
+
+/** The latest minutes on which this member may still remark but has not; five at most. */
+export const minutesUnremarked = (db: Reader, ability: Ability, accountId: string) =>
+  db
+    .selectFrom('minutes')
+    .innerJoin('meeting', 'meeting.id', 'minutes.meetingId')
+    .innerJoin('committee', 'committee.id', 'meeting.committeeId')
+    .select(['minutes.meetingId', 'minutes.committeeId', 'meeting.heldOn', 'meeting.number', 'meeting.year'])
+    .select('committee.name as committee')
+    .where(visible(ability, 'comment', 'Minutes', 'minutes'))
+    .where(({not, exists, selectFrom}) =>
+      not(
+        exists(
+          selectFrom('minutesComment')
+            .innerJoin('committeeMember', 'committeeMember.id', 'minutesComment.memberId')
+            .select('minutesComment.id')
+            .whereRef('minutesComment.minutesId', '=', 'minutes.id')
+            .where('committeeMember.accountId', '=', accountId),
+        ),
+      ),
+    )
+    .orderBy('meeting.heldOn', 'desc')
+    .orderBy('meeting.id', 'desc')
+    .limit(sql.lit(5))
+    .execute()
+
+/** The latest minutes with a members' remark that this secretary has not answered yet; five at most. */
+export const minutesUnanswered = (db: Reader, ability: Ability) =>
+  db
+    .selectFrom('minutes')
+    .innerJoin('meeting', 'meeting.id', 'minutes.meetingId')
+    .innerJoin('committee', 'committee.id', 'meeting.committeeId')
+    .select(['minutes.meetingId', 'meeting.number', 'meeting.year', 'committee.name as committee'])
+    .where('minutes.state', '=', 'sent')
+    .where(visible(ability, 'keep', 'Minutes', 'minutes'))
+    .where(({exists, selectFrom}) =>
+      exists(
+        selectFrom('minutesComment')
+          .select('minutesComment.id')
+          .whereRef('minutesComment.minutesId', '=', 'minutes.id')
+          .where('minutesComment.answer', 'is', null)
+          .where('minutesComment.text', '<>', nothingToCorrect)
+          .where((where) =>
+            where.or([where('itemId', 'is', null), where('itemId', 'in', visibleItemIds(db, ability))]),
+          ),
+      ),
+    )
+    .orderBy('meeting.heldOn', 'desc')
+    .orderBy('meeting.id', 'desc')
+    .limit(sql.lit(5))
+    .execute()
+
+export type Remark = Pick<MinutesCommentTable, 'id' | 'itemId' | 'text' | 'version'> & {memberName: string}
+
+/** Remarks that wait for an answer. */
+export const unansweredRemarks = (db: Reader, minutesId: string): Promise<Remark[]> =>
+  db
+    .selectFrom('minutesComment')
+    .innerJoin('committeeMember', 'committeeMember.id', 'minutesComment.memberId')
+    .select(['minutesComment.id', 'itemId', 'text', 'minutesComment.version', 'committeeMember.name as memberName'])
+    .where('minutesId', '=', minutesId)
+    .where('answer', 'is', null)
+    .where('text', '<>', nothingToCorrect)
+    .orderBy('minutesComment.id')
+    .execute()
+
+/** The same, without those about items hidden from this reader. */
+export async function remarksToAnswer(db: Reader, ability: Ability, minutesId: string): Promise<Remark[]> {
+  const waiting = await unansweredRemarks(db, minutesId)
+  const about = waiting.flatMap(({itemId}) => itemId ?? [])
+  if (about.length === 0) return waiting
+  const seen = await visibleItemIds(db, ability).where('agendaItem.id', 'in', about).execute()
+  const ids = new Set(seen.map(({id}) => id))
+  return waiting.filter(({itemId}) => itemId === null || ids.has(itemId))
+}
+
+export type Dissent = Pick<BallotTable, 'resolutionId' | 'memberId' | 'reason'>
+
+/** Dissenting votes whose reasons are to stand in the minutes (s.83). */
+export const dissentsOf = (db: Reader, resolutionIds: readonly string[]): Promise<Dissent[]> =>
+  resolutionIds.length === 0
+    ? Promise.resolve([])
+    : db
+        .selectFrom('ballot')
+        .select(['resolutionId', 'memberId', 'reason'])
+        .where('resolutionId', 'in', resolutionIds)
+        .where('reason', 'is not', null)
+        .orderBy('id')
+        .execute()
+
+export const tasksOfMany = (db: Reader, resolutionIds: readonly string[]): Promise<ResolutionTaskTable[]> =>
+  resolutionIds.length === 0
+    ? Promise.resolve([])
+    : db.selectFrom('resolutionTask').selectAll().where('resolutionId', 'in', resolutionIds).orderBy('id').execute()
+
+/** Later meetings of the committee that were held or are under way, and so could confirm these minutes. */
+export const laterMeetings = (db: Reader, {committeeId, heldOn, id}: MeetingTable): Promise<MeetingTable[]> =>
+  db
+    .selectFrom('meeting')
+    .selectAll()
+    .where('committeeId', '=', committeeId)
+    .where('heldOn', '>=', heldOn)
+    .where('id', '<>', id)
+    .where('state', 'in', ['open', 'ended'])
+    .orderBy('heldOn')
+    .orderBy('id')
+    .execute()
+
+async function minutesNames(db: Reader, ids: string[]): Promise<Map<string, string>> {
+  const rows = await db
+    .selectFrom('minutes')
+    .innerJoin('meeting', 'meeting.id', 'minutes.meetingId')
+    .innerJoin('committee', 'committee.id', 'meeting.committeeId')
+    .select(['minutes.id', 'committee.name', 'meeting.number', 'meeting.year'])
+    .where('minutes.id', 'in', ids)
+    .execute()
+  return new Map(rows.map(({id, name, number, year}) => [id, `รายงานการประชุม${name} ครั้งที่ ${number}/${year}`]))
+}

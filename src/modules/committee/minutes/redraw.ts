@@ -1,0 +1,68 @@
+// Minutes that were sent stay as they were sent, except for items whose own records change until they are confirmed.
+import type {Parts, Recorded, Work, Writer} from '#core'
+import {itemSubject} from '../agenda/agenda-item.ts'
+import {resolutionSubject} from '../resolution/resolution.ts'
+import type {MinutesTable} from '../tables.ts'
+import {wholeMinutes} from './minutes.actions.ts'
+import type {MinutesDocument} from './minutes-document.ts'
+
+export const redrawChanged =
+  (parts: Parts) =>
+  async (work: Work, events: readonly Recorded[]): Promise<void> => {
+    const itemIds = await itemsIn(work.db, events)
+    const corrected = events.filter(({type}) => type === 'committee.meeting.record-corrected')
+    const meetingIds = corrected.map(({subjectId}) => subjectId)
+    if (itemIds.length + meetingIds.length === 0) return
+    for (const minutes of await sentMinutes(work.db, itemIds, meetingIds)) {
+      const now = await wholeMinutes(work, parts, minutes)
+      const drawn = new Map(now.parts.flatMap(({items}) => items.map((item) => [item.itemId, item])))
+      const sent = JSON.parse(minutes.document ?? '') as MinutesDocument
+      const changed = (itemId: string) => (itemIds.includes(itemId) ? drawn.get(itemId) : undefined)
+      const document = JSON.stringify({
+        ...sent,
+        ...(meetingIds.includes(minutes.meetingId) ? courseOf(now) : {}),
+        parts: sent.parts.map((part) => ({...part, items: part.items.map((item) => changed(item.itemId) ?? item)})),
+      })
+      if (document !== minutes.document)
+        await work.db.updateTable('minutes').set({document}).where('id', '=', minutes.id).execute()
+    }
+  }
+
+const courseOf = ({present, absent, attending, begins, ends}: MinutesDocument) => ({
+  present,
+  absent,
+  attending,
+  begins,
+  ends,
+})
+
+async function itemsIn(db: Writer, events: readonly Recorded[]): Promise<string[]> {
+  const of = (subject: string) => events.filter((event) => event.subject === subject).map(({subjectId}) => subjectId)
+  const resolutionIds = of(resolutionSubject)
+  const rows =
+    resolutionIds.length === 0
+      ? []
+      : await db.selectFrom('resolution').select('itemId').where('id', 'in', resolutionIds).execute()
+  return [...new Set([...of(itemSubject), ...rows.map(({itemId}) => itemId)])]
+}
+
+const sentMinutes = (db: Writer, itemIds: readonly string[], meetingIds: readonly string[]): Promise<MinutesTable[]> =>
+  db
+    .selectFrom('minutes')
+    .selectAll()
+    .where('state', '=', 'sent')
+    .where('document', 'is not', null)
+    .where((where) =>
+      where.or([
+        where('meetingId', 'in', ['', ...meetingIds]),
+        where(
+          'meetingId',
+          'in',
+          db
+            .selectFrom('agendaItem')
+            .select('meetingId')
+            .where('id', 'in', ['', ...itemIds]),
+        ),
+      ]),
+    )
+    .execute()

@@ -1,0 +1,18 @@
+import type {Recorded} from '../tables.ts'
+
+declare module '#core' {
+  interface Database {
+    minutesComment: MinutesCommentTable
+  }
+}
+
+/** A member's remark, on one item or (`itemId` null) on the minutes as a whole. */
+export type MinutesCommentTable = Recorded & {
+  id: string
+  minutesId: string
+  memberId: string
+  itemId: string | null
+  text: string
+  answer: string | null
+  version: number
+}

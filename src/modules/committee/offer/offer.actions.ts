@@ -1,0 +1,142 @@
+import {type Caller, can, type Parts, type Reader, type Work} from '#core'
+import {conflict, invalid, invalidField, notFound, type Problem} from '#lib'
+import type {OfferKind} from '#services/agenda-offers'
+import type {Day} from '#thai'
+import {agendaOf, putOnAgenda} from '../agenda/agenda-item.actions.ts'
+import {conflictsAmong} from '../agenda/recusal-finding.ts'
+import {lockedCommittee} from '../meeting/meeting.store.ts'
+import type {MeetingTable} from '../tables.ts'
+import {allOffers, committeesOfProvince, type OfferRow, offersOf, undecidedFrom, waitingOffers} from './offer.store.ts'
+import {concernedIn, type OfferInput, offerKinds, type PlacingInput} from './offer.ts'
+import type {OfferTable} from './tables.ts'
+
+type Asking = Pick<Caller, 'ability' | 'actor'>
+
+/**
+ * Offers that wait for this secretary, without those that concern him or his relatives. Another secretary sees these.
+ */
+export async function offersFor(of: {db: Reader; today: Day}, {ability, actor}: Asking): Promise<OfferRow[]> {
+  const rows = await waitingOffers(of.db, ability)
+  if (rows.length === 0 || actor.accountId === null) return rows
+  const {accountId, officialId, name} = actor
+  const lists = rows.map(concernedIn)
+  const found = await conflictsAmong(of, [{id: accountId, accountId, officialId, name}], lists)
+  return rows.filter((_, at) => found[at]?.length === 0)
+}
+
+/** The kind of record, if this person may put it before a committee. @throws Refusal not-found */
+export function kindFor(
+  {slices}: Pick<Parts, 'slices'>,
+  {ability}: Pick<Caller, 'ability'>,
+  subject: string,
+): OfferKind {
+  const kind = offerKinds(slices).get(subject)
+  if (!kind?.may(ability)) throw notFound()
+  return kind
+}
+
+/**
+ * Puts records before a committee, each as a matter of its own.
+ * @throws Refusal not-found; invalid at `ids`: he may not offer the record, or the committee has it already; at
+ * `committeeId`
+ */
+export async function offerRecords(work: Work, parts: Parts, given: OfferInput): Promise<void> {
+  const {subject, ids, note} = given
+  const kind = kindFor(parts, work, subject)
+  const offers = await kind.offers({db: work.db, clock: parts.clock}, work.ability, {ids})
+  const [first] = offers
+  if (!first || offers.length < ids.length) throw invalidField('ids', 'offer.problem.gone')
+  const committee = (await committeesOfProvince(work.db, first.unitId)).find(({id}) => id === given.committeeId)
+  if (!committee) throw invalidField('committeeId', 'form.choiceRequired')
+  // two people offering the same record at once take turns
+  await lockedCommittee(work.db, committee.id)
+  const before = (await offersOf(work.db, subject, ids)).filter(
+    ({committeeId, state}) => committeeId === committee.id && state === 'waiting',
+  )
+  const there = new Set([
+    ...before.map(({subjectId}) => subjectId),
+    ...(await undecidedFrom(work.db, committee.id, ids)).map(({sourceId}) => sourceId),
+  ])
+  const twice = offers.filter(({id}) => there.has(id))
+  const problems: Problem[] = twice.map(({title}) => ({
+    field: 'ids',
+    message: {key: 'offer.problem.thereAlready', values: {title}},
+  }))
+  for (const id of ids) {
+    const key = note && (await kind.note?.problem({db: work.db, keys: parts.keys}, id, note))
+    if (key && !problems.some(({field}) => field === 'note')) problems.push({field: 'note', message: {key}})
+  }
+  if (problems.length > 0) throw invalid(problems)
+  for (const {id: subjectId, unitId, title, background, proposal, secret} of offers) {
+    const row = {
+      committeeId: committee.id,
+      unitId: committee.unitId,
+      subject,
+      subjectId,
+      title: title.slice(0, 240).trim(),
+      background,
+      proposal,
+      secrecy: secret ? 'secret' : 'open',
+      concerned: JSON.stringify(await kind.concerned(work.db, subjectId)),
+      note,
+      withFiles: kind.sharesFiles && given.withFiles ? 1 : null,
+      state: 'waiting',
+    } as const
+    await allOffers.add(work, row, 'made', {subject, unitId, after: {name: committee.name}})
+  }
+}
+
+/** @throws Refusal not-found: no such offer, or it concerns whoever asks; conflict: somebody has dealt with it */
+async function offerKept(work: Work, id: string, version: number): Promise<OfferRow> {
+  const seen = (await offersFor(work, work)).find((row) => row.id === id)
+  const row = await allOffers.locked(work, id, null)
+  if (!can(work.ability, 'place', 'AgendaOffer', row) || (row.state === 'waiting' && !seen)) throw notFound()
+  if (!seen || row.version !== version) throw conflict('offer.problem.dealtWith')
+  return seen
+}
+
+/**
+ * Puts the offered matter on a meeting's agenda.
+ * @returns the id of the new item and of its meeting @throws Refusal invalid at `meetingId`
+ */
+export async function placeOffer(work: Work, id: string, {meetingId, part, version}: PlacingInput) {
+  const offer = await offerKept(work, id, version)
+  const meeting = await agendaOf(work, meetingId)
+  if (meeting.committeeId !== offer.committeeId) throw invalidField('meetingId', 'form.choiceRequired')
+  return {id: await putOffered(work, offer, meeting, Number(part)), meetingId}
+}
+
+export async function putOffered(work: Work, offer: OfferTable, meeting: MeetingTable, part: number): Promise<string> {
+  const {kind, title, background, proposal, secrecy, subject, subjectId} = offer
+  const matter = {
+    part,
+    kind,
+    title,
+    background: [background, offer.note].filter((each) => each !== null).join('\n\n') || null,
+    proposal,
+    secrecy,
+    sourceSubject: subject,
+    sourceId: subjectId,
+  }
+  const itemId = await putOnAgenda(work, meeting, matter, concernedIn(offer))
+  await allOffers.update(work, offer, {state: 'placed', itemId})
+  return itemId
+}
+
+export async function refuseOffer(work: Work, id: string, {reason, version}: {reason: string; version: number}) {
+  const offer = await offerKept(work, id, version)
+  const said = {subject: offer.subject, after: {name: offer.committeeName}, reason}
+  await allOffers.change(work, offer, {state: 'refused', refusal: reason}, 'refused', said)
+}
+
+/** Takes an offer back before the secretary has dealt with it. @throws Refusal not-found, conflict */
+export async function withdrawOffer(work: Work, parts: Parts, id: string, version: number): Promise<OfferTable> {
+  const offer = await allOffers.locked(work, id, null)
+  const kind = kindFor(parts, work, offer.subject)
+  const which = {ids: [offer.subjectId]}
+  const [own] = await kind.offers({db: work.db, clock: parts.clock}, work.ability, which)
+  if (!own) throw notFound()
+  if (offer.state !== 'waiting' || offer.version !== version) throw conflict('offer.problem.dealtWith')
+  await allOffers.change(work, offer, {state: 'withdrawn'}, 'withdrawn', {subject: offer.subject, unitId: own.unitId})
+  return offer
+}

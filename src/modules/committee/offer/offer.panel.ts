@@ -1,0 +1,101 @@
+// Shows on a record's page what committees decided about it, and on a meeting's page the offers waiting for an agenda.
+
+import {type Ability, type Caller, can, type Parts, type Slice, type Translate, translator} from '#core'
+import {draftToCite} from '#modules/personnel'
+import {confirmButton, type Panel, type PanelsFor} from '#web'
+import {itemAddress, itemTones} from '../agenda/agenda-item.ts'
+import {visibleMeeting} from '../meeting/meeting.store.ts'
+import {isOver, meetingSubject} from '../meeting/meeting.ts'
+import {citationAddress} from '../register/register.ts'
+import {decidedIn} from '../resolution/decided.ts'
+import {offersFor} from './offer.actions.ts'
+import {itemsFrom, type OfferRow, offersOf, type SourcedItem} from './offer.store.ts'
+import {offerAddress, offerKinds, offersAddress, offerTones} from './offer.ts'
+
+export const offerPanels: PanelsFor = async (parts, caller, {subject, id}, lang) => {
+  const {db} = parts
+  const {ability} = caller
+  const t = translator(lang)
+  if (subject === meetingSubject) return waitingPanel(parts, caller, id, t)
+  const kind = offerKinds(parts.slices).get(subject)
+  if (!kind) return []
+  const items = await itemsFrom(db, ability, subject, id)
+  const mayOffer = kind.may(ability) && (await kind.offers(parts, ability, {ids: [id]})).length > 0
+  // an offer that is on an agenda is told by its item, which may be hidden from the reader
+  const offers = (await offersOf(db, subject, [id])).filter(({state}) => state !== 'placed')
+  if (items.length + offers.length === 0 && !mayOffer) return []
+  const model = {
+    items: items.map((item) => ({
+      ...itemSaid(item, ability, t),
+      minutes: kind.hearsMinutes ? minutesSaid(item, ability, t) : null,
+    })),
+    offers: offers.map((offer) => offerSaid(offer, mayOffer, t)),
+    cite: subject === 'Order' && (await draftToCite(db, ability, id)) ? citationAddress(id) : null,
+    make: mayOffer ? `${offersAddress}/new?${new URLSearchParams({subject, id})}` : null,
+  }
+  return [{view: 'committee/offer/_panel', model}]
+}
+
+/** The text of a secret resolution is shown only to readers who may open the item. */
+function itemSaid(item: SourcedItem, ability: Ability, t: Translate) {
+  const reads = can(ability, 'read', 'AgendaItem', item)
+  const {committeeName: committee, number, year, heldOn, carried, decided} = item
+  const outcome = carried === null ? null : carried === 1 ? 'carried' : 'lost'
+  return {
+    meeting: t('meeting.named', {committee, number, year}),
+    heldOn,
+    href: reads ? itemAddress(item) : null,
+    badge: outcome
+      ? {tone: outcome === 'carried' ? 'good' : 'neutral', label: t(`resolutions.${outcome}`)}
+      : {tone: itemTones[item.state], label: t(`agenda.state.${item.state}`)},
+    text:
+      decided !== null && carried !== null && (reads || item.secrecy === 'open')
+        ? decidedIn({text: decided, carried}, t)
+        : null,
+  }
+}
+
+function minutesSaid(item: SourcedItem, ability: Ability, t: Translate) {
+  const {minutesState: state, secrecy, background, discussion} = item
+  if (state === null || state === 'draft' || item.state === 'withdrawn') return null
+  if (secrecy !== 'open' && !can(ability, 'read', 'AgendaItem', item)) return null
+  return {label: t(`offer.minutes.${state}`), paragraphs: [background, discussion].filter((each) => each !== null)}
+}
+
+function offerSaid(
+  {id, version, committeeName, state, refusal, recordedAt}: OfferRow,
+  mayOffer: boolean,
+  t: Translate,
+) {
+  const withdrawal = {
+    action: `${offerAddress(id)}/withdrawal`,
+    label: t('offer.withdraw.label'),
+    what: t('offer.withdraw.what', {committee: committeeName}),
+    version,
+  }
+  return {
+    committee: committeeName,
+    at: recordedAt,
+    badge: {tone: offerTones[state], label: t(`offer.state.${state}`)},
+    reason: refusal,
+    withdraw: mayOffer && state === 'waiting' ? confirmButton(withdrawal, t) : null,
+  }
+}
+
+/** Shown to the secretary of a meeting that is not over. */
+async function waitingPanel({db, clock}: Parts, caller: Caller, meetingId: string, t: Translate): Promise<Panel[]> {
+  const meeting = await visibleMeeting(db, caller.ability, meetingId)
+  if (!meeting || isOver(meeting) || !can(caller.ability, 'keep', meetingSubject, meeting)) return []
+  const rows = await offersFor({db, today: clock.today()}, caller)
+  const {length: count} = rows.filter(({committeeId}) => committeeId === meeting.committeeId)
+  if (count === 0) return []
+  return [{view: 'committee/offer/_waiting', model: {text: t('offer.waiting', {count}), href: offersAddress}}]
+}
+
+export const offerTiles: NonNullable<Slice['tiles']> = async ({db, clock}, caller) => {
+  const offers = await offersFor({db, today: clock.today()}, caller)
+  const last = offers.toSorted((one, other) => (one.id < other.id ? -1 : 1)).at(-1)
+  if (!last) return []
+  const news = {latest: last.id, unlisted: last.secrecy !== 'open'}
+  return [{label: {key: 'offer.tile'}, count: offers.length, href: offersAddress, tone: 'due', ...news}]
+}

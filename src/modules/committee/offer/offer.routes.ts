@@ -1,0 +1,139 @@
+import {canSome, inWork, type Parts} from '#core'
+import {conflict, forbidden, idPattern, notFound} from '#lib'
+import {actionRoute, type Ctx, callerOf, type Done, formRoute, type Given, queryOf, type Routes, show} from '#web'
+import {readForm} from '#web/fields'
+import {unlessConcerned} from '../agenda/agenda-item.routes.ts'
+import {itemAddress} from '../agenda/agenda-item.ts'
+import {nextMeetings} from '../meeting/meeting.store.ts'
+import {reasonForm} from '../meeting/meeting.ts'
+import {isFirstShown, meetingReader} from '../meeting/meeting-reading.ts'
+import {kindFor, offerRecords, offersFor, placeOffer, refuseOffer, withdrawOffer} from './offer.actions.ts'
+import {offeringPage, offersPage, placingPage, refusalPage} from './offer.page.ts'
+import {committeesOfProvince, type OfferRow} from './offer.store.ts'
+import {offerAddress, offerForm, offerKinds, offersAddress, placingForm, withdrawalForm} from './offer.ts'
+
+const one = offerAddress(':offer')
+const mostOffered = 50
+const mostMeetings = 50
+
+export function offerRoutes(router: Routes, parts: Parts): void {
+  router.get(offersAddress, (ctx) => showOffers(ctx as Ctx, parts))
+  formRoute(router, {
+    path: `${offersAddress}/new`,
+    action: offersAddress,
+    show: (ctx, given) => showOffering(ctx, parts, given),
+    submit: (ctx) => submitOffering(ctx, parts),
+  })
+  formRoute(router, {
+    path: `${one}/placing`,
+    show: (ctx, given) => showPlacing(ctx, parts, given),
+    submit: async (ctx) => {
+      assertKeeper(ctx)
+      const location = await inWork(parts, callerOf(ctx), async (work) =>
+        itemAddress(await placeOffer(work, String(ctx.params.offer), readForm(placingForm, ctx.state.body))),
+      )
+      return unlessConcerned(ctx, parts, {location, said: {key: 'offer.said.placed'}, created: true})
+    },
+  })
+  formRoute(router, {
+    path: `${one}/refusal`,
+    show: async (ctx, given) =>
+      show(
+        ctx,
+        parts,
+        'form',
+        refusalPage(await offerOf(ctx, parts, given), given, meetingReader(ctx, parts)),
+        given.status,
+      ),
+    submit: async (ctx) => {
+      assertKeeper(ctx)
+      const location = await inWork(parts, callerOf(ctx), async (work) => {
+        await refuseOffer(work, String(ctx.params.offer), readForm(reasonForm, ctx.state.body))
+        return offersAddress
+      })
+      return {location, said: {key: 'offer.said.refused'}}
+    },
+  })
+  actionRoute(router, `${one}/withdrawal`, async (ctx) => {
+    const location = await inWork(parts, callerOf(ctx), async (work) => {
+      const {version} = readForm(withdrawalForm, ctx.state.body)
+      return recordAddress(parts, await withdrawOffer(work, parts, String(ctx.params.offer), version))
+    })
+    return {location, said: {key: 'offer.said.withdrawn'}}
+  })
+}
+
+const recordAddress = ({slices}: Parts, {subject, subjectId}: {subject: string; subjectId: string}): string =>
+  slices.find(({records}) => records?.[subject])?.records?.[subject]?.href?.(subjectId) ?? '/'
+
+/** Only secretaries of committees may go on. @throws Refusal not-found */
+function assertKeeper(ctx: Ctx): void {
+  if (!canSome(ctx.state.caller.ability, 'keep', 'Committee')) throw notFound()
+}
+
+const offersOfCaller = (ctx: Ctx, {db, clock}: Parts) => offersFor({db, today: clock.today()}, ctx.state.caller)
+
+async function showOffers(ctx: Ctx, parts: Parts): Promise<void> {
+  assertKeeper(ctx)
+  const page = offersPage(await offersOfCaller(ctx, parts), offerKinds(parts.slices), meetingReader(ctx, parts))
+  show(ctx, parts, 'committee/offer/index', page)
+}
+
+/** @throws Refusal not-found; conflict when a refused form is shown again and somebody has dealt with the offer */
+async function offerOf(ctx: Ctx, parts: Parts, given: Given): Promise<OfferRow> {
+  const row = (await offersOfCaller(ctx, parts)).find(({id}) => id === ctx.params.offer)
+  if (!row) throw isFirstShown(given) ? notFound() : conflict('offer.problem.dealtWith')
+  return row
+}
+
+async function showPlacing(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const offer = await offerOf(ctx, parts, given)
+  const reader = meetingReader(ctx, parts)
+  const next = await nextMeetings(parts.db, reader.ability, reader.today, mostMeetings)
+  const meetings = next.filter(({committeeId}) => committeeId === offer.committeeId)
+  if (isFirstShown(given) && meetings.length === 0) throw conflict('offer.problem.noMeeting')
+  show(ctx, parts, 'form', placingPage(offer, meetings, given, reader), given.status)
+}
+
+async function showOffering(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const {ability} = ctx.state.caller
+  const kinds = [...offerKinds(parts.slices)].filter(([, each]) => each.may(ability))
+  const asked = queryOf(ctx)
+  const subject = String(given.values?.subject ?? asked.subject ?? kinds[0]?.[0] ?? '')
+  if (kinds.length === 0) throw forbidden()
+  const kind = kindFor(parts, ctx.state.caller, subject)
+  const id = asked.id && idPattern.test(asked.id) ? asked.id : null
+  const named = id === null ? [] : await kind.offers(parts, ability, {ids: [id]})
+  if (id !== null && named.length === 0) throw notFound()
+  // what was ticked stays in a refused form, also if it is not among those offered unasked
+  const ids = [given.values?.ids ?? []].flat().map(String).slice(0, mostOffered)
+  const ticked = ids.length === 0 ? [] : await kind.offers(parts, ability, {ids})
+  const all = [...named, ...ticked, ...(await kind.offers(parts, ability, {most: mostOffered}))]
+  const offers = [...new Map(all.map((each) => [each.id, each])).values()]
+  const [first] = offers
+  const read = {
+    subject,
+    kind,
+    kinds,
+    offers,
+    id,
+    committees: first ? await committeesOfProvince(parts.db, first.unitId) : [],
+    back: id === null ? '/' : recordAddress(parts, {subject, subjectId: id}),
+  }
+  const page = offeringPage(read, given, meetingReader(ctx, parts))
+  show(ctx, parts, 'committee/offer/new', page, given.status)
+}
+
+async function submitOffering(ctx: Ctx, parts: Parts): Promise<Done> {
+  const {ability} = ctx.state.caller
+  if (![...offerKinds(parts.slices).values()].some((kind) => kind.may(ability))) throw forbidden()
+  const given = readForm(offerForm, ctx.state.body)
+  const location = await inWork(parts, callerOf(ctx), async (work) => {
+    await offerRecords(work, parts, given)
+    const [only] = given.ids.length === 1 ? given.ids : []
+    return only
+      ? recordAddress(parts, {subject: given.subject, subjectId: only})
+      : `${offersAddress}/new?subject=${given.subject}`
+  })
+  return {location, said: {key: 'offer.said.made', values: {count: given.ids.length}}, created: true}
+}

@@ -1,0 +1,91 @@
+import {type Ability, type Reader, visible, withEvents} from '#core'
+import {provinceOfUnit} from '#modules/personnel'
+import type {OfferTable} from './tables.ts'
+
+/**
+ * The events belong to the offered record, which each of them names, so that its readers learn what became of it. They
+ * name the committee; what it was told stays with it.
+ */
+export const allOffers = withEvents('agendaOffer', {
+  subject: 'AgendaOffer',
+  of: 'subjectId',
+  event: 'committee.offer',
+  untold: 'all',
+})
+
+export const openOffersOfSecretOrders = (db: Reader, orderIds: string[] | null): Promise<OfferTable[]> =>
+  db
+    .selectFrom('agendaOffer')
+    .innerJoin('personnelOrder', 'personnelOrder.id', 'agendaOffer.subjectId')
+    .selectAll('agendaOffer')
+    .where('agendaOffer.secrecy', '=', 'open')
+    .where('personnelOrder.secret', '=', 1)
+    .$if(orderIds !== null, (query) => query.where('agendaOffer.subjectId', 'in', orderIds ?? []))
+    .execute()
+
+const named = (db: Reader) =>
+  db
+    .selectFrom('agendaOffer')
+    .innerJoin('committee', 'committee.id', 'agendaOffer.committeeId')
+    .selectAll('agendaOffer')
+    .select('committee.name as committeeName')
+
+export type OfferRow = OfferTable & {committeeName: string}
+
+/** Offers waiting for an agenda of the committees that this reader keeps, the oldest first. */
+export const waitingOffers = (db: Reader, ability: Ability): Promise<OfferRow[]> =>
+  named(db)
+    .where('agendaOffer.state', '=', 'waiting')
+    .where(visible(ability, 'place', 'AgendaOffer', 'agendaOffer'))
+    .orderBy('agendaOffer.id')
+    .execute()
+
+/** All offers of these records, the latest first. */
+export const offersOf = (db: Reader, subject: string, subjectIds: readonly string[]): Promise<OfferRow[]> =>
+  named(db)
+    .where('agendaOffer.subject', '=', subject)
+    .where('agendaOffer.subjectId', 'in', ['', ...subjectIds])
+    .orderBy('agendaOffer.id', 'desc')
+    .execute()
+
+/** The agenda items about a record and what was decided, the latest first, as far as this reader may know of them. */
+export const itemsFrom = (db: Reader, ability: Ability, subject: string, subjectId: string) =>
+  db
+    .selectFrom('agendaItem')
+    .innerJoin('meeting', 'meeting.id', 'agendaItem.meetingId')
+    .innerJoin('committee', 'committee.id', 'agendaItem.committeeId')
+    .leftJoin('resolution', 'resolution.itemId', 'agendaItem.id')
+    .leftJoin('minutes', 'minutes.meetingId', 'meeting.id')
+    .selectAll('agendaItem')
+    .select('minutes.state as minutesState')
+    .select(['meeting.number', 'meeting.year', 'meeting.heldOn', 'committee.name as committeeName'])
+    .select(['resolution.id as resolutionId', 'resolution.text as decided', 'resolution.carried'])
+    .where('agendaItem.sourceSubject', '=', subject)
+    .where('agendaItem.sourceId', '=', subjectId)
+    .where(visible(ability, 'hear', 'AgendaItem', 'agendaItem'))
+    .orderBy('agendaItem.id', 'desc')
+    .execute()
+
+export type SourcedItem = Awaited<ReturnType<typeof itemsFrom>>[number]
+
+/** The open committees of a unit's province, to which its records can be offered. */
+export const committeesOfProvince = async (db: Reader, unitId: string) =>
+  db
+    .selectFrom('committee')
+    .innerJoin('unit', 'unit.id', 'committee.unitId')
+    .select(['committee.id', 'committee.unitId', 'committee.name'])
+    .where('unit.provinceId', '=', await provinceOfUnit(db, unitId))
+    .where('committee.closedOn', 'is', null)
+    .orderBy('committee.name')
+    .orderBy('committee.id')
+    .execute()
+
+/** The records among these that are on an agenda of the committee and still undecided. */
+export const undecidedFrom = (db: Reader, committeeId: string, subjectIds: readonly string[]) =>
+  db
+    .selectFrom('agendaItem')
+    .select('sourceId')
+    .where('committeeId', '=', committeeId)
+    .where('sourceId', 'in', ['', ...subjectIds])
+    .where('state', 'in', ['waiting', 'open'])
+    .execute()

@@ -1,0 +1,96 @@
+// What a department does with a secret matter of its own before a committee. Whether the caller may is asked there.
+import type {Reader, Work} from '#core'
+import {conflict, invalidField} from '#lib'
+import type {Concerned} from '#services/agenda-offers'
+import type {Day} from '#thai'
+import {withdraw} from '../agenda/agenda-item.actions.ts'
+import {items, partiesOf, setParties} from '../agenda/agenda-item.store.ts'
+import {secretariesOn} from '../agenda/keeper-recusal.store.ts'
+import {recusalsOf} from '../agenda/recusal.store.ts'
+import {isOut, type Person} from '../agenda/recusal.ts'
+import {findRecusals} from '../agenda/recusal-finding.ts'
+import {meetings} from '../meeting/meeting.store.ts'
+import {seatsOn} from '../meeting/seat.store.ts'
+import {putOffered} from './offer.actions.ts'
+import {allOffers} from './offer.store.ts'
+import {concernedIn} from './offer.ts'
+import {type Matter, meetingsAhead} from './source.store.ts'
+import type {OfferTable} from './tables.ts'
+
+type Secret = Pick<OfferTable, 'subject' | 'subjectId' | 'kind' | 'title' | 'background' | 'proposal'>
+
+export async function offerSecret(work: Work, to: {id: string; unitId: string; name: string}, matter: Secret) {
+  const row = {...matter, committeeId: to.id, unitId: to.unitId, secrecy: 'secret', concerned: '[]'}
+  await allOffers.add(work, {...row, state: 'waiting'}, 'made', {subject: matter.subject, after: {name: to.name}})
+}
+
+/** `out`: when he had to leave the room; `back`: the same of recusals that were lifted. */
+export type Reached = Person & {keeps: boolean; out: string | null; back: string[]}
+
+/** Everybody whom the matter reaches: the secretaries, and the members of today and of its meetings. */
+export async function peopleReached({db, today}: {db: Reader; today: Day}, {offer, items}: Matter): Promise<Reached[]> {
+  const days = [...new Set([today, ...items.map(({heldOn}) => heldOn)])]
+  const seats = (await Promise.all(days.map((day) => seatsOn(db, offer.committeeId, day)))).flat()
+  const recusals = await recusalsOf(db, [items.at(-1)?.id ?? ''])
+  const members = new Map(seats.map((seat) => [`${seat.id} ${seat.name}`, seat])).values()
+  const reached = (person: Person, keeps: boolean): Reached => {
+    const own = recusals.filter(({personId}) => [person.officialId, person.accountId, person.id].includes(personId))
+    const back = own.filter(({liftedAt}) => liftedAt !== null).map(({recordedAt}) => recordedAt)
+    return {...person, keeps, out: own.find(isOut)?.recordedAt ?? null, back}
+  }
+  const secretaries = await secretariesOn(db, today)
+  return [...[...members].map((seat) => reached(seat, false)), ...secretaries.map((each) => reached(each, true))]
+}
+
+const undecided = ({items}: Matter) => items.filter(({state}) => state === 'waiting' || state === 'open')
+
+function withMissing(known: readonly Concerned[], people: readonly Concerned[]): Concerned[] | null {
+  const all = known.map(({officialId, name}) => ({officialId, name}))
+  for (const {officialId, name} of people)
+    if (!all.some((each) => (officialId === null ? each.name === name : each.officialId === officialId)))
+      all.push({officialId, name})
+  return all.length > known.length ? all : null
+}
+
+/** Makes these people parties to the matter while it is undecided, so that they and their relatives leave the room. */
+export async function addParties(work: Work, matter: Matter, people: readonly Concerned[]): Promise<void> {
+  const {offer} = matter
+  const concerned = offer.state === 'waiting' && withMissing(concernedIn(offer), people)
+  if (concerned) await allOffers.update(work, offer, {concerned: JSON.stringify(concerned)})
+  for (const item of undecided(matter)) {
+    const parties = withMissing(await partiesOf(work.db, [item.id]), people)
+    if (!parties) continue
+    await setParties(work.db, item.id, parties)
+    const after = {parties: parties.map(({name}) => name).join(', ')}
+    await items.change(work, await items.locked(work, item.id, null), {}, 'changed', {after})
+    await findRecusals(work, item, await seatsOn(work.db, item.committeeId, item.heldOn))
+  }
+}
+
+/** Makes an offer and its items secret, which encrypts their papers. */
+export async function makeSecret(work: Work, {offer, items: placed}: Matter): Promise<void> {
+  if (offer.secrecy === 'open')
+    await allOffers.change(work, offer, {secrecy: 'secret'}, 'made-secret', {subject: offer.subject})
+  for (const {id} of placed) {
+    const item = await items.locked(work, id, null)
+    if (item.secrecy === 'open') await items.change(work, item, {secrecy: 'secret'})
+  }
+}
+
+/** Takes a matter that needs no decision any more from the secretary, or off the agenda. */
+export async function takeBack(work: Work, matter: Matter): Promise<void> {
+  const {offer} = matter
+  if (offer.state === 'waiting')
+    await allOffers.change(work, offer, {state: 'withdrawn'}, 'withdrawn', {subject: offer.subject})
+  for (const {id, state} of undecided(matter))
+    if (state === 'waiting') await withdraw(work, await items.locked(work, id, null))
+}
+
+/** Puts a matter that concerns every secretary on an agenda; the chair then keeps it. @throws Refusal conflict, invalid */
+export async function placePastSecretary(work: Work, offerId: string, meetingId: string): Promise<void> {
+  const offer = await allOffers.locked(work, offerId, null)
+  if (offer.state !== 'waiting') throw conflict('offer.problem.dealtWith')
+  const ahead = await meetingsAhead(work.db, offer.committeeId, work.today)
+  if (!ahead.some(({id}) => id === meetingId)) throw invalidField('meetingId', 'form.choiceRequired')
+  await putOffered(work, offer, await meetings.locked(work, meetingId, null), 4)
+}

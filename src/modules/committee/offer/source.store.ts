@@ -1,0 +1,69 @@
+// What became of a department's matters in a committee, whoever asks: that department says who may know of them.
+import {type Ability, type Reader, visible} from '#core'
+import type {Day} from '#thai'
+
+const itemsWithMeeting = (db: Reader, subject: string) =>
+  db
+    .selectFrom('agendaItem')
+    .innerJoin('meeting', 'meeting.id', 'agendaItem.meetingId')
+    .selectAll('agendaItem')
+    .select(['meeting.number', 'meeting.year', 'meeting.heldOn', 'meeting.state as meetingState'])
+    .where('agendaItem.sourceSubject', '=', subject)
+
+/** The offers of these records, each with its items in the order in which they were carried over. */
+export async function mattersOf(db: Reader, subject: string, ids: readonly string[]) {
+  if (ids.length === 0) return []
+  const [offers, items] = await Promise.all([
+    db
+      .selectFrom('agendaOffer')
+      .selectAll()
+      .where('subject', '=', subject)
+      .where('subjectId', 'in', ids)
+      .orderBy('id')
+      .execute(),
+    itemsWithMeeting(db, subject)
+      .leftJoin('resolution', 'resolution.itemId', 'agendaItem.id')
+      .select(['resolution.id as resolutionId', 'resolution.text', 'resolution.carried', 'resolution.resolvedOn'])
+      .where('agendaItem.sourceId', 'in', ids)
+      .orderBy('agendaItem.id')
+      .execute(),
+  ])
+  return offers.map((offer) => ({offer, items: items.filter(({sourceId}) => sourceId === offer.subjectId)}))
+}
+
+export type Matter = Awaited<ReturnType<typeof mattersOf>>[number]
+
+/** The item while its papers are before this reader: from the invitation until its meeting is over. */
+export const itemBefore = (db: Reader, ability: Ability, subject: string, id: string, today: Day) =>
+  itemsWithMeeting(db, subject)
+    .where('agendaItem.id', '=', id)
+    .where('agendaItem.state', '<>', 'withdrawn')
+    .where('meeting.state', 'in', ['called', 'open'])
+    // also if nobody recorded its end
+    .where('meeting.heldOn', '>=', today)
+    .where(visible(ability, 'read', 'AgendaItem', 'agendaItem'))
+    .executeTakeFirst()
+
+/** The open committee of this kind in a province; of several, the oldest. */
+export const committeeOfProvince = (db: Reader, provinceId: string, kind: string) =>
+  db
+    .selectFrom('committee')
+    .innerJoin('unit', 'unit.id', 'committee.unitId')
+    .select(['committee.id', 'committee.unitId', 'committee.name'])
+    .where('unit.provinceId', '=', provinceId)
+    .where('committee.kind', '=', kind)
+    .where('committee.closedOn', 'is', null)
+    .orderBy('committee.id')
+    .executeTakeFirst()
+
+/** The meetings of a committee that have not begun, the next first. */
+export const meetingsAhead = (db: Reader, committeeId: string, today: Day) =>
+  db
+    .selectFrom('meeting')
+    .select(['id', 'number', 'year', 'heldOn'])
+    .where('committeeId', '=', committeeId)
+    .where('state', 'in', ['draft', 'called'])
+    .where('heldOn', '>=', today)
+    .orderBy('heldOn')
+    .orderBy('id')
+    .execute()

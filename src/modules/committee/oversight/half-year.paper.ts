@@ -1,0 +1,79 @@
+// รายงานผลการสอดส่องรอบ 6 เดือน: the half-yearly report of a committee of good governance, drawn from its records.
+import {translator} from '#core'
+import {addDays, addMonths, type Day, fiscalYearEnd, fiscalYearStart, formatDay} from '#thai'
+import {addresseeName} from './letter.page.ts'
+import {untold} from './letter.ts'
+import type {Plan} from './oversight.page.ts'
+import {namesIn, yearAddress} from './oversight.ts'
+import type {OversightLetterTable, OversightProjectTable, OversightVisitTable} from './tables.ts'
+
+const thai = translator('th')
+
+export type Half = 1 | 2
+
+/** 1 October to 31 March, 1 April to 30 September. */
+export function halfOf(year: number, half: Half): {from: Day; to: Day} {
+  const middle = addMonths(fiscalYearStart(year), 6)
+  return half === 1 ? {from: fiscalYearStart(year), to: addDays(middle, -1)} : {from: middle, to: fiscalYearEnd(year)}
+}
+
+/** `projects`, `visits` and `letters` are those of the whole committee; the report picks those of its half year. */
+export type HalfYear = Omit<Plan, 'years'> & {half: Half; chair: string | null}
+
+const long = (day: Day) => formatDay(day, 'th', 'long')
+
+export function halfYearSheet({committee, year, half, chair, ...all}: HalfYear) {
+  const {from, to} = halfOf(year, half)
+  const within = (day: Day) => day >= from && day <= to
+  const visits = all.visits.filter(({visitedOn}) => within(visitedOn)).reverse()
+  const letters = all.letters.filter(({sentOn}) => within(sentOn)).reverse()
+  const touched = new Set([...visits, ...letters].map(({projectId}) => projectId))
+  const projects = all.projects.filter(({id, fiscalYear}) => fiscalYear === year || touched.has(id))
+  const visited = new Set(visits.map(({projectId}) => projectId))
+  const answered = letters.filter(({answeredOn}) => answeredOn !== null).length
+  return {
+    title: `รายงานผลการสอดส่องรอบ 6 เดือน ${committee.name}`,
+    crumbs: [],
+    back: yearAddress(committee.id, year),
+    head: 'รายงานผลการสอดส่องรอบ 6 เดือน',
+    committee: committee.name,
+    period: `ปีงบประมาณ พ.ศ. ${year} ตั้งแต่วันที่ ${long(from)} ถึงวันที่ ${long(to)}`,
+    summary:
+      `คณะกรรมการสอดส่อง ${projects.length} โครงการ ลงพื้นที่ ${visits.length} ครั้ง ใน ${visited.size} โครงการ ` +
+      `มีหนังสือให้ข้อเสนอแนะหรือแจ้งสิ่งที่พบ ${letters.length} ฉบับ ได้รับคำตอบแล้ว ${answered} ฉบับ`,
+    projects: projects.map(({id, name, agency, budgetSource, budget}, at) => ({
+      place: at + 1,
+      name,
+      agency,
+      budgetSource: budgetSource ?? '-',
+      budget,
+      visits: visits.filter(({projectId}) => projectId === id).length,
+    })),
+    details: projects
+      .filter(({id}) => touched.has(id))
+      .map((project) => ({
+        name: project.name,
+        visits: visits.filter(({projectId}) => projectId === project.id).map((visit) => visitSaid(visit, all.letters)),
+        letters: letters.filter(({projectId}) => projectId === project.id).map((letter) => letterSaid(letter, project)),
+      })),
+    chair,
+  }
+}
+
+function visitSaid(visit: OversightVisitTable, letters: readonly OversightLetterTable[]) {
+  const owed = untold([visit], letters).length > 0 ? ' ยังไม่ได้แจ้งผู้ว่าราชการจังหวัดหรือหัวหน้าหน่วยงาน' : ''
+  return {
+    head: `ลงพื้นที่วันที่ ${long(visit.visitedOn)}`,
+    visitors: `ผู้ลงพื้นที่ ${namesIn(visit.visitors).join(', ')}`,
+    observations: visit.observations,
+    found: visit.found === 'nothing' ? null : `${thai(`oversight.found.${visit.found}`)}${owed}`,
+  }
+}
+
+const letterSaid = (row: OversightLetterTable, project: OversightProjectTable) => ({
+  head:
+    `${thai(row.visitId ? 'oversight.notice.one' : 'oversight.advice.one')} ถึง${addresseeName(row.addressee, project, thai)} ` +
+    `หนังสือที่ ${row.letter} ลงวันที่ ${long(row.sentOn)}`,
+  text: row.text,
+  answer: row.answeredOn === null ? 'ยังไม่ได้รับคำตอบ' : `คำตอบวันที่ ${long(row.answeredOn)}: ${row.answer}`,
+})

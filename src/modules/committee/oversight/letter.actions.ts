@@ -1,0 +1,44 @@
+import {assertUnchanged, type Work} from '#core'
+import {conflict, notFound} from '#lib'
+import {letters, lettersOf} from './letter.store.ts'
+import type {AnswerInput, LetterInput} from './letter.ts'
+import {projectKept} from './oversight.actions.ts'
+import {visitsOf} from './oversight.store.ts'
+
+/** Records a letter that was sent: advice, or with `visitId` a notice of what that visit found. */
+export async function recordLetter(
+  work: Work,
+  projectId: string,
+  visitId: string | null,
+  {version: _, ...given}: LetterInput,
+): Promise<void> {
+  const {unitId} = await projectKept(work, projectId)
+  if (visitId !== null) {
+    const seen = await visitsOf(work.db, work.ability, [projectId])
+    if (!seen.some(({id, found}) => id === visitId && found !== 'nothing')) throw notFound()
+    const sent = await lettersOf(work.db, [projectId])
+    if (sent.some((letter) => letter.visitId === visitId)) throw conflict('oversight.problem.toldAlready')
+  }
+  await letters.add(work, {...given, projectId, visitId}, visitId === null ? 'advised' : 'notified', {unitId})
+}
+
+async function letterKept(work: Work, projectId: string, id: string, version: number) {
+  const {unitId} = await projectKept(work, projectId)
+  const row = (await lettersOf(work.db, [projectId])).find((letter) => letter.id === id)
+  if (!row) throw notFound()
+  assertUnchanged(row, version)
+  return {unitId, row}
+}
+
+type Which = {projectId: string; id: string}
+
+export async function changeLetter(work: Work, which: Which, {version, ...changes}: LetterInput): Promise<void> {
+  const {unitId, row} = await letterKept(work, which.projectId, which.id, version)
+  await letters.change(work, row, changes, 'letter-changed', {unitId})
+}
+
+/** Records the answer to a letter, or corrects it. */
+export async function recordAnswer(work: Work, which: Which, {version, ...answer}: AnswerInput): Promise<void> {
+  const {unitId, row} = await letterKept(work, which.projectId, which.id, version)
+  await letters.change(work, row, answer, 'answered', {unitId})
+}

@@ -1,0 +1,105 @@
+import {acceptedFiles} from '#lib/file-kinds'
+import {formatBaht, formatDay} from '#thai'
+import {type FieldDefinition, formPage, type Given} from '#web'
+import {committeeAddress, committeesAddress} from '../committee/committee.ts'
+import type {PageReader} from '../committee/committees.page.ts'
+import type {CommitteeTable} from '../tables.ts'
+import {findings, namesIn, planAddress, projectAddress, yearAddress} from './oversight.ts'
+import type {OversightProjectTable, OversightVisitTable} from './tables.ts'
+
+export const crumbsOf = (committee: CommitteeTable, {t}: Pick<PageReader, 't'>) => [
+  {label: t('committee.many'), href: committeesAddress},
+  {label: committee.name, href: committeeAddress(committee.id)},
+]
+
+export const field = (
+  name: string,
+  kind: FieldDefinition['kind'],
+  more: Partial<FieldDefinition> = {},
+): FieldDefinition => ({name, kind, label: `oversight.field.${name}`, ...more})
+
+const projectFields = [
+  field('fiscalYear', 'number', {width: 'short'}),
+  field('name', 'text', {max: 255}),
+  field('agency', 'text', {help: 'oversight.field.agencyHelp', max: 255}),
+  field('budgetSource', 'text', {help: 'oversight.field.budgetSourceHelp', optional: true, max: 255}),
+  field('budget', 'money', {optional: true, width: 'medium'}),
+  field('reason', 'textarea', {help: 'oversight.field.reasonHelp', optional: true, max: 8000, rows: 3}),
+]
+
+/** Adds a project to the plan of `year`. */
+export function choiceForm(committee: CommitteeTable, year: number, given: Given, reader: PageReader) {
+  const {t} = reader
+  const back = yearAddress(committee.id, year)
+  const place = {
+    title: t('oversight.choose.title'),
+    lead: t('oversight.choose.lead'),
+    verb: t('oversight.choose.submit'),
+    above: [...crumbsOf(committee, reader), {label: t('oversight.title'), href: back}],
+    action: planAddress(committee.id),
+    back,
+  }
+  return formPage(place, projectFields, given, t, {fiscalYear: String(year)})
+}
+
+type Of = {committee: CommitteeTable; project: OversightProjectTable}
+
+/** Title, address and buttons of a form about a project; its messages are `oversight.<form>`. */
+export function placeOf({committee, project}: Of, form: string, action: string, reader: PageReader) {
+  const {t} = reader
+  const back = projectAddress(project.id)
+  return {
+    title: t(`oversight.${form}.title`),
+    lead: t(`oversight.${form}.lead`),
+    verb: t(`oversight.${form}.submit`),
+    above: [
+      ...crumbsOf(committee, reader),
+      {label: t('oversight.title'), href: yearAddress(committee.id, project.fiscalYear)},
+      {label: project.name, href: back},
+    ],
+    action: `${back}/${action}`,
+    back,
+  }
+}
+
+export function changeForm(of: Of, given: Given, reader: PageReader) {
+  const {fiscalYear, name, agency, budgetSource, budget, reason, version} = of.project
+  return formPage({...placeOf(of, 'change', 'edit', reader), version}, projectFields, given, reader.t, {
+    fiscalYear: String(fiscalYear),
+    name,
+    agency,
+    budgetSource: budgetSource ?? '',
+    budget: budget === null ? '' : formatBaht(budget),
+    reason: reason ?? '',
+  })
+}
+
+/** `members`: the names that can be ticked. `visit`: the one to be corrected, null for a new one. */
+export function visitFormPage(
+  of: Of & {members: readonly string[]; visit: OversightVisitTable | null},
+  given: Given,
+  reader: PageReader,
+) {
+  const {members, visit} = of
+  const options = members.map((value) => ({value, label: value}))
+  const fields = [
+    field('visitedOn', 'date'),
+    ...(options.length > 0 ? [field('members', 'checkboxes', {options, optional: true})] : []),
+    field('others', 'textarea', {help: 'oversight.field.othersHelp', optional: true, max: 4000, rows: 2}),
+    field('observations', 'textarea', {help: 'oversight.field.observationsHelp', max: 20_000, rows: 8}),
+    field('found', 'radios', {
+      options: findings.map((value) => ({value, label: reader.t(`oversight.found.${value}`)})),
+    }),
+    field('pictures', 'file', {optional: true, multiple: true, accept: acceptedFiles()}),
+  ]
+  if (visit === null) return formPage(placeOf(of, 'visit', 'visits', reader), fields, given, reader.t)
+  const went = namesIn(visit.visitors)
+  const place = {...placeOf(of, 'visitChange', `visits/${visit.id}`, reader), version: visit.version}
+  return formPage(place, fields, given, reader.t, {
+    visitedOn: formatDay(visit.visitedOn, reader.lang, 'numeric'),
+    members: went.filter((name) => members.includes(name)),
+    others: went.filter((name) => !members.includes(name)).join('\n'),
+    observations: visit.observations,
+    found: visit.found,
+  })
+}

@@ -1,0 +1,160 @@
+import {can, type Translate} from '#core'
+import type {ShownFile} from '#services/files'
+import type {TimelineEvent} from '#services/history'
+import {confirmButton} from '#web'
+import type {PageReader} from '../committee/committees.page.ts'
+import type {CommitteeTable} from '../tables.ts'
+import {dutyOf, letterShown} from './letter.page.ts'
+import {untold} from './letter.ts'
+import {namesIn, planAddress, projectAddress, projectSubject, yearAddress} from './oversight.ts'
+import {crumbsOf} from './oversight-form.page.ts'
+import type {OversightLetterTable, OversightProjectTable, OversightVisitTable} from './tables.ts'
+
+/** Whether this reader keeps the records of the committee's work. */
+export const keepsWork = ({id, unitId}: CommitteeTable, {ability}: Pick<PageReader, 'ability'>): boolean =>
+  can(ability, 'keep', projectSubject, {committeeId: id, unitId})
+
+/** The same, but only while the committee is open. */
+const writesNow = (committee: CommitteeTable, reader: PageReader): boolean =>
+  committee.closedOn === null && keepsWork(committee, reader)
+
+export type Plan = {
+  committee: CommitteeTable
+  year: number
+  /** The fiscal years that have a plan, and the one shown. */
+  years: readonly number[]
+  projects: readonly OversightProjectTable[]
+  visits: readonly OversightVisitTable[]
+  letters: readonly OversightLetterTable[]
+}
+
+/** `/committees/:id/oversight` */
+export function planPage({committee, year, years, projects, visits, letters}: Plan, reader: PageReader) {
+  const {t} = reader
+  const address = planAddress(committee.id)
+  const add = writesNow(committee, reader) ? `${address}/new?year=${year}` : null
+  const visited = Map.groupBy(visits, ({projectId}) => projectId)
+  return {
+    title: t('oversight.title'),
+    crumbs: [...crumbsOf(committee, reader), {label: t('oversight.title'), href: null}],
+    lead: t('oversight.lead', {year, count: projects.length, visited: visited.size}),
+    add,
+    menu: ([1, 2] as const).map((half) => ({
+      label: t(`oversight.report.half${half}`, {year}),
+      href: `${address}/report?year=${year}&half=${half}`,
+      icon: 'printer',
+    })),
+    tabsLabel: t('oversight.field.fiscalYear'),
+    tabs: years.map((each) => ({
+      label: t('oversight.year', {year: each}),
+      href: yearAddress(committee.id, each),
+      current: each === year,
+    })),
+    items: projects.map((project) => {
+      const own = visited.get(project.id) ?? []
+      return {
+        id: project.id,
+        href: projectAddress(project.id),
+        name: project.name,
+        agency: project.agency,
+        budgetSource: project.budgetSource,
+        budget: project.budget,
+        visits: own.length,
+        lastVisit: own[0]?.visitedOn ?? null,
+        badge: badgeOf(
+          own,
+          letters.filter(({projectId}) => projectId === project.id),
+          t,
+        ),
+      }
+    }),
+    empty: {
+      why: t('oversight.none', {year}),
+      todo: add ? t('oversight.noneTodo') : null,
+      action: add ? {label: t('oversight.choose.title'), href: add} : null,
+    },
+  }
+}
+
+/** Shows what is left to do: report a finding, or wait for an answer. */
+function badgeOf(visits: readonly OversightVisitTable[], letters: readonly OversightLetterTable[], t: Translate) {
+  if (untold(visits, letters).length > 0) return {tone: 'attention', label: t('oversight.mustTell')}
+  const open = letters.filter(({answeredOn}) => answeredOn === null)
+  return open.length > 0 ? {tone: 'info', label: t('oversight.awaitsAnswer')} : null
+}
+
+export type ProjectRead = {
+  committee: CommitteeTable
+  project: OversightProjectTable
+  visits: readonly OversightVisitTable[]
+  letters: readonly OversightLetterTable[]
+  pictures: ReadonlyMap<string, ShownFile[]>
+  history: {events: TimelineEvent[]; all: string | null}
+}
+
+const pictureRemoval = (visit: string, id: string, name: string, t: Translate) =>
+  confirmButton(
+    {
+      action: `${visit}/pictures/${id}/removal`,
+      label: t('oversight.removePicture', {name}),
+      what: t('oversight.removePictureWhat'),
+      danger: true,
+    },
+    t,
+  )
+
+/** `/oversight/:id` */
+export function projectPage(read: ProjectRead, reader: PageReader) {
+  const {committee, project, visits, letters, pictures, history} = read
+  const {t} = reader
+  const address = projectAddress(project.id)
+  const keeps = writesNow(committee, reader)
+  const fact = (name: string, value: string | null) => ({
+    label: t(`oversight.field.${name}`),
+    value,
+    href: null,
+    note: null,
+  })
+  return {
+    title: project.name,
+    crumbs: [
+      ...crumbsOf(committee, reader),
+      {label: t('oversight.title'), href: yearAddress(committee.id, project.fiscalYear)},
+      {label: project.name, href: null},
+    ],
+    lead: project.agency,
+    addVisit: keeps ? `${address}/visits/new` : null,
+    menu: keeps
+      ? [
+          {label: t('oversight.advice.title'), href: `${address}/advice`, icon: 'mail'},
+          {label: t('oversight.change.title'), href: `${address}/edit`, icon: 'pencil'},
+          ...(visits.length + letters.length === 0
+            ? [{label: t('oversight.removal.title'), href: `${address}/removal`, icon: 'trash'}]
+            : []),
+        ]
+      : [],
+    visits: visits.map((visit) => ({
+      id: visit.id,
+      visitedOn: visit.visitedOn,
+      visitors: namesIn(visit.visitors).join(', '),
+      observations: visit.observations,
+      pictures: pictures.get(visit.id) ?? [],
+      removals: keeps
+        ? (pictures.get(visit.id) ?? []).map(({id, name}) =>
+            pictureRemoval(`${address}/visits/${visit.id}`, id, name, t),
+          )
+        : [],
+      duty: dutyOf(visit, read, keeps, t),
+      edit: keeps ? `${address}/visits/${visit.id}` : null,
+    })),
+    letters: letters.map((letter) => letterShown(letter, project, keeps, t)),
+    reason: project.reason,
+    facts: [
+      fact('fiscalYear', String(project.fiscalYear)),
+      fact('agency', project.agency),
+      fact('budgetSource', project.budgetSource),
+      fact('budget', project.budget === null ? null : t('oversight.amount', {amount: project.budget})),
+    ],
+    history: history.events,
+  }
+}

@@ -1,0 +1,117 @@
+import {type Ability, canSome, noun, type Reader, type RecordKind, visible, withEvents} from '#core'
+import {projectAddress, projectSubject, visitSubject} from './oversight.ts'
+import type {OversightProjectTable, OversightVisitTable} from './tables.ts'
+
+/** Projects taken out of the plan still have a history. */
+export const projects = noun('oversightProject', {
+  subject: projectSubject,
+  event: 'committee.oversight',
+  name: 'name',
+  page: {label: 'oversight.project.one', words: 'oversight', table: 'oversight_project', href: projectAddress},
+  // its committee never changes, and it is removed on the day of the event
+  untold: ['committeeId', 'removedOn'],
+})
+
+export const visits = withEvents('oversightVisit', {
+  subject: projectSubject,
+  of: 'projectId',
+  event: 'committee.oversight',
+  untold: ['committeeId'],
+})
+
+const inPlan = (db: Reader, ability: Ability) =>
+  db
+    .selectFrom('oversightProject')
+    .where(visible(ability, 'read', projectSubject, 'oversightProject'))
+    .where('removedOn', 'is', null)
+
+const visibleVisits = (db: Reader, ability: Ability) =>
+  db.selectFrom('oversightVisit').where(visible(ability, 'read', visitSubject, 'oversightVisit'))
+
+/** The projects of one fiscal year or of all, in the order in which they were chosen. */
+export function projectsOf(
+  db: Reader,
+  ability: Ability,
+  {committeeId, fiscalYear}: {committeeId: string; fiscalYear: number | null},
+): Promise<OversightProjectTable[]> {
+  const own = inPlan(db, ability).selectAll().where('committeeId', '=', committeeId).orderBy('id')
+  return (fiscalYear === null ? own : own.where('fiscalYear', '=', fiscalYear)).execute()
+}
+
+/** Fiscal years that have a plan, the latest first. */
+export async function plannedYears(db: Reader, ability: Ability, committeeId: string): Promise<number[]> {
+  const rows = await inPlan(db, ability)
+    .select('fiscalYear')
+    .distinct()
+    .where('committeeId', '=', committeeId)
+    .orderBy('fiscalYear', 'desc')
+    .execute()
+  return rows.map(({fiscalYear}) => fiscalYear)
+}
+
+export const visibleProject = (db: Reader, ability: Ability, id: string): Promise<OversightProjectTable | undefined> =>
+  inPlan(db, ability).selectAll().where('id', '=', id).executeTakeFirst()
+
+/** Visits to these projects, the latest first. */
+export async function visitsOf(
+  db: Reader,
+  ability: Ability,
+  projectIds: readonly string[],
+): Promise<OversightVisitTable[]> {
+  if (projectIds.length === 0) return []
+  return visibleVisits(db, ability)
+    .selectAll()
+    .where('projectId', 'in', projectIds)
+    .orderBy('visitedOn', 'desc')
+    .orderBy('id', 'desc')
+    .execute()
+}
+
+/** A visit has the name of its project. */
+async function visitNames(db: Reader, ids: string[]): Promise<Map<string, string>> {
+  const rows = await db
+    .selectFrom('oversightVisit')
+    .innerJoin('oversightProject', 'oversightProject.id', 'oversightVisit.projectId')
+    .select(['oversightVisit.id', 'oversightProject.name'])
+    .where('oversightVisit.id', 'in', ids)
+    .execute()
+  return new Map(rows.map(({id, name}) => [id, name]))
+}
+
+export const oversightRecords: Record<string, RecordKind> = {
+  ...projects.record,
+  // files belong to a visit
+  [visitSubject]: {
+    label: 'oversight.visit.one',
+    readable: (db, ability) =>
+      canSome(ability, 'read', visitSubject) ? visibleVisits(db, ability).select('oversightVisit.id') : null,
+    names: visitNames,
+  },
+}
+
+const counted = (rows: {committeeId: string; count: number | string | bigint}[]) =>
+  rows.map(({committeeId, count}) => ({committeeId, count: Number(count)}))
+
+/** The number of projects in a fiscal year, by committee. */
+export const projectsByCommittee = async (db: Reader, ability: Ability, fiscalYear: number) =>
+  counted(
+    await inPlan(db, ability)
+      .select(({fn}) => ['committeeId', fn.countAll<number>().as('count')])
+      .where('fiscalYear', '=', fiscalYear)
+      .groupBy('committeeId')
+      .execute(),
+  )
+
+/** The number of visits whose findings were not reported yet, by committee, for the secretary who has to do it. */
+export const untoldByCommittee = async (db: Reader, ability: Ability) =>
+  counted(
+    await db
+      .selectFrom('oversightVisit')
+      .leftJoin('oversightLetter', 'oversightLetter.visitId', 'oversightVisit.id')
+      .select(({fn}) => ['oversightVisit.committeeId', fn.countAll<number>().as('count')])
+      .where(visible(ability, 'keep', 'OversightVisit', 'oversightVisit'))
+      .where('oversightVisit.found', '<>', 'nothing')
+      .where('oversightLetter.id', 'is', null)
+      .groupBy('oversightVisit.committeeId')
+      .execute(),
+  )

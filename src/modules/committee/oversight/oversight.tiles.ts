@@ -1,0 +1,25 @@
+import {canSome, type Slice} from '#core'
+import type {Tile} from '#services/tasks'
+import {fiscalYearOf} from '#thai'
+import {projectsByCommittee, untoldByCommittee} from './oversight.store.ts'
+import {planAddress, projectSubject} from './oversight.ts'
+
+/** The number of projects watched this year. A secretary first sees the findings that must be reported. */
+export const oversightTiles: NonNullable<Slice['tiles']> = async ({db, clock}, {ability}) => {
+  if (!canSome(ability, 'read', projectSubject)) return []
+  const year = fiscalYearOf(clock.today())
+  const [untold, chosen] = await Promise.all([
+    canSome(ability, 'keep', projectSubject) ? untoldByCommittee(db, ability) : [],
+    projectsByCommittee(db, ability, year),
+  ])
+  const tile = (key: string, tone: Tile['tone'], {committeeId, count}: {committeeId: string; count: number}): Tile => ({
+    label: {key: `oversight.tile.${key}`},
+    count,
+    href: planAddress(committeeId),
+    tone,
+  })
+  return [
+    ...untold.map((each) => tile('mustTell', 'due', each)),
+    ...chosen.map((each) => tile('open', 'neutral', each)),
+  ]
+}

@@ -1,0 +1,37 @@
+import {assertUnchanged, type Work} from '#core'
+import {conflict, notFound} from '#lib'
+import {filesOfRecord, removeFile} from '#services/files'
+import {lettersOf} from './letter.store.ts'
+import {projectKept} from './oversight.actions.ts'
+import {projects, visitsOf} from './oversight.store.ts'
+import {visitSubject} from './oversight.ts'
+
+/**
+ * Removes a project that was chosen by mistake.
+ * @throws Refusal not-found; conflict: changed by somebody else, or it has visits or letters
+ */
+export async function removeProject(
+  work: Work,
+  id: string,
+  {reason, version}: {reason: string; version: number},
+): Promise<void> {
+  const row = await projectKept(work, id)
+  assertUnchanged(row, version)
+  const done = [...(await visitsOf(work.db, work.ability, [id])), ...(await lettersOf(work.db, [id]))]
+  if (done.length > 0) throw conflict('oversight.problem.workedOn')
+  const {name, agency, fiscalYear} = row
+  await projects.change(work, row, {removedOn: work.today}, 'project-removed', {
+    before: {name, agency, fiscalYear},
+    reason,
+  })
+}
+
+/** Removes a picture or paper of a visit. The trail keeps its name. @throws Refusal not-found */
+export async function removePicture(work: Work, projectId: string, visitId: string, fileId: string): Promise<void> {
+  await projectKept(work, projectId)
+  const visits = await visitsOf(work.db, work.ability, [projectId])
+  if (!visits.some(({id}) => id === visitId)) throw notFound()
+  const files = await filesOfRecord(work.db, visitSubject, visitId)
+  if (!files.some(({id}) => id === fileId)) throw notFound()
+  await removeFile(work, fileId)
+}

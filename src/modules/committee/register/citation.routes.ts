@@ -1,0 +1,51 @@
+// Lets the draft of an order cite the resolution that decided it. The citation is printed in the order.
+
+import {canSome, inWork, type Parts} from '#core'
+import {idPattern, invalidField, notFound} from '#lib'
+import {citeResolution, draftToCite} from '#modules/personnel'
+import {type Ctx, callerOf, type Done, formRoute, type Given, queryOf, type Routes, show} from '#web'
+import {readForm} from '#web/fields'
+import {meetingReader} from '../meeting/meeting-reading.ts'
+import {citationPage} from './citation.page.ts'
+import {citableResolutions} from './citation.store.ts'
+import {citationForm, citedWords} from './citation.ts'
+import {citationAddress} from './register.ts'
+
+const atOnce = 20
+
+export function citationRoutes(router: Routes, parts: Parts): void {
+  formRoute(router, {
+    path: citationAddress(':order'),
+    show: (ctx, given) => showCitation(ctx, parts, given),
+    submit: (ctx) => submitCitation(ctx, parts),
+  })
+}
+
+async function draftAsked(ctx: Ctx, parts: Parts) {
+  const {order: id = ''} = ctx.params
+  const order = idPattern.test(id) ? await draftToCite(parts.db, ctx.state.caller.ability, id) : undefined
+  if (!order) throw notFound()
+  return order
+}
+
+async function showCitation(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const order = await draftAsked(ctx, parts)
+  const reader = meetingReader(ctx, parts)
+  const text = (queryOf(ctx).q ?? '').trim().slice(0, 200)
+  const found = await citableResolutions(parts.db, reader.ability, {orderId: order.id, text, most: atOnce})
+  const searches = canSome(reader.ability, 'read', 'Resolution')
+  show(ctx, parts, 'committee/register/cite', citationPage({order, found, text, searches}, given, reader), given.status)
+}
+
+async function submitCitation(ctx: Ctx, parts: Parts): Promise<Done> {
+  const {id} = await draftAsked(ctx, parts)
+  const {resolutionId, version} = readForm(citationForm, ctx.state.body)
+  const location = await inWork(parts, callerOf(ctx), async (work) => {
+    const wanted = {orderId: id, id: resolutionId ?? '', most: 1}
+    const [row] = resolutionId === null ? [] : await citableResolutions(work.db, work.ability, wanted)
+    if (resolutionId !== null && !row) throw invalidField('resolutionId', 'form.choiceUnknown')
+    await citeResolution(work, id, {version, cited: row ? {id: row.id, words: citedWords(row)} : null})
+    return `/personnel/orders/${id}`
+  })
+  return {location, said: {key: 'resolutions.cite.said'}}
+}

@@ -1,0 +1,33 @@
+import {sql} from 'kysely'
+import {type Ability, matches, type Reader, visible} from '#core'
+
+type Wanted = {orderId: string; most: number; text?: string; id?: string}
+
+/**
+ * Carried resolutions that this reader may cite in the order, the latest first: those about the order itself, and those
+ * that he may read in the register.
+ */
+export function citableResolutions(db: Reader, ability: Ability, {orderId, most, text = '', id}: Wanted) {
+  let query = db
+    .selectFrom('resolution')
+    .innerJoin('agendaItem', 'agendaItem.id', 'resolution.itemId')
+    .innerJoin('meeting', 'meeting.id', 'resolution.meetingId')
+    .innerJoin('committee', 'committee.id', 'resolution.committeeId')
+    .select(['resolution.id', 'resolution.text', 'resolution.resolvedOn', 'agendaItem.title', 'agendaItem.secrecy'])
+    .select(['meeting.number', 'meeting.year', 'committee.name as committeeName'])
+    .where('resolution.carried', '=', 1)
+    .where((where) =>
+      where.or([
+        where.and([where('agendaItem.sourceId', '=', orderId), visible(ability, 'hear', 'AgendaItem', 'agendaItem')]),
+        visible(ability, 'read', 'Resolution', 'resolution'),
+      ]),
+    )
+  if (id !== undefined) query = query.where('resolution.id', '=', id)
+  if (text)
+    query = query.where((where) =>
+      where.or([matches(where.ref('resolution.text'), text), matches(where.ref('agendaItem.title'), text)]),
+    )
+  return query.orderBy('resolution.id', 'desc').limit(sql.lit(most)).execute()
+}
+
+export type Citable = Awaited<ReturnType<typeof citableResolutions>>[number]

@@ -1,0 +1,128 @@
+import {sql} from 'kysely'
+import {type Ability, joinedInOrder, matches, type Reader, visible} from '#core'
+import {daysWith} from './search.store.ts'
+
+/** The number of resolutions on a page. One more is read to find out whether there is another page. */
+export const resolutionsAtOnce = 50
+
+/**
+ * Filters of the list; a missing one selects everything. `kind`: the kind of the agenda item. `day` and `id`: those of
+ * the last resolution on the page before.
+ */
+export type Wanted = {committeeId?: string; kind?: string; day?: string; id?: string}
+
+/** `parts`: the texts searched for. `days`: the only days to be searched. */
+type Question = Wanted & {parts?: readonly string[]; days?: string[]; limit?: number}
+
+/** Capitals count in one of the two databases, so both compare small letters. */
+const has = (column: string, part: string) => matches(sql`lower(${sql.ref(column)})`, part.toLowerCase())
+
+function resolutions(db: Reader, ability: Ability, question: Question) {
+  const {committeeId, kind, day, id, parts = [], days, limit = resolutionsAtOnce + 1} = question
+  let query = joinedInOrder(db, db.selectFrom('resolution'))
+    .innerJoin('agendaItem', 'agendaItem.id', 'resolution.itemId')
+    .innerJoin('meeting', 'meeting.id', 'resolution.meetingId')
+    .innerJoin('committee', 'committee.id', 'resolution.committeeId')
+    .select(['resolution.id', 'resolution.itemId', 'resolution.meetingId', 'resolution.text', 'resolution.carried'])
+    .select(['resolution.resolvedOn', 'agendaItem.title', 'meeting.number', 'meeting.year'])
+    .select('committee.name as committeeName')
+    .where(visible(ability, 'read', 'Resolution', 'resolution'))
+  if (committeeId !== undefined) query = query.where('resolution.committeeId', '=', committeeId)
+  if (kind !== undefined) query = query.where('agendaItem.kind', '=', kind)
+  if (days !== undefined) query = query.where('resolution.resolvedOn', 'in', days)
+  for (const part of parts)
+    query = query.where((where) =>
+      where.or([
+        has('resolution.text', part),
+        has('agendaItem.title', part),
+        // only whoever keeps the resolution may search by the people it concerns
+        where.and([
+          visible(ability, 'keep', 'Resolution', 'resolution'),
+          where.exists(
+            where
+              .selectFrom('itemParty')
+              .select('itemParty.id')
+              .whereRef('itemParty.itemId', '=', 'resolution.itemId')
+              .where(has('itemParty.name', part)),
+          ),
+        ]),
+      ]),
+    )
+  if (day !== undefined && id !== undefined)
+    query = query
+      .where('resolution.resolvedOn', '<=', day)
+      .where((where) => where.or([where('resolution.resolvedOn', '<', day), where('resolution.id', '<', id)]))
+  return query.orderBy('resolution.resolvedOn', 'desc').orderBy('resolution.id', 'desc').limit(sql.lit(limit)).execute()
+}
+
+/**
+ * How many days are searched at a time. A frequent word is soon found on the latest days, and a rare one is on few
+ * days.
+ */
+const lots = [32, 256, 2048]
+
+/** Resolutions that contain this text, the latest first; all of them if it is empty. */
+export function visibleResolutions(
+  db: Reader,
+  ability: Ability,
+  {text, ...wanted}: Wanted & {text: string},
+): Promise<ResolutionRow[]> {
+  return text === '' ? resolutions(db, ability, wanted) : resolutionsWith(db, ability, [text], wanted)
+}
+
+/** The same for several texts, all of which must be there. `from`: the earliest day. */
+export async function resolutionsWith(
+  db: Reader,
+  ability: Ability,
+  parts: readonly string[],
+  {from = '', limit = resolutionsAtOnce + 1, ...wanted}: Wanted & {from?: string; limit?: number},
+): Promise<ResolutionRow[]> {
+  const days = (await daysWith(db, parts[0] ?? '', wanted.day ?? null)).filter((day) => day >= from)
+  const found: ResolutionRow[] = []
+  for (let at = 0, lot = 0; at < days.length && found.length < limit; lot++) {
+    const size = lots[lot] ?? 2048
+    const some = days.slice(at, at + size)
+    found.push(...(await resolutions(db, ability, {...wanted, parts, days: some, limit})))
+    at += size
+  }
+  return found.slice(0, limit)
+}
+
+export type ResolutionRow = Awaited<ReturnType<typeof resolutions>>[number]
+
+const tasks = (db: Reader, ability: Ability) =>
+  db
+    .selectFrom('resolutionTask')
+    .innerJoin('resolution', 'resolution.id', 'resolutionTask.resolutionId')
+    .innerJoin('agendaItem', 'agendaItem.id', 'resolutionTask.itemId')
+    .innerJoin('committee', 'committee.id', 'resolutionTask.committeeId')
+    .selectAll('resolutionTask')
+    .select(['agendaItem.title', 'agendaItem.meetingId', 'committee.name as committeeName'])
+    .where(visible(ability, 'read', 'Resolution', 'resolution'))
+
+/** Tasks not done yet, the next due first and those without a day last. */
+export const openTasks = (db: Reader, ability: Ability, most: number) =>
+  tasks(db, ability)
+    .where('resolutionTask.doneOn', 'is', null)
+    .orderBy(sql`case when resolution_task.due_on is null then 1 else 0 end`)
+    .orderBy('resolutionTask.dueOn')
+    .orderBy('resolutionTask.id')
+    .limit(sql.lit(most))
+    .execute()
+
+export type TaskRow = Awaited<ReturnType<typeof openTasks>>[number]
+
+export const visibleTask = (db: Reader, ability: Ability, id: string) =>
+  tasks(db, ability).where('resolutionTask.id', '=', id).executeTakeFirst()
+
+export async function countOverdue(db: Reader, ability: Ability, today: string): Promise<number> {
+  const row = await db
+    .selectFrom('resolutionTask')
+    .innerJoin('resolution', 'resolution.id', 'resolutionTask.resolutionId')
+    .select(({fn}) => fn.countAll().as('count'))
+    .where(visible(ability, 'keep', 'Resolution', 'resolution'))
+    .where('resolutionTask.doneOn', 'is', null)
+    .where('resolutionTask.dueOn', '<', today)
+    .executeTakeFirst()
+  return Number(row?.count ?? 0)
+}

@@ -1,0 +1,59 @@
+// The card on an item's page that tells how the meeting decided it.
+import {confirmButton} from '#web'
+import {itemAddress} from '../agenda/agenda-item.ts'
+import type {Sitting} from '../meeting/meeting-file.ts'
+import type {MeetingReader} from '../meeting/meeting-reading.ts'
+import {outcomeOf} from '../meeting/now.page.ts'
+import type {AgendaItemTable, BallotTable, ResolutionTaskTable} from '../tables.ts'
+import {decidedIn} from './decided.ts'
+
+export type DecisionRead = {
+  sitting: Sitting
+  item: AgendaItemTable
+  ballots: readonly BallotTable[]
+  tasks: readonly ResolutionTaskTable[]
+  /** The minutes that name the dissenters are confirmed and no longer change. */
+  confirmed: boolean
+}
+
+export function decisionOf(
+  {sitting, item, ballots, tasks, confirmed}: DecisionRead,
+  keeps: boolean,
+  {t}: MeetingReader,
+) {
+  const resolution = sitting.resolutions.find(({itemId}) => itemId === item.id)
+  if (!resolution) return null
+  const nameOf = (member: string) => sitting.seats.find((seat) => seat.id === member)?.name ?? ''
+  const address = itemAddress(item)
+  const names = keeps && !confirmed
+  return {
+    text: decidedIn(resolution, t),
+    how: outcomeOf(sitting, item.id, t),
+    way: t(`resolution.way.${resolution.way}`),
+    quorum: t('resolution.quorum', {present: resolution.present, entitled: resolution.entitled}),
+    ballots: ballots.map(({id, memberId, choice, reason}) => {
+      const name = nameOf(memberId)
+      return {
+        name,
+        choice: t(`resolution.choice.${choice}`),
+        reason,
+        remove:
+          names && reason !== null
+            ? confirmButton(
+                {
+                  action: `${address}/dissents/${id}/removal`,
+                  label: t('resolution.dissent.remove'),
+                  what: t('resolution.dissent.removeWhat', {name}),
+                  danger: true,
+                },
+                t,
+              )
+            : null,
+      }
+    }),
+    tasks: tasks.map(({what, who, dueOn}) => ({what, who, dueOn})),
+    correct: names && sitting.row.state === 'ended' ? `${address}/vote` : null,
+    dissent: names && resolution.votesAgainst > 0 ? `${address}/dissents` : null,
+    task: keeps ? `${address}/tasks` : null,
+  }
+}

@@ -1,0 +1,43 @@
+import type {JudgedSubject} from '#core/rules'
+import {recalledOf} from '../room/sitting.ts'
+import {resolutionAddress, resolutionSubject} from './resolution.ts'
+import {reasonsGiven, resolutionsJudged} from './resolution-facts.store.ts'
+import {resolutionFacts} from './resolution-facts.ts'
+
+/** Who votes in secret gives no reasons, and where nobody objected nobody dissents. */
+const dissents = (way: string, against: number, reasons: number): number =>
+  way === 'show' || way === 'by-name' ? Math.max(0, against - reasons) : 0
+
+export const judgedResolution: JudgedSubject = {
+  subject: resolutionFacts,
+  record: resolutionSubject,
+  keeper: 'committee-secretary',
+  async facts({db}, which, on = null) {
+    const rows = (await resolutionsJudged(db, which)).filter(({resolvedOn}) => on === null || resolvedOn <= on)
+    const reasons = await reasonsGiven(
+      db,
+      rows.map(({id}) => id),
+    )
+    return rows.map((row) => ({
+      id: row.id,
+      unitId: row.unitId,
+      label: `${row.title} (ครั้งที่ ${row.number}/${row.year})`,
+      facts: {
+        entitled: row.entitled,
+        present: row.present,
+        quorum: recalledOf(row) ? 'third' : 'half',
+        votesFor: row.votesFor,
+        votesAgainst: row.votesAgainst,
+        castingVote: row.casting,
+        carried: row.carried === 1,
+        dissentersWithoutReason: dissents(row.way, row.votesAgainst, reasons.get(row.id) ?? 0),
+        conflictedVoters: row.conflicted,
+        challengedPresent: row.challengedPresent,
+        keptBySecretVote: row.challengedPresent > 0,
+        keepVotesFor: row.keepVotesFor ?? 0,
+        unchallengedMembers: row.unchallenged ?? 0,
+      },
+    }))
+  },
+  mend: resolutionAddress,
+}

@@ -1,0 +1,41 @@
+// The letters that tell a resolution, by mail. One to an agency is offered to its heads.
+
+import {can, translator} from '#core'
+import {unitNamed} from '#modules/personnel'
+import {type Dispatching, holdersOver, type Outgoing} from '#services/dispatch'
+import {issuedEnclosure, lastEdition} from '#services/documents'
+import {itemAddress} from '../agenda/agenda-item.ts'
+import {committeeOf} from '../meeting/meeting.store.ts'
+import {isInquiry} from '../meeting/meeting.ts'
+import {resolutionSubject} from './resolution.ts'
+import {lettersOf, resolutionToTell} from './resolution-letter.store.ts'
+
+const thai = translator('th')
+const kind = 'resolution-letter'
+
+export const resolutionMail: Dispatching = {
+  async papers(parts, {ability}, id) {
+    const {db} = parts
+    const resolution = await resolutionToTell(db, ability, id)
+    if (!resolution || !can(ability, 'keep', resolutionSubject, resolution)) return []
+    const {kind: committeeKind} = await committeeOf(db, resolution.committeeId)
+    const papers = (await lettersOf(db, id)).map(async (row): Promise<Outgoing> => {
+      const label = thai('dispatch.paper.resolution', {letter: row.letter ?? ''})
+      return {
+        name: row.id,
+        label,
+        edition: row.sentOn === null ? 0 : await lastEdition(db, kind, row.id),
+        unitId: resolution.unitId,
+        back: itemAddress({id: resolution.itemId, meetingId: resolution.meetingId}),
+        secret: resolution.secrecy !== 'open' || isInquiry({committeeKind}),
+        async recipients() {
+          const unit = await unitNamed(db, row.concerned ?? row.addressee)
+          if (!unit) return [{name: row.addressee, accountId: null}]
+          return holdersOver(parts, unit.kind === 'province' ? ['governor'] : ['unit-head', 'head-of-office'], unit.id)
+        },
+        contentFor: async () => ({subject: label, enclosures: [await issuedEnclosure(db, kind, row.id)]}),
+      }
+    })
+    return (await Promise.all(papers)).filter(({edition}) => edition > 0)
+  },
+}

@@ -1,0 +1,80 @@
+import {can, inWork, type Parts, type Work} from '#core'
+import {forbidden, idPattern, notFound} from '#lib'
+import {unitNamed} from '#modules/personnel'
+import {officeNames, postOf} from '#services/approvals'
+import {showIssued} from '#services/documents'
+import {type Ctx, callerOf, type Done, formRoute, type Given, queryOf, type Routes, show} from '#web'
+import {readForm} from '#web/fields'
+import {itemAddress} from '../agenda/agenda-item.ts'
+import {meetingReader} from '../meeting/meeting-reading.ts'
+import {tasksOf} from './resolution.store.ts'
+import {resolutionSubject} from './resolution.ts'
+import {changeLetter, writeLetter} from './resolution-letter.actions.ts'
+import {letterFormPage, resolutionLetter} from './resolution-letter.page.ts'
+import {lettersOf, resolutionToTell} from './resolution-letter.store.ts'
+import {type LetterInput, letterForm, lettersAddress} from './resolution-letter.ts'
+
+const base = lettersAddress(':id')
+const one = `${base}/:letter`
+
+export function resolutionLetterRoutes(router: Routes, parts: Parts): void {
+  formRoute(router, {
+    path: `${base}/new`,
+    action: base,
+    show: (ctx, given) => showForm(ctx, parts, given),
+    submit: (ctx) => submit(ctx, parts, 'written', (work, id, given) => writeLetter(work, parts, id, given)),
+  })
+  formRoute(router, {
+    path: one,
+    show: (ctx, given) => showForm(ctx, parts, given),
+    submit: (ctx) =>
+      submit(ctx, parts, 'changed', (work, id, given) =>
+        changeLetter(work, parts, id, String(ctx.params.letter), given),
+      ),
+  })
+  router.get(`${one}/print`, async (ctx) => {
+    const {letter} = await letterOf(ctx as Ctx, parts)
+    if (!letter) throw notFound()
+    await showIssued(ctx as Ctx, parts, resolutionLetter, letter.id)
+  })
+}
+
+/** The resolution of the address and, if one is named, its letter, for whoever keeps them. */
+async function letterOf(ctx: Ctx, parts: Parts) {
+  const {ability} = ctx.state.caller
+  const {id = '', letter: letterId} = ctx.params
+  const resolution = idPattern.test(id) ? await resolutionToTell(parts.db, ability, id) : undefined
+  if (!resolution) throw notFound()
+  if (!can(ability, 'keep', resolutionSubject, resolution)) throw forbidden()
+  if (letterId === undefined) return {resolution, letter: null}
+  const letter = (await lettersOf(parts.db, id)).find((row) => row.id === letterId)
+  if (!letter) throw notFound()
+  return {resolution, letter}
+}
+
+async function showForm(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const {resolution, letter} = await letterOf(ctx, parts)
+  const tasks = await tasksOf(parts.db, resolution.id)
+  const concerned = (queryOf(ctx).to ?? '').slice(0, 255)
+  const unit = concerned === '' ? null : await unitNamed(parts.db, concerned)
+  const office = unit?.kind === 'province' ? 'governor' : 'unit-head'
+  const head = unit && postOf(office, await officeNames(parts, parts.db, unit.id))
+  const page = letterFormPage({resolution, tasks, letter, concerned, head}, given, meetingReader(ctx, parts))
+  show(ctx, parts, 'form', page, given.status)
+}
+
+async function submit(
+  ctx: Ctx,
+  parts: Parts,
+  said: string,
+  act: (work: Work, id: string, given: LetterInput) => Promise<void>,
+): Promise<Done> {
+  const {resolution} = await letterOf(ctx, parts)
+  const {id, itemId, meetingId, resolvedOn} = resolution
+  const given = readForm(letterForm({today: parts.clock.today(), resolvedOn}), ctx.state.body)
+  const location = await inWork(parts, callerOf(ctx), async (work) => {
+    await act(work, id, given)
+    return itemAddress({id: itemId, meetingId})
+  })
+  return {location, said: {key: `resolutionLetter.said.${said}`}}
+}

@@ -1,0 +1,39 @@
+import {type Ability, type Reader, visible, withEvents} from '#core'
+import {resolutionSubject} from './resolution.ts'
+import type {ResolutionLetterTable} from './tables.ts'
+
+export const letters = withEvents('resolutionLetter', {
+  subject: resolutionSubject,
+  of: 'resolutionId',
+  event: 'committee.resolution',
+  // members may read the history, but not the letters; each edition that was sent is kept
+  untold: ['concerned', 'enclosure', 'text', 'signer'],
+})
+
+/** A resolution with everything a letter says about it. */
+const withMatter = (db: Reader, id: string) =>
+  db
+    .selectFrom('resolution')
+    .innerJoin('agendaItem', 'agendaItem.id', 'resolution.itemId')
+    .innerJoin('meeting', 'meeting.id', 'resolution.meetingId')
+    .innerJoin('committee', 'committee.id', 'resolution.committeeId')
+    .selectAll('resolution')
+    .select(['agendaItem.title', 'agendaItem.secrecy', 'meeting.number', 'meeting.year', 'meeting.heldOn'])
+    .select('committee.name as committeeName')
+    .where('resolution.id', '=', id)
+
+export const resolutionToTell = (db: Reader, ability: Ability, id: string) =>
+  withMatter(db, id)
+    .where(visible(ability, 'read', 'Resolution', 'resolution'))
+    .executeTakeFirst()
+
+export async function letterWithResolution(db: Reader, letterId: string) {
+  const letter = await db.selectFrom('resolutionLetter').selectAll().where('id', '=', letterId).executeTakeFirst()
+  const resolution = letter && (await withMatter(db, letter.resolutionId).executeTakeFirst())
+  return resolution && {letter, resolution}
+}
+
+export type ToldResolution = NonNullable<Awaited<ReturnType<typeof resolutionToTell>>>
+
+export const lettersOf = (db: Reader, resolutionId: string): Promise<ResolutionLetterTable[]> =>
+  db.selectFrom('resolutionLetter').selectAll().where('resolutionId', '=', resolutionId).orderBy('id').execute()

@@ -1,0 +1,111 @@
+import {inWork, type Parts} from '#core'
+import {conflict, notFound} from '#lib'
+import {actionRoute, type Ctx, callerOf, done, formRoute, type Given, type Routes, show} from '#web'
+import {readForm} from '#web/fields'
+import {changeOfItem} from '../agenda/agenda-item.routes.ts'
+import {itemAddress} from '../agenda/agenda-item.ts'
+import {meetingAddress, roomAddress} from '../meeting/meeting.ts'
+import {isFirstShown, keptMeetingOf, meetingReader} from '../meeting/meeting-reading.ts'
+import {confirmAsResolved} from '../minutes/minutes.actions.ts'
+import {minutesToConfirm, remarksToAnswer} from '../minutes/minutes.store.ts'
+import {itemInRoom} from '../room/room.routes.ts'
+import type {AgendaItemTable} from '../tables.ts'
+import {addTask, recordDissent, removeDissent, resolve} from './resolution.actions.ts'
+import {dissentFormPage, taskFormPage, votePage} from './resolution.page.ts'
+import {ballotsOf, resolutions} from './resolution.store.ts'
+import {
+  answersForm,
+  answersIn,
+  correctedForm,
+  dissentForm,
+  resolutionAddress,
+  taskForm,
+  voteForm,
+} from './resolution.ts'
+import {voteWays} from './vote.ts'
+
+const item = `${meetingAddress(':id')}/items/:item`
+
+export function resolutionRoutes(router: Routes, parts: Parts): void {
+  router.get(resolutionAddress(':id'), (ctx) => leadToItem(ctx as Ctx, parts))
+  formRoute(router, {
+    path: `${item}/resolution`,
+    show: (ctx, given) => showVote(ctx, parts, given),
+    submit: async (ctx) => {
+      const {id} = await keptMeetingOf(ctx, parts)
+      const itemId = String(ctx.params.item)
+      const {remarks} = await confirmedBy(parts, ctx, await itemInRoom(ctx, parts))
+      let said = 'resolution.said.taken'
+      const location = await inWork(parts, callerOf(ctx), async (work) => {
+        await resolve(work, id, itemId, readForm(voteForm, ctx.state.body))
+        const {corrected} = readForm(correctedForm, ctx.state.body)
+        const answers = answersIn(readForm(answersForm(remarks), ctx.state.body))
+        const minutes = await confirmAsResolved(work, parts, {meetingId: id, itemId, corrected, answers})
+        if (minutes) said = `resolution.said.minutes.${minutes}`
+        return roomAddress(id)
+      })
+      return {location, said: {key: said}, created: true}
+    },
+  })
+  formRoute(router, {
+    path: `${item}/dissents`,
+    show: async (ctx, given) => {
+      const read = await decidedItem(ctx, parts)
+      const ballots = await ballotsOf(parts.db, read.resolution.id)
+      const page = dissentFormPage({...read, ballots}, given, meetingReader(ctx, parts))
+      show(ctx, parts, 'form', page, given.status)
+    },
+    submit: (ctx) =>
+      changeOfItem(ctx, parts, 'resolution.said.dissented', (work, id, itemId) =>
+        recordDissent(work, id, itemId, readForm(dissentForm, ctx.state.body)),
+      ),
+  })
+  actionRoute(router, `${item}/dissents/:ballot/removal`, (ctx) =>
+    changeOfItem(ctx, parts, 'resolution.said.dissentRemoved', (work, id, itemId) =>
+      removeDissent(work, id, itemId, String(ctx.params.ballot)),
+    ),
+  )
+  formRoute(router, {
+    path: `${item}/tasks`,
+    show: async (ctx, given) => {
+      const page = taskFormPage(await decidedItem(ctx, parts), given, meetingReader(ctx, parts))
+      show(ctx, parts, 'form', page, given.status)
+    },
+    submit: (ctx) =>
+      changeOfItem(ctx, parts, 'resolution.said.tasked', (work, id, itemId) =>
+        addTask(work, id, itemId, readForm(taskForm, ctx.state.body)),
+      ),
+  })
+}
+
+/** A resolution has no page of its own; it is shown with the item it decided. */
+async function leadToItem(ctx: Ctx, parts: Parts): Promise<void> {
+  const row = await resolutions.one(parts.db, ctx.state.caller.ability, String(ctx.params.id))
+  if (!row) throw notFound()
+  await done(ctx, itemAddress({id: row.itemId, meetingId: row.meetingId}))
+}
+
+export async function decidedItem(ctx: Ctx, parts: Parts) {
+  const read = await itemInRoom(ctx, parts)
+  const resolution = read.sitting.resolutions.find(({itemId}) => itemId === read.item.id)
+  if (!resolution) throw notFound()
+  return {...read, resolution}
+}
+
+async function showVote(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const read = await itemInRoom(ctx, parts)
+  if (isFirstShown(given) && read.item.state !== 'open')
+    throw conflict(read.item.state === 'waiting' ? 'room.problem.itemNotOpen' : 'agenda.problem.dealtWith')
+  const asked = given.values?.way ?? ctx.query.way
+  const way = voteWays.find((each) => each === asked) ?? 'assent'
+  const reader = meetingReader(ctx, parts)
+  const confirmed = await confirmedBy(parts, ctx, read)
+  show(ctx, parts, 'committee/resolution/vote', votePage({...read, ...confirmed, way}, given, reader), given.status)
+}
+
+/** Whether a resolution on this item confirms minutes that were sent to the members, and their remarks without an answer. */
+async function confirmedBy(parts: Parts, ctx: Ctx, {item}: {item: AgendaItemTable}) {
+  const {ability} = ctx.state.caller
+  const minutes = (await minutesToConfirm(parts.db, ability, [item])).find(({state}) => state === 'sent')
+  return {confirms: minutes !== undefined, remarks: minutes ? await remarksToAnswer(parts.db, ability, minutes.id) : []}
+}

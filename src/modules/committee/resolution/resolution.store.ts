@@ -1,0 +1,70 @@
+import {type Ability, noun, type Reader, type Writer, withEvents} from '#core'
+import type {BallotTable, ResolutionTable, ResolutionTaskTable} from '../tables.ts'
+import {resolutionAddress, resolutionSubject} from './resolution.ts'
+
+const event = 'committee.resolution'
+
+export const resolutions = noun('resolution', {
+  subject: resolutionSubject,
+  event,
+  name: resolutionNames,
+  page: {label: 'resolution.one', words: 'resolution', table: 'resolution', href: resolutionAddress},
+  own: ['recordedAt', 'recordedByName'],
+  as: {text: 'what'},
+  untold: [
+    // it stays with its item, and is taken on the day of the event
+    'itemId',
+    'meetingId',
+    'committeeId',
+    'resolvedOn',
+    // these follow from who came and who was recused
+    'members',
+    'entitled',
+    'present',
+    'conflicted',
+    'challengedPresent',
+    'keepVotesFor',
+    'unchallenged',
+  ],
+})
+
+/** How somebody voted. Only a dissent has an event, which gives the name and the reason that stand in the minutes. */
+export const ballots = withEvents('ballot', {
+  subject: resolutionSubject,
+  of: 'resolutionId',
+  event,
+  own: [],
+  untold: 'all',
+})
+
+export const tasks = withEvents('resolutionTask', {
+  subject: resolutionSubject,
+  of: 'resolutionId',
+  event,
+  as: {who: 'name', doneOn: 'day'},
+  untold: ['committeeId', 'itemId'],
+})
+
+export const resolutionsOf = (db: Reader, ability: Ability, meetingId: string): Promise<ResolutionTable[]> =>
+  resolutions.all(db, ability).where('meetingId', '=', meetingId).execute()
+
+export const resolutionOfItem = (db: Reader, ability: Ability, itemId: string): Promise<ResolutionTable | undefined> =>
+  resolutions.all(db, ability).where('itemId', '=', itemId).executeTakeFirst()
+
+export const ballotsOf = (db: Reader, resolutionId: string): Promise<BallotTable[]> =>
+  db.selectFrom('ballot').selectAll().where('resolutionId', '=', resolutionId).orderBy('id').execute()
+
+export const tasksOf = (db: Reader, resolutionId: string): Promise<ResolutionTaskTable[]> =>
+  db.selectFrom('resolutionTask').selectAll().where('resolutionId', '=', resolutionId).orderBy('id').execute()
+
+export const insertBallots = (db: Writer, rows: BallotTable[]) => db.insertInto('ballot').values(rows).execute()
+
+async function resolutionNames(db: Reader, ids: string[]): Promise<Map<string, string>> {
+  const rows = await db
+    .selectFrom('resolution')
+    .innerJoin('agendaItem', 'agendaItem.id', 'resolution.itemId')
+    .select(['resolution.id', 'agendaItem.title'])
+    .where('resolution.id', 'in', ids)
+    .execute()
+  return new Map(rows.map(({id, title}) => [id, title]))
+}

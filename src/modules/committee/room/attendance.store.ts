@@ -1,0 +1,23 @@
+import {type Reader, type Writer, withEvents} from '#core'
+import {meetingSubject} from '../meeting/meeting.ts'
+import type {AttendanceTable} from '../tables.ts'
+
+/** Who came and left is told by name; the pages tell when. */
+export const stays = withEvents('attendance', {
+  subject: meetingSubject,
+  of: 'meetingId',
+  event: 'committee.meeting',
+  own: ['version'],
+  untold: 'all',
+})
+
+/** All stays in the room during a meeting, in the order of arrival. */
+export const staysOf = (db: Reader, meetingId: string): Promise<AttendanceTable[]> =>
+  db.selectFrom('attendance').selectAll().where('meetingId', '=', meetingId).orderBy('id').execute()
+
+export const endStays = (db: Writer, ids: readonly string[], leftAt: string) =>
+  db
+    .updateTable('attendance')
+    .set((row) => ({leftAt, version: row('version', '+', 1)}))
+    .where('id', 'in', ids)
+    .execute()

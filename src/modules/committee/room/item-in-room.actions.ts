@@ -1,0 +1,153 @@
+import {z} from 'zod'
+import type {Work} from '#core'
+import {conflict, invalid, notFound, type Problem} from '#lib'
+import {renewAbilities} from '#services/accounts'
+import {sameText} from '#thai'
+import {choice, optionalText} from '#web/fields'
+import {itemKept} from '../agenda/agenda-item.actions.ts'
+import {allItems, items} from '../agenda/agenda-item.store.ts'
+import {carryOver} from '../agenda/carry-over.ts'
+import {recusals, recusalsOf} from '../agenda/recusal.store.ts'
+import {isOut, personOf, type RecusalInput} from '../agenda/recusal.ts'
+import {findRecusals} from '../agenda/recusal-finding.ts'
+import {meetingAfter, meetings} from '../meeting/meeting.store.ts'
+import {staysAfterChallenge} from '../meeting/procedure.ts'
+import {visibleMinutes} from '../minutes/minutes.store.ts'
+import type {RecusalTable} from '../tables.ts'
+import {refused, roomOf} from './room.actions.ts'
+import {quorumIn, type Room, takingPart} from './sitting.ts'
+
+/** The item being dealt with. @throws Refusal conflict: the meeting is not open, or the item is not the open one */
+export async function openItemOf(work: Work, meetingId: string, id: string, version: number | null = null) {
+  const {row, room} = await roomOf(work, meetingId)
+  const item = await itemKept(work, meetingId, id, version)
+  if (row.state !== 'open') throw conflict(row.state === 'called' ? 'room.problem.notOpen' : 'meeting.problem.over')
+  if (item.state !== 'open')
+    throw conflict(item.state === 'waiting' ? 'room.problem.itemNotOpen' : 'agenda.problem.dealtWith')
+  return {row, room, item, recusals: await recusalsOf(work.db, [id])}
+}
+
+/** @throws Refusal conflict: too few members remain who may deal with the item */
+export function assertQuorum(room: Room, recusals: readonly RecusalTable[]): void {
+  const {holds, present, needed} = quorumIn(room, recusals)
+  if (!holds) throw refused('room.problem.quorumLost', {present, needed})
+}
+
+/** Opens an item. @throws Refusal conflict: another item is open, or this one was dealt with */
+export async function openItem(work: Work, meetingId: string, id: string): Promise<void> {
+  const {row, room} = await roomOf(work, meetingId)
+  const item = await itemKept(work, meetingId, id, null)
+  if (row.state !== 'open') throw conflict(row.state === 'called' ? 'room.problem.notOpen' : 'meeting.problem.over')
+  if (item.state !== 'waiting') throw conflict('agenda.problem.dealtWith')
+  if ((await allItems(work.db, meetingId)).some(({state}) => state === 'open'))
+    throw conflict('room.problem.anotherOpen')
+  // the members, or their relatives, may have changed since the agenda was made
+  await findRecusals(work, item, room.seats)
+  await items.change(work, item, {state: 'open', openedAt: work.now}, 'opened')
+}
+
+/** Protects confirmed minutes from changes to what they say. @throws Refusal conflict */
+export async function assertUnconfirmed({db, ability}: Work, meetingId: string): Promise<void> {
+  if ((await visibleMinutes(db, ability, meetingId))?.state === 'confirmed') throw conflict('minutes.problem.confirmed')
+}
+
+/** `was`: what was saved before, as far as the page knows; without it, the item's version decides. */
+export const discussionForm = z.object({
+  discussion: optionalText(60_000),
+  version: z.coerce.number().int().catch(0),
+  was: z.undefined().or(optionalText(60_000)).optional(),
+})
+
+/**
+ * Saves notes while they are typed, and afterwards until the minutes are confirmed.
+ * @throws Refusal conflict: the item was never opened, somebody else changed it, or the minutes are confirmed
+ */
+export async function noteDiscussion(
+  work: Work,
+  meetingId: string,
+  id: string,
+  {discussion, version, was}: z.output<typeof discussionForm>,
+): Promise<void> {
+  await meetings.held(work, meetingId, 'keep', null)
+  await assertUnconfirmed(work, meetingId)
+  const item = await itemKept(work, meetingId, id, was === undefined ? version : null)
+  if (item.discussion === discussion) return
+  if (was !== undefined && !sameText(item.discussion, was)) throw conflict('room.problem.notesChanged')
+  if (item.openedAt === null) throw conflict('room.problem.itemNotOpen')
+  await items.change(work, item, {discussion}, 'noted')
+}
+
+export const closingForm = z.object({as: choice(['noted', 'deferred'])})
+
+/**
+ * Closes an item without a vote: the meeting took note of it, or deferred it. Deferring needs no quorum.
+ * @throws Refusal conflict: too few members are left to take note of it
+ */
+export async function closeItem(work: Work, meetingId: string, id: string, as: 'noted' | 'deferred'): Promise<void> {
+  const {row, room, item, recusals} = await openItemOf(work, meetingId, id)
+  if (as === 'noted') assertQuorum(room, recusals)
+  const verb = as === 'noted' ? 'taken-note-of' : 'deferred'
+  await items.change(work, item, {state: as, closedAt: work.now}, verb, {after: {title: item.title}})
+  const next = as === 'deferred' ? await meetingAfter(work.db, row) : undefined
+  if (next) await carryOver(work, next, [item])
+}
+
+/**
+ * Records that a member must leave for the item, because he said so or was challenged. A challenged member may stay if
+ * two thirds of the unchallenged members agree by secret ballot (s.15); the count is kept.
+ * @returns whether he may stay
+ */
+export async function recuse(work: Work, meetingId: string, id: string, given: RecusalInput): Promise<boolean> {
+  const {row, room} = await roomOf(work, meetingId)
+  const item = await itemKept(work, meetingId, id, null)
+  if (item.state !== 'waiting' && item.state !== 'open') throw conflict('agenda.problem.dealtWith')
+  const seat = room.seats.find((each) => each.id === given.memberId)
+  const known = await recusalsOf(work.db, [id])
+  const problems: Problem[] = []
+  const problem = (field: string, key: string, values = {}) => problems.push({field, message: {key, values}})
+  if (!seat) problem('memberId', 'form.choiceRequired')
+  else if (known.some((each) => each.memberId === seat.id && isOut(each)))
+    problem('memberId', 'room.problem.outAlready', {name: seat.name})
+  if (given.ground === 'other' && given.note === null) problem('note', 'room.problem.whyOut')
+  const others = takingPart(room, known).filter(({id: member}) => member !== seat?.id)
+  const challenged = given.way === 'challenged'
+  const unchallenged = room.seats.filter(
+    ({id: member, counts}) =>
+      counts && member !== seat?.id && !known.some((each) => each.memberId === member && isOut(each)),
+  ).length
+  const votes = challenged ? given.keepVotesFor : null
+  if (votes !== null && row.state !== 'open') problem('keepVotesFor', 'room.problem.notOpen')
+  else if (votes !== null && votes > others.length)
+    problem('keepVotesFor', 'room.problem.moreVotesThanMembers', {votes, present: others.length})
+  if (problems.length > 0 || !seat) throw invalid(problems)
+  const kept = votes !== null && staysAfterChallenge(votes, unchallenged)
+  const recusal = {
+    itemId: id,
+    memberId: seat.id,
+    personId: personOf(seat),
+    ground: given.ground,
+    way: given.way,
+    note: given.note,
+    keepVotesFor: votes,
+    keepVotesOf: votes === null ? null : unchallenged,
+    kept: kept ? 1 : 0,
+  }
+  const said = {unitId: item.unitId, after: {name: seat.name}}
+  await recusals.add(work, recusal, kept ? 'kept-after-challenge' : 'recused', said)
+  await renewAbilities(work)
+  return kept
+}
+
+/** Readmits a member whose recusal was a mistake. Nobody is readmitted to an item that concerns him personally. */
+export async function liftRecusal(work: Work, meetingId: string, id: string, recusalId: string): Promise<void> {
+  const {room} = await roomOf(work, meetingId)
+  const item = await itemKept(work, meetingId, id, null)
+  const recusal = (await recusalsOf(work.db, [id])).find((each) => each.id === recusalId)
+  if (!recusal) throw notFound()
+  const name = room.seats.find((seat) => seat.id === recusal.memberId)?.name ?? ''
+  if (item.state !== 'waiting' && item.state !== 'open') throw conflict('agenda.problem.dealtWith')
+  if (recusal.liftedAt !== null) throw refused('room.problem.backAlready', {name})
+  if (recusal.way === 'found' && recusal.ground === 'party') throw refused('room.problem.concernsHim', {name})
+  await recusals.change(work, recusal, {liftedAt: work.now}, 'recusal-lifted', {unitId: item.unitId, after: {name}})
+  await renewAbilities(work)
+}

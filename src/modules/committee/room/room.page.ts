@@ -1,0 +1,196 @@
+// The secretary's page during a meeting: who is there, which item is open, and a button for each thing that can happen.
+
+import {can} from '#core'
+import {bangkokMinute} from '#thai'
+import {confirmButton, formModel} from '#web'
+import {itemAddress, itemSubject} from '../agenda/agenda-item.ts'
+import {isOut} from '../agenda/recusal.ts'
+import {withheldIn} from '../agenda/withheld-item.ts'
+import {kindOn} from '../committee/committee-kind.ts'
+import {isOver, meetingAddress, roomAddress} from '../meeting/meeting.ts'
+import type {Sitting} from '../meeting/meeting-file.ts'
+import {type MeetingReader, meetingCrumbs} from '../meeting/meeting-reading.ts'
+import {meetingBadge} from '../meeting/meetings.page.ts'
+import {confirmationOf, itemBadge, outcomeOf, quorumValues} from '../meeting/now.page.ts'
+import {press} from '../meeting/press.ts'
+import type {Seat} from '../meeting/seat.store.ts'
+import type {AgendaItemTable, MeetingReplyTable, MinutesTable} from '../tables.ts'
+import {isThere, isUndecided, presiderOf, quorumIn, roomThen, takingPart} from './sitting.ts'
+
+/** `unconfirmed`: earlier minutes that items of this meeting were to confirm. */
+type Read = {sitting: Sitting; replies: readonly MeetingReplyTable[]; unconfirmed: readonly MinutesTable[]}
+
+export function roomPage({sitting, replies, unconfirmed}: Read, reader: MeetingReader) {
+  const {t} = reader
+  const {row, items, recusals} = sitting
+  const open = items.find(({state}) => state === 'open') ?? null
+  const ownRecusals = open ? recusals.filter(({itemId}) => itemId === open.id) : []
+  const then = roomThen(sitting, row)
+  const quorum = quorumIn(then?.room ?? sitting, ownRecusals)
+  const there = takingPart(then?.room ?? sitting, ownRecusals)
+  const presider = presiderOf(there, row)
+  const running = row.state === 'called' || row.state === 'open'
+  const title = t('room.title')
+  return {
+    title,
+    crumbs: [...meetingCrumbs(row, t), {label: title, href: null}],
+    address: roomAddress(row.id),
+    running,
+    badge: meetingBadge(row, t),
+    lead: t('room.lead', {number: row.number, year: row.year, committee: row.committeeName}),
+    quorum: {
+      tone: quorum.holds ? 'good' : 'attention',
+      title: then
+        ? t(quorum.holds ? 'room.quorumHeld' : 'room.quorumFailed', {...quorumValues(quorum), hour: hourOf(then.at)})
+        : t(quorum.holds ? 'room.quorumHolds' : 'room.quorumShort', quorumValues(quorum)),
+      text: presider
+        ? t('room.presides', {name: presider.name})
+        : there.length > 0
+          ? t('room.problem.noPresider')
+          : null,
+      items: [],
+    },
+    choose: running && !presider && there.length > 0 ? there.map((seat) => chooseOf(row.id, seat, t)) : [],
+    members: sitting.seats.map((seat) => memberOf(sitting, replies, seat, open, running, reader)),
+    begin: row.state === 'called' ? beginOf(row.id, quorum.holds, t) : null,
+    add: running ? `${meetingAddress(row.id)}/items/new?part=5&from=room` : null,
+    current: open && keepsItem(open, reader) ? currentOf(sitting, open, reader) : null,
+    withheld: withheldIn(sitting.withheld, t),
+    items: items
+      .filter(({state}) => state !== 'withdrawn')
+      .map((item) => ({
+        href: itemAddress(item),
+        place: sitting.numbers.get(item.id) ?? '',
+        title: item.title,
+        badge: itemBadge(item.state, t),
+        outcome: outcomeOf(sitting, item.id, t),
+        confirm: confirmationOf(sitting, item, unconfirmed),
+        open:
+          row.state === 'open' && !open && item.state === 'waiting' && keepsItem(item, reader)
+            ? press({action: `${itemAddress(item)}/opening`, label: t('room.openItem')}, t)
+            : null,
+      })),
+    end: row.state === 'open' ? endOf(sitting, t) : null,
+  }
+}
+
+/** A chair who stands in for the secretary keeps only the item that concerns the secretary. */
+const keepsItem = (item: AgendaItemTable, {ability}: MeetingReader) => can(ability, 'keep', itemSubject, item)
+
+const chooseOf = (id: string, {id: memberId, name}: Seat, t: MeetingReader['t']) =>
+  press({action: `${meetingAddress(id)}/presider`, label: t('room.choose', {name}), hidden: {memberId}}, t)
+
+const beginOf = (id: string, holds: boolean, t: MeetingReader['t']) => ({
+  open: holds ? press({action: `${meetingAddress(id)}/opening`, label: t('room.open'), main: true}, t) : null,
+  fail: holds
+    ? null
+    : confirmButton(
+        {
+          action: `${meetingAddress(id)}/failure`,
+          label: t('room.fail.label'),
+          what: t('room.fail.what'),
+          follows: [t('room.fail.follows')],
+        },
+        t,
+      ),
+})
+
+function endOf({row, items}: Sitting, t: MeetingReader['t']) {
+  const left = items.filter(isUndecided).length
+  return confirmButton(
+    {
+      action: `${meetingAddress(row.id)}/ending`,
+      label: t('room.end.label'),
+      what: t('room.end.what'),
+      follows: left > 0 ? [t('room.end.left', {count: left})] : [],
+    },
+    t,
+  )
+}
+
+/** The time alone, since everything happened on the day of the meeting. */
+const hourOf = (instant: string): string => bangkokMinute(instant).slice(-5)
+
+function memberOf(
+  sitting: Sitting,
+  replies: readonly MeetingReplyTable[],
+  seat: Seat,
+  open: AgendaItemTable | null,
+  running: boolean,
+  reader: MeetingReader,
+) {
+  const {t} = reader
+  const {row, stays, recusals} = sitting
+  const own = stays.filter(({memberId}) => memberId === seat.id)
+  const now = own.find(isThere)
+  const out = open && recusals.some((each) => each.itemId === open.id && each.memberId === seat.id && isOut(each))
+  const reply = replies.find(({memberId}) => memberId === seat.id)
+  const substitute = (now ?? own.findLast((stay) => stay.substitute !== null))?.substitute
+  const address = meetingAddress(row.id)
+  const hidden = {memberId: seat.id}
+  return {
+    id: seat.id,
+    name: seat.name,
+    capacity: t(`committee.capacity.${seat.capacity}`),
+    substitute: substitute ? t('room.substituted', {name: substitute}) : null,
+    badge: out
+      ? {tone: 'attention', label: t('room.out')}
+      : now
+        ? {tone: 'good', label: t('room.there')}
+        : isOver(row)
+          ? {tone: own.length > 0 ? 'good' : 'neutral', label: t(own.length > 0 ? 'room.came' : 'room.stayedAway')}
+          : {tone: 'neutral', label: t(reply ? `room.reply.${reply.answer}` : 'room.notThere')},
+    times: own.map(({arrivedAt, leftAt}) =>
+      leftAt === null
+        ? t('room.since', {hour: hourOf(arrivedAt)})
+        : t('room.fromTo', {from: hourOf(arrivedAt), to: hourOf(leftAt)}),
+    ),
+    arrive: running && !now ? press({action: `${address}/arrivals`, label: t('room.arrive'), hidden}, t) : null,
+    depart: running && now ? press({action: `${address}/departures`, label: t('room.depart'), hidden}, t) : null,
+    substitutes:
+      running && !now && kindOn(row.committeeKind, row.heldOn).substitutes
+        ? `${address}/substitutes?member=${seat.id}`
+        : null,
+  }
+}
+
+function currentOf(sitting: Sitting, item: AgendaItemTable, {t}: MeetingReader) {
+  const address = itemAddress(item)
+  const out = sitting.recusals
+    .filter((each) => each.itemId === item.id && isOut(each))
+    .map(({memberId, ground}) => ({
+      name: sitting.seats.find(({id}) => id === memberId)?.name ?? '',
+      ground: t(`meeting.ground.${ground}`),
+    }))
+  return {
+    href: address,
+    place: sitting.numbers.get(item.id) ?? '',
+    title: item.title,
+    since: item.openedAt === null ? '' : t('room.since', {hour: hourOf(item.openedAt)}),
+    proposal: item.proposal,
+    out,
+    recuse: `${address}/recusals`,
+    vote: `${address}/resolution`,
+    noted: press({action: `${address}/closing`, label: t('room.noted'), hidden: {as: 'noted'}}, t),
+    deferred: press({action: `${address}/closing`, label: t('room.deferred'), hidden: {as: 'deferred'}}, t),
+    notes: notesOf(item, t),
+  }
+}
+
+/** Notes are saved while they are typed. The button does the same without scripts. */
+const notesOf = (item: AgendaItemTable, t: MeetingReader['t']) => ({
+  action: `${itemAddress(item)}/discussion`,
+  version: item.version,
+  kept: item.discussion === null ? null : t('room.notesKept'),
+  form: formModel(
+    {
+      fields: [
+        {name: 'discussion', kind: 'textarea', label: 'room.notes', help: 'room.notesHelp', optional: true, rows: 8},
+      ],
+      submission: null,
+    },
+    {discussion: item.discussion ?? ''},
+    [],
+    t,
+  ),
+})

@@ -1,0 +1,41 @@
+import type {DefinePages} from '#web'
+import {agendaRoutes} from './agenda/agenda-item.routes.ts'
+import {copyRoutes} from './agenda/item-copy.routes.ts'
+import {noteRoutes} from './agenda/item-note.routes.ts'
+import {committeeRoutes} from './committee/committee.routes.ts'
+import {memberRoutes} from './committee/member.routes.ts'
+import {correctionRoutes} from './correction/correction.routes.ts'
+import {meetingRoutes} from './meeting/meeting.routes.ts'
+import {minutesRoutes} from './minutes/minutes.routes.ts'
+import {offerRoutes} from './offer/offer.routes.ts'
+import {letterRoutes} from './oversight/letter.routes.ts'
+import {oversightRoutes} from './oversight/oversight.routes.ts'
+import {removalRoutes} from './oversight/removal.routes.ts'
+import {citationRoutes} from './register/citation.routes.ts'
+import {registerRoutes} from './register/register.routes.ts'
+import {resolutionRoutes} from './resolution/resolution.routes.ts'
+import {resolutionLetterRoutes} from './resolution/resolution-letter.routes.ts'
+import {roomRoutes} from './room/room.routes.ts'
+import {statisticsRoutes} from './statistics/statistics.routes.ts'
+
+/** All pages of this slice, in the order in which addresses are matched. */
+export const routes: DefinePages = (router, parts) => {
+  memberRoutes(router, parts)
+  committeeRoutes(router, parts)
+  statisticsRoutes(router, parts)
+  offerRoutes(router, parts)
+  meetingRoutes(router, parts)
+  agendaRoutes(router, parts)
+  noteRoutes(router, parts)
+  copyRoutes(router, parts)
+  roomRoutes(router, parts)
+  correctionRoutes(router, parts)
+  registerRoutes(router, parts)
+  citationRoutes(router, parts)
+  resolutionRoutes(router, parts)
+  resolutionLetterRoutes(router, parts)
+  minutesRoutes(router, parts)
+  oversightRoutes(router, parts)
+  letterRoutes(router, parts)
+  removalRoutes(router, parts)
+}

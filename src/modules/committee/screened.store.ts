@@ -1,0 +1,34 @@
+// What other departments may know of the committees that deal with their matters.
+import {sql} from 'kysely'
+import {type Ability, type Reader, visible} from '#core'
+
+/** Open committees of a kind that this reader may know of, by name. */
+export const committeesOfKind = (db: Reader, ability: Ability, kind: string) =>
+  db
+    .selectFrom('committee')
+    .select(['id', 'unitId', 'name'])
+    .where('kind', '=', kind)
+    .where('closedOn', 'is', null)
+    .where(visible(ability, 'read', 'Committee', 'committee'))
+    .orderBy('name')
+    .orderBy('id')
+    .execute()
+
+const most = 50
+
+/** The number and day of the committee's latest meetings, the latest first. */
+export const meetingsHeld = (db: Reader, committeeId: string) =>
+  db
+    .selectFrom('meeting')
+    .select(['id', 'number', 'year', 'heldOn'])
+    .where('committeeId', '=', committeeId)
+    .where('state', 'in', ['open', 'ended'])
+    .orderBy('heldOn', 'desc')
+    .orderBy('id', 'desc')
+    .limit(sql.lit(most))
+    .execute()
+
+export async function committeeNamed(db: Reader, id: string): Promise<string | null> {
+  const row = await db.selectFrom('committee').select('name').where('id', '=', id).executeTakeFirst()
+  return row?.name ?? null
+}

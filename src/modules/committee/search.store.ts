@@ -1,0 +1,86 @@
+// What the search finds of committees: meetings, resolutions from their own shelves, and the numbers of their letters.
+import {canSome, type Reader, visible} from '#core'
+import {indexed, type Source, startOf} from '#services/search'
+import {meetingAddress, meetingSubject} from './meeting/meeting.ts'
+import {projectAddress, projectSubject} from './oversight/oversight.ts'
+import {resolutionsWith} from './register/register.store.ts'
+import {resolutionAddress, resolutionSubject} from './resolution/resolution.ts'
+import {letterAddress} from './resolution/resolution-letter.ts'
+
+const nameOf = ({committeeName, number, year}: {committeeName: string; number: number; year: number}) =>
+  `${committeeName} ${number}/${year}`
+
+const meetings = indexed({
+  kind: 'meetings',
+  part: 8,
+  table: 'meeting',
+  rows: (db: Reader) =>
+    db
+      .selectFrom('meeting')
+      .innerJoin('committee', 'committee.id', 'meeting.committeeId')
+      .select(['meeting.id', 'number', 'year', 'heldOn', 'place', 'noticeLetter', 'committee.name as committeeName']),
+  follows: {[meetingSubject]: 'meeting.id', Committee: 'meeting.committeeId'},
+  texts: (row) => [row.committeeName, `${row.number}/${row.year}`, row.place, row.noticeLetter],
+  day: ({heldOn}) => heldOn,
+  may: (ability) => canSome(ability, 'read', meetingSubject),
+  readable: (ability) => visible(ability, 'read', meetingSubject, 'meeting'),
+  show: (row) => ({href: meetingAddress(row.id), title: nameOf(row), under: row.place}),
+})
+
+const resolutions: Source = {
+  kind: 'resolutions',
+  may: (ability) => canSome(ability, 'read', resolutionSubject),
+  async find(db, ability, question) {
+    const {words, from, limit} = question
+    const found = await resolutionsWith(db, ability, words, {...startOf(question), ...(from && {from}), limit})
+    return found.map((row) => ({
+      href: resolutionAddress(row.id),
+      title: row.title,
+      under: nameOf(row),
+      day: row.resolvedOn,
+      place: row.resolvedOn + row.id,
+      texts: [row.text],
+    }))
+  },
+}
+
+const letters = indexed({
+  kind: 'letters',
+  part: 9,
+  table: 'resolutionLetter',
+  rows: (db: Reader) =>
+    db
+      .selectFrom('resolutionLetter')
+      .innerJoin('resolution', 'resolution.id', 'resolutionLetter.resolutionId')
+      .select(['resolutionLetter.id', 'resolutionId', 'letter', 'addressee', 'sentOn'])
+      .where('letter', 'is not', null),
+  follows: {[resolutionSubject]: 'resolutionLetter.resolutionId'},
+  texts: ({letter}) => [letter],
+  day: ({sentOn}) => sentOn,
+  may: (ability) => canSome(ability, 'keep', resolutionSubject),
+  readable: (ability) => visible(ability, 'keep', resolutionSubject, 'resolution'),
+  show: (row) => ({href: `${letterAddress(row)}/print`, title: row.letter ?? '', under: row.addressee}),
+})
+
+const oversightLetters = indexed({
+  kind: 'letters',
+  part: 13,
+  table: 'oversightLetter',
+  rows: (db: Reader) =>
+    db
+      .selectFrom('oversightLetter')
+      .innerJoin('oversightProject', 'oversightProject.id', 'oversightLetter.projectId')
+      .select(['oversightLetter.id', 'projectId', 'letter', 'answerLetter', 'sentOn', 'oversightProject.name']),
+  follows: {[projectSubject]: 'oversightLetter.projectId'},
+  texts: ({letter, answerLetter}) => [letter, answerLetter],
+  day: ({sentOn}) => sentOn,
+  may: (ability) => canSome(ability, 'read', projectSubject),
+  readable: (ability) => visible(ability, 'read', projectSubject, 'oversightProject'),
+  show: ({id, projectId, letter, name}) => ({
+    href: `${projectAddress(projectId)}#letter-${id}`,
+    title: letter,
+    under: name,
+  }),
+})
+
+export const sources = [meetings, resolutions, letters, oversightLetters]

@@ -1,0 +1,189 @@
+// The statistics as tables, for the page, for printing and, with one figure in each row, for a workbook.
+
+import type {Translate} from '#core'
+import type {WrittenCell} from '#lib/sheets'
+import type {Sheet} from '#services/exports'
+import {committeeAddress, committeesAddress} from '../committee/committee.ts'
+import type {PageReader} from '../committee/committees.page.ts'
+import type {CommitteeTable} from '../tables.ts'
+import type {YearRead} from './statistics.store.ts'
+import {type Attended, standingOf, statisticsAddress, taskStandings} from './statistics.ts'
+
+export type StatisticsRead = {
+  committee: CommitteeTable
+  year: number
+  years: readonly number[]
+  read: YearRead
+  /** Says so, if the year began before the records of meetings. */
+  unrecorded: string | null
+  attendance: readonly (Attended & {name: string})[]
+}
+
+/** `value` is null if the cell holds a word. */
+type Cell = {text: string; number: boolean; value: number | null; column: string}
+type Table = {title: string; head: {text: string; number: boolean}[]; rows: Cell[][]}
+
+/** `columns` are keys of messages, and the first column names the row. */
+function tableOf(title: string, columns: readonly string[], rows: readonly (string | number)[][], t: Translate): Table {
+  const names = columns.map((column) => t(`committeeStatistics.${column}`))
+  const isNumber = (at: number) => rows.some((row) => typeof row[at] === 'number')
+  return {
+    title: t(`committeeStatistics.${title}`),
+    head: names.map((text, at) => ({text, number: isNumber(at)})),
+    rows: rows.map((row) =>
+      row.map((cell, at) => ({
+        text: typeof cell === 'number' ? t('committeeStatistics.figure', {count: cell}) : cell,
+        number: isNumber(at),
+        value: typeof cell === 'number' ? cell : null,
+        column: names[at] ?? '',
+      })),
+    ),
+  }
+}
+
+const share = (part: number, whole: number): number => (whole === 0 ? 0 : Math.round((part * 100) / whole))
+
+function tablesOf({read, year, attendance}: StatisticsRead, {today, t}: Pick<PageReader, 'today' | 't'>): Table[] {
+  const {meetings, items, resolutions, tasks} = read
+  const nameOf = ({kind, part}: (typeof items)[number]) => t(kind ? `agenda.kind.${kind}` : `agenda.part.${part}`)
+  const count = <T>(rows: readonly T[], is: (row: T) => boolean) => rows.filter(is).length
+  return [
+    tableOf(
+      'meetings',
+      ['number', 'heldOn', 'state', 'present', 'members', 'items'],
+      meetings.map(({id, number, heldOn, state, members, present}) => [
+        `${number}/${year}`,
+        t('committeeStatistics.day', {day: heldOn}),
+        t(`meeting.state.${state}`),
+        present ?? 0,
+        members ?? 0,
+        count(items, ({meetingId}) => meetingId === id),
+      ]),
+      t,
+    ),
+    tableOf(
+      'attendance',
+      ['member', 'capacity', 'came', 'substituted', 'away', 'share'],
+      attendance.map(({name, capacity, of, himself, substituted}) => [
+        name,
+        t(`committee.capacity.${capacity}`),
+        himself,
+        substituted,
+        of - himself - substituted,
+        share(himself, of),
+      ]),
+      t,
+    ),
+    tableOf(
+      'byKind',
+      ['kind', 'items', 'dealtWith', 'deferred'],
+      [...Map.groupBy(items, nameOf)].map(([name, own]) => [
+        name,
+        own.length,
+        count(own, ({state}) => state === 'decided' || state === 'noted'),
+        count(own, ({state}) => state === 'deferred'),
+      ]),
+      t,
+    ),
+    tableOf(
+      'resolutions',
+      ['what', 'count'],
+      resolutions.length === 0
+        ? []
+        : [
+            [t('committeeStatistics.carried'), count(resolutions, ({carried}) => carried === 1)],
+            [t('committeeStatistics.lost'), count(resolutions, ({carried}) => carried === 0)],
+            [t('committeeStatistics.casting'), count(resolutions, ({casting}) => casting !== null)],
+            [t('committeeStatistics.opposed'), count(resolutions, ({votesAgainst}) => votesAgainst > 0)],
+          ],
+      t,
+    ),
+    tableOf(
+      'tasks',
+      ['what', 'count'],
+      (tasks.length === 0 ? [] : taskStandings).map((standing) => [
+        t(`committeeStatistics.task.${standing}`),
+        count(tasks, (task) => standingOf(task, today) === standing),
+      ]),
+      t,
+    ),
+  ]
+}
+
+const leadOf = ({read, year, unrecorded}: StatisticsRead, t: Translate) =>
+  [
+    t('committeeStatistics.lead', {
+      year,
+      held: read.meetings.filter(({state}) => state === 'ended').length,
+      resolutions: read.resolutions.length,
+    }),
+    unrecorded,
+  ]
+    .filter(Boolean)
+    .join(' ')
+
+/** `/committees/:id/statistics` */
+export function statisticsPage(read: StatisticsRead, reader: PageReader) {
+  const {committee, year, years} = read
+  const {t} = reader
+  const address = statisticsAddress(committee.id)
+  const title = t('committeeStatistics.title')
+  return {
+    title,
+    crumbs: [
+      {label: t('committee.many'), href: committeesAddress},
+      {label: committee.name, href: committeeAddress(committee.id)},
+      {label: title, href: null},
+    ],
+    lead: leadOf(read, t),
+    menu: [
+      {label: t('print.print'), href: `${address}/print?year=${year}`, icon: 'printer'},
+      {label: t('committeeStatistics.workbook'), href: `${address}/export.xlsx?year=${year}`, icon: 'download'},
+    ],
+    tabsLabel: t('committeeStatistics.years'),
+    tabs: years.map((each) => ({label: String(each), href: `${address}?year=${each}`, current: each === year})),
+    tables: tablesOf(read, reader).map((table) => ({
+      ...table,
+      rows: table.rows.map(([first, ...cells]) => ({name: first?.text ?? '', cells})),
+    })),
+    empty: {why: t('committeeStatistics.none'), todo: t('committeeStatistics.noneTodo'), action: null},
+  }
+}
+
+/** The paper is always in Thai, so `reader` must have Thai messages. */
+export const statisticsPaper = (read: StatisticsRead, reader: PageReader) => ({
+  title: `${reader.t('committeeStatistics.title')} ${read.committee.name}`,
+  crumbs: [],
+  back: `${statisticsAddress(read.committee.id)}?year=${read.year}`,
+  head: reader.t('committeeStatistics.title'),
+  committee: read.committee.name,
+  summary: leadOf(read, reader.t),
+  tables: tablesOf(read, reader),
+})
+
+export function statisticsSheet(read: StatisticsRead, reader: PageReader): Sheet {
+  const {t} = reader
+  const rows = tablesOf(read, reader).flatMap((table) =>
+    table.rows.flatMap(([first, ...cells]) =>
+      cells.flatMap(({column, value}) => (value === null ? [] : [[table.title, first?.text ?? '', column, value]])),
+    ),
+  )
+  async function* written(): AsyncGenerator<WrittenCell[], undefined> {
+    yield* rows
+  }
+  return {
+    name: `${t('committeeStatistics.title')} ${read.committee.name} ${read.year}`,
+    sheet: String(read.year),
+    headings: ['about', 'what', 'figures', 'count'].map((name) => t(`committeeStatistics.${name}`)),
+    widths: [30, 50, 24, 12],
+    rows: written(),
+    count: rows.length,
+    told: (count) => ({
+      type: 'committee.committee.statistics-exported',
+      subject: 'Committee',
+      subjectId: read.committee.id,
+      unitId: read.committee.unitId,
+      after: {fiscalYear: read.year, rows: count},
+    }),
+  }
+}

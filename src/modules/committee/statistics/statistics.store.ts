@@ -1,0 +1,63 @@
+// Reads what happened in a committee's year, as far as the reader may see it, in a fixed number of queries.
+import {type Ability, type Reader, visible} from '#core'
+
+type Year = {committeeId: string; year: number}
+
+const meetings = (db: Reader, ability: Ability, committeeId: string) =>
+  db
+    .selectFrom('meeting')
+    .where('meeting.committeeId', '=', committeeId)
+    .where(visible(ability, 'read', 'Meeting', 'meeting'))
+
+/** The latest first. `held`: whether any meeting was held in that year. */
+export async function yearsOfMeetings(db: Reader, ability: Ability, committeeId: string) {
+  const rows = await meetings(db, ability, committeeId)
+    .select(['year', 'state'])
+    .distinct()
+    .orderBy('year', 'desc')
+    .execute()
+  return [...Map.groupBy(rows, ({year}) => year)].map(([year, own]) => ({
+    year,
+    held: own.some(({state}) => state === 'ended'),
+  }))
+}
+
+export async function readYear(db: Reader, ability: Ability, {committeeId, year}: Year) {
+  const held = meetings(db, ability, committeeId).where('meeting.year', '=', year)
+  const rows = await held
+    .select(['id', 'number', 'heldOn', 'state', 'members', 'present'])
+    .orderBy('heldOn')
+    .orderBy('id')
+    .execute()
+  const ids = held.select('meeting.id')
+  return {
+    meetings: rows,
+    stays: await db
+      .selectFrom('attendance')
+      .select(['meetingId', 'memberId', 'substitute'])
+      .where('meetingId', 'in', ids)
+      .execute(),
+    items: await db
+      .selectFrom('agendaItem')
+      .select(['meetingId', 'part', 'kind', 'state'])
+      .where('meetingId', 'in', ids)
+      .where('state', '<>', 'withdrawn')
+      .where(visible(ability, 'read', 'AgendaItem', 'agendaItem'))
+      .execute(),
+    resolutions: await db
+      .selectFrom('resolution')
+      .select(['carried', 'casting', 'votesAgainst'])
+      .where('meetingId', 'in', ids)
+      .where(visible(ability, 'read', 'Resolution', 'resolution'))
+      .execute(),
+    tasks: await db
+      .selectFrom('resolutionTask')
+      .innerJoin('resolution', 'resolution.id', 'resolutionTask.resolutionId')
+      .select(['resolutionTask.dueOn', 'resolutionTask.doneOn'])
+      .where('resolution.meetingId', 'in', ids)
+      .where(visible(ability, 'read', 'Resolution', 'resolution'))
+      .execute(),
+  }
+}
+
+export type YearRead = Awaited<ReturnType<typeof readYear>>

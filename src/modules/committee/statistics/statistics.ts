@@ -1,0 +1,59 @@
+// สถิติการประชุมประจำปี: attendance, the matters dealt with, and the tasks that followed.
+import type {Day} from '#thai'
+import {committeeAddress} from '../committee/committee.ts'
+import {counts, sitsOn} from '../committee/member.ts'
+import type {CommitteeMemberTable, ResolutionTaskTable} from '../tables.ts'
+import type {YearRead} from './statistics.store.ts'
+
+export const statisticsAddress = (committeeId: string): string => `${committeeAddress(committeeId)}/statistics`
+
+export type Attended = {
+  /** His latest seat in that year. */
+  seatId: string
+  capacity: string
+  /** How many meetings were held while he was a member. */
+  of: number
+  himself: number
+  substituted: number
+}
+
+/** Identifies a member across his seats. An ex officio seat is identified by its post. */
+const whose = ({id, positionId, office, officialId, accountId}: CommitteeMemberTable): string =>
+  positionId ?? office ?? officialId ?? accountId ?? id
+
+/** How often each member attended the meetings that were held, in the order of seats. */
+export function attendanceOf(
+  seats: readonly CommitteeMemberTable[],
+  {meetings, stays}: Pick<YearRead, 'meetings' | 'stays'>,
+): Attended[] {
+  const held = meetings.filter(({state}) => state === 'ended')
+  const members = Map.groupBy(
+    seats.filter((seat) => counts(seat.capacity) && held.some(({heldOn}) => sitsOn(seat, heldOn))),
+    whose,
+  )
+  return [...members.values()].map((own) => {
+    const ids = new Set(own.map(({id}) => id))
+    const sat = held.filter(({heldOn}) => own.some((seat) => sitsOn(seat, heldOn)))
+    const came = sat.map(({id}) => stays.filter(({meetingId, memberId}) => meetingId === id && ids.has(memberId)))
+    const himself = came.filter((all) => all.some(({substitute}) => substitute === null)).length
+    const last = own.toSorted((a, b) => a.fromDay.localeCompare(b.fromDay)).at(-1)
+    return {
+      seatId: last?.id ?? '',
+      capacity: last?.capacity ?? '',
+      of: sat.length,
+      himself,
+      substituted: came.filter((all) => all.length > 0).length - himself,
+    }
+  })
+}
+
+export const taskStandings = ['inTime', 'late', 'overdue', 'open'] as const
+
+/** Whether a task was done in time, late, is overdue or still open. */
+export function standingOf(
+  {dueOn, doneOn}: Pick<ResolutionTaskTable, 'dueOn' | 'doneOn'>,
+  today: Day,
+): (typeof taskStandings)[number] {
+  if (doneOn !== null) return dueOn === null || doneOn <= dueOn ? 'inTime' : 'late'
+  return dueOn !== null && dueOn < today ? 'overdue' : 'open'
+}

@@ -1,0 +1,31 @@
+// Items that somebody may not see because he had to leave the room, and items that a chair keeps in place of the
+// secretary.
+
+import {hasRole, type Ties, type TiesOf} from '#core'
+import {itemsBarred, itemsEntrusted} from './ties.store.ts'
+
+declare module '#core' {
+  interface TieLists {
+    'committee.barred-items': string[]
+    'committee.entrusted-items': string[]
+    'committee.entrusted-meetings': string[]
+  }
+}
+
+export const barredItems = 'committee.barred-items'
+export const entrustedItems = 'committee.entrusted-items'
+export const entrustedMeetings = 'committee.entrusted-meetings'
+
+/** Barred items stay hidden whatever other roles the person has. */
+export const committeeTies: TiesOf = async (db, actor): Promise<Ties> => {
+  if (!hasRole(actor, 'committee-member', 'committee-secretary')) return {}
+  const [barred, entrusted] = await Promise.all([
+    itemsBarred(db, actor),
+    hasRole(actor, 'committee-member') ? itemsEntrusted(db, actor) : [],
+  ])
+  return {
+    [barredItems]: barred,
+    [entrustedItems]: entrusted.map(({id}) => id),
+    [entrustedMeetings]: [...new Set(entrusted.map(({meetingId}) => meetingId))],
+  }
+}

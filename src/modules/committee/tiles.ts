@@ -1,0 +1,10 @@
+import {tilesOf} from '#services/tasks'
+import {committeeTiles} from './committee/committee.tiles.ts'
+import {meetingTiles} from './meeting/meeting.tiles.ts'
+import {minutesTiles} from './minutes/minutes.tiles.ts'
+import {offerTiles} from './offer/offer.panel.ts'
+import {oversightTiles} from './oversight/oversight.tiles.ts'
+import {registerTiles} from './register/register.tiles.ts'
+
+/** The tiles on the home page, in this order. */
+export const tiles = tilesOf(meetingTiles, minutesTiles, offerTiles, committeeTiles, registerTiles, oversightTiles)

@@ -1,0 +1,25 @@
+// Days of the law for whoever keeps the records: one entry for a rule and a day, without the records or their number.
+import {type Caller, hasRole, type Parts} from '#core'
+import type {CalendarEntry, Days} from '#services/calendar'
+import {addresses} from './addresses.ts'
+import {catalogueOf} from './catalogue.ts'
+import {judgedOf} from './judged.ts'
+import {comingDays} from './result-list.store.ts'
+import {addressOf} from './result-list.ts'
+import {visibleResults} from './visible-results.store.ts'
+
+export async function lawEntries(parts: Parts, {actor, ability}: Caller, days: Days): Promise<CalendarEntry[]> {
+  const kept = judgedOf(parts.slices).filter(({keeper, secret}) => !secret && keeper && hasRole(actor, keeper))
+  if (kept.length === 0) return []
+  const subjects = kept.map(({subject}) => subject.name)
+  const {rules} = catalogueOf(parts)
+  const found = await comingDays(parts.db, visibleResults(parts.db, parts, ability, subjects), days.to)
+  return found.flatMap(({ruleId, day}): CalendarEntry[] => {
+    const rule = rules.get(ruleId)
+    if (!rule || day === null) return []
+    const href = addressOf(addresses.results, [['rule', ruleId]])
+    const key = `law-${ruleId.replaceAll('/', '-')}-${day}`
+    const titled = (title: string) => ({key: 'calendar.law', values: {title}})
+    return [{key, kind: 'deadline', label: titled(rule.title.th), english: titled(rule.title.en), href, day}]
+  })
+}

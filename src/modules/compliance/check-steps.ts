@@ -1,0 +1,173 @@
+import {setImmediate} from 'node:timers/promises'
+import {type Caller, inWork, type Parts, type Work} from '#core'
+import {type JudgedRecord, type JudgedSubject, type Outcome, outcomes, type Rule} from '#core/rules'
+import type {Day} from '#thai'
+import {rulesOf} from './catalogue.ts'
+import {type CheckState, takeTurn} from './check.store.ts'
+import {judge, type Law} from './judging.ts'
+import type {Stretch} from './result.store.ts'
+import type {Found} from './result.ts'
+
+export type CheckOptions = {
+  /** The legal day of the check; by default today. Results of any other day are kept apart from the current ones. */
+  asOf?: Day
+  /** Only this rule. */
+  rule?: string
+  /** Check everything, not only what may have changed since the last check. */
+  full?: boolean
+  /** Who asked; by default the system. */
+  caller?: Caller
+  /** Stops after the present step. What was found stays, and the next check continues from there. */
+  signal?: AbortSignal
+  /** How many records have been examined, of about how many. */
+  onProgress?(done: number, of: number): void
+}
+
+/**
+ * `subjects` and `evaluations` count what there is after the check, so `outcomes` add up to `evaluations`. Of these,
+ * `judged` were worked out anew; `changed` results were added, removed or altered. `standing`: whether these are the
+ * current results, or those of a day kept apart. `missed`: how many of the `breached` ones break no law.
+ */
+export type CheckReport = {
+  asOf: Day
+  standing: boolean
+  subjects: number
+  evaluations: number
+  outcomes: Record<Outcome, number>
+  missed: number
+  judged: number
+  changed: number
+  ms: number
+}
+
+export type Check = Law & {
+  parts: Parts
+  caller: Caller
+  options: CheckOptions
+  /** The day, if it is another than that of the current results; null for these. */
+  on: Day | null
+  /** Fingerprints of the present law, by rule. */
+  law: Record<string, string>
+  before: CheckState
+  done: {records: number; judged: number; changed: number}
+}
+
+/** Which results a step is about. */
+export type Judged = {subject: string; rules: readonly string[]; stretch: Stretch}
+
+/** Writes what was found and returns how many results changed. */
+export type Keep = (work: Work, of: Judged, found: Found[]) => Promise<number>
+
+/** What one step did. */
+type Stepped = {changed: number; records: number; judged: number}
+
+/** How many results are written in one transaction: few enough that nobody waits long for it. */
+export const resultsInOne = 500
+
+export const stopped = ({options}: Check): boolean => options.signal?.aborted ?? false
+
+/** The rules of a subject that this check is about. */
+export const rulesAsked = ({catalogue, options}: Check, judged: JudgedSubject): Rule[] =>
+  rulesOf(catalogue, judged).filter(({id}) => !options.rule || id === options.rule)
+
+/** What is done about secret records is counted apart, and so is in no report and no progress. */
+const countedFor = (check: Check, {secret}: JudgedSubject): Check =>
+  secret ? {...check, done: {...check.done}, options: {}} : check
+
+/** Goes through all records of a subject, in order of id, part by part. */
+export async function walk(check: Check, judged: JudgedSubject, rules: Rule[], keep: Keep): Promise<void> {
+  const limit = stretchFor(rules)
+  let after: string | null = null
+  while (!stopped(check)) {
+    const from: string | null = after
+    const {through}: {through: string | null} = await step(countedFor(check, judged), async (work) => {
+      const records = await factsFor(check, work, judged, {after: from, limit})
+      const through = records.length < limit ? null : (records.at(-1)?.id ?? null)
+      const found = await judgedOf(check, judged, rules, records)
+      const changed = await keep(work, judgedBy(judged, rules, {after: from, through}), found)
+      return {through, changed, records: records.length, judged: records.length * rules.length}
+    })
+    if (through === null) return
+    after = through
+  }
+}
+
+/** Goes through some records of a subject. */
+export async function walkAmong(check: Check, judged: JudgedSubject, rules: Rule[], ids: string[], keep: Keep) {
+  const limit = stretchFor(rules)
+  for (let from = 0; from < ids.length && !stopped(check); from += limit) {
+    const some = ids.slice(from, from + limit)
+    await step(countedFor(check, judged), async (work) => {
+      const records = await factsFor(check, work, judged, {ids: some})
+      const found = await judgedOf(check, judged, rules, records)
+      const changed = await keep(work, judgedBy(judged, rules, {ids: some}), found)
+      return {changed, records: records.length, judged: records.length * rules.length}
+    })
+  }
+}
+
+/** The facts as of the day of the check. Pages get a turn before the records are judged. */
+async function factsFor(
+  {parts, asOf, on}: Check,
+  {db}: Work,
+  judged: JudgedSubject,
+  which: Parameters<JudgedSubject['facts']>[1],
+) {
+  const records = await judged.facts({...parts, db, clock: {...parts.clock, today: () => asOf}}, which, on)
+  await setImmediate()
+  return records
+}
+
+/** Pages get another turn before the results are written. */
+async function judgedOf(check: Check, ...of: [JudgedSubject, readonly Rule[], readonly JudgedRecord[]]) {
+  const found = await judge(check, ...of)
+  await setImmediate()
+  return found
+}
+
+const judgedBy = ({subject}: JudgedSubject, rules: readonly Rule[], stretch: Stretch): Judged => ({
+  subject: subject.name,
+  rules: rules.map(({id}) => id),
+  stretch,
+})
+
+const stretchFor = (rules: Rule[]): number => Math.max(20, Math.floor(resultsInOne / rules.length))
+
+/**
+ * Runs one short transaction, between which others can write. Facts are read within it, while nobody else is checking.
+ */
+export async function step<T extends Stepped>(check: Check, act: (work: Work) => Promise<T>): Promise<T> {
+  const {parts, caller, done, before, options} = check
+  const stepped = await inWork(parts, caller, async (work) => {
+    await takeTurn(work.db)
+    return act(work)
+  })
+  done.records += stepped.records
+  done.judged += stepped.judged
+  done.changed += stepped.changed
+  options.onProgress?.(done.records, Math.max(done.records, before.subjects))
+  await setImmediate()
+  return stepped
+}
+
+/** A summary of results: how many have each outcome, for how many records. */
+export type Counted = {outcomes: {outcome: Outcome; missed: number | null; count: number}[]; subjects: number}
+
+export function reportOf({asOf, on, done}: Check, {outcomes: counted, subjects}: Counted): CheckReport {
+  const counts = Object.fromEntries(outcomes.map((outcome) => [outcome, 0])) as Record<Outcome, number>
+  for (const {outcome, count} of counted) counts[outcome] += count
+  const missed = counted.find((each) => each.missed)?.count ?? 0
+  const evaluations = Object.values(counts).reduce((sum, each) => sum + each, 0)
+  const {judged, changed} = done
+  return {asOf, standing: on === null, subjects, evaluations, outcomes: counts, missed, judged, changed, ms: 0}
+}
+
+/** Records the run in the trail, with its counts. */
+export function recordRun(work: Work, {ms: _, ...told}: CheckReport, rule: string | undefined): void {
+  work.record({
+    type: 'compliance.check.ran',
+    subject: 'Check',
+    subjectId: 'all',
+    after: {...told, rule: rule ?? null},
+  })
+}

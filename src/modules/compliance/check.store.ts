@@ -1,0 +1,90 @@
+import {sql} from 'kysely'
+import {inBatches, insertMany, type Reader, upsert, type Writer} from '#core'
+import {newId} from '#lib'
+import type {Day} from '#thai'
+import type {OfRecords} from './result-list.store.ts'
+
+const everything = 'all'
+
+/**
+ * The law by which everything was judged last, and when; null while nothing has been judged. `firstOn`: the first day
+ * that was ever judged, from which on past results are known.
+ */
+export type CheckState = {
+  law: Record<string, string>
+  asOf: Day | null
+  firstOn: Day | null
+  checkedAt: string | null
+  subjects: number
+}
+
+const never: CheckState = {law: {}, asOf: null, firstOn: null, checkedAt: null, subjects: 0}
+
+export async function checkState(db: Reader): Promise<CheckState> {
+  const row = await db.selectFrom('checkState').selectAll().where('name', '=', everything).executeTakeFirst()
+  if (!row) return never
+  const {law, asOf, firstOn, checkedAt, subjects} = row
+  return {law: JSON.parse(law) as CheckState['law'], asOf, firstOn, checkedAt, subjects}
+}
+
+export async function keepCheckState(db: Writer, {law, ...state}: CheckState): Promise<void> {
+  await db
+    .updateTable('checkState')
+    .set({...state, law: JSON.stringify(law)})
+    .where('name', '=', everything)
+    .execute()
+}
+
+/**
+ * Makes checks write one after another, so that none overwrites a later result with facts read before it; also marks
+ * that results may have changed.
+ */
+export const takeTurn = (db: Writer) =>
+  db
+    .updateTable('checkState')
+    .set((state) => ({turn: state('turn', '+', 1)}))
+    .where('name', '=', everything)
+    .execute()
+
+/** Creates the row by which checks take turns. */
+export async function openCheckState(db: Writer): Promise<void> {
+  const {law, ...state} = never
+  await upsert(db, 'checkState', {name: everything, ...state, law: JSON.stringify(law), turn: 0}, ['name'], {
+    name: everything,
+  }).execute()
+}
+
+/** Marks records as changed; an id of null means all of the subject. */
+export async function markPending(db: Writer, marks: {subject: string; subjectId: string | null}[], now: string) {
+  const rows = marks.map((mark) => ({id: newId(), ...mark, markedAt: now}))
+  await insertMany(db, 'checkPending', rows)
+}
+
+export const pendingOf = (db: Reader, subject: string) =>
+  db.selectFrom('checkPending').select(['id', 'subjectId']).where('subject', '=', subject).execute()
+
+/** Whether some of these records wait for a check. */
+export async function awaitsCheck(db: Reader, records: readonly OfRecords[]): Promise<boolean> {
+  const marks = await db.selectFrom('checkPending').select('id').limit(sql.lit(1)).execute()
+  if (marks.length === 0) return false
+  for (const {known, ids} of records) {
+    const found = await db
+      .selectFrom('checkPending')
+      .select('id')
+      .where('subject', 'in', known.subjects)
+      .where((mark) =>
+        mark.or([
+          mark('subjectId', 'is', null),
+          mark('subjectId', typeof ids === 'string' ? '=' : 'in', ids as string),
+        ]),
+      )
+      .limit(sql.lit(1))
+      .executeTakeFirst()
+    if (found) return true
+  }
+  return false
+}
+
+/** Removes marks that have been dealt with; those made meanwhile stay. */
+export const forgetPending = (db: Writer, ids: readonly string[]) =>
+  inBatches([...ids], (batch) => db.deleteFrom('checkPending').where('id', 'in', batch).execute())

@@ -1,0 +1,64 @@
+import {type Caller, inWork, type Parts, system} from '#core'
+import {ruleOf} from '#core/rules/engine'
+import {holidayCalendar} from '#services/settings'
+import {catalogueOf} from './catalogue.ts'
+import {checkState, openCheckState} from './check.store.ts'
+import type {Check, CheckOptions, CheckReport} from './check-steps.ts'
+import {checkDay} from './day-check.ts'
+import {judgedOf} from './judged.ts'
+import {lawOf, periodsByRule} from './law.ts'
+import {officeParameters} from './office-parameter.store.ts'
+import {checkStanding, checkSubject} from './standing-check.ts'
+
+/**
+ * Judges all records by all rules and stores the results; without `full`, only what may have changed since the last
+ * check (changed records, days reached, changed rules, numbers or holidays). For another day than today it judges
+ * everything as of that day and keeps the results apart from the current ones.
+ * @throws Refusal not-found for an unknown rule
+ */
+export async function checkAll(parts: Parts, options: CheckOptions = {}): Promise<CheckReport> {
+  const began = performance.now()
+  const check = await openCheck(parts, options)
+  const report = check.on === null ? await checkStanding(check) : await checkDay(check, check.on)
+  return {...report, ms: Math.round(performance.now() - began)}
+}
+
+/** Judges the secret records that have changed. Neither the trail nor the time of the last check tells of it. */
+export async function checkSecrets(parts: Parts, options: CheckOptions): Promise<void> {
+  const check = await openCheck(parts, options)
+  for (const judged of judgedOf(parts.slices)) if (judged.secret) await checkSubject(check, judged)
+}
+
+async function openCheck(parts: Parts, options: CheckOptions): Promise<Check> {
+  const catalogue = catalogueOf(parts)
+  if (options.rule) ruleOf(catalogue, options.rule)
+  const caller = options.caller ?? (await systemCaller(parts))
+  await inWork(parts, caller, ({db}) => openCheckState(db))
+  const numbers = await officeParameters(parts.db)
+  const calendar = await holidayCalendar(parts.db)
+  const rules = [...catalogue.rules.values()]
+  const periods = periodsByRule(rules, numbers)
+  const before = await checkState(parts.db)
+  const today = parts.clock.today()
+  const asOf = options.asOf ?? today
+  return {
+    parts,
+    caller,
+    asOf,
+    // current results may be as of another day than the calendar's: those of the demo are
+    on: asOf === today || asOf === before.asOf ? null : asOf,
+    options,
+    catalogue,
+    calendar,
+    numbers,
+    periods,
+    law: lawOf(rules, periods, calendar),
+    before,
+    done: {records: 0, judged: 0, changed: 0},
+  }
+}
+
+/** Checks run as the system. */
+async function systemCaller(parts: Parts): Promise<Caller> {
+  return {actor: system, ability: await parts.abilityOf(system), address: null, requestId: null}
+}

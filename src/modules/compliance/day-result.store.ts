@@ -1,0 +1,78 @@
+import {inBatches, insertMany, type Reader, upsert, type Writer} from '#core'
+import {newId} from '#lib'
+import type {Day} from '#thai'
+import type {Counted, Judged} from './check-steps.ts'
+import {within} from './result.store.ts'
+import type {Difference, Found} from './result.ts'
+import type {RuleResultOfDayTable} from './tables.ts'
+
+/** The results of these records and rules from an earlier check of that day. */
+export const storedOfDay = (db: Reader, day: Day, {subject, rules, stretch}: Judged) =>
+  db
+    .selectFrom('ruleResultOfDay')
+    .select(['id', 'subjectId', 'ruleId', 'digest'])
+    .where('day', '=', day)
+    .where('subject', '=', subject)
+    .where('ruleId', 'in', rules)
+    .where((where) => where.and(within(stretch)))
+    .execute()
+
+/** Replaces the earlier results of a day and returns how many changed. */
+export async function writeDay(db: Writer, day: Day, {added, differing, gone}: Difference): Promise<number> {
+  const replaced = [...differing.keys(), ...gone]
+  await inBatches(replaced, (ids) => db.deleteFrom('ruleResultOfDay').where('id', 'in', ids).execute())
+  const rows = [...added, ...differing.values()].map((found) => rowOf(day, found))
+  await insertMany(db, 'ruleResultOfDay', rows)
+  return rows.length + gone.length
+}
+
+const rowOf = (
+  day: Day,
+  {subject, subjectId, ruleId, unitId, label, outcome, missed, digest}: Found,
+): RuleResultOfDayTable => ({
+  id: newId(),
+  day,
+  subject,
+  subjectId,
+  ruleId,
+  unitId,
+  label,
+  outcome,
+  missed,
+  digest,
+})
+
+/** Removes that day's results of rules that no longer exist. */
+export const forgetOthers = (db: Writer, day: Day, rules: readonly string[]) =>
+  db.deleteFrom('ruleResultOfDay').where('day', '=', day).where('ruleId', 'not in', rules).execute()
+
+/** How many results of a day have each outcome, for one rule or for all, and for how many records. */
+export async function countsOfDay(db: Reader, day: Day, rule: string | null, without: string[]): Promise<Counted> {
+  const outcomes = await db
+    .selectFrom('ruleResultOfDay')
+    .select(['outcome', 'missed', (select) => select.fn.countAll<number | string>().as('count')])
+    .where('day', '=', day)
+    .$if(without.length > 0, (query) => query.where('subject', 'not in', without))
+    .$if(rule !== null, (query) => query.where('ruleId', '=', rule ?? ''))
+    .groupBy(['outcome', 'missed'])
+    .execute()
+  const records = await db
+    .selectFrom('ruleResultOfDay')
+    .select((select) => select.fn.count<number | string>('subjectId').distinct().as('count'))
+    .where('day', '=', day)
+    .$if(without.length > 0, (query) => query.where('subject', 'not in', without))
+    .$if(rule !== null, (query) => query.where('ruleId', '=', rule ?? ''))
+    .groupBy('subject')
+    .execute()
+  return {
+    outcomes: outcomes.map((row) => ({...row, count: Number(row.count)})),
+    subjects: records.reduce((sum, {count}) => sum + Number(count), 0),
+  }
+}
+
+/** Notes that the whole day has been checked. */
+export const keepCheckedDay = (db: Writer, day: Day, checkedAt: string) =>
+  upsert(db, 'checkedDay', {day, checkedAt}, ['day'], {checkedAt}).execute()
+
+/** Days that were checked separately, in order. */
+export const checkedDays = (db: Reader) => db.selectFrom('checkedDay').selectAll().orderBy('day').execute()

@@ -1,0 +1,35 @@
+// The list of results, as programs are told of it.
+import {z} from 'zod'
+import {authorities, outcomes, severities} from '#core/rules'
+import {type DescribedList, day, href, id, maybeText, text} from '#services/api'
+import {addresses} from './addresses.ts'
+import {missedAnswers} from './result-list.ts'
+
+const [outcome, severity] = [z.enum(outcomes), z.enum(severities)]
+
+export const lists: Record<string, DescribedList> = {
+  [addresses.results]: {
+    summary: 'Results of the checks, the most urgent first',
+    query: {
+      ...{q: text.describe('Words to look for.'), outcome, severity, authority: z.enum(authorities), unit: id},
+      missed: z.enum(missedAnswers).describe('Only, or none of, the results that are `missed`.'),
+      rule: text.describe('As `rule.id` of an item.'),
+      subject: text.describe('As `record.subject` of an item.'),
+    },
+    item: {
+      ...{id, href, outcome, severity},
+      missed: z
+        .boolean()
+        .describe('The outcome is `breached`, but only by a practice or a number of the office’s own.'),
+      outcomeName: z.enum([...outcomes, 'missed']).describe('The outcome as pages name it.'),
+      rule: z.looseObject({id: text, title: text, href}),
+      record: z.looseObject({subject: text, id: text, label: text, href: href.nullable()}),
+      unit: z.looseObject({id, name: text}).nullable(),
+      sentence: maybeText.describe(
+        'Null, as are `dueOn` and `nextOn`, for a reader who may not see the values judged.',
+      ),
+      doubt: maybeText.describe('Said where the citation of the rule is uncertain.'),
+      ...{since: day, dueOn: day.nullable(), nextOn: day.nullable()},
+    },
+  },
+}

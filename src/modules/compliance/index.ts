@@ -1,0 +1,58 @@
+import type {Slice} from '#core'
+import {later} from '#lib'
+import {exportJob} from '#services/exports'
+import {planJob} from '#services/jobs'
+import {abilities, exportResultsJob} from './abilities.ts'
+import {addresses} from './addresses.ts'
+import {mayKnowResults} from './judged.ts'
+import {checkJob, checkWhatChanges, secretCheckJob} from './listener.ts'
+import {records} from './records.ts'
+import {worksHere} from './works-here.ts'
+
+export type {CheckOptions, CheckReport} from './check-steps.ts'
+export {provinceUnit} from './office-parameter.store.ts'
+
+/** @throws CatalogueError when a file of rules that came with the program is wrong */
+export const loadRules = async (parts: {slices: readonly Slice[]}) =>
+  (await import('./catalogue.ts')).catalogueOf(parts)
+export const checkAll = later(async () => (await import('./check.ts')).checkAll)
+export const checkSecrets = later(async () => (await import('./check.ts')).checkSecrets)
+export const forgetResults = later(async () => (await import('./forget.store.ts')).forgetResults)
+export const numberInForce = later(async () => (await import('./number-in-force.ts')).numberInForce)
+export const namedNumbers: typeof import('./number-in-force.ts').namedNumbers = async (...asked) =>
+  (await import('./number-in-force.ts')).namedNumbers(...asked)
+export const numbersInForce = later(async () => (await import('./number-in-force.ts')).numbersInForce)
+export const numberSources = later(async () => (await import('./number-in-force.ts')).numberSources)
+
+export const compliance: Slice = {
+  name: 'compliance',
+  programs: {area: 'compliance', lists: async () => (await import('./described.ts')).lists},
+  pages: {under: ['compliance'], read: async () => (await import('./routes.ts')).routes},
+  abilities,
+  // an official without a role finds his own results in his file
+  nav: [
+    {
+      label: 'compliance.title',
+      href: addresses.overview,
+      icon: 'scale',
+      shows: (ability, actor, slices) => worksHere(actor) && mayKnowResults(slices, ability),
+    },
+  ],
+  calendar: {entries: later(async () => (await import('./calendar.ts')).lawEntries)},
+  tiles: later(async () => (await import('./tiles.ts')).tiles),
+  jobs: {
+    [checkJob]: later(async () => (await import('./jobs.ts')).checkChanged),
+    [secretCheckJob]: later(async () => (await import('./jobs.ts')).checkSecret),
+    'compliance.check-all': later(async () => (await import('./jobs.ts')).checkEverything),
+    [exportResultsJob]: exportJob(later(async () => (await import('./result-sheet.ts')).resultsSheet)),
+  },
+  listeners: ({slices}) => [checkWhatChanges(slices)],
+  records,
+  search: {sources: async (slices) => (await import('./search.ts')).sources(slices)},
+  lawNumbers: later(async () => (await import('./number-in-force.ts')).lawNumbers),
+  panels: later(async () => (await import('./panel.ts')).resultsPanel),
+  async start(parts) {
+    // a new release may contain changed rules
+    await planJob(parts.db, {kind: checkJob, slot: checkJob})
+  },
+}

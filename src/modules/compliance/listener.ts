@@ -1,0 +1,53 @@
+import {heardBy, type Listener, type Recorded, type Slice, type Work} from '#core'
+import type {JudgedSubject} from '#core/rules'
+import {idPattern} from '#lib'
+import {planJob} from '#services/jobs'
+import {markPending} from './check.store.ts'
+import {judgedOf, secretSubjects} from './judged.ts'
+
+/** The job that checks what has changed. */
+export const checkJob = 'compliance.check'
+
+/** The same for secret records alone, of which it leaves no trace. */
+export const secretCheckJob = 'compliance.check-secret'
+
+/** From this many records on it is cheaper to go through all of them. */
+const mostNamed = 500
+
+/** An import can concern more records than a statement takes values; then the whole subject is checked. */
+const mostAsked = 5000
+
+/** Events about these change the rules for everybody. */
+const lawful = ['Holiday', 'OfficeParameter']
+
+/** Looking at a record does not change it. */
+const looks = /\.(viewed|revealed|exported|printed|downloaded)$/
+
+/** Plans one check for everything that a transaction changed, within that transaction. */
+export function checkWhatChanges(slices: readonly Slice[]): Listener {
+  const subjects = judgedOf(slices)
+  const secret = secretSubjects(slices)
+  return {
+    hears: [...lawful, ...subjects.flatMap(({record, touchedBy}) => [record, ...(touchedBy?.hears ?? [])])],
+    async listen(work, events) {
+      const changes = events.filter(({type}) => !looks.test(type))
+      const marks = []
+      for (const judged of subjects) marks.push(...(await marksOf(work, judged, changes)))
+      const isLawChanged = changes.some(({subject}) => lawful.includes(subject))
+      if (marks.length === 0 && !isLawChanged) return
+      await markPending(work.db, marks, work.now)
+      const kind = isLawChanged || marks.some(({subject}) => !secret.includes(subject)) ? checkJob : secretCheckJob
+      await planJob(work.db, {kind, slot: kind})
+    },
+  }
+}
+
+async function marksOf({db}: Work, {subject: {name}, record, touchedBy}: JudgedSubject, events: readonly Recorded[]) {
+  const all = [{subject: name, subjectId: null}]
+  const own = events.filter(({subject}) => subject === record).map(({subjectId}) => subjectId)
+  const heard = touchedBy ? heardBy(touchedBy, events) : []
+  if (heard.length > mostAsked) return all
+  const ids = [...new Set([...own, ...(touchedBy && heard.length > 0 ? await touchedBy.ids(db, heard) : [])])]
+  if (ids.length > mostNamed || ids.some((id) => !idPattern.test(id))) return all
+  return ids.map((id) => ({subject: name, subjectId: id}))
+}

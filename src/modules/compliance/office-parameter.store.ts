@@ -1,0 +1,29 @@
+import type {Reader, Writer} from '#core'
+import type {OfficeParameter} from '#core/rules/engine'
+import {numbersInForce} from './office-parameter.ts'
+import type {OfficeParameterTable} from './tables.ts'
+
+/** All numbers the office ever set, for one rule or for all, in the order in which they were set. */
+export const parameterRows = (db: Reader, rule: string | null = null): Promise<OfficeParameterTable[]> =>
+  db
+    .selectFrom('officeParameter')
+    .selectAll()
+    .$if(rule !== null, (query) => query.where('ruleId', '=', rule ?? ''))
+    .orderBy('ruleId')
+    .orderBy('name')
+    .orderBy('version')
+    .execute()
+
+/** The office's own numbers that are in force. */
+export const officeParameters = async (db: Reader, rule: string | null = null): Promise<OfficeParameter[]> =>
+  numbersInForce(await parameterRows(db, rule))
+
+/** @throws a duplicate error when somebody else changed it meanwhile, because versions are consecutive */
+export const addParameter = (db: Writer, row: OfficeParameterTable) =>
+  db.insertInto('officeParameter').values(row).execute()
+
+/** The unit at the top of the province; null before there are units. */
+export async function provinceUnit(db: Reader): Promise<string | null> {
+  const row = await db.selectFrom('unit').select('id').where('parentId', 'is', null).orderBy('id').executeTakeFirst()
+  return row?.id ?? null
+}

@@ -1,0 +1,76 @@
+import type {Ability} from '#core'
+import {keptFor} from '#lib'
+import type {PanelsFor} from '#web'
+import {awaitsCheck} from './check.store.ts'
+import {judgedOf} from './judged.ts'
+import {lineOf, type Reading, readingOf} from './reading.ts'
+import {citationOf, mendOf} from './result.page.ts'
+import {pressing} from './result.ts'
+import {type Knowable, mostOfRecords, type OfRecords, type ResultRow, resultsOfRecords} from './result-list.store.ts'
+import {visibleResults} from './visible-results.store.ts'
+
+const knowable = keptFor<Ability, Knowable>(50)
+
+/** For up to this many other records, results that are in order are shown singly; for more, only their number. */
+const fewOthers = 6
+
+/**
+ * The results of a record, for its own page: first those that need action; those that do not concern it are left out.
+ * Results of other records on the page, such as the people in an order, appear with their names.
+ */
+export const resultsPanel: PanelsFor = async (parts, {ability}, of, lang) => {
+  const {db, slices} = parts
+  const judged = judgedOf(slices)
+  const own = judged.filter(({record}) => record === of.subject).map(({subject}) => subject.name)
+  const known = (subjects: readonly string[]) =>
+    knowable(ability, subjects.join(), () => ({subjects, visible: visibleResults(db, parts, ability, subjects)}))
+  // subjects of the same kind of record find their records in the same way
+  const within = [...Map.groupBy(judged, ({record}) => record).values()].flatMap((alike) => {
+    const ids = alike[0]?.within?.(db, of)
+    return ids ? [{known: known(alike.map(({subject}) => subject.name)), ids}] : []
+  })
+  const asked: OfRecords[] = [...(own.length > 0 ? [{known: known(own), ids: of.id}] : []), ...within]
+  if (asked.length === 0) return []
+  const rows = await resultsOfRecords(db, asked)
+  const awaited = (rows.length > 0 || own.length === 0) && (await awaitsCheck(db, asked))
+  if (rows.length === 0 && !awaited) return []
+  const reading = readingOf(parts, ability, lang)
+  const lines = rows.map((row) => panelLine(reading, row, own))
+  // on another record's page, only results that need action
+  const pageless = judged.flatMap(({subject, hasNoPage}) => (hasNoPage ? subject.name : []))
+  const concerned = lines.filter(({outcome, of: whom, record}) =>
+    whom === null || own.length === 0 || pageless.includes(record.subject)
+      ? outcome !== 'not-applicable'
+      : pressing.includes(outcome),
+  )
+  const inOrder = concerned.filter(({outcome, of: whom}) => whom !== null && outcome === 'met')
+  const told = inOrder.length > fewOthers ? concerned.filter((line) => !inOrder.includes(line)) : concerned
+  const more = rows.length === mostOfRecords
+  const model = {
+    lines: told,
+    met: more ? 0 : concerned.length - told.length,
+    open: concerned.filter(({outcome}) => pressing.includes(outcome)).length,
+    others: lines.filter(({outcome, of: whom}) => whom === null && outcome === 'not-applicable').length,
+    more,
+    awaited,
+  }
+  return [{view: 'compliance/result/_panel', model}]
+}
+
+/**
+ * Results that need action show their source and where to correct the record; what is in order is summed up in one
+ * sentence.
+ */
+function panelLine(reading: Reading, row: ResultRow, own: readonly string[]) {
+  const line = lineOf(reading, row)
+  const rule = reading.catalogue.rules.get(row.ruleId)
+  const open = rule !== undefined && pressing.includes(row.outcome)
+  const {instrument, clause} = rule && open ? citationOf(rule, reading) : {instrument: null, clause: null}
+  return {
+    ...line,
+    of: own.includes(row.subject) ? null : row.label,
+    said: line.sentence ?? line.rule.title,
+    citation: clause === null ? instrument : `${instrument} ${clause}`,
+    mend: open ? mendOf(reading, rule, row).mend : null,
+  }
+}

@@ -1,0 +1,90 @@
+import {type Ability, type Parts, type RecordKind, type Translate, translator} from '#core'
+import {isUnsure, type JudgedSubject, type Rule, sentenceOf} from '#core/rules'
+import {type Catalogue, outcomeName} from '#core/rules/engine'
+import type {Lang} from '#thai'
+import {addresses} from './addresses.ts'
+import {catalogueOf} from './catalogue.ts'
+import {readGrounds} from './grounds.ts'
+import {judgedOf} from './judged.ts'
+import type {ResultRow} from './result-list.store.ts'
+import {shownFacts} from './rule-facts.ts'
+
+/** Who reads results and in which language, with what is needed to put them into words. */
+export type Reading = {
+  ability: Ability
+  lang: Lang
+  t: Translate
+  catalogue: Catalogue
+  judged: ReadonlyMap<string, JudgedSubject>
+  records: Readonly<Record<string, RecordKind>>
+}
+
+export function readingOf(parts: Pick<Parts, 'slices'>, ability: Ability, lang: Lang): Reading {
+  return {
+    ability,
+    lang,
+    t: translator(lang),
+    catalogue: catalogueOf(parts),
+    judged: new Map(judgedOf(parts.slices).map((judged) => [judged.subject.name, judged])),
+    records: Object.assign({}, ...parts.slices.map(({records}) => records ?? {})),
+  }
+}
+
+/** An uncertainty that must be shown with the result; null where the law itself was read. */
+export const doubtOf = ({citation: {certainty}}: Pick<Rule, 'citation'>, t: Translate): string | null =>
+  isUnsure(certainty) ? t(`rules.certainty.${certainty}`) : null
+
+/**
+ * Whether this reader may see every value the rule looks at. If not, he learns the outcome and the rule, but no
+ * sentence, day or reason.
+ */
+export function seesValues({ability, judged, records}: Reading, rule: Rule, row: ResultRow): boolean {
+  const record = records[judged.get(row.subject)?.record ?? '']
+  const field = record?.fields?.(ability, {subjectId: row.subjectId, unitId: row.unitId})
+  return field === undefined || shownFacts(rule).every(field)
+}
+
+/** A stored outcome with the name under which pages show it. */
+export const outcomeOf = ({outcome, missed}: Pick<ResultRow, 'outcome' | 'missed'>) => ({
+  outcome,
+  missed: missed === 1,
+  outcomeName: outcomeName(outcome, missed),
+})
+
+export type Line = ReturnType<typeof lineOf>
+
+/** One result as lists show it. */
+export function lineOf(reading: Reading, row: ResultRow) {
+  const {catalogue, lang, t, judged, records} = reading
+  const rule = catalogue.rules.get(row.ruleId)
+  if (!rule) throw new Error(`no such rule: ${row.ruleId}`)
+  const sees = seesValues(reading, rule, row)
+  const kind = records[judged.get(row.subject)?.record ?? '']
+  return {
+    id: row.id,
+    href: addresses.result(row.id),
+    ...outcomeOf(row),
+    severity: rule.severity,
+    rule: {id: rule.id, title: rule.title[lang], href: addresses.rule(rule.id)},
+    record: {
+      subject: row.subject,
+      id: row.subjectId,
+      label: row.label,
+      href: kind?.href?.(row.subjectId) ?? null,
+    },
+    unit: row.unitId && row.unitName ? {id: row.unitId, name: row.unitName} : null,
+    sentence: sees ? sentenceOf(rule, evaluationOf(row), lang) : null,
+    doubt: doubtOf(rule, t) ?? (row.missed ? t('compliance.missed.why') : null),
+    since: row.since,
+    dueOn: sees ? row.dueOn : null,
+    nextOn: sees ? row.nextOn : null,
+  }
+}
+
+/** The evaluation a stored result was made from. */
+export function evaluationOf(
+  row: Pick<ResultRow, 'ruleId' | 'versionFrom' | 'fingerprint' | 'outcome' | 'dueOn' | 'nextOn' | 'grounds' | 'asOf'>,
+) {
+  const {ruleId, versionFrom, fingerprint, outcome, dueOn, nextOn, grounds, asOf} = row
+  return {rule: ruleId, version: versionFrom, fingerprint, outcome, dueOn, nextOn, ...readGrounds(grounds, asOf)}
+}

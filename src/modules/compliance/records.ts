@@ -1,0 +1,22 @@
+import {canSome, type RecordKind, translator} from '#core'
+import {addresses} from './addresses.ts'
+import {parameterLabel} from './words.ts'
+
+/** The records of this slice in the trail: runs of the check, exported lists, and the office's own numbers. */
+export const records: Record<string, RecordKind> = {
+  Check: {
+    label: 'compliance.check.record',
+    readable: (db, ability) => (canSome(ability, 'read', 'Check') ? db.selectFrom('checkState').select('name') : null),
+    href: () => addresses.overview,
+    names: async (_, ids, lang) => new Map(ids.map((id) => [id, translator(lang)('compliance.check.everything')])),
+  },
+  OfficeParameter: {
+    label: 'compliance.parameterPage.record',
+    readable: (db, ability) =>
+      canSome(ability, 'read', 'OfficeParameter') ? db.selectFrom('officeParameter').select('id') : null,
+    async names(db, ids, lang) {
+      const rows = await db.selectFrom('officeParameter').select(['id', 'name']).where('id', 'in', ids).execute()
+      return new Map(rows.map(({id, name}) => [id, parameterLabel(name, translator(lang))]))
+    },
+  },
+}

@@ -1,0 +1,88 @@
+import {sql} from 'kysely'
+import type {Ability, Reader, Slice} from '#core'
+import type {Outcome} from '#core/rules'
+import {byUrgency} from './result.ts'
+import type {Asked} from './result-list.store.ts'
+import {visibleResults} from './visible-results.store.ts'
+
+/** The number of results of one rule in one unit with one outcome, among those a reader may know of. */
+export type ResultCount = {
+  subject: string
+  ruleId: string
+  unitId: string | null
+  outcome: Outcome
+  missed: number | null
+  count: number
+}
+
+/** Every check counts its turns and every changed record leaves a mark. While both are the same, the counts are too. */
+const stampOf = (db: Reader) =>
+  db
+    .selectFrom('checkState')
+    .select(['turn', sql<string | null>`(select max(id) from check_pending)`.as('mark')])
+    .execute()
+
+const kept = new WeakMap<Ability, {stamp: string; by: Map<string, unknown>}>()
+
+/** Caches what was read of the results for a reader, as long as none of them can have changed. */
+export async function keptWhileUnchanged<T>(
+  db: Reader,
+  ability: Ability,
+  name: string,
+  read: () => Promise<T>,
+): Promise<T> {
+  const stamp = JSON.stringify(await stampOf(db))
+  const before = kept.get(ability)
+  const known = before?.stamp === stamp ? before : {stamp, by: new Map<string, unknown>()}
+  if (known !== before) kept.set(ability, known)
+  if (!known.by.has(name)) known.by.set(name, await read())
+  return known.by.get(name) as T
+}
+
+/**
+ * Counts of all results a reader may know of, or of those with some outcomes. Counting all goes through every result, and
+ * the same reader asks again and again.
+ */
+export const knownCounts = (
+  db: Reader,
+  parts: {slices: readonly Slice[]},
+  ability: Ability,
+  among: readonly Outcome[] = byUrgency,
+): Promise<readonly ResultCount[]> =>
+  keptWhileUnchanged(db, ability, `counts ${among}`, async () => {
+    const rows = await db
+      .selectFrom('ruleResult')
+      .select([
+        'subject',
+        'ruleId',
+        'unitId',
+        'outcome',
+        'missed',
+        (select) => select.fn.countAll<number | string>().as('count'),
+      ])
+      .$if(among.length < byUrgency.length, (query) =>
+        // an index has the urgent results together, and most are not urgent
+        query.where(
+          'urgency',
+          'in',
+          among.map((outcome) => byUrgency.indexOf(outcome)),
+        ),
+      )
+      .where(visibleResults(db, parts, ability))
+      .groupBy(['subject', 'ruleId', 'unitId', 'outcome', 'missed'])
+      .execute()
+    return rows.map((row) => ({...row, count: Number(row.count)}))
+  })
+
+/** How many of these a filter lets through; counts do not cover a search. */
+export const countOf = (
+  counts: readonly ResultCount[],
+  {outcome, missed, rules: among, unit, subject}: Omit<Asked, 'text'>,
+): number =>
+  counts
+    .filter((each) => outcome === undefined || each.outcome === outcome)
+    .filter((each) => missed === undefined || Boolean(each.missed) === (missed === 'yes'))
+    .filter((each) => among === undefined || among.includes(each.ruleId))
+    .filter((each) => unit === undefined || each.unitId === unit)
+    .filter((each) => subject === undefined || each.subject === subject)
+    .reduce((sum, {count}) => sum + count, 0)

@@ -1,0 +1,161 @@
+import {outcomes, severities} from '#core/rules'
+import {outcomeName} from '#core/rules/engine'
+import {type FormModel, formModel} from '#web'
+import {addresses} from './addresses.ts'
+import {lineOf, type Reading} from './reading.ts'
+import type {ResultRow} from './result-list.store.ts'
+import {
+  addressOf,
+  authorityOf,
+  cursorOf,
+  type Filter,
+  fieldsOf,
+  missedAnswers,
+  mostCounted,
+  pageSize,
+} from './result-list.ts'
+
+type Read = {
+  /** One row more than a page shows, when there are more. */
+  rows: ResultRow[]
+  filter: Filter
+  /** The number of rows; of a search at most one more than `mostCounted`. */
+  counted: number
+  onFirst: boolean
+  unitName: string | null
+}
+
+export function resultsPage(reading: Reading, {rows, filter, counted, onFirst, unitName}: Read) {
+  const {t} = reading
+  const title = t('compliance.result.list.title')
+  const shown = rows.slice(0, pageSize)
+  const last = shown.at(-1)
+  const fields = fieldsOf(filter)
+  const next =
+    rows.length > pageSize && last ? addressOf(addresses.results, [...fields, ['after', cursorOf(last)]]) : null
+  const total = filter.text && counted > mostCounted ? null : counted
+  return {
+    title,
+    crumbs: [
+      {label: t('compliance.title'), href: addresses.overview},
+      {label: title, href: null},
+    ],
+    sentence: sentenceOf(reading, filter, total, unitName),
+    search: {
+      action: addresses.results,
+      q: filter.text ?? '',
+      label: t('compliance.result.list.search'),
+      placeholder: t('compliance.result.list.search'),
+      keep: fieldsOf(filter, 'text').map(([name, value]) => ({name, value})),
+    },
+    filters: filtersOf(reading, filter),
+    chips: chipsOf(reading, filter, unitName),
+    clear: addressOf(addresses.results, filter.text ? [['q', filter.text]] : []),
+    items: shown.map((row) => lineOf(reading, row)),
+    next,
+    total,
+    pager: {more: next !== null || !onFirst, first: onFirst ? null : addressOf(addresses.results, fields), next},
+    export: shown.length > 0 ? {href: addressOf(`${addresses.results}/export.xlsx`, fields), count: total} : null,
+    empty: shown.length > 0 ? null : emptyOf(reading, fields.length > 0),
+  }
+}
+
+/** The filter `breached` alone lets through breaches and what is missed, so it is called by both names. */
+function outcomeWords({outcome, missed}: Filter, t: Reading['t']): string | null {
+  if (outcome === 'breached' && missed === undefined) return t('compliance.result.list.breachedOrMissed')
+  return outcome ? t(`outcome.${outcomeName(outcome, missed === 'yes')}`) : null
+}
+
+function sentenceOf({catalogue, lang, t}: Reading, filter: Filter, total: number | null, unitName: string | null) {
+  const what = outcomeWords(filter, t) ?? t('compliance.result.list.every')
+  const count =
+    total === null
+      ? t('compliance.result.list.moreThan', {count: mostCounted})
+      : t('compliance.result.list.count', {count: total})
+  const of = [
+    ...(filter.rule
+      ? [t('compliance.result.list.ofRule', {rule: catalogue.rules.get(filter.rule)?.title[lang] ?? ''})]
+      : []),
+    ...(filter.authority
+      ? [t('compliance.result.list.ofAuthority', {authority: t(`compliance.authority.${filter.authority}`)})]
+      : []),
+    ...(filter.severity
+      ? [t('compliance.result.list.ofSeverity', {severity: t(`rules.severity.${filter.severity}`)})]
+      : []),
+  ].join(' ')
+  const where = unitName ? t('compliance.result.list.inUnit', {unit: unitName}) : ''
+  return t('compliance.result.list.sentence', {what, count, of, where}).replace(/\s+/g, ' ').trim()
+}
+
+function chipsOf(reading: Reading, filter: Filter, unitName: string | null) {
+  const {catalogue, lang, t} = reading
+  const words: Partial<Record<keyof Filter, string>> = {
+    ...(filter.outcome ? {outcome: outcomeWords(filter, t) ?? ''} : {}),
+    ...(filter.missed ? {missed: t(`compliance.missed.${filter.missed}`)} : {}),
+    ...(filter.rule ? {rule: catalogue.rules.get(filter.rule)?.title[lang] ?? filter.rule} : {}),
+    ...(filter.authority ? {authority: t(`compliance.authority.${filter.authority}`)} : {}),
+    ...(filter.severity
+      ? {severity: t('compliance.rule.severityOf', {severity: t(`rules.severity.${filter.severity}`)})}
+      : {}),
+    ...(filter.unit ? {unit: unitName ?? t('compliance.result.list.unknownUnit')} : {}),
+    ...(filter.subject ? {subject: catalogue.subjects.get(filter.subject)?.label[lang] ?? filter.subject} : {}),
+  }
+  return Object.entries(words).map(([key, label]) => ({
+    label,
+    href: addressOf(addresses.results, fieldsOf(filter, key as keyof Filter)),
+  }))
+}
+
+/** The form of filters. Search and unit stay in the address beside it. */
+function filtersOf({catalogue, lang, t, judged}: Reading, filter: Filter) {
+  const rules = [...catalogue.rules.values()].map(({id, title}) => ({value: id, label: title[lang]}))
+  const authorities = [...new Set([...catalogue.rules.values()].map(authorityOf))]
+  const subjects = [...judged.values()].map(({subject: {name, label}}) => ({value: name, label: label[lang]}))
+  const select = (name: string, label: string, options: {value: string; label: string}[]) =>
+    ({name, kind: 'select', label, options, optional: true, blank: 'list.all'}) as const
+  const form: FormModel = formModel(
+    {
+      submission: null,
+      fields: [
+        select(
+          'outcome',
+          'compliance.outcome',
+          outcomes.map((value) => ({value, label: outcomeWords({outcome: value}, t) ?? ''})),
+        ),
+        select(
+          'missed',
+          'compliance.missed.label',
+          missedAnswers.map((value) => ({value, label: t(`compliance.missed.${value}`)})),
+        ),
+        select('rule', 'compliance.rule.one', rules),
+        select(
+          'authority',
+          'compliance.source',
+          authorities.map((value) => ({value, label: t(`compliance.authority.${value}`)})),
+        ),
+        select(
+          'severity',
+          'compliance.severity',
+          severities.map((value) => ({value, label: t(`rules.severity.${value}`)})),
+        ),
+        ...(subjects.length > 1 ? [select('subject', 'compliance.subject', subjects)] : []),
+      ],
+    },
+    filter,
+    [],
+    t,
+  )
+  const kept = [...(filter.text ? [['q', filter.text]] : []), ...(filter.unit ? [['unit', filter.unit]] : [])]
+  return {
+    action: addresses.results,
+    count: fieldsOf(filter, 'text').length,
+    keep: kept.map(([name, value]) => ({name, value})),
+    fields: form.list,
+  }
+}
+
+const emptyOf = ({t}: Reading, narrowed: boolean) => ({
+  why: t(narrowed ? 'compliance.result.list.noneFound' : 'compliance.result.list.noneYet'),
+  todo: t(narrowed ? 'compliance.result.list.searchOtherwise' : 'compliance.result.list.whenChecked'),
+  action: narrowed ? {label: t('list.clear'), href: addresses.results} : null,
+})

@@ -1,0 +1,182 @@
+import type {Expression, Kysely, SqlBool} from 'kysely'
+import {sql} from 'kysely'
+import {byIndex, type Database, keptQuery, matches, type Reader} from '#core'
+import type {Outcome} from '#core/rules'
+import {keptFor} from '#lib'
+import {addDays, type Day} from '#thai'
+import {byUrgency} from './result.ts'
+import type {RuleResultTable} from './tables.ts'
+
+/** Which results are wanted. Empty: all the reader may know of. With an empty list of rules: none. */
+export type Asked = {
+  outcome?: Outcome
+  /** `yes`: only results that are missed without breaking a law. `no`: all others. */
+  missed?: 'yes' | 'no'
+  rules?: readonly string[]
+  unit?: string
+  subject?: string
+  /** Part of the record's name. */
+  text?: string
+}
+
+/** A place in the order of urgency. */
+export type Place = Pick<RuleResultTable, 'urgency' | 'since' | 'id'>
+
+export type ResultRow = RuleResultTable & {unitName: string | null}
+
+const joined = (db: Reader) =>
+  db
+    .selectFrom('ruleResult')
+    .leftJoin('unit', 'unit.id', 'ruleResult.unitId')
+    .selectAll('ruleResult')
+    .select('unit.name as unitName')
+
+/**
+ * Reads results along one index, whatever the reader's scope. No other plan is as good for both the widest and the
+ * narrowest scope, and without statistics the database would start with every record he may read.
+ */
+async function walk(
+  db: Reader,
+  index: string,
+  where: readonly Expression<SqlBool>[],
+  order: Expression<unknown>,
+  limit: number,
+): Promise<ResultRow[]> {
+  const query = sql<ResultRow>`select rule_result.*, unit.name as unit_name
+    from rule_result${sql.raw(byIndex(db, index))} left join unit on unit.id = rule_result.unit_id
+    where ${sql.join(where, sql` and `)} order by ${order} limit ${sql.lit(limit)}`
+  return (await query.execute(db as Kysely<Database>)).rows
+}
+
+/**
+ * Results in order of urgency, the newest of each outcome first. `visible` is the condition for what the reader may
+ * know.
+ */
+export const listResults = (
+  db: Reader,
+  visible: Expression<SqlBool>,
+  wanted: Asked,
+  {from, limit}: {from: Place | null; limit: number},
+): Promise<ResultRow[]> =>
+  walk(
+    db,
+    wanted.text ? 'rule_result_counted' : 'rule_result_by_urgency',
+    [...asked(wanted, wanted.text ? 'outcome' : 'urgency'), ...(from ? [after(from)] : []), visible],
+    sql`${sql.ref('ruleResult.urgency')}, ${sql.ref('ruleResult.since')} desc, ${sql.ref('ruleResult.id')}`,
+    limit,
+  )
+
+/** Results that will change by a day if nothing is done: duties that fall due, and met rules that must be renewed. */
+export const comingResults = (db: Reader, visible: Expression<SqlBool>, until: Day, limit: number) =>
+  walk(
+    db,
+    'rule_result_again',
+    [
+      sql`${sql.ref('ruleResult.againOn')} <= ${until}`,
+      sql`(${sql.ref('ruleResult.outcome')} = 'due' and ${sql.ref('ruleResult.dueOn')} < ${until}
+        or ${sql.ref('ruleResult.outcome')} = 'met' and ${sql.ref('ruleResult.nextOn')} < ${until})`,
+      visible,
+    ],
+    sql`${sql.ref('ruleResult.againOn')}, ${sql.ref('ruleResult.id')}`,
+    limit,
+  )
+
+/** The rules and days of such results, each once. */
+export async function comingDays(db: Reader, visible: Expression<SqlBool>, until: Day) {
+  const query = sql<{ruleId: string; day: Day | null}>`select distinct rule_result.rule_id,
+      case when rule_result.outcome = 'due' then rule_result.due_on else rule_result.next_on end as day
+    from rule_result${sql.raw(byIndex(db, 'rule_result_again'))}
+    where rule_result.again_on <= ${addDays(until, 1)} and rule_result.outcome in ('due', 'met') and ${visible}`
+  return (await query.execute(db as Kysely<Database>)).rows
+}
+
+const after = ({urgency, since, id}: Place) => sql<SqlBool>`(${sql.ref('ruleResult.urgency')} > ${urgency}
+  or (${sql.ref('ruleResult.urgency')} = ${urgency} and (${sql.ref('ruleResult.since')} < ${since}
+  or (${sql.ref('ruleResult.since')} = ${since} and ${sql.ref('ruleResult.id')} > ${id}))))`
+
+/** One index holds the outcome itself, the other its urgency. */
+const asked = (
+  {outcome, missed, rules, unit, subject, text}: Asked,
+  by: 'outcome' | 'urgency',
+): Expression<SqlBool>[] => [
+  ...(by === 'outcome'
+    ? equal('ruleResult.outcome', outcome)
+    : equal('ruleResult.urgency', outcome && byUrgency.indexOf(outcome))),
+  ...(missed ? [missed === 'yes' ? sql<SqlBool>`rule_result.missed = 1` : notMissed] : []),
+  ...(rules ? [amongRules(rules)] : []),
+  ...equal('ruleResult.unitId', unit),
+  ...equal('ruleResult.subject', subject),
+  ...(text ? [matches(sql.ref('ruleResult.label'), text)] : []),
+]
+
+export const notMissed = sql<SqlBool>`rule_result.missed is null`
+
+const equal = (column: string, value: string | number | undefined) =>
+  value === undefined ? [] : [sql<SqlBool>`${sql.ref(column)} = ${value}`]
+
+const amongRules = (rules: readonly string[]) =>
+  rules.length === 0 ? sql<SqlBool>`1 = 0` : sql<SqlBool>`${sql.ref('ruleResult.ruleId')} in (${sql.join([...rules])})`
+
+/** The number of results, counted up to `most`. */
+export async function countResults(db: Reader, visible: Expression<SqlBool>, wanted: Asked, most: number) {
+  const query = sql<{count: number | string}>`select count(*) as count
+    from (select 1 from rule_result${sql.raw(byIndex(db, 'rule_result_counted'))}
+      where ${sql.join([...asked(wanted, 'outcome'), visible], sql` and `)} limit ${sql.lit(most)}) as found`
+  const [row] = (await query.execute(db as Kysely<Database>)).rows
+  return Number(row?.count ?? 0)
+}
+
+/** One result the reader may know of. */
+export const resultById = (db: Reader, visible: Expression<SqlBool>, id: string): Promise<ResultRow | undefined> =>
+  joined(db).where(visible).where('ruleResult.id', '=', id).executeTakeFirst()
+
+/** Results of some subjects, as far as a reader may know of them. */
+export type Knowable = {subjects: readonly string[]; visible: Expression<SqlBool>}
+
+/** Records of some subjects: one, or those of a subquery. */
+export type OfRecords = {known: Knowable; ids: string | Expression<unknown>}
+
+/** An order may have an annex of thousands: the most urgent results come first. */
+export const mostOfRecords = 60
+
+const mostUrgent = (db: Reader, {subjects, visible}: Knowable) =>
+  joined(db)
+    .where(visible)
+    .where('ruleResult.subject', 'in', subjects)
+    .orderBy('ruleResult.urgency')
+    .orderBy('ruleResult.subjectId')
+    .orderBy('ruleResult.ruleId')
+    .limit(sql.lit(mostOfRecords))
+
+const ofOne = keptFor<Knowable, (db: Reader, values: {id: string}) => Promise<ResultRow[]>>(1)
+
+function resultsOf(db: Reader, {known, ids}: OfRecords): Promise<ResultRow[]> {
+  const among = (db: Reader, ids: unknown) => mostUrgent(db, known).where('ruleResult.subjectId', 'in', ids as string[])
+  if (typeof ids !== 'string') return among(db, ids).execute()
+  return ofOne(known, '', () => keptQuery((db, {id}) => among(db, [id])))(db, {id: ids})
+}
+
+/** Results of these records, the most urgent first; for a single record, all of them. */
+export async function resultsOfRecords(db: Reader, records: readonly OfRecords[]): Promise<ResultRow[]> {
+  const found: ResultRow[] = []
+  for (const some of records) found.push(...(await resultsOf(db, some)))
+  return found.sort((one, other) => one.urgency - other.urgency).slice(0, mostOfRecords)
+}
+
+export const unitNames = async (db: Reader, ids: readonly string[]): Promise<Map<string, string>> => {
+  if (ids.length === 0) return new Map()
+  const rows = await db.selectFrom('unit').select(['id', 'name']).where('id', 'in', ids).execute()
+  return new Map(rows.map(({id, name}) => [id, name]))
+}
+
+/** Earlier results of a rule for a record, latest first. */
+export const pastResults = (db: Reader, {subject, subjectId, ruleId}: RuleResultTable, limit: number) =>
+  db
+    .selectFrom('ruleResultPast')
+    .selectAll()
+    .where('subject', '=', subject)
+    .where('subjectId', '=', subjectId)
+    .where('ruleId', '=', ruleId)
+    .orderBy('id', 'desc')
+    .limit(sql.lit(limit))
+    .execute()

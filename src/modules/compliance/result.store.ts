@@ -1,0 +1,156 @@
+import type {Expression, SqlBool} from 'kysely'
+import {sql} from 'kysely'
+import {inBatches, insertMany, overwriteMany, type Reader, type Writer} from '#core'
+import type {Outcome} from '#core/rules'
+import {newId} from '#lib'
+import type {Day} from '#thai'
+import {type Difference, type Found, isSameResult} from './result.ts'
+import type {RuleResultPastTable, RuleResultTable} from './tables.ts'
+
+/** Records of one subject: some by id, or a part in order of id, after `after` and up to `through` (null: the end). */
+export type Stretch = {ids: readonly string[]} | {after: string | null; through: string | null}
+
+/** The stored results of these records by these rules. */
+export const storedResults = (db: Reader, subject: string, stretch: Stretch, rules: readonly string[]) =>
+  db
+    .selectFrom('ruleResult')
+    .select(['id', 'subjectId', 'ruleId', 'digest'])
+    .where('subject', '=', subject)
+    .where('ruleId', 'in', rules)
+    .where((where) => where.and(within(stretch)))
+    .execute()
+
+/** Limits rows to the records of this part. */
+export function within(stretch: Stretch): Expression<SqlBool>[] {
+  const subjectId = sql.ref('subjectId')
+  if ('ids' in stretch) return [sql`${subjectId} in (${sql.join([...stretch.ids])})`]
+  const {after, through} = stretch
+  return [
+    ...(after === null ? [] : [sql<SqlBool>`${subjectId} > ${after}`]),
+    ...(through === null ? [] : [sql<SqlBool>`${subjectId} <= ${through}`]),
+  ]
+}
+
+/**
+ * Writes the results of a check and keeps an earlier result that was different. Returns how many results were added,
+ * removed or altered.
+ */
+export async function writeDifference(db: Writer, {added, differing, gone}: Difference, at: At): Promise<number> {
+  const before = await resultsById(db, [...differing.keys(), ...gone])
+  const past: RuleResultPastTable[] = []
+  const replaced: RuleResultTable[] = []
+  for (const row of before) {
+    const found = differing.get(row.id)
+    const same = found !== undefined && isSameResult(row, found)
+    if (!same) past.push(pastOf(row, found?.outcome ?? null, at))
+    if (same) replaced.push(rowOf(row.id, found, row))
+    else if (found)
+      replaced.push(rowOf(row.id, found, standing(at, row.outcome === found.outcome ? row.since : at.asOf)))
+  }
+  await insertMany(db, 'ruleResultPast', past)
+  await overwriteMany(db, 'ruleResult', replaced)
+  await inBatches(gone, (ids) => db.deleteFrom('ruleResult').where('id', 'in', ids).execute())
+  const fresh = standing(at, at.asOf)
+  await insertMany(
+    db,
+    'ruleResult',
+    added.map((found) => rowOf(newId(), found, fresh)),
+  )
+  return added.length + past.length
+}
+
+type At = {asOf: Day; now: string}
+type Standing = Pick<RuleResultTable, 'since' | 'asOf' | 'judgedAt'>
+
+const standing = ({asOf, now}: At, since: Day): Standing => ({since, asOf, judgedAt: now})
+
+/** A row whose columns are always in the same order. */
+const rowOf = (id: string, found: Found, {since, asOf, judgedAt}: Standing): RuleResultTable => ({
+  id,
+  subject: found.subject,
+  subjectId: found.subjectId,
+  ruleId: found.ruleId,
+  unitId: found.unitId,
+  label: found.label,
+  urgency: found.urgency,
+  outcome: found.outcome,
+  missed: found.missed,
+  since,
+  versionFrom: found.versionFrom,
+  fingerprint: found.fingerprint,
+  dueOn: found.dueOn,
+  nextOn: found.nextOn,
+  grounds: found.grounds,
+  againOn: found.againOn,
+  digest: found.digest,
+  asOf,
+  judgedAt,
+})
+
+async function resultsById(db: Reader, ids: string[]): Promise<RuleResultTable[]> {
+  const rows: RuleResultTable[] = []
+  await inBatches(ids, async (batch) => {
+    rows.push(...(await db.selectFrom('ruleResult').selectAll().where('id', 'in', batch).execute()))
+  })
+  return rows
+}
+
+/** A result that is no longer current. `became` is the outcome after it, null when the record is no longer judged. */
+function pastOf(row: RuleResultTable, became: Outcome | null, {asOf, now}: At): RuleResultPastTable {
+  const {subject, subjectId, ruleId, unitId, label, outcome, missed, since, versionFrom, fingerprint} = row
+  const {dueOn, nextOn, grounds, asOf: foundOn} = row
+  const judged = {outcome, missed, since, versionFrom, fingerprint, dueOn, nextOn, grounds}
+  const kept = {subject, subjectId, ruleId, unitId, label, ...judged, asOf: foundOn}
+  return {id: newId(), ...kept, became, endedOn: asOf, recordedAt: now}
+}
+
+/** Records with a result that time may have changed by this day. */
+export async function recordsToLookAt(db: Reader, subject: string, asOf: Day, rules: readonly string[]) {
+  const rows = await db
+    .selectFrom('ruleResult')
+    .select('subjectId')
+    .distinct()
+    .where('againOn', '<=', asOf)
+    .where('subject', '=', subject)
+    .where('ruleId', 'in', rules)
+    .execute()
+  return rows.map(({subjectId}) => subjectId)
+}
+
+/** All pairs of subject and rule with stored results. */
+export const judgedPairs = (db: Reader) =>
+  db.selectFrom('ruleResult').select(['subject', 'ruleId']).distinct().execute()
+
+/** Ids of at most `limit` results of a rule that no longer judges this subject. */
+export async function resultsOfPair(db: Reader, {subject, ruleId}: {subject: string; ruleId: string}, limit: number) {
+  const rows = await db
+    .selectFrom('ruleResult')
+    .select('id')
+    .where('subject', '=', subject)
+    .where('ruleId', '=', ruleId)
+    .limit(limit)
+    .execute()
+  return rows.map(({id}) => id)
+}
+
+/** How many current results have each outcome, for one rule or for all, and for how many records. */
+export async function standingCounts(db: Reader, rule: string | null, without: string[]) {
+  const outcomes = await db
+    .selectFrom('ruleResult')
+    .select(['outcome', 'missed', (select) => select.fn.countAll<number | string>().as('count')])
+    .$if(without.length > 0, (query) => query.where('subject', 'not in', without))
+    .$if(rule !== null, (query) => query.where('ruleId', '=', rule ?? ''))
+    .groupBy(['outcome', 'missed'])
+    .execute()
+  const records = await db
+    .selectFrom('ruleResult')
+    .select((select) => select.fn.count<number | string>('subjectId').distinct().as('count'))
+    .$if(without.length > 0, (query) => query.where('subject', 'not in', without))
+    .$if(rule !== null, (query) => query.where('ruleId', '=', rule ?? ''))
+    .groupBy('subject')
+    .execute()
+  return {
+    outcomes: outcomes.map((row) => ({...row, count: Number(row.count)})),
+    subjects: records.reduce((sum, {count}) => sum + Number(count), 0),
+  }
+}

@@ -1,0 +1,108 @@
+import {hash} from 'node:crypto'
+import type {JudgedRecord, Outcome, Rule} from '#core/rules'
+import {nothingMissing, outcomeName, type SubjectEvaluation} from '#core/rules/engine'
+import type {Day} from '#thai'
+import {writeGrounds} from './grounds.ts'
+import type {RuleResultTable} from './tables.ts'
+
+/** Outcomes in the order in which they concern people. */
+export const byUrgency: readonly Outcome[] = ['breached', 'undecided', 'due', 'met', 'not-applicable']
+
+/** Outcomes that ask somebody to do something. */
+export const pressing: readonly Outcome[] = ['breached', 'undecided', 'due']
+
+/** What is stored of an evaluation, apart from when it was made. */
+export type Found = Omit<RuleResultTable, 'id' | 'since' | 'asOf' | 'judgedAt'>
+
+/** Turns the evaluation of a record into what is stored; for `againOn` see `again-on.ts`. */
+export function foundOf(
+  rule: Rule,
+  record: JudgedRecord,
+  evaluation: SubjectEvaluation,
+  againOn: Day | null,
+  missed: boolean,
+): Found {
+  const found = {
+    subject: rule.subject.name,
+    subjectId: record.id,
+    ruleId: evaluation.rule,
+    unitId: record.unitId,
+    label: record.label.slice(0, 255).trimEnd(),
+    outcome: evaluation.outcome,
+    missed: missed ? 1 : null,
+    urgency: byUrgency.indexOf(evaluation.outcome),
+    versionFrom: evaluation.version,
+    fingerprint: evaluation.fingerprint,
+    dueOn: evaluation.dueOn,
+    nextOn: evaluation.nextOn,
+    grounds: writeGrounds(rule, evaluation),
+    againOn,
+  }
+  return {...found, digest: digestOf(found)}
+}
+
+/** A digest that changes when any part of the result does. */
+const digestOf = ({
+  unitId,
+  label,
+  outcome,
+  missed,
+  versionFrom,
+  fingerprint,
+  dueOn,
+  nextOn,
+  againOn,
+  grounds,
+}: Omit<Found, 'digest'>) =>
+  hash(
+    'sha1',
+    `${unitId}|${outcomeName(outcome, missed)}|${versionFrom}|${fingerprint}|${dueOn}|${nextOn}|${againOn}|${label}|${grounds}`,
+    'base64url',
+  )
+
+/** A record with impossible facts is undecided by every rule, because of those facts. */
+export const undecidable = (id: string, rules: readonly Rule[], facts: readonly string[]): SubjectEvaluation[] =>
+  rules.map((rule) => ({
+    id,
+    rule: rule.id,
+    version: null,
+    fingerprint: null,
+    outcome: 'undecided',
+    dueOn: null,
+    nextOn: null,
+    parameters: {},
+    reasons: [],
+    missing: {...nothingMissing, facts},
+  }))
+
+/** The part of a stored result that shows whether a new one is the same. */
+export type Kept = Pick<RuleResultTable, 'id' | 'subjectId' | 'ruleId' | 'digest'>
+
+/** The difference between new and stored results: results that are new, rows that differ, rows without a result. */
+export type Difference = {added: Found[]; differing: Map<string, Found>; gone: string[]}
+
+/** Compares new results with the stored ones of the same records and rules; rows by their ids. */
+export function differenceOf(stored: readonly Kept[], found: readonly Found[]): Difference {
+  const before = new Map(stored.map((row) => [keyOf(row), row]))
+  const difference: Difference = {added: [], differing: new Map(), gone: []}
+  for (const each of found) {
+    const key = keyOf(each)
+    const row = before.get(key)
+    before.delete(key)
+    if (!row) difference.added.push(each)
+    else if (row.digest !== each.digest) difference.differing.set(row.id, each)
+  }
+  difference.gone.push(...[...before.values()].map(({id}) => id))
+  return difference
+}
+
+const keyOf = ({subjectId, ruleId}: Pick<Found, 'subjectId' | 'ruleId'>) => `${subjectId} ${ruleId}`
+
+/** Whether the result is the same, even if the record's name or unit, or the day of the next check, has changed. */
+export const isSameResult = (row: RuleResultTable, found: Found): boolean =>
+  row.outcome === found.outcome &&
+  row.fingerprint === found.fingerprint &&
+  row.versionFrom === found.versionFrom &&
+  row.dueOn === found.dueOn &&
+  row.nextOn === found.nextOn &&
+  row.grounds === found.grounds

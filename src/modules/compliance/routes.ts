@@ -1,0 +1,15 @@
+import type {DefinePages} from '#web'
+import {parameterRoutes} from './office-parameter.routes.ts'
+import {overviewRoutes} from './overview.routes.ts'
+import {resultRoutes} from './result.routes.ts'
+import {ruleRoutes} from './rule.routes.ts'
+import {yearRoutes} from './year.routes.ts'
+
+/** All pages of this part, in the order in which addresses are matched. */
+export const routes: DefinePages = (router, parts) => {
+  overviewRoutes(router, parts)
+  resultRoutes(router, parts)
+  ruleRoutes(router, parts)
+  yearRoutes(router, parts)
+  parameterRoutes(router, parts)
+}

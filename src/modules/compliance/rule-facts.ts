@@ -1,0 +1,44 @@
+import {
+  type Condition,
+  conditionsOf,
+  factsOf,
+  leavesOf,
+  type Reference,
+  type Rule,
+  stepsOf,
+  type Version,
+} from '#core/rules'
+
+type Told = {demanded: readonly string[]; looked: readonly string[]}
+
+const known = new WeakMap<Rule, Told>()
+
+/** The facts of which a rule demands something. Whoever may see none of them learns nothing of its results. */
+export const demandedFacts = (rule: Rule): readonly string[] => toldOf(rule).demanded
+
+/** All facts whose values may appear in a result of the rule, including its days; never confidential ones. */
+export const shownFacts = (rule: Rule): readonly string[] => toldOf(rule).looked
+
+function toldOf(rule: Rule): Told {
+  const told = known.get(rule)
+  if (told) return told
+  const {facts} = rule.subject
+  const demanded = rule.versions.flatMap((version) => factsIn([version.requires], version))
+  const looked = rule.versions.flatMap((version) => [
+    ...factsIn(conditionsOf(version), version),
+    ...stepsOf(version).flatMap(({day}) => referred(day, version)),
+  ])
+  const made = {
+    demanded: [...new Set(demanded)],
+    looked: [...new Set(looked)].filter((name) => !facts[name]?.confidential),
+  }
+  known.set(rule, made)
+  return made
+}
+
+const factsIn = (conditions: readonly Condition[], version: Version): string[] =>
+  conditions.flatMap(leavesOf).flatMap((leaf) => withoutDay(factsOf(leaf, version.terms)))
+
+const referred = (day: Reference, version: Version): string[] => withoutDay(factsOf(day, version.terms))
+
+const withoutDay = (names: string[]): string[] => names.filter((name) => name !== 'asOf')

@@ -1,0 +1,116 @@
+import {setImmediate} from 'node:timers/promises'
+import {inWork} from '#core'
+import type {JudgedSubject, Rule} from '#core/rules'
+import type {Day} from '#thai'
+import {rulesOf} from './catalogue.ts'
+import {forgetPending, keepCheckState, pendingOf, takeTurn} from './check.store.ts'
+import {
+  type Check,
+  type CheckReport,
+  type Keep,
+  recordRun,
+  reportOf,
+  resultsInOne,
+  rulesAsked,
+  step,
+  stopped,
+  walk,
+  walkAmong,
+} from './check-steps.ts'
+import {judgedOf, secretSubjects} from './judged.ts'
+import {
+  judgedPairs,
+  recordsToLookAt,
+  resultsOfPair,
+  standingCounts,
+  storedResults,
+  writeDifference,
+} from './result.store.ts'
+import {differenceOf} from './result.ts'
+
+/** Brings the current results up to the day of the check: all, or without `full` only those that may have changed. */
+export async function checkStanding(check: Check): Promise<CheckReport> {
+  const {parts, options} = check
+  for (const judged of judgedOf(parts.slices)) await checkSubject(check, judged)
+  if (!options.rule && !stopped(check)) await forgetRules(check)
+  const report = reportOf(check, await standingCounts(parts.db, options.rule ?? null, secretSubjects(parts.slices)))
+  if (!stopped(check)) await conclude(check, report)
+  return report
+}
+
+export async function checkSubject(check: Check, judged: JudgedSubject): Promise<void> {
+  const {parts, asOf, before, law, options} = check
+  const subject = judged.subject.name
+  const rules = rulesAsked(check, judged)
+  if (rules.length === 0) return
+  const pending = await pendingOf(parts.db, subject)
+  const all =
+    options.full || before.asOf === null || asOf < before.asOf || pending.some(({subjectId}) => subjectId === null)
+  const anew = all ? rules : rules.filter(({id}) => before.law[id] !== law[id])
+  if (anew.length > 0) await walk(check, judged, anew, keepStanding(check))
+  if (!all) await lookAt(check, judged, rules, pending)
+  if (options.rule || stopped(check)) return
+  await inWork(parts, check.caller, ({db}) =>
+    forgetPending(
+      db,
+      pending.map(({id}) => id),
+    ),
+  )
+}
+
+/** Judges records that have changed, or whose results time may have changed. */
+async function lookAt(check: Check, judged: JudgedSubject, rules: Rule[], pending: {subjectId: string | null}[]) {
+  const ruleIds = rules.map(({id}) => id)
+  const days = await recordsToLookAt(check.parts.db, judged.subject.name, check.asOf, ruleIds)
+  const marked = pending.flatMap(({subjectId}) => (subjectId === null ? [] : [subjectId]))
+  await walkAmong(check, judged, rules, [...new Set([...marked, ...days])].sort(), keepStanding(check))
+}
+
+/** Makes the new results the current ones. */
+const keepStanding =
+  ({asOf}: Check): Keep =>
+  async ({db, now}, {subject, rules, stretch}, found) => {
+    const difference = differenceOf(await storedResults(db, subject, stretch, rules), found)
+    await setImmediate()
+    return writeDifference(db, difference, {asOf, now})
+  }
+
+/** Removes results of rules that are no longer in the catalogue, or of a subject that nobody judges any more. */
+async function forgetRules(check: Check): Promise<void> {
+  const {parts, catalogue, asOf} = check
+  const judged = new Map(judgedOf(parts.slices).map((each) => [each.subject.name, rulesOf(catalogue, each)]))
+  for (const pair of await judgedPairs(parts.db)) {
+    if (judged.get(pair.subject)?.some(({id}) => id === pair.ruleId)) continue
+    for (let left = true; left; ) {
+      const {changed} = await step(check, async (work) => {
+        const gone = await resultsOfPair(work.db, pair, resultsInOne)
+        const at = {asOf, now: work.now}
+        return {
+          changed: await writeDifference(work.db, {added: [], differing: new Map(), gone}, at),
+          records: 0,
+          judged: 0,
+        }
+      })
+      left = changed === resultsInOne
+    }
+  }
+}
+
+/** Stores the law by which everything was judged, and records the run in the trail unless it found nothing to do. */
+async function conclude(check: Check, report: CheckReport): Promise<void> {
+  const {parts, caller, asOf, law, before, options} = check
+  const {rule} = options
+  await inWork(parts, caller, async (work) => {
+    await takeTurn(work.db)
+    await keepCheckState(work.db, {
+      law: rule ? {...before.law, [rule]: law[rule] ?? ''} : law,
+      asOf: rule ? before.asOf : asOf,
+      firstOn: rule ? before.firstOn : earliest(before.firstOn, asOf),
+      checkedAt: work.now,
+      subjects: rule ? before.subjects : report.subjects,
+    })
+    if (report.changed > 0 || options.full) recordRun(work, report, rule)
+  })
+}
+
+const earliest = (first: Day | null, day: Day): Day => (first === null || day < first ? day : first)

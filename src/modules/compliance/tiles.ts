@@ -1,0 +1,25 @@
+import type {Slice} from '#core'
+import type {Tile} from '#services/tasks'
+import {mayKnowResults} from './judged.ts'
+import {countOf, knownCounts} from './result-counts.store.ts'
+import {addressOf, filterOf} from './result-list.ts'
+import {worksHere} from './works-here.ts'
+
+const told = ['breached', 'undecided'] as const
+
+/** The tiles on the home page. */
+export const tiles: NonNullable<Slice['tiles']> = async (parts, {actor, ability}) => {
+  if (!worksHere(actor) || !mayKnowResults(parts.slices, ability)) return []
+  const counts = await knownCounts(parts.db, parts, ability, told)
+  const shown = [
+    ['breached', countOf(counts, {outcome: 'breached', missed: 'no'}), 'breached'],
+    ['missed', countOf(counts, {missed: 'yes'}), 'due'],
+    ['undecided', countOf(counts, {outcome: 'undecided'}), 'neutral'],
+  ] as const
+  return shown.flatMap(([name, count, tone]): Tile[] => {
+    // it is worth saying that nothing is breached, but not that nothing is missed or undecided
+    if (name !== 'breached' && count === 0) return []
+    const href = addressOf('/compliance/results', filterOf(name))
+    return [{label: {key: `compliance.tile.${name}`}, count, href, tone: count > 0 ? tone : 'neutral'}]
+  })
+}

@@ -1,0 +1,66 @@
+import type {Expression, SqlBool} from 'kysely'
+import {sql} from 'kysely'
+import type {Ability, Reader, RecordKind, Slice, Subject} from '#core'
+import type {JudgedSubject, Rule} from '#core/rules'
+import {catalogueOf, rulesOf} from './catalogue.ts'
+import {judgedOf} from './judged.ts'
+import {demandedFacts} from './rule-facts.ts'
+
+const nothing = sql<SqlBool>`(1 = 0)`
+
+/**
+ * The rows of `rule_result` this reader may know of: those of records he may read, by rules that demand something of a
+ * field he may see there. To know that a rule about absence is breached is to know of the absence. `among`: limits the
+ * condition to these subjects when no others are asked for.
+ */
+export function visibleResults(
+  db: Reader,
+  {slices}: {slices: readonly Slice[]},
+  ability: Ability,
+  among?: readonly string[],
+): Expression<SqlBool> {
+  const catalogue = catalogueOf({slices})
+  const kinds: Record<string, RecordKind> = Object.assign({}, ...slices.map(({records}) => records ?? {}))
+  const parts = judgedOf(slices).flatMap((judged) => {
+    const kind = among && !among.includes(judged.subject.name) ? undefined : kinds[judged.record]
+    return kind ? ofSubject(db, ability, judged, kind, rulesOf(catalogue, judged), among !== undefined) : []
+  })
+  return parts.length > 0 ? sql<SqlBool>`(${sql.join(parts, sql` or `)})` : nothing
+}
+
+/** One condition for all rules whose fields this reader may see on the same records; usually one covers them all. */
+function ofSubject(
+  db: Reader,
+  ability: Ability,
+  {subject, record, secret}: JudgedSubject,
+  kind: RecordKind,
+  rules: readonly Rule[],
+  areFew: boolean,
+): Expression<SqlBool>[] {
+  const alike = Map.groupBy(rules, (rule) =>
+    demandedFacts(rule)
+      .map((fact) => reachOf(ability, record, fact))
+      .join('|'),
+  )
+  return [...alike.values()].flatMap((group) => {
+    const fields = oncePerReach(ability, record, demandedFacts(group[0] as Rule))
+    const readable = fields.flatMap((field) => kind.readable(db, ability, field) ?? [])
+    if (readable.length === 0) return []
+    const id = sql.ref('ruleResult.subjectId')
+    // who may read a secret record is costly to tell, so for one page it is not worked out of all
+    const records = readable.map((ids) =>
+      secret && areFew ? sql`exists (select 1 from ${ids} as known where known.id = ${id})` : sql`${id} in ${ids}`,
+    )
+    const ruleIds = group.map(({id}) => id)
+    return sql<SqlBool>`(${sql.ref('ruleResult.subject')} = ${subject.name}
+      and ${sql.ref('ruleResult.ruleId')} in (${sql.join(ruleIds)}) and (${sql.join(records, sql` or `)}))`
+  })
+}
+
+/** Keeps one field of those that are under the same permissions. */
+const oncePerReach = (ability: Ability, record: Subject, fields: readonly string[]): string[] => [
+  ...new Map(fields.map((field) => [reachOf(ability, record, field), field])).values(),
+]
+
+const reachOf = (ability: Ability, record: Subject, field: string): string =>
+  JSON.stringify(ability.rulesFor('read', record, field).map(({inverted, conditions}) => [inverted, conditions]))

@@ -1,0 +1,51 @@
+import type {DefineAbilities, Mandate} from '#core'
+import {assessmentSubject, matters, planSubject, reportSubject, reviewSubject} from './control.ts'
+
+declare module '#core' {
+  interface Permissions {
+    ControlReport: 'read' | 'keep'
+    RiskPlan: 'read' | 'keep'
+    ControlAssessment: 'read' | 'return' | 'write' | 'submit'
+    ControlReview: 'read' | 'write' | 'sign'
+  }
+}
+
+const auditors = ['chief-auditor', 'auditor'] as const
+const heads = ['unit-head', 'head-of-office'] as const
+
+export const standsForHead = ({kind, office}: Mandate): boolean =>
+  kind !== 'delegated' && heads.some((head) => head === office)
+
+/**
+ * An agency writes and sees only its own assessment, and its head sends it. The secretary keeps the province's report
+ * and plan. Only auditors write the review, and whatever other role they hold, they write nothing that they review.
+ */
+export const abilities: DefineAbilities = ({allow, forbid, has, units, provinces, mandates}) => {
+  const overseers = ['control-secretary', 'governor', 'deputy-governor', 'head-of-office', ...auditors] as const
+  const overseen = {$in: provinces(...overseers)}
+  allow('read', reportSubject, {unitId: overseen})
+  allow('read', planSubject, {unitId: overseen})
+  allow('read', assessmentSubject, {provinceId: overseen})
+  allow('read', 'Decision', {
+    unitId: {$in: provinces('control-secretary', ...auditors)},
+    matter: {$in: Object.values(matters)},
+  })
+
+  const kept = {$in: provinces('control-secretary')}
+  allow('keep', reportSubject, {unitId: kept})
+  allow('keep', planSubject, {unitId: kept})
+  allow('return', assessmentSubject, {provinceId: kept})
+
+  const actedFor = mandates()
+    .filter(({mandate}) => standsForHead(mandate))
+    .flatMap((each) => each.units)
+  allow(['read', 'write'], assessmentSubject, {unitId: {$in: units('control-contact')}})
+  allow(['read', 'write', 'submit'], assessmentSubject, {unitId: {$in: [...units(...heads), ...actedFor]}})
+
+  allow(['read', 'write'], reviewSubject, {unitId: {$in: provinces(...auditors)}})
+  allow('sign', reviewSubject, {unitId: {$in: provinces('chief-auditor')}})
+  if (!has(...auditors)) return
+  forbid('keep', reportSubject)
+  forbid('keep', planSubject)
+  forbid(['write', 'submit', 'return'], assessmentSubject)
+}

@@ -1,0 +1,22 @@
+// An agency's ปค.4 and ปค.5, kept each time its head sends them.
+import {officeNames, postOf} from '#services/approvals'
+import {type PaperForm, unkeptIn} from '#services/documents'
+import {assessmentAddress} from '../control.ts'
+import {formFive, formFour, sheetOf, sheetView} from '../sheet.ts'
+import {assessmentById, rowsOf} from './assessment.store.ts'
+
+export const assessmentSheet: PaperForm = {
+  name: 'control-assessment',
+  view: sheetView,
+  async draw(parts, db, id) {
+    const it = await assessmentById(db, id)
+    if (!it) return null
+    const {agency, fiscalYear, signature, submittedOn: on} = it
+    const post = postOf('unit-head', await officeNames(parts, db, it.unitId))
+    const leaves = [formFour(agency, it), formFive(agency, fiscalYear, await rowsOf(db, id))]
+    const title = `ปค.4 และ ปค.5 ปีงบประมาณ ${fiscalYear} ${agency}`
+    const sheet = sheetOf(title, assessmentAddress(id), leaves, {signature, on, post})
+    return {...sheet, named: [{kind: 'Unit', id: it.unitId, name: agency}]}
+  },
+  unkept: unkeptIn('control-assessment', 'controlAssessment', 'submittedOn'),
+}

@@ -1,0 +1,114 @@
+import {type Ability, canSome, noun, type Reader, translator, visible, withEvents} from '#core'
+import type {Day} from '#thai'
+import {assessmentAddress, assessmentSubject} from '../control.ts'
+import {openStates} from '../report/report.ts'
+import type {AssessmentTable} from '../tables.ts'
+import type {Whole} from './assessment.ts'
+
+const named = (db: Reader) =>
+  db
+    .selectFrom('controlAssessment')
+    .innerJoin('unit', 'unit.id', 'controlAssessment.unitId')
+    .selectAll('controlAssessment')
+    .select('unit.name as agency')
+
+export const assessments = noun('controlAssessment', {
+  subject: assessmentSubject,
+  event: 'control.assessment',
+  async name(db, ids, lang) {
+    const found = await named(db).where('controlAssessment.id', 'in', ids).execute()
+    return new Map(
+      found.map(({id, agency, fiscalYear}) => [id, translator(lang)('control.name.assessment', {agency, fiscalYear})]),
+    )
+  },
+  lists: ['signature'],
+  untold: ['reportId'],
+  page: {label: 'control.assessment', words: 'control', href: assessmentAddress},
+})
+
+export const controlRows = withEvents('controlRow', {
+  subject: assessmentSubject,
+  of: 'assessmentId',
+  event: 'control.assessment',
+  known: ['risk'],
+  untold: ['findingId', 'earlierId'],
+})
+
+export const assessmentById = (db: Reader, id: string) =>
+  named(db).where('controlAssessment.id', '=', id).executeTakeFirst()
+
+export const assessmentsOf = (db: Reader, reportId: string) =>
+  named(db).where('reportId', '=', reportId).orderBy('controlAssessment.id').execute()
+
+/** With the state and the day of their report, the latest year first. */
+const writable = (db: Reader, ability: Ability) =>
+  named(db)
+    .innerJoin('controlReport', 'controlReport.id', 'controlAssessment.reportId')
+    .select(['controlReport.dueOn', 'controlReport.state as reportState'])
+    .where(visible(ability, 'write', assessmentSubject, 'controlAssessment'))
+    .orderBy('controlAssessment.fiscalYear', 'desc')
+    .orderBy('controlAssessment.id')
+
+export const ownAssessments = (db: Reader, ability: Ability) => writable(db, ability).execute()
+
+export const owedAssessments = (db: Reader, ability: Ability) =>
+  writable(db, ability)
+    .where('controlAssessment.state', '!=', 'submitted')
+    .where('controlReport.state', 'in', openStates)
+    .execute()
+
+/** Those that are not sent by their day, while the report still waits for them. */
+export const lateAssessments = (db: Reader, ability: Ability, today: Day) =>
+  named(db)
+    .innerJoin('controlReport', 'controlReport.id', 'controlAssessment.reportId')
+    .where(visible(ability, 'read', assessmentSubject, 'controlAssessment'))
+    .where('controlAssessment.state', '!=', 'submitted')
+    .where('controlReport.state', 'in', openStates)
+    .where('controlReport.dueOn', '<', today)
+    .orderBy('controlAssessment.id')
+    .execute()
+
+export const rowsOf = (db: Reader, assessmentId: string) =>
+  db.selectFrom('controlRow').selectAll().where('assessmentId', '=', assessmentId).orderBy('id').execute()
+
+export const rowsOfReport = (db: Reader, reportId: string) =>
+  db
+    .selectFrom('controlRow')
+    .selectAll()
+    .where('assessmentId', 'in', db.selectFrom('controlAssessment').select('id').where('reportId', '=', reportId))
+    .orderBy('assessmentId')
+    .orderBy('id')
+    .execute()
+
+export async function wholeOf(db: Reader, assessment: AssessmentTable): Promise<Whole> {
+  const earlier = await db
+    .selectFrom('controlAssessment')
+    .selectAll()
+    .where('unitId', '=', assessment.unitId)
+    .where('fiscalYear', '<', assessment.fiscalYear)
+    .where('state', '=', 'submitted')
+    .orderBy('fiscalYear', 'desc')
+    .executeTakeFirst()
+  const rows = await rowsOf(db, assessment.id)
+  return {assessment, rows, earlier, earlierRows: earlier ? await rowsOf(db, earlier.id) : []}
+}
+
+/** Open findings about the agency or its groups that this reader may read, and that no row has taken up. */
+export async function findingsOffered(db: Reader, ability: Ability, {id, unitId}: AssessmentTable) {
+  if (!canSome(ability, 'read', 'Finding')) return []
+  const groups = db.selectFrom('unit').select('id').where('parentId', '=', unitId).where('kind', '=', 'group')
+  const taken = db
+    .selectFrom('controlRow')
+    .select('findingId')
+    .where('assessmentId', '=', id)
+    .where('findingId', 'is not', null)
+  return db
+    .selectFrom('finding')
+    .select(['id', 'title', 'effect', 'conditionFound', 'recommendation', 'owner', 'dueOn'])
+    .where(visible(ability, 'read', 'Finding', 'finding'))
+    .where((where) => where.or([where('agencyId', '=', unitId), where('agencyId', 'in', groups)]))
+    .where('state', 'in', ['issued', 'responded', 'in-progress'])
+    .where('id', 'not in', taken)
+    .orderBy('id')
+    .execute()
+}

@@ -1,0 +1,39 @@
+// What the report, the agencies' assessments and the risk plan share.
+import type {RouteTemplate} from '#services/approvals'
+import type {Components} from './tables.ts'
+
+export const controlAddress = '/duties/control'
+export const reportAddress = (id: string): string => `${controlAddress}/reports/${id}`
+export const assessmentAddress = (id: string): string => `${controlAddress}/assessments/${id}`
+export const planAddress = (id: string): string => `${controlAddress}/plans/${id}`
+
+export const reportSubject = 'ControlReport'
+export const assessmentSubject = 'ControlAssessment'
+export const reviewSubject = 'ControlReview'
+export const planSubject = 'RiskPlan'
+
+export const matters = {certificate: 'control-certificate', plan: 'risk-plan', results: 'risk-report'} as const
+
+export const fiveComponents = ['environment', 'riskAssessment', 'activities', 'information', 'monitoring'] as const
+export const components = [...fiveComponents, 'conclusion'] as const satisfies (keyof Components)[]
+
+export const eachComponent = <T>(of: (name: keyof Components) => T) =>
+  Object.fromEntries(components.map((name) => [name, of(name)])) as Record<keyof Components, T>
+
+export const progresses = ['done', 'under-way', 'not-begun'] as const
+
+/** Rows of one agency's ปค.5, and risks of one plan. */
+export const mostRows = 100
+
+export const routesTo = (kind: 'signature' | 'decision'): [RouteTemplate, ...RouteTemplate[]] => [
+  {id: 'governor', label: 'control.route.governor', steps: [{office: 'governor', kind}]},
+  {
+    id: 'line',
+    label: 'control.route.line',
+    steps: [
+      {office: 'head-of-office', kind: 'opinion'},
+      {office: 'deputy-governor', kind: 'opinion'},
+      {office: 'governor', kind},
+    ],
+  },
+]

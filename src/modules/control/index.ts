@@ -1,0 +1,55 @@
+// Internal control and risk management: what agencies assess, auditors review and the governor certifies.
+import {canSome, type Slice} from '#core'
+import {later} from '#lib'
+import {dutySubject} from '#modules/duties'
+import {plainDeadline} from '#services/calendar'
+import {abilities} from './abilities.ts'
+import {assessments} from './assessment/assessment.store.ts'
+import {completions} from './completions.ts'
+import {assessmentSubject, controlAddress, matters, reportSubject} from './control.ts'
+import {judgedPlan, judgedReport} from './judged.ts'
+import {plans} from './plan/plan.store.ts'
+import {reports, reviews} from './report/report.store.ts'
+
+const live = ['control-report', 'risk-plan', 'corruption-risks', 'corruption-risk-report'] as const
+
+const yearPanels = later(async () => (await import('./overview.page.ts')).yearPanels)
+const lateNews = later(async () => (await import('./assessment/monday.ts')).mondayNews)
+const riskNews = later(async () => (await import('./plan/monday.ts')).mondayNews)
+
+export const control: Slice = {
+  name: 'control',
+  abilities,
+  pages: {under: ['duties'], read: async () => (await import('./routes.ts')).routes},
+  nav: [
+    {
+      label: 'control.nav',
+      href: controlAddress,
+      icon: 'clipboard',
+      seldom: (ability) => !canSome(ability, 'keep', reportSubject),
+      shows: (ability) => canSome(ability, 'read', assessmentSubject),
+    },
+  ],
+  records: {...reports.record, ...reviews.record, ...assessments.record, ...plans.record},
+  judged: [judgedReport, judgedPlan],
+  calendar: {deadline: plainDeadline},
+  tasks: later(async () => (await import('./my-work.ts')).tasks),
+  monday: async (...args) => (await Promise.all([lateNews(...args), riskNews(...args)])).flat(),
+  async panels(parts, caller, of, lang) {
+    if (of.subject === reportSubject || of.subject === assessmentSubject)
+      return [{view: 'control/_recalled', model: {}}]
+    return of.subject === dutySubject ? yearPanels(parts, caller, of, lang) : []
+  },
+  live: Object.fromEntries(live.map((name) => [name, later(async () => (await import('./live.ts')).livePages[name])])),
+  completions,
+  papers: {
+    [matters.certificate]: async () => (await import('./report/report.paper.ts')).certificatePaper,
+    [matters.plan]: async () => (await import('./plan/plan.paper.ts')).planPapers.plan,
+    [matters.results]: async () => (await import('./plan/plan.paper.ts')).planPapers.results,
+  },
+  sends: async () => [
+    (await import('./assessment/assessment.paper.ts')).assessmentSheet,
+    ...Object.values((await import('./report/report.paper.ts')).reportSheets),
+    ...Object.values((await import('./plan/plan.paper.ts')).planSheets),
+  ],
+}

@@ -1,0 +1,42 @@
+// The live pages of control and risk.
+import type {LivePage} from '#services/live-pages'
+import {assessmentsOf} from './assessment/assessment.store.ts'
+import {risksPage} from './plan/plan.paper.ts'
+import {reviewOf} from './report/report.store.ts'
+import {mergedOf} from './report/report.ts'
+import {longDay, thai} from './sheet.ts'
+import {ofYear} from './year.store.ts'
+
+/** Days and counts: what an agency says of its own weaknesses is not for everybody. */
+const reportPage: LivePage = async ({db, provinceId, fiscalYear}) => {
+  const report = await ofYear(db, 'controlReport', provinceId, fiscalYear)
+  if (!report) return null
+  const [called, review] = await Promise.all([assessmentsOf(db, report.id), reviewOf(db, report.id)])
+  const rows = (report.signedOn && mergedOf(report)?.rows) || null
+  const counts = {
+    หน่วยงานที่แจ้งให้ประเมิน: called,
+    'หน่วยงานที่ส่ง ปค.4 และ ปค.5 แล้ว': called.filter(({state}) => state === 'submitted'),
+    'รายการใน ปค.5 ของจังหวัด': rows,
+    รายการที่กำหนดปรับปรุง: rows?.filter(({improvement}) => improvement !== null),
+    การปรับปรุงของปีก่อนที่ติดตาม: rows?.filter(({progress}) => progress !== null),
+    การปรับปรุงของปีก่อนที่แล้วเสร็จ: rows?.filter(({progress}) => progress === 'done'),
+  }
+  const days = {
+    'ผู้ตรวจสอบภายในสอบทาน (ปค.6)': review?.state === 'signed' ? review.signedOn : null,
+    'ผู้ว่าราชการจังหวัดลงนาม (ปค.1)': report.signedOn,
+    ส่งรายงาน: report.sentOn,
+  }
+  const counted = Object.entries(counts).flatMap(([what, those]) => (those ? [[what, String(those.length)]] : []))
+  const dated = Object.entries(days).map(([what, day]) => [what, day ? longDay(day) : 'ยังไม่ได้ดำเนินการ'])
+  return [
+    {text: `สถานะ: ${thai(`state.${report.state}`)}`, table: {head: ['รายการ', 'จำนวน'], rows: counted}},
+    {table: {head: ['ขั้นตอน', 'วันที่'], rows: dated}},
+  ]
+}
+
+export const livePages = {
+  'control-report': reportPage,
+  'risk-plan': risksPage('plan'),
+  'corruption-risks': risksPage('plan', 'corruption'),
+  'corruption-risk-report': risksPage('results', 'corruption'),
+}

@@ -1,0 +1,79 @@
+// What waits for an agency, the secretary and the auditors.
+
+import {type Caller, can, canSome, type Parts} from '#core'
+import {namedNumbers} from '#modules/compliance'
+import type {Task} from '#services/tasks'
+import {addDays, type Day, fiscalYearEnd, fiscalYearStart} from '#thai'
+import {owedAssessments} from './assessment/assessment.store.ts'
+import {
+  assessmentAddress,
+  assessmentSubject,
+  planAddress,
+  planSubject,
+  reportAddress,
+  reportSubject,
+  reviewSubject,
+} from './control.ts'
+import {plans} from './plan/plan.store.ts'
+import {hasBegun} from './plan/plan.ts'
+import {reports} from './report/report.store.ts'
+import {daysToSend} from './report/report.ts'
+
+/** The last day on which the report of a year is sent in time. */
+export async function lastDays(parts: Parts): Promise<(fiscalYear: number) => Day> {
+  const law = await namedNumbers(parts, parts.db, {daysToSend})
+  return (year) => addDays(fiscalYearEnd(year), law('daysToSend', fiscalYearEnd(year)))
+}
+
+const task = (
+  what: string,
+  name: string,
+  values: Record<string, string | number>,
+  href: string,
+  dueOn: Day | null,
+) => ({
+  label: {key: `control.task.${what}`},
+  about: {key: `control.name.${name}`, values},
+  href,
+  dueOn,
+  ...(what === 'returned' && {notice: 'returned' as const}),
+})
+
+async function ofAgencies({db}: Parts, {ability}: Caller): Promise<Task[]> {
+  if (!canSome(ability, 'write', assessmentSubject)) return []
+  return (await owedAssessments(db, ability)).map(({id, state, agency, fiscalYear, dueOn}) =>
+    task(state, 'assessment', {agency, fiscalYear}, assessmentAddress(id), dueOn),
+  )
+}
+
+async function ofReports(parts: Parts, {ability}: Caller): Promise<Task[]> {
+  const reviews = canSome(ability, 'write', reviewSubject)
+  if (!reviews && !canSome(ability, 'keep', reportSubject)) return []
+  const waiting = reports
+    .all(parts.db, ability)
+    .where('state', 'in', reviews ? ['merged'] : ['collecting', 'reviewed', 'signed'])
+  const [found, lastDay] = await Promise.all([waiting.execute(), lastDays(parts)])
+  return found
+    .filter((it) => (reviews ? can(ability, 'write', reviewSubject, it) : can(ability, 'keep', reportSubject, it)))
+    .map(({id, state, fiscalYear}) => task(state, 'report', {fiscalYear}, reportAddress(id), lastDay(fiscalYear)))
+}
+
+async function ofPlans(parts: Parts, {ability}: Caller): Promise<Task[]> {
+  const {db, clock} = parts
+  if (!canSome(ability, 'keep', planSubject)) return []
+  const found = await plans.all(db, ability).where('state', 'in', ['draft', 'approved']).execute()
+  if (found.length === 0) return []
+  const law = await namedNumbers(parts, db, {
+    planDays: {rule: 'comptroller-general/risk-plan-yearly', name: 'planDays'},
+  })
+  return found.flatMap((plan) => {
+    const {id, state, fiscalYear, approvedOn, reportedOn} = plan
+    const about = (what: string, dueOn: Day | null) => [task(what, 'plan', {fiscalYear}, planAddress(id), dueOn)]
+    const start = fiscalYearStart(fiscalYear)
+    if (state === 'draft') return about('plan', approvedOn ? null : addDays(start, law('planDays', start)))
+    return reportedOn || !hasBegun(plan, clock.today()) ? [] : about('results', fiscalYearEnd(fiscalYear))
+  })
+}
+
+export const tasks = async (parts: Parts, caller: Caller): Promise<Task[]> =>
+  (await Promise.all([ofAgencies, ofReports, ofPlans].map((of) => of(parts, caller)))).flat()

@@ -1,0 +1,62 @@
+// The reports, plans and own assessments of all years; and those of one year on the page of its duty.
+
+import {type Caller, canSome, type Parts, type Translate, translator} from '#core'
+import {dutyById} from '#modules/duties'
+import type {PanelsFor} from '#web'
+import {ownAssessments} from './assessment/assessment.store.ts'
+import {
+  assessmentAddress,
+  assessmentSubject,
+  planAddress,
+  planSubject,
+  reportAddress,
+  reportSubject,
+} from './control.ts'
+import {badgeOf, type Section, sectionModel, stepLink} from './page.ts'
+import {plans} from './plan/plan.store.ts'
+import {reports} from './report/report.store.ts'
+
+async function sectionsOf({db}: Parts, {ability}: Caller, t: Translate, year?: number): Promise<Section[]> {
+  const [own, reported, planned] = await Promise.all([
+    ownAssessments(db, ability),
+    reports.all(db, ability).orderBy('fiscalYear', 'desc').execute(),
+    plans.all(db, ability).orderBy('fiscalYear', 'desc').execute(),
+  ])
+  const kinds = [
+    {id: 'assessment', rows: own, address: assessmentAddress, shows: canSome(ability, 'write', assessmentSubject)},
+    {id: 'report', rows: reported, address: reportAddress, shows: canSome(ability, 'read', reportSubject), add: 'call'},
+    {id: 'plan', rows: planned, address: planAddress, shows: canSome(ability, 'read', planSubject), add: 'begin'},
+  ]
+  return kinds
+    .filter(({shows}) => shows)
+    .map(({id, rows, address, add}) => {
+      const entries = rows
+        .filter(({fiscalYear}) => year === undefined || fiscalYear === year)
+        .map((it) => ({
+          name: t(`control.name.${id}`, {fiscalYear: it.fiscalYear, agency: 'agency' in it ? String(it.agency) : ''}),
+          href: address(it.id),
+          badge: badgeOf(it.state, t),
+        }))
+      const adds = add !== undefined && canSome(ability, 'keep', reportSubject) && !(year && entries.length > 0)
+      return {
+        ...{id, entries},
+        title: t(`control.${id}`),
+        note: entries.length === 0 && t(`control.none.${id}`),
+        ways: [adds && stepLink(add, `${address('new')}${year ? `?year=${year}` : ''}`, t)],
+      }
+    })
+}
+
+export const overviewPage = async (parts: Parts, caller: Caller, t: Translate) => ({
+  title: t('duty.kind.control'),
+  crumbs: [{label: t('control.nav'), href: null}],
+  sections: (await sectionsOf(parts, caller, t)).map(sectionModel),
+})
+
+export const yearPanels: PanelsFor = async (parts, caller, {id}, lang) => {
+  if (!canSome(caller.ability, 'read', assessmentSubject)) return []
+  const {kind, fiscalYear} = await dutyById(parts.db, id)
+  if (kind !== 'control') return []
+  const sections = await sectionsOf(parts, caller, translator(lang), fiscalYear)
+  return sections.map((section) => ({view: 'control/_section', model: sectionModel(section)}))
+}

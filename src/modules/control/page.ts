@@ -1,0 +1,116 @@
+// The one view of these pages (`control/page`): what comes next, sections, and the history beside them.
+
+import type {Parts, Translate} from '#core'
+import {decisionAddress, decisionsOf, lastWords, stateBadge} from '#services/approvals'
+import {timelineFor} from '#services/history'
+import {type Ctx, panelsOf, show, wordsFor} from '#web'
+import {firstCrumb} from './step.ts'
+import type {AssessmentTable, PlanTable, ReportTable, ReviewTable} from './tables.ts'
+
+type Badge = {tone: string; label: string}
+export type Link = {label: string; href: string}
+type Fact = {label: string; value: string}
+type Maybe<T> = T | false | null | undefined
+
+/** One of several things in a section. */
+export type Entry = {name: string; href?: string; badge?: Maybe<Badge>; facts?: Fact[]; ways?: Maybe<Link>[]}
+export type Section = {
+  id: string
+  title: string
+  note?: Maybe<string>
+  facts?: Fact[]
+  entries?: Entry[]
+  ways?: Maybe<Link>[]
+}
+export type Notice = {tone: string; title: string; text?: string | null; items?: string[]}
+
+const some = <T>(all: Maybe<T>[] = []): T[] => all.filter((each): each is T => Boolean(each))
+
+export const sectionModel = ({note, facts = [], entries = [], ways, ...section}: Section) => ({
+  ...section,
+  hasBody: Boolean(note) || facts.length + some(ways).length > 0,
+  note: note || null,
+  facts,
+  ways: some(ways),
+  entries: entries.map(({name, href = null, badge, facts = [], ways}) => ({
+    ...{name, href, facts},
+    badge: badge || null,
+    ways: some(ways),
+  })),
+})
+
+type State = (AssessmentTable | PlanTable | ReportTable | ReviewTable)['state']
+
+const tones: Record<State, string> = {
+  ...{draft: 'neutral', collecting: 'neutral', returned: 'attention', void: 'attention'},
+  ...{merged: 'info', reviewed: 'info', proposed: 'info', reporting: 'info'},
+  ...{submitted: 'good', signed: 'good', sent: 'good', approved: 'good'},
+}
+
+export const badgeOf = (state: State, t: Translate): Badge => ({tone: tones[state], label: t(`control.state.${state}`)})
+
+/** Those that have a value, under the names of their fields. */
+export const factsOf = (values: Record<string, Maybe<string>>, t: Translate): Fact[] =>
+  Object.entries(values).flatMap(([name, value]) => (value ? [{label: t(`control.field.${name}`), value}] : []))
+
+/** The link to a step's form. */
+export const stepLink = (name: string, href: string, t: Translate): Link => ({
+  label: t(`control.step.${name}.title`),
+  href,
+})
+
+export type View = {
+  title: string
+  badge: Badge
+  lead: string
+  way?: {place: number; label: string; done: boolean; current: boolean; on: string | null}[]
+  notices: Maybe<Notice>[]
+  next: Maybe<Link>[]
+  sections: Section[]
+  prints: Maybe<Link>[]
+}
+
+/** The papers that went up, and why the last one came back. */
+async function papersOf({db}: Parts, subject: string, id: string, t: Translate) {
+  const all = await decisionsOf(db, subject, id)
+  const [last] = all
+  const back = last && (last.state === 'returned' || last.state === 'rejected')
+  return {
+    cameBack: back && {tone: 'attention', title: t('control.cameBack'), text: await lastWords(db, last.id)},
+    papers: all.map(({id, title, state, proposedOn, closedOn}) => ({
+      ...{title, proposedOn, closedOn},
+      href: decisionAddress(id),
+      badge: stateBadge(state, t),
+    })),
+  }
+}
+
+export async function showRecord(
+  ctx: Ctx,
+  parts: Parts,
+  subject: string,
+  record: {id: string; version: number},
+  view: View,
+) {
+  const [{caller, lang}, t, {id, version}] = [ctx.state, wordsFor(ctx), record]
+  const [panels, history, {papers, cameBack}] = await Promise.all([
+    panelsOf(parts, caller, {subject, id}, lang),
+    timelineFor(parts, caller, subject, id, lang, 8),
+    papersOf(parts, subject, id, t),
+  ])
+  const model = {
+    ...{...view, id, version, panels, papers},
+    crumbs: [firstCrumb(t), {label: view.title, href: null}],
+    way: view.way ?? null,
+    notices: some<Notice>([cameBack, ...view.notices]).map(({text = null, items = [], ...notice}) => ({
+      ...{...notice, text},
+      items: items.map((text) => ({text, href: null})),
+    })),
+    next: some(view.next),
+    prints: some(view.prints),
+    sections: view.sections.map(sectionModel),
+    history: history.events,
+    allHistory: history.all,
+  }
+  show(ctx, parts, 'control/page', model)
+}

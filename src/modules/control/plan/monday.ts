@@ -1,0 +1,29 @@
+import {canSome, type Slice} from '#core'
+import {asText} from '#services/briefing'
+import {fiscalYearOf} from '#thai'
+import {planAddress, planSubject} from '../control.ts'
+import {plans} from './plan.store.ts'
+import {risksIn} from './plan.ts'
+
+/** The risks of the latest plan in force, as they were approved or, once it was reported on, as they remain. */
+export const mondayNews: NonNullable<Slice['monday']> = async ({db}, {ability}, {from}) => {
+  if (!canSome(ability, 'read', planSubject)) return []
+  const plan = await plans
+    .all(db, ability)
+    .where('approvedOn', 'is not', null)
+    .where('fiscalYear', '<=', fiscalYearOf(from))
+    .orderBy('fiscalYear', 'desc')
+    .limit(1)
+    .executeTakeFirst()
+  if (!plan) return []
+  const href = planAddress(plan.id)
+  const reported = new Map(risksIn(plan.figures).map((risk) => [risk.id, risk]))
+  const lines = risksIn(plan.content)
+    .map(({id, risk, likelihood, impact}) => {
+      const after = reported.get(id)
+      return {risk, score: (after?.likelihoodAfter ?? likelihood) * (after?.impactAfter ?? impact)}
+    })
+    .sort((one, other) => other.score - one.score)
+    .map(({risk, score}) => ({text: asText(risk), note: {key: 'monday.score', values: {score}}, href}))
+  return [{part: 'risks', count: lines.length, list: 'monday.list.risks', href, lines}]
+}

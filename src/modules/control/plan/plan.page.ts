@@ -1,0 +1,72 @@
+import {can} from '#core'
+import {levelOf, levelsFrom, type PageReader} from '#modules/audit'
+import {formatDay} from '#thai'
+import {planAddress, planSubject} from '../control.ts'
+import {badgeOf, type Entry, factsOf, stepLink, type View} from '../page.ts'
+import type {PlanTable, RiskTable} from '../tables.ts'
+import {isAhead, levelWords} from './plan.paper.ts'
+import {hasBegun} from './plan.ts'
+
+const tones = {high: 'attention', medium: 'info', low: 'neutral'}
+
+export function planPage(plan: PlanTable, risks: RiskTable[], {ability, lang, today, t}: PageReader): View {
+  const {id, state, fiscalYear, approvedOn, reportedOn} = plan
+  const keeps = can(ability, 'keep', planSubject, plan)
+  const [drafts, revises] = [keeps && state === 'draft', keeps && state === 'approved']
+  const follows = revises && hasBegun(plan, today)
+  const link = (name: string, path: string) => stepLink(name, `${planAddress(id)}/${path}`, t)
+  const short = (day: string | null) => day && formatDay(day, lang, 'short')
+  const entry = ({process, measure, owner, progressWords, ...it}: RiskTable): Entry => ({
+    name: it.risk,
+    badge: {tone: tones[levelOf(it).level], label: levelWords(it.likelihood, it.impact, t) ?? ''},
+    facts: factsOf(
+      {
+        ...{kind: t(`control.kind.${it.kind}`), process, response: t(`control.response.${it.response}`), measure},
+        ...{
+          owner,
+          dueOn: short(it.dueOn),
+          progress: it.progress && t(`control.progress.${it.progress}`),
+          progressWords,
+        },
+        levelAfter: levelWords(it.likelihoodAfter, it.impactAfter, t),
+      },
+      t,
+    ),
+    ways: [
+      drafts && link('changeRisk', `risks/${it.id}`),
+      drafts && link('removeRisk', `risks/${it.id}/removal`),
+      follows && link('result', `risks/${it.id}/result`),
+    ],
+  })
+  const unreported = risks.filter(({progress}) => progress === null).length
+  return {
+    title: t('control.name.plan', {fiscalYear}),
+    badge: badgeOf(state, t),
+    lead: t('control.planLead', {
+      all: risks.length,
+      corruption: risks.filter(({kind}) => kind === 'corruption').length,
+    }),
+    notices: [
+      revises && !follows && {tone: 'info', title: t('control.problem.yearNotBegun')},
+      follows && unreported > 0 && {tone: 'info', title: t('control.unreported', {number: unreported})},
+    ],
+    next: [
+      drafts && risks.length > 0 && link('proposePlan', 'proposal'),
+      follows && unreported === 0 && isAhead('results', plan, risks) && link('proposeResults', 'results'),
+    ],
+    sections: [
+      {
+        id: 'risks',
+        title: t('control.risks'),
+        note: risks.length === 0 ? t('control.none.risks') : t('control.levels', levelsFrom),
+        facts: factsOf({approvedOn: short(approvedOn), reportedOn: short(reportedOn)}, t),
+        entries: risks.map(entry),
+        ways: [drafts && link('addRisk', 'risks/new'), revises && link('revise', 'revision')],
+      },
+    ],
+    prints: [
+      {label: t('control.plan'), href: `${planAddress(id)}/print`},
+      unreported < risks.length && {label: t('control.results'), href: `${planAddress(id)}/results/print`},
+    ],
+  }
+}

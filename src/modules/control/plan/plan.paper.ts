@@ -1,0 +1,144 @@
+// The risk plan and the report on it: as papers for the governor, in print, and as live pages.
+
+import {translator} from '#core'
+import {levelOf, levelsFrom} from '#modules/audit'
+import {namesSaid, type PaperKind, text} from '#services/approvals'
+import {type PaperForm, unkeptIn} from '#services/documents'
+import type {LivePage} from '#services/live-pages'
+import {matters, planAddress, planSubject, routesTo} from '../control.ts'
+import {longDay, sheetOf, sheetView, shortDay, stacked, table, thai} from '../sheet.ts'
+import type {PlanTable, RiskTable} from '../tables.ts'
+import {ofYear} from '../year.store.ts'
+import {planById, plans, risksOf} from './plan.store.ts'
+import {risksIn} from './plan.ts'
+
+export function levelWords(likelihood: number | null, impact: number | null, t = translator('th')): string | null {
+  if (likelihood === null || impact === null) return null
+  const {level, score} = levelOf({likelihood, impact})
+  return `${t(`matrix.levelName.${level}`)} (${likelihood} × ${impact} = ${score})`
+}
+
+type Column = [head: string, of: (risk: RiskTable) => string | null]
+
+const common: Column[] = [
+  ['ประเภท', ({kind}) => thai(`kind.${kind}`)],
+  ['ภารกิจ/ขั้นตอน', ({process}) => process],
+  ['ความเสี่ยง', ({risk}) => risk],
+  ['ระดับ (โอกาส × ผลกระทบ)', ({likelihood, impact}) => levelWords(likelihood, impact)],
+  ['มาตรการ', ({response, measure}) => `${thai(`response.${response}`)}: ${measure}`],
+]
+
+const owner: Column = ['ผู้รับผิดชอบ', (risk) => risk.owner]
+
+const forms = {
+  plan: {
+    title: 'แผนบริหารจัดการความเสี่ยง',
+    columns: [...common, ['กำหนดเสร็จ', ({dueOn}) => shortDay(dueOn)]] as Column[],
+    up: 'proposed',
+    kept: 'content',
+    day: 'approvedOn',
+    did: 'อนุมัติแผนครั้งแรก',
+  },
+  results: {
+    title: 'รายงานผลการบริหารจัดการความเสี่ยง',
+    columns: [
+      ...common,
+      ['ผลการดำเนินการ', (risk) => stacked(risk.progress && thai(`progress.${risk.progress}`), risk.progressWords)],
+      ['ระดับที่เหลืออยู่', (risk) => levelWords(risk.likelihoodAfter, risk.impactAfter)],
+    ] as Column[],
+    up: 'reporting',
+    kept: 'figures',
+    day: 'reportedOn',
+    did: 'รับทราบรายงาน',
+  },
+} as const
+
+type Which = keyof typeof forms
+
+const grid = (columns: readonly Column[], risks: readonly RiskTable[]) => ({
+  head: columns.map(([head]) => head),
+  rows: risks.map((risk) => columns.map(([, of]) => of(risk) || '-')),
+})
+
+function blocksOf(which: Which, risks: readonly RiskTable[]) {
+  const {head, rows} = grid([...forms[which].columns, owner], risks)
+  return [table(head, rows), text(translator('th')('control.levels', levelsFrom))]
+}
+
+const titleOf = (which: Which, {fiscalYear}: PlanTable) => `${forms[which].title} ประจำปีงบประมาณ พ.ศ. ${fiscalYear}`
+
+/** Whether it says something else now than the governor last saw. */
+export const isAhead = (which: Which, plan: PlanTable, risks: readonly RiskTable[]): boolean =>
+  which === 'plan'
+    ? plan.state === 'draft' || plan.state === 'proposed'
+    : JSON.stringify(blocksOf(which, risks)) !== JSON.stringify(blocksOf(which, risksIn(plan.figures)))
+
+const sheet = (which: Which): PaperForm => ({
+  name: matters[which],
+  view: sheetView,
+  async draw(_parts, db, id) {
+    const [plan, risks] = [await planById(db, id), await risksOf(db, id)]
+    if (!plan) return null
+    const title = titleOf(which, plan)
+    const leaf = {form: null, wide: true as const, head: [plan.province, title], blocks: blocksOf(which, risks)}
+    const on = isAhead(which, plan, risks) ? null : plan.signedOn
+    const signing = {
+      signature: plan.signature,
+      on,
+      post: `ผู้ว่าราชการ${plan.province}`,
+      isUp: plan.state === forms[which].up,
+    }
+    return sheetOf(title, planAddress(id), [leaf], signing)
+  },
+  unkept: unkeptIn(matters[which], 'riskPlan', forms[which].day),
+})
+
+export const planSheets = {plan: sheet('plan'), results: sheet('results')}
+
+const paper = (which: Which): PaperKind => ({
+  label: `control.${which}`,
+  subject: planSubject,
+  routes: routesTo('decision'),
+  href: planAddress,
+  printed: planSheets[which],
+  async draw(db, id, names) {
+    const [plan, risks] = [await planById(db, id), await risksOf(db, id)]
+    if (!plan) return null
+    const {say, said} = namesSaid(names)
+    const [title, unitName] = [titleOf(which, plan), say(plan.unitId, plan.province)]
+    const corruption = risks.filter(({kind}) => kind === 'corruption').length
+    const document = {
+      opening: `ฝ่ายเลขานุการขอเสนอ${title} ของ${unitName} มีความเสี่ยง ${risks.length} รายการ เป็นความเสี่ยงการทุจริต ${corruption} รายการ ดังนี้`,
+      blocks: blocksOf(which, risks),
+      closing: which === 'plan' ? 'จึงเรียนมาเพื่อโปรดพิจารณาอนุมัติ' : 'จึงเรียนมาเพื่อโปรดทราบ',
+    }
+    const asks = which === 'results' && {asks: 'information' as const}
+    return {unitId: plan.unitId, unitName, title, amount: null, document, names: said, ...asks}
+  },
+  async ended(work, id, {state, on, signature = []}) {
+    const plan = await plans.locked(work, id, null)
+    if (state !== 'approved' && state !== 'noted')
+      return plans.change(work, plan, {state: which === 'plan' ? 'draft' : 'approved'}, 'came-back')
+    const kept = JSON.stringify(await risksOf(work.db, id))
+    const own = which === 'plan' ? {approvedOn: plan.approvedOn ?? on, content: kept} : {reportedOn: on, figures: kept}
+    const signed = {signedOn: on, signature: JSON.stringify(signature)}
+    await plans.change(work, plan, {state: 'approved', ...signed, ...own}, state)
+  },
+})
+
+export const planPapers = {plan: paper('plan'), results: paper('results')}
+
+/** Only what the governor has seen, and without those who answer for it. */
+export const risksPage =
+  (which: Which, only?: RiskTable['kind']): LivePage =>
+  async ({db, provinceId, fiscalYear, t}) => {
+    const {columns, kept, day, did} = forms[which]
+    const plan = await ofYear(db, 'riskPlan', provinceId, fiscalYear)
+    const on = plan?.[day]
+    const risks = risksIn(plan?.[kept] ?? null).filter(({kind}) => !only || kind === only)
+    if (!on || risks.length === 0) return null
+    return [
+      {text: `ผู้ว่าราชการจังหวัด${did}เมื่อวันที่ ${longDay(on)}`, table: grid(only ? columns.slice(1) : columns, risks)},
+      {text: t('control.levels', levelsFrom)},
+    ]
+  }

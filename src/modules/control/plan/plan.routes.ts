@@ -1,0 +1,161 @@
+import {z} from 'zod'
+import type {Translate} from '#core'
+import {notFound} from '#lib'
+import {readerOf} from '#modules/audit'
+import {decisionAddress, proposal} from '#services/approvals'
+import {showIssued} from '#services/documents'
+import {addMonths, fiscalYearOf} from '#thai'
+import {type Ctx, type DefinePages, queryOf} from '#web'
+import {flag, readForm, requiredText, wholeNumber} from '#web/fields'
+import {planAddress, planSubject, progresses} from '../control.ts'
+import {showRecord} from '../page.ts'
+import {field, finder, keptProvince, passage, proposalFields, radios, stepRoute, valuesOf} from '../step.ts'
+import type {PlanTable} from '../tables.ts'
+import * as act from './plan.actions.ts'
+import {planPage} from './plan.page.ts'
+import {isAhead, planSheets} from './plan.paper.ts'
+import {plans, risksOf} from './plan.store.ts'
+import {responses, resultInput, riskInput, riskKinds, scores} from './plan.ts'
+
+const one = planAddress(':id')
+
+const recordOf = ({id, fiscalYear}: PlanTable, t: Translate) => ({
+  label: t('control.name.plan', {fiscalYear}),
+  href: planAddress(id),
+})
+
+const riskFields = (t: Translate) => [
+  radios('kind', riskKinds, t),
+  passage('process', {rows: 2}),
+  passage('risk'),
+  radios('likelihood', scores, t, 'matrix.likelihood'),
+  radios('impact', scores, t, 'matrix.impact'),
+  radios('response', responses, t),
+  passage('measure'),
+  field('owner', 'text', {max: 240}),
+  field('dueOn', 'date', {optional: true}),
+]
+
+export const planRoutes: DefinePages = (router, parts) => {
+  const seen = finder(parts, plans, planSubject, 'read')
+  const kept = finder(parts, plans, planSubject, 'keep')
+  stepRoute(router, parts, {
+    path: planAddress('new'),
+    name: 'begin',
+    created: true,
+    find: keptProvince(parts, planSubject),
+    form: (_unitId, _t, ctx) => ({
+      fields: [field('fiscalYear', 'number', {width: 'short'}), field('copy', 'checkbox')],
+      values: {fiscalYear: queryOf(ctx).year ?? String(fiscalYearOf(addMonths(parts.clock.today(), 3))), copy: 'yes'},
+    }),
+    async act(work, unitId, body) {
+      const now = fiscalYearOf(work.today)
+      const {fiscalYear, copy} = readForm(z.object({fiscalYear: wholeNumber(now - 1, now + 1), copy: flag()}), body)
+      return planAddress(await act.beginPlan(work, unitId, fiscalYear, copy))
+    },
+  })
+  router.get(one, async (given) => {
+    const ctx = given as Ctx
+    const plan = await seen(ctx)
+    await showRecord(
+      ctx,
+      parts,
+      planSubject,
+      plan,
+      planPage(plan, await risksOf(parts.db, plan.id), readerOf(ctx, parts)),
+    )
+  })
+  for (const [which, print, path, name, propose] of [
+    ['plan', 'print', 'proposal', 'proposePlan', act.proposePlan],
+    ['results', 'results/print', 'results', 'proposeResults', act.proposeResults],
+  ] as const) {
+    router.get(`${one}/${print}`, async (ctx) => {
+      const plan = await seen(ctx as Ctx)
+      const drafting = isAhead(which, plan, await risksOf(parts.db, plan.id))
+      await showIssued(ctx as Ctx, parts, planSheets[which], plan.id, {drafting})
+    })
+    stepRoute(router, parts, {
+      path: `${one}/${path}`,
+      name,
+      find: kept,
+      form: (plan, t) => ({record: recordOf(plan, t), version: plan.version, ...proposalFields(t)}),
+      act: async (work, {id}, body, version) =>
+        decisionAddress(await propose(work, parts, id, readForm(proposal, body), version)),
+    })
+  }
+  stepRoute(router, parts, {
+    path: `${one}/revision`,
+    name: 'revise',
+    find: kept,
+    form: (plan, t) => ({record: recordOf(plan, t), fields: [passage('reason')], version: plan.version}),
+    async act(work, {id}, body, version) {
+      await act.revisePlan(work, id, readForm(z.object({reason: requiredText(2000)}), body).reason, version)
+      return planAddress(id)
+    },
+  })
+  riskRoutes(router, parts)
+}
+
+const riskRoutes: DefinePages = (router, parts) => {
+  const kept = finder(parts, plans, planSubject, 'keep')
+  async function withRisk(ctx: Ctx) {
+    const plan = await kept(ctx)
+    const risk = (await risksOf(parts.db, plan.id)).find(({id}) => id === ctx.params.risk)
+    if (!risk) throw notFound()
+    return {plan, risk}
+  }
+  const formOf = ({plan, risk}: Awaited<ReturnType<typeof withRisk>>, t: Translate) => ({
+    record: recordOf(plan, t),
+    values: valuesOf(risk),
+    version: risk.version,
+    words: {risk: risk.risk},
+  })
+  stepRoute(router, parts, {
+    path: `${one}/risks/new`,
+    name: 'addRisk',
+    find: kept,
+    form: (plan, t) => ({record: recordOf(plan, t), fields: riskFields(t)}),
+    async act(work, {id}, body) {
+      await act.addRisk(work, id, readForm(riskInput, body))
+      return planAddress(id)
+    },
+  })
+  stepRoute(router, parts, {
+    path: `${one}/risks/:risk`,
+    name: 'changeRisk',
+    find: withRisk,
+    form: (it, t) => ({...formOf(it, t), fields: riskFields(t)}),
+    async act(work, {plan, risk}, body, version) {
+      await act.changeRisk(work, plan.id, risk.id, readForm(riskInput, body), version)
+      return planAddress(plan.id)
+    },
+  })
+  stepRoute(router, parts, {
+    path: `${one}/risks/:risk/removal`,
+    name: 'removeRisk',
+    find: withRisk,
+    form: formOf,
+    async act(work, {plan, risk}, _body, version) {
+      await act.removeRisk(work, plan.id, risk.id, version)
+      return planAddress(plan.id)
+    },
+  })
+  stepRoute(router, parts, {
+    path: `${one}/risks/:risk/result`,
+    name: 'result',
+    find: withRisk,
+    form: (it, t) => ({
+      ...formOf(it, t),
+      fields: [
+        radios('progress', progresses, t),
+        passage('progressWords'),
+        radios('likelihoodAfter', scores, t, 'matrix.likelihood'),
+        radios('impactAfter', scores, t, 'matrix.impact'),
+      ],
+    }),
+    async act(work, {plan, risk}, body, version) {
+      await act.writeResult(work, plan.id, risk.id, readForm(resultInput, body), version)
+      return planAddress(plan.id)
+    },
+  })
+}

@@ -1,0 +1,32 @@
+import {namesFrom, noun, type Reader, translator, withEvents} from '#core'
+import {planAddress, planSubject} from '../control.ts'
+import {gravestFirst} from './plan.ts'
+
+export const plans = noun('riskPlan', {
+  subject: planSubject,
+  event: 'control.plan',
+  name: namesFrom('riskPlan', ({fiscalYear}) => translator('th')('control.name.plan', {fiscalYear})),
+  lists: ['signature'],
+  untold: ['content', 'figures'],
+  page: {label: 'control.plan', words: 'control', href: planAddress},
+})
+
+export const risks = withEvents('plannedRisk', {
+  subject: planSubject,
+  of: 'planId',
+  event: 'control.plan',
+  known: ['risk'],
+})
+
+/** With the name of its province. */
+export const planById = (db: Reader, id: string) =>
+  db
+    .selectFrom('riskPlan')
+    .innerJoin('unit', 'unit.id', 'riskPlan.unitId')
+    .selectAll('riskPlan')
+    .select('unit.name as province')
+    .where('riskPlan.id', '=', id)
+    .executeTakeFirst()
+
+export const risksOf = async (db: Reader, planId: string) =>
+  gravestFirst(await db.selectFrom('plannedRisk').selectAll().where('planId', '=', planId).orderBy('id').execute())

@@ -1,0 +1,116 @@
+import {can, type Parts} from '#core'
+import type {PageReader} from '#modules/audit'
+import {daysBetween, fiscalYearEnd, formatDay} from '#thai'
+import {assessmentsOf} from '../assessment/assessment.store.ts'
+import {isLate} from '../assessment/assessment.ts'
+import {assessmentAddress, eachComponent, reportAddress, reportSubject, reviewSubject} from '../control.ts'
+import {lastDays} from '../my-work.ts'
+import {badgeOf, factsOf, type Section, stepLink, type View} from '../page.ts'
+import type {AssessmentTable, ReportTable, ReviewTable} from '../tables.ts'
+import {isUntouched} from './report.actions.ts'
+import {reviewOf} from './report.store.ts'
+import {isDisputed, isOpen, mergedOf, verdictOf} from './report.ts'
+
+const stepsDone = {collecting: 0, merged: 2, reviewed: 3, proposed: 3, signed: 4, sent: 5}
+
+/** Who has not sent stands first. */
+function agencies(report: ReportTable, called: (AssessmentTable & {agency: string})[], {today, t}: PageReader) {
+  const owing = called.filter(({submittedOn}) => submittedOn === null)
+  const late = (until: string) => t('control.lateBy', {number: daysBetween(report.dueOn, until)})
+  const entries = [...owing, ...called.filter(({submittedOn}) => submittedOn !== null)].map((it) => {
+    const badge = badgeOf(it.state, t)
+    const since = it.submittedOn ?? (isOpen(report) && isLate(it, report.dueOn, today) ? today : report.dueOn)
+    const label = `${badge.label} · ${late(since)}`
+    return {
+      name: it.agency,
+      href: assessmentAddress(it.id),
+      badge: since > report.dueOn ? {tone: it.submittedOn ? badge.tone : 'attention', label} : badge,
+    }
+  })
+  const note = t('control.sentOf', {sent: called.length - owing.length, called: called.length, day: report.dueOn})
+  return {id: 'agencies', title: t('control.field.agencies'), note, entries}
+}
+
+function reviewSection(review: ReviewTable | undefined, isAuditor: boolean, {lang, t}: PageReader): Section {
+  const section = {id: 'review', title: t('control.form.6')}
+  if (!review || (review.state === 'draft' && !isAuditor)) return {...section, note: t('control.none.review')}
+  const {state, opinion, risksSeen, observations, signedOn} = review
+  const said = {state: t(`control.state.${state}`), opinion: t(`control.opinion.${opinion}`), risksSeen, observations}
+  return {...section, facts: factsOf({...said, signedOn: signedOn && formatDay(signedOn, lang, 'short')}, t)}
+}
+
+export async function reportPage(parts: Parts, report: ReportTable, reader: PageReader): Promise<View> {
+  const {ability, lang, t} = reader
+  const {id, state, fiscalYear, signedOn, sentOn, letter, addressee} = report
+  const [called, review, lastDay] = await Promise.all([
+    assessmentsOf(parts.db, id),
+    reviewOf(parts.db, id),
+    lastDays(parts),
+  ])
+  const [keeps, isAuditor] = [can(ability, 'keep', reportSubject, report), can(ability, 'write', reviewSubject, report)]
+  const link = (name: string, path: string) => stepLink(name, `${reportAddress(id)}/${path}`, t)
+  const [merged, open] = [state === 'collecting' ? null : mergedOf(report), isOpen(report)]
+  const short = (day: string | null | undefined) => (day ? formatDay(day, lang, 'short') : null)
+  const days = [null, null, review?.state === 'signed' ? review.signedOn : null, signedOn, sentOn]
+  const [done, isOver] = [stepsDone[state], reader.today >= fiscalYearEnd(fiscalYear)]
+  const missing = merged?.missing.length ?? 0
+  const verdict = t(`control.verdict.${verdictOf(merged)}`)
+  const print = (form: number) => ({label: t(`control.form.${form}`), href: `${reportAddress(id)}/print/${form}`})
+  const merge = keeps && open && called.some(({submittedOn}) => submittedOn) && link('merge', 'merge')
+  const write = isAuditor && open && merged && link('review', 'review')
+  const signs = state === 'merged' && review && can(ability, 'sign', reviewSubject, report)
+  return {
+    title: t('control.name.report', {fiscalYear}),
+    badge: badgeOf(state, t),
+    lead: sentOn
+      ? t('control.sentOn', {day: sentOn, letter: letter ?? ''})
+      : t('control.lastDay', {day: lastDay(fiscalYear)}),
+    way: days.map((day, at) => ({
+      ...{place: at + 1, label: t(`control.way.${at + 1}`), on: short(day)},
+      ...{done: at < done, current: at === done},
+    })),
+    notices: [
+      review?.state === 'void' && {tone: 'attention', title: t('control.voided')},
+      open &&
+        merged &&
+        isDisputed(merged, review) && {
+          tone: 'attention',
+          title: t('control.disagrees'),
+          text: t('control.disagreesHow'),
+        },
+      state === 'reviewed' && !isOver && {tone: 'info', title: t('control.problem.yearNotOver')},
+      state === 'proposed' && {tone: 'info', title: t('control.withPen')},
+      missing > 0 && {tone: 'attention', title: t('control.missing', {number: missing})},
+    ],
+    next: [
+      state === 'collecting' && merge,
+      state === 'merged' && write,
+      signs && link('sign', 'review/signature'),
+      keeps && state === 'reviewed' && isOver && link('propose', 'proposal'),
+      keeps && state === 'signed' && link('send', 'sending'),
+    ],
+    sections: [
+      {
+        ...agencies(report, called, reader),
+        ways: [
+          keeps && open && link('changeCall', 'call'),
+          keeps && isUntouched(report, called) && link('withdraw', 'withdrawal'),
+        ],
+      },
+      {
+        id: 'merged',
+        title: t('control.merged'),
+        note: merged
+          ? t('control.rowsMerged', {rows: merged.rows.length, left: merged.leftOut.length})
+          : t('control.none.merged'),
+        facts: merged ? factsOf({addressee, verdict, ...eachComponent((name) => report[name])}, t) : [],
+        ways: [
+          merged && merge,
+          keeps && state === 'sent' && {...link('send', 'sending'), label: t('control.mendSending')},
+        ],
+      },
+      {...reviewSection(review, isAuditor, reader), ways: [state === 'reviewed' && write]},
+    ],
+    prints: merged ? [...[1, 4, 5].map(print), review && (isAuditor || review.state !== 'draft') && print(6)] : [],
+  }
+}

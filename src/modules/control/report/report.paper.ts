@@ -1,0 +1,160 @@
+// The province's four forms, and the paper by which the governor signs ปค.1 with them.
+import {heading, lines, type PaperBlock, type PaperKind, text} from '#services/approvals'
+import {keepIssued, type PaperForm, unkeptIn} from '#services/documents'
+import {reportAddress, reportSubject, routesTo} from '../control.ts'
+import {formFive, formFour, type Leaf, type Line, longDay, sheetOf, sheetView, yearEnd} from '../sheet.ts'
+import type {ReportTable, ReviewTable} from '../tables.ts'
+import {reportById, reports, reviewOf} from './report.store.ts'
+import {isDisputed, type Merged, mergedOf} from './report.ts'
+
+export const chiefAuditor = 'หัวหน้าหน่วยงานตรวจสอบภายใน'
+const standard = 'หลักเกณฑ์กระทรวงการคลังว่าด้วยมาตรฐานและหลักเกณฑ์ปฏิบัติการควบคุมภายในสำหรับหน่วยงานของรัฐ พ.ศ. 2561'
+const assurance =
+  'โดยมีวัตถุประสงค์เพื่อให้ความมั่นใจอย่างสมเหตุสมผลว่า ภารกิจของหน่วยงานจะบรรลุวัตถุประสงค์ของการควบคุมภายใน ด้านการดำเนินงานที่มีประสิทธิผล ประสิทธิภาพ ด้านการรายงานที่เกี่ยวกับการเงินและไม่ใช่การเงินที่เชื่อถือได้ ทันเวลา และโปร่งใส รวมทั้งด้านการปฏิบัติตามกฎหมาย ระเบียบ และข้อบังคับที่เกี่ยวข้องกับการดำเนินงาน'
+const adequate = `มีความเพียงพอ ปฏิบัติตามอย่างต่อเนื่อง และเป็นไปตาม${standard}`
+const notAdequate = `ยังไม่เพียงพอตาม${standard}`
+const contradicted = 'โดยเห็นว่าการควบคุมภายในยังไม่เพียงพอ ซึ่งต่างจากคำรับรองในแบบ ปค.1'
+
+const governorOf = ({province}: Merged) => `ผู้ว่าราชการ${province}`
+
+/** Management certifies its own finding, and does not hide that the auditors signed a worse one. */
+function formOne(report: ReportTable, merged: Merged, review: ReviewTable | undefined): Leaf {
+  const [{fiscalYear, addressee, conclusion}, {province, rows, missing, inadequate}] = [report, merged]
+  const open = rows.filter(({improvement}) => improvement !== null)
+  const listed = (part: number, say: (row: Line) => string) =>
+    open.map((row, at) => text(`${part}.${at + 1} ${say(row)}`))
+  const remaining = [
+    text(`${inadequate ? 'ในการนี้' : 'อย่างไรก็ดี'} มีความเสี่ยงและได้กำหนดปรับปรุงการควบคุมภายในในปีงบประมาณถัดไป สรุปได้ดังนี้`),
+    heading('1. ความเสี่ยงที่มีอยู่ที่ต้องกำหนดปรับปรุงการควบคุมภายใน'),
+    ...listed(1, (row) => `${row.remaining} (${row.agency})`),
+    heading('2. การปรับปรุงการควบคุมภายใน'),
+    ...listed(2, (row) => `${row.improvement}`),
+  ]
+  return {
+    form: 'แบบ ปค.1',
+    head: ['หนังสือรับรองการประเมินผลการควบคุมภายใน', '(ระดับหน่วยงานของรัฐ)'],
+    to: addressee ?? '',
+    blocks: [
+      text(
+        `${province} ได้ประเมินผลการควบคุมภายในของหน่วยงาน สำหรับปีสิ้นสุดวันที่ ${yearEnd(fiscalYear)} ด้วยวิธีการที่หน่วยงานกำหนด ซึ่งเป็นไปตาม${standard} ${assurance}`,
+      ),
+      text(
+        `จากผลการประเมินดังกล่าว ${province} เห็นว่าการควบคุมภายในของหน่วยงาน${inadequate ? `${notAdequate} โดยมีผลการประเมินโดยรวมดังนี้` : adequate}`,
+      ),
+      ...(inadequate ? lines(conclusion) : []),
+      ...(isDisputed(merged, review)
+        ? [text('ผู้ตรวจสอบภายในสอบทานแล้วเห็นว่าการควบคุมภายในยังไม่เพียงพอ รายละเอียดตามแบบ ปค.6')]
+        : []),
+      ...(missing.length > 0 ? [text(`ทั้งนี้ ไม่รวมหน่วยงานที่ยังไม่ได้ส่งผลการประเมิน ได้แก่ ${missing.join(' ')}`)] : []),
+      ...(open.length > 0 ? remaining : []),
+    ],
+  }
+}
+
+function formSix({fiscalYear}: ReportTable, merged: Merged, {opinion, risksSeen, observations}: ReviewTable): Leaf {
+  const {province} = merged
+  const parts: [string, string | null][] = [
+    ['ความเสี่ยง', risksSeen],
+    ['การควบคุมภายในและหรือการปรับปรุงการควบคุมภายใน', observations],
+  ]
+  const observed = parts
+    .filter(([, words]) => words !== null)
+    .flatMap(([title, words], at) => [heading(`${at + 1}. ${title}`), ...lines(words)])
+  const verdict = opinion === 'inadequate' ? notAdequate : adequate
+  const opening = `${opinion === 'inadequate' ? 'โดย' : 'อย่างไรก็ดี '}มีข้อตรวจพบและหรือข้อสังเกตเกี่ยวกับความเสี่ยง การควบคุมภายในและหรือการปรับปรุงการควบคุมภายใน สรุปได้ดังนี้`
+  return {
+    form: 'แบบ ปค.6',
+    head: ['รายงานการสอบทานการประเมินผลการควบคุมภายในของผู้ตรวจสอบภายใน'],
+    to: governorOf(merged),
+    blocks: [
+      text(
+        `ผู้ตรวจสอบภายในของ${province} ได้สอบทานการประเมินผลการควบคุมภายในของหน่วยงาน สำหรับปีสิ้นสุดวันที่ ${yearEnd(fiscalYear)} ด้วยวิธีการสอบทานตาม${standard} ${assurance}`,
+      ),
+      text(`จากผลการสอบทานดังกล่าว ผู้ตรวจสอบภายในเห็นว่าการควบคุมภายในของ${province}${verdict}`),
+      ...(observed.length > 0 ? [text(opening), ...observed] : []),
+    ],
+  }
+}
+
+const signedByGovernor = {
+  1: formOne,
+  4: (report: ReportTable, {province}: Merged) => formFour(province, report),
+  5: ({fiscalYear}: ReportTable, {province, rows}: Merged) => formFive(province, fiscalYear, rows),
+}
+
+const titleOf = (form: number, {fiscalYear}: ReportTable, {province}: Merged) =>
+  `ปค.${form} ปีงบประมาณ ${fiscalYear} ${province}`
+
+const sheet = (form: 1 | 4 | 5): PaperForm => ({
+  name: `control-form-${form}`,
+  view: sheetView,
+  async draw(_parts, db, id) {
+    const report = await reportById(db, id)
+    const merged = report && mergedOf(report)
+    if (!report || !merged) return null
+    const signing = {
+      signature: report.signature,
+      on: report.signedOn,
+      post: governorOf(merged),
+      isUp: report.state === 'proposed',
+    }
+    const leaf = signedByGovernor[form](report, merged, await reviewOf(db, id))
+    return sheetOf(titleOf(form, report, merged), reportAddress(id), [leaf], signing)
+  },
+  unkept: unkeptIn(`control-form-${form}`, 'controlReport', 'signedOn'),
+})
+
+const reviewSheet: PaperForm = {
+  name: 'control-form-6',
+  view: sheetView,
+  async draw(_parts, db, id) {
+    const [report, review] = [await reportById(db, id), await reviewOf(db, id)]
+    const merged = report && mergedOf(report)
+    if (!report || !merged || !review) return null
+    const signing = {signature: review.signature, on: review.signedOn, post: chiefAuditor}
+    return sheetOf(titleOf(6, report, merged), reportAddress(id), [formSix(report, merged, review)], signing)
+  },
+  unkept: unkeptIn('control-form-6', 'controlReview', 'signedOn', {}, 'reportId'),
+}
+
+/** Each is kept under the id of the report. */
+export const reportSheets = {1: sheet(1), 4: sheet(4), 5: sheet(5), 6: reviewSheet}
+
+const within = ({form, head, to, blocks}: Leaf): PaperBlock[] => [
+  heading(`${form} ${head[to === undefined ? 1 : 0]}`),
+  ...(to ? [text(`เรียน ${to}`)] : []),
+  ...blocks,
+]
+
+export const certificatePaper: PaperKind = {
+  label: 'control.report',
+  subject: reportSubject,
+  routes: routesTo('signature'),
+  href: reportAddress,
+  async draw(db, id) {
+    const [report, review] = [await reportById(db, id), await reviewOf(db, id)]
+    const merged = report && mergedOf(report)
+    if (!report || !merged || review?.state !== 'signed' || !review.signedOn) return null
+    const {sent, missing, province} = merged
+    const differing = isDisputed(merged, review) ? ` ${contradicted}` : ''
+    const leaves = [formOne(report, merged, review), formSix(report, merged, review)]
+    const annexes = [signedByGovernor[4](report, merged), signedByGovernor[5](report, merged)]
+    return {
+      unitId: report.unitId,
+      unitName: province,
+      title: `รายงานการประเมินผลการควบคุมภายใน ประจำปีงบประมาณ พ.ศ. ${report.fiscalYear}`,
+      amount: null,
+      document: {
+        opening: `ฝ่ายเลขานุการได้รวมผลการประเมินการควบคุมภายในของ ${sent} หน่วยงาน จากที่แจ้งให้ประเมิน ${sent + missing.length} หน่วยงาน และผู้ตรวจสอบภายในได้สอบทานแล้วเมื่อวันที่ ${longDay(review.signedOn)}${differing} ดังนี้`,
+        blocks: [...leaves, ...annexes].flatMap(within),
+        closing: 'จึงเรียนมาเพื่อโปรดพิจารณาลงนามในแบบ ปค.1 ปค.4 และ ปค.5',
+      },
+    }
+  },
+  async ended(work, id, {state, on, signature = []}, parts) {
+    const report = await reports.locked(work, id, null)
+    if (state !== 'approved') return reports.change(work, report, {state: 'reviewed'}, 'came-back')
+    await reports.change(work, report, {state: 'signed', signedOn: on, signature: JSON.stringify(signature)}, 'signed')
+    for (const form of [1, 4, 5] as const) await keepIssued(work, parts, reportSheets[form], id, {on})
+  },
+}

@@ -1,0 +1,183 @@
+import {can, type Reader, type Translate} from '#core'
+import {notFound} from '#lib'
+import {readerOf} from '#modules/audit'
+import {decisionAddress, proposal} from '#services/approvals'
+import {showIssued} from '#services/documents'
+import {addMonths, fiscalYearEnd, fiscalYearOf} from '#thai'
+import {type Ctx, type DefinePages, queryOf, wordsFor} from '#web'
+import {readForm} from '#web/fields'
+import {assessmentsOf} from '../assessment/assessment.store.ts'
+import {components, controlAddress, eachComponent, reportAddress, reportSubject, reviewSubject} from '../control.ts'
+import {showRecord} from '../page.ts'
+import {recalled, stacked} from '../sheet.ts'
+import {field, finder, keptProvince, passage, proposalFields, radios, stepRoute, valuesOf} from '../step.ts'
+import type {ReportTable} from '../tables.ts'
+import {ofYear} from '../year.store.ts'
+import * as act from './report.actions.ts'
+import {reportPage} from './report.page.ts'
+import {reportSheets} from './report.paper.ts'
+import {reports, reviewOf} from './report.store.ts'
+import {
+  callChange,
+  callInput,
+  longestMerged,
+  mergedOf,
+  mergeInput,
+  sendingInput,
+  verdictOf,
+  verdicts,
+} from './report.ts'
+
+const one = reportAddress(':id')
+
+export const recordOf = ({id, fiscalYear}: ReportTable, t: Translate) => ({
+  label: t('control.name.report', {fiscalYear}),
+  href: reportAddress(id),
+})
+
+/** Those that were called are offered even if they have closed since. */
+async function callFields(db: Reader, provinceId: string, called: Awaited<ReturnType<typeof assessmentsOf>>) {
+  const names = new Map([
+    ...(await act.agenciesOf(db, provinceId)).map(({id, name}) => [id, name] as const),
+    ...called.map(({unitId, agency}) => [unitId, agency] as const),
+  ])
+  const begun = called.filter(act.isBegun).map(({unitId}) => unitId)
+  const options = [...names].map(([value, label]) => ({value, label, fixed: begun.includes(value)}))
+  return [field('dueOn', 'date', {label: 'control.field.agenciesDueOn'}), field('agencies', 'checkboxes', {options})]
+}
+
+/** The words of agencies that were not merged before are added to the secretary's, where that fits into the form. */
+async function mergeForm(db: Reader, report: ReportTable, t: Translate) {
+  const {sent, lines} = await act.toMerge(db, report.id)
+  const merged = mergedOf(report)
+  const leftOut = merged?.leftOut ?? []
+  const known = new Set([...leftOut, ...(merged?.rows ?? []).map(({id}) => id)])
+  const fresh = sent.filter((it) => !lines.some(({id, assessmentId}) => assessmentId === it.id && known.has(id)))
+  const texts = eachComponent((name) => {
+    const all = stacked(report[name], ...fresh.map((it) => `${it.agency}: ${it[name]}`))
+    return all.length > longestMerged ? report[name] : all
+  })
+  const options = lines.map((row) => ({value: row.id, label: row.risk, help: `${row.agency} · ${row.process}`}))
+  return {
+    fields: [
+      field('addressee', 'text', {max: 240, help: true}),
+      ...components.map((name) => passage(name, {max: longestMerged, rows: 6})),
+      {...radios('verdict', verdicts, t), help: 'control.help.verdict'},
+      field('rows', 'checkboxes', {options}),
+    ],
+    values: {
+      ...texts,
+      verdict: verdictOf(merged),
+      addressee: report.addressee ?? 'ปลัดกระทรวงมหาดไทย',
+      rows: lines.map(({id}) => id).filter((id) => !leftOut.includes(id)),
+    },
+  }
+}
+
+export const reportRoutes: DefinePages = (router, parts) => {
+  const {db, clock} = parts
+  const seen = finder(parts, reports, reportSubject, 'read')
+  const kept = finder(parts, reports, reportSubject, 'keep')
+  stepRoute(router, parts, {
+    path: reportAddress('new'),
+    name: 'call',
+    created: true,
+    find: keptProvince(parts, reportSubject),
+    async form(unitId, _t, ctx) {
+      const asked = queryOf(ctx).year ?? ''
+      const fiscalYear = /^25[5-9]\d$/.test(asked) ? Number(asked) : fiscalYearOf(addMonths(clock.today(), -6))
+      const earlier = await ofYear(db, 'controlReport', unitId, fiscalYear - 1)
+      const agencies = earlier
+        ? (await assessmentsOf(db, earlier.id)).map((it) => it.unitId)
+        : (await act.agenciesOf(db, unitId)).map(({id}) => id)
+      return {
+        fields: [field('fiscalYear', 'number', {width: 'short'}), ...(await callFields(db, unitId, []))],
+        values: {...valuesOf({fiscalYear, dueOn: addMonths(fiscalYearEnd(fiscalYear), 2)}), agencies},
+      }
+    },
+    act: async (work, unitId, body) =>
+      reportAddress(await act.callAgencies(work, unitId, readForm(callInput(work.today), body))),
+  })
+  router.get(one, async (given) => {
+    const ctx = given as Ctx
+    const report = await seen(ctx)
+    await showRecord(ctx, parts, reportSubject, report, await reportPage(parts, report, readerOf(ctx, parts)))
+  })
+  router.get(`${one}/print/:form`, async (given) => {
+    const ctx = given as Ctx
+    const report = await seen(ctx)
+    const [, sheet] = Object.entries(reportSheets).find(([form]) => form === ctx.params.form) ?? []
+    if (!sheet) throw notFound()
+    const state = sheet === reportSheets[6] ? (await reviewOf(db, report.id))?.state : null
+    if (state === 'draft' && !can(ctx.state.caller.ability, 'read', reviewSubject, report)) throw notFound()
+    const t = wordsFor(ctx)
+    const since = [...(state === 'void' ? [{text: t('control.voided'), href: null}] : []), recalled(t)]
+    await showIssued(ctx, parts, sheet, report.id, {drafting: state === 'draft', since})
+  })
+  stepRoute(router, parts, {
+    path: `${one}/call`,
+    name: 'changeCall',
+    find: kept,
+    async form(report, t) {
+      const called = await assessmentsOf(db, report.id)
+      const values = {...valuesOf(report), agencies: called.map(({unitId}) => unitId)}
+      return {
+        record: recordOf(report, t),
+        fields: await callFields(db, report.unitId, called),
+        values,
+        version: report.version,
+      }
+    },
+    async act(work, {id}, body, version) {
+      await act.changeCall(work, id, readForm(callChange, body), version)
+      return reportAddress(id)
+    },
+  })
+  stepRoute(router, parts, {
+    path: `${one}/withdrawal`,
+    name: 'withdraw',
+    find: kept,
+    form: (report, t) => ({record: recordOf(report, t), version: report.version}),
+    async act(work, {id}, _body, version) {
+      await act.withdrawCall(work, id, version)
+      return controlAddress
+    },
+  })
+  stepRoute(router, parts, {
+    path: `${one}/merge`,
+    name: 'merge',
+    find: kept,
+    form: async (report, t) => ({
+      record: recordOf(report, t),
+      version: report.version,
+      ...(await mergeForm(db, report, t)),
+    }),
+    async act(work, {id}, body, version) {
+      await act.mergeReport(work, id, readForm(mergeInput, body), version)
+      return reportAddress(id)
+    },
+  })
+  stepRoute(router, parts, {
+    path: `${one}/proposal`,
+    name: 'propose',
+    find: kept,
+    form: (report, t) => ({record: recordOf(report, t), version: report.version, ...proposalFields(t)}),
+    act: async (work, {id}, body, version) =>
+      decisionAddress(await act.proposeReport(work, parts, id, readForm(proposal, body), version)),
+  })
+  stepRoute(router, parts, {
+    path: `${one}/sending`,
+    name: 'send',
+    find: kept,
+    form: (report, t) => ({
+      record: recordOf(report, t),
+      fields: [field('letter', 'text', {max: 120, width: 'medium'}), field('sentOn', 'date')],
+      values: valuesOf({letter: report.letter, sentOn: report.sentOn ?? clock.today()}),
+      version: report.version,
+    }),
+    async act(work, report, body, version) {
+      await act.sendReport(work, report.id, readForm(sendingInput(report, work.today), body), version)
+      return reportAddress(report.id)
+    },
+  })
+}

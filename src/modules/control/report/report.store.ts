@@ -1,0 +1,28 @@
+import {namesFrom, noun, type Reader, translator} from '#core'
+import {reportAddress, reportSubject, reviewSubject} from '../control.ts'
+
+export const reports = noun('controlReport', {
+  subject: reportSubject,
+  event: 'control.report',
+  name: namesFrom('controlReport', ({fiscalYear}) => translator('th')('control.name.report', {fiscalYear})),
+  lists: ['signature'],
+  as: {dueOn: 'agenciesDueOn'},
+  untold: ['content'],
+  page: {label: 'control.report', words: 'control', href: reportAddress},
+})
+
+/** Its drafts and their history are the auditors' own. Others read it as it was signed. */
+export const reviews = noun('controlReview', {
+  subject: reviewSubject,
+  event: 'control.review',
+  name: null,
+  lists: ['signature'],
+  untold: ['reportId'],
+  page: {label: 'control.review', words: 'control'},
+})
+
+export const reportById = (db: Reader, id: string) =>
+  db.selectFrom('controlReport').selectAll().where('id', '=', id).executeTakeFirst()
+
+export const reviewOf = (db: Reader, reportId: string) =>
+  db.selectFrom('controlReview').selectAll().where('reportId', '=', reportId).executeTakeFirst()

@@ -1,0 +1,41 @@
+// ปค.6: the auditors write it and their chief signs it, for the report as it stands then.
+import type {z} from 'zod'
+import {type Action, differs, type Parts, type Work} from '#core'
+import {conflict} from '#lib'
+import {keepIssued} from '#services/documents'
+import {reviewSubject} from '../control.ts'
+import type {ReportTable, ReviewTable} from '../tables.ts'
+import {chiefAuditor, reportSheets} from './report.paper.ts'
+import {reports, reviewOf, reviews} from './report.store.ts'
+import {isOpen, type reviewInput} from './report.ts'
+
+/** Grows with every change of the report or of its review: the chief signs neither unseen. */
+export const versionOfBoth = (report: ReportTable, review: ReviewTable | undefined): number =>
+  report.version + (review?.version ?? 0)
+
+async function held(work: Work, id: string, action: Action<'ControlReview'>) {
+  const report = await reports.held(work, id, 'read', null)
+  work.require(action, reviewSubject, report)
+  if (!isOpen(report)) throw conflict('control.problem.goneUp')
+  return {report, review: await reviewOf(work.db, id)}
+}
+
+/** One that was signed has to be signed again. */
+export async function writeReview(work: Work, id: string, given: z.output<typeof reviewInput>, version: number) {
+  const {report, review} = await held(work, id, 'write')
+  if ((review?.version ?? 0) !== version) throw conflict('refusal.changed')
+  if (review && !differs(review, given)) return
+  const draft = {...given, state: 'draft', signedOn: null, signature: null} as const
+  await reviews.put(work, review, {...draft, reportId: id, unitId: report.unitId}, 'written')
+  if (report.state === 'reviewed') await reports.change(work, report, {state: 'merged'}, 'review-withdrawn')
+}
+
+export async function signReview(work: Work, parts: Parts, id: string, version: number): Promise<void> {
+  const {report, review} = await held(work, id, 'sign')
+  if (versionOfBoth(report, review) !== version) throw conflict('control.problem.changedUnseen')
+  if (report.state !== 'merged' || !review) throw conflict('control.problem.nothingToSign')
+  const signature = JSON.stringify([`(${work.actor.name})`, chiefAuditor])
+  await reviews.change(work, review, {state: 'signed', signedOn: work.today, signature}, 'signed')
+  await reports.change(work, report, {state: 'reviewed'}, 'reviewed')
+  await keepIssued(work, parts, reportSheets[6], id, {on: work.today})
+}

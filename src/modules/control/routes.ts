@@ -1,0 +1,18 @@
+import {canSome} from '#core'
+import {notFound} from '#lib'
+import {type Ctx, type DefinePages, show, wordsFor} from '#web'
+import {assessmentRoutes} from './assessment/assessment.routes.ts'
+import {assessmentSubject, controlAddress} from './control.ts'
+import {overviewPage} from './overview.page.ts'
+import {planRoutes} from './plan/plan.routes.ts'
+import {reportRoutes} from './report/report.routes.ts'
+import {reviewRoutes} from './report/review.routes.ts'
+
+export const routes: DefinePages = (router, parts) => {
+  router.get(controlAddress, async (given) => {
+    const ctx = given as Ctx
+    if (!canSome(ctx.state.caller.ability, 'read', assessmentSubject)) throw notFound()
+    show(ctx, parts, 'control/overview', await overviewPage(parts, ctx.state.caller, wordsFor(ctx)))
+  })
+  for (const define of [reportRoutes, reviewRoutes, assessmentRoutes, planRoutes]) define(router, parts)
+}

@@ -1,0 +1,103 @@
+// The forms of the Ministry of Finance as leaves of a paper. Their words are Thai, as on every official paper.
+
+import {type Translate, translator} from '#core'
+import {cell, heading, lines, type PaperBlock, shownBlocks} from '#services/approvals'
+import type {Drawn, Note} from '#services/documents'
+import {type Day, fiscalYearEnd, formatDay} from '#thai'
+import {fiveComponents} from './control.ts'
+import type {Components, RowTable} from './tables.ts'
+
+export const sheetView = 'control/print'
+
+/** `form` stands in the upper right corner. `wide`: the page lies on its side. */
+export type Leaf = {form: string | null; head: string[]; to?: string; blocks: PaperBlock[]; wide?: true}
+
+/**
+ * Without a day it is a draft, unless it `isUp` and may be signed with a pen as it stands. `signature` is JSON; `post`
+ * stands under the line while nobody has signed.
+ */
+type Signing = {signature: string | null; on: Day | null; post: string; isUp?: boolean}
+
+/** Stands beside every ปค. form. */
+export const recalled = (t: Translate): Note => ({text: t('control.recalled'), href: null})
+
+export const longDay = (day: Day): string => formatDay(day, 'th', 'long')
+export const shortDay = (day: Day | null): string | null => day && formatDay(day, 'th', 'short')
+export const yearEnd = (fiscalYear: number): string => longDay(fiscalYearEnd(fiscalYear))
+export const thai = (key: string): string => translator('th')(`control.${key}`)
+export const stacked = (...texts: (string | null | undefined)[]): string => texts.filter(Boolean).join('\n')
+
+export const table = (head: string[], rows: (string | null)[][]): PaperBlock => ({
+  kind: 'table',
+  head: head.map(cell),
+  rows: rows.map((row) => row.map((words) => cell(words || '-'))),
+})
+
+export function sheetOf(title: string, back: string, leaves: Leaf[], {signature, on, post, isUp}: Signing): Drawn {
+  const signed = {
+    draft: on === null && !isUp,
+    signature: on && signature ? (JSON.parse(signature) as string[]) : [`(${' '.repeat(46)})`, post],
+    date: on ? longDay(on) : '.'.repeat(32),
+  }
+  const model = {
+    title,
+    crumbs: [],
+    back,
+    leaves: leaves.map(({to = null, wide = false, blocks, ...leaf}) => ({
+      ...{...leaf, ...signed, to, wide},
+      blocks: shownBlocks(blocks),
+    })),
+  }
+  return {model, named: []}
+}
+
+const period = (fiscalYear: number) => `สำหรับระยะเวลาดำเนินงานสิ้นสุดวันที่ ${yearEnd(fiscalYear)}`
+
+export const formFour = (name: string, given: Components & {fiscalYear: number}): Leaf => ({
+  form: 'แบบ ปค.4',
+  head: [name, 'รายงานการประเมินองค์ประกอบของการควบคุมภายใน', period(given.fiscalYear)],
+  blocks: [
+    table(
+      ['องค์ประกอบของการควบคุมภายใน', 'ผลการประเมิน/ข้อสรุป'],
+      fiveComponents.map((component) => [thai(`field.${component}`), given[component]]),
+    ),
+    heading('ผลการประเมินโดยรวม'),
+    ...lines(given.conclusion),
+  ],
+})
+
+/** In the province's form a row names its agency. */
+export type Line = Omit<RowTable, 'recordedAt' | 'recordedByName' | 'version'> & {agency?: string}
+
+export function formFive(name: string, fiscalYear: number, rows: readonly Line[]): Leaf {
+  const followed = rows.filter(({earlierImprovement}) => earlierImprovement !== null)
+  const followUp = table(
+    ['ภารกิจ/ความเสี่ยง', 'การปรับปรุงที่กำหนดไว้ในปีก่อน', 'สถานะการดำเนินการ', 'ผลการติดตาม'],
+    followed.map((row) => [
+      stacked(row.process, row.risk, row.agency),
+      row.earlierImprovement,
+      row.progress && thai(`progress.${row.progress}`),
+      row.progressWords,
+    ]),
+  )
+  return {
+    form: 'แบบ ปค.5',
+    wide: true,
+    head: [name, 'รายงานการประเมินผลการควบคุมภายใน', period(fiscalYear)],
+    blocks: [
+      table(
+        [
+          'ภารกิจตามกฎหมายหรือแผน/วัตถุประสงค์',
+          ...['risk', 'control', 'evaluation', 'remaining', 'improvement'].map((column) => thai(`field.${column}`)),
+          'หน่วยงานที่รับผิดชอบ/กำหนดเสร็จ',
+        ],
+        rows.map((row, at) => [
+          `${at + 1}. ${row.process}`,
+          ...[row.risk, row.control, row.evaluation, row.remaining, row.improvement],
+          stacked(row.agency, row.owner, shortDay(row.dueOn)),
+        ]),
+      ),
+      ...(followed.length > 0 ? [heading('การติดตามผลการปรับปรุงการควบคุมภายในของปีก่อน'), followUp] : []),
+    ],
+  }
+}

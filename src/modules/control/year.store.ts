@@ -1,0 +1,40 @@
+// The report and the plan by their year, and for the rules.
+import type {Reader} from '#core'
+import type {JudgedSubject} from '#core/rules'
+import {matters, planSubject} from './control.ts'
+import type {PlanTable, ReportTable} from './tables.ts'
+
+type Yearly = {controlReport: ReportTable; riskPlan: PlanTable}
+
+const rowsIn = (db: Reader, table: keyof Yearly) => db.selectFrom(table as 'riskPlan').selectAll()
+
+export const ofYear = async <T extends keyof Yearly>(db: Reader, table: T, unitId: string, fiscalYear: number) =>
+  (await rowsIn(db, table).where('unitId', '=', unitId).where('fiscalYear', '=', fiscalYear).executeTakeFirst()) as
+    | Yearly[T]
+    | undefined
+
+export async function toJudge<T extends keyof Yearly>(
+  db: Reader,
+  table: T,
+  which: Parameters<JudgedSubject['facts']>[1],
+): Promise<Yearly[T][]> {
+  if ('ids' in which && which.ids.length === 0) return []
+  const all = rowsIn(db, table).orderBy('id')
+  const some =
+    'ids' in which ? all.where('id', 'in', which.ids) : all.where('id', '>', which.after ?? '').limit(which.limit)
+  return (await some.execute()) as Yearly[T][]
+}
+
+/** The day on which the governor first saw a report on each plan. The plan itself keeps only the last such day. */
+export async function firstReportDays(db: Reader, planIds: readonly string[]): Promise<Map<string, string | null>> {
+  const rows = await db
+    .selectFrom('decision')
+    .select(({fn}) => ['subjectId', fn.min<string | null>('closedOn').as('day')])
+    .where('subject', '=', planSubject)
+    .where('subjectId', 'in', ['', ...planIds])
+    .where('matter', '=', matters.results)
+    .where('state', 'in', ['approved', 'noted'])
+    .groupBy('subjectId')
+    .execute()
+  return new Map(rows.map(({subjectId, day}) => [subjectId, day]))
+}

@@ -1,0 +1,51 @@
+import type {Parts} from '#core'
+import {type Ctx, type Done, fieldsIn, formPage, formRoute, type Given, type Routes, show, wordsFor} from '#web'
+import {matters} from '../matter/matter.store.ts'
+import {mattersAddress} from '../matter/matter.ts'
+import {changeMatter, openMatter} from '../matter/opened.ts'
+import {placeAt} from '../telling/telling.form.ts'
+import {correctConcern, isSettled} from './concern.actions.ts'
+import {concernFields, concernValues} from './concern.form.ts'
+import {barLines} from './concern.page.ts'
+import {barsOf} from './concern.store.ts'
+import {concernAddress} from './concern.ts'
+
+export function concernRoutes(router: Routes, parts: Parts): void {
+  formRoute(router, {
+    path: concernAddress(':id'),
+    show: (ctx, given) => showForm(ctx, parts, given),
+    async submit(ctx) {
+      const done = await changeMatter(ctx, parts, 'concern.said', (work, id) =>
+        correctConcern(work, id, ctx.state.body),
+      )
+      return unlessShutOut(ctx, parts, done)
+    },
+  })
+}
+
+/** Whoever has just shut himself out of the matter of the address is led to the list. */
+export async function unlessShutOut(ctx: Ctx, parts: Parts, done: Done): Promise<Done> {
+  const ability = await parts.abilityOf(ctx.state.caller.actor)
+  const isOpenToHim = await matters.one(parts.db, ability, String(ctx.params.id))
+  return isOpenToHim ? done : {location: mattersAddress, said: {key: 'concern.shutOut'}}
+}
+
+async function showForm(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const matter = await openMatter(ctx, parts, 'keep')
+  const t = wordsFor(ctx)
+  const field = fieldsIn('concern')
+  const bars = await barsOf(parts.db, matter.id)
+  const {named, ...others} = await concernFields({db: parts.db, provinceId: matter.unitId, day: parts.clock.today()}, t)
+  const options = barLines(bars.filter(isSettled), t).map(({id, label}) => ({value: id, label}))
+  const lifting = [
+    field('lifted', 'checkboxes', {help: true, optional: true, options}),
+    field('reason', 'text', {optional: true, max: 500}),
+  ]
+  const fields = [
+    {...named, optional: options.length > 0},
+    ...Object.values(others),
+    ...(options.length > 0 ? lifting : []),
+  ]
+  const place = placeAt(matter, 'concern', concernAddress(matter.id), t)
+  show(ctx, parts, 'form', formPage(place, fields, given, t, concernValues(bars)), given.status)
+}

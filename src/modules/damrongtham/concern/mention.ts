@@ -1,0 +1,26 @@
+// Whom a text mentions among those who read matters: by name as in a docket, and by the post of those above the centre.
+import {namesPost, standsIn} from '#modules/integrity'
+import {searchText} from '#thai'
+import {thai} from '../telling/telling.ts'
+import {type Bar, barOn, type Holder, readerRoles} from './concern.ts'
+
+const above = ['governor', 'deputy-governor', 'head-of-office'] as const
+
+/** A letter's greeting, an employer and the unemployed all begin like the governor. */
+const harmless = /(?<!ร้อง)เรียน(ท่าน)?(รอง)?ผู้ว่า|ผู้ว่า(จ้าง|งงาน|คดี)/g
+
+/** One for each holder of the post, or one without a person while it is vacant. */
+export function barsOnPost(holders: readonly Holder[], post: NonNullable<Bar['post']>, why: Bar['why']): Bar[] {
+  const people = holders.filter(({role}) => role === post)
+  const vacancy = {accountId: null, officialId: null, name: thai(`role.${post}`)}
+  return (people.length > 0 ? people : [vacancy]).map((person) => ({...barOn(person, why), post}))
+}
+
+export function mentionedIn(text: string, holders: readonly Holder[]): Bar[] {
+  const written = searchText(text).replace(harmless, '-')
+  const readers = holders.filter(({role}) => readerRoles.some((each) => each === role))
+  return [
+    ...above.filter((post) => namesPost(written, post)).flatMap((post) => barsOnPost(holders, post, 'mentioned')),
+    ...readers.filter((reader) => standsIn(written, reader)).map((reader) => barOn(reader, 'mentioned')),
+  ]
+}

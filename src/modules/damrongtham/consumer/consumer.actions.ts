@@ -1,0 +1,37 @@
+import type {Parts, Reader, Work} from '#core'
+import {lawOf} from '../counter/law.ts'
+import {type Body, named, type Steps, takeStep} from '../counter/step.ts'
+import {matters} from '../matter/matter.store.ts'
+import type {MatterTable} from '../matter/tables.ts'
+import {disputeOf, meetingsOf} from './consumer.store.ts'
+import type {Case} from './consumer.ts'
+import {agreement, outcome, referral, unsettled} from './ending.steps.ts'
+import {invitation, record} from './mediation.steps.ts'
+import {evidence, evidenceCame, sheet} from './sheet.steps.ts'
+
+export const disputeSteps: Steps<Case> = {
+  sheet,
+  evidence,
+  'evidence-came': evidenceCame,
+  invitation,
+  record,
+  agreement,
+  unsettled,
+  referral,
+  outcome,
+}
+
+export async function caseOf(parts: Parts, db: Reader, matter: MatterTable): Promise<Case> {
+  const [dispute, meetings, law] = await Promise.all([
+    disputeOf(db, matter.id),
+    meetingsOf(db, [matter.id]),
+    lawOf(parts, db),
+  ])
+  return {matter, dispute, meetings, law, today: parts.clock.today()}
+}
+
+/** The matter's lock guards its dispute. @throws Refusal not-found, forbidden, conflict, invalid */
+export async function takeDisputeStep(work: Work, parts: Parts, matterId: string, name: string, body: Body) {
+  const it = await caseOf(parts, work.db, await matters.held(work, matterId, 'keep', null))
+  await takeStep(work, parts, named(disputeSteps, name), {...it, today: work.today}, it.dispute?.version ?? 0, body)
+}

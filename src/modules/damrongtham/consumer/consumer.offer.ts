@@ -1,0 +1,26 @@
+// A referred dispute before the sub-committee, where the office keeps that committee here.
+
+import {canSome} from '#core'
+import type {OfferKind} from '#services/agenda-offers'
+import {concernedBy} from '../concern/concern.store.ts'
+import {matterNumber, matterSubject} from '../matter/matter.ts'
+import {disputeOf, disputesReferred} from './consumer.store.ts'
+
+/** The committee learns neither who the buyer is nor what was said in mediation. */
+export const offeredDisputes: OfferKind = {
+  label: 'consumer.many',
+  may: (ability) => canSome(ability, 'keep', matterSubject),
+  offers: async ({db}, ability, which) =>
+    (await disputesReferred(db, ability, which)).map((row) => ({
+      id: row.id,
+      unitId: row.unitId,
+      title: `เรื่องร้องทุกข์ของผู้บริโภค ที่ ${matterNumber(row)}`,
+      background: `ผู้ประกอบธุรกิจ: ${row.firmName}\nสินค้าหรือบริการ: ${row.goods}\nความเสียหาย: ${row.damage}\nความประสงค์: ${row.wish}`,
+      proposal: row.opinion,
+      secret: true,
+    })),
+  async concerned(db, id) {
+    const dispute = await disputeOf(db, id)
+    return dispute ? [{officialId: null, name: dispute.firmName}, ...(await concernedBy(db, id))] : []
+  },
+}

@@ -1,0 +1,59 @@
+import {type Parts, recordSeen} from '#core'
+import {notFound} from '#lib'
+import {filledIn, showDocument, showIssued} from '#services/documents'
+import {type Ctx, formRoute, queryOf, type Routes, show, wordsFor} from '#web'
+import {blank, paperView} from '../counter/paper.ts'
+import {named, stepPage} from '../counter/step.ts'
+import {petitionerOf} from '../matter/matter.store.ts'
+import {matterAddress, matterCrumbs} from '../matter/matter.ts'
+import {changeMatter, openMatter} from '../matter/opened.ts'
+import {identityOf} from '../matter/petitioner.ts'
+import {caseOf, disputeSteps, takeDisputeStep} from './consumer.actions.ts'
+import {disputePapers, noticesPaper} from './consumer.papers.ts'
+import {disputes, meetingsOf, numberedDispute} from './consumer.store.ts'
+import {disputeAddress, paperAddress} from './consumer.ts'
+
+export function consumerRoutes(router: Routes, parts: Parts): void {
+  router.get(paperAddress(':id', ':paper'), (ctx) => showPaper(ctx as Ctx, parts))
+  formRoute(router, {
+    path: `${disputeAddress(':id')}/:step`,
+    async show(ctx, given) {
+      const matter = await openMatter(ctx, parts, 'keep')
+      const [name, t, it] = [String(ctx.params.step), wordsFor(ctx), await caseOf(parts, parts.db, matter)]
+      const place = {
+        words: 'consumer',
+        name,
+        above: matterCrumbs(matter, t),
+        action: `${disputeAddress(matter.id)}/${name}`,
+        back: matterAddress(matter.id),
+        version: it.dispute?.version ?? 0,
+      }
+      show(ctx, parts, 'form', stepPage(named(disputeSteps, name), it, place, given, t), given.status)
+    },
+    submit(ctx) {
+      const name = String(ctx.params.step)
+      return changeMatter(ctx, parts, `consumer.step.${name}.said`, (work, id) =>
+        takeDisputeStep(work, parts, id, name, ctx.state.body),
+      )
+    },
+  })
+}
+
+/** Papers are for the centre alone. One that names the buyer is on record. */
+async function showPaper(ctx: Ctx, parts: Parts): Promise<void> {
+  const {id, petitionerKind} = await openMatter(ctx, parts, 'keep')
+  const [{db, keys}, paper] = [parts, String(ctx.params.paper)]
+  const dispute = await numberedDispute(db, id)
+  if (!dispute) throw notFound()
+  const form = paper === 'notices' ? null : named(disputePapers, paper)
+  const ofMeeting = paper === 'invitation' || paper === 'record'
+  const meetings = ofMeeting ? await meetingsOf(db, [id]) : []
+  const subjectId = ofMeeting ? meetings.find(({round}) => String(round) === queryOf(ctx).round)?.id : id
+  if (!subjectId) throw notFound()
+  const mayName = dispute.mayName === 1 && petitionerKind !== 'secret' && !ctx.state.caller.actor.token
+  const name = mayName ? identityOf(keys, await petitionerOf(db, id))?.name : null
+  const fill = {buyer: name ?? blank}
+  if (form) await showIssued(ctx, parts, form, subjectId, {fill})
+  else await showDocument(ctx, parts, paperView, filledIn((await noticesPaper(parts, dispute)).model, fill))
+  if (name) await recordSeen(parts, ctx.state.caller, async (work) => disputes.tell(work, dispute, 'printed'))
+}

@@ -1,0 +1,124 @@
+import {type Ability, type Action, canSome, namesFrom, type Reader, type RecordKind, visible, withEvents} from '#core'
+import {matterAddress, matterNumber, matterSubject} from '../matter/matter.ts'
+import {disputeSubject} from './consumer.ts'
+import type {} from './tables.ts'
+
+declare module '#core' {
+  interface Permissions {
+    ConsumerDispute: 'read'
+  }
+}
+
+const told = {subject: disputeSubject, event: 'damrongtham.consumer'} as const
+
+// what people wrote stands in the rows alone, which go out of sight with their matter
+export const disputes = withEvents('consumerDispute', {
+  ...told,
+  lists: ['notices'],
+  as: {price: 'priceAmount'},
+  long: ['firmAddress', 'damage', 'wish', 'evidence', 'evidenceWanted', 'terms', 'opinion', 'decision'],
+  say: {evidenceComplete: (is) => is === 1, mayName: (is) => is === 1},
+})
+
+export const mediations = withEvents('mediation', {
+  ...told,
+  of: 'disputeId',
+  own: ['recordedAt', 'recordedByName'],
+  known: ['round'],
+  long: ['present', 'offer'],
+})
+
+const withMatter = (db: Reader) =>
+  db.selectFrom('consumerDispute').innerJoin('matter', 'matter.id', 'consumerDispute.id')
+const reached = (ability: Ability, action: Action<'Matter'>) => visible(ability, action, matterSubject, 'matter')
+
+export const disputeRecords: Record<string, RecordKind> = {
+  [disputeSubject]: {
+    label: 'consumer.one',
+    words: 'consumer',
+    href: matterAddress,
+    names: namesFrom('matter', matterNumber),
+    readable: (db, ability) =>
+      canSome(ability, 'read', matterSubject)
+        ? withMatter(db).select('consumerDispute.id').where(reached(ability, 'read'))
+        : null,
+    // for the overview of the rules; which disputes somebody reads follows from their matters
+    abilities({allow, has}) {
+      if (has('centre-head', 'centre-officer', 'governor', 'deputy-governor', 'head-of-office'))
+        allow('read', disputeSubject)
+    },
+  },
+}
+
+export const disputeOf = async (db: Reader, id: string) =>
+  (await db.selectFrom('consumerDispute').selectAll().where('id', '=', id).executeTakeFirst()) ?? null
+
+export const meetingsOf = (db: Reader, ids: readonly string[]) =>
+  db
+    .selectFrom('mediation')
+    .selectAll()
+    .where('disputeId', 'in', ['', ...ids])
+    .orderBy('round')
+    .execute()
+
+export const meetingOf = (db: Reader, id: string) =>
+  db.selectFrom('mediation').selectAll().where('id', '=', id).executeTakeFirst()
+
+const withNumber = (db: Reader) =>
+  withMatter(db)
+    .selectAll('consumerDispute')
+    .select(['matter.number', 'matter.fiscalYear', 'matter.receivedOn', 'matter.outcome', 'matter.closedOn'])
+
+export const numberedDispute = (db: Reader, id: string) => withNumber(db).where('matter.id', '=', id).executeTakeFirst()
+
+export type NumberedDispute = NonNullable<Awaited<ReturnType<typeof numberedDispute>>>
+
+export function disputesJudged(db: Reader, which: {ids: string[]} | {after: string | null; limit: number}) {
+  const all = withNumber(db).where('matter.state', 'not in', ['joined', 'handed-over']).orderBy('matter.id')
+  if ('ids' in which) return all.where('matter.id', 'in', ['', ...which.ids]).execute()
+  return all
+    .where('matter.id', '>', which.after ?? '')
+    .limit(which.limit)
+    .execute()
+}
+
+export const disputeIds = (db: Reader, ids: readonly string[]) =>
+  db
+    .selectFrom('consumerDispute')
+    .select('id')
+    .where('id', 'in', ['', ...ids])
+
+/** Those that were referred and wait for the sub-committee. */
+export function disputesReferred(db: Reader, ability: Ability, which: {ids: string[]} | {most: number}) {
+  const all = withNumber(db)
+    .where(reached(ability, 'keep'))
+    .where('referredOn', 'is not', null)
+    .where('decidedOn', 'is', null)
+    .orderBy('matter.id', 'desc')
+  return 'ids' in which ? all.where('matter.id', 'in', ['', ...which.ids]).execute() : all.limit(which.most).execute()
+}
+
+/** Consumers' matters that the centre has in hand, with or without a sheet. */
+export async function disputesUnderWay(db: Reader, ability: Ability) {
+  const ours = db
+    .selectFrom('matter')
+    .where('matter.state', '=', 'ours')
+    .where('matter.nature', '=', 'consumer')
+    .where(reached(ability, 'keep'))
+  const [matters, sheets, meetings] = await Promise.all([
+    ours.select(['id', 'number', 'fiscalYear', 'receivedOn']).execute(),
+    db.selectFrom('consumerDispute').selectAll().where('id', 'in', ours.select('matter.id')).execute(),
+    db
+      .selectFrom('mediation')
+      .selectAll()
+      .where('disputeId', 'in', ours.select('matter.id'))
+      .orderBy('round')
+      .execute(),
+  ])
+  const [sheetOf, held] = [new Map(sheets.map((row) => [row.id, row])), Map.groupBy(meetings, (row) => row.disputeId)]
+  return matters.map((matter) => ({
+    matter,
+    dispute: sheetOf.get(matter.id) ?? null,
+    meetings: held.get(matter.id) ?? [],
+  }))
+}

@@ -1,0 +1,65 @@
+// A consumer's dispute with a firm: the sheet, mediation, and an agreement or the provincial sub-committee.
+import {addDays, type Day} from '#thai'
+import type {Due, Law} from '../counter/law.ts'
+import {matterAddress, type Outcome} from '../matter/matter.ts'
+import type {MatterTable} from '../matter/tables.ts'
+import type {DisputeTable, MediationTable} from './tables.ts'
+
+export const disputeSubject = 'ConsumerDispute'
+export const disputeAddress = (id: string): string => `${matterAddress(id)}/consumer`
+export const paperAddress = (id: string, paper: string): string => `${disputeAddress(id)}/papers/${paper}`
+
+/** After these ends nothing is left to mediate, to refer or to decide. */
+export const drops: readonly (Outcome | null)[] = ['solved', 'withdrawn', 'in-court']
+
+export const notices = ['limitation', 'own-lawsuit', 'bankruptcy', 'follow-up'] as const
+
+export function noticesMissing(dispute: Pick<DisputeTable, 'notices'>): string[] {
+  const given: string[] = JSON.parse(dispute.notices)
+  return notices.filter((notice) => !given.includes(notice))
+}
+
+export type Case = {
+  matter: MatterTable
+  dispute: DisputeTable | null
+  meetings: readonly MediationTable[]
+  law: Law
+  today: Day
+}
+
+type Standing = Omit<Case, 'matter' | 'today'> & {matter: Pick<MatterTable, 'receivedOn'>}
+
+/** What the dispute waits for, by the name of that step. */
+export function awaited({dispute, meetings}: Pick<Case, 'dispute' | 'meetings'>) {
+  if (!dispute) return 'sheet'
+  if (dispute.decidedOn) return null
+  if (dispute.referredOn) return 'outcome'
+  if (dispute.unsettledKnownOn) return 'referral'
+  if (dispute.settledOn) return null
+  const last = meetings.at(-1)
+  if (last) return last.heldOn === null ? 'record' : last.result === 'agreed' ? 'agreement' : 'invitation'
+  if (dispute.evidenceComplete === 1) return 'invitation'
+  return dispute.evidenceAskedOn ? 'evidence-came' : 'evidence'
+}
+
+export function mediationEndsOn({meetings, law}: Pick<Case, 'meetings' | 'law'>): Day | null {
+  const first = meetings[0]?.heldOn
+  return first ? addDays(first, law('mediationDays', first)) : null
+}
+
+export const mostMeetings = ({meetings, law, today}: Case): number => law('mostMeetings', meetings[0]?.heldOn ?? today)
+
+export function duesOfDispute(it: Standing): Due[] {
+  const {matter, dispute, meetings, law} = it
+  const step = awaited(it)
+  const due = (what: string, dueOn: Day | null = null) => ({what: `consumer.due.${what}`, dueOn})
+  const after = (day: Day, days: Parameters<Law>[0]) => addDays(day, law(days, day))
+  if (step === null) return []
+  if (step === 'sheet' || step === 'evidence') return [due(step, after(matter.receivedOn, 'evidenceDays'))]
+  if (step === 'referral' && dispute?.unsettledKnownOn)
+    return [due(step, after(dispute.unsettledKnownOn, 'referralDays'))]
+  const endsOn = step === 'outcome' ? null : mediationEndsOn(it)
+  const ending = endsOn ? [due('mediation', endsOn)] : []
+  if (step === 'record') return [due(step, meetings.at(-1)?.plannedOn), ...ending]
+  return endsOn ? ending : [due(step)]
+}

@@ -1,0 +1,110 @@
+// How a dispute ends: by an agreement, or before the provincial sub-committee.
+
+import {z} from 'zod'
+import type {Parts, Work} from '#core'
+import {keepIssued} from '#services/documents'
+import type {Day} from '#thai'
+import {optionsOf} from '#web'
+import {choice, optionalText, readForm, requiredText} from '#web/fields'
+import {dayWithin, letterField, type Step, typedDay} from '../counter/step.ts'
+import {takeFromCommittees} from '../field/taking-back.ts'
+import {addNote} from '../matter/matter.actions.ts'
+import {matters} from '../matter/matter.store.ts'
+import {disputePapers} from './consumer.papers.ts'
+import {disputes} from './consumer.store.ts'
+import {awaited, type Case, disputeSubject} from './consumer.ts'
+import {lastDay, mayMeet} from './mediation.steps.ts'
+import {field, inHand, long, sheetOf} from './sheet.steps.ts'
+
+/** The matter now waits to be told and closed. */
+async function finish(work: Work, parts: Parts, {matter}: Case, words: string, onDay: Day): Promise<void> {
+  if (matter.state !== 'ours') return
+  await addNote(work, parts, matter, {kind: 'note', words, onDay})
+  await matters.change(work, matter, {state: 'checked'})
+}
+
+const isAgreed = ({matter, dispute}: Case) =>
+  matter.state === 'checked' && !!dispute?.settledOn && !dispute.unsettledKnownOn
+
+function isNegotiated(it: Case): boolean {
+  const step = inHand(it)
+  return step !== null && step !== 'sheet' && step !== 'referral' && step !== 'outcome'
+}
+
+/** Until the matter is closed, a slip in it is put right by a further edition. */
+export const agreement: Step<Case> = {
+  offered(it) {
+    if (inHand(it) === 'agreement') return 'next'
+    return (isAgreed(it) || (isNegotiated(it) && inHand(it) !== 'record')) && 'also'
+  },
+  fields: () => [field('settledOn', 'date'), field('terms', 'textarea', {max: 8000, rows: 6, help: true})],
+  values: ({dispute, meetings, today}) => ({
+    settledOn: typedDay(dispute?.settledOn ?? meetings.findLast(({result}) => result === 'agreed')?.heldOn ?? today),
+    terms: dispute?.terms,
+  }),
+  async take(work, parts, it, body) {
+    const given = readForm(z.object({settledOn: dayWithin(lastDay(it), work.today), terms: requiredText(8000)}), body)
+    await disputes.change(work, sheetOf(it), given, 'settled')
+    await keepIssued(work, parts, disputePapers.agreement, it.matter.id, {on: given.settledOn})
+    await finish(work, parts, it, 'คู่กรณีตกลงกันได้ และได้จัดทำบันทึกข้อตกลงแล้ว', given.settledOn)
+  },
+}
+
+const reasonsOf = ({dispute}: Case) =>
+  dispute?.settledOn ? ['broken'] : ['failed', 'unwilling', 'unreached', 'expired']
+
+export const unsettled: Step<Case> = {
+  offered(it) {
+    if (inHand(it) === 'invitation' && !mayMeet(it)) return 'next'
+    return (isNegotiated(it) || isAgreed(it)) && 'also'
+  },
+  fields: (it, t) => [
+    field('unsettledWhy', 'radios', {options: optionsOf(reasonsOf(it), 'consumer.unsettledWhy', t)}),
+    field('unsettledKnownOn', 'date'),
+  ],
+  values: ({today}) => ({unsettledKnownOn: typedDay(today)}),
+  async take(work, _parts, it, body) {
+    const dispute = sheetOf(it)
+    const unsettledKnownOn = dayWithin(dispute.settledOn ?? lastDay(it), work.today)
+    const given = readForm(z.object({unsettledWhy: choice(reasonsOf(it)), unsettledKnownOn}), body)
+    await disputes.change(work, dispute, given, 'unsettled')
+    if (it.matter.state === 'checked') await matters.change(work, it.matter, {state: 'ours'})
+  },
+}
+
+/** The duty stays when the matter was closed as referred or as not solved before the letter was written. */
+function stillOwed(it: Case) {
+  const {state, outcome} = it.matter
+  return state === 'closed' ? (outcome === 'referred' || outcome === 'not-solved') && awaited(it) : inHand(it)
+}
+
+export const referral: Step<Case> = {
+  offered: (it) => (stillOwed(it) === 'referral' ? 'next' : stillOwed(it) === 'outcome' && 'also'),
+  fields: () => [field('opinion', 'textarea', {...long, help: true}), field('referredOn', 'date'), letterField],
+  values: ({dispute, today}) => ({
+    opinion: dispute?.opinion,
+    referredOn: typedDay(dispute?.referredOn ?? today),
+    letter: dispute?.letter,
+  }),
+  async take(work, parts, it, body) {
+    const dispute = sheetOf(it)
+    const referredOn = dayWithin(dispute.unsettledKnownOn, work.today)
+    const given = readForm(z.object({opinion: requiredText(long.max), referredOn, letter: optionalText(120)}), body)
+    await disputes.change(work, dispute, given, 'referred')
+    await keepIssued(work, parts, disputePapers.referral, dispute.id, {on: given.referredOn})
+  },
+}
+
+export const outcome: Step<Case> = {
+  offered: (it) => stillOwed(it) === 'outcome' && (it.matter.state === 'ours' ? 'next' : 'also'),
+  fields: () => [field('decidedOn', 'date'), field('decision', 'textarea', long)],
+  values: ({today}) => ({decidedOn: typedDay(today)}),
+  async take(work, parts, it, body) {
+    const dispute = sheetOf(it)
+    const decidedOn = dayWithin(dispute.referredOn, work.today)
+    const given = readForm(z.object({decidedOn, decision: requiredText(long.max)}), body)
+    await disputes.change(work, dispute, given, 'decided')
+    await takeFromCommittees(work, dispute.id, [disputeSubject])
+    await finish(work, parts, it, 'คณะอนุกรรมการคุ้มครองผู้บริโภคประจำจังหวัดพิจารณาแล้ว', given.decidedOn)
+  },
+}

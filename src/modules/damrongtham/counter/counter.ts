@@ -1,0 +1,21 @@
+// What consumers' disputes and requests for permissions add to the slice.
+
+import type {Slice} from '#core'
+import {later} from '#lib'
+import {judgedDispute} from '../consumer/consumer.judged.ts'
+import {offeredDisputes} from '../consumer/consumer.offer.ts'
+import {disputeRecords} from '../consumer/consumer.store.ts'
+import {disputeSubject} from '../consumer/consumer.ts'
+import {judgedRequest} from '../permission/permission.judged.ts'
+import {manuals, requests} from '../permission/permission.store.ts'
+
+export const counter = {
+  records: {...disputeRecords, ...manuals.record, ...requests.record},
+  judged: [judgedDispute, judgedRequest],
+  offers: {[disputeSubject]: offeredDisputes},
+  tasks: later(async () => (await import('./my-work.ts')).counterTasks),
+  sends: async () => [
+    ...Object.values((await import('../consumer/consumer.papers.ts')).disputePapers),
+    ...Object.values((await import('../permission/permission.papers.ts')).requestPapers),
+  ],
+} satisfies Partial<Slice>

@@ -1,0 +1,34 @@
+// What 'my work' shows of disputes and requests: numbers and steps, never names.
+import {type Caller, canSome, type Parts} from '#core'
+import type {Task} from '#services/tasks'
+import {disputesUnderWay} from '../consumer/consumer.store.ts'
+import {duesOfDispute} from '../consumer/consumer.ts'
+import {matterAddress, matterNumber, matterSubject} from '../matter/matter.ts'
+import {requestsUnderWay} from '../permission/permission.store.ts'
+import {duesOfRequest, requestAddress} from '../permission/permission.ts'
+import {type Due, firstTasks, lawOf} from './law.ts'
+
+export async function counterTasks(parts: Parts, {ability}: Caller): Promise<Task[]> {
+  if (!canSome(ability, 'keep', matterSubject)) return []
+  const [{db}, today] = [parts, parts.clock.today()]
+  const [disputes, requests, law] = await Promise.all([
+    disputesUnderWay(db, ability),
+    requestsUnderWay(db, ability),
+    lawOf(parts, db),
+  ])
+  const tasks = (dues: Due[], key: string, number: string, href: string) =>
+    dues.map(({what, dueOn}) => ({label: {key: what}, about: {key, values: {number}}, href, dueOn}))
+  return firstTasks([
+    ...disputes.flatMap((it) =>
+      tasks(duesOfDispute({...it, law}), 'matter.title', matterNumber(it.matter), matterAddress(it.matter.id)),
+    ),
+    ...requests.flatMap((it) =>
+      tasks(
+        duesOfRequest({...it, law, today}),
+        'permission.title',
+        matterNumber(it.request),
+        requestAddress(it.request.id),
+      ),
+    ),
+  ])
+}

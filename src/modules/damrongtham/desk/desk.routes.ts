@@ -1,0 +1,56 @@
+// The desk: what waits in the centre, by state.
+import {canSome, type Parts} from '#core'
+import {notFound} from '#lib'
+import {formatNumber} from '#thai'
+import {type Ctx, type Routes, show, wordsFor} from '#web'
+import {entryAddress} from '../entry/entry.ts'
+import {followAt} from '../entry/receipt.page.ts'
+import {itemOf} from '../list/list.page.ts'
+import {listAddress, nowhere} from '../list/list.ts'
+import {deskAddress, matterSubject, openStates} from '../matter/matter.ts'
+import {waiting} from './desk.store.ts'
+import {centreTabs} from './tabs.ts'
+
+export function deskRoutes(router: Routes, parts: Parts): void {
+  router.get(deskAddress, (ctx) => showDesk(ctx as Ctx, parts))
+}
+
+async function showDesk(ctx: Ctx, parts: Parts): Promise<void> {
+  const [{ability}, t] = [ctx.state.caller, wordsFor(ctx)]
+  if (!canSome(ability, 'know', matterSubject)) throw notFound()
+  const {counts, first} = await waiting(parts.db, ability)
+  const countOf = (state: string) => Number(counts.find((each) => each.state === state)?.count ?? 0)
+  const sum = (name: 'count' | 'unplaced' | 'unasked') => counts.reduce((all, each) => all + Number(each[name]), 0)
+  const keeps = canSome(ability, 'keep', matterSubject)
+  show(ctx, parts, 'damrongtham/desk/index', {
+    title: t('desk.title'),
+    crumbs: [{label: t('desk.title'), href: null}],
+    lead: t('desk.lead', {count: sum('count')}),
+    add: keeps ? entryAddress : null,
+    outbox: keeps ? {entry: entryAddress, follow: await followAt(ctx, parts)} : null,
+    tabs: centreTabs(ability, deskAddress, t),
+    tiles: openStates.map((state) => ({
+      state,
+      label: t(`matter.state.${state}`),
+      value: formatNumber(countOf(state)),
+      note: null,
+      href: listAddress({state}),
+      tone: countOf(state) === 0 ? 'neutral' : state === 'sent' ? 'info' : 'attention',
+    })),
+    unplaced:
+      sum('unplaced') > 0 ? {count: sum('unplaced'), href: listAddress({state: 'open', district: nowhere})} : null,
+    unasked:
+      keeps && sum('unasked') > 0
+        ? {count: sum('unasked'), href: listAddress({state: 'open', concern: 'unasked'})}
+        : null,
+    groups: first
+      .filter(({rows}) => rows.length > 0)
+      .map(({state, rows}) => ({
+        state,
+        heading: t(`matter.state.${state}`),
+        items: rows.map((row) => itemOf(row, t)),
+        all: countOf(state) > rows.length ? {count: countOf(state), href: listAddress({state})} : null,
+      })),
+    empty: {why: t('desk.nothingWaits'), todo: null, action: null},
+  })
+}

@@ -1,0 +1,78 @@
+// What the desk adds to the page of a matter: its petitioner, and the matters that belong to it.
+import {filesOfRecord} from '#services/files'
+import {entryAddress} from '../entry/entry.ts'
+import {takesOthers} from '../joining/joining.actions.ts'
+import {joinedTo, knownAs, mattersAbout} from '../joining/joining.store.ts'
+import {briefly} from '../list/list.page.ts'
+import type {Listed} from '../list/list.store.ts'
+import {petitionerOf} from '../matter/matter.store.ts'
+import {matterNumber} from '../matter/matter.ts'
+import {petitionerSubject} from '../matter/petitioner.ts'
+import type {Reading, Section} from '../matter/section.ts'
+import {below} from './matter-form.ts'
+
+const waysIf = (when: boolean, {matter, t}: Reading, ...names: string[]) =>
+  when ? names.map((name) => ({name, label: t(`desk.${name}.title`), href: below(matter.id, name), next: false})) : []
+
+export const petitionerSection: Section = async (reading) => {
+  const {parts, matter, may, t} = reading
+  const isKnown = (await petitionerOf(parts.db, matter.id)).identitySealed !== null
+  const {length: count} = await filesOfRecord(parts.db, petitionerSubject, matter.id)
+  const sealed = {
+    label: t('desk.sealed.label'),
+    value: t('desk.sealed.count', {count}),
+    href: null,
+    note: t('desk.sealed.help'),
+  }
+  const opensFiles = count > 0 && may.settle
+  const fact = (name: string, value: string) => ({label: t(`matter.field.${name}`), value, href: null, note: null})
+  const model = {
+    facts: [
+      fact('petitionerKind', t(`matter.petitionerKind.${matter.petitionerKind}`)),
+      fact('replyWay', t(`matter.replyWay.${matter.replyWay}`)),
+      ...(isKnown ? [fact('mayShare', t(matter.mayShare ? 'desk.agreed' : 'desk.notAgreed'))] : []),
+      ...(count > 0 ? [sealed] : []),
+    ],
+    ways: waysIf(
+      may.keep,
+      reading,
+      ...(isKnown ? ['reveal', 'contact', 'code'] : opensFiles ? ['reveal', 'contact'] : ['contact']),
+    ),
+  }
+  return {
+    aside: {view: 'damrongtham/desk/petitioner', model},
+    ways: [...waysIf(may.keep, reading, 'correction'), ...waysIf(may.settle, reading, 'hiding')],
+  }
+}
+
+export const relatedSection: Section = async (reading) => {
+  const {parts, caller, matter, may, lang, t} = reading
+  const {id, joinedToId, aboutId, state} = matter
+  const [named, joined, later] = await Promise.all([
+    knownAs(parts.db, caller.ability, [joinedToId ?? [], aboutId ?? []].flat()),
+    joinedTo(parts.db, caller.ability, id),
+    mattersAbout(parts.db, caller.ability, id),
+  ])
+  const groupsOf = (rows: Record<string, Listed[]>) => {
+    const groups = Object.entries(rows)
+      .filter(([, {length}]) => length > 0)
+      .map(([name, own]) => ({
+        name,
+        heading: t(`desk.related.${name}`, {count: own.length}),
+        items: own.map(briefly(lang)),
+      }))
+    return groups.length > 0 && {view: 'damrongtham/desk/related', model: {groups}}
+  }
+  const withId = (wanted: string | null) => named.filter((row) => row.id === wanted)
+  const [top, main] = [groupsOf({joinedTo: withId(joinedToId)}), groupsOf({about: withId(aboutId), later, joined})]
+  const href = `${entryAddress}?${new URLSearchParams({about: matterNumber(matter)})}`
+  return {
+    ...(top && {top}),
+    ...(main && {main}),
+    ways: [
+      ...waysIf(may.keep && state === 'joined', reading, 'parting'),
+      ...waysIf(may.keep && (await takesOthers(parts.db, matter)), reading, 'joining'),
+      ...(may.keep && state !== 'new' ? [{name: 'about', label: t('desk.related.take'), href, next: false}] : []),
+    ],
+  }
+}

@@ -1,0 +1,43 @@
+import {sql} from 'kysely'
+import {type Ability, amongFew, keptQuery, type Reader, visible} from '#core'
+import {keptFor} from '#lib'
+import {mattersFor} from '../list/list.store.ts'
+import {type MatterState, matterSubject, openStates} from '../matter/matter.ts'
+
+/** The states in which the next step is the centre's own. */
+export const awaiting = ['new', 'answered', 'checked', 'ours'] as const
+
+const mostShown = 10
+
+export const countsQuery = (db: Reader, ability: Ability) =>
+  db
+    .selectFrom('matter')
+    .select(['state', sql<number>`count(*)`.as('count'), sql<number>`count(*) - count(district)`.as('unplaced')])
+    .select(sql<number>`count(*) - count(concern_asked_on)`.as('unasked'))
+    .where('state', 'in', openStates)
+    .where(amongFew(visible(ability, 'read', matterSubject, 'matter')))
+    .groupBy('state')
+
+/** The urgent ones, then those that have waited longest. */
+export const firstQuery = (db: Reader, ability: Ability, state: MatterState) =>
+  mattersFor(db, ability)
+    .where('state', '=', state)
+    .orderBy('urgent', 'desc')
+    .orderBy('receivedOn')
+    .orderBy('id')
+    .limit(sql.lit(mostShown))
+
+const queriesFor = (ability: Ability) => ({
+  counts: keptQuery((db) => countsQuery(db, ability)),
+  first: keptQuery((db, {state}: {state: MatterState}) => firstQuery(db, ability, state)),
+})
+const kept = keptFor<Ability, ReturnType<typeof queriesFor>>(1)
+
+export async function waiting(db: Reader, ability: Ability) {
+  const ask = kept(ability, '', () => queriesFor(ability))
+  const [counts, first] = await Promise.all([
+    ask.counts(db, {}),
+    Promise.all(awaiting.map(async (state) => ({state, rows: await ask.first(db, {state})}))),
+  ])
+  return {counts, first}
+}

@@ -1,0 +1,33 @@
+// A form about one matter, at an address below its page.
+
+import type {Parts} from '#core'
+import {type Ctx, type FieldDefinition, type FormValues, formPage, type Given, show, wordsFor} from '#web'
+import {matterAddress, matterCrumbs} from '../matter/matter.ts'
+import type {MatterTable} from '../matter/tables.ts'
+
+export const below = (id: string, name: string): string => `${matterAddress(id)}/${name}`
+
+export const reasonField: FieldDefinition = {
+  name: 'reason',
+  kind: 'text',
+  label: 'desk.field.reason',
+  help: 'desk.help.reason',
+  max: 500,
+}
+
+type Form = {name: string; fields: FieldDefinition[]; values?: FormValues; version?: number; grave?: true}
+
+/** Its words are `desk.<name>.title` and `.lead`. */
+export function showMatterForm(ctx: Ctx, parts: Parts, matter: MatterTable, given: Given, form: Form): void {
+  const [t, {name, fields, values = {}, ...more}] = [wordsFor(ctx), form]
+  const place = {
+    title: t(`desk.${name}.title`),
+    above: matterCrumbs(matter, t),
+    lead: t(`desk.${name}.lead`),
+    verb: t(`desk.${name}.title`),
+    action: below(matter.id, name),
+    back: matterAddress(matter.id),
+    ...more,
+  }
+  show(ctx, parts, 'form', formPage(place, fields, given, t, values as Given['values']), given.status)
+}

@@ -1,0 +1,22 @@
+import {type Ability, type Action, canSome, type Translate} from '#core'
+import {deskAddress, matterSubject} from '../matter/matter.ts'
+
+/** The pages of the centre, each with what its reader must be allowed to do with matters. */
+const pages: Record<string, Action<'Matter'>> = {
+  desk: 'know',
+  matters: 'know',
+  links: 'read',
+  permissions: 'read',
+  mobile: 'read',
+  reports: 'read',
+  outside: 'keep',
+}
+
+/** For the partial `tabs`. `current` is the address of the page. */
+export const centreTabs = (ability: Ability, current: string, t: Translate) =>
+  Object.entries(pages)
+    .filter(([, action]) => canSome(ability, action, matterSubject))
+    .map(([name]) => {
+      const href = name === 'desk' ? deskAddress : `${deskAddress}/${name}`
+      return {label: t(`desk.tab.${name}`), href, current: href === current}
+    })

@@ -1,0 +1,156 @@
+// A closed matter is destroyed with those joined to it. Number, days, topic, subdistrict and outcome stay, so that the
+// figures of its year do.
+
+import {randomBytes} from 'node:crypto'
+import {type Reader, visible, type Work} from '#core'
+import {idsOf} from '#lib'
+import {type Disposable, wipe} from '#services/disposal'
+import {barsOf} from '../concern/concern.store.ts'
+import {disputeSubject} from '../consumer/consumer.ts'
+import {visitSubject} from '../field/visit.ts'
+import {entrySubject, linkSubject} from '../link/link.ts'
+import {readNumber} from '../list/list.ts'
+import {matters} from '../matter/matter.store.ts'
+import {matterNumber, matterSubject, noteSubject} from '../matter/matter.ts'
+import {identityOf, petitionerSubject} from '../matter/petitioner.ts'
+import {thai} from '../telling/telling.ts'
+
+type Numbered = {id: string; number: number; fiscalYear: number}
+
+/** Gives a matter followed by those that were joined to it, directly or not. */
+async function groups(db: Reader) {
+  const joined = await db
+    .selectFrom('matter')
+    .select(['id', 'number', 'fiscalYear', 'joinedToId'])
+    .where('state', '=', 'joined')
+    .orderBy('id')
+    .execute()
+  const to = Map.groupBy(joined, ({joinedToId}) => joinedToId)
+  const under = (id: string): Numbered[] => (to.get(id) ?? []).flatMap((each) => [each, ...under(each.id)])
+  return (id: string) => ({joined: under(id), ids: [id, ...under(id).map((each) => each.id)]})
+}
+
+/** All rows that belong to these matters. */
+async function rowsOf(db: Reader, ids: string[]) {
+  const of = <T extends 'matterNote' | 'siteVisit' | 'telling' | 'petitioner'>(table: T) =>
+    db.selectFrom(table as 'matterNote').where('matterId', 'in', ids)
+  const links = db.selectFrom('link').where((where) => where('matterId', 'in', ids).or('originId', 'in', ids))
+  return {
+    matters: await db.selectFrom('matter').selectAll().where('id', 'in', ids).execute(),
+    petitioners: await db.selectFrom('petitioner').selectAll().where('matterId', 'in', ids).execute(),
+    notes: await of('matterNote').selectAll().execute(),
+    visits: await of('siteVisit').selectAll().execute(),
+    tellings: await of('telling').selectAll().execute(),
+    links: await links.selectAll().execute(),
+    entries: await db
+      .selectFrom('linkEntry')
+      .innerJoin('link', 'link.id', 'linkEntry.linkId')
+      .select(['linkEntry.id', 'link.matterId', 'linkEntry.words'])
+      .where('linkId', 'in', links.select('id'))
+      .execute(),
+    disputes: await db
+      .selectFrom('consumerDispute')
+      .selectAll()
+      .select('id as matterId')
+      .where('id', 'in', ids)
+      .execute(),
+    mediations: await db
+      .selectFrom('mediation')
+      .selectAll()
+      .select('disputeId as matterId')
+      .where('disputeId', 'in', ids)
+      .execute(),
+  }
+}
+
+/** What people wrote, without the name of the officer who typed it. */
+const wordsIn = (row: object): string[] =>
+  Object.entries(row).flatMap(([name, is]) => (typeof is === 'string' && name !== 'recordedByName' ? is : []))
+
+async function destroy(work: Work, id: string): Promise<void> {
+  const {db} = work
+  const {ids} = (await groups(db))(id)
+  const rows = await rowsOf(db, ids)
+  // bars name people and are destroyed too, so what remains is kept from all who are above the centre
+  const readers = (await barsOf(db, id)).length > 0 ? {centreOnly: 1} : {}
+  await wipe(work, {
+    [matterSubject]: ids,
+    [petitionerSubject]: ids,
+    [noteSubject]: idsOf(rows.notes),
+    [visitSubject]: idsOf(rows.visits),
+    [linkSubject]: idsOf(rows.links),
+    [entrySubject]: idsOf(rows.entries),
+    [disputeSubject]: idsOf(rows.disputes),
+    // these have papers of their own
+    Telling: idsOf(rows.tellings),
+    Mediation: idsOf(rows.mediations),
+  })
+  for (const link of rows.links) {
+    await db.deleteFrom('linkEntry').where('linkId', '=', link.id).execute()
+    await db.deleteFrom('link').where('id', '=', link.id).execute()
+  }
+  await db.deleteFrom('mediation').where('disputeId', 'in', ids).execute()
+  await db.deleteFrom('consumerDispute').where('id', 'in', ids).execute()
+  for (const table of ['telling', 'matterNote', 'siteVisit', 'outingMatter', 'matterEntry', 'matterBar'] as const)
+    await db.deleteFrom(table).where('matterId', 'in', ids).execute()
+  for (const petitioner of rows.petitioners)
+    await db
+      .updateTable('petitioner')
+      .set({identitySealed: null, nameIndex: null, phoneIndex: null, receiptHash: randomBytes(32).toString('hex')})
+      .where('id', '=', petitioner.id)
+      .execute()
+  const emptied = {title: thai('disposal.placeholder'), what: '', searchText: '', spot: null, destroyedOn: work.today}
+  for (const matter of rows.matters) await matters.update(work, matter, {...emptied, ...readers})
+}
+
+/** What the centre has left of a matter that it handed over goes with the docket, which has waited for it (`takes`). */
+export async function destroyHandedOver(work: Work, docketIds: string[]): Promise<void> {
+  const ties = work.db.selectFrom('handover').select('matterId').where('docketId', 'in', docketIds)
+  for (const {matterId} of await ties.where('cameOn', 'is', null).execute()) await destroy(work, matterId)
+  await work.flush()
+}
+
+export const disposableMatters: Disposable = {
+  subject: matterSubject,
+  async ended(db, ability, until, id) {
+    const rows = await db
+      .selectFrom('matter')
+      .select(['id', 'number', 'fiscalYear', 'closedOn'])
+      .where('state', '=', 'closed')
+      .where('closedOn', '<=', until)
+      .where('destroyedOn', 'is', null)
+      .where(visible(ability, 'read', matterSubject, 'matter'))
+      .$if(id !== undefined, (query) => query.where('id', '=', id ?? ''))
+      .orderBy('closedOn')
+      .orderBy('id')
+      .execute()
+    const groupOf = await groups(db)
+    return rows.map((row) => ({
+      id: row.id,
+      reference: [row, ...groupOf(row.id).joined].map(matterNumber).join(', '),
+      endedOn: row.closedOn ?? until,
+    }))
+  },
+  async numbered(db, ability, reference) {
+    const number = readNumber(reference)
+    const there = matters.all(db, ability).where('destroyedOn', 'is', null)
+    return number ? (await there.where((where) => where.and(number)).executeTakeFirst())?.id : undefined
+  },
+  async contents({db, keys}, asked) {
+    const groupOf = await groups(db)
+    const all = asked.map((id) => ({id, ids: groupOf(id).ids}))
+    const {matters, petitioners, ...others} = await rowsOf(
+      db,
+      all.flatMap(({ids}) => ids),
+    )
+    const written = [
+      ...matters.map(({id, title, what, spot}) => ({matterId: id, title, what, spot})),
+      ...petitioners.map((row) => ({matterId: row.matterId, ...identityOf(keys, row)})),
+      ...Object.values(others).flat(),
+    ]
+    const of = Map.groupBy(written, ({matterId}) => matterId)
+    return all.map((each) => ({...each, words: each.ids.flatMap((id) => of.get(id) ?? []).flatMap(wordsIn)}))
+  },
+  lock: (work, id) => matters.locked(work, id, null),
+  destroy,
+}

@@ -1,0 +1,47 @@
+// Of a request for a permission that is destroyed, its number, days and decision stay.
+import type {Ability, Reader} from '#core'
+import {type Disposable, wipe} from '#services/disposal'
+import {readNumber} from '../list/list.ts'
+import {matterNumber} from '../matter/matter.ts'
+import {delaysOf, requests} from '../permission/permission.store.ts'
+import {requestSubject} from '../permission/permission.ts'
+import {thai} from '../telling/telling.ts'
+
+const there = (db: Reader, ability: Ability) => requests.all(db, ability).where('destroyedOn', 'is', null)
+
+export const disposablePermissions: Disposable = {
+  subject: requestSubject,
+  async ended(db, ability, until, id) {
+    const rows = await there(db, ability)
+      .where('state', '=', 'ended')
+      .where('toldOn', '<=', until)
+      .$if(id !== undefined, (query) => query.where('id', '=', id ?? ''))
+      .orderBy('toldOn')
+      .orderBy('id')
+      .execute()
+    return rows.map((row) => ({id: row.id, reference: matterNumber(row), endedOn: row.toldOn ?? until}))
+  },
+  async numbered(db, ability, reference) {
+    const number = readNumber(reference)
+    const found = number && there(db, ability).where((where) => where.and(number))
+    return found ? (await found.executeTakeFirst())?.id : undefined
+  },
+  async contents({db}, ids) {
+    const rows = await db.selectFrom('permissionRequest').selectAll().where('id', 'in', ids).execute()
+    return rows.map(({id, applicant, grounds}) => ({id, ids: [id], words: [applicant, grounds]}))
+  },
+  lock: (work, id) => requests.locked(work, id, null),
+  async destroy(work, id) {
+    const delays = await delaysOf(work.db, [id])
+    await wipe(work, {[requestSubject]: [id], PermissionDelay: delays.map((delay) => delay.id)})
+    await work.db.updateTable('permissionDelay').set({why: ''}).where('requestId', '=', id).execute()
+    const emptied = {
+      applicant: thai('disposal.placeholder'),
+      contactSealed: '',
+      grounds: null,
+      gaps: '[]',
+      lacking: '[]',
+    }
+    await requests.update(work, await requests.locked(work, id, null), {...emptied, destroyedOn: work.today})
+  },
+}

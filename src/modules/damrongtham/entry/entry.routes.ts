@@ -1,0 +1,142 @@
+import {can, inWork, type Parts} from '#core'
+import {idPattern, notFound} from '#lib'
+import {acceptedFiles} from '#lib/file-kinds'
+import {provinceUnit} from '#modules/compliance'
+import {uploadsOf} from '#services/files'
+import {receiptHash} from '#services/portal'
+import {formatDay} from '#thai'
+import {
+  actionRoute,
+  type Ctx,
+  type FieldDefinition,
+  formPage,
+  formRoute,
+  type Given,
+  queryOf,
+  type Routes,
+  show,
+  wordsFor,
+} from '#web'
+import {concernFields} from '../concern/concern.form.ts'
+import {below, showMatterForm} from '../desk/matter-form.ts'
+import {foundByPerson, similarTo} from '../list/alike.ts'
+import {briefly} from '../list/list.page.ts'
+import {listsOn} from '../lists.ts'
+import {matters} from '../matter/matter.store.ts'
+import {deskAddress, matterSubject} from '../matter/matter.ts'
+import {changeMatter, openMatter} from '../matter/opened.ts'
+import {correctMatter, enterMatter} from './entry.actions.ts'
+import {openedBy} from './entry.store.ts'
+import {alikeAddress, choicesOf, entryAddress, matterFields, petitionerFields, placeIn, placeKey} from './entry.ts'
+import {followAt, showReceipt} from './receipt.page.ts'
+
+export function entryRoutes(router: Routes, parts: Parts): void {
+  formRoute(router, {
+    path: entryAddress,
+    show: (ctx, given) => showEntry(ctx, parts, given),
+    async submit(ctx) {
+      const [unitId, {caller, body, uploads}] = [await ownProvince(ctx, parts), ctx.state]
+      const {matter, code} = await inWork(parts, caller, (work) =>
+        enterMatter(work, parts, unitId, body, uploadsOf(uploads)),
+      )
+      await showReceipt(ctx, parts, matter, code)
+      return null
+    },
+  })
+  router.post(alikeAddress, (ctx) => sendAlike(ctx as Ctx, parts))
+  // prints the slip for whoever has the code at hand
+  actionRoute(router, below(':id', 'receipt'), async (ctx) => {
+    const [matter, code] = [await openMatter(ctx, parts, 'keep'), String(ctx.state.body.code)]
+    if ((await openedBy(parts.db, receiptHash(parts.keys, code))) !== matter.id) throw notFound()
+    await showReceipt(ctx, parts, matter, code)
+    return null
+  })
+  formRoute(router, {
+    path: below(':id', 'correction'),
+    show: (ctx, given) => showCorrection(ctx, parts, given),
+    submit: (ctx) =>
+      changeMatter(ctx, parts, 'desk.said.corrected', (work, id) => correctMatter(work, parts, id, ctx.state.body)),
+  })
+}
+
+/** @throws Refusal not-found */
+async function ownProvince(ctx: Ctx, {db}: Parts): Promise<string> {
+  const unitId = await provinceUnit(db)
+  if (unitId === null || !can(ctx.state.caller.ability, 'keep', matterSubject, {unitId, state: 'new'})) throw notFound()
+  return unitId
+}
+
+const files: FieldDefinition = {
+  name: 'files',
+  kind: 'file',
+  label: 'desk.field.files',
+  optional: true,
+  multiple: true,
+  accept: acceptedFiles(),
+}
+
+async function showEntry(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const provinceId = await ownProvince(ctx, parts)
+  const [t, choices] = [wordsFor(ctx), choicesOf(await listsOn(parts.db, parts.clock.today()))]
+  const asked = given.values ?? queryOf(ctx)
+  const mobile = typeof asked.mobile === 'string' && idPattern.test(asked.mobile) ? asked.mobile : ''
+  const mobileChannel = choices.channel.find((name) => name.includes('เคลื่อนที่')) ?? choices.channel[0]
+  const {name, phone, petitionerKind, mayShare, ...contact} = petitionerFields(t)
+  const {what, place, topic, channel, urgent, ...rest} = matterFields(choices, t)
+  const {named, ...concerned} = await concernFields({db: parts.db, provinceId, day: parts.clock.today()}, t)
+  const usual = [name, phone, what, place, topic, petitionerKind, mayShare, channel, urgent, {...named, optional: true}]
+  const seldom = [...Object.values(concerned), ...Object.values(contact), ...Object.values(rest), files]
+  const at = {
+    title: t('desk.entry.title'),
+    above: [{label: t('desk.title'), href: deskAddress}],
+    lead: t('desk.entry.lead'),
+    verb: t('desk.entry.verb'),
+    action: entryAddress,
+    back: deskAddress,
+    hidden: [{name: 'mobile', value: mobile}],
+  }
+  const first = {
+    petitionerKind: 'person',
+    nature: 'complaint',
+    channel: (mobile ? mobileChannel : choices.channel[0]) ?? '',
+    about: String(asked.about ?? ''),
+  }
+  const page = formPage(at, [...usual, ...seldom], given, t, first)
+  const model = {
+    ...page,
+    usual: page.form.list.slice(0, usual.length),
+    seldom: page.form.list.slice(usual.length),
+    unfolded: given.values !== null || first.about !== '',
+    alikeAddress,
+    mobileChannel: mobileChannel ?? '',
+    outbox: {entry: entryAddress, follow: await followAt(ctx, parts)},
+  }
+  show(ctx, parts, 'damrongtham/entry/form', model, given.status)
+}
+
+/** Earlier matters of the person, or like the text, that is being typed. */
+async function sendAlike(ctx: Ctx, parts: Parts): Promise<void> {
+  await ownProvince(ctx, parts)
+  const {caller, body, lang} = ctx.state
+  const typed = (name: string) => (typeof body[name] === 'string' ? body[name].slice(0, 500) : '')
+  const text = {title: typed('title'), what: typed('what'), topic: typed('topic'), ...placeIn(typed('place'))}
+  const same = await foundByPerson(parts, caller, {name: typed('name'), phone: typed('phone')}, 10)
+  const similar = await similarTo(parts.db, caller.ability, text, 5)
+  const shown = briefly(lang)
+  ctx.body = {same: same.map(shown), similar: similar.map(shown)}
+}
+
+async function showCorrection(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const [matter, t] = [await openMatter(ctx, parts, 'keep'), wordsFor(ctx)]
+  const fields = matterFields(choicesOf(await listsOn(parts.db, parts.clock.today()), matter), t)
+  const {version, what, title, spot, topic, channel, nature, importance, aboutId} = matter
+  const values = {
+    ...{what, title, channel, nature, spot: spot ?? '', topic: topic ?? '', importance: importance ?? ''},
+    place: placeKey(matter),
+    urgent: matter.urgent ? 'yes' : '',
+    receivedOn: formatDay(matter.receivedOn, 'th', 'numeric'),
+    about: aboutId ? ((await matters.names(parts.db, [aboutId], 'th')).get(aboutId) ?? '') : '',
+  }
+  const all = {...fields, receivedOn: {...fields.receivedOn, optional: false, help: 'form.dateHelp'}}
+  showMatterForm(ctx, parts, matter, given, {name: 'correction', fields: Object.values(all), values, version})
+}

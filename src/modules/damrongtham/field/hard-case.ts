@@ -1,0 +1,93 @@
+// A hard matter before a committee. The petitioner's own words may tell who he is, so the committee is given the kind
+// of matter and its subdistrict, and the facts as an officer sums them up.
+
+import {canSome, type DefineAbilities, hasRole, type Listener, type Ties, type TiesOf} from '#core'
+import {renewAbilities} from '#services/accounts'
+import type {OfferKind} from '#services/agenda-offers'
+import {formatDay} from '#thai'
+import {barredAmong, concernedBy} from '../concern/concern.store.ts'
+import {placeOf} from '../matter/matter.page.ts'
+import {matterNumber, matterSubject} from '../matter/matter.ts'
+import {mentionsIn} from '../petitioner/naming.ts'
+import {petitionersWith} from '../petitioner/petitioner.store.ts'
+import {itemsHandedOver, mattersToOffer, offersHandedOver} from './hard-case.store.ts'
+import {closeAtCommittees, takeFromCommittees} from './taking-back.ts'
+
+declare module '#core' {
+  interface TieLists {
+    'damrongtham.items-handed-over': string[]
+  }
+}
+
+export const offeredMatters: OfferKind = {
+  label: 'matter.many',
+  may: (ability) => canSome(ability, 'keep', matterSubject),
+  async offers({db}, ability, which) {
+    const rows = await mattersToOffer(db, ability, which)
+    const barred = await barredAmong(
+      db,
+      rows.map(({id}) => id),
+      [],
+    )
+    return rows.map((matter) => ({
+      id: matter.id,
+      unitId: matter.unitId,
+      title: `เรื่องร้องทุกข์ของศูนย์ดำรงธรรม ที่ ${matterNumber(matter)}`,
+      background: [
+        `รับเรื่องเมื่อวันที่ ${formatDay(matter.receivedOn, 'th', 'long')}`,
+        matter.topic && `ประเภท${matter.topic}`,
+        placeOf({...matter, spot: null}),
+      ]
+        .filter(Boolean)
+        .join(' '),
+      proposal: 'ตรวจสอบข้อเท็จจริงและกำหนดแนวทางแก้ไข',
+      secret: barred.some(({id}) => id === matter.id),
+    }))
+  },
+  concerned: concernedBy,
+  note: {
+    help: 'siteVisit.committee.help',
+    async problem({db, keys}, id, note) {
+      const petitioners = await petitionersWith(db, keys, {id, joinedToId: null})
+      // consent to be named is for the agency, not for a committee
+      return mentionsIn(
+        note,
+        petitioners.map((each) => ({...each, mayShare: 0})),
+      ).length > 0
+        ? 'siteVisit.committee.named'
+        : null
+    },
+  },
+  hearsMinutes: true,
+}
+
+const hidden = 'damrongtham.items-handed-over'
+
+/** An item that is being discussed at that moment stays until it is closed, so that its meeting can go on. */
+export const handedOverTies: TiesOf = async (db, actor): Promise<Ties> => {
+  if (!hasRole(actor, 'committee-member', 'committee-secretary')) return {}
+  return {[hidden]: (await itemsHandedOver(db)).filter(({state}) => state !== 'open').map(({id}) => id)}
+}
+
+export const handedOverAbilities: DefineAbilities = ({forbid, tied}) => {
+  const items = tied(hidden)
+  if (items.length === 0) return
+  forbid(['read', 'keep', 'hear'], 'AgendaItem', {id: {$in: items}})
+  forbid(['read', 'keep'], 'Resolution', {itemId: {$in: items}})
+}
+
+/** Takes what was handed over to HR from the secretary and off agendas, also when it is carried over to a later one. */
+export const takeBackHandedOver: Listener = {
+  hears: [matterSubject, 'AgendaItem'],
+  async listen(work, events) {
+    if (events.every(({type}) => type === 'damrongtham.matter.received')) return
+    const all = await itemsHandedOver(work.db)
+    const heard = new Set(events.map(({subjectId}) => subjectId))
+    if (all.some(({id, matterId}) => heard.has(id) || heard.has(matterId))) await renewAbilities(work)
+    const items = all.filter(({state}) => state === 'waiting')
+    const ids = [...items, ...(await offersHandedOver(work.db))].map(({matterId}) => matterId)
+    for (const id of new Set(ids)) await takeFromCommittees(work, id)
+    for (const {matterId, secrecy} of all) if (secrecy === 'open') await closeAtCommittees(work, matterId)
+    await work.flush()
+  },
+}

@@ -1,0 +1,48 @@
+import type {Parts} from '#core'
+import {conflict, notFound} from '#lib'
+import {showDocument} from '#services/documents'
+import {filesFor} from '#services/files'
+import {type Ctx, formRoute, type Given, type Routes, show, wordsFor} from '#web'
+import {isOpen} from '../matter/matter.ts'
+import {changeMatter, openMatter} from '../matter/opened.ts'
+import {correctVisit, recordVisit} from './visit.actions.ts'
+import {minutesSheet, visitForm} from './visit.page.ts'
+import {visitsOf} from './visit.store.ts'
+import {visitAddress, visitSubject} from './visit.ts'
+
+export function visitRoutes(router: Routes, parts: Parts): void {
+  formRoute(router, {
+    path: visitAddress(':id', 'new'),
+    show: (ctx, given) => showForm(ctx, parts, given),
+    submit: (ctx) =>
+      changeMatter(ctx, parts, 'siteVisit.said.recorded', (work, id) => recordVisit(work, parts, id, ctx.state)),
+  })
+  formRoute(router, {
+    path: `${visitAddress(':id', ':visit')}/edit`,
+    show: (ctx, given) => showForm(ctx, parts, given),
+    submit: (ctx) =>
+      changeMatter(ctx, parts, 'siteVisit.said.corrected', (work, id) =>
+        correctVisit(work, parts, id, String(ctx.params.visit), ctx.state),
+      ),
+  })
+  router.get(`${visitAddress(':id', ':visit')}/print`, async (ctx) => {
+    const matter = await openMatter(ctx as Ctx, parts)
+    const sheet = minutesSheet(matter, await visitOf(ctx as Ctx, parts, matter.id))
+    await showDocument(ctx as Ctx, parts, 'damrongtham/field/minutes', sheet)
+  })
+}
+
+async function visitOf(ctx: Ctx, parts: Parts, matterId: string) {
+  const all = await visitsOf(parts.db, matterId)
+  const visit = all.find(({id}) => id === ctx.params.visit)
+  if (!visit) throw notFound()
+  return {visit, nth: all.indexOf(visit) + 1, files: await filesFor(parts, visitSubject, visit.id, wordsFor(ctx))}
+}
+
+async function showForm(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const matter = await openMatter(ctx, parts, 'keep')
+  const there = ctx.params.visit === undefined ? null : await visitOf(ctx, parts, matter.id)
+  if (!there && !isOpen(matter) && given.values === null) throw conflict('siteVisit.problem.ended')
+  const reader = {today: parts.clock.today(), name: ctx.state.caller.actor.name, t: wordsFor(ctx)}
+  show(ctx, parts, 'damrongtham/field/form', visitForm(matter, there, given, reader), given.status)
+}

@@ -1,0 +1,108 @@
+// What the centre hears from a docket: that the complainant was told, or that it is the centre's matter after all.
+
+import {canSome, type Parts, type Work} from '#core'
+import {newsForCentre, partForCentre} from '#modules/integrity'
+import {actorOfAccount} from '#services/accounts'
+import {attachAll, uploadsFrom} from '#services/files'
+import type {Day} from '#thai'
+import {addBars, barMentioned} from '../concern/concern.actions.ts'
+import {barOn} from '../concern/concern.ts'
+import {addNote, beginMatter, searchTextOf} from '../matter/matter.actions.ts'
+import {matters, petitionerOf, petitioners} from '../matter/matter.store.ts'
+import {matterSubject, type ReplyWay} from '../matter/matter.ts'
+import {sealedIdentity} from '../matter/petitioner.ts'
+import type {MatterTable} from '../matter/tables.ts'
+import {thai} from '../telling/telling.ts'
+import {handovers, handoversOf} from './handover.store.ts'
+import type {HandoverTable} from './handover.ts'
+
+export async function hearFromDockets(work: Work, parts: Parts, docketIds: string[]): Promise<void> {
+  for (const {docketId, toldOn, isSent} of await newsForCentre(work, docketIds)) {
+    const ties = await handoversOf(work.db, docketId)
+    if (ties.some(({cameOn}) => cameOn !== null)) continue
+    for (const tie of ties) await noteTold(work, tie, toldOn)
+    if (isSent) await takeFromDocket(work, parts, docketId, ties)
+  }
+  await work.flush()
+}
+
+async function noteTold(work: Work, tie: HandoverTable, byDocket: Day | null): Promise<void> {
+  const [matter, toldOn] = [await matters.locked(work, tie.matterId, null), tie.toldOn ?? byDocket]
+  if (matter.toldOn !== toldOn) await matters.change(work, matter, {toldOn}, 'told')
+}
+
+type Part = Awaited<ReturnType<typeof partForCentre>>
+type Complainant = Part['complainants'][number]
+
+const nobody = {id: null, identity: null, wantsSecrecy: false, receiptHash: null}
+
+/** One matter for each complainant, the further ones joined to the first. One that was handed over keeps its number. */
+async function takeFromDocket(work: Work, parts: Parts, docketId: string, ties: HandoverTable[]): Promise<void> {
+  const part = await partForCentre(work, parts, docketId)
+  const readers = await readersAmong(work, parts, part.barred)
+  const isWithheld = readers.length > 0
+  // the centre does not learn from a docket whom it accuses
+  const bars = readers.map((accountId) =>
+    barOn({accountId, officialId: null, name: thai('concern.fromDocket')}, 'docket'),
+  )
+  const {title, what} = isWithheld ? {title: thai('handover.came.title'), what: thai('handover.came.withheld')} : part
+  let first: MatterTable | undefined
+  for (const complainant of part.complainants.length > 0 ? part.complainants : [nobody]) {
+    const tie = ties.find(({complainantId}) => complainantId === complainant.id)
+    const matter = tie ? await matters.locked(work, tie.matterId, null) : await begin(work, parts, part, title)
+    // he who asked the HR group for secrecy has it from the centre too
+    const identity = complainant.wantsSecrecy && !tie ? null : complainant.identity
+    const sender = await seatPetitioner(work, parts, matter, {identity, receiptHash: complainant.receiptHash})
+    const state = first ? ({state: 'joined', joinedToId: first.id} as const) : ({state: 'new'} as const)
+    const changes = {title, what, searchText: searchTextOf({title, what}), ...sender, ...state}
+    await matters.change(work, matter, changes, 'came-from-hr')
+    await addBars(work, matter, bars)
+    await barMentioned(work, matter, `${title}\n${what}`)
+    if (tie) await handovers.update(work, tie, {cameOn: work.today})
+    else await handovers.insert(work, {matterId: matter.id, docketId, cameOn: work.today})
+    first ??= matter
+  }
+  if (!first || isWithheld) return
+  const words = [thai('handover.came.note'), part.memorandum].filter(Boolean).join('\n')
+  await addNote(work, parts, first, {kind: 'note', words})
+  const owner = {subject: matterSubject, subjectId: first.id, unitId: first.unitId, sealWith: parts.keys}
+  for await (const file of uploadsFrom({db: work.db, keys: parts.keys}, part.files))
+    await attachAll(work, [file], owner)
+}
+
+async function begin(work: Work, parts: Parts, part: Part, title: string): Promise<MatterTable> {
+  const {unitId} = part
+  const earlier = {firstReceivedOn: part.receivedOn, firstToldOn: part.toldOn}
+  const arrival = {unitId, receivedOn: work.today, channel: thai('handover.came.channel'), nature: 'complaint'} as const
+  const unknown = {petitionerKind: 'unnamed', replyWay: 'none', mayShare: 0, urgent: 0} as const
+  return (await beginMatter(work, parts, {...arrival, ...earlier, ...unknown, title, what: title})).matter
+}
+
+/** His code goes on working. @returns what the matter says of him */
+async function seatPetitioner(
+  work: Work,
+  {keys}: Parts,
+  {id}: MatterTable,
+  {identity, receiptHash}: Pick<Complainant, 'identity' | 'receiptHash'>,
+) {
+  const known = identity && {
+    name: identity.name,
+    address: identity.address,
+    phone: identity.phone,
+    email: identity.email,
+  }
+  const changes = {...(known && sealedIdentity(keys, id, known)), ...(receiptHash && {receiptHash})}
+  if (known || receiptHash) await petitioners.update(work, await petitionerOf(work.db, id), changes)
+  const replyWay: ReplyWay = known?.phone ? 'phone' : known?.address ? 'letter' : receiptHash ? 'page' : 'none'
+  return {petitionerKind: known ? ('secret' as const) : ('unnamed' as const), replyWay}
+}
+
+/** Those of these accounts that read matters. */
+async function readersAmong({db, today}: Work, parts: Parts, accountIds: string[]): Promise<string[]> {
+  const readers: string[] = []
+  for (const accountId of accountIds) {
+    const actor = await actorOfAccount(db, accountId, today)
+    if (actor && canSome(await parts.abilityOf(actor, db), 'read', matterSubject)) readers.push(accountId)
+  }
+  return readers
+}

@@ -1,0 +1,116 @@
+import type {Parts, Reader, Work} from '#core'
+import {conflict} from '#lib'
+import {desks, type Handed, takeFromCentre} from '#modules/integrity'
+import {filesOfRecord, removeFile, uploadsFrom} from '#services/files'
+import {formatDay} from '#thai'
+import {isSettled} from '../concern/concern.actions.ts'
+import {barsOf} from '../concern/concern.store.ts'
+import {disputeOf} from '../consumer/consumer.store.ts'
+import {visits, visitsOf} from '../field/visit.store.ts'
+import {visitInWords} from '../field/visit.ts'
+import {filesIn} from '../hiding/hiding.actions.ts'
+import {entriesOf, linksOf} from '../link/link.store.ts'
+import {placeOf} from '../matter/matter.page.ts'
+import {matters, notes, notesOf, petitionerOf, petitioners} from '../matter/matter.store.ts'
+import {answerClock, matterNumber} from '../matter/matter.ts'
+import {identityOf, petitionerSubject} from '../matter/petitioner.ts'
+import type {MatterTable} from '../matter/tables.ts'
+import {taken, takenAt} from '../mobile/outing.store.ts'
+import {joinedTo, tellings, tellingsOf} from '../telling/telling.store.ts'
+import {thai} from '../telling/telling.ts'
+import {handovers} from './handover.store.ts'
+import {type Handover, mayHandOver} from './handover.ts'
+
+const emptied = {
+  state: 'handed-over',
+  title: '',
+  what: '',
+  searchText: '',
+  nature: 'complaint',
+  topic: null,
+  importance: null,
+  urgent: 0,
+  district: null,
+  subdistrict: null,
+  spot: null,
+  petitionerKind: 'secret',
+  replyWay: 'none',
+  mayShare: 0,
+  agencyId: null,
+  joinedToId: null,
+  aboutId: null,
+} as const
+
+/** Moves a matter, with those joined to it, into a new docket. @throws Refusal not-found; forbidden; conflict */
+export async function handOver(work: Work, parts: Parts, id: string, {version, ...given}: Handover): Promise<void> {
+  const matter = await matters.held(work, id, 'keep', version)
+  if (!mayHandOver(matter)) throw conflict('handover.problem.notNow')
+  const all = [await contentOf(work, parts, matter)]
+  for (const joined of await joinedTo(work.db, id))
+    all.push(await contentOf(work, parts, await matters.locked(work, joined.id, null)))
+  const bars = (await barsOf(work.db, id)).filter(isSettled)
+  const people = bars.filter(({accountId, officialId}) => (accountId ?? officialId) !== null)
+  const {docketId, complainantIds} = await takeFromCentre(work, parts, {
+    ...given,
+    named: desks.filter((desk) => given.named.includes(desk) || bars.some(({post}) => post === desk)),
+    barred: [...new Map(people.map((bar) => [bar.accountId ?? bar.officialId, bar])).values()],
+    unitId: matter.unitId,
+    number: matterNumber(matter),
+    centreOn: answerClock(matter).from,
+    toldOn: answerClock(matter).toldOn,
+    matters: all.map(({handed}) => handed) as [Handed],
+  })
+  for (const [at, {row, petitioner, written, files}] of all.entries()) {
+    for (const file of files) await removeFile(work, file.id)
+    for (const telling of await tellingsOf(work.db, [row.id])) await tellings.remove(work, telling, 'emptied')
+    for (const note of written) await notes.remove(work, note, 'emptied')
+    for (const visit of await visitsOf(work.db, row.id)) await visits.remove(work, visit, 'emptied')
+    const outing = await takenAt(work.db, row.id)
+    if (outing) await taken.remove(work, outing, 'emptied')
+    await petitioners.update(work, petitioner, {identitySealed: null, nameIndex: null, phoneIndex: null})
+    const tie = {docketId, complainantId: complainantIds[at] ?? null, handedOn: work.today, toldOn: row.toldOn}
+    await handovers.insert(work, {matterId: row.id, ...tie})
+    await matters.update(work, row, emptied)
+    matters.tell(work, row, 'handed-over')
+  }
+}
+
+async function contentOf({db}: Work, {keys}: Parts, row: MatterTable) {
+  const [petitioner, written] = [await petitionerOf(db, row.id), (await notesOf(db, row.id)).reverse()]
+  const files = await filesIn(db, row.id)
+  const sealed = await filesOfRecord(db, petitionerSubject, row.id)
+  const identity = identityOf(keys, petitioner)
+  const handed: Handed = {
+    title: row.title,
+    what: row.what,
+    whenWhere: placeOf(row) || null,
+    added: written.flatMap(({kind, words}) => (kind === 'added' ? words : [])),
+    noted: written
+      .filter(({kind}) => kind !== 'added')
+      .map(({kind, onDay, words}) => {
+        const values = {kind: thai(`matter.kind.${kind}`), day: formatDay(onDay, 'th', 'short')}
+        return `${thai('handover.noted', values)}\n${words}`
+      })
+      .concat((await visitsOf(db, row.id)).map(visitInWords), await gatheredIn(db, row.id)),
+    identity: identity && {...identity, nationalId: null},
+    wantsSecrecy: row.petitionerKind === 'secret',
+    receiptHash: petitioner.receiptHash,
+    files: uploadsFrom({db, keys}, files),
+    sealedFiles: uploadsFrom({db, keys}, sealed),
+  }
+  return {row, petitioner, written, files: [...files, ...sealed], handed}
+}
+
+/** What agencies and a consumer's sheet say. Their rows go out of everybody's sight with the matter. */
+async function gatheredIn(db: Reader, id: string): Promise<string[]> {
+  const said: string[] = []
+  for (const link of await linksOf(db, id))
+    for (const {kind, onDay, words} of (await entriesOf(db, [link.id])).reverse())
+      if (['progress', 'answer', 'not-ours'].includes(kind))
+        said.push(`${link.agencyName} · ${thai(`link.kind.${kind}`)} · ${formatDay(onDay, 'th', 'short')}\n${words}`)
+  const dispute = await disputeOf(db, id)
+  const sheet = (['firmName', 'goods', 'damage', 'wish', 'evidence'] as const).flatMap((name) =>
+    dispute?.[name] ? `${thai(`consumer.field.${name}`)}: ${dispute[name]}` : [],
+  )
+  return [...said, ...(dispute ? [sheet.join('\n')] : [])]
+}

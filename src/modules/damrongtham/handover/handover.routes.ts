@@ -1,0 +1,90 @@
+import {canSome, type Parts} from '#core'
+import {notFound} from '#lib'
+import {categories, desks} from '#modules/integrity'
+import {showDocument} from '#services/documents'
+import {formatDay} from '#thai'
+import {type Ctx, type FieldDefinition, formPage, formRoute, type Given, type Routes, show, wordsFor} from '#web'
+import {readForm} from '#web/fields'
+import {barsOf} from '../concern/concern.store.ts'
+import {matterAddress, matterCrumbs, matterNumber, matterSubject, stateBadge} from '../matter/matter.ts'
+import {changeMatter, openMatter} from '../matter/opened.ts'
+import {placeAt, worded} from '../telling/telling.form.ts'
+import {thai} from '../telling/telling.ts'
+import {handOver} from './handover.actions.ts'
+import {handedOver} from './handover.store.ts'
+import {handoverAddress, handoverInput} from './handover.ts'
+
+export function handoverRoutes(router: Routes, parts: Parts): void {
+  formRoute(router, {
+    path: handoverAddress(':id'),
+    show: (ctx, given) => showForm(ctx, parts, given),
+    submit: (ctx) =>
+      changeMatter(ctx, parts, 'handover.said', (work, id) =>
+        handOver(work, parts, id, readForm(handoverInput, ctx.state.body)),
+      ),
+  })
+  router.get(`${handoverAddress(':id')}/print`, (ctx) => showRecord(ctx as Ctx, parts))
+}
+
+async function showForm(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const [matter, t] = [await openMatter(ctx, parts, 'keep'), wordsFor(ctx)]
+  const fields: FieldDefinition[] = [
+    {name: 'against', kind: 'textarea', label: 'handover.against', help: 'handover.againstHelp', max: 1000, rows: 2},
+    {
+      name: 'category',
+      kind: 'radios',
+      label: 'docket.field.category',
+      options: worded('docket.category', categories, t),
+    },
+    {
+      name: 'named',
+      kind: 'checkboxes',
+      label: 'intake.field.named',
+      help: 'intake.help.named',
+      optional: true,
+      options: worded('docket.desk', desks, t),
+    },
+  ]
+  const place = {...placeAt(matter, 'handover', handoverAddress(matter.id), t), grave: true} as const
+  const named = (await barsOf(parts.db, matter.id)).flatMap(({post}) => post ?? [])
+  show(ctx, parts, 'form', formPage(place, fields, given, t, {named}), given.status)
+}
+
+/** For the centre's own people: one who only reads matters may be the one it is against. */
+async function known({state: {caller}, params}: Ctx, {db}: Parts) {
+  return canSome(caller.ability, 'keep', matterSubject) ? handedOver(db, caller.ability, String(params.id)) : undefined
+}
+
+/** In place of the matter's page. @returns false unless it was handed over */
+export async function showHandedOver(ctx: Ctx, parts: Parts): Promise<boolean> {
+  const [matter, t] = [await known(ctx, parts), wordsFor(ctx)]
+  if (!matter) return false
+  const {id, receivedOn, toldOn} = matter
+  const [number, state] = [matterNumber(matter), 'handed-over' as const]
+  show(ctx, parts, 'damrongtham/handover/show', {
+    id,
+    number,
+    state,
+    title: t('matter.title', {number}),
+    crumbs: matterCrumbs(matter, t).map((crumb, at) => (at === 0 ? crumb : {...crumb, href: null})),
+    badge: stateBadge({state, outcome: null}, t),
+    receivedOn,
+    toldOn,
+    record: matter.handedOn && `${handoverAddress(id)}/print`,
+  })
+  return true
+}
+
+async function showRecord(ctx: Ctx, parts: Parts): Promise<void> {
+  const matter = await known(ctx, parts)
+  if (!matter?.handedOn) throw notFound()
+  await showDocument(ctx, parts, 'damrongtham/handover/print', {
+    title: thai('handover.record'),
+    crumbs: [],
+    back: matterAddress(matter.id),
+    number: matterNumber(matter),
+    received: formatDay(matter.receivedOn, 'th', 'long'),
+    handed: formatDay(matter.handedOn, 'th', 'long'),
+    handedBy: matter.handedBy,
+  })
+}

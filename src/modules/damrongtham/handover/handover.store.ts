@@ -1,0 +1,27 @@
+import {type Ability, type Reader, visible, withEvents} from '#core'
+import {matterSubject} from '../matter/matter.ts'
+import type {} from './handover.ts'
+
+export const handovers = withEvents('handover', {
+  subject: matterSubject,
+  event: 'damrongtham.matter',
+  of: 'matterId',
+  own: ['recordedAt', 'recordedByName'],
+  untold: 'all',
+})
+
+export const handoversOf = (db: Reader, docketId: string) =>
+  db.selectFrom('handover').selectAll().where('docketId', '=', docketId).orderBy('id').execute()
+
+/** All that the centre still knows of a matter that the HR group has. */
+export const handedOver = (db: Reader, ability: Ability, id: string) =>
+  db
+    .selectFrom('matter')
+    .leftJoin('handover', 'handover.matterId', 'matter.id')
+    .select(['matter.id', 'matter.unitId', 'matter.number', 'matter.fiscalYear', 'matter.receivedOn', 'matter.toldOn'])
+    .select(['handover.handedOn', 'handover.recordedByName as handedBy'])
+    .where('matter.id', '=', id)
+    .where('matter.state', '=', 'handed-over')
+    .where(visible(ability, 'list', matterSubject, 'matter'))
+    .orderBy('handover.id', 'desc')
+    .executeTakeFirst()

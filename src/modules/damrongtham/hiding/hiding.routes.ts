@@ -1,0 +1,31 @@
+import type {Parts} from '#core'
+import {fileName} from '#services/files'
+import {longestPhrases} from '#thai'
+import {type Ctx, type FieldDefinition, formRoute, type Given, type Routes} from '#web'
+import {below, reasonField, showMatterForm} from '../desk/matter-form.ts'
+import {changeMatter, openMatter} from '../matter/opened.ts'
+import {filesIn, hideInMatter} from './hiding.actions.ts'
+
+export function hidingRoutes(router: Routes, parts: Parts): void {
+  formRoute(router, {
+    path: below(':id', 'hiding'),
+    show: (ctx, given) => showHiding(ctx, parts, given),
+    submit: (ctx) => changeMatter(ctx, parts, 'desk.said.hidden', (work, id) => hideInMatter(work, id, ctx.state.body)),
+  })
+}
+
+const phrases: FieldDefinition = {
+  name: 'phrases',
+  kind: 'textarea',
+  label: 'desk.field.phrases',
+  help: 'desk.help.phrases',
+  max: longestPhrases,
+}
+
+async function showHiding(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const matter = await openMatter(ctx, parts, 'settle')
+  const options = (await filesIn(parts.db, matter.id)).map((file) => ({value: file.id, label: fileName(parts, file)}))
+  const files = {name: 'fileIds', kind: 'checkboxes', label: 'desk.field.fileIds', optional: true, options} as const
+  const fields = options.length > 0 ? [{...phrases, optional: true}, files] : [phrases]
+  showMatterForm(ctx, parts, matter, given, {name: 'hiding', fields: [...fields, reasonField], grave: true})
+}

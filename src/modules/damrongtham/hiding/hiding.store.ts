@@ -1,0 +1,54 @@
+// The texts that other nouns keep about a matter.
+import {anyTable, type Reader, type Table, type Writer} from '#core'
+import {visitSubject} from '../field/visit.ts'
+import {entrySubject} from '../link/link.ts'
+import {noteSubject} from '../matter/matter.ts'
+
+/**
+ * `by` holds the id of the matter, or with `through` that of a link of the matter. `files`: the subject of a row's files.
+ * `state`: rows in another are left as they are.
+ */
+type Kind = {table: Table; by: string; through?: true; columns: string[]; files?: string; state?: string}
+
+const kinds: Kind[] = [
+  {table: 'matterNote', by: 'matterId', columns: ['words'], files: noteSubject},
+  {table: 'link', by: 'matterId', columns: ['title', 'what', 'spot']},
+  {table: 'linkEntry', by: 'linkId', through: true, columns: ['words'], files: entrySubject},
+  {table: 'siteVisit', by: 'matterId', columns: ['place', 'visitors', 'found'], files: visitSubject},
+  {
+    table: 'consumerDispute',
+    by: 'id',
+    columns: ['damage', 'wish', 'evidence', 'evidenceWanted', 'terms', 'opinion', 'decision'],
+  },
+  {table: 'mediation', by: 'disputeId', columns: ['present', 'offer']},
+  {table: 'agendaOffer', by: 'subjectId', columns: ['background', 'proposal', 'note']},
+  // what a committee has discussed is its own record
+  {table: 'agendaItem', by: 'sourceId', columns: ['background', 'proposal'], state: 'waiting'},
+]
+
+export type Written = {table: Table; id: string; texts: [column: string, text: string][]; files: string | undefined}
+
+export async function writtenAbout(db: Reader, matterId: string): Promise<Written[]> {
+  const links = db.selectFrom('link').select('id').where('matterId', '=', matterId)
+  const found: Written[] = []
+  for (const {table, by, through, columns, files, state} of kinds) {
+    const rows = await anyTable(db)
+      .selectFrom(table as 'any')
+      .selectAll()
+      .where(by, 'in', through ? links : [matterId])
+      .$if(state !== undefined, (query) => query.where('state', '=', state ?? ''))
+      .execute()
+    for (const row of rows) {
+      const texts = columns.flatMap((column): Written['texts'] => (row[column] ? [[column, String(row[column])]] : []))
+      found.push({table, id: String(row.id), texts, files})
+    }
+  }
+  return found
+}
+
+export const rewrite = (db: Writer, {table, id}: Written, texts: Written['texts']) =>
+  anyTable(db)
+    .updateTable(table as 'any')
+    .set(Object.fromEntries(texts))
+    .where('id', '=', id)
+    .execute()

@@ -1,0 +1,117 @@
+// The Damrongtham centre: the public's matters, sent on and answered in time.
+
+import {canSome, type Slice} from '#core'
+import {later} from '#lib'
+import {plainDeadline} from '#services/calendar'
+import {counting} from '#services/live-pages'
+import {barAbilities, barTies} from './concern/abilities.ts'
+import {counter} from './counter/counter.ts'
+import {handedOverAbilities, handedOverTies, offeredMatters, takeBackHandedOver} from './field/hard-case.ts'
+import {visitRecords} from './field/visit.store.ts'
+import {docketListener} from './handover/listener.ts'
+import * as link from './link/index.ts'
+import {matterRecords} from './matter/matter.store.ts'
+import {deskAddress, matterSubject} from './matter/matter.ts'
+import {outings} from './mobile/outing.store.ts'
+import {layouts} from './outside/outside.store.ts'
+import {centreRecords} from './records-begin.store.ts'
+import {sentReports} from './report/sent-report.store.ts'
+import {tellDoor} from './tell/tell.door.ts'
+import {judgedMatters} from './telling/judged.ts'
+import {resultListener} from './telling/listener.ts'
+
+const tellingTasks = later(async () => (await import('./telling/my-work.ts')).tellingTasks)
+
+export const damrongtham: Slice = {
+  name: 'damrongtham',
+  programs: {
+    area: 'damrongtham',
+    closed: /^\/damrongtham\/.*\/(reveal|revealed|disclosed|code|contact|copy|handover|concern|alike)\b/,
+    lists: async () => (await import('./described.ts')).lists,
+  },
+  nav: [
+    {
+      label: 'desk.title',
+      href: deskAddress,
+      icon: 'inbox',
+      shows: (ability) => canSome(ability, 'know', matterSubject),
+    },
+    ...link.linkNav,
+  ],
+  pages: {under: ['damrongtham'], read: async () => (await import('./routes.ts')).routes},
+  door: {...tellDoor, read: async () => (await import('./tell/tell.routes.ts')).tellRoutes},
+  records: {
+    ...matterRecords,
+    ...visitRecords,
+    ...outings.record,
+    ...layouts.record,
+    ...sentReports.record,
+    ...counter.records,
+    ...link.linkRecords,
+  },
+  listeners: (parts) => [
+    docketListener(parts),
+    resultListener,
+    takeBackHandedOver,
+    ...link.linkListeners,
+    {hears: [matterSubject, 'AgendaItem'], listen: later(async () => (await import('./concern/follow.ts')).followBars)},
+    {hears: [matterSubject], listen: later(async () => (await import('./report/standing.store.ts')).keepStandings)},
+  ],
+  tables: {outside: later(async () => (await import('./outside/outside-import.actions.ts')).outsideIntake)},
+  panels: async (parts, caller, of, lang) =>
+    ['RiskAssessment', 'AuditedAgency'].includes(of.subject)
+      ? (await import('./report/agencies.page.ts')).riskPanels(parts, caller, of, lang)
+      : link.linkPanels(parts, caller, of, lang),
+  judged: [...counter.judged, link.judgedLink, judgedMatters],
+  search: {hears: [matterSubject, link.linkSubject], sources: async () => (await import('./search.store.ts')).sources},
+  offers: {[matterSubject]: offeredMatters, ...counter.offers},
+  live: {
+    'complaint-times': counting(
+      centreRecords,
+      later(async () => (await import('./report/live.ts')).complaintTimes),
+    ),
+  },
+  ties: async (...whose) => Object.assign({}, ...(await Promise.all([handedOverTies(...whose), barTies(...whose)]))),
+  abilities(define) {
+    handedOverAbilities(define)
+    barAbilities(define)
+    if (!define.has('centre-head', 'centre-officer')) return
+    const subjects = [
+      matterSubject,
+      'MatterNote',
+      link.linkSubject,
+      'LinkEntry',
+      'ConsumerDispute',
+      'SiteVisit',
+      'Outing',
+    ]
+    define.allow('read', 'Reading', {subject: {$in: subjects}})
+    define.allow('read', 'Reading', {type: 'damrongtham.outside.exported'})
+  },
+  calendar: {deadline: plainDeadline},
+  discreet: true,
+  tiles: link.linkTiles,
+  monday: link.linkMonday,
+  tasks: async (...asked) =>
+    (await Promise.all([counter.tasks(...asked), link.linkTasks(...asked), tellingTasks(...asked)])).flat(),
+  disposes: {
+    matter: async () => (await import('./disposal/matters.store.ts')).disposableMatters,
+    'permission-request': async () => (await import('./disposal/permissions.store.ts')).disposablePermissions,
+  },
+  jobs: {
+    ...link.linkJobs,
+    'damrongtham.protect-petitioners': later(
+      async () => (await import('./petitioner/protect.job.ts')).protectPetitioners,
+    ),
+    'damrongtham.bar-stored': later(async () => (await import('./concern/follow.ts')).barStored),
+  },
+  papers: link.linkPapers,
+  dispatches: link.linkDispatches,
+  sends: async () => [
+    ...(await counter.sends()),
+    await link.linkLetter(),
+    await link.linkReminder(),
+    ...Object.values((await import('./report/report.paper.ts')).reportForms),
+    (await import('./telling/letter.ts')).tellingLetter,
+  ],
+}

@@ -1,0 +1,113 @@
+// Many letters, one matter: the others are joined to it and have no course of their own. A matter that is joined has
+// none joined to it, so there are neither chains nor circles.
+import {z} from 'zod'
+import type {Reader, Work} from '#core'
+import {conflict, invalid, invalidField, type Problem} from '#lib'
+import {lockProvince} from '#modules/personnel'
+import {cleanText} from '#thai'
+import type {State} from '#web'
+import {problemAt, readForm, requiredText} from '#web/fields'
+import {addBars} from '../concern/concern.actions.ts'
+import {barsOf} from '../concern/concern.store.ts'
+import {disputeIds} from '../consumer/consumer.store.ts'
+import {numbered} from '../list/list.store.ts'
+import {readNumber} from '../list/list.ts'
+import {matters, notesOf} from '../matter/matter.store.ts'
+import {isOpen, type MatterState, matterNumber} from '../matter/matter.ts'
+import type {MatterTable} from '../matter/tables.ts'
+import {lapseResultsOf} from '../telling/telling.actions.ts'
+import {resultOf} from '../telling/telling.store.ts'
+import {joinedTo, knownAs} from './joining.store.ts'
+
+type Body = State['body']
+
+export const mostJoined = 200
+
+/** What an agency has, or what has ended, runs its own course. */
+export const mayBeJoined = ({state}: {state: MatterState}): boolean => state === 'new' || state === 'ours'
+
+/** A result that was told, or an end, was not meant for whoever comes later. */
+export const takesOthers = async (db: Reader, matter: MatterTable): Promise<boolean> =>
+  isOpen(matter) && (await resultOf(db, matter.id)) === undefined
+
+/** The matters that were ticked or typed. @throws Refusal invalid */
+async function chosenIn({db, ability}: Work, main: MatterTable, body: Body): Promise<string[]> {
+  const ticked = [body.ids ?? []].flat()
+  const typed = cleanText(
+    String(body.numbers ?? '')
+      .replace(/\s*\/\s*/g, '/')
+      .replace(/[\s,;]+/g, ' '),
+  )
+    .split(' ')
+    .filter(Boolean)
+  if (ticked.length + typed.length === 0) throw invalidField('numbers', 'desk.problem.noneChosen')
+  if (ticked.length + typed.length > mostJoined) throw invalidField('numbers', 'form.tooMany', {max: mostJoined})
+  const numbers = typed.flatMap((text) => readNumber(text) ?? [])
+  const byNumber = numbers.length > 0 ? await numbered(db, ability, numbers) : []
+  const all = [...byNumber, ...(await knownAs(db, ability, ticked))]
+  const there = new Set((await joinedTo(db, ability, main.id)).map(({id}) => id))
+  const fresh = all.filter(({id}) => id !== main.id && !there.has(id))
+  const isFound = (number: ReturnType<typeof readNumber>) =>
+    number && byNumber.some((row) => matterNumber(row) === matterNumber(number))
+  const said = (key: string, wrong: string[]): Problem[] =>
+    wrong.length > 0 ? [problemAt('numbers', `desk.problem.${key}`, {number: wrong.join(', ').slice(0, 300)})] : []
+  // a dispute has clocks of its own, which would stop unseen
+  const disputes = new Set(
+    (
+      await disputeIds(
+        db,
+        fresh.map(({id}) => id),
+      ).execute()
+    ).map(({id}) => id),
+  )
+  const problems = [
+    ...said(
+      'noSuchNumber',
+      typed.filter((text) => !isFound(readNumber(text))),
+    ),
+    ...said('notJoinable', fresh.filter((row) => !mayBeJoined(row)).map(matterNumber)),
+    ...said('hasDispute', fresh.filter((row) => mayBeJoined(row) && disputes.has(row.id)).map(matterNumber)),
+  ]
+  if (problems.length > 0) throw invalid(problems)
+  if (fresh.length === 0) throw invalidField('numbers', 'desk.problem.noneChosen')
+  return [...new Set(fresh.map(({id}) => id))]
+}
+
+/** Joins all or none. @throws Refusal forbidden; invalid; conflict */
+export async function joinMatters(work: Work, {id, unitId}: Pick<MatterTable, 'id' | 'unitId'>, body: Body) {
+  await lockProvince(work.db, unitId)
+  const main = await matters.held(work, id, 'keep', null)
+  if (main.state === 'joined') throw conflict('desk.problem.isJoined')
+  if (!(await takesOthers(work.db, main))) throw conflict('desk.problem.hasEnded')
+  const ids = await chosenIn(work, main, body)
+  let {urgent} = main
+  for (const each of ids) {
+    const other = await matters.held(work, each, 'keep', null)
+    if (!mayBeJoined(other)) throw conflict('refusal.changed')
+    urgent = Math.max(urgent, other.urgent)
+    await lapseResultsOf(work, each)
+    for (const {id: own} of await joinedTo(work.db, work.ability, each))
+      await matters.change(work, await matters.locked(work, own, null), {joinedToId: id}, 'joined')
+    await matters.change(work, other, {state: 'joined', joinedToId: id}, 'joined')
+  }
+  const changed = urgent > main.urgent ? await matters.update(work, main, {urgent}) : {}
+  matters.tell(work, main, 'gathered', {...changed, after: {...changed.after, joinedCount: ids.length}})
+}
+
+/** @throws Refusal forbidden; invalid; conflict */
+export async function partMatter(work: Work, id: string, body: Body): Promise<void> {
+  const matter = await matters.held(work, id, 'keep', null)
+  if (matter.state !== 'joined') throw conflict('desk.problem.notJoined')
+  const {reason} = readForm(z.object({reason: requiredText(500)}), body)
+  await standAlone(work, matter, {reason})
+}
+
+/** A locked matter goes on where it stood: with the centre if it had been sorted, and without the result of the others. */
+export async function standAlone(work: Work, matter: MatterTable, more: {reason?: string} = {}): Promise<void> {
+  const notes = await notesOf(work.db, matter.id)
+  const wasSorted = notes.some(({kind}) => kind === 'sorted')
+  // what its petitioner was told may be about the leading matter, and stays with it
+  if (notes.some(({kind}) => kind === 'told')) await addBars(work, matter, await barsOf(work.db, matter.id))
+  await lapseResultsOf(work, matter.id)
+  await matters.change(work, matter, {state: wasSorted ? 'ours' : 'new', joinedToId: null}, 'parted', more)
+}

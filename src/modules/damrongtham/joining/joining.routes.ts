@@ -1,0 +1,61 @@
+import type {Parts} from '#core'
+import {type Ctx, type FieldDefinition, formRoute, type Given, type Routes, wordsFor} from '#web'
+import {below, reasonField, showMatterForm} from '../desk/matter-form.ts'
+import {similarTo} from '../list/alike.ts'
+import {briefly} from '../list/list.page.ts'
+import {ofPerson} from '../list/list.store.ts'
+import {petitionerOf} from '../matter/matter.store.ts'
+import {changeMatter, openMatter} from '../matter/opened.ts'
+import {joinMatters, mayBeJoined, mostJoined, partMatter} from './joining.actions.ts'
+
+export function joiningRoutes(router: Routes, parts: Parts): void {
+  formRoute(router, {
+    path: below(':id', 'joining'),
+    show: (ctx, given) => showJoining(ctx, parts, given),
+    async submit(ctx) {
+      const matter = await openMatter(ctx, parts, 'keep')
+      return changeMatter(ctx, parts, 'desk.said.joined', (work) => joinMatters(work, matter, ctx.state.body))
+    },
+  })
+  formRoute(router, {
+    path: below(':id', 'parting'),
+    show: async (ctx, given) =>
+      showMatterForm(ctx, parts, await openMatter(ctx, parts, 'keep'), given, {name: 'parting', fields: [reasonField]}),
+    submit: (ctx) => changeMatter(ctx, parts, 'desk.said.parted', (work, id) => partMatter(work, id, ctx.state.body)),
+  })
+}
+
+/** Offers the same person's matters and similar ones; those that are both are ticked. */
+async function showJoining(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const [matter, t, {db}, {caller, lang}] = [await openMatter(ctx, parts, 'keep'), wordsFor(ctx), parts, ctx.state]
+  const his =
+    matter.petitionerKind === 'secret'
+      ? []
+      : await ofPerson(db, caller.ability, await petitionerOf(db, matter.id), mostJoined)
+  const similar = await similarTo(db, caller.ability, matter, mostJoined)
+  const [isHis, isSimilar] = [new Set(his.map(({id}) => id)), new Set(similar.map(({id}) => id))]
+  const options = [...new Map([...his, ...similar].map((row) => [row.id, row])).values()]
+    .filter((row) => row.id !== matter.id && mayBeJoined(row))
+    .slice(0, mostJoined)
+    .map(briefly(lang))
+    .map(({id, label, note}) => ({value: id, label, help: isHis.has(id) ? `${t('desk.joining.his')} · ${note}` : note}))
+  const offered: FieldDefinition = {
+    name: 'ids',
+    kind: 'checkboxes',
+    label: 'desk.field.offered',
+    optional: true,
+    options,
+  }
+  const numbers: FieldDefinition = {
+    name: 'numbers',
+    kind: 'text',
+    label: 'desk.field.numbers',
+    help: 'desk.help.numbers',
+    optional: options.length > 0,
+  }
+  showMatterForm(ctx, parts, matter, given, {
+    name: 'joining',
+    fields: options.length > 0 ? [offered, numbers] : [numbers],
+    values: {ids: options.map(({value}) => value).filter((id) => isHis.has(id) && isSimilar.has(id))},
+  })
+}

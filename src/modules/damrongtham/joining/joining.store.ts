@@ -1,0 +1,54 @@
+import {type Ability, type Reader, visible} from '#core'
+import {mattersFor} from '../list/list.store.ts'
+import {matterNumber, matterSubject} from '../matter/matter.ts'
+
+export const joinedTo = (db: Reader, ability: Ability, id: string) =>
+  mattersFor(db, ability, 'know').where('joinedToId', '=', id).orderBy('id').execute()
+
+export const mattersAbout = (db: Reader, ability: Ability, id: string) =>
+  mattersFor(db, ability, 'know').where('aboutId', '=', id).orderBy('id').execute()
+
+export const knownAs = (db: Reader, ability: Ability, ids: readonly string[]) =>
+  ids.length === 0 ? Promise.resolve([]) : mattersFor(db, ability, 'know').where('id', 'in', ids).execute()
+
+/** What the petitioners of the matters joined to this one have added, each in his own. */
+export async function additionsOfJoined(db: Reader, ability: Ability, id: string) {
+  const rows = await db
+    .selectFrom('matter')
+    .innerJoin('matterNote', 'matterNote.matterId', 'matter.id')
+    .selectAll('matterNote')
+    .select(['matter.number', 'matter.fiscalYear'])
+    .where('matter.joinedToId', '=', id)
+    .where('matterNote.kind', '=', 'added')
+    .where(visible(ability, 'read', matterSubject, 'matter'))
+    .execute()
+  return rows.map((row) => ({...row, from: matterNumber(row)}))
+}
+
+/** The id of its latest event with one of these verbs. Ids are in the order of time. */
+export async function lastEventOf(db: Reader, matterId: string, verbs: readonly string[]): Promise<string | null> {
+  const types = verbs.map((verb) => `damrongtham.matter.${verb}`)
+  const last = await db
+    .selectFrom('event')
+    .select('id')
+    .where('subject', '=', matterSubject)
+    .where('subjectId', '=', matterId)
+    .where('type', 'in', types)
+    .orderBy('id', 'desc')
+    .executeTakeFirst()
+  return last?.id ?? null
+}
+
+/** Matters that lead others, and those of somebody who must stay unknown. */
+export async function mattersToProtect(db: Reader): Promise<string[]> {
+  const leads = db.selectFrom('matter').select('joinedToId').where('state', '=', 'joined')
+  const rows = await db
+    .selectFrom('matter')
+    .select('id')
+    .where('state', '!=', 'handed-over')
+    .where('destroyedOn', 'is', null)
+    .where((where) => where('petitionerKind', 'in', ['secret', 'unnamed']).or('id', 'in', leads))
+    .orderBy('id')
+    .execute()
+  return rows.map(({id}) => id)
+}

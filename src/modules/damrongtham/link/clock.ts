@@ -1,0 +1,30 @@
+// The days of a link, by the numbers of its rules.
+
+import type {Parts, Reader} from '#core'
+import {numbersInForce} from '#modules/compliance'
+import {addDays, type Day} from '#thai'
+import {reminderDay} from './link-facts.ts'
+
+export async function linkClock(parts: Pick<Parts, 'slices'>, db: Reader) {
+  const inForce = await numbersInForce(parts, db)
+  const of = (rule: string) => (name: string, day: Day) => {
+    const number = inForce({rule: `interior/${rule}`, name}, day)
+    if (number === null) throw new Error(`no number ${name} in ${rule}`)
+    return number
+  }
+  const [report, silence] = [of('agency-reports-in-15-days'), of('silent-agency-reminded')]
+  return {
+    days: (day: Day) => report('days', day),
+    dueAfter: (receivedOn: Day) => addDays(receivedOn, report('days', receivedOn)),
+    /** The day of receipt while nobody confirms one. */
+    deemedOn: (sentOn: Day) => addDays(sentOn, report('receiptDays', sentOn)),
+    /** Null once all were given. */
+    nextReminder(lastNewsOn: Day | null, given: number): Day | null {
+      if (lastNewsOn === null || given >= silence('reminders', lastNewsOn)) return null
+      const pauses = ['firstDays', 'secondDays', 'thirdDays'].map((name) => silence(name, lastNewsOn))
+      return reminderDay(lastNewsOn, given, pauses)
+    },
+  }
+}
+
+export type LinkClock = Awaited<ReturnType<typeof linkClock>>

@@ -1,0 +1,86 @@
+import type {Parts, Work} from '#core'
+import {conflict, forbidden, invalid, invalidField} from '#lib'
+import {attachAll} from '#services/files'
+import type {Day} from '#thai'
+import type {Upload} from '#web'
+import {isUnknown} from '../matter/petitioner.ts'
+import {namingProblems} from '../petitioner/naming.ts'
+import {petitionersWith} from '../petitioner/petitioner.store.ts'
+import {type LinkClock, linkClock} from './clock.ts'
+import {acts, type Entered, entryProblems, isOnPaper, mayEnter} from './entry.ts'
+import {followAgencies} from './follow.ts'
+import {enter, lockLink, restand} from './held.ts'
+import {agenciesOf, bodyOf} from './letter.ts'
+import {originOf} from './link.store.ts'
+import {entrySubject, isSameBody} from './link.ts'
+import type {ActName, LinkTable} from './tables.ts'
+
+type Told = {onDay: Day; dueOn: Day | null; onPaper: boolean}
+
+/**
+ * Any word from the agency shows that it has the letter. It gains no time by confirming late; only the centre can enter
+ * a later receipt, from a paper that proves it.
+ */
+function receiptOf(name: ActName, link: LinkTable, {onDay, onPaper}: Told, clock: LinkClock): Partial<LinkTable> {
+  if (link.receivedOn !== null) return {}
+  const deemedOn = link.countsFrom ?? onDay
+  const countsFrom = (name === 'receipt' && onPaper) || onDay < deemedOn ? onDay : deemedOn
+  return {receivedOn: name === 'receipt' ? onDay : countsFrom, countsFrom, dueOn: clock.dueAfter(countsFrom)}
+}
+
+function changesOf(name: ActName, link: LinkTable, told: Told, clock: LinkClock): Partial<LinkTable> {
+  const {onDay, dueOn} = told
+  // a paper of an earlier day, entered late, takes no reminder back
+  const news = onDay > (link.lastNewsOn ?? '')
+  const heard = {...receiptOf(name, link, told, clock), ...(news && {lastNewsOn: onDay, reminders: 0})}
+  const reportedOn = link.reportedOn ?? onDay
+  const all: Record<ActName, Partial<LinkTable>> = {
+    receipt: link.reminders === 0 ? heard : receiptOf(name, link, told, clock),
+    progress: heard,
+    answer: {...heard, state: 'answered', reportedOn},
+    'not-ours': {...heard, state: 'not-ours', reportedOn},
+    accepted: {state: 'checked'},
+    more: {state: 'sent', dueOn, lastNewsOn: onDay, reminders: 0},
+    ended: {state: 'ended'},
+    disclosed: {informant: 'needed'},
+    revealed: {},
+  }
+  return all[name]
+}
+
+/** Enters what the agency says of a link, or what the centre makes of it. @throws Refusal forbidden, conflict, invalid */
+export async function enterAct(
+  work: Work,
+  parts: Parts,
+  {id, name, version}: {id: string; name: ActName; version: number | null},
+  given: Entered,
+  uploads: readonly Upload[] = [],
+): Promise<void> {
+  const {link, matter} = await lockLink(work, id)
+  const act = acts[name]
+  if (!mayEnter(work.ability, act, link)) throw forbidden()
+  if (!act.when(link, await originOf(work.db, link))) throw conflict('link.problem.overtaken')
+  if (version !== null && version !== link.version) throw conflict('link.problem.meanwhile')
+  const right = name === 'not-ours' ? bodyOf(await agenciesOf(work.db, link.unitId, work.today), given) : null
+  // only the centre's words are checked: a refusal would let an agency try names
+  const isForAgency = act.by === 'keep' && !act.inner
+  const unknown = isForAgency ? (await petitionersWith(work.db, parts.keys, matter)).filter(isUnknown) : []
+  const problems = [
+    ...entryProblems(name, link, given, work.today),
+    ...(right?.problems ?? []),
+    ...namingProblems({words: given.words}, unknown),
+  ]
+  if (problems.length > 0) throw invalid(problems)
+  if (right?.body && isSameBody(right.body, link)) throw invalidField('agencyId', 'link.problem.itself')
+  const clock = await linkClock(parts, work.db)
+  const onPaper = isOnPaper(work.ability, act, link)
+  const onDay = (onPaper || name === 'receipt' ? given.onDay : null) ?? work.today
+  const dueOn = name === 'more' ? (given.dueOn ?? clock.dueAfter(work.today)) : null
+  const accountId = name === 'revealed' ? work.actor.accountId : null
+  const entry = {kind: name, onDay, dueOn, words: given.words, onPaper: Number(onPaper), accountId, ...right?.body}
+  const subjectId = await enter(work, link, entry, changesOf(name, link, {onDay, dueOn, onPaper}, clock))
+  if (act.by === 'answer')
+    await attachAll(work, uploads, {subject: entrySubject, subjectId, unitId: link.unitId, sealWith: parts.keys})
+  await restand(work, link.matterId)
+  if (name === 'more') await followAgencies(work)
+}

@@ -1,0 +1,104 @@
+import {inWork, type Parts} from '#core'
+import {forbidden} from '#lib'
+import {uploadsOf} from '#services/files'
+import {formatDay} from '#thai'
+import {
+  type Ctx,
+  callerOf,
+  type Done,
+  done,
+  type FieldDefinition,
+  formPage,
+  formRoute,
+  type Given,
+  type Routes,
+  show,
+  wordsFor,
+} from '#web'
+import {readForm} from '#web/fields'
+import {matterAddress} from '../matter/matter.ts'
+import {linkClock} from './clock.ts'
+import {enterAct} from './entry.actions.ts'
+import {actNames, acts, entryInput, isOnPaper, mayEnter, mostEntered} from './entry.ts'
+import {agenciesOf, bodyFields} from './letter.ts'
+import {entriesOf, originOf} from './link.store.ts'
+import {linkAddress} from './link.ts'
+import {linkCrumbs, openLink, versionOf} from './opened.ts'
+import type {ActName, LinkTable} from './tables.ts'
+
+export function entryRoutes(router: Routes, parts: Parts): void {
+  for (const name of actNames)
+    formRoute(router, {
+      path: `${linkAddress(':id')}/${name}`,
+      show: (ctx, given) => showForm(ctx, parts, name, given),
+      submit: (ctx) => submit(ctx, parts, name),
+    })
+}
+
+async function linkFor(ctx: Ctx, parts: Parts, name: ActName): Promise<LinkTable> {
+  const link = await openLink(ctx, parts)
+  if (!mayEnter(ctx.state.caller.ability, acts[name], link)) throw forbidden()
+  return link
+}
+
+async function fieldsOf({db, clock}: Parts, name: ActName, link: LinkTable, onPaper: boolean) {
+  const {by, words} = acts[name]
+  const fields: FieldDefinition[] = []
+  if (name === 'receipt') fields.push({name: 'onDay', kind: 'date', label: 'link.field.receivedOn'})
+  else if (onPaper) fields.push({name: 'onDay', kind: 'date', label: 'link.form.paperOn'})
+  if (words) {
+    const optional = words === 'optional'
+    fields.push({name: 'words', kind: 'textarea', label: `link.act.${name}.words`, max: mostEntered, optional})
+  }
+  if (name === 'not-ours') {
+    const others = (await agenciesOf(db, link.unitId, clock.today())).filter(({id}) => id !== link.agencyId)
+    fields.push(...bodyFields(others, 'link.act.not-ours').map((field) => ({...field, optional: true})))
+  }
+  if (name === 'more') fields.push({name: 'dueOn', kind: 'date', label: 'link.field.dueOn'})
+  if (by === 'answer' && (words || onPaper))
+    fields.push({name: 'files', kind: 'file', label: 'link.form.files', multiple: true, optional: true})
+  return fields
+}
+
+async function showForm(ctx: Ctx, parts: Parts, name: ActName, given: Given): Promise<void> {
+  const link = await linkFor(ctx, parts, name)
+  const [t, today, back] = [wordsFor(ctx), parts.clock.today(), linkAddress(link.id)]
+  if (given.values === null && !acts[name].when(link, await originOf(parts.db, link)))
+    return done(ctx, back, {key: 'link.problem.notNow'})
+  const onPaper = isOnPaper(ctx.state.caller.ability, acts[name], link)
+  const label = t(`link.act.${name}.${onPaper ? 'paper' : 'label'}`)
+  const lead = onPaper ? t('link.form.paperLead', {agency: link.agencyName}) : t(`link.act.${name}.lead`)
+  const isCheck = name === 'accepted' || name === 'more'
+  const answer = isCheck ? (await entriesOf(parts.db, [link.id])).find(({kind}) => kind === 'answer') : undefined
+  const checked = answer ? ` · ${t('link.form.answered', {agency: link.agencyName, words: answer.words ?? ''})}` : ''
+  const place = {
+    title: label,
+    above: linkCrumbs(link, t),
+    lead: `${link.title} · ${lead}${checked}`,
+    verb: label,
+    action: ctx.path,
+    back,
+    version: link.version,
+  }
+  const dueOn = (await linkClock(parts, parts.db)).dueAfter(today)
+  const days = {onDay: formatDay(today, 'th', 'numeric'), dueOn: formatDay(dueOn, 'th', 'numeric')}
+  const page = formPage(place, await fieldsOf(parts, name, link, onPaper), given, t, given.values ? {} : days)
+  show(ctx, parts, 'form', page, given.status)
+}
+
+async function submit(ctx: Ctx, parts: Parts, name: ActName): Promise<Done> {
+  const {id, matterId} = await linkFor(ctx, parts, name)
+  const {body, uploads} = ctx.state
+  const isEmpty = acts[name].words === 'required' && !body.words
+  const after: Partial<Record<ActName, string>> = {
+    accepted: matterAddress(matterId),
+    revealed: `${linkAddress(id)}/print`,
+  }
+  const location = await inWork(parts, callerOf(ctx), async (work) => {
+    const missing = isEmpty && !entryInput.safeParse({...body}).success
+    const given = readForm(entryInput, body, missing ? [{field: 'words', message: {key: 'form.required'}}] : [])
+    await enterAct(work, parts, {id, name, version: versionOf(ctx)}, given, uploadsOf(uploads))
+    return after[name] ?? linkAddress(id)
+  })
+  return name === 'revealed' ? {location} : {location, said: {key: `link.act.${name}.said`}}
+}

@@ -1,0 +1,72 @@
+// What people can enter on a link: who, when, and with which fields.
+import {z} from 'zod'
+import {type Ability, can} from '#core'
+import type {Problem} from '#lib'
+import type {Day} from '#thai'
+import {optionalText, optionalThaiDate} from '#web/fields'
+import type {MatterTable} from '../matter/tables.ts'
+import {bodyInput} from './letter.ts'
+import {isLive, isWithAgency, linkSubject, mayBeNamed, namesInformant} from './link.ts'
+import type {ActName, LinkTable} from './tables.ts'
+
+export type Act = {
+  /** What the agency does (`answer`), the centre may enter from its letter. */
+  by: 'answer' | 'keep' | 'settle'
+  when(link: LinkTable, origin: MatterTable): boolean
+  words?: 'required' | 'optional'
+  /** The agency is not shown it. */
+  inner?: true
+}
+
+const isSent = ({state}: LinkTable) => state === 'sent'
+
+export const acts: Record<ActName, Act> = {
+  receipt: {by: 'answer', when: (link) => isSent(link) && link.receivedOn === null},
+  answer: {by: 'answer', when: isSent, words: 'required'},
+  progress: {by: 'answer', when: isSent, words: 'required'},
+  'not-ours': {by: 'answer', when: isSent, words: 'required'},
+  accepted: {by: 'keep', when: ({state}) => state === 'answered', words: 'optional'},
+  more: {by: 'keep', when: ({state}) => state === 'answered' || state === 'not-ours', words: 'required'},
+  ended: {by: 'keep', when: (link) => isLive(link) && link.state !== 'answered', words: 'required'},
+  disclosed: {
+    by: 'settle',
+    when: (link, origin) => isWithAgency(link) && mayBeNamed(origin) && !namesInformant(link, origin),
+    words: 'required',
+    inner: true,
+  },
+  revealed: {
+    by: 'keep',
+    when: (link, origin) => isLive(link) && namesInformant(link, origin),
+    words: 'required',
+    inner: true,
+  },
+}
+
+export const actNames = Object.keys(acts) as ActName[]
+
+export const mayEnter = (ability: Ability, {by}: Act, link: LinkTable): boolean =>
+  can(ability, by, linkSubject, link) || (by === 'answer' && can(ability, 'keep', linkSubject, link))
+
+export const isOnPaper = (ability: Ability, {by}: Act, link: LinkTable): boolean =>
+  by === 'answer' && can(ability, 'keep', linkSubject, link)
+
+export const mostEntered = 8000
+
+export const entryInput = z.object({
+  ...bodyInput,
+  onDay: optionalThaiDate(),
+  dueOn: optionalThaiDate(),
+  words: optionalText(mostEntered),
+})
+export type Entered = z.output<typeof entryInput>
+
+export function entryProblems(name: ActName, link: LinkTable, {onDay, dueOn, words}: Entered, today: Day): Problem[] {
+  const earliest = link.receivedOn ?? link.sentOn ?? today
+  const found: [string, boolean, string, Day?][] = [
+    ['words', acts[name].words === 'required' && words === null, 'form.required'],
+    ['onDay', onDay !== null && onDay > today, 'link.problem.notYet'],
+    ['onDay', onDay !== null && onDay < earliest, 'link.problem.tooEarly', earliest],
+    ['dueOn', dueOn !== null && dueOn <= today, 'link.problem.passed'],
+  ]
+  return found.flatMap(([field, is, key, day]) => (is ? [{field, message: {key, ...(day && {values: {day}})}}] : []))
+}

@@ -1,0 +1,32 @@
+// What Service Link adds to the slice.
+
+import type {Listener} from '#core'
+import {later} from '#lib'
+import type {PanelsFor} from '#web'
+import {matterSubject} from '../matter/matter.ts'
+import {linkPaper, linkSubject} from './link.ts'
+
+export {judgedLink} from './judged.ts'
+export {linkRecords} from './link.store.ts'
+export {linkAddress, linkSubject} from './link.ts'
+export {linkNav, linkTasks, linkTiles} from './my-work.ts'
+
+export const linkJobs = {'damrongtham.remind': later(async () => (await import('./remind.ts')).remindNightly)}
+
+export const linkListeners: Listener[] = [
+  {hears: [matterSubject], listen: later(async () => (await import('./follow.ts')).followMatters)},
+  {hears: ['Unit'], listen: later(async () => (await import('./follow.ts')).followAgencies)},
+]
+
+export const linkPapers = {[linkPaper]: async () => (await import('./letter.paper.ts')).proposedLetter}
+
+export const linkDispatches = {[linkSubject]: async () => (await import('./letter.mail.ts')).linkMail}
+
+export const linkMonday = later(async () => (await import('./monday.ts')).mondayNews)
+
+export const linkLetter = async () => (await import('./letter.paper.ts')).letterForm
+
+export const linkReminder = async () => (await import('./letter.paper.ts')).reminderForm
+
+export const linkPanels: PanelsFor = async (parts, caller, of, lang) =>
+  of.subject === linkSubject ? (await import('./link.section.ts')).letterPanel(parts, caller, of, lang) : []

@@ -1,0 +1,28 @@
+import type {JudgedSubject} from '#core/rules'
+import {judgedLinks} from './link.store.ts'
+import {linkAddress, linkSubject} from './link.ts'
+import {linkFacts} from './link-facts.ts'
+
+export const judgedLink: JudgedSubject = {
+  subject: linkFacts,
+  record: linkSubject,
+  keeper: 'centre-head',
+  mend: linkAddress,
+  facts: async ({db}, which) =>
+    (await judgedLinks(db, which)).map((link) => ({
+      id: link.id,
+      label: [link.letter, link.agencyName].filter(Boolean).join(' ').slice(0, 240),
+      unitId: link.unitId,
+      facts: {
+        matterReceivedOn: link.readyOn,
+        sentOn: link.sentOn,
+        // an agency owes no answer to what the centre took back
+        agencyReceivedOn: link.state === 'sent' || link.reportedOn !== null ? link.countsFrom : null,
+        agencyReportedOn: link.reportedOn,
+        lastNewsOn: link.state === 'sent' ? link.lastNewsOn : null,
+        remindersSince: link.reminders,
+        addresseeExempt: link.exempt === 1,
+        worded: link.asked === 1 ? 'request' : 'order',
+      },
+    })),
+}

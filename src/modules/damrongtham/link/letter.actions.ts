@@ -1,0 +1,144 @@
+import {assertUnchanged, type Parts, type Work} from '#core'
+import {conflict, invalid, type Problem, Refusal} from '#lib'
+import {lockProvince} from '#modules/personnel'
+import {renewAbilities} from '#services/accounts'
+import {type Ended, propose, withdrawPaper} from '#services/approvals'
+import {readSetting} from '#services/settings'
+import {buddhistOffset, type Day, yearOf} from '#thai'
+import {matters} from '../matter/matter.store.ts'
+import type {MatterTable} from '../matter/tables.ts'
+import {namingProblems} from '../petitioner/naming.ts'
+import {petitionersWith} from '../petitioner/petitioner.store.ts'
+import {linkClock} from './clock.ts'
+import {followAgencies} from './follow.ts'
+import {enter, lockLink, restand} from './held.ts'
+import {agenciesOf, bodyOf, headOf, isExempt, type Letter} from './letter.ts'
+import {links, linksOf, nextNumber, originOf} from './link.store.ts'
+import {isDraft, isLive, isSameBody, isSendable, linkPaper, linkSubject, mayBeNamed} from './link.ts'
+import {signingOf} from './signer.ts'
+import type {LinkTable} from './tables.ts'
+
+type Place = {origin: MatterTable; others: LinkTable[]}
+
+/** What is wrong with a letter beside what its schema finds, and the body that it goes to. */
+export async function examine(
+  {db, today}: Pick<Work, 'db' | 'today'>,
+  {keys}: Pick<Parts, 'keys'>,
+  {origin, others}: Place,
+  given: Pick<Letter, 'agencyId' | 'outside' | 'title' | 'what' | 'spot' | 'needed' | 'namesake'>,
+) {
+  const {agency, body, problems} = bodyOf(await agenciesOf(db, origin.unitId, today), given)
+  const wrong = (field: string, key: string): Problem[] => [{field, message: {key: `link.problem.${key}`}}]
+  const people = (await petitionersWith(db, keys, origin)).filter(
+    ({petitionerKind}) => petitionerKind !== 'group' && petitionerKind !== 'agency',
+  )
+  const {title, what, spot, namesake = false} = given
+  const isTwice = body !== null && others.some((other) => isLive(other) && isSameBody(other, body))
+  const {concernsHeadOf} = await signingOf(db, origin.id, today)
+  if (concernsHeadOf(body?.agencyId ?? null))
+    problems.push({field: 'agencyId', message: {key: 'concern.problem.toHim'}})
+  problems.push(
+    ...(body === null && given.agencyId === null ? wrong('agencyId', 'nobody') : []),
+    ...(isTwice ? wrong(given.agencyId === null ? 'outside' : 'agencyId', 'twice') : []),
+    ...namingProblems({title, what, spot}, people, namesake),
+    ...(given.needed !== null && !mayBeNamed(origin) ? wrong('needed', 'secret') : []),
+  )
+  return {agency, body, problems}
+}
+
+/** @throws Refusal invalid; forbidden: only the head of the centre may name an informant who did not agree */
+async function written(work: Work, parts: Parts, place: Place, given: Letter, was?: LinkTable) {
+  const {origin} = place
+  if (given.needed !== null) work.require('settle', linkSubject, {unitId: origin.unitId, hidden: 0})
+  const {agency, body, problems} = await examine(work, parts, place, given)
+  if (!body || problems.length > 0) throw invalid(problems)
+  const isSame = was !== undefined && isSameBody(was, body)
+  const typed = was && !isSame && given.addressee === was.addressee ? null : given.addressee
+  const addressee = typed ?? (agency ? await headOf(parts, work.db, agency.id) : body.agencyName)
+  const exempt = isExempt(await readSetting(work.db, 'centre.askedOnly', work.today), `${body.agencyName} ${addressee}`)
+  const isNeeded = given.needed !== null || (isSame && was.informant === 'needed')
+  const informant = !mayBeNamed(origin) ? 'blank' : origin.mayShare === 1 ? 'agreed' : isNeeded ? 'needed' : 'blank'
+  const {title, what, spot, soFar} = given
+  // a matter that concerns somebody here goes outside to those above the province, who are not ordered
+  const goesUp = body.agencyId === null && (await signingOf(work.db, origin.id, work.today)).isSecret
+  const wording = {exempt: Number(exempt), asked: Number(exempt || goesUp || given.asked)}
+  return {...body, addressee, ...wording, title, what, spot, soFar, informant, state: 'proposed'} as const
+}
+
+async function submit(work: Work, parts: Parts, id: string, needed: string | null): Promise<string> {
+  const link = await links.locked(work, id, null)
+  if (needed !== null && link.informant === 'needed') await enter(work, link, {kind: 'disclosed', words: needed})
+  const {office, isSecret} = await signingOf(work.db, link.matterId, work.today)
+  if (office === null) throw conflict('concern.problem.noSigner')
+  // the new paper has to be among those that are closed to whom the matter concerns
+  if (isSecret) await renewAbilities(work)
+  await propose(work, parts, {matter: linkPaper, subjectId: id, route: office, note: null}).catch((error) => {
+    // the form has no field for the route
+    throw error instanceof Refusal && error.problems[0] ? new Refusal('conflict', error.problems[0].message) : error
+  })
+  await restand(work, link.matterId)
+  return id
+}
+
+const fresh = {past: 0, hidden: 0, reminders: 0}
+
+/** Writes a letter and submits it for signature. @returns the id of the link */
+export async function proposeLetter(work: Work, parts: Parts, matterId: string, given: Letter): Promise<string> {
+  const origin = await matters.held(work, matterId, 'keep', null)
+  if (!isSendable(origin)) throw conflict('link.problem.notSendable')
+  const others = await linksOf(work.db, matterId)
+  const letter = await written(work, parts, {origin, others}, given)
+  const isFirst = others.every(({sentOn}) => sentOn === null)
+  const place = {unitId: origin.unitId, matterId, originId: matterId, readyOn: isFirst ? origin.receivedOn : work.today}
+  return submit(work, parts, await links.add(work, 'keep', {...letter, ...place, ...fresh}, 'proposed'), given.needed)
+}
+
+async function heldFor(work: Work, id: string, version: number, when: (link: LinkTable) => boolean) {
+  const {link} = await lockLink(work, id)
+  work.require('keep', linkSubject, link)
+  if (!when(link)) throw conflict('link.problem.overtaken')
+  assertUnchanged(link, version)
+  const others = (await linksOf(work.db, link.matterId)).filter((other) => other.id !== id)
+  return {link, origin: await originOf(work.db, link), others}
+}
+
+/** Corrects a letter that is not signed yet, and submits it anew. */
+export async function correctLetter(work: Work, parts: Parts, id: string, version: number, given: Letter) {
+  const {link, ...place} = await heldFor(work, id, version, isDraft)
+  const letter = await written(work, parts, place, given, link)
+  if (link.state === 'proposed') await withdrawPaper(work, linkSubject, id)
+  await links.change(work, link, letter, 'corrected')
+  return submit(work, parts, id, given.needed)
+}
+
+/** Sends what an agency gave back to the right one. @returns the id of the new link */
+export async function passOn(work: Work, parts: Parts, id: string, version: number, given: Letter): Promise<string> {
+  const {link, origin, others} = await heldFor(work, id, version, ({state}) => state === 'not-ours')
+  const letter = await written(work, parts, {origin, others: [...others, link]}, given)
+  await links.change(work, link, {state: 'passed-on'}, 'passed-on')
+  const {unitId, matterId, originId, lastNewsOn} = link
+  const place = {unitId, matterId, originId, readyOn: lastNewsOn ?? work.today}
+  return submit(work, parts, await links.add(work, 'keep', {...letter, ...place, ...fresh}, 'proposed'), given.needed)
+}
+
+/** A letter gets its number when it is signed, so that none is lost to a draft. */
+async function numbered(work: Work, {unitId}: LinkTable, on: Day) {
+  await lockProvince(work.db, unitId)
+  const year = yearOf(on) + buddhistOffset
+  const number = await nextNumber(work.db, unitId, year)
+  return {year, number, letter: `${await readSetting(work.db, 'centre.letterPrefix', work.today)} (ศดธ.)/${number}`}
+}
+
+/** What follows from the decision on a letter. */
+export async function letterEnded(work: Work, id: string, {state, on, signature}: Ended, parts: Parts): Promise<void> {
+  const {link} = await lockLink(work, id)
+  if (link.state !== 'proposed') throw conflict('link.problem.overtaken')
+  if (state !== 'approved') return links.change(work, link, {state: 'returned'}, 'returned')
+  const clock = await linkClock(parts, work.db)
+  const countsFrom = clock.deemedOn(on)
+  const days = {sentOn: on, lastNewsOn: on, countsFrom, dueOn: clock.dueAfter(countsFrom)}
+  const signed = {...(await numbered(work, link, on)), signature: JSON.stringify(signature)}
+  await links.change(work, link, {state: 'sent', ...signed, ...days}, 'sent')
+  await restand(work, link.matterId)
+  await followAgencies(work)
+}

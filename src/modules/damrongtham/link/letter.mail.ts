@@ -1,0 +1,46 @@
+// The Service Link letter by mail: always without the informant, whom the agency reads on the page, on record.
+import {can, translator} from '#core'
+import {type Dispatching, holdersOver, type Outgoing} from '#services/dispatch'
+import {issuedEnclosure, lastEdition} from '#services/documents'
+import {barsOf} from '../concern/concern.store.ts'
+import {mentionsIn} from '../petitioner/naming.ts'
+import {petitionersWith} from '../petitioner/petitioner.store.ts'
+import {links, originOf} from './link.store.ts'
+import {isWithAgency, linkAddress, linkPaper, linkSubject} from './link.ts'
+
+const thai = translator('th')
+
+export const linkMail: Dispatching = {
+  async papers(parts, {ability}, id) {
+    const {db, keys} = parts
+    const link = await links.one(db, ability, id)
+    if (!link?.sentOn || !can(ability, 'keep', linkSubject, link)) return []
+    const label = thai('dispatch.paper.link', {letter: link.letter ?? ''})
+    const paper: Outgoing = {
+      name: 'letter',
+      label,
+      edition: await lastEdition(db, linkPaper, id),
+      unitId: link.unitId,
+      back: linkAddress(id),
+      secret: (await barsOf(db, link.matterId)).length > 0,
+      over: !isWithAgency(link),
+      help: 'dispatch.help.link',
+      recipients: async () =>
+        link.agencyId === null
+          ? [{name: link.agencyName, accountId: null}]
+          : holdersOver(parts, ['centre-contact', 'unit-head'], link.agencyId),
+      async contentFor(reader) {
+        if (reader && !can(reader, 'open', linkSubject, link)) return null
+        // the petitioner may have been entered or corrected after the letter was written
+        const origin = await originOf(db, link)
+        const petitioners = await petitionersWith(db, keys, origin)
+        const safe = (text: string) =>
+          mentionsIn(text, petitioners).some(({isCertain}) => isCertain) ? thai('print.withheld') : text
+        const fill = {title: safe(link.title), what: safe(link.what), spot: safe(link.spot ?? '')}
+        const {main} = await issuedEnclosure(db, linkPaper, id, {fill})
+        return {subject: label, enclosures: [{title: label, main}], href: linkAddress(id)}
+      },
+    }
+    return paper.edition > 0 ? [paper] : []
+  },
+}

@@ -1,0 +1,137 @@
+// The Service Link letter, the memorandum under which it goes up for signature, and the letter of a reminder.
+
+import {hash} from 'node:crypto'
+import {type Office, type Parts, type Reader, translator} from '#core'
+import {officeNames, type PaperKind, postOf, type RouteTemplate} from '#services/approvals'
+import {type PaperForm, unkeptIn, withheld} from '#services/documents'
+import {bangkokDay, bangkokMinute, type Day, formatDay} from '#thai'
+import {barsOf} from '../concern/concern.store.ts'
+import {matterNumber} from '../matter/matter.ts'
+import {linkClock} from './clock.ts'
+import {letterEnded} from './letter.actions.ts'
+import {headOf} from './letter.ts'
+import {entriesOf, entryById, linkById, originOf} from './link.store.ts'
+import {linkAddress, linkPaper, linkSubject, namesInformant} from './link.ts'
+import {signingOf} from './signer.ts'
+import type {LinkTable} from './tables.ts'
+
+const thai = translator('th')
+const longDay = (day: Day) => formatDay(day, 'th', 'long')
+
+export const informantParts = ['name', 'address', 'phone', 'email'] as const
+
+async function frameOf(parts: Parts, db: Reader, link: LinkTable, signed: string | null) {
+  const names = await officeNames(parts, db, link.unitId)
+  const {office, isSecret, concernsGovernor} = await signingOf(db, link.matterId, parts.clock.today())
+  const lines: string[] = signed
+    ? JSON.parse(signed)
+    : [`(${' '.repeat(46)})`, office ? postOf(office, names) : `ตำแหน่ง ${'.'.repeat(40)}`]
+  const governor = postOf('governor', names)
+  return {
+    crumbs: [],
+    back: linkAddress(link.id),
+    office: names.office,
+    province: names.office.replace(/^สำนักงาน/, ''),
+    to: link.addressee,
+    secrecy: isSecret ? 'ลับ' : null,
+    asked: link.asked === 1 || concernsGovernor,
+    answerTo: isSecret ? 'ศูนย์ดำรงธรรมจังหวัด' : 'จังหวัด',
+    signature: concernsGovernor || lines.at(-1) === governor ? lines : [...lines, 'ปฏิบัติราชการแทน', governor],
+  }
+}
+
+/**
+ * The kept paper has only places for the informant, who stays sealed, and for the officer's words, which stand in the link
+ * alone. There nothing changes them once it is signed, but the hiding of a third person's data.
+ */
+export const letterForm: PaperForm = {
+  name: linkPaper,
+  view: 'damrongtham/link/letter',
+  async draw(parts, db, id) {
+    const link = await linkById(db, id)
+    if (!link) return null
+    const origin = await originOf(db, link)
+    const isSameDay = bangkokDay(origin.recordedAt) === origin.receivedOn
+    const hour = isSameDay ? ` เวลา ${bangkokMinute(origin.recordedAt).slice(11).replace(':', '.')} น.` : ''
+    const model = {
+      ...(await frameOf(parts, db, link, link.signature)),
+      title: withheld('title', ''),
+      letter: link.letter,
+      date: link.sentOn && longDay(link.sentOn),
+      reference: matterNumber(origin),
+      received: longDay(origin.receivedOn) + hour,
+      spot: link.spot && withheld('spot', ''),
+      what: withheld('what', ''),
+      soFar: thai(`link.soFar.${link.soFar}`),
+      informant: namesInformant(link, origin)
+        ? informantParts.map((at) => ({label: thai(`link.of.${at}`), value: withheld(at, '')}))
+        : null,
+      days: (await linkClock(parts, db)).days(link.sentOn ?? parts.clock.today()),
+      draft: link.sentOn === null ? markOf(link) : null,
+    }
+    return {model, named: []}
+  },
+  unkept: async () => [],
+}
+
+/** Kept under the id of its entry. As in the first letter, the link's title is filled in when it is shown. */
+export const reminderForm: PaperForm = {
+  name: 'link-reminder',
+  view: 'damrongtham/link/reminder',
+  async draw(parts, db, id) {
+    const entry = await entryById(db, id)
+    const link = entry && (await linkById(db, entry.linkId))
+    if (!link) return null
+    const {nth, onDay, dueOn, letter} = entry
+    const moved = (await entriesOf(db, [link.id])).find((each) => each.kind === 'moved' && each.id < id)
+    const addressee = moved?.agencyId ? await headOf(parts, db, moved.agencyId) : link.addressee
+    const model = {
+      ...(await frameOf(parts, db, {...link, addressee}, null)),
+      title: `${link.asked ? 'ขอทราบผลการดำเนินการ' : 'เร่งรัดการรายงานผล'} (ครั้งที่ ${nth})`,
+      letter,
+      date: longDay(onDay),
+      about: withheld('title', ''),
+      refers: `ที่ ${link.letter} ลงวันที่ ${longDay(link.sentOn ?? onDay)}`,
+      due: longDay(dueOn ?? onDay),
+    }
+    return {model, named: []}
+  },
+  unkept: unkeptIn('link-reminder', 'linkEntry', 'onDay', {kind: 'reminder'}),
+}
+
+/** Tells one wording of a letter from another. */
+const markOf = ({addressee, asked, title, what, spot, soFar, informant}: LinkTable): string =>
+  hash('sha256', JSON.stringify([addressee, asked, title, what, spot, soFar, informant]))
+    .slice(0, 12)
+    .toUpperCase()
+
+const routeTo = (office: Office): RouteTemplate => ({
+  id: office,
+  label: `role.${office}`,
+  steps: [{office, kind: 'decision'}],
+})
+
+/**
+ * A decision is kept for good and read by whoever took part, while a matter may be handed over. So the memorandum names
+ * the letter by its mark alone, and the letter stands beside it.
+ */
+export const proposedLetter: PaperKind = {
+  label: 'link.one',
+  subject: linkSubject,
+  routes: [routeTo('head-of-office'), routeTo('deputy-governor'), routeTo('governor')],
+  href: linkAddress,
+  async draw(db, id) {
+    const link = await linkById(db, id)
+    if (!link) return null
+    const title = `หนังสือส่งต่อของศูนย์ดำรงธรรม เรื่องที่ ${matterNumber(await originOf(db, link))}`
+    const isSecret = (await barsOf(db, link.matterId)).length > 0
+    const document = {
+      opening: `ศูนย์ดำรงธรรมจังหวัดได้จัดทำ${title} เพื่อส่งให้หน่วยงานที่เกี่ยวข้อง ตามร่างหนังสือที่เสนอมาพร้อมนี้ (รหัสร่าง ${markOf(link)})`,
+      blocks: [],
+      closing: `จึงเรียนมาเพื่อโปรดพิจารณา หากเห็นชอบโปรดลงนามในหนังสือ${isSecret ? '' : 'แทนผู้ว่าราชการจังหวัด'}`,
+    }
+    return {unitId: link.unitId, unitName: 'กลุ่มงานศูนย์ดำรงธรรมจังหวัด', title, amount: null, document}
+  },
+  printed: letterForm,
+  ended: letterEnded,
+}

@@ -1,0 +1,177 @@
+// One form for a new letter, for its correction, and for sending on what came back.
+
+import {can, inWork, type Parts, type Work} from '#core'
+import {
+  type Crumb,
+  type Ctx,
+  callerOf,
+  done,
+  type FieldDefinition,
+  formPage,
+  formRoute,
+  type Given,
+  type Routes,
+  show,
+  wordsFor,
+} from '#web'
+import {readForm} from '#web/fields'
+import {placeOf} from '../matter/matter.page.ts'
+import {matterAddress, matterCrumbs} from '../matter/matter.ts'
+import {openMatter} from '../matter/opened.ts'
+import type {MatterTable} from '../matter/tables.ts'
+import {correctLetter, examine, passOn, proposeLetter} from './letter.actions.ts'
+import {agenciesOf, bodyFields, type Letter, letterInput, mostWords, soFars} from './letter.ts'
+import {entriesOf, linksOf, originOf} from './link.store.ts'
+import {isDraft, isSendable, linkAddress, linkSubject, mayBeNamed, newLinkAddress} from './link.ts'
+import {linkCrumbs, openLink, versionOf} from './opened.ts'
+import {signingOf} from './signer.ts'
+import type {EntryTable, LinkTable} from './tables.ts'
+
+type Occasion = {
+  name: 'new' | 'correct' | 'on'
+  origin: MatterTable
+  link?: LinkTable
+  isPossible: boolean
+  above: Crumb[]
+  back: string
+  values: Record<string, string | null | undefined>
+  write(work: Work, letter: Letter): Promise<string>
+}
+
+export function letterRoutes(router: Routes, parts: Parts): void {
+  const route = (path: string, of: (ctx: Ctx, parts: Parts) => Promise<Occasion>) =>
+    formRoute(router, {
+      path,
+      show: async (ctx, given) => showForm(ctx, parts, await of(ctx, parts), given),
+      submit: async (ctx) => submit(ctx, parts, await of(ctx, parts)),
+    })
+  route(newLinkAddress(':id'), first)
+  route(`${linkAddress(':id')}/correct`, correction)
+  route(`${linkAddress(':id')}/on`, onward)
+}
+
+async function first(ctx: Ctx, parts: Parts): Promise<Occasion> {
+  const origin = await openMatter(ctx, parts, 'keep')
+  // a further agency is told what the one before it was told
+  const last = (await linksOf(parts.db, origin.id)).at(-1)
+  return {
+    name: 'new',
+    origin,
+    isPossible: isSendable(origin),
+    above: matterCrumbs(origin, wordsFor(ctx)),
+    back: matterAddress(origin.id),
+    values: last ? textOf(last) : {title: origin.title, what: origin.what, spot: placeOf(origin), soFar: 'not-yet'},
+    write: (work, letter) => proposeLetter(work, parts, origin.id, letter),
+  }
+}
+
+const textOf = ({title, what, spot, soFar}: LinkTable) => ({title, what, spot, soFar})
+
+const bodyValues = ({agencyId, agencyName}: Pick<EntryTable, 'agencyId' | 'agencyName'>) =>
+  agencyId === null ? {outside: agencyName} : {agencyId}
+
+async function ofLink(ctx: Ctx, parts: Parts) {
+  const link = await openLink(ctx, parts, 'keep')
+  return {
+    link,
+    origin: await originOf(parts.db, link),
+    above: linkCrumbs(link, wordsFor(ctx)),
+    back: linkAddress(link.id),
+  }
+}
+
+async function correction(ctx: Ctx, parts: Parts): Promise<Occasion> {
+  const found = await ofLink(ctx, parts)
+  const {link} = found
+  const asked = link.asked > link.exempt ? 'yes' : null
+  return {
+    ...found,
+    name: 'correct',
+    isPossible: isDraft(link),
+    values: {...textOf(link), ...bodyValues(link), addressee: link.addressee, asked},
+    write: (work, letter) => correctLetter(work, parts, link.id, versionOf(ctx), letter),
+  }
+}
+
+async function onward(ctx: Ctx, parts: Parts): Promise<Occasion> {
+  const found = await ofLink(ctx, parts)
+  const {link} = found
+  const back = (await entriesOf(parts.db, [link.id])).find(({kind}) => kind === 'not-ours')
+  return {
+    ...found,
+    name: 'on',
+    isPossible: link.state === 'not-ours',
+    values: {...textOf(link), ...(back && bodyValues(back))},
+    write: (work, letter) => passOn(work, parts, link.id, versionOf(ctx), letter),
+  }
+}
+
+async function showForm(ctx: Ctx, parts: Parts, occasion: Occasion, given: Given): Promise<void> {
+  const {name, origin, link, above, back, values} = occasion
+  if (!occasion.isPossible && given.values === null) return done(ctx, back, {key: 'link.problem.notNow'})
+  const t = wordsFor(ctx)
+  const informant = !mayBeNamed(origin) ? 'never' : origin.mayShare === 1 ? 'agreed' : 'blank'
+  const isHead = can(ctx.state.caller.ability, 'settle', linkSubject, {unitId: origin.unitId, hidden: 0})
+  const field = (name: string, kind: FieldDefinition['kind'], more: Partial<FieldDefinition>) => ({
+    name,
+    kind,
+    label: `link.field.${name}`,
+    ...more,
+  })
+  const fields = [
+    ...bodyFields(await agenciesOf(parts.db, origin.unitId, parts.clock.today()), 'link.form'),
+    field('addressee', 'text', {help: 'link.form.addresseeHelp', max: 240, optional: true}),
+    field('asked', 'checkbox', {help: 'link.form.askedHelp'}),
+    field('title', 'text', {max: 240}),
+    field('spot', 'text', {max: 500, optional: true}),
+    field('what', 'textarea', {help: 'link.form.whatHelp', max: mostWords, rows: 8}),
+    ...(given.values
+      ? [field('namesake', 'checkbox', {label: 'link.form.namesake', help: 'link.form.namesakeHelp'})]
+      : []),
+    field('soFar', 'radios', {options: soFars.map((value) => ({value, label: t(`link.soFar.${value}`)}))}),
+    ...(isHead && informant === 'blank'
+      ? [field('needed', 'textarea', {help: 'link.form.neededHelp', max: 2000, rows: 2, optional: true})]
+      : []),
+  ]
+  const isDecided = name === 'correct' && informant === 'blank' && link?.informant === 'needed'
+  const {office, isSecret} = await signingOf(parts.db, origin.id, parts.clock.today())
+  const signer = !office
+    ? t('concern.problem.noSigner')
+    : isSecret
+      ? t('concern.letter.lead', {post: t(`role.${office}`)})
+      : t('link.form.lead')
+  const place = {
+    title: t(`link.way.${name}`),
+    above,
+    lead: `${signer} ${t(`link.form.informant.${isDecided ? 'needed' : informant}`)}`,
+    verb: t('link.form.submit'),
+    action: ctx.path,
+    back,
+    ...(link && {version: link.version}),
+  }
+  const filled = Object.fromEntries(Object.entries(values).map(([name, value]) => [name, value ?? '']))
+  show(ctx, parts, 'form', formPage(place, fields, given, t, filled), given.status)
+}
+
+async function submit(ctx: Ctx, parts: Parts, {name, origin, link, write}: Occasion) {
+  const {body} = ctx.state
+  const location = await inWork(parts, callerOf(ctx), async (work) => {
+    if (!letterInput.safeParse({...body}).success) {
+      // all that is wrong is said at once
+      const typed = (name: string) => (typeof body[name] === 'string' && body[name].trim()) || null
+      const others = (await linksOf(work.db, link?.matterId ?? origin.id)).filter(
+        ({id}) => name === 'on' || id !== link?.id,
+      )
+      const texts = {title: typed('title') ?? '', what: typed('what') ?? '', spot: typed('spot'), needed: null}
+      const given = {
+        agencyId: typed('agencyId'),
+        outside: typed('outside'),
+        ...texts,
+        namesake: letterInput.shape.namesake.safeParse(body.namesake).data,
+      }
+      readForm(letterInput, body, (await examine(work, parts, {origin, others}, given)).problems)
+    }
+    return linkAddress(await write(work, readForm(letterInput, body)))
+  })
+  return {location, said: {key: 'link.said.proposed'}, ...(name !== 'correct' && {created: true as const})}
+}

@@ -1,0 +1,99 @@
+import {type Ability, can, type Translate} from '#core'
+import {decisionAddress} from '#services/approvals'
+import type {ShownFile} from '#services/files'
+import {type Day, formatDay, type Lang} from '#thai'
+import type {Way} from '../matter/section.ts'
+import type {MatterTable} from '../matter/tables.ts'
+import {actNames, acts, isOnPaper, mayEnter} from './entry.ts'
+import {isDraft, linkAddress, linkSubject, namesInformant} from './link.ts'
+import type {AwaitedPaper} from './signer.ts'
+import type {ActName, EntryTable, LinkTable} from './tables.ts'
+
+export type Reader = {ability: Ability; accountId: string | null; today: Day; lang: Lang; t: Translate}
+
+/** `paper`: the decision that waits for a signature. */
+export function waysOf(link: LinkTable, origin: MatterTable, paper: AwaitedPaper, reader: Reader): Way[] {
+  const {ability, accountId, t} = reader
+  const way = (name: string, next: boolean, href = `${linkAddress(link.id)}/${name}`) => ({
+    name,
+    label: t(`link.way.${name}`),
+    href,
+    next,
+  })
+  const keeps = can(ability, 'keep', linkSubject, link)
+  const signs = paper && can(ability, 'decide', 'DecisionStep', paper)
+  const records = paper && keeps && paper.proposedBy !== accountId
+  const awaited: ActName[] = link.state === 'answered' ? ['accepted', 'more'] : [link.receivedOn ? 'answer' : 'receipt']
+  return [
+    ...(signs ? [way('sign', true, decisionAddress(paper.id))] : []),
+    ...(records ? [way('pen', false, `${decisionAddress(paper.id)}/paper`)] : []),
+    ...(keeps && isDraft(link) ? [way('correct', link.state === 'returned')] : []),
+    ...(keeps && link.state === 'not-ours' ? [way('on', true)] : []),
+    ...actNames
+      .filter((name) => mayEnter(ability, acts[name], link) && acts[name].when(link, origin))
+      .map((name) => {
+        const onPaper = isOnPaper(ability, acts[name], link)
+        const label = t(`link.act.${name}.${onPaper ? 'paper' : 'label'}`)
+        return {name, label, href: `${linkAddress(link.id)}/${name}`, next: !onPaper && awaited.includes(name)}
+      }),
+  ]
+}
+
+export const isInner = ({kind}: EntryTable): boolean => kind in acts && acts[kind as ActName].inner === true
+
+export const entryLine = (entry: EntryTable, files: Map<string, ShownFile[]>, t: Translate) => ({
+  kind: entry.kind,
+  what: entry.nth === null ? t(`link.kind.${entry.kind}`) : t('link.nthReminder', {nth: entry.nth}),
+  onDay: entry.onDay,
+  by: entry.kind in acts ? t(entry.onPaper ? 'link.fromPaper' : 'link.by', {name: entry.recordedByName}) : null,
+  words: entry.words,
+  dueOn: entry.kind === 'more' ? entry.dueOn : null,
+  agency: entry.agencyName,
+  letter: entry.kind === 'reminder' ? `${linkAddress(entry.linkId)}/reminders/${entry.nth}` : null,
+  files: files.get(entry.id) ?? [],
+})
+
+export const fact = (label: string, value: string | null, note: string | null = null, href: string | null = null) =>
+  value === null ? [] : [{label, value, note, href}]
+
+/** What the letter says. */
+export const letterFacts = (link: LinkTable, origin: MatterTable, t: Translate) => [
+  ...fact(t('link.field.addressee'), link.addressee, link.asked ? t('link.worded.request') : null),
+  ...fact(t('link.field.title'), link.title),
+  ...fact(t('link.field.spot'), link.spot),
+  ...fact(t('link.field.soFar'), t(`link.soFar.${link.soFar}`)),
+  ...fact(t('link.field.informant'), t(`link.informant.${namesInformant(link, origin) ? link.informant : 'blank'}`)),
+]
+
+export function dayFacts(link: LinkTable, remindOn: Day | null, {lang, t}: Reader) {
+  const day = (name: string, is: Day | null, note: string | null = null) =>
+    fact(t(`link.field.${name}`), is && formatDay(is, lang, 'long'), note)
+  const {countsFrom, receivedOn} = link
+  const deemed = countsFrom !== null && countsFrom !== receivedOn
+  return [
+    ...day('sentOn', link.sentOn),
+    ...day('receivedOn', receivedOn),
+    ...day('dueOn', link.dueOn, deemed ? t(receivedOn ? 'link.lateReceipt' : 'link.deemed', {day: countsFrom}) : null),
+    ...day('reportedOn', link.reportedOn),
+    ...day('remindOn', remindOn),
+  ]
+}
+
+/** What the reader should know first. `returned`: the words with which the letter came back. */
+export function noticeOf(link: LinkTable, entries: EntryTable[], returned: string | null, {t}: Reader) {
+  const notice = (tone: string, title: string, text: string | null) => ({tone, title, text, items: []})
+  const last = entries.find((entry) => !isInner(entry) && entry.kind !== 'receipt')
+  if (link.state === 'proposed') return notice('info', t('link.state.proposed'), t('link.notice.proposed'))
+  if (link.state === 'returned') return notice('attention', t('link.notice.returned'), returned)
+  if (link.state === 'ended') return notice('neutral', t(`link.kind.${last?.kind ?? 'ended'}`), t('link.notice.ended'))
+  if (link.state !== 'sent') return null
+  if (last?.kind === 'reminder')
+    return notice(
+      'attention',
+      t('link.nthReminder', {nth: last.nth ?? 1}),
+      t('link.notice.reminded', {day: last.onDay}),
+    )
+  if (last?.kind === 'more') return notice('attention', t('link.kind.more'), last.words)
+  if (last?.kind === 'moved') return notice('info', t('link.kind.moved'), t('link.notice.moved', {to: link.addressee}))
+  return link.agencyId === null && !link.receivedOn ? notice('info', t('link.notice.byPost'), null) : null
+}

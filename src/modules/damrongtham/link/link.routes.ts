@@ -1,0 +1,121 @@
+import {can, type Parts, recordSeen} from '#core'
+import {notFound} from '#lib'
+import {decisionAddress, decisionsOf, lastWords} from '#services/approvals'
+import {showIssued} from '#services/documents'
+import {filesForMany} from '#services/files'
+import {timelineFor} from '#services/history'
+import {lineAddress} from '#services/notifications'
+import {type Ctx, panelsOf, type Routes, show, wordsFor} from '#web'
+import {matters, petitionerOf} from '../matter/matter.store.ts'
+import {matterAddress, matterNumber} from '../matter/matter.ts'
+import {identityOf} from '../matter/petitioner.ts'
+import type {MatterTable} from '../matter/tables.ts'
+import {linkClock} from './clock.ts'
+import {entryRoutes} from './entry.routes.ts'
+import {informantParts, letterForm, reminderForm} from './letter.paper.ts'
+import {letterRoutes} from './letter.routes.ts'
+import {dayFacts, entryLine, fact, isInner, letterFacts, noticeOf, waysOf} from './link.page.ts'
+import {entriesOf, links, originOf} from './link.store.ts'
+import {entrySubject, isWithAgency, linkAddress, linkBadge, linkSubject, linksAddress, namesInformant} from './link.ts'
+import {showList} from './list.routes.ts'
+import {linkCrumbs, openLink} from './opened.ts'
+import {awaitedPaper} from './signer.ts'
+import type {LinkTable} from './tables.ts'
+
+export function linkRoutes(router: Routes, parts: Parts): void {
+  const one = linkAddress(':id')
+  router.get(linksAddress, (ctx) => showList(ctx as Ctx, parts))
+  router.get(one, (ctx) => showLink(ctx as Ctx, parts))
+  router.get(`${one}/print`, (ctx) => showLetter(ctx as Ctx, parts))
+  router.get(`${one}/reminders/:nth`, (ctx) => showReminder(ctx as Ctx, parts))
+  letterRoutes(router, parts)
+  entryRoutes(router, parts)
+}
+
+/** The agency learns who the informant is for as long as it has the matter, and each look is recorded. */
+async function tellsAgency(ctx: Ctx, parts: Parts, link: LinkTable, origin: MatterTable): Promise<boolean> {
+  const {caller} = ctx.state
+  if (caller.actor.token) return false
+  const tells = can(caller.ability, 'answer', linkSubject, link) && isWithAgency(link) && namesInformant(link, origin)
+  if (tells) await recordSeen(parts, caller, async (work) => links.tell(work, link, 'viewed'))
+  return tells
+}
+
+async function showLink(ctx: Ctx, parts: Parts): Promise<void> {
+  const link = await openLink(ctx, parts)
+  const [{caller, lang}, t, {db}, {id}] = [ctx.state, wordsFor(ctx), parts, link]
+  const reader = {ability: caller.ability, accountId: caller.actor.accountId, today: parts.clock.today(), lang, t}
+  const isInside = can(caller.ability, 'read', linkSubject, link)
+  const [origin, matter, all, [paper], clock, panels, history] = await Promise.all([
+    originOf(db, link),
+    matters.one(db, caller.ability, link.matterId),
+    entriesOf(db, [id]),
+    isInside ? decisionsOf(db, linkSubject, id) : [],
+    linkClock(parts, db),
+    isInside ? panelsOf(parts, caller, {subject: linkSubject, id}, lang) : [],
+    isInside ? timelineFor(parts, caller, linkSubject, id, lang, 5) : null,
+  ])
+  const entries = all.filter((entry) => isInside || !isInner(entry))
+  const entryIds = entries.map((entry) => entry.id)
+  const files = await filesForMany(parts, entrySubject, entryIds, t)
+  const isTold = await tellsAgency(ctx, parts, link, origin)
+  const identity = isTold ? identityOf(parts.keys, await petitionerOf(db, origin.id)) : null
+  const ways = waysOf(link, origin, paper?.state === 'open' ? await awaitedPaper(db, id) : undefined, reader)
+  const returned = paper && link.state === 'returned' ? await lastWords(db, paper.id) : null
+  const remindOn = link.state === 'sent' ? clock.nextReminder(link.lastNewsOn, link.reminders) : null
+  const knowsPaper = paper && can(caller.ability, 'read', 'Decision', paper)
+  show(ctx, parts, 'damrongtham/link/show', {
+    id,
+    state: link.state,
+    letter: link.letter,
+    dueOn: link.dueOn,
+    answerBy: link.state === 'sent' ? link.dueOn : null,
+    version: link.version,
+    title: link.letter === null ? t('link.draft') : t('link.title', {letter: link.letter}),
+    crumbs: linkCrumbs(link, t).map((crumb, at) => (at === 0 ? crumb : {...crumb, href: null})),
+    lead: link.title,
+    badge: linkBadge(link, reader.today, t),
+    notice: noticeOf(link, entries, returned, reader),
+    next: ways.filter(({next}) => next),
+    otherWays: ways.filter(({next}) => !next),
+    line: isInside && link.state === 'sent' ? lineAddress('something', '/', link.dueOn) : null,
+    text: {facts: letterFacts(link, origin, t), what: link.what, print: `${linkAddress(id)}/print`},
+    informant: identity && informantParts.flatMap((at) => fact(t(`link.of.${at}`), identity[at])),
+    entries: entries.map((entry) => entryLine(entry, files, t)),
+    facts: [
+      ...(matter ? fact(t('matter.one'), matterNumber(matter), null, matterAddress(matter.id)) : []),
+      ...fact(t('link.field.agencyName'), link.agencyName),
+      ...dayFacts(link, remindOn, reader),
+      ...(knowsPaper ? fact(t('link.signing'), t('link.memo'), null, decisionAddress(paper.id)) : []),
+    ],
+    panels: panels.filter(({view}) => !view.startsWith('damrongtham/link/')),
+    history: history?.events ?? [],
+    allHistory: history?.all ?? null,
+  })
+}
+
+async function showLetter(ctx: Ctx, parts: Parts): Promise<void> {
+  const link = await openLink(ctx, parts)
+  const {ability, actor} = ctx.state.caller
+  const [origin, entries] = await Promise.all([originOf(parts.db, link), entriesOf(parts.db, [link.id])])
+  const isRevealed =
+    !actor.token &&
+    can(ability, 'keep', linkSubject, link) &&
+    namesInformant(link, origin) &&
+    entries.some((it) => it.kind === 'revealed' && it.accountId === actor.accountId && it.onDay === parts.clock.today())
+  const may = isRevealed || (await tellsAgency(ctx, parts, link, origin))
+  const since = link.state === 'ended' ? [{text: wordsFor(ctx)('link.notice.ended'), href: null}] : []
+  const identity = may ? identityOf(parts.keys, await petitionerOf(parts.db, origin.id)) : null
+  const informant = Object.fromEntries(identity ? informantParts.map((at) => [at, identity[at] ?? '-']) : [])
+  const fill = {...informant, title: link.title, what: link.what, spot: link.spot ?? ''}
+  await showIssued(ctx, parts, letterForm, link.id, {may: () => false, fill, since})
+}
+
+async function showReminder(ctx: Ctx, parts: Parts): Promise<void> {
+  const link = await openLink(ctx, parts)
+  const entries = await entriesOf(parts.db, [link.id])
+  const reminder = entries.find(({kind, nth}) => kind === 'reminder' && String(nth) === ctx.params.nth)
+  if (!reminder) throw notFound()
+  const since = reminder.letter === null ? [{text: wordsFor(ctx)('link.unnumbered'), href: null}] : []
+  await showIssued(ctx, parts, reminderForm, reminder.id, {fill: {title: link.title}, since})
+}

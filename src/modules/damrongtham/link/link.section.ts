@@ -1,0 +1,51 @@
+// Links on the page of their matter, and a letter on the page where it is signed.
+
+import {translator} from '#core'
+import {filesForMany} from '#services/files'
+import type {PanelsFor} from '#web'
+import type {Section} from '../matter/section.ts'
+import {entryLine, isInner, letterFacts, waysOf} from './link.page.ts'
+import {entriesOf, links, linksOf, originOf} from './link.store.ts'
+import {entrySubject, isLive, isSendable, linkAddress, linkBadge, newLinkAddress} from './link.ts'
+import {awaitedPaper} from './signer.ts'
+
+export const linkSection: Section = async ({parts, caller, matter, may, lang, t}) => {
+  const {db} = parts
+  const all = await linksOf(db, matter.id)
+  const label = t(all.length === 0 ? 'link.way.new' : 'link.way.another')
+  const next = matter.state === 'ours' && matter.nature !== 'consumer' && !all.some(isLive)
+  const first = may.keep && isSendable(matter) ? [{name: 'link', label, href: newLinkAddress(matter.id), next}] : []
+  if (all.length === 0) return {ways: first}
+  const reader = {ability: caller.ability, accountId: caller.actor.accountId, today: parts.clock.today(), lang, t}
+  const linkIds = all.map(({id}) => id)
+  const entries = (await entriesOf(db, linkIds)).filter((entry) => !isInner(entry))
+  const answers = entries.filter(({kind}) => kind === 'answer')
+  const answerIds = answers.map(({id}) => id)
+  const files = await filesForMany(parts, entrySubject, answerIds, t)
+  const rows = await Promise.all(
+    all.map(async (link) => {
+      const paper = link.state === 'proposed' ? await awaitedPaper(db, link.id) : undefined
+      const ways = waysOf(link, matter, paper, reader).filter(({name}) => name !== 'disclosed' && name !== 'revealed')
+      const isAnswered = link.state === 'answered' || link.state === 'checked'
+      const last = (isAnswered ? answers : entries).find(({linkId}) => linkId === link.id)
+      const {id, state, letter, agencyName, sentOn} = link
+      const days = {sentOn, dueOn: state === 'sent' ? link.dueOn : null}
+      const shown = {href: linkAddress(id), badge: linkBadge(link, reader.today, t)}
+      return {id, state, letter, agencyName, ...days, ...shown, last: last ? entryLine(last, files, t) : null, ways}
+    }),
+  )
+  const awaited = rows.flatMap(({ways, agencyName}) =>
+    ways
+      .filter((way) => way.next)
+      .map((way) => (rows.filter(isLive).length > 1 ? {...way, label: `${way.label} · ${agencyName}`} : way)),
+  )
+  const model = {links: rows.map((row) => ({...row, ways: row.ways.filter((way) => !way.next)}))}
+  return {main: {view: 'damrongtham/link/_links', model}, ways: [...awaited, ...first]}
+}
+
+export const letterPanel: PanelsFor = async ({db}, {ability}, of, lang) => {
+  const link = await links.one(db, ability, of.id)
+  if (!link) return []
+  const facts = letterFacts(link, await originOf(db, link), translator(lang))
+  return [{view: 'damrongtham/link/_letter', model: {facts, what: link.what, print: `${linkAddress(link.id)}/print`}}]
+}

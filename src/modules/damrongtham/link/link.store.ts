@@ -1,0 +1,233 @@
+import {
+  type Ability,
+  type Action,
+  canSome,
+  namesFrom,
+  noun,
+  type Reader,
+  type RecordKind,
+  visible,
+  withEvents,
+} from '#core'
+import type {Day} from '#thai'
+import {openStates} from '../matter/matter.ts'
+import {centreStates, entrySubject, linkAddress, linkPaper, linkSubject, liveStates} from './link.ts'
+import type {LinkTable} from './tables.ts'
+
+declare module '#core' {
+  interface Permissions {
+    Link: 'read' | 'open' | 'keep' | 'settle' | 'answer' | 'attend'
+  }
+}
+
+const told = {subject: linkSubject, event: 'damrongtham.link'} as const
+const yes = (is: number) => is === 1
+
+/**
+ * `open`: its page and letter. `read`: its history and results too, which are not for the agency. `answer`: what the
+ * agency does; `attend`: it is one's daily work there. `keep` and `settle`: as of a matter.
+ */
+export const links = noun('link', {
+  ...told,
+  seenBy: 'open',
+  toldTo: 'read',
+  name: namesFrom('link', ({letter, agencyName}) => letter ?? agencyName),
+  long: ['title', 'what', 'spot'],
+  untold: ['originId', 'year', 'number', 'signature'],
+  say: {exempt: yes, asked: yes, past: yes, hidden: yes},
+  page: {
+    label: 'link.one',
+    words: 'link',
+    table: 'link',
+    href: linkAddress,
+    routine: [`${told.event}.viewed`],
+    abilities({allow, forbid, has, units, provinces, mandates}) {
+      const centre = provinces('centre-head', 'centre-officer')
+      const inPlace = mandates()
+        .filter(({mandate}) => mandate.office === 'head-of-office' && (mandate.matters?.includes(linkPaper) ?? true))
+        .flatMap((each) => each.provinces)
+      const above = [...provinces('governor', 'deputy-governor', 'head-of-office'), ...inPlace]
+      allow(['open', 'read'], linkSubject, {unitId: {$in: [...centre, ...above]}, hidden: 0})
+      allow('keep', linkSubject, {unitId: {$in: centre}, hidden: 0})
+      allow('settle', linkSubject, {unitId: {$in: provinces('centre-head')}, hidden: 0})
+      const sentTo = (ids: string[]) => ({agencyId: {$in: ids}, sentOn: {$ne: null}, hidden: 0})
+      allow(['open', 'answer'], linkSubject, sentTo(units('centre-contact', 'unit-head')))
+      allow('attend', linkSubject, sentTo(units('centre-contact')))
+      const papers = {matter: linkPaper, unitId: {$in: centre}}
+      allow('read', 'Decision', papers)
+      allow(['follow', 'record'], 'DecisionStep', papers)
+      // only the letter of a matter that concerns the Chief goes higher, and it passes nobody who cannot read it
+      if (centre.length > 0) return
+      if (has('front-office')) forbid(['follow', 'record'], 'DecisionStep', {matter: linkPaper})
+      if (above.length === 0 && mandates().length > 0)
+        forbid(['read', 'decide'], 'DecisionStep', {matter: linkPaper, office: {$ne: 'head-of-office'}})
+    },
+  },
+})
+
+export const entries = withEvents('linkEntry', {
+  ...told,
+  of: 'linkId',
+  own: ['recordedAt', 'recordedByName'],
+  long: ['words'],
+  untold: ['accountId', 'agencyId'],
+  as: {agencyName: 'nextAgency', letter: 'reminderNumber'},
+  say: {onPaper: yes},
+})
+
+const seen = (db: Reader, ability: Ability, action: Action<'Link'> = 'open') =>
+  db.selectFrom('link').where(visible(ability, action, linkSubject, 'link'))
+
+export const linkRecords: Record<string, RecordKind> = {
+  ...links.record,
+  [entrySubject]: {
+    label: 'link.entryRecord',
+    readable: (db, ability) =>
+      canSome(ability, 'open', linkSubject)
+        ? seen(db, ability).innerJoin('linkEntry', 'linkEntry.linkId', 'link.id').select('linkEntry.id')
+        : null,
+  },
+}
+
+export const linkById = (db: Reader, id: string) =>
+  db.selectFrom('link').selectAll().where('id', '=', id).executeTakeFirst()
+
+export const originOf = (db: Reader, {originId}: Pick<LinkTable, 'originId'>) =>
+  db.selectFrom('matter').selectAll().where('id', '=', originId).executeTakeFirstOrThrow()
+
+export const linksOf = (db: Reader, matterId: string) =>
+  db.selectFrom('link').selectAll().where('matterId', '=', matterId).orderBy('id').execute()
+
+export const entryById = (db: Reader, id: string) =>
+  db.selectFrom('linkEntry').selectAll().where('id', '=', id).executeTakeFirst()
+
+/** The latest first. */
+export const entriesOf = (db: Reader, linkIds: string[]) =>
+  db.selectFrom('linkEntry').selectAll().where('linkId', 'in', linkIds).orderBy('id', 'desc').execute()
+
+/** Ask it while the province is locked. */
+export async function nextNumber(db: Reader, unitId: string, year: number): Promise<number> {
+  const last = await db
+    .selectFrom('link')
+    .select('number')
+    .where('unitId', '=', unitId)
+    .where('year', '=', year)
+    .orderBy('number', 'desc')
+    .limit(1)
+    .executeTakeFirst()
+  return (last?.number ?? 0) + 1
+}
+
+/** Links that have yet to follow what became of one of these matters. */
+export async function leftBehind(db: Reader, matterIds: string[]) {
+  const joined = db
+    .selectFrom('link')
+    .innerJoin('matter', 'matter.id', 'link.matterId')
+    .innerJoin('matter as origin', 'origin.id', 'link.originId')
+    .select('link.id')
+    .where('link.hidden', '=', 0)
+    .where((where) =>
+      where.or([
+        where('matter.state', '=', 'handed-over'),
+        where('link.past', '=', 0).and('matter.state', 'not in', openStates),
+        where('link.matterId', '<>', where.ref('link.originId')).and('origin.state', '<>', 'joined'),
+      ]),
+    )
+  const rows = await joined
+    .where((where) => where('link.matterId', 'in', matterIds).or('link.originId', 'in', matterIds))
+    .orderBy('link.id')
+    .execute()
+  return rows.map(({id}) => id)
+}
+
+export const withClosedAgencies = (db: Reader, today: Day) =>
+  db
+    .selectFrom('link')
+    .innerJoin('unit', 'unit.id', 'link.agencyId')
+    .select('link.id')
+    .where('link.state', 'in', ['sent', 'answered'])
+    .where('unit.closedOn', '<=', today)
+    .execute()
+
+export const awaitedLinks = (db: Reader) =>
+  db.selectFrom('link').select(['id', 'lastNewsOn', 'reminders']).where('state', '=', 'sent').orderBy('id').execute()
+
+export const shelves = ['sent', 'overdue', 'reminded', 'centre', 'proposed', 'all'] as const
+export type Shelf = (typeof shelves)[number]
+
+function onShelf(query: ReturnType<typeof seen>, shelf: Shelf, today: Day) {
+  if (shelf === 'all') return query
+  if (shelf === 'centre') return query.where('state', 'in', centreStates)
+  if (shelf === 'proposed') return query.where('state', '=', 'proposed')
+  const sent = query.where('state', '=', 'sent')
+  if (shelf === 'overdue') return sent.where('dueOn', '<', today)
+  return shelf === 'reminded' ? sent.where('reminders', '>', 0) : sent
+}
+
+const listed = [
+  'id',
+  'title',
+  'letter',
+  'agencyName',
+  'state',
+  'sentOn',
+  'receivedOn',
+  'dueOn',
+  'lastNewsOn',
+  'reminders',
+] as const
+
+type Asked = {shelf: Shelf; agencyId: string | null; skip: number; most: number}
+
+export function linksOn(db: Reader, ability: Ability, {shelf, agencyId, skip, most}: Asked, today: Day) {
+  const all = onShelf(seen(db, ability), shelf, today).select(listed)
+  const query = agencyId === null ? all : all.where('agencyId', '=', agencyId)
+  const ordered =
+    shelf === 'all' ? query.orderBy('id', 'desc') : query.orderBy('agencyName').orderBy('dueOn').orderBy('id')
+  return ordered.limit(most).offset(skip).execute()
+}
+
+export const waitingFor = (db: Reader, ability: Ability, action: 'answer' | 'keep', most: number) =>
+  seen(db, ability, action)
+    .select(listed)
+    .where('state', 'in', action === 'answer' ? ['sent'] : centreStates)
+    .orderBy('dueOn')
+    .orderBy('id')
+    .limit(most)
+    .execute()
+
+export const liveCounts = (db: Reader, ability: Ability, today: Day) =>
+  seen(db, ability)
+    .select((eb) => [
+      'state',
+      eb.fn.countAll<number>().as('links'),
+      eb.fn.count<number>(eb.case().when('dueOn', '<', today).then(1).end()).as('overdue'),
+      eb.fn.count<number>(eb.case().when('reminders', '>', 0).then(1).end()).as('reminded'),
+    ])
+    .where('state', 'in', liveStates)
+    .groupBy('state')
+    .execute()
+
+export const overdueByAgency = (db: Reader, ability: Ability, today: Day) =>
+  onShelf(seen(db, ability), 'overdue', today)
+    .select(({fn}) => ['agencyName as agency', fn.countAll<number>().as('late')])
+    .groupBy('agencyName')
+    .orderBy('late', 'desc')
+    .orderBy('agencyName')
+    .execute()
+
+/** What was given up before it went out binds nobody. */
+export function judgedLinks(db: Reader, which: {ids: string[]} | {after: string | null; limit: number}) {
+  const query = db
+    .selectFrom('link')
+    .select(['id', 'unitId', 'letter', 'agencyName', 'state', 'exempt', 'asked', 'reminders'])
+    .select(['readyOn', 'sentOn', 'countsFrom', 'reportedOn', 'lastNewsOn'])
+    .where('hidden', '=', 0)
+    .where((where) => where('state', '<>', 'ended').or('sentOn', 'is not', null))
+    .orderBy('id')
+  if ('ids' in which) return which.ids.length > 0 ? query.where('id', 'in', which.ids).execute() : []
+  return query
+    .where('id', '>', which.after ?? '')
+    .limit(which.limit)
+    .execute()
+}

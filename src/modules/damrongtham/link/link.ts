@@ -1,0 +1,66 @@
+// A link (Service Link) is one letter that sends a matter on to one agency, with all that follows from it.
+import type {Translate} from '#core'
+import type {Day} from '#thai'
+import {deskAddress, type MatterState, matterAddress} from '../matter/matter.ts'
+import type {MatterTable} from '../matter/tables.ts'
+import type {LinkState, LinkTable} from './tables.ts'
+
+export const linkSubject = 'Link'
+export const entrySubject = 'LinkEntry'
+/** Its kind among the papers for decision. */
+export const linkPaper = 'service-link'
+/** Who may sign it, in the order in which they are asked. */
+export const signingOffices = ['head-of-office', 'deputy-governor', 'governor'] as const
+
+export const linksAddress = `${deskAddress}/links`
+export const linkAddress = (id: string): string => `${linksAddress}/${id}`
+export const newLinkAddress = (matterId: string): string => `${matterAddress(matterId)}/links/new`
+
+export const draftStates: readonly LinkState[] = ['proposed', 'returned']
+export const liveStates: readonly LinkState[] = [...draftStates, 'sent', 'answered', 'not-ours']
+/** The next step is the centre's. */
+export const centreStates: readonly LinkState[] = ['returned', 'answered', 'not-ours']
+
+export const isDraft = ({state}: Pick<LinkTable, 'state'>): boolean => draftStates.includes(state)
+export const isLive = ({state}: Pick<LinkTable, 'state'>): boolean => liveStates.includes(state)
+export const isWithAgency = ({state}: Pick<LinkTable, 'state'>): boolean => state === 'sent' || state === 'answered'
+
+export const isOverdue = ({state, dueOn}: Pick<LinkTable, 'state' | 'dueOn'>, today: Day): boolean =>
+  state === 'sent' && dueOn !== null && dueOn < today
+
+/** A matter is sent on once it has been sorted. */
+export const isSendable = ({state}: Pick<MatterTable, 'state'>): boolean =>
+  ['ours', 'sent', 'answered', 'checked'].includes(state)
+
+type Body = Pick<LinkTable, 'agencyId' | 'agencyName'>
+export const isSameBody = (one: Body, other: Body): boolean =>
+  one.agencyId === other.agencyId && (one.agencyId !== null || one.agencyName === other.agencyName)
+
+export const mayBeNamed = ({petitionerKind}: Pick<MatterTable, 'petitionerKind'>): boolean =>
+  petitionerKind !== 'secret' && petitionerKind !== 'unnamed'
+
+/** Consent that was taken back since, or a wish for secrecy, counts at once. */
+export const namesInformant = ({informant}: Pick<LinkTable, 'informant'>, origin: MatterTable): boolean =>
+  mayBeNamed(origin) && (informant === 'needed' || (informant === 'agreed' && origin.mayShare === 1))
+
+/** What its links, the oldest first, make of an open matter. An agency that gave it back never had it. */
+export function standingOf(all: readonly LinkTable[]): {state: MatterState; agencyId: string | null} {
+  const links = all.filter(({past}) => past === 0)
+  const some = (state: LinkState) => links.some((link) => link.state === state)
+  const holder =
+    links.findLast(isWithAgency) ??
+    all.findLast(({state}) => state === 'checked') ??
+    all.findLast(({state, sentOn, reportedOn}) => state === 'ended' && sentOn !== null && reportedOn === null)
+  const agencyId = holder?.agencyId ?? null
+  if (some('answered')) return {state: 'answered', agencyId}
+  if (some('sent')) return {state: 'sent', agencyId}
+  return {state: some('checked') && !links.some(isLive) ? 'checked' : 'ours', agencyId}
+}
+
+export function linkBadge(link: Pick<LinkTable, 'state' | 'dueOn' | 'receivedOn'>, today: Day, t: Translate) {
+  const {state, receivedOn} = link
+  if (isOverdue(link, today)) return {tone: 'danger', label: t('link.overdue')}
+  if (state === 'sent') return {tone: 'info', label: t(receivedOn ? 'link.atWork' : 'link.unconfirmed')}
+  const tone = state === 'checked' ? 'good' : isLive(link) ? 'attention' : 'neutral'
+  return {tone, label: t(`link.state.${state}`)}
+}

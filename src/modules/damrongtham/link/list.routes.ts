@@ -1,0 +1,56 @@
+// The links that the reader may open, by agency and due day.
+
+import {canSome, type Parts} from '#core'
+import {notFound} from '#lib'
+import {directoryFor} from '#modules/personnel'
+import {type Ctx, formModel, queryOf, show, wordsFor} from '#web'
+import {agencyKinds} from './letter.ts'
+import {linksOn, type Shelf, shelves} from './link.store.ts'
+import {linkAddress, linkBadge, linkSubject, linksAddress} from './link.ts'
+
+const perPage = 50
+const forAgencies: readonly Shelf[] = ['sent', 'overdue', 'all']
+
+export async function showList(ctx: Ctx, parts: Parts): Promise<void> {
+  const [{ability}, t, today, query] = [ctx.state.caller, wordsFor(ctx), parts.clock.today(), queryOf(ctx)]
+  if (!canSome(ability, 'open', linkSubject)) throw notFound()
+  const isInside = canSome(ability, 'read', linkSubject)
+  const offered = isInside ? shelves : forAgencies
+  const shelf = offered.find((each) => each === query.show) ?? 'sent'
+  const units = isInside ? [...(await directoryFor(parts.db, ability)).values()] : []
+  const agencies = units.filter(({kind}) => agencyKinds.includes(kind))
+  const agency = agencies.find(({id}) => id === query.agency)
+  const page = /^[1-9]\d{0,4}$/.test(query.page ?? '') ? Number(query.page) : 1
+  const asked = {shelf, agencyId: agency?.id ?? null, skip: (page - 1) * perPage, most: perPage + 1}
+  const rows = await linksOn(parts.db, ability, asked, today)
+  const address = (more: Record<string, string> = {}) =>
+    `${linksAddress}?${new URLSearchParams({show: shelf, ...(agency && {agency: agency.id}), ...more})}`
+  const options = agencies.map(({id, name}) => ({value: id, label: name}))
+  const field = {
+    name: 'agency',
+    kind: 'select',
+    label: 'link.field.agencyName',
+    blank: 'link.list.every',
+    options,
+  } as const
+  const {list: fields} = formModel({fields: [field], submission: null}, {agency: agency?.id}, [], t)
+  const [title, clear] = [t(isInside ? 'link.many' : 'link.navAgency'), `${linksAddress}?show=${shelf}`]
+  const pager = {
+    first: page > 1 ? address() : null,
+    next: rows.length > perPage ? address({page: `${page + 1}`}) : null,
+  }
+  show(ctx, parts, 'damrongtham/link/index', {
+    title,
+    crumbs: [{label: title, href: null}],
+    lead: t(shelf === 'all' ? 'link.list.leadAll' : 'link.list.lead', {shelf: t(`link.shelf.${shelf}`)}),
+    tabs: offered.map((show) => ({label: t(`link.shelf.${show}`), href: address({show}), current: show === shelf})),
+    filters: isInside
+      ? {action: linksAddress, count: agency ? 1 : 0, keep: [{name: 'show', value: shelf}], fields}
+      : null,
+    chips: agency ? [{label: agency.name, href: clear}] : [],
+    clear,
+    rows: rows.slice(0, perPage).map((row) => ({...row, href: linkAddress(row.id), badge: linkBadge(row, today, t)})),
+    pager: {...pager, more: pager.first !== null || pager.next !== null},
+    empty: {why: t('link.list.none'), todo: isInside ? t('link.list.todo') : null, action: null},
+  })
+}

@@ -1,0 +1,60 @@
+import {canSome, type Slice} from '#core'
+import type {Task, Tile} from '#services/tasks'
+import type {NavEntry} from '#web'
+import {liveCounts, type Shelf, waitingFor} from './link.store.ts'
+import {isOverdue, linkAddress, linkSubject, linksAddress} from './link.ts'
+
+/** The list has the others. */
+const mostTasks = 30
+
+export const linkTasks: NonNullable<Slice['tasks']> = async ({db, clock}, {ability}) => {
+  const waiting = (action: 'answer' | 'keep') =>
+    canSome(ability, action, linkSubject) ? waitingFor(db, ability, action, mostTasks) : []
+  return (await Promise.all([waiting('answer'), waiting('keep')])).flat().map((link): Task => {
+    const {state, title, agencyName, lastNewsOn} = link
+    const href = linkAddress(link.id)
+    if (state !== 'sent') {
+      const about = {key: 'link.task.about', values: {title, of: agencyName}}
+      const more = {...(lastNewsOn && {cameOn: lastNewsOn}), ...(state === 'returned' && {notice: state})}
+      return {label: {key: `link.task.${state}`}, about, href, dueOn: null, ...more}
+    }
+    const asked = link.reminders > 0 ? 'reminded' : link.receivedOn === null ? 'receipt' : 'answer'
+    const about = {key: 'link.task.about', values: {title, of: link.letter ?? ''}}
+    // a new letter is to be looked at now, not among what is due in weeks
+    const isNew = asked === 'receipt' && !isOverdue(link, clock.today())
+    const days = isNew ? {dueOn: null, cameOn: link.sentOn ?? clock.today()} : {dueOn: link.dueOn}
+    return {label: {key: `link.task.${asked}`}, about, href, ...days, ...(asked !== 'answer' && {notice: 'asked'})}
+  })
+}
+
+export const linkTiles: NonNullable<Slice['tiles']> = async ({db, clock}, {ability}) => {
+  if (!canSome(ability, 'open', linkSubject)) return []
+  const counts = await liveCounts(db, ability, clock.today())
+  const [sent, proposed] = ['sent', 'proposed'].map((is) => counts.find(({state}) => state === is))
+  const tile = (shelf: Shelf, count: number | undefined, tone: Tile['tone']): Tile[] =>
+    Number(count) > 0
+      ? [{label: {key: `link.tile.${shelf}`}, count: Number(count), href: `${linksAddress}?show=${shelf}`, tone}]
+      : []
+  const keeps = canSome(ability, 'keep', linkSubject)
+  return [
+    ...tile('overdue', sent?.overdue, keeps ? 'breached' : 'info'),
+    ...(keeps ? [...tile('reminded', sent?.reminded, 'due'), ...tile('proposed', proposed?.links, 'info')] : []),
+    ...tile('sent', sent?.links, 'info'),
+  ]
+}
+
+export const linkNav: NavEntry[] = [
+  {
+    label: 'link.many',
+    href: linksAddress,
+    icon: 'mail',
+    shows: (ability, actor) => actor.kind === 'account' && canSome(ability, 'keep', linkSubject),
+  },
+  {
+    label: 'link.navAgency',
+    href: linksAddress,
+    icon: 'mail',
+    seldom: (ability) => !canSome(ability, 'attend', linkSubject),
+    shows: (ability) => canSome(ability, 'answer', linkSubject) && !canSome(ability, 'keep', linkSubject),
+  },
+]

@@ -1,0 +1,41 @@
+// Who signs a letter: the first of the Chief, a deputy and the governor whom its matter does not concern.
+import type {Reader} from '#core'
+import {openDecision, stepsOf} from '#services/approvals'
+import type {Day} from '#thai'
+import {barsOf, holdersOn} from '../concern/concern.store.ts'
+import {stops, unbarred} from '../concern/concern.ts'
+import {linkSubject, signingOffices} from './link.ts'
+
+/** `office` is null where the matter concerns them all. */
+export async function signingOf(db: Reader, matterId: string, day: Day) {
+  const bars = await barsOf(db, matterId)
+  const holders = bars.length > 0 ? await holdersOn(db, day) : []
+  const free = unbarred(holders, bars)
+  const isConcerned = (office: string) =>
+    bars.some(({post}) => post === office) ||
+    (holders.some(({role}) => role === office) && !free.some(({role}) => role === office))
+  // a vacant Chief's post may have a stand-in; a province may have no deputy at all
+  const isThere = (office: string) => office !== 'deputy-governor' || free.some(({role}) => role === office)
+  const office = signingOffices.find((each) => !isConcerned(each) && isThere(each)) ?? null
+  const heads = holders.filter(({role}) => role === 'unit-head')
+  return {
+    office,
+    isSecret: bars.length > 0,
+    /** Nobody signs in the name of a governor whom it concerns, and nobody is told to report to him. */
+    concernsGovernor: isConcerned('governor'),
+    /** A letter to an agency is addressed to its head. */
+    concernsHeadOf: (agencyId: string | null) =>
+      agencyId !== null &&
+      bars.some(
+        (bar) => bar.agencyId === agencyId || heads.some((head) => head.scopeId === agencyId && stops(bar, head)),
+      ),
+  }
+}
+
+/** The decision that waits for a signature, with the office at which it waits. */
+export async function awaitedPaper(db: Reader, linkId: string) {
+  const paper = await openDecision(db, linkSubject, linkId)
+  return paper && {...paper, office: (await stepsOf(db, paper.id))[0]?.office}
+}
+
+export type AwaitedPaper = Awaited<ReturnType<typeof awaitedPaper>>

@@ -1,0 +1,46 @@
+// Earlier matters of the same person, and matters like another.
+import {type Ability, type Caller, type Parts, type Reader, recordSeen} from '#core'
+import {likeThese, searchText} from '#thai'
+import {matters} from '../matter/matter.store.ts'
+import {type Identity, indexesOf} from '../matter/petitioner.ts'
+import type {MatterTable} from '../matter/tables.ts'
+import {type Listed, latestIn, ofPerson} from './list.store.ts'
+
+/** To find a matter by a name is to learn who brought it, so the trail says who did. */
+export async function foundByPerson(
+  parts: Parts,
+  caller: Caller,
+  person: Pick<Identity, 'name' | 'phone'>,
+  most: number,
+): Promise<Listed[]> {
+  const indexes = indexesOf(parts.keys, person)
+  const found = indexes.nameIndex || indexes.phoneIndex ? await ofPerson(parts.db, caller.ability, indexes, most) : []
+  if (found.length > 0)
+    await recordSeen(parts, caller, async (work) => {
+      for (const matter of found) matters.tell(work, matter, 'found-by-person')
+    })
+  return found
+}
+
+type Text = Pick<MatterTable, 'title' | 'what' | 'topic' | 'district' | 'subdistrict'>
+
+/** Fewer letters are part of too many texts. */
+const fewest = 6
+
+/** Those with much the same words or with all that was typed, then those on the same topic in the same subdistrict. */
+export async function similarTo(db: Reader, ability: Ability, text: Text, most: number): Promise<Listed[]> {
+  const parts = [text.title, text.what].map((each) => searchText(each)).filter(({length}) => length >= fewest)
+  const isPlaced = Boolean(text.topic && text.subdistrict)
+  if (parts.length === 0 && !isPlaced) return []
+  const [latest, likeTitle, likeWhat] = [
+    await latestIn(db, ability, text.district),
+    likeThese(text.title),
+    likeThese(text.what),
+  ]
+  const inWords = latest.filter(({title, what}) => {
+    const whole = `${title}${what}`.replace(/\s+/g, '').toLowerCase()
+    return parts.some((part) => whole.includes(part)) || (text.title !== '' && likeTitle(title)) || likeWhat(what)
+  })
+  const near = latest.filter(({topic, subdistrict}) => topic === text.topic && subdistrict === text.subdistrict)
+  return [...new Set([...inWords, ...(isPlaced ? near : [])])].slice(0, most)
+}

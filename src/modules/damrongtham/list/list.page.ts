@@ -1,0 +1,91 @@
+import {type Translate, translator} from '#core'
+import {formatDay, type Lang} from '#thai'
+import {type FieldDefinition, formModel} from '#web'
+import type {Lists} from '../lists.ts'
+import {placeOf} from '../matter/matter.page.ts'
+import {matterAddress, matterNumber, matterStates, mattersAddress, natures, stateBadge} from '../matter/matter.ts'
+import type {Listed} from './list.store.ts'
+import {type Asked, atOnce, filters, listAddress, nowhere} from './list.ts'
+
+/** Of a matter that was handed over only the number and the days are left. */
+export function itemOf(row: Listed, t: Translate) {
+  const {id, state, receivedOn, toldOn} = row
+  const known = {id, state, number: matterNumber(row), receivedOn, toldOn}
+  if (state === 'handed-over') {
+    const badge = stateBadge({state, outcome: null}, t)
+    return {...known, href: matterAddress(id), title: null, urgent: false, topic: null, place: null, badge}
+  }
+  const {title, topic} = row
+  const place = placeOf({...row, spot: null}) || null
+  return {...known, href: matterAddress(id), title, urgent: row.urgent === 1, topic, place, badge: stateBadge(row, t)}
+}
+
+/** A matter in two lines, as the partial `awaits` shows it. */
+export const briefly = (lang: Lang) => (row: Listed) => {
+  const {id, href, number, title, place, badge} = itemOf(row, translator(lang))
+  const note = [formatDay(row.receivedOn, lang, 'short'), place, badge.label].filter(Boolean).join(' · ')
+  return {id, href, number, label: title ? `${number} ${title}` : number, note, tone: badge.tone}
+}
+
+const yearsOffered = 10
+
+function filterFields({places, topics, channels}: Lists, thisYear: number, t: Translate): FieldDefinition[] {
+  const plain = (words: readonly (string | number)[]) => words.map((word) => ({value: `${word}`, label: `${word}`}))
+  const worded = (name: string, values: readonly string[]) =>
+    values.map((value) => ({value, label: t(`matter.${name}.${value}`)}))
+  const options = {
+    state: [{value: 'open', label: t('desk.list.open')}, ...worded('state', matterStates)],
+    year: plain(Array.from({length: yearsOffered}, (_, back) => thisYear - back)),
+    district: [...plain(places.map(({district}) => district)), {value: nowhere, label: t('desk.nowhere')}],
+    topic: plain(topics),
+    channel: plain(channels),
+    nature: worded('nature', natures),
+    concern: [{value: 'unasked', label: t('matter.unasked')}],
+  }
+  return filters.map((name) => ({
+    name,
+    kind: 'select',
+    label: `matter.field.${name === 'year' ? 'fiscalYear' : name}`,
+    options: options[name],
+    blank: 'list.all',
+  }))
+}
+
+type Found = {asked: Asked; rows: Listed[]; person: string | null; lists: Lists; thisYear: number}
+
+export function mattersPage({asked: {before, ...asked}, rows, person, lists, thisYear}: Found, t: Translate) {
+  const fields = filterFields(lists, thisYear, t)
+  const used = fields.flatMap(({name, label, options = []}) => {
+    const value = asked[name as (typeof filters)[number]]
+    const word = options.find((option) => option.value === value)?.label ?? value
+    return value ? [{name, value, label: `${t(label)}${t('layout.colon')}${word}`}] : []
+  })
+  const {q = ''} = asked
+  const items = rows.slice(0, person === null ? atOnce : undefined).map((row) => itemOf(row, t))
+  const next = items.length < rows.length ? listAddress({...asked, before: items.at(-1)?.id}) : null
+  const isNarrowed = q !== '' || used.length > 0 || person !== null
+  const lead = person !== null ? 'ofPerson' : next || before ? 'some' : 'all'
+  return {
+    title: t('matter.many'),
+    crumbs: [{label: t('matter.many'), href: null}],
+    lead: t(`desk.list.${lead}`, {count: items.length}),
+    search: {action: mattersAddress, q, label: t('desk.list.search'), placeholder: t('desk.list.search'), keep: used},
+    person: {action: mattersAddress, value: person ?? ''},
+    filters: {
+      action: mattersAddress,
+      count: used.length,
+      keep: q ? [{name: 'q', value: q}] : [],
+      fields: formModel({fields, submission: null}, asked, [], t).list,
+    },
+    chips: used.map(({name, label}) => ({label, href: listAddress({...asked, [name]: undefined})})),
+    clear: listAddress({q}),
+    items,
+    next,
+    pager: {more: Boolean(next || before), first: before ? listAddress(asked) : null, next},
+    empty: {
+      why: t(isNarrowed ? 'desk.list.nothingFound' : 'desk.list.none'),
+      todo: isNarrowed ? t(person === null ? 'desk.list.tryLess' : 'desk.list.tryExact') : null,
+      action: isNarrowed ? {label: t('desk.list.showAll'), href: mattersAddress} : null,
+    },
+  }
+}

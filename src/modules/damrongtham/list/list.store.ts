@@ -1,0 +1,121 @@
+import {type SqlBool, sql} from 'kysely'
+import {type Ability, type Action, amongFew, keptQuery, partOf, type Reader, visible} from '#core'
+import {keptFor} from '#lib'
+import {comparedLength, searchText} from '#thai'
+import {type MatterState, matterSubject, openStates} from '../matter/matter.ts'
+import type {MatterTable, PetitionerTable} from '../matter/tables.ts'
+import {type Asked, atOnce, type MatterNumber, nowhere, readNumber} from './list.ts'
+
+const shown = [
+  'id',
+  'number',
+  'fiscalYear',
+  'receivedOn',
+  'title',
+  'urgent',
+  'topic',
+  'district',
+  'subdistrict',
+  'state',
+  'outcome',
+  'toldOn',
+] as const
+
+export type Listed = Pick<MatterTable, (typeof shown)[number]>
+
+/** A matter that is closed to a reader is in his counts, never among his rows. */
+const forRows = (action: Action<'Matter'>) => (action === 'know' ? 'list' : action)
+
+/** Nearly all matters are the province's, so no index should look them up by it. */
+export const mattersFor = (db: Reader, ability: Ability, action: Action<'Matter'> = 'read') =>
+  db
+    .selectFrom('matter')
+    .select(shown)
+    .where(amongFew(visible(ability, forRows(action), matterSubject, 'matter')))
+
+type Values = Record<string, string | number | undefined>
+
+const mostWords = 5
+
+/** All that varies between two lists of one shape. */
+export function valuesOf({q = '', year, state, district, ...same}: Asked): Values {
+  const number = readNumber(q)
+  const words = number ? [] : q.split(' ').filter(Boolean).slice(0, mostWords)
+  return {
+    ...same,
+    ...(year && {year: Number(year)}),
+    ...(state && (state === 'open' ? {open: 1} : {state})),
+    ...(district && (district === nowhere ? {unplaced: 1} : {district})),
+    ...number,
+    ...Object.fromEntries(words.map((word, at) => [`word ${at}`, partOf(searchText(word))])),
+  }
+}
+
+/** One more than a page shows, the latest first. What asks about the content finds no matter that was handed over. */
+export function listQuery(db: Reader, ability: Ability, values: Values) {
+  const {before, year, state, open, number, fiscalYear, ...content} = values
+  let query = mattersFor(db, ability, Object.keys(content).length > 0 ? 'read' : 'know')
+  const is = (column: string, value: unknown) => sql<SqlBool>`${sql.ref(column)} = ${value}`
+  if (number !== undefined)
+    query = query.where('unitId', 'in', provinces(db)).where(is('fiscalYear', fiscalYear)).where(is('number', number))
+  if (year) query = query.where(is('fiscalYear', year))
+  // nearly all matters are closed, so a year finds them sooner
+  if (state) query = query.where(year ? amongFew(is('state', state)) : is('state', state))
+  if (open) query = query.where('state', 'in', openStates)
+  if (before) query = query.where('id', '<', String(before))
+  for (const [name, value] of Object.entries(content))
+    if (name === 'unplaced') query = query.where('district', 'is', null)
+    else if (name === 'concern') query = query.where('concernAskedOn', 'is', null)
+    else if (name.startsWith('word')) query = query.where(sql<boolean>`search_text like ${value} escape '!'`)
+    else query = query.where(is(name, value))
+  // in the order of the ids, a number would be sought through its whole year
+  return number === undefined ? query.orderBy('id', 'desc').limit(sql.lit(atOnce + 1)) : query
+}
+
+/** The index of the numbers begins with them. */
+const provinces = (db: Reader) => db.selectFrom('unit').select('id').where('parentId', 'is', null)
+
+const queryFor = (ability: Ability) => keptQuery((db, values: Values) => listQuery(db, ability, values))
+const kept = keptFor<Ability, ReturnType<typeof queryFor>>(20)
+
+export function listed(db: Reader, ability: Ability, asked: Asked): Promise<Listed[]> {
+  const values = valuesOf(asked)
+  return kept(ability, Object.keys(values).join(), () => queryFor(ability))(db, values)
+}
+
+export const numbered = (db: Reader, ability: Ability, numbers: readonly MatterNumber[]): Promise<Listed[]> =>
+  mattersFor(db, ability, 'know')
+    .where('unitId', 'in', provinces(db))
+    .where((where) => where.or(numbers.map((each) => where.and(each))))
+    .execute()
+
+export type Indexes = Pick<PetitionerTable, 'nameIndex' | 'phoneIndex'>
+
+/** Never a secret one: to find it by a name would tell whose it is. */
+export function ofPerson(db: Reader, ability: Ability, {nameIndex, phoneIndex}: Indexes, most: number) {
+  const his = db
+    .selectFrom('petitioner')
+    .select('matterId')
+    .where((where) => where.or([where('nameIndex', '=', nameIndex ?? ''), where('phoneIndex', '=', phoneIndex ?? '')]))
+  return mattersFor(db, ability, 'keep')
+    .select('unitId')
+    .where('id', 'in', his)
+    .where('petitionerKind', '!=', 'secret')
+    .orderBy('id', 'desc')
+    .limit(most)
+    .execute()
+}
+
+const mostCompared = 300
+
+/** The latest matters of a district and those without a place, with the beginning of their text. */
+export const latestIn = (db: Reader, ability: Ability, district: string | null) =>
+  mattersFor(db, ability)
+    .select(sql<string>`substr(what, 1, ${sql.lit(comparedLength)})`.as('what'))
+    .where(amongFew(sql`state <> ${'joined' satisfies MatterState}`))
+    .$if(district !== null, (query) =>
+      query.where((where) => where.or([where('district', '=', district), where('district', 'is', null)])),
+    )
+    .orderBy('id', 'desc')
+    .limit(mostCompared)
+    .execute()

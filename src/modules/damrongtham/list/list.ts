@@ -1,0 +1,31 @@
+// What is asked of the list of matters.
+import {idPattern} from '#lib'
+import {arabicDigits, cleanText} from '#thai'
+import {mattersAddress} from '../matter/matter.ts'
+
+export const atOnce = 50
+
+export const filters = ['state', 'year', 'district', 'topic', 'channel', 'nature', 'concern'] as const
+export type Asked = Partial<Record<(typeof filters)[number] | 'q' | 'before', string>>
+
+/** The `district` of matters without a place. */
+export const nowhere = '-'
+
+export function readAsked(query: Record<string, string>): Asked {
+  const given = [...filters, 'q', 'before'].map((name) => [name, cleanText(query[name] ?? '').slice(0, 100)] as const)
+  const fits = {year: /^\d{4}$/, concern: /^unasked$/, before: idPattern} as Record<string, RegExp>
+  return Object.fromEntries(given.filter(([name, value]) => (fits[name] ?? /./).test(value)))
+}
+
+export function listAddress(asked: Partial<Record<keyof Asked, string | undefined>>): string {
+  const query = new URLSearchParams(Object.entries(asked).filter((pair): pair is [string, string] => Boolean(pair[1])))
+  return query.size > 0 ? `${mattersAddress}?${query}` : mattersAddress
+}
+
+export type MatterNumber = {number: number; fiscalYear: number}
+
+/** `12/2570`, also `12/70` and in Thai digits. */
+export function readNumber(text: string): MatterNumber | null {
+  const [, number, year] = /^(\d{1,7}) ?\/ ?(\d{4}|\d{2})$/.exec(arabicDigits(cleanText(text))) ?? []
+  return year ? {number: Number(number), fiscalYear: Number(year.padStart(4, '25'))} : null
+}

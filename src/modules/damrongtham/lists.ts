@@ -1,0 +1,24 @@
+// The office's own lists, which are settings.
+import type {Reader} from '#core'
+import {readSettings} from '#services/settings'
+import type {Day} from '#thai'
+
+export async function listsOn(db: Reader, day: Day) {
+  const setting = await readSettings(
+    db,
+    ['centre.channels', 'centre.topics', 'centre.importances', 'centre.places'],
+    day,
+  )
+  return {
+    channels: setting('centre.channels'),
+    topics: setting('centre.topics'),
+    importances: setting('centre.importances'),
+    /** Each line is a district, then its subdistricts. */
+    places: setting('centre.places').map((line) => {
+      const [district = '', ...subdistricts] = line.split(/[\s:,]+/).flatMap((name) => name.slice(0, 60) || [])
+      return {district, subdistricts}
+    }),
+  }
+}
+
+export type Lists = Awaited<ReturnType<typeof listsOn>>

@@ -1,0 +1,83 @@
+import type {Given, Parts, Work} from '#core'
+import {lockProvince} from '#modules/personnel'
+import {attachAll, type CleanedUpload, cleanUploads, setUncleanAside} from '#services/files'
+import {newReceiptCode, receiptHash} from '#services/portal'
+import {fiscalYearOf, searchText} from '#thai'
+import type {Upload} from '#web'
+import {addBars, barMentioned} from '../concern/concern.actions.ts'
+import type {Bar} from '../concern/concern.ts'
+import {matters, nextNumber, notes, petitioners} from './matter.store.ts'
+import {matterSubject, noteSubject} from './matter.ts'
+import {type Identity, isUnknown, petitionerSubject, sealedIdentity} from './petitioner.ts'
+import type {MatterTable, NoteTable} from './tables.ts'
+
+export type Entry = Omit<Given<'matter'>, 'fiscalYear' | 'number' | 'state' | 'searchText'>
+
+/** Write it whenever one of these changes. */
+export const searchTextOf = ({title, what, spot}: Pick<Entry, 'title' | 'what' | 'spot'>): string =>
+  searchText(title, spot ?? '', what.slice(0, 2000))
+
+/**
+ * Registers a matter under the next number of its fiscal year. Whether the caller may is asked before.
+ * It is closed at once to those whom it `concerns` or, where nobody has said so, to those whom its text mentions.
+ * @returns it, and the receipt code, which is not stored
+ */
+export async function beginMatter(
+  work: Work,
+  {keys}: Pick<Parts, 'keys'>,
+  entry: Entry,
+  {
+    identity = null,
+    uploads = [],
+    code = newReceiptCode(),
+    concerns = null,
+  }: {identity?: Identity | null; uploads?: readonly Upload[]; code?: string; concerns?: Bar[] | null} = {},
+): Promise<{matter: MatterTable; code: string}> {
+  const {unitId} = entry
+  await lockProvince(work.db, unitId)
+  const fiscalYear = fiscalYearOf(entry.receivedOn)
+  const number = await nextNumber(work.db, unitId, fiscalYear)
+  const id = await matters.add(
+    work,
+    null,
+    {
+      ...entry,
+      fiscalYear,
+      number,
+      state: 'new',
+      searchText: searchTextOf(entry),
+      concernAskedOn: concerns && work.today,
+    },
+    'received',
+  )
+  if (concerns) await addBars(work, {id, unitId}, concerns)
+  else await barMentioned(work, {id, unitId}, `${entry.title}\n${entry.what}`)
+  await petitioners.insert(work, {
+    matterId: id,
+    receiptHash: receiptHash(keys, code),
+    ...(identity && sealedIdentity(keys, id, identity)),
+  })
+  const open = isUnknown(entry) ? await sealUnclean(work, keys, id, await cleanUploads(uploads)) : uploads
+  await attachAll(work, open, {subject: matterSubject, subjectId: id, unitId, sealWith: keys})
+  return {matter: await matters.locked(work, id, null), code}
+}
+
+/** Puts on the sealed side what is not clean. @returns the rest, which may stand in the matter */
+export const sealUnclean = (work: Work, keys: Parts['keys'], matterId: string, files: readonly CleanedUpload[]) =>
+  setUncleanAside(work, files, {subject: petitionerSubject, subjectId: matterId, sealWith: keys})
+
+type Note = Pick<NoteTable, 'kind' | 'words'> & {onDay?: string; uploads?: readonly Upload[]}
+
+/** Adds a line to a locked matter. */
+export async function addNote(
+  work: Work,
+  {keys}: Pick<Parts, 'keys'>,
+  {id, unitId}: MatterTable,
+  note: Note,
+): Promise<string> {
+  const {kind, words, onDay = work.today, uploads = []} = note
+  const subjectId = await notes.add(work, {matterId: id, kind, onDay, words}, 'noted', {unitId})
+  if (kind === 'added') await barMentioned(work, {id, unitId}, words)
+  await attachAll(work, uploads, {subject: noteSubject, subjectId, unitId, sealWith: keys})
+  return subjectId
+}

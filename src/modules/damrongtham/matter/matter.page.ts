@@ -1,0 +1,70 @@
+import type {ShownFile} from '#services/files'
+import {formatDay} from '#thai'
+import {matterCrumbs, matterNumber, stateBadge} from './matter.ts'
+import type {Reading, Section} from './section.ts'
+import type {MatterTable, NoteTable} from './tables.ts'
+
+export const placeOf = ({
+  spot,
+  subdistrict,
+  district,
+}: Pick<MatterTable, 'spot' | 'subdistrict' | 'district'>): string =>
+  [spot, subdistrict && `ตำบล${subdistrict}`, district && `อำเภอ${district}`].filter(Boolean).join(' ')
+
+type Beside = {
+  added: Awaited<ReturnType<Section>>[]
+  /** `from`: the number of the joined matter that it belongs to. */
+  notes: (NoteTable & {from?: string})[]
+  files: ShownFile[]
+  noteFiles: Map<string, ShownFile[]>
+}
+
+export function matterPage({matter, lang, t}: Reading, {added, notes, files, noteFiles}: Beside) {
+  const fact = (name: string, value: string | null) =>
+    value ? [{label: t(`matter.field.${name}`), value, href: null, note: null}] : []
+  const day = (name: 'receivedOn' | 'firstReceivedOn' | 'toldOn' | 'firstToldOn' | 'closedOn') =>
+    fact(name, matter[name] && formatDay(matter[name], lang, 'long'))
+  const ways = added.flatMap(({ways = []}) => ways)
+  const panels = (place: 'top' | 'main' | 'aside') => added.flatMap((each) => each[place] ?? [])
+  const {id, state, outcome, what} = matter
+  const [list] = matterCrumbs(matter, t)
+  const number = matterNumber(matter)
+  return {
+    id,
+    number,
+    state,
+    outcome,
+    title: t('matter.title', {number}),
+    crumbs: [...(list ? [list] : []), {label: number, href: null}],
+    lead: matter.title,
+    badge: stateBadge(matter, t),
+    urgent: matter.urgent === 1,
+    what,
+    files,
+    next: ways.filter(({next}) => next),
+    otherWays: ways.filter(({next}) => !next),
+    sections: {top: panels('top'), main: panels('main'), aside: panels('aside')},
+    notes: notes
+      .toSorted((one, other) => (one.id < other.id ? 1 : -1))
+      .map(({id, kind, onDay, words, recordedByName, from}) => ({
+        kind,
+        what: from ? t('matter.addedIn', {number: from}) : t(`matter.kind.${kind}`),
+        onDay,
+        words,
+        by: recordedByName,
+        files: noteFiles.get(id) ?? [],
+      })),
+    facts: [
+      ...day('receivedOn'),
+      ...day('firstReceivedOn'),
+      ...day('firstToldOn'),
+      ...fact('channel', matter.channel),
+      ...fact('nature', t(`matter.nature.${matter.nature}`)),
+      ...fact('topic', matter.topic),
+      ...fact('importance', matter.importance),
+      ...fact('spot', placeOf(matter)),
+      ...day('toldOn'),
+      ...day('closedOn'),
+    ],
+  }
+}

@@ -1,0 +1,44 @@
+import {type Action, can, type Parts} from '#core'
+import {showDestroyed} from '#services/disposal'
+import {filesFor, filesForMany} from '#services/files'
+import {timelineFor} from '#services/history'
+import {type Ctx, panelsOf, type Routes, show, wordsFor} from '#web'
+import {showHandedOver} from '../handover/handover.routes.ts'
+import {additionsOfJoined} from '../joining/joining.store.ts'
+import {sections} from '../sections.ts'
+import {matterPage} from './matter.page.ts'
+import {notesOf} from './matter.store.ts'
+import {matterAddress, matterNumber, matterSubject, mattersAddress, noteSubject} from './matter.ts'
+import {openMatter} from './opened.ts'
+
+export function matterRoutes(router: Routes, parts: Parts): void {
+  router.get(
+    matterAddress(':id'),
+    async (ctx) => (await showHandedOver(ctx as Ctx, parts)) || showMatter(ctx as Ctx, parts),
+  )
+}
+
+async function showMatter(ctx: Ctx, parts: Parts): Promise<void> {
+  const matter = await openMatter(ctx, parts)
+  const [{caller, lang}, t, {id}] = [ctx.state, wordsFor(ctx), matter]
+  if (matter.destroyedOn) {
+    const [title, above] = [
+      t('matter.title', {number: matterNumber(matter)}),
+      [{label: t('matter.many'), href: mattersAddress}],
+    ]
+    return showDestroyed(ctx, parts, {subject: matterSubject, id, title, above, destroyedOn: matter.destroyedOn})
+  }
+  const allows = (action: Action<'Matter'>) => can(caller.ability, action, matterSubject, matter)
+  const reading = {parts, caller, matter, may: {keep: allows('keep'), settle: allows('settle')}, lang, t}
+  const notes = [...(await notesOf(parts.db, id)), ...(await additionsOfJoined(parts.db, caller.ability, id))]
+  const noteIds = notes.map((note) => note.id)
+  const [added, files, noteFiles, panels, history] = await Promise.all([
+    Promise.all(sections.map((section) => section(reading))),
+    filesFor(parts, matterSubject, id, t),
+    filesForMany(parts, noteSubject, noteIds, t),
+    panelsOf(parts, caller, {subject: matterSubject, id}, lang),
+    timelineFor(parts, caller, matterSubject, id, lang, 5),
+  ])
+  const page = matterPage(reading, {added, notes, files, noteFiles})
+  show(ctx, parts, 'damrongtham/matter/show', {...page, panels, history: history.events, allHistory: history.all})
+}

@@ -1,0 +1,89 @@
+import {canSome, namesFrom, noun, type Reader, type RecordKind, visible, withEvents} from '#core'
+import {matterAddress, matterNumber, matterSubject, noteSubject} from './matter.ts'
+
+declare module '#core' {
+  interface Permissions {
+    Matter: 'read' | 'settle' | 'know' | 'count' | 'list' | 'keep'
+  }
+}
+
+const told = {subject: matterSubject, event: 'damrongtham.matter'} as const
+
+/**
+ * `know`: it is counted for him, whomever it concerns. `list`: its number and days. `read`: all of it, which nobody may
+ * once it was handed over to HR. Bars take away all but the counts: see `concern/abilities.ts`.
+ * `keep`: work on it. `settle`: what only the head of the centre does. An agency reads what it was sent, never the matter.
+ * `count`: numbers by agency and topic.
+ */
+export const matters = noun('matter', {
+  ...told,
+  name: namesFrom('matter', matterNumber),
+  // what people wrote stands in the matter alone, where it can be hidden or handed over
+  long: ['title', 'what', 'spot'],
+  untold: ['searchText'],
+  say: {urgent: (is) => is === 1, mayShare: (is) => is === 1, centreOnly: (is) => is === 1},
+  page: {
+    label: 'matter.one',
+    words: 'matter',
+    table: 'matter',
+    href: matterAddress,
+    routine: ['damrongtham.matter.found-by-person'],
+    abilities({allow, provinces}) {
+      const of = (...roles: Parameters<typeof provinces>) => ({unitId: {$in: provinces(...roles)}})
+      const readers = of('centre-head', 'centre-officer', 'governor', 'deputy-governor', 'head-of-office')
+      const here = {state: {$ne: 'handed-over'}}
+      allow(['know', 'count'], matterSubject, readers)
+      allow('count', matterSubject, of('chief-auditor', 'auditor'))
+      const centre = of('centre-head', 'centre-officer')
+      const above = of('governor', 'deputy-governor', 'head-of-office')
+      allow('list', matterSubject, centre)
+      allow('read', matterSubject, {...centre, ...here})
+      allow(['list', 'read'], matterSubject, {...above, ...here, centreOnly: null})
+      allow('keep', matterSubject, {...centre, ...here, destroyedOn: null})
+      allow('settle', matterSubject, {...of('centre-head'), ...here, destroyedOn: null})
+    },
+  },
+})
+
+export const petitioners = withEvents('petitioner', {...told, of: 'matterId', own: [], untold: 'all'})
+
+export const notes = withEvents('matterNote', {
+  ...told,
+  of: 'matterId',
+  own: ['recordedAt', 'recordedByName'],
+  long: ['words'],
+})
+
+export const matterRecords: Record<string, RecordKind> = {
+  ...matters.record,
+  [noteSubject]: {
+    label: 'matter.noteRecord',
+    readable: (db, ability) =>
+      canSome(ability, 'read', matterSubject)
+        ? db
+            .selectFrom('matterNote')
+            .innerJoin('matter', 'matter.id', 'matterNote.matterId')
+            .select('matterNote.id')
+            .where(visible(ability, 'read', matterSubject, 'matter'))
+        : null,
+  },
+}
+
+/** Ask it while the province is locked. */
+export async function nextNumber(db: Reader, unitId: string, fiscalYear: number): Promise<number> {
+  const last = await db
+    .selectFrom('matter')
+    .select('number')
+    .where('unitId', '=', unitId)
+    .where('fiscalYear', '=', fiscalYear)
+    .orderBy('number', 'desc')
+    .limit(1)
+    .executeTakeFirst()
+  return (last?.number ?? 0) + 1
+}
+
+export const notesOf = (db: Reader, matterId: string) =>
+  db.selectFrom('matterNote').selectAll().where('matterId', '=', matterId).orderBy('id', 'desc').execute()
+
+export const petitionerOf = (db: Reader, matterId: string) =>
+  db.selectFrom('petitioner').selectAll().where('matterId', '=', matterId).executeTakeFirstOrThrow()

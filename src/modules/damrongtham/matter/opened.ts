@@ -1,0 +1,18 @@
+import {type Action, can, type Parts} from '#core'
+import {forbidden, notFound} from '#lib'
+import {type Ctx, changing} from '#web'
+import {matters} from './matter.store.ts'
+import {matterAddress, matterSubject} from './matter.ts'
+import type {MatterTable} from './tables.ts'
+
+/** The matter of the address. @throws Refusal not-found; forbidden */
+export async function openMatter(ctx: Ctx, {db}: Parts, action: Action<'Matter'> = 'read'): Promise<MatterTable> {
+  const {ability} = ctx.state.caller
+  const matter = await matters.one(db, ability, String(ctx.params.id))
+  if (!matter) throw notFound()
+  if (!can(ability, action, matterSubject, matter)) throw forbidden()
+  return matter
+}
+
+/** The `submit` of forms that change the matter of their address and lead back to it. */
+export const changeMatter = changing(openMatter, matterAddress)

@@ -1,0 +1,44 @@
+// Who brought a matter. His name and contact are stored encrypted.
+import {blindIndex, type Keys, seal, unseal} from '#lib'
+import {bareName, dialled, searchText} from '#thai'
+import type {MatterTable, PetitionerTable} from './tables.ts'
+
+export type Identity = Record<'name' | 'address' | 'phone' | 'email', string | null>
+
+/** Of the files on the sealed side, by the id of their matter. No page lists them but that of a reveal. */
+export const petitionerSubject = 'Petitioner'
+
+/** Whether he must stay unknown to those who read the matter. */
+export const isUnknown = ({petitionerKind}: Pick<MatterTable, 'petitionerKind'>): boolean =>
+  petitionerKind === 'secret' || petitionerKind === 'unnamed'
+
+/** The same name, and no other telephone. Two who gave no name are two people. */
+export const isSamePerson = (one: PetitionerTable, other: PetitionerTable): boolean =>
+  one.nameIndex !== null &&
+  one.nameIndex === other.nameIndex &&
+  (one.phoneIndex === null || other.phoneIndex === null || one.phoneIndex === other.phoneIndex)
+
+const purposeOf = (matterId: string) => `petitioner ${matterId}`
+
+/** The same for a name with or without its title, and for a number however it is spaced. */
+export function indexesOf(keys: Keys, {name, phone}: Pick<Identity, 'name' | 'phone'>) {
+  const index = (purpose: string, text: string) => (text === '' ? null : blindIndex(keys, purpose, text))
+  return {
+    nameIndex: index('petitioner name', searchText(bareName(name ?? ''))),
+    phoneIndex: index('petitioner phone', dialled(phone ?? '').replace(/\D/g, '')),
+  }
+}
+
+export const sealedIdentity = (keys: Keys, matterId: string, identity: Identity) => ({
+  identitySealed: seal(keys, purposeOf(matterId), JSON.stringify(identity)),
+  ...indexesOf(keys, identity),
+})
+
+/** Null when he gave none, or when the key file is no longer the one it was sealed with. */
+export function identityOf(keys: Keys, {matterId, identitySealed}: PetitionerTable): Identity | null {
+  try {
+    return identitySealed === null ? null : JSON.parse(unseal(keys, purposeOf(matterId), identitySealed))
+  } catch {
+    return null
+  }
+}

@@ -1,0 +1,162 @@
+import {type Action, can, inWork, type Parts, type Work} from '#core'
+import {forbidden, notFound} from '#lib'
+import {provinceUnit} from '#modules/compliance'
+import {filesFor} from '#services/files'
+import {readSetting} from '#services/settings'
+import {addDays, formatDay} from '#thai'
+import {
+  type Ctx,
+  callerOf,
+  changing,
+  type FieldDefinition,
+  formPage,
+  formRoute,
+  type Given,
+  type Routes,
+  show,
+  wordsFor,
+} from '#web'
+import {pictureFields} from '../field/pictures.ts'
+import {listsOn} from '../lists.ts'
+import {placeOf} from '../matter/matter.page.ts'
+import {matterAddress, matterCrumbs} from '../matter/matter.ts'
+import {changeMatter, openMatter} from '../matter/opened.ts'
+import * as act from './outing.actions.ts'
+import {outingCrumbs, outingName} from './outing.page.ts'
+import {outings, outingsBetween, takenAt} from './outing.store.ts'
+import {
+  mobileAddress,
+  type OutingTable,
+  outingAddress,
+  outingSubject,
+  servedIn,
+  serviceField,
+  servicesFor,
+} from './outing.ts'
+
+/** The outing of the address. @throws Refusal not-found; forbidden */
+export async function openOuting(ctx: Ctx, {db}: Parts, action: Action<'Outing'> = 'keep'): Promise<OutingTable> {
+  const {ability} = ctx.state.caller
+  const outing = await outings.one(db, ability, String(ctx.params.id))
+  if (!outing) throw notFound()
+  if (!can(ability, action, outingSubject, outing)) throw forbidden()
+  return outing
+}
+
+async function ownProvince(ctx: Ctx, {db}: Parts): Promise<string> {
+  const unitId = await provinceUnit(db)
+  if (unitId === null || !can(ctx.state.caller.ability, 'keep', outingSubject, {unitId})) throw notFound()
+  return unitId
+}
+
+type Shown = {fields: FieldDefinition[]; values: Record<string, string>}
+type Form = {
+  shown(outing: OutingTable, ctx: Ctx, parts: Parts): Promise<Shown>
+  act(work: Work, id: string, sent: Ctx['state']): Promise<void>
+}
+
+const worded = (name: keyof typeof act.longest) => ({name, label: `outing.field.${name}`, max: act.longest[name]})
+const onDay: FieldDefinition = {name: 'onDay', kind: 'date', label: 'outing.field.onDay'}
+const why: FieldDefinition = {...worded('why'), kind: 'textarea', rows: 3}
+
+async function planShown(outing: OutingTable | null, _: Ctx, {db, clock}: Parts): Promise<Shown> {
+  const options = act.placesFor(await listsOn(db, clock.today()), outing).map((value) => {
+    const [district = null, subdistrict = null] = value.split(' ')
+    return {value, label: placeOf({district, subdistrict, spot: null})}
+  })
+  const fields: FieldDefinition[] = [
+    onDay,
+    {name: 'place', kind: 'select', label: 'outing.field.subdistrict', options},
+    {...worded('villages'), kind: 'text', help: 'outing.help.villages'},
+    {...worded('officers'), kind: 'textarea', help: 'outing.help.officers'},
+  ]
+  if (!outing) return {fields, values: {}}
+  const {villages, officers, district, subdistrict} = outing
+  const day = formatDay(outing.onDay, 'th', 'numeric')
+  return {fields, values: {onDay: day, place: `${district} ${subdistrict}`, villages, officers}}
+}
+
+async function reportShown(outing: OutingTable, ctx: Ctx, parts: Parts): Promise<Shown> {
+  const today = parts.clock.today()
+  if (ctx.method === 'GET') act.assertReportable(outing, today)
+  const services = servicesFor(await readSetting(parts.db, 'centre.services', today), outing)
+  const count = {kind: 'number', label: 'outing.count', optional: true} as const
+  const counted = servedIn(outing).map(([service, people]) => [serviceField(service), String(people)])
+  return {
+    fields: [
+      {name: 'people', kind: 'number', label: 'outing.field.people', help: 'outing.help.people'},
+      ...services.map((service) => ({...count, name: serviceField(service), values: {service}})),
+      {...worded('remarks'), kind: 'textarea', help: 'outing.help.remarks', optional: true},
+      ...pictureFields(await filesFor(parts, outingSubject, outing.id, wordsFor(ctx))),
+    ],
+    values: {...Object.fromEntries(counted), people: String(outing.people ?? ''), remarks: outing.remarks ?? ''},
+  }
+}
+
+const only = (fields: FieldDefinition[]) => async () => ({fields, values: {}})
+
+const forms: Record<string, Form> = {
+  edit: {shown: planShown, act: (work, id, {body}) => act.correctOuting(work, id, body)},
+  postponement: {shown: only([onDay, why]), act: (work, id, {body}) => act.postponeOuting(work, id, body)},
+  cancellation: {shown: only([why]), act: (work, id, {body}) => act.cancelOuting(work, id, body)},
+  result: {shown: reportShown, act: act.reportOuting},
+}
+
+const changeOuting = changing(openOuting, outingAddress, 'outing.said.')
+
+export function outingFormRoutes(router: Routes, parts: Parts): void {
+  formRoute(router, {
+    path: outingAddress('new'),
+    show: (ctx, given) => showPlanning(ctx, parts, given),
+    submit: async (ctx) => {
+      const unitId = await ownProvince(ctx, parts)
+      const plan = async (work: Work) => outingAddress(await act.planOuting(work, unitId, ctx.state.body))
+      return {location: await inWork(parts, callerOf(ctx), plan), said: {key: 'outing.said.new'}, created: true}
+    },
+  })
+  for (const [name, form] of Object.entries(forms))
+    formRoute(router, {
+      path: `${outingAddress(':id')}/${name}`,
+      async show(ctx, given) {
+        const [outing, t] = [await openOuting(ctx, parts), wordsFor(ctx)]
+        const {fields, values} = await form.shown(outing, ctx, parts)
+        const [title, back, {version}] = [t(`outing.way.${name}`), outingAddress(outing.id), outing]
+        const above = [...outingCrumbs(outing, t), {label: outing.villages, href: back}]
+        const lead = outingName(outing, ctx.state.lang)
+        const at = {title, above, lead, verb: title, action: `${back}/${name}`, back, version}
+        show(ctx, parts, 'form', formPage(at, fields, given, t, values), given.status)
+      },
+      submit: (ctx) => changeOuting(ctx, parts, name, (work, id) => form.act(work, id, ctx.state)),
+    })
+  formRoute(router, {
+    path: `${matterAddress(':id')}/outing`,
+    show: (ctx, given) => showTie(ctx, parts, given),
+    submit: (ctx) => changeMatter(ctx, parts, 'outing.said.tie', (work, id) => act.retie(work, id, ctx.state.body)),
+  })
+}
+
+async function showPlanning(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  await ownProvince(ctx, parts)
+  const t = wordsFor(ctx)
+  const [title, above] = [t('outing.way.new'), [{label: t('outing.many'), href: mobileAddress}]]
+  const at = {title, above, lead: t('outing.planLead'), verb: title, action: outingAddress('new'), back: mobileAddress}
+  show(ctx, parts, 'form', formPage(at, (await planShown(null, ctx, parts)).fields, given, t), given.status)
+}
+
+const daysAround = 90
+
+async function showTie(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const [{id, receivedOn, ...matter}, t] = [await openMatter(ctx, parts, 'keep'), wordsFor(ctx)]
+  const [from, to] = [addDays(receivedOn, -daysAround), addDays(receivedOn, daysAround)]
+  const there = await takenAt(parts.db, id)
+  const near = await outingsBetween(parts.db, ctx.state.caller.ability, from, to)
+  const offered = [
+    ...(there ? [{...there, id: there.outingId}] : []),
+    ...near.filter((it) => it.id !== there?.outingId),
+  ]
+  const options = offered.map((outing) => ({value: outing.id, label: outingName(outing, ctx.state.lang)}))
+  const field = {name: 'mobile', kind: 'select', label: 'outing.takenAt', blank: 'outing.atNone', options} as const
+  const [title, above, back] = [t('outing.way.tie'), matterCrumbs({...matter, id}, t), matterAddress(id)]
+  const at = {title, above, lead: matter.title, verb: title, action: `${back}/outing`, back}
+  show(ctx, parts, 'form', formPage(at, [field], given, t, {mobile: there?.outingId ?? ''}), given.status)
+}

@@ -1,0 +1,130 @@
+import {z} from 'zod'
+import type {Work} from '#core'
+import {conflict, invalidField, type Problem} from '#lib'
+import {readSetting} from '#services/settings'
+import {addYears, type Day} from '#thai'
+import type {State, Upload} from '#web'
+import {
+  alsoBetween,
+  choice,
+  optionalText,
+  optionalWholeNumber,
+  problemAt,
+  readForm,
+  requiredText,
+  thaiDate,
+  wholeNumber,
+} from '#web/fields'
+import {keepPictures, pictureProblems} from '../field/pictures.ts'
+import {type Lists, listsOn} from '../lists.ts'
+import {matters} from '../matter/matter.store.ts'
+import type {MatterTable} from '../matter/tables.ts'
+import {outings, taken, takenAt} from './outing.store.ts'
+import {type OutingTable, outingSubject, serviceField, servicesFor} from './outing.ts'
+
+type Body = State['body']
+
+export const longest = {villages: 240, officers: 4000, why: 2000, remarks: 8000}
+const [mostPeople, yearsAround] = [100_000, 5]
+
+/** Each is a district and a subdistrict, with a space between them. */
+export function placesFor({places}: Lists, own?: OutingTable | null): string[] {
+  const listed = places.flatMap(({district, subdistricts}) => subdistricts.map((name) => `${district} ${name}`))
+  return [...new Set([...listed, ...(own ? [`${own.district} ${own.subdistrict}`] : [])])]
+}
+
+function dayProblems(day: Day | undefined, today: Day, own?: OutingTable): Problem[] {
+  if (day === undefined || day === own?.onDay) return []
+  if (day < addYears(today, -yearsAround) || day > addYears(today, yearsAround))
+    return [problemAt('onDay', 'outing.problem.farAway', {years: yearsAround})]
+  return own?.state === 'held' && day > today ? [problemAt('onDay', 'outing.problem.heldAhead')] : []
+}
+
+async function planFrom({db, today}: Work, body: Body, own?: OutingTable) {
+  const input = z.object({
+    onDay: thaiDate(),
+    place: choice(placesFor(await listsOn(db, today), own)),
+    villages: requiredText(longest.villages),
+    officers: requiredText(longest.officers),
+  })
+  const checked = alsoBetween(input, ({onDay}) => dayProblems(onDay, today, own))
+  const {place, ...given} = readForm(checked, body)
+  const [district = '', subdistrict = ''] = place.split(' ')
+  return {...given, district, subdistrict}
+}
+
+const held = (work: Work, id: string, {version}: Body) => outings.held(work, id, 'keep', Number(version))
+
+/** @returns its id @throws Refusal forbidden; invalid */
+export const planOuting = async (work: Work, unitId: string, body: Body): Promise<string> =>
+  outings.add(work, 'keep', {...(await planFrom(work, body)), unitId, state: 'planned'})
+
+export async function correctOuting(work: Work, id: string, body: Body): Promise<void> {
+  const outing = await held(work, id, body)
+  await outings.change(work, outing, await planFrom(work, body, outing))
+}
+
+/** A cancelled outing comes back into the plan this way too. */
+export async function postponeOuting(work: Work, id: string, body: Body): Promise<void> {
+  const outing = await held(work, id, body)
+  if (outing.state === 'held') throw conflict('outing.problem.held')
+  const input = alsoBetween(z.object({onDay: thaiDate(), why: requiredText(longest.why)}), ({onDay}) =>
+    onDay === outing.onDay && outing.state === 'planned'
+      ? [problemAt('onDay', 'outing.problem.sameDay')]
+      : dayProblems(onDay, work.today),
+  )
+  const given = readForm(input, body)
+  const first = outing.postponedFrom ?? outing.onDay
+  const postponedFrom = first === given.onDay ? null : first
+  await outings.change(work, outing, {...given, state: 'planned', postponedFrom}, 'postponed')
+}
+
+/** Counts that were entered for the wrong outing go with it. */
+export async function cancelOuting(work: Work, id: string, body: Body): Promise<void> {
+  const outing = await held(work, id, body)
+  if (outing.state === 'cancelled') throw conflict('outing.problem.cancelled')
+  const {why} = readForm(z.object({why: requiredText(longest.why)}), body)
+  await outings.change(work, outing, {state: 'cancelled', why, people: null, served: null, remarks: null}, 'cancelled')
+}
+
+export function assertReportable({state, onDay}: OutingTable, today: Day): void {
+  if (state === 'cancelled') throw conflict('outing.problem.cancelled')
+  if (onDay > today) throw conflict('outing.problem.notYet')
+}
+
+/** Records, or corrects, whom the outing served. */
+export async function reportOuting(work: Work, id: string, sent: {body: Body; uploads: readonly Upload[]}) {
+  const outing = await held(work, id, sent.body)
+  assertReportable(outing, work.today)
+  const services = servicesFor(await readSetting(work.db, 'centre.services', work.today), outing)
+  const fields = services.map(serviceField)
+  const counts = Object.fromEntries(fields.map((name) => [name, optionalWholeNumber(0, mostPeople)]))
+  const input = z.object({...counts, people: wholeNumber(0, mostPeople), remarks: optionalText(longest.remarks)})
+  const countOf = (given: Record<string, unknown>, field: string) => Number(given[field] ?? 0)
+  const checked = alsoBetween(input, ({people = mostPeople, ...given}) =>
+    fields
+      .filter((field) => countOf(given, field) > people)
+      .map((field) => problemAt(field, 'outing.problem.moreThanAll', {people})),
+  )
+  const {people, remarks, ...given} = readForm(checked, sent.body, await pictureProblems(work, sent))
+  const served = services.map((name) => [name, countOf(given, serviceField(name))]).filter(([, count]) => count !== 0)
+  await outings.change(work, outing, {state: 'held', people, remarks, served: JSON.stringify(served)}, 'reported')
+  await keepPictures(work, sent, {subject: outingSubject, subjectId: id, unitId: outing.unitId})
+}
+
+/** A matter from the village is never refused for its outing: one that is unknown is left out. */
+export async function tieToOuting(work: Work, {id, unitId}: MatterTable, {mobile}: Body): Promise<void> {
+  const outing = typeof mobile === 'string' && mobile !== '' && (await outings.one(work.db, work.ability, mobile))
+  if (outing) await taken.add(work, {matterId: id, outingId: outing.id}, 'taken-at-outing', {unitId})
+}
+
+/** Says at which outing a matter was taken after all, or at none. @throws Refusal not-found; forbidden; invalid */
+export async function retie(work: Work, matterId: string, body: Body): Promise<void> {
+  const matter = await matters.held(work, matterId, 'keep', null)
+  const {mobile} = readForm(z.object({mobile: optionalText(26)}), body)
+  if (mobile && !(await outings.one(work.db, work.ability, mobile))) throw invalidField('mobile', 'form.choiceUnknown')
+  const there = await takenAt(work.db, matterId)
+  if ((there?.outingId ?? null) === mobile) return
+  if (there) await taken.remove(work, there, 'not-taken-at-outing', {unitId: matter.unitId})
+  await tieToOuting(work, matter, {mobile: mobile ?? ''})
+}

@@ -1,0 +1,123 @@
+import {type Translate, translator} from '#core'
+import type {ShownFile} from '#services/files'
+import {type Day, fiscalYearOf, formatDay, type Lang} from '#thai'
+import {picturesOf} from '../field/pictures.ts'
+import {placeOf} from '../matter/matter.page.ts'
+import {matterAddress, matterNumber, mattersAddress, stateBadge} from '../matter/matter.ts'
+import type {Section} from '../matter/section.ts'
+import {type mattersTaken, takenAt} from './outing.store.ts'
+import {
+  mobileAddress,
+  type OutingTable,
+  outingAddress,
+  outingBadge,
+  type Served,
+  servedIn,
+  servedInAll,
+} from './outing.ts'
+
+type Taken = Awaited<ReturnType<typeof mattersTaken>>
+type Reader = {today: Day; lang: Lang; keeps: boolean}
+
+export const yearAddress = (year: number): string => `${mobileAddress}?year=${year}`
+
+export const outingName = ({onDay, villages}: Pick<OutingTable, 'onDay' | 'villages'>, lang: Lang): string =>
+  `${formatDay(onDay, lang, 'short')} ${villages}`
+
+export const outingCrumbs = ({onDay}: OutingTable, t: Translate) => [
+  {label: t('outing.many'), href: yearAddress(fiscalYearOf(onDay))},
+]
+
+const linesOf = (text: string | null) => (text ?? '').split('\n').filter(Boolean)
+const sumOf = (numbers: readonly number[]) => numbers.reduce((all, each) => all + each, 0)
+
+const servicesOf = (served: Served) => ({
+  services: served.map(([service, count]) => ({service, count})),
+  servings: sumOf(served.map(([, count]) => count)),
+})
+
+function waysOf({id, state, onDay}: OutingTable, today: Day, t: Translate) {
+  const way = (name: string, href = `${outingAddress(id)}/${name}`) => ({name, label: t(`outing.way.${name}`), href})
+  // its link is opened before leaving for a village without a line
+  const matter = way('matter', `${mattersAddress}/new?mobile=${id}`)
+  const [edit, result, later, cancel] = [way('edit'), way('result'), way('postponement'), way('cancellation')]
+  if (state === 'cancelled') return {next: [], otherWays: [later]}
+  if (state === 'held') return {next: [], otherWays: [matter, result, edit, cancel]}
+  return onDay > today
+    ? {next: [], otherWays: [matter, edit, later, cancel]}
+    : {next: [matter, result], otherWays: [edit, later, cancel]}
+}
+
+/** For its page and its sheet. */
+export function outingPage(outing: OutingTable, taken: Taken, files: ShownFile[], {today, lang, keeps}: Reader) {
+  const t = translator(lang)
+  const {id, state, onDay, postponedFrom, villages, people} = outing
+  const fact = (name: string, value: string | null) =>
+    value ? [{label: t(`outing.field.${name}`), value, href: null, note: null}] : []
+  return {
+    id,
+    state,
+    version: outing.version,
+    title: `${t('outing.one')} ${outingName(outing, lang)}`,
+    crumbs: [...outingCrumbs(outing, t), {label: villages, href: null}],
+    badge: outingBadge(outing, today, t),
+    ...(keeps ? waysOf(outing, today, t) : {next: [], otherWays: []}),
+    print: `${outingAddress(id)}/print`,
+    facts: [
+      ...fact('onDay', formatDay(onDay, lang, 'long')),
+      ...fact('postponedFrom', postponedFrom && formatDay(postponedFrom, lang, 'long')),
+      ...fact('why', outing.why),
+      ...fact('villages', placeOf({...outing, spot: villages})),
+    ],
+    officers: linesOf(outing.officers),
+    held: state === 'held',
+    people,
+    ...servicesOf(servedIn(outing)),
+    remarks: linesOf(outing.remarks),
+    pictures: picturesOf(files),
+    matters: taken.map((matter) => ({
+      href: matterAddress(matter.id),
+      named: matterNumber(matter),
+      about: matter.title,
+      topic: matter.topic,
+      badge: stateBadge(matter, t),
+    })),
+  }
+}
+
+/** The plan of a fiscal year with its totals, for its page and its sheet. */
+export function yearPage(year: number, all: OutingTable[], taken: Taken, {today, lang}: Reader) {
+  const t = translator(lang)
+  const matters = Map.groupBy(taken, ({outingId}) => outingId)
+  const count = (state: string) => all.filter((outing) => outing.state === state).length
+  return {
+    year,
+    title: t('outing.year', {year}),
+    items: all.map((outing) => ({
+      href: outingAddress(outing.id),
+      onDay: outing.onDay,
+      villages: outing.villages,
+      place: placeOf({...outing, spot: null}),
+      badge: outingBadge(outing, today, t),
+      people: outing.people,
+      matters: matters.get(outing.id)?.length ?? 0,
+    })),
+    totals: {
+      all: all.length,
+      held: count('held'),
+      cancelled: count('cancelled'),
+      people: sumOf(all.map(({people}) => people ?? 0)),
+      matters: taken.length,
+    },
+    ...servicesOf(servedInAll(all)),
+  }
+}
+
+export const outingSection: Section = async ({parts, matter, may, lang, t}) => {
+  const there = await takenAt(parts.db, matter.id)
+  const tie = {name: 'outing', label: t('outing.way.tie'), href: `${matterAddress(matter.id)}/outing`, next: false}
+  const ways = may.keep && (there || matter.channel.includes('เคลื่อนที่')) ? [tie] : []
+  if (!there) return {ways}
+  const fact = {label: t('outing.takenAt'), value: outingName(there, lang), href: outingAddress(there.outingId)}
+  return {ways, aside: {view: 'damrongtham/mobile/_taken', model: {facts: [{...fact, note: null}]}}}
+}

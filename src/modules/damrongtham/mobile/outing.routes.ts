@@ -1,0 +1,68 @@
+import {can, canSome, type Parts} from '#core'
+import {notFound} from '#lib'
+import {showDocument} from '#services/documents'
+import {filesFor} from '#services/files'
+import {timelineFor} from '#services/history'
+import {fiscalYearOf, type Lang} from '#thai'
+import {type Ctx, queryOf, type Routes, show, wordsFor} from '#web'
+import {centreTabs} from '../desk/tabs.ts'
+import {outingPage, yearAddress, yearPage} from './outing.page.ts'
+import {mattersTaken, outingsOfYear} from './outing.store.ts'
+import {mobileAddress, outingAddress, outingSubject} from './outing.ts'
+import {openOuting, outingFormRoutes} from './outing-form.routes.ts'
+
+export function outingRoutes(router: Routes, parts: Parts): void {
+  outingFormRoutes(router, parts)
+  router.get(mobileAddress, (ctx) => showYear(ctx as Ctx, parts))
+  router.get(`${mobileAddress}/print`, async (ctx) => {
+    const page = await readYear(ctx as Ctx, parts, 'th')
+    const sheet = {...page, crumbs: [], back: yearAddress(page.year)}
+    await showDocument(ctx as Ctx, parts, 'damrongtham/mobile/year-sheet', sheet)
+  })
+  router.get(outingAddress(':id'), (ctx) => showOuting(ctx as Ctx, parts))
+  router.get(`${outingAddress(':id')}/print`, async (ctx) => {
+    const page = await readOuting(ctx as Ctx, parts, 'th')
+    // the sheet goes to other offices, and the words of a matter may name people
+    const matters = page.matters.map(({named, topic, badge}) => ({named, topic, badge}))
+    const sheet = {...page, matters, crumbs: [], back: outingAddress(page.id)}
+    await showDocument(ctx as Ctx, parts, 'damrongtham/mobile/sheet', sheet)
+  })
+}
+
+async function readYear(ctx: Ctx, {db, clock}: Parts, lang: Lang) {
+  const [{ability}, today, {year: asked = ''}] = [ctx.state.caller, clock.today(), queryOf(ctx)]
+  if (!canSome(ability, 'read', outingSubject)) throw notFound()
+  const year = /^2[56]\d\d$/.test(asked) ? Number(asked) : fiscalYearOf(today)
+  const all = await outingsOfYear(db, ability, year)
+  const ids = all.map(({id}) => id)
+  return yearPage(year, all, await mattersTaken(db, ability, ids), {today, lang, keeps: false})
+}
+
+async function showYear(ctx: Ctx, parts: Parts): Promise<void> {
+  const [{caller, lang}, t] = [ctx.state, wordsFor(ctx)]
+  const page = await readYear(ctx, parts, lang)
+  show(ctx, parts, 'damrongtham/mobile/index', {
+    ...page,
+    crumbs: [{label: t('outing.many'), href: null}],
+    tabs: centreTabs(caller.ability, mobileAddress, t),
+    years: [page.year - 1, page.year + 1].map((year) => ({year, href: yearAddress(year)})),
+    add: canSome(caller.ability, 'keep', outingSubject) ? outingAddress('new') : null,
+    print: `${mobileAddress}/print?year=${page.year}`,
+    empty: {why: t('outing.none'), todo: null, action: null},
+  })
+}
+
+async function readOuting(ctx: Ctx, parts: Parts, lang: Lang) {
+  const [outing, {ability}] = [await openOuting(ctx, parts, 'read'), ctx.state.caller]
+  const taken = await mattersTaken(parts.db, ability, [outing.id])
+  const files = await filesFor(parts, outingSubject, outing.id, wordsFor(ctx))
+  const keeps = can(ability, 'keep', outingSubject, outing)
+  return outingPage(outing, taken, files, {today: parts.clock.today(), lang, keeps})
+}
+
+async function showOuting(ctx: Ctx, parts: Parts): Promise<void> {
+  const {caller, lang} = ctx.state
+  const page = await readOuting(ctx, parts, lang)
+  const history = await timelineFor(parts, caller, outingSubject, page.id, lang, 5)
+  show(ctx, parts, 'damrongtham/mobile/show', {...page, history: history.events, allHistory: history.all})
+}

@@ -1,0 +1,62 @@
+import {type Ability, noun, type Reader, visible, withEvents} from '#core'
+import {type Day, fiscalYearEnd, fiscalYearStart} from '#thai'
+import {matterSubject} from '../matter/matter.ts'
+import {outingAddress, outingSubject, servedIn} from './outing.ts'
+
+declare module '#core' {
+  interface Permissions {
+    Outing: 'read' | 'keep'
+  }
+}
+
+export const outings = noun('outing', {
+  subject: outingSubject,
+  event: 'damrongtham.outing',
+  name: 'villages',
+  say: {served: (served) => servedIn({served}).map((each) => each.join(' '))},
+  page: {
+    label: 'outing.one',
+    words: 'outing',
+    href: outingAddress,
+    abilities({allow, provinces}) {
+      const keepers = provinces('centre-head', 'centre-officer')
+      allow(['read', 'keep'], outingSubject, {unitId: {$in: keepers}})
+      allow('read', outingSubject, {unitId: {$in: provinces('governor', 'deputy-governor', 'head-of-office')}})
+    },
+  },
+})
+
+/** Told in the matter's history alone, and without the outing: its village must not outlast a hand-over to HR. */
+export const taken = withEvents('outingMatter', {
+  subject: matterSubject,
+  of: 'matterId',
+  event: 'damrongtham.matter',
+  own: [],
+  untold: 'all',
+})
+
+export const outingsBetween = (db: Reader, ability: Ability, from: Day, to: Day) =>
+  outings.all(db, ability).where('onDay', '>=', from).where('onDay', '<=', to).orderBy('onDay').orderBy('id').execute()
+
+export const outingsOfYear = (db: Reader, ability: Ability, year: number) =>
+  outingsBetween(db, ability, fiscalYearStart(year), fiscalYearEnd(year))
+
+/** Without those that were handed over to HR: the village would tell who spoke. */
+export const mattersTaken = (db: Reader, ability: Ability, outingIds: readonly string[]) =>
+  db
+    .selectFrom('outingMatter')
+    .innerJoin('matter', 'matter.id', 'outingMatter.matterId')
+    .select(['outingId', 'matter.id', 'number', 'fiscalYear', 'title', 'topic', 'state', 'outcome'])
+    .where('outingId', 'in', ['', ...outingIds])
+    .where(visible(ability, 'read', matterSubject, 'matter'))
+    .orderBy('matter.id')
+    .execute()
+
+export const takenAt = (db: Reader, matterId: string) =>
+  db
+    .selectFrom('outingMatter')
+    .innerJoin('outing', 'outing.id', 'outingMatter.outingId')
+    .selectAll('outingMatter')
+    .select(['onDay', 'villages'])
+    .where('matterId', '=', matterId)
+    .executeTakeFirst()

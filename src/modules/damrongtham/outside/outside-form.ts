@@ -1,0 +1,81 @@
+// The columns of another system's workbook, and what each row must hold.
+import {z} from 'zod'
+import {translator} from '#core'
+import {type Column, listedWords, type TableForm} from '#lib/tables'
+import {optionalText, optionalThaiDate} from '#web/fields'
+import type {Lists} from '../lists.ts'
+import {natures} from '../matter/matter.ts'
+import {type Headings, headingOf, referenceField} from './outside.ts'
+
+export const mostRows = 500
+
+export const rowInput = z.object({
+  reference: referenceField,
+  ours: optionalText(20),
+  receivedOn: optionalThaiDate(),
+  title: optionalText(240),
+  what: optionalText(8000),
+  channel: optionalText(60),
+  nature: optionalText(60),
+  topic: optionalText(60),
+  district: optionalText(60),
+  subdistrict: optionalText(60),
+  name: optionalText(240),
+  phone: optionalText(40),
+})
+
+export type RowInput = z.infer<typeof rowInput>
+export type Field = keyof RowInput
+
+/** `chosen`: the headings under which the office writes its own workbook for that system. */
+export function outsideForm(
+  system: string,
+  chosen: Headings | null,
+  {channels, topics, places}: Lists,
+): TableForm<Field> {
+  const t = translator('th')
+  const words = (name: string, all: string[], also: (word: string) => string[] = () => []) => ({
+    ...listedWords(
+      `centre-${name}`,
+      [...new Set(all)].map((word) => ({value: word, label: word, also: also(word)})),
+    ),
+    inLine: () => [],
+  })
+  const districts = words(
+    'district',
+    places.map(({district}) => district),
+    (name) => [`อำเภอ${name}`, `อ.${name}`, ...(name.startsWith('เมือง') ? ['เมือง', 'อำเภอเมือง', 'อ.เมือง'] : [])],
+  )
+  const subdistricts = words(
+    'subdistrict',
+    places.flatMap((place) => place.subdistricts),
+    (name) => [`ตำบล${name}`, `ต.${name}`],
+  )
+  const kinds = natures.map((value) => ({value, label: t(`matter.nature.${value}`)}))
+  const column = (field: Field, kind: Column['kind'], also: string[], more: Partial<Column<Field>> = {}) => ({
+    field,
+    heading: headingOf(field, t),
+    kind,
+    also: [(chosen as Record<string, string | null> | null)?.[field] ?? [], also].flat(),
+    ...more,
+  })
+  const numbers = [`เลขที่ ${system}`, 'เลขที่เรื่อง', 'เลขที่รับเรื่อง', 'รหัสเรื่อง', 'เลขอ้างอิง', 'เลขที่คำร้อง']
+  return {
+    name: 'outside',
+    mostRows,
+    columns: [
+      column('reference', 'code', numbers, {needed: true, key: true}),
+      column('ours', 'code', [], {key: true}),
+      column('receivedOn', 'day', ['วันที่รับ', 'วันที่แจ้ง', 'วันที่ร้องเรียน', 'วันที่']),
+      column('title', 'text', ['หัวข้อ', 'ชื่อเรื่อง', 'หัวเรื่อง', 'เรื่องร้องเรียน'], {key: true}),
+      column('what', 'lines', ['รายละเอียดเรื่อง', 'ข้อเท็จจริง']),
+      column('channel', words('channel', channels), []),
+      column('nature', {...listedWords('centre-nature', kinds), inLine: () => []}, []),
+      column('topic', words('topic', topics), ['ประเภท', 'หมวด']),
+      column('district', districts, []),
+      column('subdistrict', subdistricts, []),
+      column('name', 'text', ['ผู้ร้อง', 'ผู้ร้องเรียน', 'ชื่อผู้ร้องเรียน', 'ผู้แจ้ง']),
+      column('phone', 'phone', ['เบอร์โทร', 'เบอร์โทรศัพท์', 'เบอร์ติดต่อ']),
+    ],
+  }
+}

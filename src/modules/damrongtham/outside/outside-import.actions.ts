@@ -1,0 +1,172 @@
+// Takes a workbook of another system, whole or not at all. A row that is a matter here gives that matter its number.
+
+import {type Caller, type Parts, translator, type Work} from '#core'
+import {invalid, notFound, type Problem} from '#lib'
+import {rowsNamed, type Table} from '#lib/tables'
+import {lockProvince} from '#modules/personnel'
+import {type About, atColumns, type Intake, saidAt} from '#services/imports'
+import {readSetting} from '#services/settings'
+import {type Day, searchText} from '#thai'
+import {zodProblems} from '#web/fields'
+import {type Lists, listsOn} from '../lists.ts'
+import {beginMatter} from '../matter/matter.actions.ts'
+import {matterNumber, natures} from '../matter/matter.ts'
+import {indexesOf} from '../matter/petitioner.ts'
+import {putNumber} from './outside.actions.ts'
+import {headingsIn, layoutOf, mattersLike, numbersKeyed} from './outside.store.ts'
+import {keyOf, type Outside, provinceKept, systemAddress} from './outside.ts'
+import {type Field, outsideForm, type RowInput, rowInput} from './outside-form.ts'
+
+/** @throws Refusal not-found */
+export async function outsideIntake(parts: Parts, {ability}: Caller, {system = ''}: About): Promise<Intake<Field>> {
+  const [{db}, today] = [parts, parts.clock.today()]
+  const outside = {unitId: provinceKept(ability), systemName: system}
+  if (!(await readSetting(db, 'centre.outsideSystems', today)).includes(system)) throw notFound()
+  const lists = await listsOn(db, today)
+  const form = outsideForm(system, headingsIn(await layoutOf(db, outside)), lists)
+  return {
+    office: {area: 'damrongtham', unitId: outside.unitId},
+    from: {label: 'outside.import.title', href: systemAddress(system, '/import')},
+    form,
+    atOnce: true,
+    async take(work, _taken, table) {
+      await lockProvince(work.db, outside.unitId)
+      const rows = await judgeRows(work, parts, outside, table, lists)
+      const problems = table.rows.flatMap((row, at) =>
+        atColumns(row, form.columns, rows[at]?.problems ?? []).map((problem) => {
+          const values = {row: rowsNamed([row.place], table.reading.sheets), said: saidAt(problem, translator('th'))}
+          return {field: 'file', message: {key: 'outside.problem.atRow', values}}
+        }),
+      )
+      if (problems.length > 0) throw invalid(problems)
+      const values = await takeRows(work, parts, outside, rows, lists)
+      return {location: systemAddress(system), said: {key: 'outside.import.said', values}}
+    },
+  }
+}
+
+type Like = Awaited<ReturnType<typeof mattersLike>>[number]
+type Verdict = {is: 'added' | 'known'} | {is: 'tied'; matterId: string}
+type Judged = {given: RowInput; verdict: Verdict; problems: Problem[]}
+type Known = {keys: Set<string | null>; like: Like[]; today: Day; lists: Lists}
+
+const known = {is: 'known'} as const
+
+async function judgeRows(work: Work, parts: Parts, outside: Outside, {rows}: Table<Field>, lists: Lists) {
+  const read = rows.map(({values}) => {
+    const problems = zodProblemsOf(values)
+    const sound = Object.entries(values).filter(([name]) => !problems.some(({field}) => field === name))
+    return {given: rowInput.parse(Object.fromEntries(sound)), problems}
+  })
+  const all = <T>(of: (given: RowInput) => T | null) => read.flatMap(({given}) => of(given) ?? [])
+  const keys = all(({reference}) => reference && keyOf(reference))
+  const numbers = all(({ours}) => Number.parseInt(keyOf(ours ?? '').slice(0, 9), 10) || null)
+  const there = {
+    keys: new Set((await numbersKeyed(work.db, outside, keys)).map(({referenceKey}) => referenceKey)),
+    like: await mattersLike(
+      work.db,
+      outside,
+      all(({receivedOn}) => receivedOn),
+      numbers,
+    ),
+    today: work.today,
+    lists,
+  }
+  const seen = new Set<string>()
+  return read.map(({given, problems}): Judged => {
+    const wrong = (field: Field, name: string) => {
+      problems.push({field, message: {key: `outside.problem.${name}`}})
+      return known
+    }
+    const key = keyOf(given.reference ?? '')
+    const isTwice = key !== '' && seen.has(key)
+    seen.add(key)
+    return {given, problems, verdict: isTwice ? wrong('reference', 'twice') : verdictOn(given, there, parts, wrong)}
+  })
+}
+
+function zodProblemsOf(values: object): Problem[] {
+  const {error} = rowInput.safeParse(values)
+  return error ? zodProblems(error) : []
+}
+
+type Wrong = (field: Field, name: string) => Verdict
+
+function verdictOn(given: RowInput, there: Known, parts: Parts, wrong: Wrong): Verdict {
+  const key = given.reference && keyOf(given.reference)
+  const tie = (matter: Like): Verdict => {
+    matter.referenceKey = key
+    return {is: 'tied', matterId: matter.id}
+  }
+  if (given.ours) {
+    const matter = there.like.find((each) => matterNumber(each) === keyOf(given.ours ?? ''))
+    if (!matter) return wrong('ours', 'noMatter')
+    if (!key || matter.referenceKey === key) return known
+    if (there.keys.has(key)) return wrong('reference', 'ofAnother')
+    return matter.referenceKey ? wrong('ours', 'hasAnother') : tie(matter)
+  }
+  if (key && there.keys.has(key)) return known
+  if (!key) wrong('reference', 'noReference')
+  const [same, other] = there.like.filter((matter) => !matter.referenceKey && isSame(given, matter, parts))
+  if (same) return other ? wrong('ours', 'several') : tie(same)
+  checkNew(given, there, wrong)
+  return {is: 'added'}
+}
+
+/** It came on the same day under the same title or from the same person, and nothing says that it is another. */
+function isSame(given: RowInput, matter: Like, {keys}: Parts): boolean {
+  if (given.receivedOn !== matter.receivedOn) return false
+  const row = {...given, ...indexesOf(keys, given)}
+  const told = (['district', 'subdistrict', 'nameIndex', 'phoneIndex'] as const).filter(
+    (name) => row[name] && matter[name],
+  )
+  if (told.some((name) => row[name] !== matter[name])) return false
+  return told.some((name) => name.endsWith('Index')) || searchText(given.title ?? '') === searchText(matter.title)
+}
+
+const districtOf = ({district, subdistrict}: RowInput, {places}: Lists) =>
+  places.find(
+    (place) => (district ?? place.district) === place.district && place.subdistricts.includes(subdistrict ?? ''),
+  )?.district
+
+function checkNew(given: RowInput, {today, lists}: Known, wrong: Wrong): void {
+  if (!given.title && !given.what) wrong('title', 'forNew')
+  if (!given.receivedOn) wrong('receivedOn', 'forNew')
+  else if (given.receivedOn > today) wrong('receivedOn', 'future')
+  if (given.subdistrict && !districtOf(given, lists)) wrong('subdistrict', 'elsewhere')
+}
+
+const longestTitle = 120
+
+async function takeRows(work: Work, parts: Parts, outside: Outside, rows: readonly Judged[], lists: Lists) {
+  const {unitId, systemName} = outside
+  const counts = {added: 0, tied: 0, known: 0}
+  const usual = lists.channels.find((channel) => channel.includes(systemName)) ?? systemName
+  for (const {given, verdict} of rows) {
+    const {reference, name, phone, topic, subdistrict} = given
+    counts[verdict.is] += 1
+    if (verdict.is === 'tied') await putNumber(work, outside, verdict.matterId, {reference})
+    if (verdict.is !== 'added') continue
+    const title = given.title ?? [...(given.what ?? '').replace(/\s+/g, ' ')].slice(0, longestTitle).join('')
+    const entry = {
+      unitId,
+      receivedOn: given.receivedOn ?? work.today,
+      channel: given.channel ?? usual,
+      nature: natures.find((nature) => nature === given.nature) ?? 'complaint',
+      topic,
+      urgent: 0,
+      title,
+      what: given.what ?? title,
+      district: given.district ?? districtOf(given, lists) ?? null,
+      subdistrict,
+      petitionerKind: name || phone ? 'person' : 'unnamed',
+      replyWay: phone ? 'phone' : 'none',
+      mayShare: 0,
+      centreOnly: 1,
+    } as const
+    const identity = name || phone ? {name, phone, address: null, email: null} : null
+    const {matter} = await beginMatter(work, parts, entry, {identity})
+    await putNumber(work, outside, matter.id, {reference, keyedOn: work.today, keyedVersion: matter.version})
+  }
+  return counts
+}

@@ -1,0 +1,216 @@
+import {z} from 'zod'
+import {inWork, type Parts, translator} from '#core'
+import {conflict, idPattern, idsOf, invalidField, notFound} from '#lib'
+import type {WrittenCell} from '#lib/sheets'
+import {mostDirect, takeSheet} from '#services/exports'
+import {receiveTable, tableField} from '#services/imports'
+import {readSetting} from '#services/settings'
+import {
+  type Ctx,
+  callerOf,
+  type Done,
+  type FieldDefinition,
+  formPage,
+  formRoute,
+  type Given,
+  queryOf,
+  type Routes,
+  sendWorkbook,
+  show,
+  wordsFor,
+} from '#web'
+import {flag, readForm} from '#web/fields'
+import {barredAmong} from '../concern/concern.store.ts'
+import {centreTabs} from '../desk/tabs.ts'
+import {matterAddress, matterCrumbs} from '../matter/matter.ts'
+import {changeMatter, openMatter} from '../matter/opened.ts'
+import {isUnknown} from '../matter/petitioner.ts'
+import {withoutUnknown} from '../petitioner/naming.ts'
+import {petitionersOf} from '../petitioner/petitioner.store.ts'
+import {chooseColumns, keepNumbers} from './outside.actions.ts'
+import {cellsOf, numberField, outsideCrumbs, pageSize, waitingPage} from './outside.page.ts'
+import {countWaiting, headingsIn, layoutOf, listWaiting, numberIn} from './outside.store.ts'
+import {
+  layoutInput,
+  longestReference,
+  numberAddress,
+  outsideAddress,
+  provinceKept,
+  referenceField,
+  sheetFields,
+  systemAddress,
+  usualHeadings,
+} from './outside.ts'
+import {mostRows} from './outside-form.ts'
+
+export function outsideRoutes(router: Routes, parts: Parts): void {
+  const form = (path: string, showIt: typeof showList, submit: typeof submitTicks) =>
+    formRoute(router, {path, show: (ctx, given) => showIt(ctx, parts, given), submit: (ctx) => submit(ctx, parts)})
+  form(outsideAddress, showList, submitTicks)
+  form(`${outsideAddress}/columns`, showColumns, submitColumns)
+  form(`${outsideAddress}/import`, showImport, async (ctx) =>
+    receiveTable(ctx, parts, 'outside', {system: (await asked(ctx, parts)).system}),
+  )
+  form(numberAddress(':id'), showNumber, submitNumber)
+  router.get(`${outsideAddress}/export.xlsx`, (ctx) => sendWaiting(ctx as Ctx, parts))
+}
+
+/** The system of the address, or the first. @throws Refusal not-found */
+async function asked(ctx: Ctx, {db, clock}: Parts) {
+  const unitId = provinceKept(ctx.state.caller.ability)
+  const systems = await readSetting(db, 'centre.outsideSystems', clock.today())
+  const system = queryOf(ctx).system ?? systems[0] ?? ''
+  if (!systems.includes(system)) throw notFound()
+  return {system, systems, outside: {unitId, systemName: system}}
+}
+
+async function showList(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const [{outside, ...names}, {ability}] = [await asked(ctx, parts), ctx.state.caller]
+  const after = idPattern.exec(queryOf(ctx).after ?? '')?.[0] ?? null
+  const [rows, total] = await Promise.all([
+    listWaiting(parts.db, ability, outside, after, pageSize + 1),
+    countWaiting(parts.db, ability, outside),
+  ])
+  const page = waitingPage({...names, rows, total, after}, given, wordsFor(ctx))
+  const tabs = centreTabs(ability, outsideAddress, wordsFor(ctx))
+  show(ctx, parts, 'damrongtham/outside/list', {...page, tabs}, given.status)
+}
+
+/** A tick is the id of a matter with the version that was shown. Only numbers that he changed are written. */
+async function submitTicks(ctx: Ctx, parts: Parts): Promise<Done> {
+  const [{system, outside}, {body}] = [await asked(ctx, parts), ctx.state]
+  const ticks = [body.keyed ?? []].flat().flatMap((tick) => /^\w{26}\.\d{1,9}$/.exec(String(tick))?.[0] ?? [])
+  const seen = new Map(ticks.map((tick) => [tick.slice(0, 26), Number(tick.slice(27))]))
+  const typed = Object.keys(body)
+    .flatMap((name) => /^number-(\w{26})$/.exec(name)?.[1] ?? [])
+    .filter((id) => body[numberField(id)] !== (body[`was-${id}`] ?? ''))
+  const ids = [...new Set([...seen.keys(), ...typed])]
+  if (ids.length === 0 || ids.length > pageSize) throw invalidField('keyed', 'outside.problem.tick', {most: pageSize})
+  const numbers = readForm(z.object(Object.fromEntries(typed.map((id) => [numberField(id), referenceField]))), body)
+  const all = ids.map((id) => ({
+    id,
+    seen: seen.get(id) ?? null,
+    field: numberField(id),
+    reference: numbers[numberField(id)],
+  }))
+  const location = await inWork(parts, callerOf(ctx), async (work) => {
+    await keepNumbers(work, outside, all)
+    return systemAddress(system)
+  })
+  return {location, said: {key: 'outside.said', values: {count: ids.length}}}
+}
+
+const version = z.coerce.number().int().min(0).catch(0)
+const numberInput = z.object({reference: referenceField, keyed: flag(), seen: version, version})
+
+async function showNumber(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const [matter, {system}, t] = [await openMatter(ctx, parts, 'keep'), await asked(ctx, parts), wordsFor(ctx)]
+  const there = await numberIn(parts.db, matter.id, system)
+  const place = {
+    title: t('outside.one', {system}),
+    above: matterCrumbs(matter, t),
+    lead: t('outside.numberLead', {system}),
+    verb: t('outside.save'),
+    action: `${numberAddress(matter.id)}?system=${encodeURIComponent(system)}`,
+    back: matterAddress(matter.id),
+    version: there?.version ?? 0,
+    hidden: [{name: 'seen', value: String(given.values?.seen ?? matter.version)}],
+  }
+  const fields: FieldDefinition[] = [
+    {name: 'reference', kind: 'text', label: 'outside.column.reference', optional: true, max: longestReference},
+    {name: 'keyed', kind: 'checkbox', label: 'outside.isKeyed', values: {system}},
+  ]
+  show(ctx, parts, 'form', formPage(place, fields, given, t, {reference: there?.reference ?? ''}), given.status)
+}
+
+async function submitNumber(ctx: Ctx, parts: Parts): Promise<Done> {
+  await openMatter(ctx, parts, 'keep')
+  const {outside} = await asked(ctx, parts)
+  const {reference, keyed, seen, version: was} = readForm(numberInput, ctx.state.body)
+  return changeMatter(ctx, parts, 'outside.saidOne', async (work, id) => {
+    await keepNumbers(work, outside, [{id, seen: keyed ? seen : null, reference, field: 'reference', was}])
+  })
+}
+
+async function showColumns(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const [{system, outside}, t] = [await asked(ctx, parts), wordsFor(ctx)]
+  const layout = await layoutOf(parts.db, outside)
+  const place = {
+    title: t('outside.layout.title'),
+    above: outsideCrumbs(system, t),
+    lead: t('outside.layout.lead', {system}),
+    verb: t('outside.save'),
+    action: systemAddress(system, '/columns'),
+    back: systemAddress(system),
+    version: layout?.version ?? 0,
+  }
+  const fields = sheetFields.map(
+    (name): FieldDefinition => ({name, kind: 'text', label: `outside.column.${name}`, optional: true, max: 60}),
+  )
+  const headings = headingsIn(layout) ?? usualHeadings(translator('th'))
+  const values = Object.fromEntries(sheetFields.map((name) => [name, headings[name] ?? '']))
+  show(ctx, parts, 'form', formPage(place, fields, given, t, values), given.status)
+}
+
+async function submitColumns(ctx: Ctx, parts: Parts): Promise<Done> {
+  const {system, outside} = await asked(ctx, parts)
+  const {version: was, ...headings} = readForm(layoutInput, ctx.state.body)
+  const location = await inWork(parts, callerOf(ctx), async (work) => {
+    await chooseColumns(work, outside, headings, was)
+    return systemAddress(system)
+  })
+  return {location, said: {key: 'outside.layout.said'}}
+}
+
+async function showImport(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const [{system}, t] = [await asked(ctx, parts), wordsFor(ctx)]
+  const place = {
+    title: t('outside.import.title'),
+    above: outsideCrumbs(system, t),
+    lead: t('outside.import.lead', {system}),
+    verb: t('outside.import.verb'),
+    action: systemAddress(system, '/import'),
+    back: systemAddress(system),
+  }
+  show(ctx, parts, 'form', formPage(place, [tableField('outside.import.file', mostRows)], given, t), given.status)
+}
+
+async function sendWaiting(ctx: Ctx, parts: Parts): Promise<void> {
+  const [{system, outside}, {caller}, t] = [await asked(ctx, parts), ctx.state, translator('th')]
+  const headings = headingsIn(await layoutOf(parts.db, outside)) ?? usualHeadings(t)
+  const columns = sheetFields.filter((field) => headings[field])
+  async function* rows(after: string | null = null): AsyncGenerator<WrittenCell[]> {
+    const some = await listWaiting(parts.db, caller.ability, outside, after, mostRows)
+    const unknown = await petitionersOf(parts.db, parts.keys, idsOf(some.filter(isUnknown)))
+    const byMatter = Map.groupBy(unknown, ({matterId}) => matterId)
+    const barred = new Set(idsOf(await barredAmong(parts.db, idsOf(some), [])))
+    for (const row of some) {
+      // whoever is shut out here may read the other system
+      const isWithheld = barred.has(row.id) || row.centreOnly === 1
+      const hide = (text: string) =>
+        isWithheld ? t('outside.withheld') : withoutUnknown(text, byMatter.get(row.id) ?? [])
+      const cells = cellsOf({...row, title: hide(row.title), what: hide(row.what), spot: row.spot && hide(row.spot)}, t)
+      yield columns.map((field) => cells[field])
+    }
+    if (some.length === mostRows) yield* rows(some.at(-1)?.id)
+  }
+  const {unitId, systemName} = outside
+  const sheet = {
+    name: t('outside.file', {system}),
+    sheet: t('centreReport.centre'),
+    headings: columns.map((field) => headings[field] ?? ''),
+    widths: columns.map((field) => (field === 'title' || field === 'what' ? 50 : 20)),
+    rows: rows(),
+    count: await countWaiting(parts.db, caller.ability, outside),
+    told: (count: number) => ({
+      type: 'damrongtham.outside.exported',
+      subject: 'Unit',
+      subjectId: unitId,
+      unitId,
+      after: {systemName, rows: count},
+    }),
+  }
+  const taken = await takeSheet(parts, caller, sheet, {form: 'xlsx', most: mostDirect})
+  if (!taken) throw conflict('outside.problem.tooMany')
+  sendWorkbook(ctx, sheet.name, taken.bytes)
+}

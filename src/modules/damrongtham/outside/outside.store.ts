@@ -1,0 +1,113 @@
+import {type Ability, amongFew, noun, type Reader, visible, withEvents} from '#core'
+import {matterSubject} from '../matter/matter.ts'
+import type {Headings, Outside} from './outside.ts'
+
+declare module '#core' {
+  interface Permissions {
+    OutsideLayout: 'read' | 'keep'
+  }
+}
+
+export const outsideNumbers = withEvents('outsideNumber', {
+  subject: matterSubject,
+  event: 'damrongtham.outside',
+  of: 'matterId',
+  own: ['version'],
+  as: {reference: 'outsideNumber'},
+  known: ['systemName'],
+  untold: ['referenceKey', 'keyedVersion'],
+})
+
+export const layouts = noun('outsideLayout', {
+  subject: 'OutsideLayout',
+  event: 'damrongtham.outside-layout',
+  name: 'systemName',
+  say: {headings: (json) => Object.values(JSON.parse(json)).filter(Boolean).join(', ')},
+  page: {
+    label: 'outside.layout.one',
+    words: 'outside',
+    abilities({allow, provinces, actor}) {
+      const centre = {unitId: {$in: provinces('centre-head', 'centre-officer')}}
+      allow(['read', 'keep'], 'OutsideLayout', centre)
+      allow('read', 'SentTable', {area: 'damrongtham', accountId: actor.accountId, ...centre})
+      allow(['read', 'keep'], 'TableAnswer', {area: 'damrongtham', ...centre})
+    },
+  },
+})
+
+export const layoutOf = (db: Reader, outside: Outside) =>
+  db
+    .selectFrom('outsideLayout')
+    .selectAll()
+    .where((where) => where.and(outside))
+    .executeTakeFirst()
+
+export const headingsIn = (layout: {headings: string} | undefined): Headings | null =>
+  layout ? JSON.parse(layout.headings) : null
+
+export const numbersOf = (db: Reader, matterId: string) =>
+  db.selectFrom('outsideNumber').selectAll().where('matterId', '=', matterId).orderBy('id').execute()
+
+export const numberIn = async (db: Reader, matterId: string, system: string) =>
+  (await numbersOf(db, matterId)).find(({systemName}) => systemName === system)
+
+export const numbersKeyed = (db: Reader, outside: Outside, keys: readonly string[]) =>
+  db
+    .selectFrom('outsideNumber')
+    .selectAll()
+    .where((where) => where.and(outside))
+    .where('referenceKey', 'in', ['', ...keys])
+    .execute()
+
+/** New matters, and those changed since they were keyed. One that was joined before it was keyed never goes there. */
+const waiting = (db: Reader, ability: Ability, {unitId, systemName}: Outside) =>
+  db
+    .selectFrom('matter')
+    .leftJoin('outsideNumber as there', (join) =>
+      join.onRef('there.matterId', '=', 'matter.id').on('there.systemName', '=', systemName),
+    )
+    .where((where) =>
+      amongFew(where.and([visible(ability, 'read', matterSubject, 'matter'), where('matter.unitId', '=', unitId)])),
+    )
+    .where('matter.destroyedOn', 'is', null)
+    .where((where) =>
+      where.or([
+        where.and([where('there.id', 'is', null), where('matter.state', '!=', 'joined')]),
+        where('there.keyedVersion', '!=', where.ref('matter.version')),
+      ]),
+    )
+
+export async function countWaiting(db: Reader, ability: Ability, outside: Outside): Promise<number> {
+  const {count} = await waiting(db, ability, outside)
+    .select(({fn}) => fn.countAll().as('count'))
+    .executeTakeFirstOrThrow()
+  return Number(count)
+}
+
+/** The newest first. */
+export const listWaiting = (db: Reader, ability: Ability, outside: Outside, after: string | null, limit: number) =>
+  waiting(db, ability, outside)
+    .selectAll('matter')
+    .select(['there.reference', 'there.keyedOn'])
+    .$if(after !== null, (query) => query.where('matter.id', '<', after ?? ''))
+    .orderBy('matter.id', 'desc')
+    .limit(limit)
+    .execute()
+
+export type Waiting = Awaited<ReturnType<typeof listWaiting>>[number]
+
+/** The matters that the rows of a workbook may mean: those of their days, and those with their numbers. */
+export const mattersLike = (db: Reader, {unitId, systemName}: Outside, days: string[], numbers: number[]) =>
+  db
+    .selectFrom('matter')
+    .innerJoin('petitioner', 'petitioner.matterId', 'matter.id')
+    .leftJoin('outsideNumber as there', (join) =>
+      join.onRef('there.matterId', '=', 'matter.id').on('there.systemName', '=', systemName),
+    )
+    .select(['matter.id', 'fiscalYear', 'number', 'receivedOn', 'title', 'district', 'subdistrict'])
+    .select(['nameIndex', 'phoneIndex', 'there.referenceKey'])
+    .where('matter.unitId', '=', unitId)
+    .where((where) =>
+      where.or([where('receivedOn', 'in', ['1900-01-01', ...days]), where('number', 'in', [0, ...numbers])]),
+    )
+    .execute()

@@ -1,0 +1,103 @@
+// What other systems, such as 1567, know of a matter. Nothing reaches them by itself: people key it there.
+import {z} from 'zod'
+import {type Ability, branches, can, type Translate} from '#core'
+import {notFound} from '#lib'
+import {arabicDigits, type Day} from '#thai'
+import {optionalNumberText, optionalText} from '#web/fields'
+import {deskAddress, matterAddress, matterSubject} from '../matter/matter.ts'
+
+declare module '#core' {
+  interface Database {
+    outsideNumber: OutsideNumber
+    outsideLayout: {
+      id: string
+      unitId: string
+      systemName: string
+      /** `Headings` as JSON. */
+      headings: string
+      recordedAt: string
+      recordedByName: string
+      version: number
+    }
+  }
+}
+
+export type OutsideNumber = {
+  id: string
+  matterId: string
+  unitId: string
+  systemName: string
+  /** Its number there. */
+  reference: string | null
+  referenceKey: string | null
+  keyedOn: Day | null
+  /** The version of the matter that was keyed; 0: none yet. */
+  keyedVersion: number
+  version: number
+}
+
+/** One other system, for one province. */
+export type Outside = {unitId: string; systemName: string}
+
+export const outsideAddress = `${deskAddress}/outside`
+export const systemAddress = (system: string, end = ''): string =>
+  `${outsideAddress}${end}?system=${encodeURIComponent(system)}`
+export const numberAddress = (matterId: string): string => `${matterAddress(matterId)}/outside`
+
+/** The same however a number is spaced or its digits are written. */
+export const keyOf = (reference: string): string => arabicDigits(reference).replace(/\s/g, '').toLowerCase()
+
+export const longestReference = 40
+export const referenceField = optionalNumberText(longestReference)
+
+/** The province whose matters he works on. @throws Refusal not-found */
+export function provinceKept(ability: Ability): string {
+  const unitId = branches(ability, 'know', matterSubject)
+    ?.flatMap(({values}) => values)
+    .find((id) => can(ability, 'keep', matterSubject, {unitId: id, state: 'new'}))
+  if (!unitId) throw notFound()
+  return unitId
+}
+
+/** The columns of the workbook. Who the petitioner is never goes out. */
+export const sheetFields = [
+  'ours',
+  'reference',
+  'receivedOn',
+  'channel',
+  'nature',
+  'topic',
+  'title',
+  'what',
+  'subdistrict',
+  'district',
+  'progress',
+  'outcome',
+  'closedOn',
+] as const
+export type SheetField = (typeof sheetFields)[number]
+
+/** A column without a heading is left out. */
+export type Headings = Record<SheetField, string | null>
+
+export const headingOf = (field: string, t: Translate): string => t(`outside.column.${field}`)
+
+/** What people wrote may name others, so it goes out only when the office chooses so. */
+export const usualHeadings = (t: Translate) =>
+  Object.fromEntries(sheetFields.map((field) => [field, field === 'what' ? null : headingOf(field, t)])) as Headings
+
+export const layoutInput = z
+  .object({
+    ...(Object.fromEntries(sheetFields.map((field) => [field, optionalText(60)])) as Record<
+      SheetField,
+      ReturnType<typeof optionalText>
+    >),
+    version: z.coerce.number().int().catch(0),
+  })
+  .superRefine((given, context) => {
+    const wrong = (field: string, message: string) => context.addIssue({code: 'custom', path: [field], message})
+    if (!given.ours && !given.reference) wrong('ours', 'outside.problem.noNumberColumn')
+    for (const [at, field] of sheetFields.entries())
+      if (given[field] && sheetFields.slice(0, at).some((other) => given[other] === given[field]))
+        wrong(field, 'outside.problem.sameHeading')
+  })

@@ -1,0 +1,163 @@
+import {type Action, can, canSome, inWork, type Parts, type Translate} from '#core'
+import {forbidden, notFound} from '#lib'
+import {directoryFor} from '#modules/personnel'
+import {formatBaht, inThaiOrder} from '#thai'
+import {
+  actionRoute,
+  type Ctx,
+  callerOf,
+  changing,
+  confirmButton,
+  fieldsIn,
+  formPage,
+  formRoute,
+  type Given,
+  listPage,
+  type Routes,
+  show,
+  wordsFor,
+} from '#web'
+import {publishManual, reviseManual, withdrawManual} from './manual.actions.ts'
+import {feeOf, manualModel, tabsOf, topCrumb} from './permission.page.ts'
+import {currentManuals, editionsOf, manuals} from './permission.store.ts'
+import {listIn, manualAddress, manualSubject, manualsAddress, publicManualsAddress} from './permission.ts'
+import type {ManualTable} from './tables.ts'
+
+const field = fieldsIn('manual')
+const above = (t: Translate) => [topCrumb(t), {label: t('manual.many'), href: manualsAddress}]
+const byTitle = (one: ManualTable, other: ManualTable) => inThaiOrder(one.title, other.title)
+const badgeOf = ({state}: ManualTable, t: Translate) => ({
+  tone: state === 'current' ? 'good' : 'neutral',
+  label: t(`manual.state.${state}`),
+})
+
+export async function openManual(
+  ctx: Ctx,
+  {db}: Parts,
+  action: Action<'PermissionManual'> = 'read',
+): Promise<ManualTable> {
+  const {ability} = ctx.state.caller
+  const manual = await manuals.one(db, ability, String(ctx.params.id))
+  if (!manual) throw notFound()
+  if (!can(ability, action, manualSubject, manual)) throw forbidden()
+  return manual
+}
+
+export function manualRoutes(router: Routes, parts: Parts): void {
+  router.get(manualsAddress, (ctx) => showList(ctx as Ctx, parts))
+  for (const path of [`${manualsAddress}/new`, `${manualAddress(':id')}/edition`])
+    formRoute(router, {
+      path,
+      show: (ctx, given) => showForm(ctx, parts, given),
+      async submit(ctx) {
+        const [{id}, {body, caller}] = [ctx.params, ctx.state]
+        if (!canSome(caller.ability, 'keep', manualSubject)) throw notFound()
+        const location = await inWork(parts, callerOf(ctx), async (work) =>
+          manualAddress(await (id === undefined ? publishManual(work, body) : reviseManual(work, id, body))),
+        )
+        return {location, said: {key: 'manual.said.published'}, created: true}
+      },
+    })
+  router.get(manualAddress(':id'), (ctx) => showManual(ctx as Ctx, parts))
+  actionRoute(router, `${manualAddress(':id')}/withdrawal`, (ctx) =>
+    changing(openManual, manualAddress)(ctx, parts, 'manual.said.withdrawn', withdrawManual),
+  )
+}
+
+/** Behind the centre's door. */
+export function publicManualRoutes(router: Routes, parts: Parts): void {
+  router.get(publicManualsAddress, async (ctx) => {
+    const t = wordsFor(ctx as Ctx)
+    const all = (await currentManuals(parts.db)).sort(byTitle).map((manual) => manualModel(manual, t))
+    show(ctx as Ctx, parts, 'damrongtham/permission/public', {title: t('manual.many'), crumbs: [], manuals: all})
+  })
+}
+
+async function showList(ctx: Ctx, parts: Parts): Promise<void> {
+  const [{ability}, t] = [ctx.state.caller, wordsFor(ctx)]
+  if (!canSome(ability, 'read', manualSubject)) throw notFound()
+  const rows = await manuals.all(parts.db, ability).where('state', '<>', 'replaced').execute()
+  const items = rows.sort(byTitle).map((row) => ({
+    href: manualAddress(row.id),
+    name: row.title,
+    under: row.agency,
+    days: String(row.days),
+    fee: feeOf(row, t),
+    badge: badgeOf(row, t),
+  }))
+  const keeps = canSome(ability, 'keep', manualSubject)
+  const place = {
+    title: t('manual.many'),
+    crumbs: [topCrumb(t), {label: t('manual.many'), href: null}],
+    ...(keeps && {lead: t('manual.lead'), add: `${manualsAddress}/new`, addLabel: t('manual.add')}),
+    ...tabsOf('manuals', t),
+    empty: {why: t('manual.none'), todo: null, action: null},
+  }
+  const page = listPage(
+    place,
+    'manual.field.title',
+    items,
+    [
+      {label: 'manual.field.days', of: (it) => it.days, as: 'number'},
+      {label: 'manual.field.fee', of: (it) => it.fee, as: 'number'},
+      {label: 'manual.field.state', of: (it) => it.badge},
+    ],
+    t,
+  )
+  show(ctx, parts, 'list', page)
+}
+
+async function showForm(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const [{ability}, t] = [ctx.state.caller, wordsFor(ctx)]
+  if (!canSome(ability, 'keep', manualSubject)) throw notFound()
+  const old = ctx.params.id === undefined ? null : await openManual(ctx, parts, 'keep')
+  const agencies = [...(await directoryFor(parts.db, ability)).values()].map(({label}) => label)
+  const fields = [
+    field('title', 'text', {max: 240}),
+    field('agency', 'text', {max: 240, suggestions: agencies}),
+    field('steps', 'textarea', {rows: 5, help: true}),
+    field('papers', 'textarea', {rows: 5, help: true}),
+    field('days', 'number', {help: true}),
+    field('fee', 'money', {help: true}),
+  ]
+  const place = {
+    title: t(old ? 'manual.revise' : 'manual.add'),
+    above: above(t),
+    lead: t('manual.formLead'),
+    verb: t('manual.publish'),
+    action: old ? `${manualAddress(old.id)}/edition` : `${manualsAddress}/new`,
+    back: old ? manualAddress(old.id) : manualsAddress,
+  }
+  const values = old && {
+    title: old.title,
+    agency: old.agency,
+    steps: listIn(old.steps).join('\n'),
+    papers: listIn(old.papers).join('\n'),
+    days: String(old.days),
+    fee: formatBaht(old.fee),
+  }
+  show(ctx, parts, 'form', formPage(place, fields, given, t, values), given.status)
+}
+
+async function showManual(ctx: Ctx, parts: Parts): Promise<void> {
+  const [manual, t] = [await openManual(ctx, parts), wordsFor(ctx)]
+  const [address, keeps] = [manualAddress(manual.id), can(ctx.state.caller.ability, 'keep', manualSubject, manual)]
+  const takes = keeps && manual.state === 'current'
+  const withdrawal = {action: `${address}/withdrawal`, label: t('manual.withdraw'), what: t('manual.withdrawWhat')}
+  const editions = await editionsOf(parts.db, manual.firstId ?? manual.id)
+  show(ctx, parts, 'damrongtham/permission/manual', {
+    ...manualModel(manual, t),
+    title: manual.title,
+    crumbs: [...above(t), {label: manual.title, href: null}],
+    badge: badgeOf(manual, t),
+    receive: takes ? `${address}/request` : null,
+    revise: keeps && manual.state !== 'replaced' ? `${address}/edition` : null,
+    withdraw: takes ? confirmButton(withdrawal, t) : null,
+    everybody: publicManualsAddress,
+    editions: editions.map(({id, edition, publishedOn, recordedByName}) => ({
+      label: t('manual.published', {edition, day: publishedOn}),
+      href: id === manual.id ? null : manualAddress(id),
+      by: recordedByName,
+    })),
+  })
+}

@@ -1,0 +1,66 @@
+import {z} from 'zod'
+import type {Parts, Reader, Work} from '#core'
+import {conflict, newId, seal} from '#lib'
+import {lockProvince} from '#modules/personnel'
+import {keepIssued} from '#services/documents'
+import {addDays, fiscalYearOf} from '#thai'
+import {alsoBetween, choices, problemAt, readForm, requiredText} from '#web/fields'
+import {lawOf} from '../counter/law.ts'
+import {type Body, dayWithin, named, optionalDayWithin, takeStep} from '../counter/step.ts'
+import {requestPapers} from './permission.papers.ts'
+import {requestSteps} from './permission.steps.ts'
+import {delaysOf, manualOf, manuals, nextRequestNumber, requests} from './permission.store.ts'
+import {type Case, contactPurpose, listIn} from './permission.ts'
+import type {RequestTable} from './tables.ts'
+
+/** Takes a request, and notes at once that it is complete or what it lacks. @returns its id */
+export async function receiveRequest(work: Work, parts: Parts, manualId: string, body: Body): Promise<string> {
+  const manual = await manuals.held(work, manualId, 'keep', null)
+  if (manual.state !== 'current') throw conflict('manual.notCurrent')
+  const papers = listIn(manual.papers)
+  const form = z.object({
+    applicant: requiredText(240),
+    contact: requiredText(500),
+    receivedOn: dayWithin(null, work.today),
+    papers: choices(papers).transform((brought) => papers.filter((paper) => !brought.includes(paper))),
+    supplyBy: optionalDayWithin(null, null),
+  })
+  const checked = alsoBetween(form, ({papers: gaps, supplyBy, receivedOn}) => {
+    if (!gaps?.length) return []
+    if (supplyBy === null) return [problemAt('supplyBy', 'permission.problem.supplyBy')]
+    return supplyBy && receivedOn && supplyBy < receivedOn
+      ? [problemAt('supplyBy', 'counter.notBefore', {day: receivedOn})]
+      : []
+  })
+  const {applicant, contact, receivedOn, papers: gaps, supplyBy} = readForm(checked, body)
+  const [id, {unitId}, fiscalYear] = [newId(), manual, fiscalYearOf(receivedOn)]
+  await lockProvince(work.db, unitId)
+  const row = {
+    ...{unitId, fiscalYear, manualId, applicant, receivedOn},
+    number: await nextRequestNumber(work.db, unitId, fiscalYear),
+    contactSealed: seal(parts.keys, contactPurpose(id), contact),
+    gaps: JSON.stringify(gaps),
+    lacking: JSON.stringify(gaps),
+    ...(gaps.length > 0
+      ? ({state: 'incomplete', supplyBy} as const)
+      : ({state: 'complete', completeOn: receivedOn, dueOn: addDays(receivedOn, manual.days)} as const)),
+  }
+  requests.tell(work, {id, unitId}, 'received', (await requests.insert(work, row, id)).said)
+  await keepIssued(work, parts, requestPapers.note, id, {on: receivedOn})
+  return id
+}
+
+export async function caseOf(parts: Parts, db: Reader, request: RequestTable): Promise<Case> {
+  const [manual, delays, law] = await Promise.all([
+    manualOf(db, request.manualId),
+    delaysOf(db, [request.id]),
+    lawOf(parts, db),
+  ])
+  return {request, manual, delays, law, today: parts.clock.today()}
+}
+
+/** @throws Refusal not-found, forbidden, conflict, invalid */
+export async function takeRequestStep(work: Work, parts: Parts, id: string, name: string, body: Body): Promise<void> {
+  const it = await caseOf(parts, work.db, await requests.held(work, id, 'keep', null))
+  await takeStep(work, parts, named(requestSteps, name), {...it, today: work.today}, it.request.version, body)
+}

@@ -1,0 +1,58 @@
+import type {JudgedSubject, Subject} from '#core/rules'
+import {type Day, daysBetween} from '#thai'
+import {matterNumber} from '../matter/matter.ts'
+import {delaysOf, requestsJudged} from './permission.store.ts'
+import {requestAddress, requestSubject} from './permission.ts'
+
+const day = (th: string, en: string) => ({type: 'date', label: {th, en}}) as const
+
+const subject: Subject = {
+  name: 'permission-request',
+  label: {th: 'คำขออนุญาต', en: 'request for a permission'},
+  facts: {
+    completeOn: day('วันที่เอกสารครบถ้วน', 'day it was complete'),
+    dueByManualOn: {...day('วันครบกำหนดตามคู่มือ', 'last day by the manual'), plan: true},
+    decidedOn: day('วันที่พิจารณาแล้วเสร็จ', 'day of the decision'),
+    toldOn: day('วันที่แจ้งผล', 'day the applicant was told'),
+    lastExplainedOn: day('วันที่แจ้งเหตุแห่งความล่าช้าครั้งล่าสุด', 'day the delay was last explained'),
+    longestSilenceDays: {
+      type: 'int',
+      absent: 0,
+      label: {th: 'จำนวนวันที่เว้นนานที่สุดก่อนแจ้งเหตุแต่ละครั้ง', en: 'longest wait for an explanation, in days'},
+    },
+  },
+}
+
+/** The most days before any letter, counted from the letter before it or, for the first, from the manual's last day. */
+const longestSilence = (dueOn: Day | null, letters: readonly Day[]): number =>
+  Math.max(0, ...letters.map((day, at) => daysBetween(letters[at - 1] ?? dueOn ?? day, day)))
+
+export const judgedRequest: JudgedSubject = {
+  subject,
+  record: requestSubject,
+  keeper: 'centre-head',
+  async facts({db}, which, on = null) {
+    const rows = await requestsJudged(db, which)
+    const given = await delaysOf(
+      db,
+      rows.map(({id}) => id),
+    )
+    const letters = Map.groupBy(
+      given.filter(({explainedOn}) => on === null || explainedOn <= on),
+      ({requestId}) => requestId,
+    )
+    return rows
+      .filter(({receivedOn}) => on === null || receivedOn <= on)
+      .map(({id, unitId, completeOn, dueOn, decidedOn, toldOn, ...row}) => {
+        const days = (letters.get(id) ?? []).map(({explainedOn}) => explainedOn)
+        const explained = {lastExplainedOn: days.at(-1) ?? null, longestSilenceDays: longestSilence(dueOn, days)}
+        return {
+          id,
+          unitId,
+          label: `คำขอที่ ${matterNumber(row)}`,
+          facts: {completeOn, dueByManualOn: dueOn, decidedOn, toldOn, ...explained},
+        }
+      })
+  },
+  mend: requestAddress,
+}

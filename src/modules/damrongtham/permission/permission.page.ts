@@ -1,0 +1,105 @@
+import type {Translate} from '#core'
+import {type Keys, unseal} from '#lib'
+import {formatBaht, formatDay, type Lang} from '#thai'
+import {dueCallout} from '../counter/law.ts'
+import {waysOf} from '../counter/step.ts'
+import {matterNumber} from '../matter/matter.ts'
+import {requestSteps} from './permission.steps.ts'
+import {
+  type Case,
+  contactPurpose,
+  duesOfRequest,
+  listIn,
+  manualAddress,
+  manualsAddress,
+  requestAddress,
+  requestBadge,
+  requestsAddress,
+} from './permission.ts'
+import type {ManualTable, RequestTable} from './tables.ts'
+
+export const topCrumb = (t: Translate) => ({label: t('permission.many'), href: requestsAddress})
+
+export const tabsOf = (current: 'open' | 'ended' | 'manuals', t: Translate) => ({
+  tabsLabel: t('permission.many'),
+  tabs: Object.entries({open: requestsAddress, ended: `${requestsAddress}?ended=yes`, manuals: manualsAddress}).map(
+    ([name, href]) => ({label: t(`permission.tab.${name}`), href, current: name === current}),
+  ),
+})
+
+export const feeOf = ({fee}: ManualTable, t: Translate): string =>
+  fee === 0 ? t('manual.free') : `${formatBaht(fee)} ${t('form.moneyUnit')}`
+
+/** All that the public reads of a manual. */
+export const manualModel = (manual: ManualTable, t: Translate) => ({
+  name: manual.title,
+  steps: listIn(manual.steps),
+  papers: listIn(manual.papers),
+  facts: [
+    {label: t('manual.field.agency'), value: manual.agency},
+    {label: t('manual.time'), value: t('manual.takes', {days: manual.days})},
+    {label: t('manual.field.fee'), value: feeOf(manual, t)},
+    {
+      label: t('manual.field.edition'),
+      value: t('manual.published', {edition: manual.edition, day: manual.publishedOn}),
+    },
+  ],
+})
+
+/** Null when the key file is no longer the one it was sealed with. */
+function contactOf(keys: Keys, {id, contactSealed}: RequestTable): string | null {
+  try {
+    return unseal(keys, contactPurpose(id), contactSealed)
+  } catch {
+    return null
+  }
+}
+
+export function requestPage(
+  it: Case,
+  {keys, keeps, lang, t}: {keys: Keys | null; keeps: boolean; lang: Lang; t: Translate},
+) {
+  const {request, manual, delays, today} = it
+  const [address, number, lacking] = [requestAddress(request.id), matterNumber(request), listIn(request.lacking)]
+  const day = (on: string | null) => on && formatDay(on, lang, 'long')
+  const paper = (name: string, query = '') => ({
+    label: t(`permission.paper.${name}`),
+    href: `${address}/papers/${name}${query}`,
+  })
+  const ways = keeps ? waysOf(requestSteps, it, 'permission', address, t) : []
+  const facts = {
+    applicant: request.applicant,
+    contact: keeps && keys ? contactOf(keys, request) : null,
+    receivedOn: day(request.receivedOn),
+    completeOn: day(request.completeOn),
+    dueOn: day(request.dueOn),
+    decidedOn: day(request.decidedOn),
+    decision: request.decision && t(`permission.decision.${request.decision}`),
+    grounds: request.grounds,
+    toldOn: day(request.toldOn),
+  }
+  return {
+    title: t('permission.title', {number}),
+    crumbs: [topCrumb(t), {label: number, href: null}],
+    state: request.state,
+    badge: requestBadge(request, today, t),
+    manual: {
+      label: t('manual.ofEdition', {title: manual.title, edition: manual.edition}),
+      href: manualAddress(manual.id),
+    },
+    due: dueCallout(duesOfRequest(it), today, t),
+    next: ways.filter(({next}) => next),
+    otherWays: ways.filter(({next}) => !next),
+    facts: Object.entries(facts).flatMap(([name, value]) =>
+      value ? [{label: t(`permission.field.${name}`), value}] : [],
+    ),
+    ticks: listIn(manual.papers).map((name) => ({
+      name,
+      badge: lacking.includes(name)
+        ? {tone: 'attention', label: t('permission.lacks')}
+        : {tone: 'good', label: t('permission.has')},
+    })),
+    papers: [paper('note'), ...(request.toldOn && request.decision !== 'withdrawn' ? [paper('result')] : [])],
+    delays: delays.map(({explainedOn, why}, at) => ({explainedOn, why, papers: [paper('delay', `?round=${at + 1}`)]})),
+  }
+}

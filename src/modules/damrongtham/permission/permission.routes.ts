@@ -1,0 +1,172 @@
+import {type Action, can, canSome, inWork, type Parts} from '#core'
+import {conflict, forbidden, idPattern, notFound} from '#lib'
+import {showDestroyed} from '#services/disposal'
+import {showIssued} from '#services/documents'
+import {timelineFor} from '#services/history'
+import {formatDay} from '#thai'
+import {
+  type Ctx,
+  callerOf,
+  changing,
+  formPage,
+  formRoute,
+  type Given,
+  listPage,
+  panelsOf,
+  queryOf,
+  type Routes,
+  show,
+  wordsFor,
+} from '#web'
+import {named, stepPage, typedDay} from '../counter/step.ts'
+import {matterNumber} from '../matter/matter.ts'
+import {manualRoutes, openManual} from './manual.routes.ts'
+import {caseOf, receiveRequest, takeRequestStep} from './permission.actions.ts'
+import {requestPage, tabsOf, topCrumb} from './permission.page.ts'
+import {requestPapers} from './permission.papers.ts'
+import {asOptions, field, requestSteps} from './permission.steps.ts'
+import {delaysOf, requests, requestsListed} from './permission.store.ts'
+import {
+  manualAddress,
+  manualsAddress,
+  requestAddress,
+  requestBadge,
+  requestSubject,
+  requestsAddress,
+} from './permission.ts'
+
+const one = requestAddress(':id')
+const pageSize = 50
+
+async function openRequest(ctx: Ctx, {db}: Parts, action: Action<'PermissionRequest'> = 'read') {
+  const {ability} = ctx.state.caller
+  const request = await requests.one(db, ability, String(ctx.params.id))
+  if (!request) throw notFound()
+  if (!can(ability, action, requestSubject, request)) throw forbidden()
+  return request
+}
+
+const changeRequest = changing(openRequest, requestAddress)
+
+export function permissionRoutes(router: Routes, parts: Parts): void {
+  manualRoutes(router, parts)
+  router.get(requestsAddress, (ctx) => showList(ctx as Ctx, parts))
+  router.get(one, (ctx) => showRequest(ctx as Ctx, parts))
+  router.get(`${one}/papers/:paper`, (ctx) => showPaper(ctx as Ctx, parts))
+  formRoute(router, {
+    path: `${manualAddress(':id')}/request`,
+    show: (ctx, given) => showCounter(ctx, parts, given),
+    async submit(ctx) {
+      const location = await inWork(parts, callerOf(ctx), async (work) =>
+        requestAddress(await receiveRequest(work, parts, String(ctx.params.id), ctx.state.body)),
+      )
+      return {location, said: {key: 'permission.receive.said'}, created: true}
+    },
+  })
+  formRoute(router, {
+    path: `${one}/:step`,
+    async show(ctx, given) {
+      const request = await openRequest(ctx, parts, 'keep')
+      const [name, t, back] = [String(ctx.params.step), wordsFor(ctx), requestAddress(request.id)]
+      const above = [topCrumb(t), {label: matterNumber(request), href: back}]
+      const place = {words: 'permission', name, above, action: `${back}/${name}`, back, version: request.version}
+      const it = await caseOf(parts, parts.db, request)
+      show(ctx, parts, 'form', stepPage(named(requestSteps, name), it, place, given, t), given.status)
+    },
+    submit(ctx) {
+      const name = String(ctx.params.step)
+      return changeRequest(ctx, parts, `permission.step.${name}.said`, (work, id) =>
+        takeRequestStep(work, parts, id, name, ctx.state.body),
+      )
+    },
+  })
+}
+
+async function showList(ctx: Ctx, parts: Parts): Promise<void> {
+  const [{caller, lang}, t, query, today] = [ctx.state, wordsFor(ctx), queryOf(ctx), parts.clock.today()]
+  if (!canSome(caller.ability, 'read', requestSubject)) throw notFound()
+  const tab = query.ended === 'yes' ? 'ended' : 'open'
+  const before = idPattern.test(query.before ?? '') ? String(query.before) : null
+  const rows = await requestsListed(parts.db, caller.ability, tab === 'ended', before, pageSize + 1)
+  const items = rows.slice(0, pageSize).map((row) => ({
+    href: requestAddress(row.id),
+    name: `${matterNumber(row)} ${row.applicant}`,
+    under: row.title,
+    received: formatDay(row.receivedOn, lang, 'short'),
+    due: row.dueOn && formatDay(row.dueOn, lang, 'short'),
+    badge: requestBadge(row, today, t),
+  }))
+  const first = tab === 'ended' ? `${requestsAddress}?ended=yes` : requestsAddress
+  const next = rows.length > pageSize ? `${first}${tab === 'ended' ? '&' : '?'}before=${rows[pageSize - 1]?.id}` : null
+  const place = {
+    title: t('permission.many'),
+    crumbs: [{label: t('permission.many'), href: null}],
+    lead: t(`permission.lead.${tab}`),
+    add: canSome(caller.ability, 'keep', requestSubject) ? manualsAddress : null,
+    addLabel: t('permission.receive.title'),
+    ...tabsOf(tab, t),
+    pager: {more: next !== null || before !== null, first: before && first, next},
+    empty: {why: t('permission.none'), todo: null, action: null},
+  }
+  const page = listPage(
+    place,
+    'permission.one',
+    items,
+    [
+      {label: 'permission.field.receivedOn', of: (it) => it.received, as: 'nowrap'},
+      {label: 'permission.field.dueOn', of: (it) => it.due, as: 'nowrap'},
+      {label: 'permission.field.state', of: (it) => it.badge},
+    ],
+    t,
+  )
+  show(ctx, parts, 'list', page)
+}
+
+async function showCounter(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const [manual, t] = [await openManual(ctx, parts, 'keep'), wordsFor(ctx)]
+  if (manual.state !== 'current' && given.values === null) throw conflict('manual.notCurrent')
+  const back = manualAddress(manual.id)
+  const place = {
+    title: t('permission.receive.title'),
+    above: [topCrumb(t), {label: manual.title, href: back}],
+    lead: t('permission.receive.lead', {title: manual.title}),
+    verb: t('permission.receive.verb'),
+    action: `${back}/request`,
+    back,
+  }
+  const fields = [
+    field('applicant', 'text', {max: 240}),
+    field('contact', 'textarea', {max: 500, rows: 2, help: true}),
+    field('receivedOn', 'date'),
+    field('papers', 'checkboxes', {options: asOptions(manual.papers), help: true}),
+    field('supplyBy', 'date', {optional: true, help: true}),
+  ]
+  show(ctx, parts, 'form', formPage(place, fields, given, t, {receivedOn: typedDay(parts.clock.today())}), given.status)
+}
+
+async function showRequest(ctx: Ctx, parts: Parts): Promise<void> {
+  const [request, {caller, lang}] = [await openRequest(ctx, parts), ctx.state]
+  const {id, destroyedOn} = request
+  if (destroyedOn) {
+    const [title, above] = [matterNumber(request), [topCrumb(wordsFor(ctx))]]
+    return showDestroyed(ctx, parts, {subject: requestSubject, id, title, above, destroyedOn})
+  }
+  const [it, panels, history] = await Promise.all([
+    caseOf(parts, parts.db, request),
+    panelsOf(parts, caller, {subject: requestSubject, id: request.id}, lang),
+    timelineFor(parts, caller, requestSubject, request.id, lang, 20),
+  ])
+  const keeps = can(caller.ability, 'keep', requestSubject, request)
+  const page = requestPage(it, {keys: caller.actor.token ? null : parts.keys, keeps, lang, t: wordsFor(ctx)})
+  show(ctx, parts, 'damrongtham/permission/show', {...page, panels, history: history.events})
+}
+
+async function showPaper(ctx: Ctx, parts: Parts): Promise<void> {
+  const {id, destroyedOn} = await openRequest(ctx, parts)
+  if (destroyedOn) throw notFound()
+  const form = named(requestPapers, ctx.params.paper)
+  const subjectId =
+    form === requestPapers.delay ? (await delaysOf(parts.db, [id]))[Number(queryOf(ctx).round) - 1]?.id : id
+  if (!subjectId) throw notFound()
+  await showIssued(ctx, parts, form, subjectId)
+}

@@ -1,0 +1,118 @@
+import {type Abilities, type Ability, namesFrom, noun, type Reader, visible, withEvents} from '#core'
+import {matterNumber} from '../matter/matter.ts'
+import {manualAddress, manualSubject, requestAddress, requestSubject} from './permission.ts'
+import type {} from './tables.ts'
+
+declare module '#core' {
+  interface Permissions {
+    PermissionManual: 'read' | 'keep'
+    PermissionRequest: 'read' | 'keep'
+  }
+}
+
+const atTheCentre =
+  (subject: 'PermissionManual' | 'PermissionRequest') =>
+  ({allow, provinces}: Abilities) => {
+    allow('read', subject, {unitId: {$in: provinces('governor', 'deputy-governor', 'head-of-office')}})
+    allow(['read', 'keep'], subject, {unitId: {$in: provinces('centre-head', 'centre-officer')}})
+  }
+
+export const manuals = noun('permissionManual', {
+  subject: manualSubject,
+  event: 'damrongtham.manual',
+  name: 'title',
+  lists: ['steps', 'papers'],
+  as: {firstId: 'permissionManualId', fee: 'feeAmount'},
+  page: {label: 'manual.one', words: 'manual', href: manualAddress, abilities: atTheCentre(manualSubject)},
+})
+
+const told = {subject: requestSubject, event: 'damrongtham.permission'} as const
+
+export const requests = noun('permissionRequest', {
+  ...told,
+  name: namesFrom('permissionRequest', matterNumber),
+  lists: ['gaps', 'lacking'],
+  as: {manualId: 'permissionManualId'},
+  untold: ['contactSealed'],
+  page: {label: 'permission.one', words: 'permission', href: requestAddress, abilities: atTheCentre(requestSubject)},
+})
+
+export const delays = withEvents('permissionDelay', {...told, of: 'requestId', own: ['recordedAt', 'recordedByName']})
+
+/** Everybody may read these. */
+export const currentManuals = (db: Reader) =>
+  db.selectFrom('permissionManual').selectAll().where('state', '=', 'current').execute()
+
+export const manualOf = (db: Reader, id: string) =>
+  db.selectFrom('permissionManual').selectAll().where('id', '=', id).executeTakeFirstOrThrow()
+
+export const editionsOf = (db: Reader, firstId: string) =>
+  db
+    .selectFrom('permissionManual')
+    .selectAll()
+    .where((where) => where.or([where('id', '=', firstId), where('firstId', '=', firstId)]))
+    .orderBy('edition', 'desc')
+    .execute()
+
+export const requestOf = (db: Reader, id: string) =>
+  db.selectFrom('permissionRequest').selectAll().where('id', '=', id).executeTakeFirst()
+
+export const delayOf = (db: Reader, id: string) =>
+  db.selectFrom('permissionDelay').selectAll().where('id', '=', id).executeTakeFirst()
+
+export const delaysOf = (db: Reader, ids: readonly string[]) =>
+  db
+    .selectFrom('permissionDelay')
+    .selectAll()
+    .where('requestId', 'in', ['', ...ids])
+    .orderBy('id')
+    .execute()
+
+/** Ask it while the province is locked. */
+export async function nextRequestNumber(db: Reader, unitId: string, fiscalYear: number): Promise<number> {
+  const {last} = await db
+    .selectFrom('permissionRequest')
+    .select(({fn}) => fn.max('number').as('last'))
+    .where('unitId', '=', unitId)
+    .where('fiscalYear', '=', fiscalYear)
+    .executeTakeFirstOrThrow()
+  return Number(last ?? 0) + 1
+}
+
+const openStates = ['incomplete', 'complete', 'decided'] as const
+
+/** The latest first. */
+export function requestsListed(db: Reader, ability: Ability, ended: boolean, before: string | null, most: number) {
+  const all = requests
+    .all(db, ability)
+    .select(({selectFrom}) =>
+      selectFrom('permissionManual')
+        .select('title')
+        .whereRef('permissionManual.id', '=', 'permissionRequest.manualId')
+        .as('title'),
+    )
+    .where('state', 'in', ended ? ['ended'] : openStates)
+  return (before ? all.where('id', '<', before) : all).orderBy('id', 'desc').limit(most).execute()
+}
+
+export async function requestsUnderWay(db: Reader, ability: Ability) {
+  const open = db
+    .selectFrom('permissionRequest')
+    .where('state', 'in', openStates)
+    .where(visible(ability, 'keep', requestSubject, 'permissionRequest'))
+  const [rows, explained] = await Promise.all([
+    open.selectAll().execute(),
+    db.selectFrom('permissionDelay').selectAll().where('requestId', 'in', open.select('id')).orderBy('id').execute(),
+  ])
+  const of = Map.groupBy(explained, ({requestId}) => requestId)
+  return rows.map((request) => ({request, delays: of.get(request.id) ?? []}))
+}
+
+export function requestsJudged(db: Reader, which: {ids: string[]} | {after: string | null; limit: number}) {
+  const all = db.selectFrom('permissionRequest').selectAll().orderBy('id')
+  if ('ids' in which) return all.where('id', 'in', ['', ...which.ids]).execute()
+  return all
+    .where('id', '>', which.after ?? '')
+    .limit(which.limit)
+    .execute()
+}

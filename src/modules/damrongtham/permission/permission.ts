@@ -1,0 +1,44 @@
+// A request for a permission, made at the one-stop counter under one edition of a public manual.
+import type {Translate} from '#core'
+import {addDays, type Day} from '#thai'
+import type {Due, Law} from '../counter/law.ts'
+import {deskAddress} from '../matter/matter.ts'
+import type {DelayTable, ManualTable, RequestTable} from './tables.ts'
+
+export const requestSubject = 'PermissionRequest'
+export const manualSubject = 'PermissionManual'
+
+export const requestsAddress = `${deskAddress}/permissions`
+export const requestAddress = (id: string): string => `${requestsAddress}/requests/${id}`
+export const manualsAddress = `${requestsAddress}/manuals`
+export const manualAddress = (id: string): string => `${manualsAddress}/${id}`
+export const publicManualsAddress = '/tell/manuals'
+
+export const listIn = (json: string): string[] => JSON.parse(json)
+
+export const contactPurpose = (requestId: string): string => `applicant ${requestId}`
+
+export type Case = {request: RequestTable; manual: ManualTable; delays: readonly DelayTable[]; law: Law; today: Day}
+
+export const isLate = ({request: {state, dueOn}, today}: Pick<Case, 'request' | 'today'>): boolean =>
+  state === 'complete' && dueOn !== null && dueOn < today
+
+export function duesOfRequest(it: Omit<Case, 'manual'>): Due[] {
+  const {request, delays, law} = it
+  const {state, dueOn, decidedOn, supplyBy, completeOn, receivedOn} = request
+  const due = (what: string, dueOn: Day | null) => ({what: `permission.due.${what}`, dueOn})
+  const after = (day: Day, days: Parameters<Law>[0]) => addDays(day, law(days, completeOn ?? receivedOn))
+  if (state === 'incomplete') return [due('papers', supplyBy)]
+  if (state === 'decided' && decidedOn) return [due('telling', after(decidedOn, 'tellDays'))]
+  if (state !== 'complete' || !dueOn) return []
+  const explain = due('delay', after(delays.at(-1)?.explainedOn ?? dueOn, 'explainDays'))
+  return [due('decision', dueOn), ...(isLate(it) ? [explain] : [])]
+}
+
+export function requestBadge(request: RequestTable, today: Day, t: Translate) {
+  const {state, decision} = request
+  if (isLate({request, today})) return {tone: 'danger', label: t('permission.late')}
+  if (state === 'ended')
+    return {tone: decision === 'granted' ? 'good' : 'neutral', label: t(`permission.decision.${decision}`)}
+  return {tone: state === 'complete' ? 'info' : 'attention', label: t(`permission.state.${state}`)}
+}

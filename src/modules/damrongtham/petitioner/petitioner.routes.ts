@@ -1,0 +1,111 @@
+import {inWork, type Parts} from '#core'
+import {forbidden, notFound} from '#lib'
+import {fileById, filesFor, sendFile} from '#services/files'
+import {type Ctx, callerOf, formRoute, type Given, type Routes, show, wordsFor} from '#web'
+import {below, reasonField, showMatterForm} from '../desk/matter-form.ts'
+import {petitionerFields} from '../entry/entry.ts'
+import {showReceipt} from '../entry/receipt.page.ts'
+import {matters} from '../matter/matter.store.ts'
+import {matterAddress, matterCrumbs} from '../matter/matter.ts'
+import {changeMatter, openMatter} from '../matter/opened.ts'
+import {petitionerSubject} from '../matter/petitioner.ts'
+import type {MatterTable} from '../matter/tables.ts'
+import {hasRevealed} from '../telling/telling.store.ts'
+import {
+  correctPetitioner,
+  identityParts,
+  replaceCode,
+  revealedSince,
+  revealMinutes,
+  revealPetitioner,
+} from './petitioner.actions.ts'
+
+export function petitionerRoutes(router: Routes, parts: Parts): void {
+  /** A form with a reason, whose answer is shown once: sent again, it leads to the matter. */
+  function shownOnce<T>(
+    name: string,
+    act: (...given: Parameters<typeof replaceCode>) => Promise<T>,
+    answer: (ctx: Ctx, parts: Parts, matter: MatterTable, result: T) => unknown,
+  ) {
+    formRoute(router, {
+      path: below(':id', name),
+      show: async (ctx, given) =>
+        showMatterForm(ctx, parts, await openMatter(ctx, parts, 'keep'), given, {name, fields: [reasonField]}),
+      async submit(ctx) {
+        const matter = await openMatter(ctx, parts, 'keep')
+        let result!: T
+        await inWork(parts, callerOf(ctx), async (work) => {
+          result = await act(work, parts.keys, matter.id, ctx.state.body)
+          return matterAddress(matter.id)
+        })
+        await answer(ctx, parts, matter, result)
+        return null
+      },
+    })
+  }
+  shownOnce('reveal', revealPetitioner, showIdentity)
+  router.get(below(':id', 'reveal/files/:file'), (ctx) => sendSealed(ctx as Ctx, parts))
+  shownOnce('code', replaceCode, showReceipt)
+  formRoute(router, {
+    path: below(':id', 'contact'),
+    show: (ctx, given) => showContact(ctx, parts, given),
+    submit: (ctx) =>
+      changeMatter(ctx, parts, 'desk.said.contact', (work, id) =>
+        correctPetitioner(work, parts.keys, id, ctx.state.body),
+      ),
+  })
+}
+
+async function sendSealed(ctx: Ctx, parts: Parts): Promise<void> {
+  const matter = await openMatter(ctx, parts, 'settle')
+  const file = await fileById(parts.db, String(ctx.params.file))
+  if (file?.subject !== petitionerSubject || file.subjectId !== matter.id) throw notFound()
+  const {caller} = ctx.state
+  if (!(await hasRevealed(parts.db, matter.id, caller.actor.accountId, revealedSince(parts.clock.now()))))
+    throw forbidden('desk.sealed.closed')
+  await inWork(parts, caller, async (work) => matters.tell(work, matter, 'sealed-file-read'))
+  await sendFile(ctx, parts, file, true)
+}
+
+type Revealed = Awaited<ReturnType<typeof revealPetitioner>>
+
+async function showIdentity(
+  ctx: Ctx,
+  parts: Parts,
+  matter: MatterTable,
+  {identity, hasFiles}: Revealed,
+): Promise<void> {
+  const t = wordsFor(ctx)
+  const files = hasFiles ? await filesFor(parts, petitionerSubject, matter.id, t) : []
+  const title = t('matter.field.petitionerKind')
+  show(ctx, parts, 'damrongtham/desk/identity', {
+    title,
+    crumbs: [...matterCrumbs(matter, t), {label: title, href: null}],
+    secret: matter.petitionerKind === 'secret',
+    facts:
+      identity &&
+      identityParts.map((part) => ({
+        label: t(`desk.field.${part}`),
+        value: identity[part],
+        href: null,
+        note: null,
+      })),
+    files: files.map((file) => ({...file, href: below(matter.id, `reveal/files/${file.id}`)})),
+    minutes: revealMinutes,
+    back: matterAddress(matter.id),
+  })
+}
+
+async function showContact(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const [matter, t] = [await openMatter(ctx, parts, 'keep'), wordsFor(ctx)]
+  const {name, phone, address, email, ...rest} = petitionerFields(t)
+  const options = identityParts.map((value) => ({value, label: t(`desk.field.${value}`)}))
+  const erase = {name: 'erase', kind: 'checkboxes', label: 'desk.field.erase', optional: true, options} as const
+  const {petitionerKind, replyWay, mayShare, version} = matter
+  showMatterForm(ctx, parts, matter, given, {
+    name: 'contact',
+    fields: [name, phone, address, email, erase, ...Object.values(rest), reasonField],
+    values: {petitionerKind, replyWay, mayShare: mayShare ? 'yes' : ''},
+    version,
+  })
+}

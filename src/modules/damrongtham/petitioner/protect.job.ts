@@ -1,0 +1,57 @@
+// Runs once after the upgrade that made joined petitioners separate people and sealed the files of unknown ones.
+
+import {inWork, type Parts, type Work} from '#core'
+import type {JobRunner} from '#services/jobs'
+import {standAlone} from '../joining/joining.actions.ts'
+import {lastEventOf, mattersToProtect} from '../joining/joining.store.ts'
+import {passLeadOn} from '../joining/withdrawal.actions.ts'
+import {matters} from '../matter/matter.store.ts'
+import {isOpen} from '../matter/matter.ts'
+import {isUnknown} from '../matter/petitioner.ts'
+import type {MatterTable} from '../matter/tables.ts'
+import {passOn} from '../telling/telling.actions.ts'
+import {joinedTo, notesOfKind, tellingsOf} from '../telling/telling.store.ts'
+import {wordsForEach} from './naming.ts'
+import {petitionersWith} from './petitioner.store.ts'
+import {hideFromAgencies, sealStoredFiles} from './secrecy.actions.ts'
+
+/** Each joined matter gets what was told since it was joined. One that was joined to a closed matter goes on alone. */
+async function separate(work: Work, parts: Parts, lead: MatterTable, lastTellingId: string): Promise<void> {
+  const {db} = work
+  const petitioners = await petitionersWith(db, parts.keys, lead)
+  const notes = new Map(
+    (await notesOfKind(db, [lead.id], ['told'])).map(({id, words}) => [id, wordsForEach(words, petitioners)]),
+  )
+  const tellings = (await tellingsOf(db, [lead.id])).filter(({id}) => id <= lastTellingId)
+  const closedAt = lead.state === 'closed' ? await lastEventOf(db, lead.id, ['closed']) : null
+  for (const {id} of await joinedTo(db, lead.id)) {
+    const joined = await matters.locked(work, id, null)
+    const joinedAt = await lastEventOf(db, id, ['joined', 'sent-again', 'came-from-hr'])
+    if (joinedAt === null) continue
+    if (closedAt !== null && closedAt < joinedAt) await standAlone(work, joined)
+    for (const telling of tellings.filter((each) => each.id > joinedAt))
+      await passOn(work, parts, id, {...telling, words: notes.get(telling.noteId)?.(id) ?? ''})
+    if (joined.urgent > lead.urgent && isOpen(lead))
+      await matters.change(work, await matters.locked(work, lead.id, null), {urgent: 1})
+  }
+  if (lead.outcome === 'withdrawn') await passLeadOn(work, parts.keys, lead)
+}
+
+/** `lastTellingId`: later tellings were written by this version, and have reached those whom they were meant for. */
+export const protectPetitioners: JobRunner = async (parts, {caller, signal, payload}) => {
+  const ids = await mattersToProtect(parts.db)
+  for (const id of ids) {
+    if (signal.aborted) return null
+    await inWork(parts, caller, async (work) => {
+      const matter = await matters.locked(work, id, null)
+      const leads = (await joinedTo(work.db, id)).length > 0
+      // what joined petitioners added was stored with the leading matter, and nothing says whose it is
+      if ((leads ? await petitionersWith(work.db, parts.keys, matter) : [matter]).some(isUnknown)) {
+        await sealStoredFiles(work, parts.keys, matter)
+        await hideFromAgencies(work, parts.keys, matter)
+      }
+      if (leads) await separate(work, parts, matter, String(payload.lastTellingId ?? ''))
+    })
+  }
+  return {matters: ids.length}
+}

@@ -1,0 +1,87 @@
+// Numbers by agency and topic: all that internal audit reads of the centre's matters.
+
+import {type Ability, canSome, type Reader, type Translate, translator} from '#core'
+import {sum} from '#lib'
+import {directoryFor} from '#modules/personnel'
+import {type Day, fiscalYearOf, fiscalYearStart, inThaiOrder} from '#thai'
+import type {PanelsFor} from '#web'
+import {matterSubject} from '../matter/matter.ts'
+import {shownGrid, yearsUpTo} from './report.page.ts'
+import {countByAgency} from './report.store.ts'
+import {agenciesAddress, type Period} from './report.ts'
+
+type Groups = Awaited<ReturnType<typeof countByAgency>>
+
+const totalsOf = (groups: Groups) => ({
+  all: sum(groups.map(({count}) => count)),
+  open: sum(groups.map(({state, count}) => (state === 'closed' ? 0 : count))),
+  notSolved: sum(groups.map(({outcome, count}) => (outcome === 'not-solved' ? count : 0))),
+})
+
+type Named = ReturnType<typeof totalsOf> & {name: string}
+
+const mostFirst = (one: Named, other: Named) => other.all - one.all || inThaiOrder(one.name, other.name)
+
+/** What went to a group counts for its office. */
+export async function readAgencies(db: Reader, ability: Ability, days: Pick<Period, 'from' | 'until'>, t: Translate) {
+  const [groups, units] = await Promise.all([countByAgency(db, ability, days), directoryFor(db, ability)])
+  return [...Map.groupBy(groups, ({agencyId}) => units.get(agencyId ?? '')?.officeId ?? '')]
+    .map(([id, own]) => ({
+      id,
+      name: units.get(id)?.name ?? '',
+      ...totalsOf(own),
+      topics: [...Map.groupBy(own, ({topic}) => topic)]
+        .map(([topic, some]) => ({name: topic ?? t('centreReport.noTopic'), ...totalsOf(some)}))
+        .sort(mostFirst),
+    }))
+    .sort(mostFirst)
+}
+
+type Agencies = Awaited<ReturnType<typeof readAgencies>>
+
+const columns = ['all', 'open', 'notSolved'] as const
+
+const gridOf = (head: string, rows: readonly Named[], t: Translate) =>
+  shownGrid({
+    head: [t(head), ...columns.map((name) => t(`centreReport.agencies.${name}`))],
+    rows: rows.map((row) => [row.name, ...columns.map((name) => row[name])]),
+  })
+
+export function agenciesPage(agencies: Agencies, year: number, today: Day, t: Translate) {
+  const title = t('centreReport.agencies.title')
+  return {
+    title,
+    crumbs: [{label: title, href: null}],
+    lead: t('centreReport.agencies.lead', {year}),
+    years: yearsUpTo(today, year).map((each) => ({
+      label: String(each),
+      href: `${agenciesAddress}?year=${each}`,
+      current: each === year,
+    })),
+    agencies,
+    tables: agencies.map(({id, name, all, topics}) => ({
+      name: `agency-${id}`,
+      title: t('centreReport.agencies.one', {name, count: all}),
+      ...gridOf('matter.field.topic', topics, t),
+    })),
+    empty: {why: t('centreReport.agencies.none'), todo: null, action: null},
+  }
+}
+
+const mostInPanel = 5
+
+/** Where risks are scored: one agency's topics, or the agencies with most matters, since the last fiscal year began. */
+export const riskPanels: PanelsFor = async ({db, clock}, {ability}, {subject, id}, lang) => {
+  if (!canSome(ability, 'count', matterSubject)) return []
+  const [t, until] = [translator(lang), clock.today()]
+  const from = fiscalYearStart(fiscalYearOf(until) - 1)
+  const agencies = await readAgencies(db, ability, {from, until}, t)
+  const ofOne = subject === 'AuditedAgency'
+  const rows = ofOne ? (agencies.find((agency) => agency.id === id)?.topics ?? []) : agencies.slice(0, mostInPanel)
+  const model = {
+    lead: t(`centreReport.agencies.${rows.length === 0 ? 'noneSince' : ofOne ? 'ofOne' : 'most'}`, {from}),
+    table: rows.length === 0 ? null : gridOf(ofOne ? 'matter.field.topic' : 'matter.field.agencyId', rows, t),
+    href: agenciesAddress,
+  }
+  return [{view: 'damrongtham/report/_risk', model}]
+}

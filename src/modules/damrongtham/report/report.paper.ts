@@ -1,0 +1,81 @@
+// The table on paper: alone, under the memo to the governor, or under the letter to the ministry.
+
+import {translator} from '#core'
+import {memo, postOf, text} from '#services/approvals'
+import type {PaperForm} from '#services/documents'
+import {readSetting} from '#services/settings'
+import {type Day, formatDay, formatNumber} from '#thai'
+import {notesOf, periodName, type Read, tablesOf, titleOf} from './report.page.ts'
+import {unrecordedIn} from './report.store.ts'
+import {reportAddress} from './report.ts'
+import {sentReportById} from './sent-report.store.ts'
+import {countsSent, periodSent, type SentReport} from './sent-report.ts'
+
+export const papers = ['print', 'memo', 'letter'] as const
+
+export type PaperName = (typeof papers)[number]
+
+const matters = (count: number) => `${formatNumber(count)} เรื่อง`
+
+function summaryOf({period, counts: {total, rows, handedOver}, unrecorded}: Read): string[] {
+  if (unrecorded?.isWhole) return [unrecorded.text]
+  const most = rows
+    .filter(({topic, received}) => topic !== null && received > 0)
+    .toSorted((one, other) => other.received - one.received)
+    .slice(0, 3)
+    .map(({topic, received}) => `${topic} ${matters(received)}`)
+  return [
+    `มีเรื่องยกมา ${matters(total.carried)} รับใหม่ ${matters(total.received)} รวม ${matters(total.all)} ` +
+      `ณ วันที่ ${formatDay(period.until, 'th', 'long')} ยุติเรื่องแล้ว ${matters(total.closed)} ` +
+      `หน่วยงานรายงานผลแล้ว ${matters(total.reported)} และอยู่ระหว่างดำเนินการ ${matters(total.working)}`,
+    ...(most.length > 0 ? [`ประเภทเรื่องที่รับใหม่มากที่สุด ได้แก่ ${most.join(' ')}`] : []),
+    ...(handedOver > 0 ? [`นอกจากนี้มีเรื่องที่ส่งกลุ่มงานบริหารทรัพยากรบุคคลดำเนินการ ${matters(handedOver)}`] : []),
+  ]
+}
+
+/** Without `sent` it is a draft, whose number is blank. */
+export function reportPaper(kind: PaperName, read: Read, office: string, day: Day, sent?: SentReport) {
+  const t = translator('th')
+  const [names, province] = [{office, unit: office}, office.replace(/^สำนักงาน/, '')]
+  const [title, isMemo] = [titleOf(read.period, 'th', t), kind === 'memo']
+  const centre = `ศูนย์ดำรงธรรม${province}`
+  const document = {
+    opening:
+      `${isMemo ? centre : province}ขอรายงานผลการดำเนินงาน${isMemo ? '' : `ของ${centre} `}` +
+      `ประจำ${periodName(read.period, 'th', t)} ${sent?.reason ? `แทนรายงานฉบับก่อน เนื่องจาก${sent.reason} ` : ''}รายละเอียดตามตารางที่แนบ สรุปได้ดังนี้`,
+    blocks: summaryOf(read).map((words) => text(words)),
+    closing: 'จึงเรียนมาเพื่อโปรดทราบ',
+  }
+  const head = isMemo
+    ? {from: `${office} กลุ่มงานศูนย์ดำรงธรรมจังหวัด`, to: postOf('governor', names)}
+    : {from: `ศาลากลาง${province}`, to: 'ปลัดกระทรวงมหาดไทย'}
+  return {
+    ...memo({title, day, document, ...head, letter: (isMemo ? sent?.memoNumber : sent?.letterNumber) ?? null}),
+    isMemo,
+    isLetter: kind === 'letter',
+    signer: postOf(isMemo ? 'head-of-office' : 'governor', names),
+    back: reportAddress(read.period),
+    office,
+    tables: tablesOf(read.counts, t).map((table, at) => ({...table, ownPage: at > 0})),
+    notes: notesOf(read, t),
+  }
+}
+
+const formOf = (kind: PaperName): PaperForm => ({
+  name: `centre-report-${kind}`,
+  view: 'damrongtham/report/print',
+  async draw(_parts, db, id) {
+    const sent = await sentReportById(db, id)
+    if (!sent) return null
+    const office = await readSetting(db, 'office.name', sent.sentOn)
+    const read = {
+      period: periodSent(sent),
+      counts: countsSent(sent),
+      unrecorded: await unrecordedIn(db, periodSent(sent), sent.sentOn),
+    }
+    return {model: reportPaper(kind, read, office, sent.sentOn, sent), named: []}
+  },
+  unkept: async () => [],
+})
+
+export const reportForms = {print: formOf('print'), memo: formOf('memo'), letter: formOf('letter')}

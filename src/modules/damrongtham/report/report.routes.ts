@@ -1,0 +1,88 @@
+import {canSome, type Parts, translator} from '#core'
+import {notFound} from '#lib'
+import {writeWorkbook} from '#lib/sheets'
+import {showDocument, showIssued} from '#services/documents'
+import {readSetting} from '#services/settings'
+import {type Ctx, queryOf, type Routes, sendWorkbook, show, wordsFor} from '#web'
+import {centreTabs} from '../desk/tabs.ts'
+import {listsOn} from '../lists.ts'
+import {matterSubject} from '../matter/matter.ts'
+import {agenciesPage, readAgencies} from './agencies.page.ts'
+import {reportPage, sheetOf, titleOf} from './report.page.ts'
+import {type PaperName, papers, reportForms, reportPaper} from './report.paper.ts'
+import {countMatters, countPlaces, unrecordedIn} from './report.store.ts'
+import {agenciesAddress, originsOf, periodOf, reportsAddress, tableOf, yearPeriod} from './report.ts'
+import {countProvince} from './sent-report.actions.ts'
+import {compared, sendingLines, sendingLinks, sendingNotice} from './sent-report.page.ts'
+import {sendingRoutes} from './sent-report.routes.ts'
+import {sentReportOf} from './sent-report.store.ts'
+import {countsSent, hasEnded, sentReportSubject} from './sent-report.ts'
+
+export function reportRoutes(router: Routes, parts: Parts): void {
+  router.get(reportsAddress, (ctx) => showReport(ctx as Ctx, parts))
+  for (const kind of papers) router.get(`${reportsAddress}/${kind}`, (ctx) => showPaper(ctx as Ctx, parts, kind))
+  router.get(`${reportsAddress}/export.xlsx`, (ctx) => sendTable(ctx as Ctx, parts))
+  sendingRoutes(router, parts)
+  router.get(agenciesAddress, (ctx) => showAgencies(ctx as Ctx, parts))
+}
+
+/**
+ * A period that was sent has the numbers that went out. Only the centre may ask for today's instead (`?view=today`),
+ * before it sends a correction.
+ * @throws Refusal not-found
+ */
+async function readReport(ctx: Ctx, {db, clock}: Parts, t = wordsFor(ctx)) {
+  const [{ability}, today] = [ctx.state.caller, clock.today()]
+  if (!canSome(ability, 'know', matterSubject)) throw notFound()
+  const period = periodOf(queryOf(ctx), today)
+  const isEnded = hasEnded(period, today)
+  const unrecorded = await unrecordedIn(db, period, today, t)
+  const sends = canSome(ability, 'keep', sentReportSubject) && !unrecorded?.isWhole
+  const [lists, report] = await Promise.all([listsOn(db, today), isEnded ? sentReportOf(db, ability, period) : null])
+  const isToday = !report || (sends && queryOf(ctx).view === 'today')
+  const counts = isToday ? tableOf(await countMatters(db, ability, period), lists.topics) : countsSent(report)
+  const sent = report ? compared(report, await countProvince(db, report.unitId, period, today)) : null
+  return {period, today, lists, counts, report, sent, isEnded, isToday, sends, unrecorded}
+}
+
+async function showReport(ctx: Ctx, parts: Parts): Promise<void> {
+  const read = await readReport(ctx, parts)
+  const least = await readSetting(parts.db, 'centre.smallestShown', read.today)
+  const origins = originsOf(
+    await countPlaces(parts.db, ctx.state.caller.ability, read.period),
+    read.lists.places,
+    least,
+  )
+  const [{caller, lang}, t] = [ctx.state, wordsFor(ctx)]
+  const tabs = centreTabs(caller.ability, reportsAddress, t)
+  show(ctx, parts, 'damrongtham/report/show', {
+    ...reportPage({...read, origins, least}, lang, t),
+    tabs,
+    sent: read.sent,
+    notice: sendingNotice(read, t),
+    sending: read.sends ? sendingLinks(read.period, read, t) : [],
+  })
+}
+
+async function showPaper(ctx: Ctx, parts: Parts, kind: PaperName): Promise<void> {
+  const read = await readReport(ctx, parts, translator('th'))
+  const since = sendingLines({...read, isToday: false}, wordsFor(ctx)).map((text) => ({text, href: null}))
+  // the lines are about the latest edition
+  if (read.report) return showIssued(ctx, parts, reportForms[kind], read.report.id, queryOf(ctx).edition ? {} : {since})
+  const office = await readSetting(parts.db, 'office.name', read.today)
+  await showDocument(ctx, parts, 'damrongtham/report/print', reportPaper(kind, read, office, read.today), since)
+}
+
+async function sendTable(ctx: Ctx, parts: Parts): Promise<void> {
+  const [read, t, {lang}] = [await readReport(ctx, parts), wordsFor(ctx), ctx.state]
+  const bytes = await writeWorkbook({sheet: t('centreReport.centre'), ...sheetOf(read, sendingLines(read, t), lang, t)})
+  sendWorkbook(ctx, titleOf(read.period, lang, t), bytes)
+}
+
+async function showAgencies(ctx: Ctx, parts: Parts): Promise<void> {
+  const [{ability}, today, t] = [ctx.state.caller, parts.clock.today(), wordsFor(ctx)]
+  if (!canSome(ability, 'count', matterSubject)) throw notFound()
+  const {year} = periodOf(queryOf(ctx), today)
+  const agencies = await readAgencies(parts.db, ability, yearPeriod(year, today), t)
+  show(ctx, parts, 'damrongtham/report/agencies', agenciesPage(agencies, year, today, t))
+}

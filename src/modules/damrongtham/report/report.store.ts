@@ -1,0 +1,99 @@
+// Each count is one statement, however many matters there are.
+
+import {type Expression, type SqlBool, sql} from 'kysely'
+import {type Ability, type Action, amongFew, type Reader, translator, visible} from '#core'
+import {unrecordedOf} from '#services/settings'
+import type {Day} from '#thai'
+import {matterSubject} from '../matter/matter.ts'
+import {centreRecords} from '../records-begin.store.ts'
+import type {Group, Period, PlaceGroup} from './report.ts'
+
+/** The matters that a reader knows of, or all of a province for the report that goes out in its name. */
+type Scope = Ability | {provinceId: string}
+
+const inScope = (scope: Scope) =>
+  'provinceId' in scope
+    ? sql<SqlBool>`matter.unit_id = ${scope.provinceId}`
+    : visible(scope, 'know', matterSubject, 'matter')
+
+/** The matters that had come by the end of a period, as they stood then. */
+const standingAt = (db: Reader, among: Expression<SqlBool>, {until}: Period) =>
+  db
+    .selectFrom('matter')
+    .innerJoin('matterStanding as standing', 'standing.matterId', 'matter.id')
+    .where(amongFew(among))
+    .where('matter.receivedOn', '<=', until)
+    .where('standing.fromDay', '<=', until)
+    .where('standing.toDay', '>=', until)
+
+const counted = <Row extends {count: unknown}>(rows: Row[]) => rows.map((row) => ({...row, count: Number(row.count)}))
+const count = sql<number>`count(*)`.as('count')
+
+/** Those that came in the period, and the earlier ones that were not ended before it. */
+export function tableQuery(db: Reader, scope: Scope, period: Period) {
+  const {from, until} = period
+  const progress = sql<Group['progress']>`case when matter.state = 'handed-over' then 'handed-over'
+    when standing.closed_on > ${until} then 'working' else standing.progress end`
+  return standingAt(db, inScope(scope), period)
+    .where((where) =>
+      where.or([
+        where('matter.receivedOn', '>=', from),
+        where.and([
+          where.or([where('standing.progress', 'in', ['working', 'reported']), where('standing.closedOn', '>=', from)]),
+          where('matter.state', '!=', 'handed-over'),
+        ]),
+      ]),
+    )
+    .select(['standing.topic', 'standing.nature', progress.as('stood'), count])
+    .select(sql<number>`case when matter.received_on >= ${from} then 1 else 0 end`.as('isNew'))
+    .groupBy(['standing.topic', 'standing.nature', 'stood', 'isNew'])
+}
+
+export async function countMatters(db: Reader, scope: Scope, period: Period): Promise<Group[]> {
+  const rows = await tableQuery(db, scope, period).execute()
+  return counted(rows).map(({stood, isNew, ...row}) => ({...row, progress: stood, isNew: Number(isNew)}))
+}
+
+/** What the table counts as received. */
+const received = (db: Reader, ability: Ability, action: Action<'Matter'>, period: Period) =>
+  standingAt(db, visible(ability, action, matterSubject, 'matter'), period)
+    .where('matter.receivedOn', '>=', period.from)
+    .where('matter.state', '!=', 'handed-over')
+    .where('standing.progress', '!=', 'joined')
+
+export const countPlaces = async (db: Reader, ability: Ability, period: Period): Promise<PlaceGroup[]> =>
+  counted(
+    await received(db, ability, 'know', period)
+      .select(['district', 'subdistrict', count])
+      .groupBy(['district', 'subdistrict'])
+      .execute(),
+  )
+
+/** The matters that came in a period and went to an agency, as they stand today. */
+export async function countByAgency(db: Reader, ability: Ability, {from, until}: Pick<Period, 'from' | 'until'>) {
+  const rows = await db
+    .selectFrom('matter')
+    .where(amongFew(visible(ability, 'count', matterSubject, 'matter')))
+    .where('receivedOn', '>=', from)
+    .where('receivedOn', '<=', until)
+    .where('state', 'not in', ['handed-over', 'joined'])
+    .where('agencyId', 'is not', null)
+    .select(['agencyId', 'topic', 'state', 'outcome', count])
+    .groupBy(['agencyId', 'topic', 'state', 'outcome'])
+    .execute()
+  return counted(rows)
+}
+
+/** The matters of a province that were ended in a period, for nobody in particular. */
+export const endedIn = (db: Reader, provinceId: string, {from, until}: Period) =>
+  db
+    .selectFrom('matter')
+    .select(['nature', 'receivedOn', 'toldOn', 'closedOn'])
+    .where('unitId', '=', provinceId)
+    .where('state', '=', 'closed')
+    .where('closedOn', '>=', from)
+    .where('closedOn', '<=', until)
+    .execute()
+
+export const unrecordedIn = (db: Reader, {from, until}: Period, today: Day, t = translator('th')) =>
+  unrecordedOf(db, centreRecords, {from, until, today}, t)

@@ -1,0 +1,117 @@
+// The centre's numbers of a month or a fiscal year.
+import {type Figure, partsShown, sum} from '#lib'
+import {addDays, addMonths, type Day, fiscalYearEnd, fiscalYearOf, fiscalYearStart, isDay} from '#thai'
+import type {Lists} from '../lists.ts'
+import {deskAddress, type Nature, natures} from '../matter/matter.ts'
+
+export const reportsAddress = `${deskAddress}/reports`
+export const agenciesAddress = `${reportsAddress}/agencies`
+
+/** `month` is `YYYY-MM`, or null for the whole fiscal year. `until` is its last day, or today while it lasts. */
+export type Period = {year: number; month: string | null; from: Day; until: Day}
+
+export function yearPeriod(year: number, today: Day): Period {
+  const last = fiscalYearEnd(year)
+  return {year, month: null, from: fiscalYearStart(year), until: last < today ? last : today}
+}
+
+const yearsKept = 50
+
+/** What cannot be read, or has not begun, is replaced by the present month. */
+export function periodOf({year, month}: {year?: string; month?: string}, today: Day): Period {
+  const isKept = (it: number) =>
+    Number.isInteger(it) && it <= fiscalYearOf(today) && it > fiscalYearOf(today) - yearsKept
+  if (!month && isKept(Number(year))) return yearPeriod(Number(year), today)
+  const typed = `${month}-01`
+  const from = isDay(typed) && typed <= today && isKept(fiscalYearOf(typed)) ? typed : `${today.slice(0, 7)}-01`
+  const last = addDays(addMonths(from, 1), -1)
+  return {year: fiscalYearOf(from), month: from.slice(0, 7), from, until: last < today ? last : today}
+}
+
+export const reportAddress = ({year, month}: Pick<Period, 'year' | 'month'>, end = ''): string =>
+  `${reportsAddress}${end}?${month ? `month=${month}` : `year=${year}`}`
+
+/** Official reports know three: ดำเนินการ, รายงาน, ยุติเรื่อง. */
+export const progressOf = {
+  new: 'working',
+  ours: 'working',
+  sent: 'working',
+  answered: 'reported',
+  checked: 'reported',
+  closed: 'closed',
+  joined: 'joined',
+  // which matters HR has is asked of the present, so that no earlier month tells their topics
+  'handed-over': 'working',
+} as const
+
+export type Progress = (typeof progressOf)[keyof typeof progressOf]
+
+/** carried + received = all = working + reported + closed */
+export const progressColumns = ['carried', 'received', 'all', 'working', 'reported', 'closed'] as const
+
+/** The kinds of work divide what was received. */
+export type Counts = Record<(typeof progressColumns)[number] | Nature, number>
+
+export type Group = {
+  topic: string | null
+  nature: Nature
+  progress: Progress | 'handed-over'
+  isNew: number
+  count: number
+}
+
+function countsOf(groups: readonly Group[]): Counts {
+  const counts = Object.fromEntries([...progressColumns, ...natures].map((name) => [name, 0])) as Counts
+  for (const {nature, progress, isNew, count} of groups)
+    for (const name of [...(isNew ? ['received', nature] : ['carried']), 'all', progress])
+      counts[name as keyof Counts] += count
+  return counts
+}
+
+/** The words of the office's list, then those that it no longer has, then null if any has none. */
+function namesOf(listed: readonly string[], found: readonly (string | null)[]): (string | null)[] {
+  const others = found.filter((name) => name !== null).sort()
+  return [...new Set([...listed, ...others, ...(found.includes(null) ? [null] : [])])]
+}
+
+export function tableOf(groups: readonly Group[], topics: readonly string[]) {
+  const apart = (name: Group['progress']) => sum(groups.map(({progress, count}) => (progress === name ? count : 0)))
+  const counted = groups.filter(({progress}) => progress !== 'joined' && progress !== 'handed-over')
+  const byTopic = Map.groupBy(counted, ({topic}) => topic)
+  return {
+    rows: namesOf(topics, [...byTopic.keys()]).map((topic) => ({topic, ...countsOf(byTopic.get(topic) ?? [])})),
+    total: countsOf(counted),
+    joined: apart('joined'),
+    handedOver: apart('handed-over'),
+  }
+}
+
+export type MatterCounts = ReturnType<typeof tableOf>
+
+export type PlaceGroup = {district: string | null; subdistrict: string | null; count: number}
+export type Share = {name: string | null; count: Figure}
+
+function sharesOf(groups: readonly PlaceGroup[], by: 'district' | 'subdistrict', listed: string[], least: number) {
+  const found = Map.groupBy(groups, (group) => group[by])
+  const names = namesOf(listed, [...found.keys()])
+  const counts = partsShown(
+    names.map((name) => sum((found.get(name) ?? []).map(({count}) => count))),
+    least,
+  )
+  return names.map((name, at): Share => ({name, count: counts[at] ?? null}))
+}
+
+/** A district whose number is hidden has no subdistricts, as they would add up to it. */
+export const originsOf = (groups: readonly PlaceGroup[], places: Lists['places'], least: number) =>
+  sharesOf(
+    groups,
+    'district',
+    places.map(({district}) => district),
+    least,
+  ).map(({name, count}) => {
+    const within = groups.filter(({district}) => district === name)
+    const listed = places.find(({district}) => district === name)?.subdistricts ?? []
+    return {name, count, subdistricts: count && name !== null ? sharesOf(within, 'subdistrict', listed, least) : []}
+  })
+
+export type Origins = ReturnType<typeof originsOf>

@@ -1,0 +1,50 @@
+import {type Parts, type Reader, translator, type Work} from '#core'
+import {conflict, invalidField, newId} from '#lib'
+import {lockProvince} from '#modules/personnel'
+import {keepIssued} from '#services/documents'
+import type {Day} from '#thai'
+import {takeLetterNumber} from '../letter-number.ts'
+import {listsOn} from '../lists.ts'
+import {titleOf} from './report.page.ts'
+import {reportForms} from './report.paper.ts'
+import {countMatters, unrecordedIn} from './report.store.ts'
+import {type Period, tableOf} from './report.ts'
+import {sentReportOf, sentReports} from './sent-report.store.ts'
+import {countsSent, fingerprint, hasEnded, periodKey, sentReportSubject} from './sent-report.ts'
+
+/** What would be sent today: all matters of the province, whoever asks. */
+export const countProvince = async (db: Reader, provinceId: string, period: Period, today: Day) =>
+  tableOf(await countMatters(db, {provinceId}, period), (await listsOn(db, today)).topics)
+
+/** `seen` is the fingerprint of the numbers on the form; a program sends none. `version` is 0 for the first sending. */
+type Sending = {seen: string | null; version: number; reason: string | null}
+
+/** Numbers the memo and the letter, and keeps them with the table. @throws Refusal forbidden, conflict, invalid */
+export async function sendReport(work: Work, parts: Parts, unitId: string, period: Period, input: Sending) {
+  work.require('keep', sentReportSubject, {unitId})
+  if (!hasEnded(period, work.today)) throw conflict('centreReport.problem.notEnded')
+  if ((await unrecordedIn(work.db, period, work.today))?.isWhole) throw conflict('centreReport.problem.unrecorded')
+  await lockProvince(work.db, unitId)
+  const earlier = await sentReportOf(work.db, work.ability, period)
+  if ((earlier?.version ?? 0) !== input.version) throw conflict('centreReport.problem.sentMeanwhile')
+  const counts = await countProvince(work.db, unitId, period, work.today)
+  if (input.seen && input.seen !== fingerprint(counts)) throw conflict('centreReport.problem.changed')
+  if (earlier && fingerprint(countsSent(earlier)) === fingerprint(counts)) throw conflict('centreReport.problem.same')
+  if (earlier && !input.reason) throw invalidField('reason', 'form.required')
+
+  const id = earlier?.id ?? newId()
+  const holder = {subject: sentReportSubject, subjectId: id, label: titleOf(period, 'th', translator('th'))}
+  const row = {
+    unitId,
+    period: periodKey(period),
+    counts: JSON.stringify(counts),
+    sentOn: work.today,
+    memoNumber: await takeLetterNumber(work, parts, unitId, holder),
+    letterNumber: await takeLetterNumber(work, parts, unitId, holder),
+    reason: earlier ? input.reason : null,
+  }
+  if (earlier) await sentReports.put(work, earlier, row, 'corrected')
+  else sentReports.tell(work, {id, unitId}, 'sent', (await sentReports.insert(work, row, id)).said)
+  for (const form of Object.values(reportForms))
+    await keepIssued(work, parts, form, id, {on: work.today, reason: row.reason})
+}

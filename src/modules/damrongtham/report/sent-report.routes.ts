@@ -1,0 +1,83 @@
+import {z} from 'zod'
+import {branches, canSome, inWork, type Parts} from '#core'
+import {forbidden, notFound} from '#lib'
+import {
+  type Ctx,
+  callerOf,
+  type FieldDefinition,
+  formPage,
+  formRoute,
+  type Given,
+  queryOf,
+  type Routes,
+  show,
+  wordsFor,
+} from '#web'
+import {optionalText, readForm} from '#web/fields'
+import {periodName} from './report.page.ts'
+import {periodOf, reportAddress, reportsAddress} from './report.ts'
+import {countProvince, sendReport} from './sent-report.actions.ts'
+import {sentReportOf} from './sent-report.store.ts'
+import {fingerprint, hasEnded, sentReportSubject} from './sent-report.ts'
+
+const longestReason = 500
+
+const sendingInput = z.object({
+  seen: optionalText(64),
+  version: z.coerce.number().int().catch(0),
+  reason: optionalText(longestReason),
+})
+
+const reasonField: FieldDefinition = {
+  name: 'reason',
+  kind: 'text',
+  label: 'centreReport.field.reason',
+  help: 'centreReport.sending.reasonHelp',
+  max: longestReason,
+}
+
+/** @throws Refusal not-found; forbidden */
+function sendingOf(ctx: Ctx, {clock}: Parts) {
+  const {ability} = ctx.state.caller
+  const unitId = branches(ability, 'keep', sentReportSubject)?.flatMap(({values}) => values)[0]
+  if (!unitId) throw canSome(ability, 'read', sentReportSubject) ? forbidden() : notFound()
+  return {unitId, period: periodOf(queryOf(ctx), clock.today())}
+}
+
+export function sendingRoutes(router: Routes, parts: Parts): void {
+  formRoute(router, {
+    path: `${reportsAddress}/sending`,
+    show: (ctx, form) => showForm(ctx, parts, form),
+    async submit(ctx) {
+      const {unitId, period} = sendingOf(ctx, parts)
+      const input = readForm(sendingInput, ctx.state.body)
+      const location = await inWork(parts, callerOf(ctx), async (work) => {
+        await sendReport(work, parts, unitId, period, input)
+        return reportAddress(period)
+      })
+      return {location, said: {key: 'centreReport.sending.done'}}
+    },
+  })
+}
+
+async function showForm(ctx: Ctx, parts: Parts, form: Given): Promise<void> {
+  const {unitId, period} = sendingOf(ctx, parts)
+  const t = wordsFor(ctx)
+  const today = parts.clock.today()
+  const earlier = await sentReportOf(parts.db, ctx.state.caller.ability, period)
+  const counts = await countProvince(parts.db, unitId, period, today)
+  const numbers = t('centreReport.lead', {period: periodName(period, ctx.state.lang, t), ...counts.total})
+  const title = t(earlier ? 'centreReport.sending.again' : 'centreReport.sending.first')
+  const place = {
+    title,
+    above: [{label: t('centreReport.many'), href: reportAddress(period)}],
+    lead: `${numbers} · ${t('centreReport.sending.lead')}`,
+    verb: title,
+    action: reportAddress(period, '/sending'),
+    back: reportAddress(period),
+    version: earlier?.version ?? 0,
+    hidden: [{name: 'seen', value: fingerprint(counts)}],
+  }
+  const refused = hasEnded(period, today) ? form.refused : {key: 'centreReport.problem.notEnded'}
+  show(ctx, parts, 'form', formPage(place, earlier ? [reasonField] : [], {...form, refused}, t), form.status)
+}

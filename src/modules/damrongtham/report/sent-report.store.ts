@@ -1,0 +1,32 @@
+import {type Ability, noun, type Reader} from '#core'
+import {type Period, reportsAddress} from './report.ts'
+import {periodKey, sentReportSubject} from './sent-report.ts'
+
+declare module '#core' {
+  interface Permissions {
+    CentreReport: 'read' | 'keep'
+  }
+}
+
+export const sentReports = noun('centreReport', {
+  subject: sentReportSubject,
+  event: 'damrongtham.report',
+  name: 'memoNumber',
+  // the papers that are kept with it have the numbers
+  untold: ['counts'],
+  page: {
+    label: 'centreReport.one',
+    words: 'centreReport',
+    href: () => reportsAddress,
+    abilities({allow, provinces}) {
+      allow(['read', 'keep'], sentReportSubject, {unitId: {$in: provinces('centre-head', 'centre-officer')}})
+      allow('read', sentReportSubject, {unitId: {$in: provinces('governor', 'deputy-governor', 'head-of-office')}})
+    },
+  },
+})
+
+export const sentReportOf = (db: Reader, ability: Ability, period: Period) =>
+  sentReports.all(db, ability).where('period', '=', periodKey(period)).executeTakeFirst()
+
+export const sentReportById = (db: Reader, id: string) =>
+  db.selectFrom('centreReport').selectAll().where('id', '=', id).executeTakeFirst()

@@ -1,0 +1,40 @@
+import type {DefinePages} from '#web'
+import {concernRoutes} from './concern/concern.routes.ts'
+import {consumerRoutes} from './consumer/consumer.routes.ts'
+import {deskRoutes} from './desk/desk.routes.ts'
+import {entryRoutes} from './entry/entry.routes.ts'
+import {visitRoutes} from './field/visit.routes.ts'
+import {handoverRoutes} from './handover/handover.routes.ts'
+import {hidingRoutes} from './hiding/hiding.routes.ts'
+import {joiningRoutes} from './joining/joining.routes.ts'
+import {linkRoutes} from './link/link.routes.ts'
+import {listRoutes} from './list/list.routes.ts'
+import {matterRoutes} from './matter/matter.routes.ts'
+import {outingRoutes} from './mobile/outing.routes.ts'
+import {outsideRoutes} from './outside/outside.routes.ts'
+import {permissionRoutes} from './permission/permission.routes.ts'
+import {petitionerRoutes} from './petitioner/petitioner.routes.ts'
+import {reportRoutes} from './report/report.routes.ts'
+import {sortingRoutes} from './sorting/sorting.routes.ts'
+import {tellingRoutes} from './telling/telling.routes.ts'
+
+export const routes: DefinePages = (router, parts) => {
+  deskRoutes(router, parts)
+  listRoutes(router, parts)
+  entryRoutes(router, parts)
+  petitionerRoutes(router, parts)
+  joiningRoutes(router, parts)
+  hidingRoutes(router, parts)
+  reportRoutes(router, parts)
+  outsideRoutes(router, parts)
+  visitRoutes(router, parts)
+  outingRoutes(router, parts)
+  matterRoutes(router, parts)
+  consumerRoutes(router, parts)
+  permissionRoutes(router, parts)
+  linkRoutes(router, parts)
+  sortingRoutes(router, parts)
+  concernRoutes(router, parts)
+  handoverRoutes(router, parts)
+  tellingRoutes(router, parts)
+}

@@ -1,0 +1,46 @@
+// What the search finds of the centre: matters by number and text, and the numbers of their letters. Never a petitioner.
+import {canSome, type Reader, visible} from '#core'
+import {indexed} from '#services/search'
+import {linkAddress, linkSubject} from './link/index.ts'
+import {matterAddress, matterNumber, matterSubject} from './matter/matter.ts'
+
+const matters = indexed({
+  kind: 'matters',
+  part: 10,
+  table: 'matter',
+  rows: (db: Reader) =>
+    db
+      .selectFrom('matter')
+      .select(['id', 'number', 'fiscalYear', 'title', 'receivedOn'])
+      .where('destroyedOn', 'is', null)
+      .where('state', '<>', 'handed-over'),
+  follows: {[matterSubject]: 'matter.id'},
+  texts: (row) => [matterNumber(row)],
+  key: 'matter.searchText',
+  erasable: true,
+  day: ({receivedOn}) => receivedOn,
+  may: (ability) => canSome(ability, 'read', matterSubject),
+  readable: (ability) => visible(ability, 'read', matterSubject, 'matter'),
+  show: (row) => ({href: matterAddress(row.id), title: row.title, under: matterNumber(row)}),
+})
+
+const letters = indexed({
+  kind: 'letters',
+  part: 11,
+  table: 'link',
+  rows: (db: Reader) =>
+    db
+      .selectFrom('link')
+      .select(['id', 'letter', 'agencyName', 'sentOn'])
+      .where('letter', 'is not', null)
+      .where('hidden', '=', 0),
+  follows: {[linkSubject]: 'link.id'},
+  texts: ({letter}) => [letter],
+  erasable: true,
+  day: ({sentOn}) => sentOn,
+  may: (ability) => canSome(ability, 'open', linkSubject),
+  readable: (ability) => visible(ability, 'open', linkSubject, 'link'),
+  show: ({id, letter, agencyName}) => ({href: linkAddress(id), title: letter ?? '', under: agencyName}),
+})
+
+export const sources = [matters, letters]

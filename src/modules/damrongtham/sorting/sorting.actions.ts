@@ -1,0 +1,41 @@
+import type {Parts, Work} from '#core'
+import {conflict, invalid} from '#lib'
+import {readSetting} from '#services/settings'
+import {answerConcern} from '../concern/concern.actions.ts'
+import type {Concern} from '../concern/concern.form.ts'
+import {addNote} from '../matter/matter.actions.ts'
+import {matters} from '../matter/matter.store.ts'
+import {endingProblems, end as endMatter} from '../telling/closing.actions.ts'
+import {problemIf, waysTo} from '../telling/telling.actions.ts'
+import {thai} from '../telling/telling.ts'
+import {maySort, type Sorting} from './sorting.ts'
+
+const unanswered: Concern = {bars: null, problems: []}
+
+/** One for the HR group stays as it is until it is handed over. @throws Refusal not-found; forbidden; conflict; invalid */
+export async function sortMatter(work: Work, parts: Parts, id: string, given: Sorting, concern = unanswered) {
+  const {end, nature, topic, importance, urgent, words, elsewhere, version} = given
+  const matter = await matters.held(work, id, 'keep', version)
+  const ending = end === 'advised' || end === 'referred' ? {outcome: end, words, elsewhere} : null
+  if (!maySort(matter) || (ending && matter.state !== 'new')) throw conflict('sorting.problem.sorted')
+  const way = given.way === 'later' ? null : given.way
+  const isForHr = (await readSetting(work.db, 'centre.hrTopics', work.today)).includes(topic ?? '')
+  const problems = [
+    ...concern.problems,
+    ...problemIf('topic', 'form.choiceRequired', topic === null && end !== 'hr'),
+    ...problemIf('words', 'sorting.problem.whyOurs', end === 'ours' && isForHr && words === null),
+    ...(ending ? endingProblems(ending, false) : []),
+    ...problemIf('elsewhere', 'sorting.problem.notElsewhere', !ending && elsewhere !== null),
+  ]
+  if (ending && way && !(await waysTo(parts, work.db, matter)).includes(way))
+    problems.push({field: 'way', message: {key: 'telling.problem.way'}})
+  if (problems.length > 0) throw invalid(problems)
+  if (end === 'ours') await addNote(work, parts, matter, {kind: 'sorted', words: words ?? thai('sorting.end.ours')})
+  if (end === 'hr' && words !== null) await addNote(work, parts, matter, {kind: 'note', words})
+  const kind = {nature, topic, importance, urgent: Number(urgent)}
+  if (concern.bars) await answerConcern(work, matter, concern.bars)
+  // one for the HR group waits for its hand-over out of sight
+  const readers = {centreOnly: end === 'hr' ? 1 : null, ...(concern.bars && {concernAskedOn: work.today})}
+  await matters.change(work, matter, {...kind, ...readers, ...(end === 'ours' && {state: 'ours'})}, 'sorted')
+  if (ending) await endMatter(work, parts, await matters.locked(work, id, null), ending, way)
+}

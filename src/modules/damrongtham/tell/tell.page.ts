@@ -1,0 +1,105 @@
+// What strangers are shown. Nothing here comes from a matter but its number, days and agency, and what was written for them.
+
+import type {Parts, Translate} from '#core'
+import {numberInForce} from '#modules/compliance'
+import {refusedNotice} from '#services/accounts'
+import {officeNames} from '#services/approvals'
+import {
+  addingForm,
+  type Following,
+  filesField,
+  type Sender,
+  type Sent,
+  showsWriterField,
+  strangersForm,
+} from '#services/portal'
+import {readSettings} from '#services/settings'
+import {addDays} from '#thai'
+import type {FieldDefinition, Given} from '#web'
+import {listsOn} from '../lists.ts'
+import {answerClock, isOpen} from '../matter/matter.ts'
+import {isUnknown} from '../matter/petitioner.ts'
+import type {MatterTable} from '../matter/tables.ts'
+import {wordsForEach} from '../petitioner/naming.ts'
+import {petitionersWith} from '../petitioner/petitioner.store.ts'
+import {worded} from '../telling/telling.form.ts'
+import {closingWords} from '../telling/telling.page.ts'
+import {notesOfKind, resultOf} from '../telling/telling.store.ts'
+import {helpedAnswers, longest, tellingRule} from '../telling/telling.ts'
+import {mattersOnWay} from './tell.actions.ts'
+import {tellFields} from './tell.ts'
+
+const settingsOf = ({db, clock}: Parts) => readSettings(db, ['office.name', 'report.open'], clock.today())
+
+export async function tellPage(parts: Parts, ticket: string, given: Given, t: Translate) {
+  const [lists, setting] = await Promise.all([listsOn(parts.db, parts.clock.today()), settingsOf(parts)])
+  return {
+    title: t('tell.title'),
+    crumbs: [],
+    office: setting('office.name'),
+    hasReport: setting('report.open') === 'on',
+    ticket,
+    form: strangersForm(tellFields(lists, t), {...given, values: given.values ?? {replyWay: 'page'}}, t),
+    refused: refusedNotice(given, t),
+  }
+}
+
+/** State and agency are those of the matter that leads; what he was told and asked stands in his own. */
+async function standing(parts: Parts, own: MatterTable, now: MatterTable) {
+  const {db} = parts
+  const isUntold = isOpen(now) && answerClock(own).toldOn === null && own.replyWay !== 'none'
+  const [told, closedWith, result, days, names] = await Promise.all([
+    notesOfKind(db, [own.id], ['told']),
+    closingWords(parts, now),
+    resultOf(db, own.id),
+    isUntold ? numberInForce(parts, db, tellingRule, answerClock(own).from) : null,
+    now.agencyId && ['sent', 'answered', 'checked'].includes(now.state) ? officeNames(parts, db, now.agencyId) : null,
+  ])
+  const closing = closedWith && wordsForEach(closedWith, await petitionersWith(db, parts.keys, now))(own.id)
+  return {
+    agency: names?.unit ?? null,
+    dueOn: days === null ? null : addDays(answerClock(own).from, days),
+    closedOn: now.closedOn,
+    told: told.map(({onDay, words}) => ({onDay, words})),
+    closing: told.some(({words}) => words === closing) ? null : closing,
+    isAsked: result !== undefined && (result.helped === null || result.helped === 'unreached'),
+  }
+}
+
+const nothing = {agency: null, dueOn: null, closedOn: null, told: [], closing: null, isAsked: false}
+
+export async function progressPage(parts: Parts, following: Following<MatterTable & Sender>, sent: Sent, t: Translate) {
+  const {sender, visit, megabytes} = following
+  const way = await mattersOnWay(parts.db, sender)
+  const now = way.at(-1) as MatterTable
+  const isHandedOver = now.state === 'handed-over'
+  const {isAsked, ...stands} = isHandedOver ? nothing : await standing(parts, sender, now)
+  const progress = now.state === 'closed' && now.outcome ? now.outcome : now.state
+  const words: FieldDefinition[] = [{name: 'words', kind: 'textarea', label: 'tell.field.words', max: longest}]
+  const helped: FieldDefinition[] = [
+    {name: 'helped', kind: 'radios', label: 'tell.field.helped', options: worded('matter.helped', helpedAnswers, t)},
+    {name: 'comment', kind: 'textarea', label: 'tell.field.comment', max: longest, rows: 3, optional: true},
+  ]
+  // what he typed comes back even when it can no longer be kept
+  const form = (name: string, fields: FieldDefinition[], isOffered: boolean) =>
+    isOffered || (sent.form === name && sent.given.values) ? addingForm(name, fields, sent, t) : null
+  return {
+    title: t(visit.isNew ? 'door.received' : 'tell.follow'),
+    crumbs: [],
+    code: visit.isNew ? visit.code : null,
+    reference: sender.reference,
+    receivedOn: sender.receivedOn,
+    progress,
+    progressWords: t(`tell.progress.${progress}`),
+    isJoined: way.length > 1,
+    ...stands,
+    handedOver: isHandedOver
+      ? {toldOn: now.toldOn, hasReport: (await settingsOf(parts))('report.open') === 'on'}
+      : null,
+    refused: refusedNotice(sent.given, t),
+    helped: form('helped', helped, isAsked),
+    words: form('words', words, isOpen(now)),
+    files: form('files', [filesField(megabytes), ...(isUnknown(sender) ? [showsWriterField] : [])], isOpen(now)),
+    sealsFiles: isUnknown(sender),
+  }
+}

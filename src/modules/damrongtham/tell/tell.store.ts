@@ -1,0 +1,29 @@
+import type {Reader} from '#core'
+import type {Day} from '#thai'
+import {matterNumber, openStates} from '../matter/matter.ts'
+
+export async function matterByReceipt(db: Reader, receiptHash: string) {
+  const matter = await db
+    .selectFrom('petitioner')
+    .innerJoin('matter', 'matter.id', 'petitioner.matterId')
+    .selectAll('matter')
+    .where('petitioner.receiptHash', '=', receiptHash)
+    .executeTakeFirst()
+  return matter && {...matter, reference: matterNumber(matter)}
+}
+
+export const matterById = (db: Reader, id: string) =>
+  db.selectFrom('matter').selectAll().where('id', '=', id).executeTakeFirstOrThrow()
+
+/** Open matters under this title, with what tells their petitioners apart. */
+export const openUnder = (db: Reader, title: string, since: Day) =>
+  db
+    .selectFrom('matter')
+    .innerJoin('petitioner', 'petitioner.matterId', 'matter.id')
+    .select(['matter.id', 'what', 'district', 'subdistrict', 'spot', 'petitionerKind', 'replyWay', 'mayShare'])
+    .select(['nameIndex', 'phoneIndex'])
+    .where('receivedOn', '>=', since)
+    .where('state', 'in', openStates)
+    .where('title', '=', title)
+    .orderBy('matter.id')
+    .execute()

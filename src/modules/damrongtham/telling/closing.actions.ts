@@ -1,0 +1,78 @@
+import type {z} from 'zod'
+import type {Parts, Work} from '#core'
+import {conflict, invalid, type Problem} from '#lib'
+import {addBars} from '../concern/concern.actions.ts'
+import {barsOf} from '../concern/concern.store.ts'
+import {drops} from '../consumer/consumer.ts'
+import {disputeAwaits} from '../consumer/under-way.ts'
+import {takeFromCommittees} from '../field/taking-back.ts'
+import {passLeadOn} from '../joining/withdrawal.actions.ts'
+import {addNote} from '../matter/matter.actions.ts'
+import {matters} from '../matter/matter.store.ts'
+import {matterSubject, type Outcome} from '../matter/matter.ts'
+import type {MatterTable} from '../matter/tables.ts'
+import {lapseResultsOf, problemIf, wasTold, waysTo, wordsTo, writeTelling} from './telling.actions.ts'
+import {resultOf} from './telling.store.ts'
+import {closedBy, type closingInput, endsOf, type reopeningInput, thai, type Way, whyOnlyWithdrawn} from './telling.ts'
+
+export type Ending = {outcome: Outcome; words: string | null; elsewhere: string | null}
+
+const needsNoWords = (outcome: Outcome, hasResult: boolean) =>
+  outcome === 'withdrawn' || (hasResult && (outcome === 'solved' || outcome === 'advised'))
+
+export const endingProblems = ({outcome, words, elsewhere}: Ending, hasResult: boolean): Problem[] => [
+  ...problemIf('words', 'closing.problem.why', words === null && !needsNoWords(outcome, hasResult)),
+  ...problemIf(
+    'elsewhere',
+    'closing.problem.where',
+    elsewhere === null && ['not-solved', 'referred'].includes(outcome),
+  ),
+]
+
+/** @throws Refusal not-found; forbidden; conflict; invalid */
+export async function closeMatter(work: Work, parts: Parts, id: string, given: z.output<typeof closingInput>) {
+  const matter = await matters.held(work, id, 'keep', given.version)
+  work.require(closedBy(matter), matterSubject, matter)
+  const ends = endsOf(matter)
+  if (!ends.includes(given.outcome))
+    throw conflict(
+      `closing.problem.${ends.length === 0 ? 'ended' : matter.state === 'new' ? 'unsorted' : whyOnlyWithdrawn(matter)}`,
+    )
+  const isMediated = ['invitation', 'record', 'agreement'].includes((await disputeAwaits(work.db, id)) ?? '')
+  const problems = [
+    // the sub-committee is owed what mediation did not settle
+    ...problemIf('outcome', 'closing.problem.mediated', isMediated && given.outcome === 'not-solved'),
+    ...endingProblems(given, (await resultOf(work.db, id)) !== undefined),
+  ]
+  if (problems.length > 0) throw invalid(problems)
+  // the page shows these words from now on, so whoever looks there has been told
+  await end(work, parts, matter, given, (await waysTo(parts, work.db, matter)).includes('page') ? 'page' : null)
+}
+
+/** Closes a locked matter. `way`: he is told now. */
+export async function end(work: Work, parts: Parts, matter: MatterTable, ending: Ending, way: Way | null) {
+  const {outcome, elsewhere} = ending
+  const words = [ending.words, elsewhere && `${thai('closing.goTo')} ${elsewhere}`].filter(Boolean).join('\n')
+  const own = await wordsTo(work, parts, matter, words)
+  // it leaves its group, but is still about the same people
+  if (matter.state === 'joined') await addBars(work, matter, await barsOf(work.db, matter.id))
+  if (outcome === 'withdrawn' && matter.state !== 'joined') await passLeadOn(work, parts.keys, matter)
+  await matters.change(work, matter, {state: 'closed', outcome, closedOn: work.today, joinedToId: null}, 'closed')
+  if (drops.includes(outcome)) await takeFromCommittees(work, matter.id)
+  if (words === '') return
+  const result = await resultOf(work.db, matter.id)
+  if (result && (await wasTold(work.db, matter.id, own))) return
+  const isNews = !needsNoWords(outcome, result !== undefined)
+  if (result && isNews) await lapseResultsOf(work, matter.id)
+  if (way && isNews) await writeTelling(work, parts, matter, {what: 'result', way, onDay: work.today, words})
+  else await addNote(work, parts, matter, {kind: 'closed', words: own})
+}
+
+/** @throws Refusal not-found; forbidden; conflict */
+export async function reopenMatter(work: Work, parts: Parts, id: string, given: z.output<typeof reopeningInput>) {
+  const matter = await matters.held(work, id, 'settle', given.version)
+  if (matter.state !== 'closed') throw conflict('reopening.problem.open')
+  await lapseResultsOf(work, id)
+  await addNote(work, parts, matter, {kind: 'reopened', words: given.words})
+  await matters.change(work, matter, {state: 'ours', outcome: null, closedOn: null}, 'reopened')
+}

@@ -1,0 +1,34 @@
+// The rules on answering and routing a complaint hold for the centre's matters too.
+
+import type {JudgedSubject} from '#core/rules'
+import {complaintSubject} from '#modules/integrity'
+import {readSetting} from '#services/settings'
+import {answerClock, isOpen, matterAddress, matterNumber, matterSubject} from '../matter/matter.ts'
+import {mattersToJudge} from './telling.store.ts'
+import {tellingRule, thai} from './telling.ts'
+
+export const judgedMatters: JudgedSubject = {
+  subject: {...complaintSubject, name: 'centre-matter', label: {th: 'เรื่องร้องทุกข์', en: 'matter of the centre'}},
+  borrows: [tellingRule.rule, 'interior/complaint-routed'],
+  record: matterSubject,
+  keeper: 'centre-head',
+  mend: matterAddress,
+  async facts({db, clock}, which) {
+    const forHr = await readSetting(db, 'centre.hrTopics', clock.today())
+    return (await mattersToJudge(db, which)).map((matter) => ({
+      id: matter.id,
+      unitId: matter.unitId,
+      label: thai('matter.title', {number: matterNumber(matter)}),
+      facts: {
+        receivedOn: answerClock(matter).from,
+        reachable: matter.replyWay !== 'none' && (matter.outcome !== 'withdrawn' || matter.toldOn !== null),
+        acknowledgedOn: answerClock(matter).toldOn,
+        progressToldOn: null,
+        // its topic says so, unless whoever sorted it wrote why it is not
+        againstOfficialUnderGovernor: isOpen(matter) && forHr.includes(matter.topic ?? '') && !matter.hasReason,
+        routedTo: matter.state === 'new' ? null : 'damrongtham',
+        screening: matter.outcome === 'referred' ? 'other-commander' : 'service',
+      },
+    }))
+  },
+}

@@ -1,0 +1,48 @@
+// The letter to a petitioner. It is kept without his name and address.
+
+import type {Parts, Reader} from '#core'
+import {lines, officeNames, shownDocument} from '#services/approvals'
+import {type PaperForm, unkeptIn} from '#services/documents'
+import {formatDay} from '#thai'
+import {matterAddress, matterNumber} from '../matter/matter.ts'
+import {tellingForLetter} from './telling.store.ts'
+
+const name = 'petitioner-letter'
+
+const said = {progress: 'ความคืบหน้า', result: 'ผลการดำเนินการ'}
+
+export async function letterModel(parts: Parts, db: Reader, id: string) {
+  const telling = await tellingForLetter(db, id)
+  if (!telling) return null
+  const [{unit}, number, about] = [
+    await officeNames(parts, db, telling.unitId),
+    matterNumber(telling),
+    said[telling.what],
+  ]
+  const received = formatDay(telling.receivedOn, 'th', 'long')
+  return {
+    title: `แจ้ง${about}เรื่องร้องทุกข์`,
+    crumbs: [],
+    back: matterAddress(telling.matterId),
+    letter: telling.letter,
+    province: unit,
+    date: formatDay(telling.onDay, 'th', 'long'),
+    to: `ผู้ร้อง เรื่องที่ ${number}`,
+    address: null,
+    document: shownDocument({
+      opening: `ตามที่ท่านได้ยื่นเรื่องต่อศูนย์ดำรงธรรม${unit} ซึ่งรับไว้เป็นเรื่องที่ ${number} เมื่อวันที่ ${received} นั้น จังหวัดขอแจ้ง${about} ดังนี้`,
+      blocks: lines(telling.words),
+      closing: 'จึงเรียนมาเพื่อทราบ',
+    }),
+  }
+}
+
+export const tellingLetter: PaperForm = {
+  name,
+  view: 'damrongtham/telling/letter',
+  async draw(parts, db, id) {
+    const model = await letterModel(parts, db, id)
+    return model && {model, named: []}
+  },
+  unkept: unkeptIn(name, 'telling', 'onDay', {way: 'letter'}),
+}

@@ -1,0 +1,12 @@
+import type {Listener} from '#core'
+import {matterSubject} from '../matter/matter.ts'
+
+const idle = /\.(received|noted|told|asked|closed|viewed|revealed|downloaded|attached)$/
+
+export const resultListener: Listener = {
+  hears: [matterSubject],
+  async listen(work, events) {
+    const ids = new Set(events.filter(({type}) => !idle.test(type)).map(({subjectId}) => subjectId))
+    if (ids.size > 0) await (await import('./telling.actions.ts')).lapseResults(work, [...ids])
+  },
+}

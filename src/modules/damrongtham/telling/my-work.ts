@@ -1,0 +1,53 @@
+// What waits for the centre itself: to sort, to tell, to close, to read.
+
+import {type Caller, can, canSome, type Parts} from '#core'
+import {numbersInForce} from '#modules/compliance'
+import type {Task} from '#services/tasks'
+import {addDays, type Day} from '#thai'
+import {answerClock, matterAddress, matterNumber, matterSubject} from '../matter/matter.ts'
+import {unanswered, untoldJoined, waitingMatters} from './telling.store.ts'
+import {closedBy, tellingRule} from './telling.ts'
+
+/** The others are in the list of matters. */
+const most = 40
+const recentDays = 90
+
+type Waiting = Awaited<ReturnType<typeof waitingMatters>>[number]
+
+const taskOf = (matter: Waiting, name: string, days: {dueOn?: Day; cameOn?: Day}): Task => ({
+  label: {key: `telling.task.${name}`},
+  about: {key: 'telling.task.about', values: {number: matterNumber(matter), title: matter.title}},
+  href: matterAddress(matter.id),
+  dueOn: null,
+  ...days,
+})
+
+export async function tellingTasks(parts: Parts, {ability}: Caller): Promise<Task[]> {
+  if (!canSome(ability, 'keep', matterSubject)) return []
+  const {db, clock} = parts
+  const [inForce, waiting, joined, recent] = await Promise.all([
+    numbersInForce(parts, db),
+    waitingMatters(db, ability, most),
+    untoldJoined(db, ability, most),
+    unanswered(db, ability, addDays(clock.today(), -recentDays), most),
+  ])
+  const daysOf = (matter: Waiting, cameOn: Day) => {
+    const {from, toldOn} = answerClock(matter)
+    return toldOn === null && matter.replyWay !== 'none'
+      ? {dueOn: addDays(from, inForce(tellingRule, from) ?? 0)}
+      : {cameOn}
+  }
+  const tasks = [...waiting, ...joined].flatMap((matter): Task[] => {
+    const {state, receivedOn, replyWay, toldOn} = matter
+    if (state === 'new') return [taskOf(matter, 'sort', daysOf(matter, receivedOn))]
+    if (replyWay !== 'none' && (state === 'checked' ? !matter.hasResult : toldOn === null))
+      return [taskOf(matter, state === 'checked' ? 'result' : 'tell', daysOf(matter, receivedOn))]
+    return can(ability, closedBy(matter), matterSubject, matter) ? [taskOf(matter, 'close', {cameOn: receivedOn})] : []
+  })
+  const more = recent.map((matter) =>
+    matter.kind === 'added'
+      ? taskOf(matter, 'read', {cameOn: matter.onDay})
+      : taskOf(matter, 'result', daysOf(matter, matter.onDay)),
+  )
+  return [...new Map([...tasks, ...more].map((task) => [`${task.href} ${task.label.key}`, task])).values()]
+}

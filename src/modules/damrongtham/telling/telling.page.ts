@@ -1,0 +1,99 @@
+import type {Parts, Reader} from '#core'
+import {numberInForce} from '#modules/compliance'
+import {officeNames} from '#services/approvals'
+import {addDays} from '#thai'
+import {disputeAwaits} from '../consumer/under-way.ts'
+import {below} from '../desk/matter-form.ts'
+import {entriesOf, linksOf} from '../link/link.store.ts'
+import {isLive} from '../link/link.ts'
+import {answerClock, isOpen} from '../matter/matter.ts'
+import type {Section, Way} from '../matter/section.ts'
+import type {MatterTable} from '../matter/tables.ts'
+import {joinedTo, notesOfKind, tellingsOf} from './telling.store.ts'
+import {
+  closedBy,
+  copyAddress,
+  endsOf,
+  letterAddress,
+  type TellingTable,
+  tellable,
+  tellingRule,
+  thai,
+} from './telling.ts'
+
+/** Why it was closed, where that has not been told yet. */
+export async function closingWords({db}: Pick<Parts, 'db'>, {id, state}: MatterTable): Promise<string | null> {
+  const last = state === 'closed' ? (await notesOfKind(db, [id], ['closed', 'reopened'])).at(-1) : undefined
+  return last?.kind === 'closed' ? last.words : null
+}
+
+/** The last answer of each agency that the centre has accepted. */
+async function checkedAnswers(db: Reader, matterId: string): Promise<string> {
+  const ids = (await linksOf(db, matterId)).flatMap(({id, state, past}) => (state === 'checked' && !past ? id : []))
+  const answers = ids.length > 0 ? (await entriesOf(db, ids)).filter(({kind}) => kind === 'answer') : []
+  const inOrder = answers.toSorted((one, other) => (one.id < other.id ? -1 : 1))
+  return [...new Map(inOrder.map(({linkId, words}) => [linkId, words])).values()].join('\n')
+}
+
+/** What there is to tell, for the officer to begin from. */
+export async function usualWords(parts: Parts, matter: MatterTable): Promise<string> {
+  const {state, agencyId} = matter
+  if (state === 'closed') return (await closingWords(parts, matter)) ?? ''
+  if (state === 'checked') return checkedAnswers(parts.db, matter.id)
+  const agency = state === 'sent' && agencyId ? (await officeNames(parts, parts.db, agencyId)).unit : ''
+  return thai(`telling.usual.${state === 'new' || state === 'joined' ? 'ours' : state}`, {agency})
+}
+
+export const tellingSection: Section = async ({parts, matter, may, t}) => {
+  const {db} = parts
+  const {id} = matter
+  const {from: receivedOn, toldOn} = answerClock(matter)
+  const isOwed = isOpen(matter) && toldOn === null && matter.replyWay !== 'none'
+  const [told, joined, days] = await Promise.all([
+    tellingsOf(db, [id]),
+    joinedTo(db, id),
+    isOwed ? numberInForce(parts, db, tellingRule, receivedOn) : null,
+  ])
+  const model = {
+    dueOn: days === null ? null : addDays(receivedOn, days),
+    joined: joined.length,
+    told: told.map(({id: tellingId, what, way, onDay, helped}) => ({
+      what: t(`matter.told.${what}`),
+      way: t(`matter.replyWay.${way}`),
+      onDay,
+      helped: helped && t(`matter.helped.${helped}`),
+      letter: way === 'letter' ? letterAddress(id, tellingId) : null,
+      copy: way === 'letter' && may.keep ? copyAddress(id, tellingId) : null,
+    })),
+  }
+  const result = told.find(({stands}) => stands === 1)
+  const isBusy =
+    matter.state === 'ours' && ((await linksOf(db, id)).some(isLive) || (await disputeAwaits(db, id)) !== null)
+  const open = may.keep ? waysOn(matter, may.settle, result, isBusy) : []
+  return {
+    ...((isOwed || told.length > 0) && {aside: {view: 'damrongtham/telling/_panel', model}}),
+    ways: open.map(([name, next]): Way => ({name, label: t(`${name}.title`), href: below(id, name), next})),
+  }
+}
+
+/** The forms that are open, each with whether the matter waits for it. `isBusy`: with a letter or a dispute. */
+function waysOn(
+  matter: MatterTable,
+  settles: boolean,
+  result: TellingTable | undefined,
+  isBusy: boolean,
+): [string, boolean][] {
+  const {state, replyWay, toldOn, outcome} = matter
+  const isAtEnd = state === 'checked' || (state === 'closed' && outcome !== 'withdrawn')
+  const owesWord = replyWay !== 'none' && (isAtEnd ? !result : isOpen(matter) && state !== 'new' && toldOn === null)
+  const isDone = (state === 'ours' && !isBusy) || (state === 'checked' && !owesWord)
+  const isUnasked = result !== undefined && (result.helped === null || result.helped === 'unreached')
+  const all: [string, boolean, boolean][] = [
+    ['telling', tellable(matter, result !== undefined).length > 0, owesWord],
+    ['asking', isUnasked, result?.helped === null && result.way !== 'page'],
+    ['closing', endsOf(matter).length > 0 && (settles || closedBy(matter) === 'keep'), isDone],
+    ['reopening', state === 'closed' && settles, false],
+    ['noting', true, false],
+  ]
+  return all.filter(([, isOffered]) => isOffered).map(([name, , next]) => [name, next])
+}

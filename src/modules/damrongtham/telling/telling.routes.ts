@@ -1,0 +1,147 @@
+import {type Action, can, type Parts, type Translate, type Work} from '#core'
+import {forbidden} from '#lib'
+import {acceptedFiles} from '#lib/file-kinds'
+import {uploadsOf} from '#services/files'
+import {formatDay} from '#thai'
+import {type Ctx, type FieldDefinition, formPage, formRoute, type Routes, show, wordsFor} from '#web'
+import {readForm} from '#web/fields'
+import {below} from '../desk/matter-form.ts'
+import {matterSubject} from '../matter/matter.ts'
+import {changeMatter, openMatter} from '../matter/opened.ts'
+import type {MatterTable} from '../matter/tables.ts'
+import {closeMatter, reopenMatter} from './closing.actions.ts'
+import {letterRoutes} from './letter.routes.ts'
+import {note, noteHelped, tell, waysTo} from './telling.actions.ts'
+import {elsewhereField, placeAt, wayOptions, worded, wordsField} from './telling.form.ts'
+import {usualWords} from './telling.page.ts'
+import {joinedTo, resultOf} from './telling.store.ts'
+import {
+  closedBy,
+  closingInput,
+  endsOf,
+  helpedAnswers,
+  helpedInput,
+  noteInput,
+  reopeningInput,
+  tellable,
+  tellingInput,
+  whyOnlyWithdrawn,
+} from './telling.ts'
+
+type Asked = {fields: FieldDefinition[]; values?: Record<string, string>}
+
+/** A form below a matter. `area`: its messages, and the last word of its address. */
+type Form = {
+  area: string
+  by?(matter: MatterTable): Action<'Matter'>
+  /** Null: there is nothing to do now. */
+  asks(matter: MatterTable, t: Translate): Promise<Asked | null> | Asked | null
+  act(work: Work, id: string, state: Ctx['state']): Promise<unknown>
+}
+
+function matterForm(router: Routes, parts: Parts, {area, by, asks, act}: Form): void {
+  formRoute(router, {
+    path: below(':id', area),
+    async show(ctx, given) {
+      const [matter, t] = [await openMatter(ctx, parts, 'keep'), wordsFor(ctx)]
+      if (by && !can(ctx.state.caller.ability, by(matter), matterSubject, matter)) throw forbidden()
+      const place = placeAt(matter, area, below(matter.id, area), t)
+      const asked = await asks(matter, t)
+      if (!asked && !given.values) return ctx.redirect(place.back)
+      // what he typed comes back even when somebody else has done it meanwhile
+      const {fields, values} = asked ?? {fields: [wordsField(area)]}
+      show(ctx, parts, 'form', formPage(place, fields, given, t, values), given.status)
+    },
+    submit: (ctx) => changeMatter(ctx, parts, `${area}.said`, (work, id) => act(work, id, ctx.state)),
+  })
+}
+
+export function tellingRoutes(router: Routes, parts: Parts): void {
+  const forms: Form[] = [
+    {
+      area: 'telling',
+      asks: (matter, t) => tellingFields(parts, matter, t),
+      act: (work, id, {body}) => tell(work, parts, id, readForm(tellingInput, body)),
+    },
+    {
+      area: 'asking',
+      asks: (_, t) => {
+        const options = worded('matter.helped', [...helpedAnswers, 'unreached'], t)
+        const helped: FieldDefinition = {name: 'helped', kind: 'radios', label: 'matter.field.helped', options}
+        return {fields: [helped, wordsField('asking', {optional: true})]}
+      },
+      act: (work, id, {body}) => noteHelped(work, parts, id, readForm(helpedInput, body)),
+    },
+    {
+      area: 'closing',
+      by: closedBy,
+      asks: closingFields,
+      act: (work, id, {body}) => closeMatter(work, parts, id, readForm(closingInput, body)),
+    },
+    {
+      area: 'reopening',
+      by: () => 'settle',
+      asks: ({state}) => (state === 'closed' ? {fields: [wordsField('reopening')]} : null),
+      act: (work, id, {body}) => reopenMatter(work, parts, id, readForm(reopeningInput, body)),
+    },
+    {
+      area: 'noting',
+      asks: () => {
+        const files = {multiple: true, optional: true, accept: acceptedFiles()}
+        return {fields: [wordsField('noting'), {name: 'files', kind: 'file', label: 'door.files', ...files}]}
+      },
+      act: (work, id, {body, uploads}) => note(work, parts, id, readForm(noteInput, body).words, uploadsOf(uploads)),
+    },
+  ]
+  for (const form of forms) matterForm(router, parts, form)
+  letterRoutes(router, parts)
+}
+
+async function tellingFields(parts: Parts, matter: MatterTable, t: Translate): Promise<Asked | null> {
+  const whats = tellable(matter, (await resultOf(parts.db, matter.id)) !== undefined)
+  if (whats.length === 0) return null
+  const ways = await waysTo(parts, parts.db, matter)
+  const hasJoined = (await joinedTo(parts.db, matter.id)).length > 0
+  const alone = {
+    name: 'alone',
+    kind: 'checkbox',
+    label: 'telling.alone',
+    help: 'telling.aloneHelp',
+    optional: true,
+  } as const
+  const isFixed = matter.state === 'answered'
+  const [words, what] = [await usualWords(parts, matter), matter.state === 'ours' ? whats[0] : whats.at(-1)]
+  const told = worded('matter.told', whats, t).map((option) => (isFixed ? {...option, help: words} : option))
+  const letter = {name: 'letter', kind: 'text', label: 'matter.field.toldLetter', help: 'telling.letterHelp'} as const
+  return {
+    fields: [
+      {name: 'what', kind: 'radios', label: 'matter.field.told', options: told},
+      ...(isFixed ? [] : [wordsField('telling', {max: 10_000})]),
+      ...(hasJoined && whats.includes('progress') ? [alone] : []),
+      {name: 'way', kind: 'radios', label: 'matter.field.replyWay', options: wayOptions(matter, ways, t)},
+      {name: 'onDay', kind: 'date', label: 'telling.onDay'},
+      ...(ways.includes('letter') ? [{...letter, max: 120, optional: true}] : []),
+    ],
+    values: {what: what ?? '', words, way: matter.replyWay, onDay: formatDay(parts.clock.today(), 'th', 'numeric')},
+  }
+}
+
+function closingFields(matter: MatterTable, t: Translate): Asked | null {
+  const ends = endsOf(matter)
+  if (ends.length === 0) return null
+  const isSent = ends.length === 1
+  const options = worded('matter.outcome', ends, t)
+  return {
+    fields: [
+      {
+        name: 'outcome',
+        kind: 'radios',
+        label: 'matter.field.outcome',
+        options,
+        ...(isSent && {help: `closing.problem.${whyOnlyWithdrawn(matter)}`}),
+      },
+      wordsField('closing', {optional: true}),
+      ...(isSent ? [] : [elsewhereField]),
+    ],
+  }
+}

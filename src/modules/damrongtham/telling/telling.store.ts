@@ -1,0 +1,173 @@
+import type {ExpressionBuilder} from 'kysely'
+import {type Ability, type Database, type Reader, visible, withEvents} from '#core'
+import type {JudgedSubject} from '#core/rules'
+import type {Day} from '#thai'
+import {matterSubject, openStates} from '../matter/matter.ts'
+import type {NoteTable} from '../matter/tables.ts'
+import {thai} from './telling.ts'
+
+export const tellings = withEvents('telling', {
+  subject: matterSubject,
+  event: 'damrongtham.matter',
+  of: 'matterId',
+  own: ['recordedAt', 'recordedByName'],
+  as: {what: 'told', way: 'replyWay', letter: 'toldLetter'},
+  untold: ['noteId', 'stands'],
+})
+
+export const tellingsOf = (db: Reader, matterIds: string[]) =>
+  db.selectFrom('telling').selectAll().where('matterId', 'in', matterIds).orderBy('id').execute()
+
+/** The result that he was told, unless it has been overtaken. */
+export const resultOf = (db: Reader, matterId: string) =>
+  db.selectFrom('telling').selectAll().where('matterId', '=', matterId).where('stands', '=', 1).executeTakeFirst()
+
+/** The standing results of a matter and of those joined to it. */
+export async function resultsWith(db: Reader, matterId: string) {
+  const ids = [matterId, ...(await joinedTo(db, matterId)).map(({id}) => id)]
+  return (await tellingsOf(db, ids)).filter(({stands}) => stands === 1)
+}
+
+/** Results of matters that have gone to an agency since. */
+export const overtakenResults = (db: Reader, matterIds: string[]) =>
+  db
+    .selectFrom('telling')
+    .innerJoin('matter', 'matter.id', 'telling.matterId')
+    .selectAll('telling')
+    .where('telling.matterId', 'in', matterIds)
+    .where('telling.stands', '=', 1)
+    .where('matter.state', 'in', ['sent', 'answered'])
+    .execute()
+
+export const joinedTo = (db: Reader, matterId: string) =>
+  db.selectFrom('matter').select(['id', 'toldOn']).where('joinedToId', '=', matterId).orderBy('id').execute()
+
+export const notesOfKind = (db: Reader, matterIds: string[], kinds: NoteTable['kind'][]) =>
+  db
+    .selectFrom('matterNote')
+    .selectAll()
+    .where('matterId', 'in', matterIds)
+    .where('kind', 'in', kinds)
+    .orderBy('id')
+    .execute()
+
+export const tellingForLetter = (db: Reader, id: string) =>
+  db
+    .selectFrom('telling')
+    .innerJoin('matter', 'matter.id', 'telling.matterId')
+    .innerJoin('matterNote', 'matterNote.id', 'telling.noteId')
+    .selectAll('telling')
+    .select(['matterNote.words', 'matter.unitId', 'matter.number', 'matter.fiscalYear', 'matter.receivedOn'])
+    .where('telling.id', '=', id)
+    .where('telling.way', '=', 'letter')
+    .executeTakeFirst()
+
+export const hasRevealed = async (db: Reader, matterId: string, accountId: string | null, since: string) =>
+  (await db
+    .selectFrom('event')
+    .select('id')
+    .where('subject', '=', matterSubject)
+    .where('subjectId', '=', matterId)
+    .where('type', '=', 'damrongtham.matter.revealed')
+    .where('accountId', '=', accountId)
+    .where('at', '>=', since)
+    .executeTakeFirst()) !== undefined
+
+const hasResult = ({exists, selectFrom}: ExpressionBuilder<Database, 'matter'>) =>
+  exists(
+    selectFrom('telling').select('telling.id').whereRef('telling.matterId', '=', 'matter.id').where('stands', '=', 1),
+  )
+
+const kept = (db: Reader, ability: Ability) =>
+  db
+    .selectFrom('matter')
+    .select(['matter.id', 'number', 'fiscalYear', 'receivedOn', 'title', 'state', 'nature', 'replyWay', 'toldOn'])
+    .select(['unitId', 'firstReceivedOn', 'firstToldOn'])
+    .select((select) => hasResult(select).as('hasResult'))
+    .where(visible(ability, 'keep', matterSubject, 'matter'))
+
+/** Open matters that wait to be sorted, told or closed; the oldest first. */
+export const waitingMatters = (db: Reader, ability: Ability, most: number) =>
+  kept(db, ability)
+    .where('state', 'in', openStates)
+    .where((where) =>
+      where.or([
+        where('state', 'in', ['new', 'checked']),
+        where('toldOn', 'is', null).and('replyWay', '!=', 'none'),
+        where('state', '=', 'ours').and(hasResult(where)),
+      ]),
+    )
+    .orderBy('receivedOn')
+    .limit(most)
+    .execute()
+
+/** Joined matters whose petitioner has heard nothing, where the leading one owes no word that would reach him too. */
+export const untoldJoined = (db: Reader, ability: Ability, most: number) =>
+  kept(db, ability)
+    .where('state', '=', 'joined')
+    .where('toldOn', 'is', null)
+    .where('replyWay', '!=', 'none')
+    .where(({exists, selectFrom}) =>
+      exists(
+        selectFrom('matter as leading')
+          .select('leading.id')
+          .whereRef('leading.id', '=', 'matter.joinedToId')
+          .where('leading.state', 'in', openStates)
+          .where((where) => where('leading.toldOn', 'is not', null).or('leading.replyWay', '=', 'none')),
+      ),
+    )
+    .orderBy('receivedOn')
+    .limit(most)
+    .execute()
+
+/** Matters whose petitioner wrote last, and closed ones whose result he has not heard. */
+export const unanswered = (db: Reader, ability: Ability, since: Day, most: number) =>
+  kept(db, ability)
+    .innerJoin('matterNote as note', 'note.matterId', 'matter.id')
+    .select(['note.kind', 'note.onDay'])
+    .where('note.kind', 'in', ['added', 'closed'])
+    .where('note.onDay', '>=', since)
+    .where((where) => {
+      const later = where
+        .selectFrom('matterNote as later')
+        .select('later.id')
+        .whereRef('later.matterId', '=', 'matter.id')
+        .whereRef('later.id', '>', 'note.id')
+      return where.or([
+        where('note.kind', '=', 'added')
+          .and('state', '!=', 'new')
+          .and(where.not(where.exists(later))),
+        where('note.kind', '=', 'closed')
+          .and('state', '=', 'closed')
+          .and('outcome', '!=', 'withdrawn')
+          .and('replyWay', '!=', 'none')
+          .and(where.not(hasResult(where as never))),
+      ])
+    })
+    .orderBy('note.onDay')
+    .limit(most)
+    .execute()
+
+/** One that was joined is answered with the other; one that was handed over is judged as a docket. */
+export function mattersToJudge(db: Reader, which: Parameters<JudgedSubject['facts']>[1]) {
+  const query = db
+    .selectFrom('matter')
+    .select(['id', 'unitId', 'number', 'fiscalYear', 'receivedOn', 'toldOn', 'replyWay', 'state', 'outcome', 'topic'])
+    .select(['firstReceivedOn', 'firstToldOn'])
+    .select(({exists, selectFrom}) =>
+      exists(
+        selectFrom('matterNote')
+          .select('matterNote.id')
+          .whereRef('matterId', '=', 'matter.id')
+          .where('kind', '=', 'sorted')
+          .where('words', '!=', thai('sorting.end.ours')),
+      ).as('hasReason'),
+    )
+    .where('state', 'not in', ['joined', 'handed-over'])
+    .orderBy('id')
+  if ('ids' in which) return query.where('id', 'in', which.ids).execute()
+  return query
+    .where('id', '>', which.after ?? '')
+    .limit(which.limit)
+    .execute()
+}

@@ -1,0 +1,89 @@
+// A telling: the petitioner hears how far his matter is, or its result. Its words are a note of the matter.
+import {z} from 'zod'
+import {type Translate, translator} from '#core'
+import type {Day} from '#thai'
+import {choice, flag, optionalText, requiredText, thaiDate} from '#web/fields'
+import {matterAddress, type Outcome, outcomes} from '../matter/matter.ts'
+import type {MatterTable} from '../matter/tables.ts'
+
+declare module '#core' {
+  interface Database {
+    telling: TellingTable
+  }
+}
+
+export type TellingTable = {
+  id: string
+  matterId: string
+  noteId: string
+  what: 'progress' | 'result'
+  way: Way
+  onDay: Day
+  letter: string | null
+  /** It is the result, until the matter is taken up again or ends otherwise. */
+  stands: number
+  helped: Helped | null
+  recordedAt: string
+  recordedByName: string
+}
+
+export const ways = ['phone', 'letter', 'page', 'in-person'] as const
+export type Way = (typeof ways)[number]
+
+export const helpedAnswers = ['yes', 'partly', 'no'] as const
+export type Helped = (typeof helpedAnswers)[number] | 'unreached'
+
+export const tellingRule = {rule: 'prime-minister/complaint-answered-in-15-days', name: 'days'}
+
+export const longest = 8000
+
+/** Records and papers are in Thai, whatever the language of the page. */
+export const thai: Translate = (key, values) => translator('th')(key, values)
+
+export const copyAddress = (matterId: string, id: string): string => `${matterAddress(matterId)}/telling/${id}/copy`
+export const letterAddress = (matterId: string, id: string): string => `${matterAddress(matterId)}/telling/${id}/print`
+
+/** What may be told now. The result of a matter that an agency has is not known before its answer was checked. */
+export function tellable({state}: Pick<MatterTable, 'state'>, hasResult: boolean): TellingTable['what'][] {
+  if (state === 'handed-over') return []
+  if (state === 'closed') return hasResult ? [] : ['result']
+  return (state === 'ours' || state === 'checked') && !hasResult ? ['progress', 'result'] : ['progress']
+}
+
+/** How it may end now. */
+export function endsOf({state}: Pick<MatterTable, 'state'>): readonly Outcome[] {
+  if (state === 'sent' || state === 'answered' || state === 'joined') return ['withdrawn']
+  if (state === 'new') return ['withdrawn', 'in-court', 'rejected']
+  return state === 'ours' || state === 'checked' ? outcomes : []
+}
+
+export const whyOnlyWithdrawn = ({state}: Pick<MatterTable, 'state'>) => (state === 'joined' ? 'joined' : 'sent')
+
+/** The action that closes it. */
+export const closedBy = ({nature}: Pick<MatterTable, 'nature'>) =>
+  nature === 'advice' || nature === 'information' ? 'keep' : 'settle'
+
+export const version = z.coerce.number().int().catch(0)
+
+export const tellingInput = z.object({
+  what: choice(['progress', 'result']),
+  way: choice(ways),
+  onDay: thaiDate(),
+  letter: optionalText(120),
+  words: optionalText(longest + 2000),
+  /** It is not for those whose matters are joined to his. */
+  alone: flag().optional(),
+  version,
+})
+
+export const helpedInput = z.object({helped: choice([...helpedAnswers, 'unreached']), words: optionalText(longest)})
+
+export const closingInput = z.object({
+  outcome: choice(outcomes),
+  words: optionalText(longest),
+  elsewhere: optionalText(1000),
+  version,
+})
+
+export const reopeningInput = z.object({words: requiredText(longest), version})
+export const noteInput = z.object({words: requiredText(longest)})

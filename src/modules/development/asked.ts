@@ -1,0 +1,45 @@
+// What the forms and pages of development share.
+import {z} from 'zod'
+import {type Action, can, type Parts, type Translate} from '#core'
+import {notFound} from '#lib'
+import {provinceUnit} from '#modules/compliance'
+import {type Day, fiscalYearOf, formatDay, type Lang} from '#thai'
+import {type Ctx, queryOf} from '#web'
+import {problemAt} from '#web/fields'
+import {yearAddress, yearSubject} from './year/year.ts'
+
+export type Body = Ctx['state']['body']
+type Period = {startsOn: Day; endsOn: Day}
+
+export const version = z.coerce.number().int().catch(0)
+
+export const backwards = ({startsOn, endsOn}: Partial<Period>) =>
+  startsOn && endsOn && endsOn < startsOn ? [problemAt('endsOn', 'development.problem.backwards')] : []
+
+/** The province with the year of the address, or the present one. @throws Refusal not-found */
+export async function yearAsked(ctx: Ctx, {db, clock}: Parts, action: Action<'DevelopmentYear'> = 'read') {
+  const unitId = await provinceUnit(db)
+  const {year = String(fiscalYearOf(clock.today()))} = queryOf(ctx)
+  if (!unitId || !/^2[56]\d\d$/.test(year) || !can(ctx.state.caller.ability, action, yearSubject, {unitId}))
+    throw notFound()
+  return {unitId, fiscalYear: Number(year)}
+}
+
+export const yearCrumbs = (year: number, t: Translate) => [
+  {label: t('development.title', {year}), href: yearAddress(year)},
+]
+
+export const yearTabs = (shown: number, page: string) =>
+  [shown - 1, shown, shown + 1].map((year) => ({
+    label: String(year),
+    href: yearAddress(year, page),
+    current: year === shown,
+  }))
+
+export const periodOf = ({startsOn, endsOn}: Period, lang: Lang): string =>
+  [...new Set([startsOn, endsOn])].map((day) => formatDay(day, lang, 'short')).join(' – ')
+
+export const typedPeriod = ({startsOn, endsOn}: Period) => ({
+  startsOn: formatDay(startsOn, 'th', 'numeric'),
+  endsOn: formatDay(endsOn, 'th', 'numeric'),
+})

@@ -1,0 +1,133 @@
+import {z} from 'zod'
+import {type Action, differs, translator, type Work} from '#core'
+import {conflict, invalidField} from '#lib'
+import {postsHeldOn, recordTraining} from '#modules/personnel'
+import {fiscalYearOf} from '#thai'
+import * as field from '#web/fields'
+import {alsoBetween, problemAt, readForm} from '#web/fields'
+import {type Body, backwards, version} from '../asked.ts'
+import {assertOpen, isClosed} from '../year/year.ts'
+import {participantsFor, participantsOf} from './course.store.ts'
+import {type Course, courses, type Participant, participants, providers, results, trainingKinds} from './course.ts'
+
+const thai = translator('th')
+export const mostPlaces = 500
+
+const line = field.optionalText(240)
+const courseForm = (named: number) =>
+  alsoBetween(
+    z.object({
+      title: field.requiredText(240),
+      need: line,
+      provider: field.choice(providers),
+      organiser: line,
+      letter: line,
+      trainingKind: field.choice(trainingKinds),
+      startsOn: field.thaiDate(),
+      endsOn: field.thaiDate(),
+      hours: field.wholeNumber(1, 5000),
+      venue: line,
+      audience: line,
+      places: field.wholeNumber(1, mostPlaces),
+      budget: field.baht({zero: true}),
+      funds: line,
+    }),
+    (given) => [
+      ...backwards(given),
+      ...(given.provider === 'other' && given.organiser === null ? [problemAt('organiser', 'form.required')] : []),
+      ...((given.places ?? named) < named ? [problemAt('places', 'course.problem.fewer', {named})] : []),
+    ],
+  )
+
+async function readCourse(work: Work, unitId: string, body: Body, named = 0) {
+  const given = readForm(courseForm(named), body)
+  const fiscalYear = fiscalYearOf(given.startsOn)
+  if (await isClosed(work.db, unitId, fiscalYear)) throw invalidField('startsOn', 'development.problem.closed')
+  return {...given, unitId, fiscalYear}
+}
+
+/** @returns its id @throws Refusal forbidden, invalid */
+export const planCourse = async (work: Work, unitId: string, body: Body): Promise<string> =>
+  courses.add(work, 'keep', {...(await readCourse(work, unitId, body)), state: 'planned'})
+
+/** Locks a course that was not cancelled. @throws Refusal not-found, forbidden, conflict */
+export async function heldCourse(work: Work, id: string, action: Action<'Course'>, seen: unknown): Promise<Course> {
+  const course = await courses.held(work, id, action, seen === null ? null : version.parse(seen))
+  if (course.state === 'cancelled') throw conflict('course.problem.cancelled')
+  return course
+}
+
+/** The files of those who passed follow. */
+export async function correctCourse(work: Work, id: string, body: Body): Promise<void> {
+  const course = await heldCourse(work, id, 'keep', body.version ?? 0)
+  await assertOpen(work.db, course)
+  const named = await participantsOf(work.db, id)
+  const given = await readCourse(work, course.unitId, body, named.filter(takesPlace).length)
+  if (course.state === 'held' && given.endsOn > work.today) throw invalidField('endsOn', 'course.problem.held')
+  await courses.change(work, course, given)
+  const corrected = {...course, ...given}
+  await settle(work, corrected, named, new Map(), thai('course.filed.course'))
+}
+
+export const takesPlace = ({result}: Participant): boolean => result !== 'absent'
+
+export async function cancelCourse(work: Work, id: string, body: Body): Promise<void> {
+  const course = await heldCourse(work, id, 'keep', body.version ?? 0)
+  const {reason} = readForm(z.object({reason: field.requiredText(2000)}), body)
+  await assertOpen(work.db, course)
+  if (course.state === 'held') throw conflict('course.problem.hasResults')
+  await courses.change(work, course, {state: 'cancelled', reason}, 'cancelled')
+}
+
+export const resultField = ({id}: {id: string}): string => `result-${id}`
+export const certificateField = ({id}: {id: string}): string => `certificate-${id}`
+
+type Judged = Pick<Participant, 'result' | 'certificate'>
+
+/**
+ * Records or corrects the results, also after the year is closed. Somebody who was named while the form was open is not
+ * in it, and stays as he is.
+ */
+export async function recordResults(work: Work, id: string, body: Body): Promise<void> {
+  const course = await heldCourse(work, id, 'keep', body.version ?? 0)
+  if (course.endsOn > work.today) throw conflict('course.problem.notOver')
+  const people = (await participantsFor(work.db, work.ability, 'judge', id)).filter((it) => resultField(it) in body)
+  const own = people.flatMap((it) => [
+    [resultField(it), field.choice(results)],
+    [certificateField(it), line],
+  ])
+  const corrects = people.some((it) => it.result !== 'named' && body[resultField(it)] !== it.result)
+  const reason = corrects ? field.requiredText(2000) : field.optionalText(2000)
+  const typed = readForm(z.object({...Object.fromEntries(own), cost: field.baht({zero: true}), reason}), body)
+  const given = typed as Record<string, unknown> & {cost: number; reason: string | null}
+  const judged = people.map((it): [string, Judged] => [
+    it.id,
+    {result: given[resultField(it)], certificate: given[certificateField(it)]} as Judged,
+  ])
+  await courses.change(work, course, {state: 'held', cost: given.cost}, 'judged')
+  await settle(work, course, await participantsOf(work.db, id), new Map(judged), given.reason)
+}
+
+/** Who these officials were on the first day of the course, or are today if it is still to come. */
+export async function postsAt(work: Work, {startsOn}: Course, ids: string[]) {
+  const posts = await postsHeldOn(work.db, ids, startsOn < work.today ? startsOn : work.today)
+  return new Map(
+    posts.map((it) => [it.officialId, {unitId: it.agencyId, post: it.post, positionLevel: it.positionLevel}]),
+  )
+}
+
+/** Brings posts, results and the entries in the files into step with the course. */
+async function settle(work: Work, course: Course, all: Participant[], judged: Map<string, Judged>, why: string | null) {
+  const ids = all.map(({officialId}) => officialId)
+  const posts = await postsAt(work, course, ids)
+  const filed = []
+  for (const was of all) {
+    const changes = {...posts.get(was.officialId), ...judged.get(was.id)}
+    const is = {...was, ...changes}
+    if (differs(was, changes))
+      await participants.change(work, was, changes, judged.has(was.id) ? 'judged' : 'changed', why ? {reason: why} : {})
+    filed.push({...is, passed: is.result === 'passed'})
+  }
+  const organiser = course.organiser ?? thai(`course.provider.${course.provider}`)
+  await recordTraining(work, {...course, organiser}, filed, why ?? thai('course.filed.result'))
+}

@@ -1,0 +1,103 @@
+import {can, canSome, type Parts, type Translate} from '#core'
+import {timelineFor} from '#services/history'
+import {formatBaht, fullName, type Lang} from '#thai'
+import {type Ctx, confirmButton, type Routes, show, wordsFor} from '#web'
+import {periodOf, yearCrumbs} from '../asked.ts'
+import {isClosed} from '../year/year.ts'
+import {takesPlace} from './course.actions.ts'
+import {participantsFor, participantsOf} from './course.store.ts'
+import {type Course, courseAddress, courseBadge, courseSubject, participantSubject} from './course.ts'
+import {courseFormRoutes, openCourse} from './course-form.routes.ts'
+
+const tones = {named: 'info', passed: 'good', failed: 'attention', absent: 'neutral'}
+
+export function courseRoutes(router: Routes, parts: Parts): void {
+  courseFormRoutes(router, parts)
+  router.get(courseAddress(':id'), (ctx) => showCourse(ctx as Ctx, parts))
+}
+
+function factsOf(course: Course, lang: Lang, t: Translate) {
+  const {need, letter, venue, audience, funds, reason, cost} = course
+  const said = {
+    need,
+    provider: course.organiser ?? t(`course.provider.${course.provider}`),
+    letter,
+    trainingKind: t(`trail.value.trainingKind.${course.trainingKind}`),
+    period: periodOf(course, lang),
+    hours: String(course.hours),
+    venue,
+    audience,
+    budgetInBaht: formatBaht(course.budget),
+    funds,
+    costInBaht: cost === null ? null : formatBaht(cost),
+    reason,
+  }
+  return Object.entries(said).flatMap(([name, value]) =>
+    value === null ? [] : [{label: t(`course.field.${name}`), value, href: null, note: null}],
+  )
+}
+
+async function showCourse(ctx: Ctx, parts: Parts): Promise<void> {
+  const [course, t, today] = [await openCourse(ctx, parts), wordsFor(ctx), parts.clock.today()]
+  const {caller, lang} = ctx.state
+  const {ability} = caller
+  const keeps = can(ability, 'keep', courseSubject, course)
+  const [all, people, closed, history] = await Promise.all([
+    participantsOf(parts.db, course.id),
+    participantsFor(parts.db, ability, 'read', course.id),
+    isClosed(parts.db, course.unitId, course.fiscalYear),
+    timelineFor(parts, caller, courseSubject, course.id, lang),
+  ])
+  const [address, stands] = [courseAddress(course.id), course.state !== 'cancelled']
+  const isOpen = stands && !closed
+  const free = Math.max(0, course.places - all.filter(takesPlace).length)
+  const went = all.filter(({result}) => result === 'passed' || result === 'failed').length
+  const isJudged = course.state === 'held' && all.every(({result}) => result !== 'named')
+  const way = (name: string, icon: string, may: boolean, words = name) =>
+    may ? [{label: t(`course.way.${words}`), href: `${address}/${name}`, icon}] : []
+  const [next = null, ...more] = [
+    ...way(
+      'results',
+      'check',
+      keeps && stands && course.endsOn <= today && all.length > 0,
+      isJudged ? 'mendResults' : 'results',
+    ),
+    ...way('participants', 'plus', isOpen && free > 0 && canSome(ability, 'name', participantSubject)),
+    ...way('edit', 'pencil', keeps && isOpen),
+    ...way('cancellation', 'close', keeps && isOpen && course.state === 'planned'),
+  ]
+  const rows = people.map((person) => {
+    const name = fullName(person)
+    const action = `${address}/participants/${person.id}/removal`
+    const removable = isOpen && person.result === 'named' && can(ability, 'name', participantSubject, person)
+    return {
+      id: person.id,
+      name,
+      unit: person.unitName,
+      post: person.post,
+      certificate: person.certificate,
+      badge: {label: t(`course.result.${person.result}`), tone: tones[person.result]},
+      removal: removable
+        ? confirmButton({action, label: t('course.withdraw'), what: t('course.withdrawWhat', {name})}, t)
+        : null,
+    }
+  })
+  show(ctx, parts, 'development/course/show', {
+    title: course.title,
+    crumbs: [...yearCrumbs(course.fiscalYear, t), {label: course.title, href: null}],
+    status: courseBadge(course, today, t),
+    lead: t(`course.count.${course.state === 'held' ? 'held' : 'planned'}`, {
+      places: course.places,
+      named: all.length,
+      free,
+      went,
+    }),
+    next,
+    more,
+    rows,
+    removes: rows.some(({removal}) => removal),
+    hidden: all.length - people.length,
+    facts: factsOf(course, lang, t),
+    history: history.events,
+  })
+}

@@ -1,0 +1,62 @@
+import {type Ability, type Action, type Reader, visible} from '#core'
+import {leftService} from '#modules/personnel'
+import type {Day} from '#thai'
+import {nameColumns} from '../names.store.ts'
+import {planSubject} from '../plan/plan.ts'
+import {type Course, courseSubject, participantSubject} from './course.ts'
+
+/** All, whoever asks: for places, and for the files. */
+export const participantsOf = (db: Reader, courseId: string) =>
+  db.selectFrom('courseParticipant').selectAll().where('courseId', '=', courseId).orderBy('id').execute()
+
+export const participantsFor = (db: Reader, ability: Ability, action: Action<'CourseParticipant'>, courseId: string) =>
+  db
+    .selectFrom('courseParticipant')
+    .innerJoin('official', 'official.id', 'courseParticipant.officialId')
+    .innerJoin('unit', 'unit.id', 'courseParticipant.unitId')
+    .selectAll('courseParticipant')
+    .select([...nameColumns, 'unit.name as unitName'])
+    .where('courseId', '=', courseId)
+    .where(visible(ability, action, participantSubject, 'courseParticipant'))
+    .orderBy('official.sortKey')
+    .execute()
+
+/** People whose agreed plan, as far as the reader sees it, has what the course teaches, and who are not named yet. */
+export const candidatesFor = (db: Reader, ability: Ability, {id, need, fiscalYear}: Course) =>
+  db
+    .selectFrom('individualPlan')
+    .innerJoin('official', 'official.id', 'individualPlan.officialId')
+    .innerJoin('unit', 'unit.id', 'official.unitId')
+    .select(['official.id', 'official.unitId', ...nameColumns, 'unit.name as unitName'])
+    .where('fiscalYear', '=', fiscalYear)
+    .where('individualPlan.state', '=', 'agreed')
+    .where('official.status', '!=', leftService)
+    .where(visible(ability, 'read', planSubject, 'individualPlan'))
+    .where('individualPlan.id', 'in', (of) =>
+      of
+        .selectFrom('planActivity')
+        .select('planId')
+        .where('need', '=', need ?? '')
+        .where('progress', 'in', ['open', 'running']),
+    )
+    .where('official.id', 'not in', db.selectFrom('courseParticipant').select('officialId').where('courseId', '=', id))
+    .orderBy('official.sortKey')
+    .limit(300)
+    .execute()
+
+/** Courses that are over and lack a result which the reader can give. */
+export const coursesToJudge = (db: Reader, ability: Ability, today: Day) =>
+  db
+    .selectFrom('course')
+    .select(['id', 'title', 'endsOn'])
+    .where('state', '!=', 'cancelled')
+    .where('endsOn', '<', today)
+    .where(visible(ability, 'keep', courseSubject, 'course'))
+    .where('id', 'in', (of) =>
+      of
+        .selectFrom('courseParticipant')
+        .select('courseId')
+        .where('result', '=', 'named')
+        .where(visible(ability, 'judge', participantSubject, 'courseParticipant')),
+    )
+    .execute()

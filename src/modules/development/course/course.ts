@@ -1,0 +1,102 @@
+// A course of the year's plan, and the people who are named for it.
+import {canSome, noun, type Translate} from '#core'
+import type {Day} from '#thai'
+import {namedAfterOfficial} from '../names.store.ts'
+import {developmentAddress, keepers, type Recorded} from '../year/year.ts'
+
+declare module '#core' {
+  interface Permissions {
+    CourseParticipant: 'read' | 'name' | 'judge'
+  }
+}
+
+/** `ocsc` is สำนักงาน ก.พ. */
+export const providers = ['own', 'ocsc', 'other'] as const
+/** As in the personnel file. */
+export const trainingKinds = ['course', 'seminar', 'visit', 'online'] as const
+/** `named`: no result yet. Who passed or failed went. */
+export const results = ['named', 'passed', 'failed', 'absent'] as const
+
+declare module '#core' {
+  interface Database {
+    course: Course
+    courseParticipant: Participant
+  }
+}
+
+export type Course = Recorded & {
+  /** The province. */
+  unitId: string
+  /** That of its first day. */
+  fiscalYear: number
+  title: string
+  need: string | null
+  provider: (typeof providers)[number]
+  organiser: string | null
+  letter: string | null
+  trainingKind: (typeof trainingKinds)[number]
+  startsOn: Day
+  endsOn: Day
+  hours: number
+  venue: string | null
+  audience: string | null
+  places: number
+  budget: number
+  funds: string | null
+  cost: number | null
+  state: 'planned' | 'held' | 'cancelled'
+  reason: string | null
+}
+
+/** Unit, post and level are those of the course's first day. */
+export type Participant = Recorded & {
+  courseId: string
+  officialId: string
+  unitId: string
+  post: string | null
+  positionLevel: string | null
+  result: (typeof results)[number]
+  certificate: string | null
+}
+
+export const courseSubject = 'Course'
+export const participantSubject = 'CourseParticipant'
+export const courseAddress = (id: string): string => `${developmentAddress}/courses/${id}`
+
+export const courses = noun('course', {
+  subject: courseSubject,
+  event: 'development.course',
+  name: 'title',
+  page: {
+    label: 'course.one',
+    words: 'course',
+    href: courseAddress,
+    fields: (ability) => (field) => field !== 'participant' || canSome(ability, 'keep', courseSubject),
+  },
+})
+
+/** Everybody reads a course, so what became of one person has a history of its own. Nobody records his own result. */
+export const participants = noun('courseParticipant', {
+  subject: participantSubject,
+  event: 'development.participant',
+  name: namedAfterOfficial('courseParticipant'),
+  known: ['courseId'],
+  untold: ['officialId'],
+  page: {
+    label: 'course.participant',
+    words: 'course',
+    abilities({allow, forbid, units, actor: {officialId}}) {
+      allow('read', participantSubject, {unitId: {$in: units('governor', 'deputy-governor', 'head-of-office')}})
+      allow(['read', 'name'], participantSubject, {unitId: {$in: units(...keepers, 'agency-hr-clerk', 'unit-head')}})
+      allow('judge', participantSubject, {unitId: {$in: units(...keepers)}})
+      if (officialId === null) return
+      allow('read', participantSubject, {officialId})
+      forbid('judge', participantSubject, {officialId})
+    },
+  },
+})
+
+export function courseBadge({state, endsOn}: Course, today: Day, t: Translate) {
+  if (state === 'planned' && endsOn < today) return {label: t('course.awaitsResults'), tone: 'attention'}
+  return {label: t(`course.state.${state}`), tone: {planned: 'info', held: 'good', cancelled: 'neutral'}[state]}
+}

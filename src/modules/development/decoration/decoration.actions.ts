@@ -1,0 +1,100 @@
+import {z} from 'zod'
+import {type Caller, can, canSome, type Work} from '#core'
+import {forbidden, invalid, invalidField, notFound} from '#lib'
+import {decorationNames, lockProvince, provinceOfUnit, recordDecorations, serviceMedal} from '#modules/personnel'
+import type {Day} from '#thai'
+import {type Ctx, nothingElse, readTicks, tickedAmong} from '#web'
+import {alsoBetween, choice, problemAt, requiredText, thaiDate} from '#web/fields'
+import {type Proposal, proposals} from './decoration.ts'
+import {type Listed, listOf, thisYear, type View} from './list.ts'
+import {holds, usualName} from './reach.ts'
+
+/** Nobody acts on his own. */
+export const mayActOn = ({ability, actor}: Pick<Caller, 'ability' | 'actor'>, {career}: Listed): boolean =>
+  career.id !== actor.officialId && can(ability, 'keep', 'DecorationProposal', career)
+
+type Body = Ctx['state']['body']
+
+/** `within` narrows the list as it was shown. */
+export type Which = {year: number; view: View; within?: (row: Listed) => boolean}
+
+const byHand = z.object({decoration: choice(decorationNames), ground: requiredText(1000)})
+const dropping = z.object({whyDropped: requiredText(1000)})
+const notYet = (field: string, day: Day | undefined, today: Day) =>
+  day && day > today ? [problemAt(field, 'decoration.problem.notYet')] : []
+
+const sending = (today: Day) =>
+  alsoBetween(z.object({letter: requiredText(100), sentOn: thaiDate()}), ({sentOn}) => notYet('sentOn', sentOn, today))
+
+const announcing = (year: number, today: Day) =>
+  alsoBetween(z.object({gazette: requiredText(200), grantedOn: thaiDate()}), ({grantedOn}) =>
+    grantedOn && thisYear(grantedOn) < year
+      ? [problemAt('grantedOn', 'decoration.problem.beforeYear', {year})]
+      : notYet('grantedOn', grantedOn, today),
+  )
+
+/** Takes the ticked rows of one view a step further, all or none. @returns how many @throws Refusal */
+export async function advance(work: Work, {year, view, within = () => true}: Which, body: Body): Promise<number> {
+  if (!canSome(work.ability, 'keep', 'DecorationProposal')) throw forbidden()
+  let count = 0
+  async function ticked<S extends z.ZodType>(schema: S) {
+    const {ticks, ...given} = readTicks(schema, body)
+    await lockProvinces(work)
+    const listed = await listOf(work.db, work.ability, year, work.today)
+    const rows = tickedAmong(
+      listed.filter((row) => row.view === view && within(row) && mayActOn(work, row)),
+      ticks,
+    )
+    count = rows.length
+    return [rows, given as z.output<S>] as const
+  }
+  const isUnderWay = view === 'proposed' || view === 'sent'
+  if (isUnderWay && body.step === 'drop') await change(work, ...(await ticked(dropping)), 'dropped')
+  else if (view === 'reach') await propose(work, year, (await ticked(nothingElse))[0], null)
+  else if (view === 'not') await propose(work, year, ...(await ticked(byHand)))
+  else if (view === 'proposed') await change(work, ...(await ticked(sending(work.today))), 'sent')
+  else if (view === 'sent') await announce(work, ...(await ticked(announcing(year, work.today))))
+  else if (view === 'dropped')
+    for (const row of (await ticked(nothingElse))[0]) await proposals.remove(work, row.proposal!)
+  else throw notFound()
+  return count
+}
+
+/** Two who act on one list do so one after the other. */
+async function lockProvinces({db, actor}: Work): Promise<void> {
+  const units = actor.grants.flatMap(({scopeKind, scopeId}) => (scopeKind === 'unit' && scopeId) || [])
+  const provinces = await Promise.all(units.map((id) => provinceOfUnit(db, id)))
+  for (const id of new Set(provinces.sort())) await lockProvince(db, id)
+}
+
+async function propose(work: Work, year: number, rows: Listed[], given: z.output<typeof byHand> | null) {
+  const problems = rows.flatMap(({career, family}) => {
+    const isOther = (given?.decoration === serviceMedal) !== (family === 'medal')
+    const key = given && (isOther ? 'otherFamily' : holds(career, given.decoration) && 'held')
+    return key ? {field: '', message: {key: `decoration.problem.${key}`, values: {name: career.name}}} : []
+  })
+  if (problems.length > 0) throw invalid(problems)
+  const made = rows.map(({career: {id: officialId, unitId}, family, decoration}) => ({
+    ...{unitId, officialId, year, family, state: 'proposed' as const},
+    ...(given ?? {decoration: decoration ?? ''}),
+  }))
+  await proposals.addAll(work, made, 'proposed')
+}
+
+async function change(work: Work, rows: Listed[], given: Partial<Proposal>, state: Proposal['state']) {
+  for (const {proposal} of rows) await proposals.change(work, proposal!, {...given, state}, state)
+}
+
+/** The gazette writes the entry in each file, unless somebody has typed it there already. */
+async function announce(work: Work, rows: Listed[], given: {gazette: string; grantedOn: Day}): Promise<void> {
+  const early = rows.find(({proposal}) => (proposal?.sentOn ?? '') > given.grantedOn)
+  if (early) {
+    const values = {name: early.career.name, day: early.proposal?.sentOn ?? ''}
+    throw invalidField('grantedOn', 'decoration.problem.beforeSent', values)
+  }
+  await change(work, rows, given, 'announced')
+  const granted = rows
+    .filter(({career, decoration}) => !career.decorations.some(({name}) => usualName(name) === decoration))
+    .map(({career: {id, unitId}, decoration}) => ({official: {id, unitId}, decoration: decoration ?? ''}))
+  await recordDecorations(work, granted, given.grantedOn, given.gazette)
+}

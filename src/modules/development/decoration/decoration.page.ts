@@ -1,0 +1,85 @@
+// The rows of a year's list in words, the form of each view, and the table by which it was made.
+
+import type {Translate} from '#core'
+import {decorationNames, officialAddress} from '#modules/personnel'
+import type {Lang} from '#thai'
+import {type FieldDefinition, fieldsIn, optionsOf} from '#web'
+import type {Listed, View} from './list.ts'
+import {citation, highestOf, type Terms} from './reach.ts'
+
+export const heads = ['name', 'post', 'held', 'decoration', 'why'].map((each) => `decoration.field.${each}`)
+
+function notesOf({why, proposal}: Listed, t: Translate): string[] {
+  const said = why.map(({key, values}) => t(key, values))
+  if (!proposal) return said
+  const {ground, letter, sentOn, gazette, grantedOn, whyDropped, recordedByName: name} = proposal
+  return [
+    ...(said.length > 0 ? [t('decoration.note.against'), ...said] : []),
+    t('decoration.note.by', {name}),
+    ground && t('decoration.note.ground', {ground}),
+    letter && sentOn && t('decoration.note.sent', {letter, day: sentOn}),
+    gazette && grantedOn && t('decoration.note.announced', {gazette, day: grantedOn}),
+    whyDropped,
+  ].filter((each) => each !== null)
+}
+
+export function listedRow(row: Listed, unit: string, t: Translate) {
+  const {id, name, post} = row.career
+  const held = highestOf(row.career)
+  const cells = [post, held ? t('decoration.heldOn', {name: held.name, day: held.on}) : '', row.decoration ?? '']
+  return {id: row.id, name, href: officialAddress(id), under: unit, cells: [...cells, notesOf(row, t).join(' · ')]}
+}
+
+const field = fieldsIn('decoration')
+
+export function fieldsOf(view: View, t: Translate): FieldDefinition[] {
+  const orDropped = (...onward: FieldDefinition[]) => [
+    field('step', 'radios', {
+      options: optionsOf([view, 'drop'], 'decoration.step', t),
+    }),
+    ...onward,
+    field('whyDropped', 'text', {max: 1000, optional: true, help: true}),
+  ]
+  if (view === 'proposed')
+    return orDropped(field('letter', 'text', {max: 100, width: 'medium'}), field('sentOn', 'date'))
+  if (view === 'sent') return orDropped(field('gazette', 'text', {max: 200, help: true}), field('grantedOn', 'date'))
+  if (view !== 'not') return []
+  return [
+    field('decoration', 'select', {options: decorationNames.map((value) => ({value, label: value}))}),
+    field('ground', 'textarea', {max: 1000, help: true}),
+  ]
+}
+
+export const certaintyOf = (lang: Lang, t: Translate) => ({
+  tone: citation.certainty === 'confirmed' ? 'info' : 'attention',
+  title: t('decoration.certainty', {certainty: t(`rules.certainty.${citation.certainty}`)}),
+  text: `${citation.instrument} · ${citation.note[lang]}`,
+  items: [],
+})
+
+/** The table as facts: for each level its classes with their conditions. */
+export function tableOf({ladders, serviceYears, medalYears}: Terms, t: Translate) {
+  const fact = (label: string, value: string) => ({label, value, href: null, note: null})
+  const of = (key: string, values: Record<string, string | number>) => t(`decoration.table.${key}`, values)
+  return [
+    ...Object.entries(serviceYears).map(([kind, years]) => fact(kind, of('service', {years}))),
+    fact(t('decoration.table.medal'), of('service', {years: medalYears})),
+    ...Object.entries(ladders).map(([grade, steps]) => {
+      const said = steps.map(({class: name, levelYears, salary, salaryYears, after, afterYears = 0}) =>
+        [
+          name,
+          levelYears && of('level', {years: levelYears}),
+          salary && of('salary', {salary: salary * 100}),
+          salaryYears && of('paid', {years: salaryYears}),
+          after && of('after', {name: after, years: afterYears}),
+        ]
+          .filter(Boolean)
+          .join(' '),
+      )
+      return fact(
+        grade.replace(/[a-z]+$/, (group) => t(`entry.value.payGroup.${group}`)),
+        said.join(' / '),
+      )
+    }),
+  ]
+}

@@ -1,0 +1,129 @@
+import {canSome, inWork, type Parts} from '#core'
+import {notFound} from '#lib'
+import {directoryFor, unitFilter} from '#modules/personnel'
+import {takeSheet} from '#services/exports'
+import {
+  type Ctx,
+  callerOf,
+  formModel,
+  formRoute,
+  type Given,
+  queryOf,
+  type Routes,
+  rowsBefore,
+  sendWorkbook,
+  show,
+  tickPage,
+  ticksShown,
+  wordsFor,
+} from '#web'
+import {advance, mayActOn} from './decoration.actions.ts'
+import {certaintyOf, fieldsOf, heads, listedRow, tableOf} from './decoration.page.ts'
+import {yearsProposed} from './decoration.store.ts'
+import {decorationsAddress} from './decoration.ts'
+import {isJudged, type Listed, listOf, thisYear, views} from './list.ts'
+import {termsOf} from './reach.ts'
+
+export function decorationRoutes(router: Routes, parts: Parts): void {
+  formRoute(router, {
+    path: decorationsAddress,
+    show: (ctx, given) => showList(ctx, parts, given),
+    async submit(ctx) {
+      const asked = await askedOf(ctx, parts)
+      const count = await inWork(parts, callerOf(ctx), (work) => advance(work, asked, ctx.state.body))
+      return {location: asked.address({}), said: {key: 'decoration.said', values: {count}}}
+    },
+  })
+  router.get(`${decorationsAddress}/export.xlsx`, (ctx) => sendList(ctx as Ctx, parts))
+}
+
+async function askedOf(ctx: Ctx, {db, clock}: Parts) {
+  const [{ability}, query, today] = [ctx.state.caller, queryOf(ctx), clock.today()]
+  if (!canSome(ability, 'read', 'DecorationProposal')) throw notFound()
+  const directory = await directoryFor(db, ability)
+  const year = /^2[56]\d\d$/.test(query.year ?? '') ? Number(query.year) : thisYear(today)
+  const view = views.find((each) => each === query.view) ?? (year < thisYear(today) ? 'announced' : 'reach')
+  const unit = directory.get(query.unit ?? '')?.id ?? ''
+  const isWithin = (id: string | null | undefined): boolean =>
+    id === unit || (!!id && isWithin(directory.get(id)?.parentId))
+  return {
+    ...{year, view, unit, directory, today},
+    within: ({career}: Listed) => unit === '' || isWithin(career.unitId),
+    unitOf: ({career}: Listed) => directory.get(career.unitId)?.label ?? '',
+    address: (other: Record<string, string>, end = '') =>
+      `${decorationsAddress}${end}?${new URLSearchParams({year: String(year), view, ...(unit && {unit}), ...other})}`,
+  }
+}
+
+async function showList(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const {year, view, unit, directory, today, within, unitOf, address} = await askedOf(ctx, parts)
+  const [{caller, lang}, t, before] = [ctx.state, wordsFor(ctx), rowsBefore(ctx)]
+  const listed = Map.groupBy((await listOf(parts.db, caller.ability, year, today)).filter(within), (row) => row.view)
+  const rows = listed.get(view) ?? []
+  const terms = isJudged(year, today) ? termsOf(year) : null
+  const years = [...new Set([...(await yearsProposed(parts.db)), thisYear(today), thisYear(today) + 1, year])].sort()
+  const ofYears = years.map((each) => ({
+    label: String(each),
+    href: `${decorationsAddress}?year=${each}${unit && `&unit=${unit}`}`,
+    current: each === year,
+  }))
+  const ofViews = views.map((each) => ({
+    label: t('decoration.counted', {label: t(`decoration.state.${each}`), count: listed.get(each)?.length ?? 0}),
+    href: address({view: each}),
+    current: each === view,
+  }))
+  const total = rows.filter((row) => mayActOn(caller, row)).length
+  const keep = Object.entries({year, view}).map(([name, value]) => ({name, value}))
+  const filter = {...unitFilter(directory), kind: 'select', blank: 'list.all', optional: true} as const
+  const {list: fields} = formModel({fields: [filter], submission: null}, {unit}, [], t)
+  const place = {
+    title: t('decoration.titleOf', {year}),
+    crumbs: [{label: t('decoration.title'), href: null}],
+    lead: terms ? t('decoration.lead', {day: terms.countedOn}) : t('decoration.leadPast'),
+    address: address({}),
+    tabs: [
+      {label: t('decoration.field.year'), tabs: ofYears},
+      {label: t('decoration.field.state'), tabs: ofViews},
+    ],
+    heads,
+    none: t('decoration.none'),
+    act: view === 'announced' ? null : {verb: t(`decoration.verb.${view}`), total, fields: fieldsOf(view, t)},
+    filters: {action: decorationsAddress, count: unit ? 1 : 0, keep, fields},
+    export: rows.length > 0 ? {href: address({}, '/export.xlsx'), count: rows.length} : null,
+    certainty: terms && certaintyOf(lang, t),
+    table: terms && tableOf(terms, t),
+  }
+  const items = rows
+    .slice(before, before + ticksShown + 1)
+    .map((row) => ({...listedRow(row, unitOf(row), t), ...(!mayActOn(caller, row) && {id: null})}))
+  const shown = {...given, values: given.values ?? {step: view}}
+  show(ctx, parts, 'development/decorations', tickPage(place, items, before, shown, t), given.status)
+}
+
+const exported = {type: 'development.decoration.exported', subject: 'Unit'}
+
+async function sendList(ctx: Ctx, parts: Parts): Promise<void> {
+  const {year, view, unit, today, within, unitOf} = await askedOf(ctx, parts)
+  const [{caller, lang}, t, isByTable] = [ctx.state, wordsFor(ctx), view === 'reach' || view === 'not']
+  const listed = (await listOf(parts.db, caller.ability, year, today)).filter((row) => row.view === view && within(row))
+  async function* rows() {
+    for (const row of listed) {
+      const {name, under, cells} = listedRow(row, unitOf(row), t)
+      yield [name, ...cells, under, row.career.personnelType, {date: row.career.enteredOn}]
+    }
+  }
+  const unitId = unit || (caller.actor.grants.find(({scopeKind}) => scopeKind === 'unit')?.scopeId ?? '')
+  const sheet = {
+    name: `${t('decoration.titleOf', {year})} ${t(`decoration.state.${view}`)}`,
+    sheet: t(`decoration.state.${view}`),
+    headings: [...heads, ...['unitId', 'personnelType', 'enteredOn'].map((each) => `official.field.${each}`)].map(
+      (key) => (key === heads.at(-1) && isByTable ? `${t(key)} (${certaintyOf(lang, t).title})` : t(key)),
+    ),
+    widths: [30, 40, 40, 32, 70, 45, 18, 14],
+    wrap: true,
+    rows: rows(),
+    count: listed.length,
+    told: (count: number) => ({...exported, subjectId: unitId, unitId, after: {rows: count}}),
+  }
+  sendWorkbook(ctx, sheet.name, (await takeSheet(parts, caller, sheet, {form: 'xlsx'}))?.bytes ?? new Uint8Array())
+}

@@ -1,0 +1,70 @@
+// A proposal for a royal decoration, from the year's list to the gazette.
+import {canSome, noun} from '#core'
+import type {Day} from '#thai'
+import type {NavEntry} from '#web'
+
+declare module '#core' {
+  interface Permissions {
+    DecorationProposal: 'read' | 'keep'
+  }
+}
+
+declare module '#core' {
+  interface Database {
+    decorationProposal: Proposal
+  }
+}
+
+export const states = ['proposed', 'sent', 'announced', 'dropped'] as const
+
+/** Somebody may be proposed for one of each in a year. */
+export type Family = 'order' | 'medal'
+
+/** `year` is a Buddhist calendar year. `ground`: why it was proposed although the table does not give it. */
+export type Proposal = {
+  id: string
+  unitId: string
+  officialId: string
+  year: number
+  family: Family
+  decoration: string
+  state: (typeof states)[number]
+  ground: string | null
+  letter: string | null
+  sentOn: Day | null
+  gazette: string | null
+  grantedOn: Day | null
+  whyDropped: string | null
+  recordedAt: string
+  recordedByName: string
+  version: number
+}
+
+export const decorationsAddress = '/duties/decorations'
+
+export const proposals = noun('decorationProposal', {
+  subject: 'DecorationProposal',
+  event: 'development.decoration',
+  name: 'decoration',
+  known: ['officialId'],
+  page: {
+    label: 'decoration.one',
+    words: 'decoration',
+    // the reasons name pay and penalties, so only those read them who keep whole files
+    abilities({allow, has, units}) {
+      const hr = ['hr-head', 'hr-officer'] as const
+      if (has(...hr)) allow(['read', 'keep'], 'DecorationProposal', {unitId: {$in: units(...hr)}})
+      if (has(...hr)) allow('read', 'Reading', {type: 'development.decoration.exported'})
+      if (has('agency-hr-clerk')) allow('read', 'DecorationProposal', {unitId: {$in: units('agency-hr-clerk')}})
+    },
+    pages: async () => (await import('./decoration.routes.ts')).decorationRoutes,
+  },
+})
+
+export const decorationsNav: NavEntry = {
+  label: 'decoration.title',
+  href: decorationsAddress,
+  icon: 'flag',
+  seldom: () => true,
+  shows: (ability) => canSome(ability, 'read', 'DecorationProposal'),
+}

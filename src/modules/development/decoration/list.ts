@@ -1,0 +1,57 @@
+// The list of a year: who was proposed and how far that is, and what the table says of all others.
+
+import type {Ability, Reader} from '#core'
+import type {Message} from '#lib'
+import {type Career, careersFor} from '#modules/personnel'
+import {buddhistOffset, type Day, yearOf} from '#thai'
+import {proposalsUpTo} from './decoration.store.ts'
+import {type Family, type Proposal, states} from './decoration.ts'
+import {medalFor, orderFor, termsOf, type Verdict} from './reach.ts'
+
+export const views = ['reach', 'not', ...states] as const
+export type View = (typeof views)[number]
+
+/** `why` of a proposal under way: what has come to stand against it. */
+export type Listed = {
+  id: string
+  view: View
+  career: Career
+  family: Family
+  decoration: string | null
+  why: Message[]
+  proposal: Proposal | null
+}
+
+export const thisYear = (today: Day): number => yearOf(today) + buddhistOffset
+
+/** Today's files say nothing of earlier years than the last, whose gazette may still be to come. */
+export const isJudged = (year: number, today: Day): boolean => Math.abs(year - thisYear(today)) <= 1
+
+/** The file does not know of an earlier year's proposal until its gazette. */
+const unlessAwaited = (verdict: Verdict, earlier: Proposal | undefined): Verdict =>
+  earlier
+    ? {decoration: null, why: [{key: 'decoration.why.awaited', values: {name: earlier.decoration, year: earlier.year}}]}
+    : verdict
+
+export async function listOf(db: Reader, ability: Ability, year: number, today: Day): Promise<Listed[]> {
+  const [careers, made] = await Promise.all([careersFor(db, ability), proposalsUpTo(db, year)])
+  const keyed = (some: Proposal[]) => new Map(some.map((each) => [`${each.officialId}-${each.family}`, each]))
+  const byKey = keyed(made.filter((each) => each.year === year))
+  const awaited = keyed(made.filter((each) => each.year < year))
+  const terms = isJudged(year, today) ? termsOf(year) : null
+  return careers.flatMap((career) =>
+    (['order', 'medal'] as const).flatMap((family): Listed[] => {
+      const id = `${career.id}-${family}`
+      const proposal = byKey.get(id) ?? null
+      const ofFile = terms && (family === 'order' ? orderFor : medalFor)(career, terms)
+      const verdict = ofFile && unlessAwaited(ofFile, awaited.get(id))
+      if (proposal) {
+        const isUnderWay = proposal.state === 'proposed' || proposal.state === 'sent'
+        const why = isUnderWay && verdict?.decoration === null && proposal.ground === null ? verdict.why : []
+        return [{id, view: proposal.state, career, family, decoration: proposal.decoration, why, proposal}]
+      }
+      if (!verdict || career.stands === 'left') return []
+      return [{id, view: verdict.decoration ? 'reach' : 'not', career, family, ...verdict, proposal}]
+    }),
+  )
+}

@@ -1,0 +1,48 @@
+// Personnel development: needs, plans, courses, and the lists for royal decorations.
+
+import {canSome, type Slice} from '#core'
+import {later} from '#lib'
+import {plainDeadline} from '#services/calendar'
+import {counting} from '#services/live-pages'
+import {courses, participants} from './course/course.ts'
+import {decorationsNav, proposals} from './decoration/decoration.ts'
+import {followJob, plans} from './plan/plan.ts'
+import {courseRecords} from './records-begin.store.ts'
+import {developmentAddress, yearSubject, years} from './year/year.ts'
+
+const panels = later(async () => (await import('./panels.ts')).panels)
+
+export const development: Slice = {
+  name: 'development',
+  pages: {under: ['duties'], read: async () => (await import('./routes.ts')).routes},
+  records: {...years.record, ...courses.record, ...participants.record, ...plans.record, ...proposals.record},
+  nav: [
+    {
+      label: 'development.nav',
+      href: developmentAddress,
+      icon: 'chart',
+      seldom: () => true,
+      shows: (ability, actor) => actor.kind === 'account' && canSome(ability, 'read', yearSubject),
+    },
+    decorationsNav,
+  ],
+  calendar: {deadline: plainDeadline},
+  tasks: later(async () => (await import('./tasks.ts')).developmentTasks),
+  panels: async (parts, caller, of, lang) =>
+    ['Duty', 'AppraisalResult'].includes(of.subject) ? panels(parts, caller, of, lang) : [],
+  live: {
+    'development-plan': later(async () => (await import('./year/year.live.ts')).planPage),
+    'development-report': counting(
+      courseRecords,
+      later(async () => (await import('./year/year.live.ts')).reportPage),
+    ),
+  },
+  completions: {
+    'development-plan': {
+      hears: [yearSubject, 'Course'],
+      dayOf: later(async () => (await import('./year/year.store.ts')).plannedOn),
+    },
+  },
+  disposes: {'development-plan': async () => (await import('./plan/disposable.store.ts')).disposablePlans},
+  jobs: {[followJob]: later(async () => (await import('./plan/superior.actions.ts')).followSuperiors)},
+}

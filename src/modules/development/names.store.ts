@@ -1,0 +1,29 @@
+import {anyTable, type Reader} from '#core'
+import {fullName} from '#thai'
+
+export const nameColumns = ['official.title', 'official.firstName', 'official.surname'] as const
+
+/** For records that are known by the official they are about. */
+export const namedAfterOfficial =
+  (table: 'courseParticipant' | 'individualPlan') =>
+  async (db: Reader, ids: string[]): Promise<Map<string, string>> => {
+    const rows = await anyTable(db)
+      .selectFrom(table as 'any')
+      .select(['id', 'officialId'])
+      .where('id', 'in', ids)
+      .execute()
+    const people = await officialsOf(
+      db,
+      rows.map(({officialId}) => String(officialId)),
+    )
+    return new Map(rows.map(({id, officialId}) => [String(id), people.get(String(officialId))?.name ?? '']))
+  }
+
+export async function officialsOf(db: Reader, ids: readonly string[]) {
+  const rows = await db
+    .selectFrom('official')
+    .select(['id', 'unitId', 'status', ...nameColumns])
+    .where('id', 'in', ['', ...ids])
+    .execute()
+  return new Map(rows.map((row) => [row.id, {...row, name: fullName(row)}]))
+}

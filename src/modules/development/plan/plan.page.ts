@@ -1,0 +1,150 @@
+// A plan as its page and its paper show it.
+
+import {type Ability, type Action, can, type Reader, type Translate, translator} from '#core'
+import {postsHeldOn} from '#modules/personnel'
+import {type Day, formatDay, type Lang} from '#thai'
+import {confirmButton} from '#web'
+import {periodOf, yearCrumbs} from '../asked.ts'
+import {courseAddress} from '../course/course.ts'
+import {hoursIn, measuresOn} from '../year/year.store.ts'
+import {yearAddress} from '../year/year.ts'
+import {hindranceOf} from './plan.actions.ts'
+import {activitiesOf, appraisalWithGaps, coursesFor} from './plan.store.ts'
+import {type Activity, isAgreed, isSettled, type Plan, planAddress, planSubject} from './plan.ts'
+
+export type Reading = {ability: Ability; lang: Lang; t: Translate; today: Day}
+
+const planTones = {draft: 'neutral', proposed: 'attention', agreed: 'info', done: 'good'}
+const activityTones = {open: 'neutral', running: 'info', done: 'good', moved: 'attention'}
+
+const wordOf = (result: string | null): string =>
+  result === null ? 'individualPlan.fits' : result === 'named' ? 'course.said.participants' : `course.result.${result}`
+
+export const planBadge = ({state}: Plan, t: Translate) => ({
+  label: t(`individualPlan.state.${state}`),
+  tone: planTones[state],
+})
+
+export const planCrumbs = ({fiscalYear}: Plan, t: Translate) => [
+  ...yearCrumbs(fiscalYear, t),
+  {label: t('individualPlan.one'), href: yearAddress(fiscalYear, '/plans')},
+]
+
+/** The official is shown with the post he had when he agreed. */
+async function whole(db: Reader, plan: Plan, today: Day) {
+  const [all, [official]] = await Promise.all([
+    activitiesOf(db, plan.id),
+    postsHeldOn(db, [plan.officialId], plan.officialAgreedOn ?? today),
+  ])
+  return {all, name: official?.name ?? '', post: official?.post ?? null, agency: official?.agency ?? null}
+}
+
+function activityShown(plan: Plan, activity: Activity, {ability, lang, t}: Reading) {
+  const may = (action: Action<'IndividualPlan'>) => can(ability, action, planSubject, plan)
+  const {id, need, way, method, progress, result, hours} = activity
+  const address = `${planAddress(plan.id)}/activities/${id}`
+  const writes = may('write') && !isSettled(activity)
+  const removal = {
+    action: `${address}/removal`,
+    label: t('individualPlan.remove'),
+    what: t('individualPlan.removeWhat', {need}),
+    follows: plan.state === 'draft' ? [] : [t('individualPlan.anew')],
+    version: plan.version,
+  }
+  return {
+    need,
+    way,
+    result,
+    under: [
+      method && t(`individualPlan.method.${method}`),
+      periodOf(activity, lang),
+      hours && t('individualPlan.hours', {hours}),
+    ]
+      .filter(Boolean)
+      .join(' · '),
+    badge: {label: t(`individualPlan.progress.${progress}`), tone: activityTones[progress]},
+    edit: writes ? address : null,
+    follow: isAgreed(plan) && (writes || (progress === 'done' && may('settle'))) ? `${address}/follow-up` : null,
+    removal: writes ? confirmButton(removal, t) : null,
+  }
+}
+
+export async function planPage(db: Reader, plan: Plan, reading: Reading) {
+  const {ability, lang, t, today} = reading
+  const {all, name, post, agency} = await whole(db, plan, today)
+  const needs = all.map(({need}) => need)
+  const [courses, hours, measures, appraisal] = await Promise.all([
+    coursesFor(db, plan, needs),
+    hoursIn(db, plan.fiscalYear, [plan.officialId]),
+    measuresOn(db, today),
+    plan.appraisalId ? appraisalWithGaps(db, ability, 'id', plan.appraisalId, today) : null,
+  ])
+  const may = (action: Action<'IndividualPlan'>) => can(ability, action, planSubject, plan)
+  const [address, hindrance] = [planAddress(plan.id), hindranceOf(all)]
+  const isAsked = may('accept') ? !plan.officialAgreedOn : may('approve') && !plan.superiorAgreedOn
+  const agreement = {
+    action: `${address}/agreement`,
+    label: t('individualPlan.agree'),
+    what: t('individualPlan.agreeWhat', {count: all.length}),
+    follows: [t('individualPlan.agreeFollows'), t('individualPlan.anew')],
+    version: plan.version,
+  }
+  const fact = (label: string, value: string | null, note: string | null = null, href: string | null = null) => ({
+    label: t(`individualPlan.field.${label}`),
+    value,
+    note,
+    href,
+  })
+  const word = (on: Day | null) => (on ? t('individualPlan.agreedOn', {on}) : t('individualPlan.notYet'))
+  const days = Math.floor(((hours.get(plan.officialId) ?? 0) * 10) / measures.hoursPerDay) / 10
+  const onPaper = may('transcribe') && !isAgreed(plan) && !hindrance
+  return {
+    title: t('individualPlan.title', {name}),
+    crumbs: [...planCrumbs(plan, t), {label: name, href: null}],
+    status: planBadge(plan, t),
+    lead: t(`individualPlan.stands.${plan.state === 'proposed' && plan.superiorAgreedOn ? 'approved' : plan.state}`),
+    hindrance: hindrance && {tone: 'info', title: null, text: t(hindrance), items: []},
+    agree: isAsked && !hindrance ? confirmButton(agreement, t) : null,
+    add: may('write') ? `${address}/activities/new` : null,
+    print: `${address}/print`,
+    onPaper: onPaper ? `${address}/paper` : null,
+    activities: all.map((activity) => activityShown(plan, activity, reading)),
+    courses: courses.map((course) => ({
+      label: course.title,
+      href: courseAddress(course.id),
+      note: `${periodOf(course, lang)} · ${t(wordOf(course.result))}`,
+      tone: course.result === 'passed' ? 'good' : 'info',
+    })),
+    facts: [
+      fact('official', name, word(plan.officialAgreedOn)),
+      fact('post', post, agency),
+      fact('superiorName', plan.superiorName, word(plan.superiorAgreedOn)),
+      fact('days', t('individualPlan.days', {days}), t('individualPlan.ofDays', measures)),
+      ...(appraisal ? [fact('appraisal', t('individualPlan.openAppraisal'), null, `/appraisals/${appraisal.id}`)] : []),
+    ],
+  }
+}
+
+export async function planPaper(db: Reader, plan: Plan, today: Day) {
+  const t = translator('th')
+  const {all, ...official} = await whole(db, plan, today)
+  const on = (day: Day | null) => day && `เห็นชอบเมื่อวันที่ ${formatDay(day, 'th', 'long')}`
+  return {
+    title: t('duty.name', {kind: t('individualPlan.one'), year: plan.fiscalYear}),
+    crumbs: [],
+    back: planAddress(plan.id),
+    ...official,
+    rows: all.map((it) => ({
+      need: it.need,
+      way: it.way,
+      method: it.method && t(`individualPlan.method.${it.method}`),
+      period: periodOf(it, 'th'),
+      progress: it.progress === 'open' ? null : t(`individualPlan.progress.${it.progress}`),
+      result: it.result,
+    })),
+    signers: [
+      {name: official.name, role: 'ผู้รับการพัฒนา', on: on(plan.officialAgreedOn)},
+      {name: plan.superiorAgreedBy ?? plan.superiorName, role: 'ผู้บังคับบัญชา', on: on(plan.superiorAgreedOn)},
+    ],
+  }
+}

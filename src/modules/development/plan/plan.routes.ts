@@ -1,0 +1,208 @@
+import {type Action, can, inWork, type Parts, type Work} from '#core'
+import {forbidden, notFound} from '#lib'
+import {deletedOfYear, showDeleted} from '#services/disposal'
+import {showDocument} from '#services/documents'
+import {timelineFor} from '#services/history'
+import {fiscalYearOf, fullName} from '#thai'
+import {
+  actionRoute,
+  type Ctx,
+  callerOf,
+  changing,
+  confirmButton,
+  type FieldDefinition,
+  type FormValues,
+  fieldsIn,
+  formPage,
+  formRoute,
+  listPage,
+  optionsOf,
+  queryOf,
+  type Routes,
+  show,
+  wordsFor,
+} from '#web'
+import {typedPeriod, yearAsked, yearCrumbs, yearTabs} from '../asked.ts'
+import {officialsOf} from '../names.store.ts'
+import {yearAddress} from '../year/year.ts'
+import * as act from './plan.actions.ts'
+import {planBadge, planCrumbs, planPage, planPaper, type Reading} from './plan.page.ts'
+import {activitiesOf, planOfYear, plansOfYear} from './plan.store.ts'
+import * as it from './plan.ts'
+
+async function openPlan(ctx: Ctx, {db}: Parts): Promise<it.Plan> {
+  const plan = await it.plans.one(db, ctx.state.caller.ability, String(ctx.params.id))
+  if (!plan) throw notFound()
+  return plan
+}
+
+const readingOf = (ctx: Ctx, {clock}: Parts): Reading => ({
+  ability: ctx.state.caller.ability,
+  lang: ctx.state.lang,
+  t: wordsFor(ctx),
+  today: clock.today(),
+})
+
+const one = it.planAddress(':id')
+const change = changing(openPlan, it.planAddress, 'individualPlan.said.')
+
+const of = fieldsIn('individualPlan')
+const words = (name: keyof typeof act.longest, rows: number) =>
+  of(name, 'textarea', {max: act.longest[name], rows, help: true})
+
+type Form = {
+  path: string
+  may: Action<'IndividualPlan'>
+  shown(plan: it.Plan, activity: it.Activity | null, reading: Reading): {fields: FieldDefinition[]; values: FormValues}
+  act(work: Work, id: string, ctx: Ctx): Promise<void>
+}
+
+const activityForm: Omit<Form, 'path'> = {
+  may: 'write',
+  shown: (plan, activity, {t, today}) => ({
+    fields: [
+      words('need', 2),
+      words('way', 3),
+      of('method', 'radios', {optional: true, options: optionsOf(it.methods, 'individualPlan.method', t)}),
+      of('startsOn', 'date'),
+      of('endsOn', 'date'),
+    ],
+    values: {
+      ...(activity && {need: activity.need, way: activity.way, method: activity.method}),
+      ...typedPeriod(activity ?? act.restOfYear(plan.fiscalYear, today)),
+    },
+  }),
+  act: (work, id, {params, state}) => act.writeActivity(work, id, params.activity ?? null, state.body),
+}
+
+const forms: Record<string, Form> = {
+  add: {path: '/activities/new', ...activityForm},
+  edit: {path: '/activities/:activity', ...activityForm},
+  follow: {
+    path: '/activities/:activity/follow-up',
+    may: 'write',
+    shown(plan, activity, {ability, t}) {
+      const found = can(ability, 'settle', it.planSubject, plan) ? it.findings : ['running']
+      const hours = of('hours', 'number', {optional: true, width: 'short', help: true})
+      return {
+        fields: [
+          of('progress', 'radios', {options: optionsOf(found, 'individualPlan.progress', t)}),
+          words('result', 4),
+          ...(activity?.method === 'course' ? [] : [hours]),
+        ],
+        values: {
+          progress: activity?.progress === 'done' ? 'done' : 'running',
+          result: activity?.result,
+          hours: String(activity?.hours ?? ''),
+        },
+      }
+    },
+    act: (work, id, {params, state}) => act.followActivity(work, id, String(params.activity), state.body),
+  },
+  paper: {
+    path: '/paper',
+    may: 'transcribe',
+    shown: () => ({fields: [of('signedOn', 'date')], values: {}}),
+    act: (work, id, {state}) => act.agreeOnPaper(work, id, state.body),
+  },
+}
+
+export function planRoutes(router: Routes, parts: Parts): void {
+  router.get(it.plansAddress, (ctx) => showList(ctx as Ctx, parts))
+  actionRoute(router, it.plansAddress, async (ctx) => {
+    const begin = async (work: Work) => it.planAddress(await act.beginPlan(work, queryOf(ctx).appraisal ?? null))
+    return {location: await inWork(parts, callerOf(ctx), begin), said: {key: 'individualPlan.said.begun'}}
+  })
+  router.get(one, async (ctx) => {
+    const {caller, lang} = (ctx as Ctx).state
+    const plan = await it.plans.one(parts.db, caller.ability, String(ctx.params.id))
+    const above = {label: wordsFor(ctx as Ctx)('individualPlan.one'), href: it.plansAddress}
+    if (!plan) return showDeleted(ctx as Ctx, parts, it.planSubject, above)
+    const [page, {events, all}] = await Promise.all([
+      planPage(parts.db, plan, readingOf(ctx as Ctx, parts)),
+      timelineFor(parts, caller, it.planSubject, plan.id, lang),
+    ])
+    show(ctx as Ctx, parts, 'development/plan/show', {...page, version: plan.version, history: events, allHistory: all})
+  })
+  router.get(`${one}/print`, async (ctx) => {
+    const paper = await planPaper(parts.db, await openPlan(ctx as Ctx, parts), parts.clock.today())
+    await showDocument(ctx as Ctx, parts, 'development/plan/print', paper)
+  })
+  actionRoute(router, `${one}/agreement`, (ctx) =>
+    change(ctx, parts, 'agreed', (work, id) => act.agreePlan(work, id, ctx.state.body)),
+  )
+  actionRoute(router, `${one}/activities/:activity/removal`, (ctx) =>
+    change(ctx, parts, 'removed', (work, id) =>
+      act.removeActivity(work, id, String(ctx.params.activity), ctx.state.body),
+    ),
+  )
+  for (const [name, form] of Object.entries(forms))
+    formRoute(router, {
+      path: one + form.path,
+      async show(ctx, given) {
+        const [plan, reading] = [await openPlan(ctx, parts), readingOf(ctx, parts)]
+        const {ability, t} = reading
+        if (!can(ability, form.may, it.planSubject, plan)) throw forbidden()
+        const activity = (await activitiesOf(parts.db, plan.id)).find(({id}) => id === ctx.params.activity) ?? null
+        if (ctx.params.activity && !activity) throw notFound()
+        const {fields, values} = form.shown(plan, activity, reading)
+        const back = it.planAddress(plan.id)
+        const official = (await officialsOf(parts.db, [plan.officialId])).get(plan.officialId)
+        const place = {
+          title: t(`individualPlan.way.${name}`),
+          above: [...planCrumbs(plan, t), {label: official?.name ?? '', href: back}],
+          lead: t(`individualPlan.lead.${name}`, {need: activity?.need ?? ''}),
+          verb: t('individualPlan.save'),
+          action: ctx.path,
+          back,
+          version: plan.version,
+        }
+        show(ctx, parts, 'form', formPage(place, fields, given, t, values), given.status)
+      },
+      submit: (ctx) => change(ctx, parts, name, (work, id) => form.act(work, id, ctx)),
+    })
+}
+
+const perPage = 100
+
+async function showList(ctx: Ctx, parts: Parts): Promise<void> {
+  const [{unitId, fiscalYear}, {ability, t, today}] = [await yearAsked(ctx, parts), readingOf(ctx, parts)]
+  if (!it.mayListPlans(ability)) throw notFound()
+  const {officialId} = ctx.state.caller.actor
+  const from = Number(/^\d{1,6}$/.exec(queryOf(ctx).from ?? '')?.[0] ?? 0)
+  const [rows, own, deleted] = await Promise.all([
+    plansOfYear(parts.db, ability, fiscalYear, from, perPage + 1),
+    officialId === null ? undefined : planOfYear(parts.db, officialId, fiscalYear),
+    deletedOfYear(parts.db, it.planSubject, unitId, fiscalYear),
+  ])
+  const address = yearAddress(fiscalYear, '/plans')
+  const [first, next] = [from > 0 ? address : null, rows.length > perPage ? `${address}&from=${from + perPage}` : null]
+  const begin = {action: it.plansAddress, label: t('individualPlan.beginOwn'), what: t('individualPlan.beginOwnWhat')}
+  const place = {
+    title: t('individualPlan.one'),
+    crumbs: [...yearCrumbs(fiscalYear, t), {label: t('individualPlan.one'), href: null}],
+    lead: t('individualPlan.listLead', {year: fiscalYear}),
+    tabs: yearTabs(fiscalYear, '/plans'),
+    tabsLabel: t('development.field.fiscalYear'),
+    own: own ? it.planAddress(own.id) : null,
+    begin: officialId !== null && !own && fiscalYear === fiscalYearOf(today) ? confirmButton(begin, t) : null,
+    pager: {more: Boolean(first ?? next), first, next},
+    empty:
+      deleted > 0
+        ? {why: t('disposal.uncounted', {count: deleted}), todo: null, action: null}
+        : {why: t('individualPlan.none'), todo: t('individualPlan.noneTodo'), action: null},
+  }
+  const items = rows.slice(0, perPage).map((row) => ({
+    href: it.planAddress(row.id),
+    name: fullName(row),
+    under: row.unitName,
+    superior: row.superiorName,
+    badge: planBadge(row, t),
+  }))
+  type Item = (typeof items)[number]
+  const columns = [
+    {label: 'individualPlan.field.superiorName', of: ({superior}: Item) => superior},
+    {label: 'individualPlan.field.state', of: ({badge}: Item) => badge},
+  ]
+  show(ctx, parts, 'development/plan/list', listPage(place, 'individualPlan.field.official', items, columns, t))
+}

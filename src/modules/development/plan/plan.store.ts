@@ -1,0 +1,110 @@
+import {type Ability, type Action, type Reader, visible} from '#core'
+import {gapsIn, toldAppraisals, wishesIn} from '#modules/performance'
+import {leftService} from '#modules/personnel'
+import {readSetting} from '#services/settings'
+import type {Day} from '#thai'
+import {nameColumns} from '../names.store.ts'
+import {type Plan, planSubject} from './plan.ts'
+
+export const planOfYear = (db: Reader, officialId: string, fiscalYear: number) =>
+  db
+    .selectFrom('individualPlan')
+    .selectAll()
+    .where('officialId', '=', officialId)
+    .where('fiscalYear', '=', fiscalYear)
+    .executeTakeFirst()
+
+export const activitiesOf = (db: Reader, planId: string) =>
+  db.selectFrom('planActivity').selectAll().where('planId', '=', planId).orderBy('id').execute()
+
+/** The last told form of an official, or one by its id, with what it says he has to learn; only for who reads its result. */
+export async function appraisalWithGaps(db: Reader, ability: Ability, by: 'id' | 'officialId', id: string, today: Day) {
+  const form = await toldAppraisals(db, ability)
+    .select(['appraisal.id', 'appraisal.officialId'])
+    .where(`appraisal.${by}`, '=', id)
+    .orderBy('appraisalRound.endsOn', 'desc')
+    .executeTakeFirst()
+  if (!form) return null
+  const one = toldAppraisals(db, ability).where('appraisal.id', '=', form.id)
+  const [gaps, wishes] = await Promise.all([
+    gapsIn(one, await readSetting(db, 'development.gapBelow', today))
+      .select('appraisalItem.name as need')
+      .orderBy('appraisalItem.number')
+      .execute(),
+    wishesIn(one).select(['need', 'way', 'period']).orderBy('appraisalDevelopment.id').execute(),
+  ])
+  const written = wishes.map(({need, way, period}) => ({need, way: `${way} (${period})`}))
+  const unwritten = gaps.filter(({need}) => !written.some((wish) => wish.need === need))
+  return {...form, needs: [...unwritten.map(({need}) => ({need, way: null})), ...written]}
+}
+
+const withNames = (db: Reader) =>
+  db
+    .selectFrom('individualPlan')
+    .innerJoin('official', 'official.id', 'individualPlan.officialId')
+    .selectAll('individualPlan')
+    .select(nameColumns)
+
+export const plansOfYear = (db: Reader, ability: Ability, fiscalYear: number, from: number, most: number) =>
+  withNames(db)
+    .innerJoin('unit', 'unit.id', 'individualPlan.unitId')
+    .select('unit.name as unitName')
+    .where('fiscalYear', '=', fiscalYear)
+    .where(visible(ability, 'read', planSubject, 'individualPlan'))
+    .orderBy('official.sortKey')
+    .orderBy('official.id')
+    .limit(most)
+    .offset(from)
+    .execute()
+
+/** Plans that wait for the reader's word, or whose activities he has to follow up; `dueOn` is the earliest of these. */
+export function plansWaiting(db: Reader, ability: Ability, today: Day) {
+  const may = (action: Action<'IndividualPlan'>) => visible(ability, action, planSubject, 'individualPlan')
+  const overdue = db
+    .selectFrom('planActivity')
+    .where('progress', 'in', ['open', 'running'])
+    .where('endsOn', '<=', today)
+  return withNames(db)
+    .select(({selectFrom}) =>
+      selectFrom('planActivity')
+        .select(({fn}) => fn.min('endsOn').as('dueOn'))
+        .whereRef('planId', '=', 'individualPlan.id')
+        .where('progress', 'in', ['open', 'running'])
+        .as('dueOn'),
+    )
+    .where('official.status', '!=', leftService)
+    .where((is) =>
+      is.or([
+        is.and([may('accept'), is('officialAgreedOn', 'is', null)]),
+        is.and([may('approve'), is('state', '=', 'proposed'), is('superiorAgreedOn', 'is', null)]),
+        is.and([may('approve'), is('state', '=', 'agreed'), is('individualPlan.id', 'in', overdue.select('planId'))]),
+      ]),
+    )
+    .orderBy('individualPlan.id')
+    .limit(50)
+    .execute()
+}
+
+/** The courses of the year for which the official is named, and those that teach what his plan has. */
+export const coursesFor = (db: Reader, {officialId, fiscalYear}: Plan, needs: string[]) =>
+  db
+    .selectFrom('course')
+    .leftJoin('courseParticipant', (join) => join.onRef('courseId', '=', 'course.id').on('officialId', '=', officialId))
+    .select(['course.id', 'title', 'startsOn', 'endsOn', 'result'])
+    .where('fiscalYear', '=', fiscalYear)
+    .where('state', '!=', 'cancelled')
+    .where((is) =>
+      is.or([is('result', 'is not', null), is.and([is('state', '=', 'planned'), is('need', 'in', ['', ...needs])])]),
+    )
+    .orderBy('startsOn')
+    .execute()
+
+/** Plans that are not done or whose year is not over, with where their officials work now. */
+export const runningPlans = (db: Reader, fiscalYear: number) =>
+  db
+    .selectFrom('individualPlan')
+    .innerJoin('official', 'official.id', 'individualPlan.officialId')
+    .selectAll('individualPlan')
+    .select('official.unitId as worksIn')
+    .where((is) => is.or([is('state', '!=', 'done'), is('fiscalYear', '>=', fiscalYear)]))
+    .execute()

@@ -1,0 +1,90 @@
+// The individual development plan: what one official is to learn in a year, agreed between him and his superior.
+import {type Ability, canSome, type DefineAbilities, noun, withEvents} from '#core'
+import type {Day} from '#thai'
+import {namedAfterOfficial} from '../names.store.ts'
+import {developmentAddress, keepers, type Recorded} from '../year/year.ts'
+
+declare module '#core' {
+  interface Permissions {
+    IndividualPlan: 'read' | 'write' | 'transcribe' | 'settle' | 'approve' | 'accept'
+  }
+}
+
+export const methods = ['work', 'others', 'course'] as const
+/** What a follow-up can find. `moved`: it goes on in next year's plan. */
+export const findings = ['running', 'done', 'moved'] as const
+
+declare module '#core' {
+  interface Database {
+    individualPlan: Plan
+    planActivity: Activity
+  }
+}
+
+export type Plan = Recorded & {
+  officialId: string
+  unitId: string
+  fiscalYear: number
+  appraisalId: string | null
+  /** Null: the governor. */
+  superiorId: string | null
+  superiorName: string
+  upperId: string | null
+  /** `proposed`: one of the two has agreed. `done`: every activity is done or moved. */
+  state: 'draft' | 'proposed' | 'agreed' | 'done'
+  officialAgreedOn: Day | null
+  superiorAgreedOn: Day | null
+  /** Who agreed then, whoever is the superior now. */
+  superiorAgreedBy: string | null
+}
+
+export type Activity = Recorded & {
+  planId: string
+  need: string
+  method: (typeof methods)[number] | null
+  way: string | null
+  startsOn: Day
+  endsOn: Day
+  progress: 'open' | (typeof findings)[number]
+  hours: number | null
+  result: string | null
+}
+
+export const planSubject = 'IndividualPlan'
+export const plansAddress = `${developmentAddress}/plans`
+export const planAddress = (id: string): string => `${plansAddress}/${id}`
+export const followJob = 'development.follow-superiors'
+
+export const isSettled = ({progress}: Activity): boolean => progress === 'done' || progress === 'moved'
+export const isAgreed = ({state}: Plan): boolean => state === 'agreed' || state === 'done'
+export const mayListPlans = (ability: Ability): boolean => canSome(ability, 'read', planSubject)
+
+/**
+ * The official, those above him and HR read a plan. He `accept`s it and his superior `approve`s it; HR may `transcribe`
+ * that both signed on paper. Superior and HR `settle` an activity. Nobody does any of these three for himself.
+ */
+const abilities: DefineAbilities = ({allow, forbid, units, mandates, actor: {officialId}}) => {
+  const acting = mandates().filter(({mandate}) => mandate.office === 'governor' && mandate.matters === null)
+  const governed = [...units('governor'), ...acting.flatMap((each) => each.units)]
+  const leads = ['read', 'write', 'approve', 'settle'] as const
+  allow(['read', 'write', 'transcribe', 'settle'], planSubject, {unitId: {$in: units(...keepers)}})
+  allow('read', planSubject, {unitId: {$in: [...units('unit-head'), ...governed]}})
+  allow(leads, planSubject, {superiorId: null, unitId: {$in: governed}})
+  if (officialId === null) return
+  allow(leads, planSubject, {superiorId: officialId})
+  allow('read', planSubject, {upperId: officialId})
+  allow(['read', 'write', 'accept'], planSubject, {officialId})
+  forbid(['approve', 'transcribe', 'settle'], planSubject, {officialId})
+}
+
+const event = 'development.plan'
+
+export const plans = noun('individualPlan', {
+  subject: planSubject,
+  event,
+  name: namedAfterOfficial('individualPlan'),
+  untold: ['officialId', 'appraisalId', 'superiorId', 'upperId'],
+  page: {label: 'individualPlan.one', words: 'individualPlan', href: planAddress, abilities},
+})
+
+export const activities = withEvents('planActivity', {subject: planSubject, of: 'planId', event, known: ['need']})

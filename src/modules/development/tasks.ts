@@ -1,0 +1,32 @@
+// What waits for somebody: a plan for his word or his follow-up, a course for its results.
+import {type Caller, canSome, type Parts} from '#core'
+import type {Task} from '#services/tasks'
+import {fullName} from '#thai'
+import {coursesToJudge} from './course/course.store.ts'
+import {courseAddress, courseSubject} from './course/course.ts'
+import {plansWaiting} from './plan/plan.store.ts'
+import {planAddress, planSubject} from './plan/plan.ts'
+
+export async function developmentTasks({db, clock}: Parts, {ability, actor}: Caller): Promise<Task[]> {
+  if (actor.kind !== 'account') return []
+  const [plans, courses] = await Promise.all([
+    canSome(ability, 'approve', planSubject) ? plansWaiting(db, ability, clock.today()) : [],
+    canSome(ability, 'keep', courseSubject) ? coursesToJudge(db, ability, clock.today()) : [],
+  ])
+  return [
+    ...plans.map((plan) => ({
+      label: {key: `individualPlan.task.${plan.state}`},
+      about: {key: 'individualPlan.about', values: {name: fullName(plan), year: plan.fiscalYear}},
+      href: planAddress(plan.id),
+      dueOn: plan.state === 'agreed' ? (plan.dueOn as string | null) : null,
+      ...(plan.state !== 'agreed' && {notice: 'decide' as const}),
+    })),
+    ...courses.map(({id, title, endsOn}) => ({
+      label: {key: 'course.way.results'},
+      about: {key: 'course.about', values: {title}},
+      href: `${courseAddress(id)}/results`,
+      dueOn: null,
+      cameOn: endsOn,
+    })),
+  ]
+}

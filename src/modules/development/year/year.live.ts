@@ -1,0 +1,86 @@
+// The plan of a year and its report, for everybody: counts, and no person.
+
+import type {Translate} from '#core'
+import type {Block, LivePage} from '#services/live-pages'
+import {readSetting} from '#services/settings'
+import {formatBaht} from '#thai'
+import {periodOf} from '../asked.ts'
+import {type Figures, figuresOf, needsOf} from './year.store.ts'
+
+/** Cut off, not rounded: a share just under the measure must not look like it. */
+const percentOf = (part: number, whole: number): string =>
+  String(Number((BigInt(part) * 10_000n) / BigInt(whole)) / 100)
+
+export function budgetMeasure({plan, measures}: Figures, t: Translate): string | null {
+  if (!plan?.staffBudget) return null
+  return t('development.measure.budget', {share: percentOf(plan.budget, plan.staffBudget), percent: measures.percent})
+}
+
+const headOf = (t: Translate, ...names: string[]) => names.map((name) => t(`course.field.${name}`))
+
+export const planPage: LivePage = async ({db, provinceId: unitId, fiscalYear, on, t}) => {
+  const year = {unitId, fiscalYear}
+  const figures = await figuresOf(db, year, on)
+  const {plan, measures} = figures
+  if (!plan) return null
+  const needs = await needsOf(db, null, year, on)
+  const smallest = await readSetting(db, 'integrity.smallestShown', on)
+  const people = (count: number) => (count < smallest ? t('development.needs.few', {smallest}) : String(count))
+  // the order of small counts would tell what their words hide
+  const gaps = needs.gaps.toSorted(
+    (a, b) => Math.max(b.people, smallest - 1) - Math.max(a.people, smallest - 1) || a.need.localeCompare(b.need, 'th'),
+  )
+  const needed: Block = {
+    heading: t('development.needs.title'),
+    text: t('development.needs.lead', {year: needs.from, count: needs.appraised, least: needs.least}),
+    table: {
+      head: [t('development.needs.need'), t('development.needs.people')],
+      rows: gaps.map((gap) => [gap.need, people(gap.people)]),
+    },
+  }
+  const rows = figures.courses
+    .filter(({state}) => state !== 'cancelled')
+    .map((it) => [it.title, it.audience ?? '-', periodOf(it, 'th'), String(it.places), formatBaht(it.budget)])
+  const head = headOf(t, 'title', 'audience', 'period', 'places', 'budgetInBaht')
+  const budget = [
+    t('development.paper.budget', {budget: plan.budget}),
+    budgetMeasure(figures, t),
+    t('development.paper.allotted', {allotted: figures.allotted}),
+  ]
+  return [
+    {heading: t('development.field.aims'), text: plan.aims},
+    ...(needs.gone
+      ? [{heading: t('development.needs.title'), text: t('development.needs.gone', {year: needs.from})}]
+      : []),
+    ...(gaps.length > 0 && needs.appraised >= smallest ? [needed] : []),
+    ...(rows.length > 0 ? [{heading: t('course.many'), table: {head, rows}}] : []),
+    {heading: t('development.field.budget'), text: budget.filter(Boolean).join(' ')},
+    {heading: t('development.paper.measures'), text: t('development.measure.own', measures)},
+  ]
+}
+
+export const reportPage: LivePage = async ({db, provinceId: unitId, fiscalYear, on, t}) => {
+  const figures = await figuresOf(db, {unitId, fiscalYear}, on)
+  const {plan, courses, measures, staff, developed, reached, plans, spent, deleted} = figures
+  if (!courses.some(({state}) => state === 'held') && plans.agreed + deleted === 0) return null
+  const rows = courses.map((it) => [
+    it.title,
+    `${periodOf(it, 'th')} (${t(`course.state.${it.state}`)})`,
+    ...[it.named, it.went, it.passed].map(String),
+    it.cost === null ? '-' : formatBaht(it.cost),
+  ])
+  const head = headOf(t, 'title', 'period', 'named', 'went', 'passed', 'costInBaht')
+  return [
+    {
+      heading: t('development.paper.people'),
+      text: t('development.paper.reached', {staff, developed, reached, days: measures.days}),
+    },
+    ...(rows.length > 0 ? [{heading: t('course.many'), table: {head, rows}}] : []),
+    {heading: t('individualPlan.one'), text: t('development.paper.plans', plans)},
+    ...(deleted > 0 ? [{text: t('disposal.uncounted', {count: deleted})}] : []),
+    {
+      heading: t('development.field.budget'),
+      text: t(`development.paper.${plan ? 'spentOf' : 'spent'}`, {spent, budget: plan?.budget ?? 0}),
+    },
+  ]
+}

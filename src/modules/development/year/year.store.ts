@@ -1,0 +1,179 @@
+// The counts of a year: needs, courses, plans, and the hours in people's files.
+import type {Expression} from 'kysely'
+import type {Ability, Reader} from '#core'
+import type {Completion} from '#modules/duties'
+import {gapsIn, hasDestroyedRound, toldAppraisals, wishesIn} from '#modules/performance'
+import {leftService} from '#modules/personnel'
+import {deletedOfYear} from '#services/disposal'
+import {readSetting} from '#services/settings'
+import {bangkokDay, type Day, fiscalYearEnd, fiscalYearStart} from '#thai'
+import {planSubject} from '../plan/plan.ts'
+
+export type Year = {unitId: string; fiscalYear: number}
+
+const unitsOf = (db: Reader, {unitId}: Year) => db.selectFrom('unit').select('id').where('provinceId', '=', unitId)
+
+const staffOf = (db: Reader, year: Year) =>
+  db.selectFrom('official').where('official.unitId', 'in', unitsOf(db, year)).where('status', '!=', leftService)
+
+export const yearPlanOf = (db: Reader, {unitId, fiscalYear}: Year) =>
+  db
+    .selectFrom('developmentYear')
+    .selectAll()
+    .where('unitId', '=', unitId)
+    .where('fiscalYear', '=', fiscalYear)
+    .executeTakeFirst()
+
+/** The day from which a year had both its aims and a course that is not cancelled. */
+export const plannedOn: Completion['dayOf'] = async (db, year, earlier) => {
+  const plan = await yearPlanOf(db, year)
+  const course = await db
+    .selectFrom('course')
+    .select('recordedAt')
+    .where((where) => where.and(year))
+    .where('state', '!=', 'cancelled')
+    .orderBy('recordedAt')
+    .limit(1)
+    .executeTakeFirst()
+  if (!plan || !course) return null
+  return earlier ?? bangkokDay(plan.recordedAt > course.recordedAt ? plan.recordedAt : course.recordedAt)
+}
+
+/**
+ * The needs of a year come from each person's last appraisal of the year before; in an office's first year with
+ * appraisals, from those of the year itself. People who have left are not counted, and nobody is once a round of that
+ * year is destroyed.
+ */
+export async function needsOf(db: Reader, ability: Ability | null, year: Year, today: Day) {
+  const toldIn = (fiscalYear: number) =>
+    toldAppraisals(db, ability)
+      .where('appraisalRound.fiscalYear', '=', fiscalYear)
+      .where('appraisal.officialId', 'in', staffOf(db, year).select('official.id'))
+  const hasEarlier = await toldIn(year.fiscalYear - 1)
+    .select('appraisal.id')
+    .limit(1)
+    .executeTakeFirst()
+  const from = year.fiscalYear - (hasEarlier || (await hasDestroyedRound(db, year.fiscalYear - 1)) ? 1 : 0)
+  const forms = toldIn(from).where(({not, exists, selectFrom}) =>
+    not(
+      exists(
+        selectFrom('appraisal as next')
+          .innerJoin('appraisalRound as nextRound', 'nextRound.id', 'next.roundId')
+          .select('next.id')
+          .whereRef('next.officialId', '=', 'appraisal.officialId')
+          .whereRef('nextRound.endsOn', '>', 'appraisalRound.endsOn')
+          .where('nextRound.fiscalYear', '=', from)
+          .where('next.state', 'in', ['told', 'acknowledged']),
+      ),
+    ),
+  )
+  const least = await readSetting(db, 'development.gapBelow', today)
+  if (await hasDestroyedRound(db, from)) return {from, least, gone: true, appraised: 0, gaps: [], all: []}
+  const [all, gaps, wishes] = await Promise.all([
+    forms.select(({fn}) => fn.countAll().as('count')).executeTakeFirstOrThrow(),
+    gapsIn(forms, least).select(['appraisalItem.name as need', 'appraisal.officialId']).execute(),
+    wishesIn(forms).select(['appraisalDevelopment.need', 'appraisal.officialId']).execute(),
+  ])
+  return {from, least, appraised: Number(all.count), gaps: counted(gaps), all: counted([...gaps, ...wishes])}
+}
+
+const counted = (rows: {need: string; officialId: string}[]) =>
+  [...Map.groupBy(rows, ({need}) => need)]
+    .map(([need, of]) => ({need, people: new Set(of.map(({officialId}) => officialId)).size}))
+    .sort((a, b) => b.people - a.people || a.need.localeCompare(b.need, 'th'))
+
+/** With how many were named, went and passed. */
+export async function coursesOf(db: Reader, {unitId, fiscalYear}: Year) {
+  const ofYear = db.selectFrom('course').where('course.unitId', '=', unitId).where('fiscalYear', '=', fiscalYear)
+  const [all, counts] = await Promise.all([
+    ofYear.selectAll().orderBy('startsOn').orderBy('id').execute(),
+    ofYear
+      .innerJoin('courseParticipant', 'courseParticipant.courseId', 'course.id')
+      .select(({fn}) => ['courseId', 'result', fn.countAll().as('count')])
+      .groupBy(['courseId', 'result'])
+      .execute(),
+  ])
+  const byCourse = Map.groupBy(counts, ({courseId}) => courseId)
+  return all.map((course) => {
+    const having = (result: string) => Number(byCourse.get(course.id)?.find((of) => of.result === result)?.count ?? 0)
+    const went = having('passed') + having('failed')
+    return {...course, named: went + having('named') + having('absent'), went, passed: having('passed')}
+  })
+}
+
+/** The hours of training in the files, and of other activities that were done, by official. */
+export async function hoursIn(db: Reader, fiscalYear: number, people: string[] | Expression<string>) {
+  const [trainings, activities] = await Promise.all([
+    db
+      .selectFrom('officialEntry')
+      .select(['officialId', 'details'])
+      .where('officialId', 'in', people)
+      .where('kind', '=', 'training')
+      .where('supersededAt', 'is', null)
+      .where('validFrom', '>=', fiscalYearStart(fiscalYear))
+      .where('validFrom', '<=', fiscalYearEnd(fiscalYear))
+      .execute(),
+    db
+      .selectFrom('planActivity')
+      .innerJoin('individualPlan', 'individualPlan.id', 'planActivity.planId')
+      .select(['officialId', 'hours'])
+      .where('officialId', 'in', people)
+      .where('fiscalYear', '=', fiscalYear)
+      .where('progress', '=', 'done')
+      .where((is) => is.or([is('method', 'is', null), is('method', '!=', 'course')]))
+      .execute(),
+  ])
+  const sums = new Map<string, number>()
+  const trained = trainings.map(({officialId, details}) => ({officialId, hours: JSON.parse(details).hours}))
+  for (const {officialId, hours} of [...trained, ...activities])
+    sums.set(officialId, (sums.get(officialId) ?? 0) + Number(hours ?? 0))
+  return sums
+}
+
+export async function measuresOn(db: Reader, day: Day) {
+  const [days, hoursPerDay, percent] = await Promise.all([
+    readSetting(db, 'development.daysPerPerson', day),
+    readSetting(db, 'development.hoursPerDay', day),
+    readSetting(db, 'development.budgetPercent', day),
+  ])
+  return {days, hoursPerDay, percent}
+}
+
+/** All that the page of a year and its papers count. */
+export async function figuresOf(db: Reader, year: Year, today: Day) {
+  const end = fiscalYearEnd(year.fiscalYear)
+  const staff = staffOf(db, year).where((is) => is.or([is('enteredOn', 'is', null), is('enteredOn', '<=', end)]))
+  const [plan, courses, measures, hours, people, states, deleted] = await Promise.all([
+    yearPlanOf(db, year),
+    coursesOf(db, year),
+    measuresOn(db, end < today ? end : today),
+    hoursIn(db, year.fiscalYear, staff.select('official.id').$asScalar()),
+    staff.select(({fn}) => fn.countAll().as('count')).executeTakeFirstOrThrow(),
+    db
+      .selectFrom('individualPlan')
+      .select(({fn}) => ['state', fn.countAll().as('count')])
+      .where('fiscalYear', '=', year.fiscalYear)
+      .where('unitId', 'in', unitsOf(db, year))
+      .groupBy('state')
+      .execute(),
+    deletedOfYear(db, planSubject, year.unitId, year.fiscalYear),
+  ])
+  const plans = (...wanted: string[]) =>
+    states.reduce((sum, {state, count}) => sum + (wanted.includes(state) ? Number(count) : 0), 0)
+  const live = courses.filter(({state}) => state !== 'cancelled')
+  return {
+    plan,
+    courses,
+    measures,
+    staff: Number(people.count),
+    /** Plans that were destroyed: they and their hours are not counted. */
+    deleted,
+    developed: hours.size,
+    reached: [...hours.values()].filter((sum) => sum >= measures.days * measures.hoursPerDay).length,
+    allotted: live.reduce((sum, {budget}) => sum + budget, 0),
+    spent: live.reduce((sum, {cost}) => sum + (cost ?? 0), 0),
+    plans: {all: plans('draft', 'proposed', 'agreed', 'done'), agreed: plans('agreed', 'done'), done: plans('done')},
+  }
+}
+
+export type Figures = Awaited<ReturnType<typeof figuresOf>>

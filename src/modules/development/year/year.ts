@@ -1,0 +1,57 @@
+// The province's plan for the development of its people in one fiscal year.
+
+import {namesFrom, noun, type Reader, translator} from '#core'
+import {conflict} from '#lib'
+import {dutyOfYear, insiders} from '#modules/duties'
+
+declare module '#core' {
+  interface Permissions {
+    DevelopmentYear: 'read' | 'keep'
+    Course: 'read' | 'keep'
+  }
+}
+
+export type Recorded = {id: string; recordedAt: string; recordedByName: string; version: number}
+
+declare module '#core' {
+  interface Database {
+    /** Amounts are satang. `staffBudget` is what the measure of the budget is a share of. */
+    developmentYear: Recorded & {
+      unitId: string
+      fiscalYear: number
+      aims: string
+      budget: number
+      staffBudget: number | null
+    }
+  }
+}
+
+export const keepers = ['hr-head', 'hr-officer'] as const
+export const yearSubject = 'DevelopmentYear'
+export const developmentAddress = '/duties/development'
+export const yearAddress = (fiscalYear: number, page = ''): string => `${developmentAddress}${page}?year=${fiscalYear}`
+
+export const years = noun('developmentYear', {
+  subject: yearSubject,
+  event: 'development.year',
+  name: namesFrom('developmentYear', ({fiscalYear: year}) => translator('th')('development.title', {year})),
+  page: {
+    label: 'development.one',
+    words: 'development',
+    abilities({allow, provinces, actor}) {
+      for (const subject of [yearSubject, 'Course'] as const) {
+        if (actor.officialId !== null) allow('read', subject)
+        allow('read', subject, {unitId: {$in: provinces(...insiders)}})
+        allow('keep', subject, {unitId: {$in: provinces(...keepers)}})
+      }
+    },
+  },
+})
+
+export const isClosed = async (db: Reader, unitId: string, fiscalYear: number): Promise<boolean> =>
+  Boolean((await dutyOfYear(db, unitId, 'development', fiscalYear))?.closedOn)
+
+/** @throws Refusal conflict: the year of this duty is closed */
+export async function assertOpen(db: Reader, {unitId, fiscalYear}: {unitId: string; fiscalYear: number}) {
+  if (await isClosed(db, unitId, fiscalYear)) throw conflict('development.problem.closed')
+}

@@ -1,0 +1,48 @@
+import type {Parts} from '#core'
+import {fiscalYearEnd, fiscalYearStart} from '#thai'
+import {type Ctx, type Routes, show, wordsFor} from '#web'
+import {dutyName} from '../duty.store.ts'
+import {dutyAddress, itemAddress} from '../duty.ts'
+import {dueBetween, type Standing} from '../item/standing.store.ts'
+import {tally} from '../item/standing.ts'
+import {askedYear, calendarAddress, dutyTabs, yearsBeside} from '../tabs.ts'
+import {monthsOf} from './calendar.ts'
+
+export function calendarRoutes(router: Routes, parts: Parts): void {
+  router.get(calendarAddress, (ctx) => showCalendar(ctx as Ctx, parts))
+}
+
+/** More items of one duty on one day stand as one line, for who may open their year. */
+const mostApart = 3
+
+async function showCalendar(ctx: Ctx, parts: Parts): Promise<void> {
+  const [{caller, lang}, t, today] = [ctx.state, wordsFor(ctx), parts.clock.today()]
+  const [year, tabs] = [askedYear(ctx, today), dutyTabs(caller.ability, calendarAddress, t)]
+  const due = await dueBetween(parts.db, caller.ability, fiscalYearStart(year), fiscalYearEnd(year))
+  const lines = [...Map.groupBy(due, ({dueOn, dutyId}) => dueOn + dutyId).values()]
+    .flatMap((some) => (some.length > mostApart && tabs ? [some] : some.map((item) => [item])))
+    .map((some) => {
+      const [item] = some as [Standing]
+      const {all, settled, waived, late} = tally(some, today)
+      const open = all - settled
+      const note = open > 0 ? 'duty.dueOpen' : waived > 0 ? 'duty.dueWaived' : 'duty.dueSettled'
+      return {
+        dueOn: item.dueOn,
+        label: some.length > 1 ? t('duty.itemsDue', {count: some.length}) : `${item.code} ${item.title}`,
+        note: t(note, {day: item.dueOn, duty: dutyName(item, t), open, waived}),
+        href: some.length > 1 ? dutyAddress(item.dutyId) : itemAddress(item.id),
+        tone: late > 0 ? 'attention' : open > 0 ? 'info' : waived > 0 ? 'neutral' : 'good',
+      }
+    })
+  show(ctx, parts, 'duties/calendar', {
+    title: t('duty.calendarOf', {year}),
+    crumbs: [{label: t('duty.calendar'), href: null}],
+    year,
+    tabs,
+    years: yearsBeside(calendarAddress, year),
+    months: monthsOf(year, today, lang).map((each) => ({
+      ...each,
+      due: lines.filter(({dueOn}) => dueOn.startsWith(each.month)),
+    })),
+  })
+}

@@ -1,0 +1,36 @@
+// The office's year: who does what in each month. The words are data, dated by the fiscal year from which they hold.
+
+import type {Parts} from '#core'
+import year from '#rules/parameters/office-year.json' with {type: 'json'}
+import {
+  addMonths,
+  buddhistOffset,
+  type Day,
+  englishMonths,
+  fiscalYearOf,
+  fiscalYearStart,
+  type Lang,
+  monthOf,
+  thaiMonths,
+  yearOf,
+} from '#thai'
+import type {Panel} from '#web'
+import {calendarAddress} from '../tabs.ts'
+
+export function monthsOf(fiscalYear: number, today: Day, lang: Lang) {
+  const {entries = []} = year.versions.findLast(({from}) => from <= fiscalYear) ?? year.versions[0] ?? {}
+  return Array.from({length: 12}, (_, at) => addMonths(fiscalYearStart(fiscalYear), at)).map((first) => ({
+    month: first.slice(0, 7),
+    name: `${(lang === 'th' ? thaiMonths : englishMonths)[monthOf(first) - 1]} ${yearOf(first) + buddhistOffset}`,
+    current: today.startsWith(first.slice(0, 7)),
+    entries: entries
+      .filter(({months}) => months.includes(monthOf(first)))
+      .map(({who, what}) => ({who: who[lang], what: what[lang]})),
+  }))
+}
+
+export async function calendarPanel({clock}: Parts, _caller: unknown, lang: Lang): Promise<Panel[]> {
+  const fiscalYear = fiscalYearOf(clock.today())
+  const model = {year: fiscalYear, months: monthsOf(fiscalYear, clock.today(), lang), href: calendarAddress}
+  return [{view: 'duties/first-page', model}]
+}

@@ -1,0 +1,15 @@
+// A question that was answered goes with its answer, also with the one in general words.
+import {deletedWhole, wipe} from '#services/disposal'
+import {fiscalYearOf} from '#thai'
+import {questionSubject} from '../ethics/ethics.ts'
+
+export const disposableQuestions = deletedWhole('ethicsQuestion', {
+  subject: questionSubject,
+  endedOn: ({answeredOn}) => answeredOn,
+  // here who typed it is who asked
+  words: async ({recordedByName}) => [recordedByName],
+  async clear(work, {id, unitId, askedOn}) {
+    await wipe(work, {[questionSubject]: [id]})
+    return {unitId, fiscalYear: fiscalYearOf(askedOn)}
+  },
+})

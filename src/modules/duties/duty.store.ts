@@ -1,0 +1,146 @@
+import {
+  type Ability,
+  can,
+  canSome,
+  keptQuery,
+  namesFrom,
+  noun,
+  type Reader,
+  type RecordKind,
+  type Role,
+  roles,
+  translator,
+  visible,
+  withEvents,
+} from '#core'
+import {notFound} from '#lib'
+import {
+  type DutyKind,
+  type DutyTable,
+  dutyAddress,
+  dutyKinds,
+  dutySubject,
+  evidenceSubject,
+  itemAddress,
+  itemSubject,
+  keepersOf,
+} from './duty.ts'
+
+declare module '#core' {
+  interface Permissions {
+    Duty: 'read' | 'keep' | 'answer'
+    DutyItem: 'read' | 'keep' | 'answer'
+  }
+}
+
+const outsiders: Role[] = ['administrator', 'external-assessor', 'peer-reviewer', 'committee-member']
+/** All who work in the province read how its duties stand. */
+export const insiders = roles.filter((role) => !outsiders.includes(role))
+
+export const dutyName = ({kind, fiscalYear}: Pick<DutyTable, 'kind' | 'fiscalYear'>, t = translator('th')): string =>
+  t('duty.name', {kind: t(`duty.kind.${kind}`), year: fiscalYear})
+
+/** `keep`: open and close a year, hand out its items. `answer`: work on an item, which its owner may too. */
+export const duties = noun('duty', {
+  subject: dutySubject,
+  event: 'duties.duty',
+  name: namesFrom('duty', (row) => dutyName(row)),
+  untold: ['listHash', 'more'],
+  page: {
+    label: 'duty.one',
+    words: 'duty',
+    href: dutyAddress,
+    abilities({allow, provinces, actor}) {
+      for (const subject of [dutySubject, itemSubject] as const) {
+        allow('read', subject, {unitId: {$in: provinces(...insiders)}})
+        for (const kind of dutyKinds)
+          allow(['keep', 'answer'], subject, {kind, unitId: {$in: provinces(...keepersOf[kind])}})
+      }
+      if (actor.accountId) allow(['read', 'answer'], itemSubject, {ownerId: actor.accountId})
+    },
+  },
+})
+
+export const items = noun('dutyItem', {
+  subject: itemSubject,
+  event: 'duties.item',
+  name: namesFrom('dutyItem', ({code, title}) => `${code} ${title}`),
+  lists: ['demands', 'met'],
+  untold: ['dutyId', 'kind', 'position', 'listed', 'more', 'page', 'yearsBack', 'ownerId', 'doneBy', 'recordOn'],
+  page: {label: 'dutyItem.one', words: 'dutyItem', href: itemAddress},
+})
+
+export const evidence = withEvents('dutyEvidence', {
+  subject: itemSubject,
+  of: 'itemId',
+  event: 'duties.item',
+  as: {title: 'evidence'},
+  known: ['title'],
+  untold: ['dutyId', 'page'],
+})
+
+export const dutyRecords: Record<string, RecordKind> = {
+  ...duties.record,
+  ...items.record,
+  // a wrong file is withdrawn so that the others no longer open it
+  [evidenceSubject]: {
+    label: 'dutyItem.field.evidence',
+    readable: (db, ability) =>
+      canSome(ability, 'read', itemSubject)
+        ? db
+            .selectFrom('dutyEvidence')
+            .innerJoin('dutyItem', 'dutyItem.id', 'dutyEvidence.itemId')
+            .select('dutyEvidence.id')
+            .where(visible(ability, 'read', itemSubject, 'dutyItem'))
+            .where((where) =>
+              where.or([where('withdrawnOn', 'is', null), visible(ability, 'answer', itemSubject, 'dutyItem')]),
+            )
+        : null,
+  },
+}
+
+export const dutyOfYear = (db: Reader, unitId: string, kind: DutyKind, fiscalYear: number) =>
+  db
+    .selectFrom('duty')
+    .selectAll()
+    .where('unitId', '=', unitId)
+    .where('kind', '=', kind)
+    .where('fiscalYear', '=', fiscalYear)
+    .executeTakeFirst()
+
+const withId = keptQuery((db, {id}: {id: string}) => db.selectFrom('duty').selectAll().where('id', '=', id))
+
+export async function dutyById(db: Reader, id: string): Promise<DutyTable> {
+  const [duty] = await withId(db, {id})
+  if (!duty) throw notFound()
+  return duty
+}
+
+export const itemsOf = (db: Reader, dutyId: string) =>
+  db.selectFrom('dutyItem').selectAll().where('dutyId', '=', dutyId).orderBy('position').execute()
+
+/** The items of open years that one of these records finishes. */
+export const itemsDoneBy = (db: Reader, names: readonly string[]) =>
+  db
+    .selectFrom('dutyItem')
+    .innerJoin('duty', 'duty.id', 'dutyItem.dutyId')
+    .selectAll('dutyItem')
+    .select('duty.fiscalYear')
+    .where('duty.closedOn', 'is', null)
+    .where('dutyItem.state', '!=', 'dropped')
+    .where('doneBy', 'in', ['', ...names])
+    .orderBy('dutyItem.id')
+    .execute()
+
+/** Also what was withdrawn. */
+export const evidenceOf = (db: Reader, by: 'itemId' | 'dutyId', id: string) =>
+  db.selectFrom('dutyEvidence').selectAll().where(by, '=', id).orderBy('id').execute()
+
+export const evidenceById = (db: Reader, id: string) =>
+  db.selectFrom('dutyEvidence').selectAll().where('id', '=', id).executeTakeFirst()
+
+/** The province whose duties this ability reads. */
+export async function provinceFor(db: Reader, ability: Ability): Promise<string | undefined> {
+  const provinces = await db.selectFrom('unit').select('provinceId').distinct().orderBy('provinceId').execute()
+  return provinces.map(({provinceId}) => provinceId).find((unitId) => can(ability, 'read', dutySubject, {unitId}))
+}

@@ -1,0 +1,133 @@
+// Breaches of conduct that are no offence, each with one of the three measures.
+
+import {z} from 'zod'
+import {can, canSome, inWork, type Parts} from '#core'
+import {forbidden, notFound} from '#lib'
+import {officialAddress} from '#modules/personnel'
+import {formatDay} from '#thai'
+import {
+  type Ctx,
+  callerOf,
+  fieldsIn,
+  formPage,
+  formRoute,
+  type Given,
+  listPage,
+  type Routes,
+  show,
+  wordsFor,
+} from '#web'
+import {choice, optionalText, readForm, requiredText, thaiDate} from '#web/fields'
+import {breaches, officialsNamed} from './ethics.store.ts'
+import {type BreachTable, breachAddress, breachesAddress, breachSubject, measures, standardsOn} from './ethics.ts'
+
+const field = fieldsIn('misconduct')
+
+/** Whom the address is about, and the breach if it names one. @throws Refusal */
+async function opened(ctx: Ctx, {db, clock}: Parts) {
+  const [{ability}, {id, official}] = [ctx.state.caller, ctx.params]
+  const row = id ? await breaches.one(db, ability, id) : undefined
+  const officialId = row?.officialId ?? official ?? ''
+  const who = (await officialsNamed(db, [officialId])).get(officialId)
+  const of = {officialId, unitId: row?.unitId ?? who?.unitId ?? ''}
+  if (!who || !can(ability, 'keep', breachSubject, of)) throw row ? forbidden() : notFound()
+  return {
+    row,
+    of,
+    name: who.name,
+    standards: [...new Set([...standardsOn(clock.today()).standards, row?.standard ?? []].flat())],
+  }
+}
+
+export function breachRoutes(router: Routes, parts: Parts): void {
+  router.get(breachesAddress, (ctx) => showList(ctx as Ctx, parts))
+  router.get(breachAddress(':id'), async (ctx) => {
+    const row = await breaches.one(parts.db, ctx.state.caller.ability, String(ctx.params.id))
+    if (!row) throw notFound()
+    ctx.status = 303
+    ctx.redirect(`${officialAddress(row.officialId)}#misconduct`)
+  })
+  for (const path of [`${breachesAddress}/of/:official`, `${breachAddress(':id')}/edit`])
+    formRoute(router, {path, show: (ctx, given) => showForm(ctx, parts, given), submit: (ctx) => submit(ctx, parts)})
+}
+
+async function submit(ctx: Ctx, parts: Parts) {
+  const {row, of, standards} = await opened(ctx, parts)
+  const input = z.object({
+    standard: choice(standards),
+    what: requiredText(4000),
+    measure: choice(measures),
+    orderedBy: requiredText(240),
+    orderedOn: thaiDate().refine((day) => day <= parts.clock.today(), 'ethics.dayAhead'),
+    result: optionalText(2000),
+    reason: optionalText(2000),
+    version: z.coerce.number().catch(0),
+  })
+  const {version, reason, ...given} = readForm(input, ctx.state.body)
+  const location = await inWork(parts, callerOf(ctx), async (work) => {
+    if (row) {
+      const held = await breaches.held(work, row.id, 'keep', version)
+      await breaches.change(work, held, {...given, reason, retractedOn: reason && (held.retractedOn ?? work.today)})
+    } else await breaches.add(work, 'keep', {...given, ...of})
+    return breachesAddress
+  })
+  return {location, said: {key: 'dutyItem.said'}}
+}
+
+async function showForm(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const [{row, of, name, standards}, t] = [await opened(ctx, parts), wordsFor(ctx)]
+  const options = measures.map((value) => ({value, label: t(`misconduct.measure.${value}`)}))
+  const fields = [
+    field('standard', 'radios', {options: standards.map((value) => ({value, label: value}))}),
+    field('what', 'textarea', {max: 4000}),
+    field('measure', 'radios', {options, help: 'misconduct.measureHelp'}),
+    field('orderedBy', 'text', {max: 240}),
+    field('orderedOn', 'date'),
+    field('result', 'textarea', {optional: true, max: 2000}),
+    ...(row ? [field('reason', 'textarea', {optional: true, max: 2000, help: 'misconduct.reasonHelp'})] : []),
+  ]
+  const place = {
+    title: t('misconduct.one'),
+    above: [{label: name, href: officialAddress(of.officialId)}],
+    lead: t('misconduct.lead', {name}),
+    verb: t('dutyItem.save'),
+    action: ctx.path,
+    back: officialAddress(of.officialId),
+    ...(row && {version: row.version}),
+  }
+  const {version: _, ...values} = {...row, orderedOn: row && formatDay(row.orderedOn, 'th', 'numeric')}
+  show(ctx, parts, 'form', formPage(place, fields, given, t, values), given.status)
+}
+
+async function showList(ctx: Ctx, parts: Parts): Promise<void> {
+  const [{caller, lang}, t] = [ctx.state, wordsFor(ctx)]
+  if (!canSome(caller.ability, 'read', breachSubject)) throw notFound()
+  const rows = await breaches.all(parts.db, caller.ability).orderBy('orderedOn', 'desc').execute()
+  const named = await officialsNamed(
+    parts.db,
+    rows.map(({officialId}) => officialId),
+  )
+  const keeps = canSome(caller.ability, 'keep', breachSubject)
+  const find = {label: t('misconduct.find'), href: '/personnel/officials'}
+  const place = {
+    title: t('misconduct.many'),
+    crumbs: [{label: t('misconduct.many'), href: null}],
+    ...(keeps && {lead: t('misconduct.how')}),
+    empty: {why: t('misconduct.none'), todo: null, action: keeps ? find : null},
+  }
+  const items = rows.map(({id, officialId, standard, measure, orderedOn, retractedOn}) => ({
+    ...{id, measure, orderedOn, retractedOn},
+    href: `${officialAddress(officialId)}#misconduct`,
+    name: named.get(officialId)?.name ?? '',
+    under: standard,
+  }))
+  type Row = Pick<BreachTable, 'measure' | 'orderedOn' | 'retractedOn'>
+  const columns = [
+    {
+      label: 'misconduct.field.measure',
+      of: (row: Row) => t(row.retractedOn ? 'misconduct.retracted' : `misconduct.measure.${row.measure}`),
+    },
+    {label: 'misconduct.field.orderedOn', of: (row: Row) => formatDay(row.orderedOn, lang, 'short')},
+  ]
+  show(ctx, parts, 'list', listPage(place, 'misconduct.field.officialId', items, columns, t))
+}

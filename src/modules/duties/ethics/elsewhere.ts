@@ -1,0 +1,36 @@
+// Ethics on other pages: breaches in the file of an official, questions on the first page.
+import {type Caller, can, canSome, type Parts, translator} from '#core'
+import type {Task} from '#services/tasks'
+import type {PanelsFor} from '#web'
+import {breaches, unanswered} from './ethics.store.ts'
+import {breachAddress, breachesAddress, breachSubject, questionAddress, questionSubject} from './ethics.ts'
+
+export const breachPanel: PanelsFor = async ({db}, {ability, actor}, {id}, lang) => {
+  if (!canSome(ability, 'read', breachSubject)) return []
+  const rows = await breaches.all(db, ability).where('officialId', '=', id).orderBy('orderedOn', 'desc').execute()
+  const [t, keeps] = [translator(lang), canSome(ability, 'keep', breachSubject) && actor.officialId !== id]
+  if (rows.length === 0 && !keeps) return []
+  const model = {
+    add: keeps ? `${breachesAddress}/of/${id}` : null,
+    breaches: rows.map((row) => ({
+      ...{standard: row.standard, what: row.what, result: row.result, reason: row.reason},
+      measure: t(row.retractedOn ? 'misconduct.retracted' : `misconduct.measure.${row.measure}`),
+      ...{orderedOn: row.orderedOn, orderedBy: row.orderedBy},
+      edit: can(ability, 'keep', breachSubject, row) ? `${breachAddress(row.id)}/edit` : null,
+    })),
+  }
+  return [{view: 'duties/ethics/breaches', model}]
+}
+
+export async function adviceTasks({db}: Parts, {ability}: Caller): Promise<Task[]> {
+  if (!canSome(ability, 'answer', questionSubject)) return []
+  return (await unanswered(db, ability))
+    .filter((row) => can(ability, 'answer', questionSubject, row))
+    .map(({id, askedOn}) => ({
+      label: {key: 'advice.reply'},
+      about: {key: 'advice.one'},
+      href: `${questionAddress(id)}/answer`,
+      dueOn: null,
+      cameOn: askedOn,
+    }))
+}

@@ -1,0 +1,110 @@
+import {type Ability, keptQuery, noun, type Reader, withEvents} from '#core'
+import type {Day} from '#thai'
+import {dutySubject, keepersOf} from '../duty.ts'
+import {breachAddress, breachSubject, questionAddress, questionSubject} from './ethics.ts'
+
+declare module '#core' {
+  interface Permissions {
+    EthicsQuestion: 'read' | 'answer'
+    EthicsBreach: 'read' | 'keep'
+  }
+}
+
+const ofYear = {subject: dutySubject, of: 'dutyId', event: 'duties.ethics'} as const
+export const ethicsYears = withEvents('ethicsYear', ofYear)
+export const activities = withEvents('ethicsActivity', {
+  ...ofYear,
+  as: {kind: 'activityKind', title: 'activity', staff: 'attended'},
+  known: ['title'],
+})
+
+/** Read by who asked and by those who answer. The trail says only that it was asked and answered. */
+export const questions = noun('ethicsQuestion', {
+  subject: questionSubject,
+  event: 'duties.advice',
+  name: null,
+  untold: 'all',
+  page: {
+    label: 'advice.one',
+    href: questionAddress,
+    abilities({allow, forbid, provinces, actor: {accountId}}) {
+      allow(['read', 'answer'], questionSubject, {unitId: {$in: provinces(...keepersOf.ethics)}})
+      if (!accountId) return
+      allow('read', questionSubject, {accountId})
+      forbid('answer', questionSubject, {accountId})
+    },
+  },
+})
+
+/** The official reads his own, and never keeps them. */
+export const breaches = noun('ethicsBreach', {
+  subject: breachSubject,
+  event: 'duties.misconduct',
+  name: null,
+  page: {
+    label: 'misconduct.one',
+    words: 'misconduct',
+    href: breachAddress,
+    confidential: true,
+    abilities({allow, forbid, provinces, actor: {officialId}}) {
+      allow(['read', 'keep'], breachSubject, {unitId: {$in: provinces(...keepersOf.ethics)}})
+      allow('read', breachSubject, {unitId: {$in: provinces('governor')}})
+      if (!officialId) return
+      allow('read', breachSubject, {officialId})
+      forbid('keep', breachSubject, {officialId})
+    },
+  },
+})
+
+export const ethicsRecords = {...questions.record, ...breaches.record}
+
+const yearOfDuty = keptQuery((db, {dutyId}: {dutyId: string}) =>
+  db.selectFrom('ethicsYear').selectAll().where('dutyId', '=', dutyId),
+)
+
+export const ethicsYearOf = async (db: Reader, dutyId: string) => (await yearOfDuty(db, {dutyId}))[0]
+
+const heldInYear = keptQuery((db, {dutyId}: {dutyId: string}) =>
+  db.selectFrom('ethicsActivity').selectAll().where('dutyId', '=', dutyId).orderBy('heldOn').orderBy('id'),
+)
+
+export const activitiesOf = (db: Reader, dutyId: string) => heldInYear(db, {dutyId})
+
+export const adviceForAll = (db: Reader, unitId: string) =>
+  db
+    .selectFrom('ethicsQuestion')
+    .select(['forAll', 'answeredOn'])
+    .where('unitId', '=', unitId)
+    .where('forAll', 'is not', null)
+    .orderBy('answeredOn', 'desc')
+    .execute()
+
+export const unanswered = (db: Reader, ability: Ability) =>
+  questions.all(db, ability).where('answeredOn', 'is', null).execute()
+
+/** For counting. */
+export async function casesBetween(db: Reader, unitId: string, from: Day, to: Day) {
+  const asked = db.selectFrom('ethicsQuestion').select('answeredOn').where('unitId', '=', unitId)
+  const found = db.selectFrom('ethicsBreach').select('measure').where('unitId', '=', unitId)
+  return {
+    asked: await asked.where('askedOn', '>=', from).where('askedOn', '<=', to).execute(),
+    found: await found
+      .where('orderedOn', '>=', from)
+      .where('orderedOn', '<=', to)
+      .where('retractedOn', 'is', null)
+      .execute(),
+  }
+}
+
+/** With the province they work in. */
+export async function officialsNamed(db: Reader, ids: readonly string[]) {
+  const rows = await db
+    .selectFrom('official')
+    .innerJoin('unit', 'unit.id', 'official.unitId')
+    .select(['official.id', 'official.title', 'firstName', 'surname', 'unit.provinceId'])
+    .where('official.id', 'in', ids.length > 0 ? ids : [''])
+    .execute()
+  return new Map(
+    rows.map((row) => [row.id, {name: `${row.title}${row.firstName} ${row.surname}`, unitId: row.provinceId}]),
+  )
+}

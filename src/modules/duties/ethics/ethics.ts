@@ -1,0 +1,75 @@
+// Ethics: what the office does for it in a year, what officials ask, and breaches of conduct that are no offence.
+import editions from '#rules/parameters/ethics-standards.json' with {type: 'json'}
+import type {Day} from '#thai'
+
+export const activityKinds = ['activity', 'training', 'clean-thailand'] as const
+
+/** The Civil Service Act knows no other, and no fine (EC-05). */
+export const measures = ['warning', 'weighed', 'development'] as const
+
+export const standardsOn = (day: Day) => editions.findLast(({from}) => from <= day) ?? (editions[0] as Edition)
+type Edition = (typeof editions)[number]
+
+declare module '#core' {
+  interface Database {
+    ethicsYear: YearTable
+    ethicsActivity: ActivityTable
+    ethicsQuestion: QuestionTable
+    ethicsBreach: BreachTable
+  }
+}
+
+/** `unitId` is the province. */
+type Own = {id: string; unitId: string; recordedAt: string; recordedByName: string; version: number}
+
+export type YearTable = Own & {
+  dutyId: string
+  responsible: string
+  namedBy: string | null
+  remarks: string | null
+  sentOn: Day | null
+  letter: string | null
+}
+
+export type ActivityTable = Own & {
+  dutyId: string
+  kind: (typeof activityKinds)[number]
+  title: string
+  heldOn: Day
+  staff: number
+  citizens: number
+  words: string | null
+}
+
+export type QuestionTable = Own & {
+  accountId: string
+  askedOn: Day
+  question: string
+  answer: string | null
+  answeredOn: Day | null
+  answeredByName: string | null
+  /** The advice in general words, which everybody reads. */
+  forAll: string | null
+}
+
+export type BreachTable = Own & {
+  officialId: string
+  /** In the words of its day. */
+  standard: string
+  what: string
+  measure: (typeof measures)[number]
+  orderedBy: string
+  orderedOn: Day
+  result: string | null
+  retractedOn: Day | null
+  reason: string | null
+}
+
+export const questionSubject = 'EthicsQuestion'
+export const breachSubject = 'EthicsBreach'
+
+export const ethicsAddress = '/duties/ethics'
+export const questionAddress = (id: string): string => `${ethicsAddress}/questions/${id}`
+export const breachesAddress = `${ethicsAddress}/breaches`
+export const breachAddress = (id: string): string => `${breachesAddress}/${id}`
+export const ethicsYearAddress = (dutyId: string): string => `${ethicsAddress}/years/${dutyId}`

@@ -1,0 +1,52 @@
+// Ethics on the page of its year.
+import {canSome, type Reader} from '#core'
+import {readSetting} from '#services/settings'
+import {fiscalYearEnd} from '#thai'
+import type {DutyTable} from '../duty.ts'
+import type {WorkOfKind} from '../work-of-kind.ts'
+import {activitiesOf, ethicsYearOf, ethicsYears} from './ethics.store.ts'
+import {breachesAddress, breachSubject, ethicsAddress, ethicsYearAddress} from './ethics.ts'
+
+/** Whether the province sends a report of its own is not certain (EC-03). */
+export const reportsItself = async (db: Reader, {fiscalYear}: Pick<DutyTable, 'fiscalYear'>): Promise<boolean> =>
+  (await readSetting(db, 'ethics.ownReport', fiscalYearEnd(fiscalYear))) === 'on'
+
+export const ethicsWork: WorkOfKind = {
+  async year({parts: {db, clock}, caller, duty, may, t}) {
+    const [year, held] = await Promise.all([ethicsYearOf(db, duty.id), activitiesOf(db, duty.id)])
+    const at = ethicsYearAddress(duty.id)
+    const over = clock.today() > fiscalYearEnd(duty.fiscalYear)
+    const way = (shown: boolean, name: string, next = false, href = `${at}/${name}`) =>
+      shown ? [{name, label: t(`ethics.way.${name}`), href, next}] : []
+    const model = {
+      year: year
+        ? {responsible: year.responsible, namedBy: year.namedBy, sentOn: year.sentOn, letter: year.letter}
+        : null,
+      activities: held.map(({id, kind, title, heldOn, staff, citizens}) => ({
+        title,
+        note: t('ethics.activityNote', {kind, day: heldOn, staff, citizens}),
+        href: may.keep ? `${at}/activities/${id}` : null,
+      })),
+    }
+    return {
+      main: [{view: 'duties/ethics/year', model}],
+      ways: [
+        ...way(may.keep, 'responsible', !year),
+        ...way(may.keep, 'activity'),
+        ...way(year !== undefined, 'report'),
+        ...way(may.keep && year !== undefined, 'sending', over && !year?.sentOn && (await reportsItself(db, duty))),
+        ...way(true, 'advice', false, ethicsAddress),
+        ...way(canSome(caller.ability, 'keep', breachSubject), 'breaches', false, breachesAddress),
+      ],
+    }
+  },
+  async hindrances(db, duty) {
+    const year = await ethicsYearOf(db, duty.id)
+    if (!year) return [{key: 'ethics.nameFirst'}]
+    return !year.sentOn && (await reportsItself(db, duty)) ? [{key: 'ethics.sendFirst'}] : []
+  },
+  async copy(work, {from, to}) {
+    const {responsible, namedBy = null} = (await ethicsYearOf(work.db, from.id)) ?? {}
+    if (responsible) await ethicsYears.add(work, {responsible, namedBy, dutyId: to.id, unitId: to.unitId}, 'named')
+  },
+}

@@ -1,0 +1,143 @@
+import {z} from 'zod'
+import {inWork, type Parts, type Work} from '#core'
+import {notFound} from '#lib'
+import {showIssued} from '#services/documents'
+import {type Day, fiscalYearOf, formatDay} from '#thai'
+import {
+  type Ctx,
+  callerOf,
+  type FieldDefinition,
+  type FormValues,
+  fieldsIn,
+  formPage,
+  formRoute,
+  type Routes,
+  show,
+} from '#web'
+import {choice, flag, optionalText, readForm, requiredText, thaiDate, wholeNumber} from '#web/fields'
+import {type DutyTable, dutyAddress} from '../duty.ts'
+import {dueIn} from '../list/list.ts'
+import {openedYear} from '../year/opened.ts'
+import {addActivity, changeActivity, nameResponsible, sendReport} from './ethics.actions.ts'
+import {activitiesOf, ethicsYearOf} from './ethics.store.ts'
+import {activityKinds, ethicsYearAddress} from './ethics.ts'
+import {reportPaper} from './report.ts'
+
+type Opened = Awaited<ReturnType<typeof openedYear>>
+type Form = {fields: FieldDefinition[]; values?: FormValues; version?: number}
+
+const version = z.coerce.number().int().catch(0)
+const field = fieldsIn('duty')
+
+const activityFields = ({t}: Opened) => [
+  field('kind', 'radios', {
+    label: 'duty.field.activityKind',
+    options: activityKinds.map((value) => ({value, label: t(`duty.activityKind.${value}`)})),
+  }),
+  field('title', 'text', {label: 'duty.field.activity', max: 240}),
+  field('heldOn', 'date'),
+  field('staff', 'number', {label: 'duty.field.attended'}),
+  field('citizens', 'number'),
+  field('words', 'textarea', {optional: true, max: 2000, help: 'ethics.forAllHelp'}),
+]
+
+const activityIn = ({fiscalYear}: DutyTable, today: Day) =>
+  z.object({
+    kind: choice(activityKinds),
+    title: requiredText(240),
+    heldOn: thaiDate()
+      .refine((day) => fiscalYearOf(day) === fiscalYear, {error: 'ethics.otherYear', abort: true})
+      .refine((day) => day <= today, 'ethics.dayAhead'),
+    staff: wholeNumber(0, 100_000),
+    citizens: wholeNumber(0, 1_000_000),
+    words: optionalText(2000),
+  })
+
+export function ethicsYearRoutes(router: Routes, parts: Parts): void {
+  const route = (
+    [path, name = path]: [path: string, name?: string],
+    form: (opened: Opened, ctx: Ctx) => Promise<Form>,
+    act: (work: Work, duty: DutyTable, ctx: Ctx) => Promise<unknown>,
+  ) =>
+    formRoute(router, {
+      path: `${ethicsYearAddress(':id')}/${path}`,
+      async show(ctx, given) {
+        const opened = await openedYear(ctx, parts, 'keep', 'ethics')
+        const [{t, above, duty}, {fields, values, ...seen}] = [opened, await form(opened, ctx)]
+        const said = {title: t(`ethics.way.${name}`), lead: t(`ethics.lead.${name}`), verb: t('dutyItem.save')}
+        const place = {...said, ...seen, above, action: ctx.path, back: dutyAddress(duty.id)}
+        show(ctx, parts, 'form', formPage(place, fields, given, t, values), given.status)
+      },
+      async submit(ctx) {
+        const {duty} = await openedYear(ctx, parts, 'keep', 'ethics')
+        const location = dutyAddress(duty.id)
+        await inWork(parts, callerOf(ctx), (work) => act(work, duty, ctx).then(() => location))
+        return {location, said: {key: 'dutyItem.said'}}
+      },
+    })
+
+  route(
+    ['responsible'],
+    async ({duty}) => {
+      const {responsible, namedBy, remarks, version = 0} = (await ethicsYearOf(parts.db, duty.id)) ?? {}
+      const fields = [
+        field('responsible', 'text', {max: 240}),
+        field('namedBy', 'text', {optional: true, max: 240}),
+        field('remarks', 'textarea', {optional: true, max: 4000, help: 'ethics.forAllHelp'}),
+      ]
+      return {fields, values: {responsible, namedBy, remarks}, version}
+    },
+    (work, {id}, {state}) => {
+      const input = z.object({responsible: requiredText(240), namedBy: optionalText(240), remarks: optionalText(4000)})
+      return nameResponsible(work, id, version.parse(state.body.version), readForm(input, state.body))
+    },
+  )
+  route(
+    ['activity'],
+    async (opened) => ({fields: activityFields(opened), values: {citizens: '0'}}),
+    (work, duty, {state}) => addActivity(work, duty.id, readForm(activityIn(duty, work.today), state.body)),
+  )
+  route(
+    ['activities/:activity', 'correction'],
+    async (opened, {params}) => {
+      const row = (await activitiesOf(parts.db, opened.duty.id)).find(({id}) => id === params.activity)
+      if (!row) throw notFound()
+      const {kind, title, words, staff, citizens} = row
+      return {
+        fields: [...activityFields(opened), field('remove', 'checkbox', {label: 'ethics.remove', optional: true})],
+        values: {
+          kind,
+          title,
+          words,
+          staff: `${staff}`,
+          citizens: `${citizens}`,
+          heldOn: formatDay(row.heldOn, 'th', 'numeric'),
+        },
+        version: row.version,
+      }
+    },
+    (work, duty, {state: {body}, params}) => {
+      const given = readForm(z.object({remove: flag()}), body).remove
+        ? null
+        : readForm(activityIn(duty, work.today), body)
+      return changeActivity(work, duty.id, String(params.activity), version.parse(body.version), given)
+    },
+  )
+  route(
+    ['sending'],
+    async () => ({
+      fields: [field('sentOn', 'date'), field('letter', 'text', {max: 120})],
+      values: {sentOn: formatDay(parts.clock.today(), 'th', 'numeric')},
+    }),
+    (work, {id, fiscalYear}, {state}) => {
+      const sentOn = thaiDate()
+        .refine((day) => day >= dueIn(fiscalYear, '09-01'), 'ethics.tooEarly')
+        .refine((day) => day <= work.today, 'ethics.dayAhead')
+      return sendReport(work, parts, id, readForm(z.object({sentOn, letter: requiredText(120)}), state.body))
+    },
+  )
+  router.get(`${ethicsYearAddress(':id')}/report`, async (ctx) => {
+    const {duty} = await openedYear(ctx as Ctx, parts, 'read', 'ethics')
+    await showIssued(ctx as Ctx, parts, reportPaper, duty.id)
+  })
+}

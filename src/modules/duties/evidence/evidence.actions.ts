@@ -1,0 +1,49 @@
+import {type Parts, translator, type Work} from '#core'
+import {conflict, invalidField} from '#lib'
+import {attachAll} from '#services/files'
+import type {Day} from '#thai'
+import type {Upload} from '#web'
+import {evidence, evidenceOf, items} from '../duty.store.ts'
+import {evidenceSubject, type ItemTable} from '../duty.ts'
+import {heldItem, reopened} from '../item/item.actions.ts'
+import {drawLive} from './live.ts'
+
+export const mostEvidence = 100
+
+/** A link may come with files: a picture of the page on its day. */
+export type NewEvidence =
+  | {form: 'file'; title: string; onDay?: Day; uploads: readonly Upload[]}
+  | {form: 'link'; title: string; onDay?: Day; url: string; uploads?: readonly Upload[]}
+  | {form: 'page'; page: string; fiscalYear: number}
+
+/** @returns its id; for a live page that the item has already, the id of that. @throws Refusal */
+export async function addEvidence(work: Work, parts: Parts, itemId: string, given: NewEvidence): Promise<string> {
+  const item = await heldItem(work, itemId, 'answer')
+  const there = (await evidenceOf(work.db, 'itemId', itemId)).filter(({withdrawnOn}) => withdrawnOn === null)
+  if (there.length >= mostEvidence) throw conflict('dutyItem.tooMuchEvidence')
+  if (given.form === 'page') {
+    const same = there.find(({page, fiscalYear}) => page === given.page && fiscalYear === given.fiscalYear)
+    return same?.id ?? addPage(work, parts, item, given)
+  }
+  const {uploads = [], onDay = work.today, ...row} = given
+  const id = await evidence.add(work, {...row, onDay, itemId, dutyId: item.dutyId}, 'evidenced')
+  await attachAll(work, uploads, {subject: evidenceSubject, subjectId: id, unitId: item.unitId})
+  return id
+}
+
+async function addPage(work: Work, parts: Parts, item: ItemTable, given: NewEvidence & {form: 'page'}) {
+  if (!(await drawLive(parts, work.db, item.unitId, given)))
+    throw invalidField('page', 'dutyItem.emptyPage', {year: given.fiscalYear})
+  const title = translator('th')(`live.${given.page}`)
+  return evidence.add(work, {...given, title, onDay: work.today, itemId: item.id, dutyId: item.dutyId}, 'evidenced')
+}
+
+/** It stays, with the reason. An item that was done by it alone is open again. */
+export async function withdrawEvidence(work: Work, itemId: string, id: string, reason: string): Promise<void> {
+  const item = await heldItem(work, itemId, 'answer')
+  const row = await evidence.locked(work, id, null, {itemId})
+  if (row.withdrawnOn) throw conflict('dutyItem.isWithdrawn')
+  await evidence.change(work, row, {withdrawnOn: work.today, reason}, 'withdrawn')
+  const others = (await evidenceOf(work.db, 'itemId', itemId)).some(({withdrawnOn}) => withdrawnOn === null)
+  if (item.state === 'done' && !others && !item.recordOn) await items.change(work, item, reopened, 'reopened')
+}

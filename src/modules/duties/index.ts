@@ -1,0 +1,91 @@
+// The office's standing duties: one pattern for the items of a year, with ethics, openness and PMQA built on it.
+
+import {canSome, type Slice} from '#core'
+import {later} from '#lib'
+import {plainDeadline} from '#services/calendar'
+import {dutyRecords} from './duty.store.ts'
+import {dutiesAddress, dutySubject} from './duty.ts'
+import {ethicsCompletions} from './ethics/completions.ts'
+import {ethicsRecords} from './ethics/ethics.store.ts'
+import {ethicsAddress} from './ethics/ethics.ts'
+import {completionsOf} from './item/completion.ts'
+import {judgedYear} from './office-year.ts'
+import {openness} from './openness/index.ts'
+import {judgedPmqa} from './pmqa/judged.ts'
+import {pmqaMatter} from './pmqa/pmqa.ts'
+
+export {dutyById, dutyOfYear, insiders, itemsOf, provinceFor} from './duty.store.ts'
+export {type DutyKind, dutiesAddress, dutyAddress, dutySubject} from './duty.ts'
+export type {Completion} from './item/completion.ts'
+
+export const openDuty = later(async () => (await import('./year/year.actions.ts')).openDuty)
+
+const itemTasks = later(async () => (await import('./my-work.ts')).itemTasks)
+const adviceTasks = later(async () => (await import('./ethics/elsewhere.ts')).adviceTasks)
+const breachPanel = later(async () => (await import('./ethics/elsewhere.ts')).breachPanel)
+
+export const duties: Slice = {
+  name: 'duties',
+  programs: {area: 'duties'},
+  nav: [
+    {
+      label: 'duty.many',
+      href: dutiesAddress,
+      icon: 'calendar',
+      seldom: () => true,
+      shows: (ability) => canSome(ability, 'read', dutySubject),
+    },
+    {
+      label: 'ethics.way.advice',
+      href: ethicsAddress,
+      icon: 'scale',
+      seldom: () => true,
+      shows: (_, actor) => actor.officialId !== null,
+    },
+  ],
+  pages: {under: ['duties'], read: async () => (await import('./routes.ts')).routes},
+  records: {
+    ...dutyRecords,
+    ...ethicsRecords,
+    ...openness.records,
+  },
+  door: openness.door,
+  calendar: {
+    deadline: (task) =>
+      task.label.key === 'dutyItem.task'
+        ? {label: {key: 'calendar.duty', values: {...task.about.values, code: task.label.values?.code ?? ''}}}
+        : plainDeadline(task),
+  },
+  tiles: later(async () => (await import('./my-work.ts')).laggingTiles),
+  monday: later(async () => (await import('./my-work.ts')).mondayNews),
+  tasks: async (...asked) =>
+    (await Promise.all([itemTasks(...asked), adviceTasks(...asked), openness.tasks(...asked)])).flat(),
+  firstPage: later(async () => (await import('./calendar/calendar.ts')).calendarPanel),
+  panels: async (parts, caller, of, lang) => (of.subject === 'Official' ? breachPanel(parts, caller, of, lang) : []),
+  live: {
+    ...openness.live,
+    'ethics-code': later(async () => (await import('./ethics/report.ts')).ethicsCode),
+    'ethics-report': later(async () => (await import('./ethics/report.ts')).ethicsReport),
+    'pmqa-score': later(async () => (await import('./pmqa/pmqa.paper.ts')).scorePage),
+  },
+  completions: ethicsCompletions,
+  listeners: (parts) => [
+    {
+      hears: [dutySubject, ...completionsOf(parts.slices).flatMap(([, {hears}]) => hears)],
+      listen: later(async () => (await import('./item/completion.actions.ts')).followEvents(parts)),
+    },
+  ],
+  jobs: {'duties.follow-records': later(async () => (await import('./item/completion.actions.ts')).followRecords)},
+  judged: [judgedYear, judgedPmqa],
+  disposes: {
+    duty: async () => (await import('./disposal/years.store.ts')).disposableYears,
+    advice: async () => (await import('./disposal/questions.store.ts')).disposableQuestions,
+  },
+  papers: {[pmqaMatter]: async () => (await import('./pmqa/pmqa.paper.ts')).pmqaPaper},
+  sends: async () => [
+    (await import('./ethics/report.ts')).reportPaper,
+    (await import('./pmqa/pmqa.paper.ts')).pmqaDocument,
+    (await import('./evidence/live.ts')).evidencePaper,
+    (await import('./year/year.paper.ts')).yearPaper,
+  ],
+}

@@ -1,0 +1,130 @@
+import {z} from 'zod'
+import {assertUnchanged, inWork, type Parts, type Reader} from '#core'
+import {notFound} from '#lib'
+import {fiscalYearEnd, formatDay} from '#thai'
+import {type Ctx, callerOf, type FieldDefinition, formPage, formRoute, type Routes, show} from '#web'
+import {choices, flag, optionalText, readForm, requiredText, thaiDate} from '#web/fields'
+import {dutyAddress, type ItemTable, itemAddress} from '../duty.ts'
+import {openedYear} from '../year/opened.ts'
+import {addItem, answerItem, changeItem, reopenItem, waiveItem} from './item.actions.ts'
+import {hasOwnAnswer, itemForm, type Opened, reasonField} from './item-form.ts'
+import {ownerOptions, possibleOwners} from './owner.store.ts'
+
+const versionIn = ({state}: Ctx) => z.coerce.number().int().catch(0).parse(state.body.version)
+
+const handing = z.object({ownerId: requiredText(26), dueOn: thaiDate()})
+const ownItem = handing.extend({
+  title: requiredText(240),
+  demands: optionalText(4000).transform((text) => [...new Set(text?.split('\n'))].filter(Boolean)),
+})
+
+async function itemFields({parts, duty}: Pick<Opened, 'parts' | 'duty'>, own: boolean): Promise<FieldDefinition[]> {
+  const options = ownerOptions(await possibleOwners(parts.db, duty.unitId, parts.clock.today()))
+  const asked: FieldDefinition[] = [
+    {name: 'title', kind: 'text', label: 'dutyItem.field.title', max: 240},
+    {
+      name: 'demands',
+      kind: 'textarea',
+      label: 'dutyItem.field.demands',
+      help: 'dutyItem.lines',
+      optional: true,
+      max: 4000,
+    },
+  ]
+  return [
+    ...(own ? asked : []),
+    {name: 'ownerId', kind: 'select', label: 'dutyItem.field.owner', options},
+    {name: 'dueOn', kind: 'date', label: 'dutyItem.field.dueOn'},
+  ]
+}
+
+const demandsOf = ({demands}: ItemTable): string[] => JSON.parse(demands)
+
+async function answerForm(opened: Opened, db: Reader = opened.parts.db) {
+  if (await hasOwnAnswer(db, opened)) throw notFound()
+  const {item} = opened
+  const [demands, met] = [demandsOf(item), JSON.parse(item.met) as string[]]
+  const options = demands.map((label, at) => ({value: String(at), label}))
+  const check = {name: 'met', kind: 'checkboxes', label: 'dutyItem.field.met', options, optional: true} as const
+  const done = {
+    name: 'done',
+    kind: 'checkbox',
+    label: 'dutyItem.done',
+    help: 'dutyItem.doneHelp',
+    optional: true,
+  } as const
+  const fields: FieldDefinition[] = [
+    ...(demands.length > 0 ? [check] : []),
+    {name: 'answer', kind: 'textarea', label: 'dutyItem.field.answer', optional: true, max: 8000, rows: 6},
+    ...(item.recordOn ? [] : [done]),
+  ]
+  const ticks = options.filter(({label}) => met.includes(label)).map(({value}) => value)
+  const input = z.object({met: choices(options.map(({value}) => value)), answer: optionalText(8000), done: flag()})
+  return {fields, input, values: {met: ticks, answer: item.answer, done: item.state === 'done' ? 'yes' : null}}
+}
+
+export function itemFormRoutes(router: Routes, parts: Parts): void {
+  const route = (form: Parameters<typeof itemForm>[1]) => formRoute(router, itemForm(parts, form))
+  formRoute(router, {
+    path: `${dutyAddress(':id')}/item`,
+    async show(ctx, given) {
+      const opened = await openedYear(ctx, parts, 'keep')
+      const {duty, t, above} = opened
+      const [title, back] = [t('duty.way.item'), dutyAddress(duty.id)]
+      const place = {title, above, lead: t('duty.lead.item'), verb: t('dutyItem.save'), action: ctx.path, back}
+      const values = {dueOn: formatDay(fiscalYearEnd(duty.fiscalYear), 'th', 'numeric')}
+      show(ctx, parts, 'form', formPage(place, await itemFields(opened, true), given, t, values), given.status)
+    },
+    async submit(ctx) {
+      const [{duty}, given] = [await openedYear(ctx, parts, 'keep'), readForm(ownItem, ctx.state.body)]
+      const location = await inWork(parts, callerOf(ctx), async (work) =>
+        itemAddress(await addItem(work, duty.id, given)),
+      )
+      return {location, said: {key: 'dutyItem.said'}, created: true}
+    },
+  })
+  route({
+    name: 'edit',
+    by: 'keep',
+    async form(opened) {
+      const {title, ownerId, dueOn, listed} = opened.item
+      const values = {
+        title,
+        ownerId,
+        demands: demandsOf(opened.item).join('\n'),
+        dueOn: formatDay(dueOn, 'th', 'numeric'),
+      }
+      return {fields: await itemFields(opened, listed === 0), values}
+    },
+    act(work, {item}, ctx) {
+      const given = readForm(item.listed ? handing : ownItem, ctx.state.body)
+      return changeItem(work, item.id, versionIn(ctx), {title: item.title, demands: [], ...given})
+    },
+  })
+  route({
+    name: 'answer',
+    by: 'answer',
+    form: (opened) => answerForm(opened),
+    async act(work, opened, ctx) {
+      const {item} = opened
+      const {met, ...given} = readForm((await answerForm(opened, work.db)).input, ctx.state.body)
+      // the ticks count the demands as they were on the page
+      assertUnchanged(item, versionIn(ctx))
+      const ticked = demandsOf(item).filter((_, at) => met.includes(String(at)))
+      return answerItem(work, item.id, item.version, {...given, met: ticked})
+    },
+  })
+  route({
+    name: 'waiver',
+    by: 'keep',
+    form: async () => ({fields: [{...reasonField, help: 'dutyItem.waiverHelp'}]}),
+    act: (work, {item}, ctx) =>
+      waiveItem(work, item.id, versionIn(ctx), readForm(z.object({reason: requiredText(2000)}), ctx.state.body).reason),
+  })
+  route({
+    name: 'reopening',
+    by: 'answer',
+    form: async () => ({fields: []}),
+    act: (work, {item}, ctx) => reopenItem(work, item.id, versionIn(ctx)),
+  })
+}

@@ -1,0 +1,56 @@
+// A form at the address of an item.
+
+import {inWork, type Parts, type Reader, type Work} from '#core'
+import {type Ctx, callerOf, type FieldDefinition, type FormRoute, type FormValues, formPage, show} from '#web'
+import {itemAddress} from '../duty.ts'
+import {doubted} from '../list/doubt.ts'
+import {works} from '../works.ts'
+import {openedItem} from '../year/opened.ts'
+
+export type Opened = Awaited<ReturnType<typeof openedItem>>
+
+type ItemForm = {
+  /** The end of its address, and the name of its words. */
+  name: string
+  below?: string
+  by: 'answer' | 'keep'
+  form(opened: Opened, ctx: Ctx): Promise<{fields: FieldDefinition[]; values?: FormValues}>
+  act(work: Work, opened: Opened, ctx: Ctx): Promise<unknown>
+}
+
+export const itemForm = (parts: Parts, {name, below = '', by, form, act}: ItemForm): FormRoute => ({
+  path: `${itemAddress(':id')}/${name}${below}`,
+  async show(ctx, given) {
+    const opened = await openedItem(ctx, parts, by)
+    const [{item, duty, t, above}, {fields, values}] = [opened, await form(opened, ctx)]
+    const place = {
+      title: t(`dutyItem.way.${name}`),
+      above,
+      lead: `${item.code} ${item.title}`,
+      verb: t('dutyItem.save'),
+      action: ctx.path,
+      back: itemAddress(item.id),
+      version: item.version,
+    }
+    const page = formPage(place, fields, given, t, values)
+    show(ctx, parts, 'form', fields.some(({name}) => name === 'met') ? doubted(page, duty, t) : page, given.status)
+  },
+  async submit(ctx) {
+    const opened = await openedItem(ctx, parts, by)
+    const location = await inWork(parts, callerOf(ctx), async (work) => {
+      await act(work, opened, ctx)
+      return itemAddress(opened.item.id)
+    })
+    return {location, said: {key: 'dutyItem.said'}}
+  },
+})
+
+export const hasOwnAnswer = async (db: Reader, {duty, item}: Opened): Promise<boolean> =>
+  item.listed === 1 && Boolean(await works[item.kind]?.ownAnswer?.(db, duty))
+
+export const reasonField: FieldDefinition = {
+  name: 'reason',
+  kind: 'textarea',
+  label: 'dutyItem.field.reason',
+  max: 2000,
+}

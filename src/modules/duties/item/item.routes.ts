@@ -1,0 +1,109 @@
+import {can, type Parts} from '#core'
+import {filesForMany} from '#services/files'
+import {timelineFor} from '#services/history'
+import {livePagesOf} from '#services/live-pages'
+import {formatDay} from '#thai'
+import {type Ctx, type Routes, show} from '#web'
+import {dutyName, evidenceOf} from '../duty.store.ts'
+import {type EvidenceTable, evidenceAddress, evidenceSubject, itemAddress, itemSubject} from '../duty.ts'
+import {doubtOf} from '../list/doubt.ts'
+import {works} from '../works.ts'
+import {openedItem, sectionsOf} from '../year/opened.ts'
+import {completionsOf} from './completion.ts'
+import {hasOwnAnswer} from './item-form.ts'
+import {standingOfItem} from './standing.store.ts'
+import {itemRows} from './standing.ts'
+
+type Opened = Awaited<ReturnType<typeof openedItem>>
+
+export function itemRoutes(router: Routes, parts: Parts): void {
+  router.get(itemAddress(':id'), (ctx) => showItem(ctx as Ctx, parts))
+}
+
+function waysOf({item, may, t, parts}: Opened, shown: readonly EvidenceTable[], own: boolean) {
+  const {id, state} = item
+  const [answers, keeps] = [may.answer && state !== 'dropped', may.keep && state !== 'dropped']
+  const offered = livePagesOf(parts).has(item.page ?? '') && !shown.some(({page}) => page === item.page)
+  const first = state === 'open' && shown.length === 0 && !own
+  const way = (shows: boolean, name: string, next = false) =>
+    shows ? [{name, label: t(`dutyItem.way.${name}`), href: `${itemAddress(id)}/${name}`, next}] : []
+  return [
+    ...way(answers, 'page', state === 'open' && offered && !own),
+    ...way(answers, 'file', first && !offered),
+    ...way(answers, 'link', first && !offered),
+    ...way(answers && !own, 'answer', state === 'open' && !first),
+    ...way(keeps, 'edit', state === 'open' && item.ownerId === null),
+    ...way(keeps && state === 'open', 'waiver'),
+    ...way(answers && state === 'waived', 'reopening'),
+  ]
+}
+
+async function evidenceShown({parts, caller, duty, may, t, item}: Opened, rows: readonly EvidenceTable[]) {
+  const answers = can(caller.ability, 'answer', itemSubject, item)
+  const ids = rows.flatMap(({id, withdrawnOn}) => (answers || !withdrawnOn ? id : []))
+  const [files, pages] = [await filesForMany(parts, evidenceSubject, ids, t), livePagesOf(parts)]
+  return rows.map(({id, form, title, url, page, fiscalYear, onDay, withdrawnOn, reason, recordedByName}) => {
+    const kept = duty.closedOn !== null && item.state !== 'dropped'
+    const gone = form === 'page' && !kept && !pages.has(page ?? '')
+    const about = form === 'page' ? (kept ? 'frozen' : gone ? 'gone' : 'live') : form
+    return {
+      ...{id, form, title, url, onDay, withdrawnOn, reason, gone},
+      href: form === 'page' && !gone && !withdrawnOn ? evidenceAddress(id) : null,
+      note: t(`dutyItem.about.${about}`, {
+        day: onDay,
+        by: recordedByName,
+        year: fiscalYear ?? '',
+        closedOn: duty.closedOn ?? '',
+      }),
+      files: files.get(id) ?? [],
+      withdraw:
+        may.answer && !withdrawnOn && item.state !== 'dropped' ? `${itemAddress(item.id)}/withdrawal/${id}` : null,
+    }
+  })
+}
+
+/** Which record has finished the item, or will. A name that no slice knows finishes nothing. */
+function recordNotice({item: {doneBy, recordOn, state}, parts, t}: Opened) {
+  if (!completionsOf(parts.slices).some(([name]) => name === doneBy)) return null
+  if (!recordOn && state !== 'open') return null
+  const text = t(recordOn ? 'dutyItem.byRecord' : 'dutyItem.awaitsRecord', {record: t(`dutyItem.record.${doneBy}`)})
+  return {tone: recordOn ? 'good' : 'info', title: null, text, items: []}
+}
+
+async function showItem(ctx: Ctx, parts: Parts): Promise<void> {
+  const opened = await openedItem(ctx, parts)
+  const {item, duty, caller, lang, t, above} = opened
+  const {id, code, state, answer, reason} = item
+  const [standing, rows, section, history] = await Promise.all([
+    standingOfItem(parts.db, id),
+    evidenceOf(parts.db, 'itemId', id),
+    works[item.kind]?.item?.(opened, item),
+    timelineFor(parts, caller, itemSubject, id, lang, 5),
+  ])
+  const [row] = itemRows([standing], parts.clock.today(), t)
+  const fact = (name: string, value: string | null, note: string | null = null) =>
+    value ? [{label: t(`dutyItem.field.${name}`), value, href: null, note}] : []
+  const met: string[] = JSON.parse(item.met)
+  const shown = rows.filter(({withdrawnOn}) => !withdrawnOn)
+  show(ctx, parts, 'duties/item', {
+    ...{id, code, state, answer, reason},
+    version: item.version,
+    title: `${code} ${item.title}`,
+    crumbs: [...above.slice(0, -1), {label: code, href: null}],
+    lead: dutyName(duty, t),
+    badge: row?.badge ?? null,
+    demands: (JSON.parse(item.demands) as string[]).map((text) => ({text, met: met.includes(text)})),
+    doubt: doubtOf(duty, t),
+    record: recordNotice(opened),
+    evidence: await evidenceShown(opened, rows),
+    ...sectionsOf(section, waysOf(opened, shown, await hasOwnAnswer(parts.db, opened))),
+    facts: [
+      ...fact('owner', standing.owner ?? t('dutyItem.nobody'), standing.owner && (row?.lacks ?? null)),
+      ...fact('dueOn', formatDay(item.dueOn, lang, 'long')),
+      ...fact('doneOn', item.doneOn && formatDay(item.doneOn, lang, 'long')),
+      ...fact('reason', reason),
+    ],
+    history: history.events,
+    allHistory: history.all,
+  })
+}

@@ -1,0 +1,127 @@
+// The items of a kind of duty, as dated files: `<kind>/<fiscal year>.json` among the rules or in the office's own folder.
+import {hash} from 'node:crypto'
+import {existsSync, readdirSync, readFileSync, statSync} from 'node:fs'
+import {join} from 'node:path'
+import {fileURLToPath} from 'node:url'
+import {z} from 'zod'
+import type {Parts} from '#core'
+import {certainties} from '#core/rules'
+import {keptFor, Refusal} from '#lib'
+import {buddhistOffset, type Day, isDay} from '#thai'
+import type {DutyKind, ItemTable} from '../duty.ts'
+
+export const mostItems = 1000
+
+const said = (max: number) => z.string().trim().min(1).max(max)
+const more = z.record(z.string(), z.unknown()).default({})
+
+const listFile = z.strictObject({
+  source: said(2000),
+  certainty: z.enum(certainties),
+  more,
+  items: z
+    .array(
+      z.strictObject({
+        code: z.string().regex(/^[^\s+]\S{0,19}$/),
+        title: said(240),
+        demands: z.array(said(1000)).max(50).default([]),
+        // 29 February is not a day of every year
+        due: z.string().refine((due) => isDay(`2001-${due.replace(/^\+/, '')}`), 'MM-DD, +MM-DD'),
+        page: said(60).nullable().default(null),
+        // without a default, so that a list that does not use it keeps its hash
+        doneBy: said(60).optional(),
+        yearsBack: z.int().min(0).max(10).default(0),
+        more,
+      }),
+    )
+    .min(1)
+    .max(mostItems)
+    .refine((all) => new Set(all.map(({code}) => code)).size === all.length, 'code × 2'),
+})
+
+/** `due` is a day of the fiscal year, with `+` of the next one. */
+export function dueIn(fiscalYear: number, due: string): Day {
+  const monthDay = due.replace(/^\+/, '')
+  return `${fiscalYear - buddhistOffset + Number(due !== monthDay) - Number(monthDay >= '10')}-${monthDay}`
+}
+
+const shipped = fileURLToPath(new URL('../../../../rules/duties', import.meta.url))
+
+/** The latest file that is not after the year; the office's own before a shipped one of the same year. */
+function fileFor({config}: Pick<Parts, 'config'>, kind: DutyKind, fiscalYear: number) {
+  return [join(config.dataDir, 'duties', kind), join(shipped, kind)]
+    .flatMap((folder) => (existsSync(folder) ? readdirSync(folder).map((name) => ({folder, name})) : []))
+    .filter(({name}) => /^\d{4}\.json$/.test(name))
+    .map((file) => ({...file, year: Number.parseInt(file.name, 10)}))
+    .filter(({year}) => year <= fiscalYear)
+    .toSorted((one, other) => other.year - one.year)[0]
+}
+
+function jsonIn(path: string): unknown {
+  try {
+    return JSON.parse(readFileSync(path, 'utf8').replace(/^\uFEFF/, ''))
+  } catch {
+    return 'no JSON'
+  }
+}
+
+type ListFile = NonNullable<ReturnType<typeof fileFor>>
+
+const kept = keptFor<Parts['config'], List>(50)
+
+/** The list for a year, in the columns that keep it. @throws Refusal conflict: there is none, or its file is wrong */
+export function listFor(parts: Pick<Parts, 'config'>, kind: DutyKind, fiscalYear: number) {
+  const file = fileFor(parts, kind, fiscalYear)
+  if (!file) throw new Refusal('conflict', {key: 'duty.noList', values: {year: fiscalYear}})
+  const path = join(file.folder, file.name)
+  const {ctimeNs, size} = statSync(path, {bigint: true, throwIfNoEntry: false}) ?? {}
+  return kept(parts.config, `${path} ${ctimeNs} ${size} ${fiscalYear}`, () => readList(file, kind, fiscalYear))
+}
+
+function readList(file: ListFile, kind: DutyKind, fiscalYear: number) {
+  const read = listFile.safeParse(jsonIn(join(file.folder, file.name)))
+  if (!read.success) {
+    const places = read.error.issues.map(({path, message}) => `${path.join('.')}: ${message}`).join('; ')
+    throw new Refusal('conflict', {key: 'duty.wrongList', values: {file: `${kind}/${file.name}`, places}})
+  }
+  const {source, certainty, more, items} = read.data
+  return {
+    head: {
+      listYear: file.year,
+      listHash: hash('sha256', JSON.stringify([file.year, read.data])),
+      listSource: source,
+      listCertainty: certainty,
+      more: JSON.stringify(more),
+    },
+    items: items.map(({due, demands, more, doneBy, ...item}, position) => ({
+      ...item,
+      doneBy: doneBy ?? null,
+      position,
+      demands: JSON.stringify(demands),
+      more: JSON.stringify(more),
+      dueOn: dueIn(fiscalYear, due),
+    })),
+  }
+}
+
+export type List = ReturnType<typeof readList>
+type Listed = List['items'][number]
+
+/** What an owner has answered to. A due day is the office's own once the year is open. */
+const asksOtherwise = (item: ItemTable, listed: Listed): boolean =>
+  item.state === 'dropped' || (['title', 'demands', 'more'] as const).some((name) => item[name] !== listed[name])
+
+/** What taking over a list would do to a year's items. */
+export function differences(items: readonly ItemTable[], list: List) {
+  const there = new Map(items.map((item) => [item.code, item]))
+  const codes = new Set(list.items.map(({code}) => code))
+  const kept = list.items.flatMap((listed) => {
+    const item = there.get(listed.code)
+    return item ? [{item, listed, otherwise: asksOtherwise(item, listed)}] : []
+  })
+  return {
+    added: list.items.filter(({code}) => !there.has(code)),
+    kept,
+    gone: items.filter(({listed, code, state}) => listed === 1 && state !== 'dropped' && !codes.has(code)),
+  }
+}

@@ -1,0 +1,37 @@
+// Items wait for their owners; those that are late or have none, for who keeps the year.
+import {type Caller, canSome, type Parts} from '#core'
+import {asText, type MondayNews} from '#services/briefing'
+import type {Task, Tile} from '#services/tasks'
+import {itemAddress, itemSubject} from './duty.ts'
+import {lagging, openItemsOf} from './item/standing.store.ts'
+import {lateAddress} from './tabs.ts'
+
+export async function itemTasks({db}: Parts, {actor}: Caller): Promise<Task[]> {
+  return (actor.accountId ? await openItemsOf(db, actor.accountId) : []).map(
+    ({id, code, title, kind, fiscalYear, dueOn}) => ({
+      label: {key: 'dutyItem.task', values: {code, title}},
+      about: {key: 'dutyItem.taskOf', values: {kind, year: fiscalYear}},
+      href: itemAddress(id),
+      dueOn,
+    }),
+  )
+}
+
+export async function laggingTiles({db, clock}: Parts, {ability}: Caller): Promise<Tile[]> {
+  if (!canSome(ability, 'keep', itemSubject)) return []
+  const {length: count} = await lagging(db, ability, 'keep', clock.today())
+  return count > 0 ? [{label: {key: 'duty.tile'}, count, href: lateAddress, tone: 'due'}] : []
+}
+
+export async function mondayNews({db, clock}: Parts, {ability}: Caller): Promise<MondayNews[]> {
+  if (!canSome(ability, 'read', itemSubject)) return []
+  const today = clock.today()
+  const lines = (await lagging(db, ability, 'read', today))
+    .filter(({dueOn}) => dueOn !== null && dueOn < today)
+    .map(({id, code, title, dueOn}) => ({
+      text: asText(`${code} ${title}`),
+      note: {key: 'monday.day', values: {day: dueOn ?? ''}},
+      href: itemAddress(id),
+    }))
+  return [{part: 'late', count: lines.length, list: 'monday.list.duties', href: lateAddress, lines}]
+}

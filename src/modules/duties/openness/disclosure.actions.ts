@@ -1,0 +1,120 @@
+import {hash} from 'node:crypto'
+import {type Parts, type Reader, translator, type Work} from '#core'
+import {conflict, invalidField, notFound} from '#lib'
+import {filesOfRecords} from '#services/files'
+import type {Upload} from '#web'
+import {duties, dutyById, evidenceOf, items} from '../duty.store.ts'
+import {evidenceSubject, type ItemTable} from '../duty.ts'
+import {addEvidence} from '../evidence/evidence.actions.ts'
+import {drawLive} from '../evidence/live.ts'
+import {answerItem, heldItem, reopened} from '../item/item.actions.ts'
+import {disclosures, latestOf, scores, scoresOf} from './disclosure.store.ts'
+import {type Part, pagesOf, type ScoreTable} from './disclosure.ts'
+
+/** What would be published of an item today; nothing while its own page has nothing to tell. */
+export async function produce(parts: Parts, db: Reader, item: ItemTable, year: number): Promise<Part[]> {
+  const made: Part[] = []
+  for (const {page, yearsBack} of pagesOf(item)) {
+    const fiscalYear = year - yearsBack
+    const blocks = await drawLive(parts, db, item.unitId, {page, fiscalYear})
+    if (blocks) made.push({name: page, title: translator('th')(`live.${page}`), fiscalYear, blocks})
+    else if (made.length === 0) break
+  }
+  return made
+}
+
+const markOf = (content: Part[]) => hash('sha256', JSON.stringify(content), 'base64url').slice(0, 12)
+
+/** For the form beside a preview, so that nothing goes out that was not shown there. */
+export const seenField = (shown: Part[][]) => ({name: 'seen', value: shown.map(markOf).join(' ')})
+
+/** `met`: the demands that the self-check found met; with all of them the item is done. */
+type Checked = {version: number | null; met: string[]}
+
+/** A program has no preview, and sends no `seen`. */
+type Seen = {seen?: string | null}
+
+async function heldOwn(work: Work, id: string, version: number | null): Promise<ItemTable> {
+  const item = await heldItem(work, id, 'keep', version)
+  if (item.kind !== 'openness') throw notFound()
+  if (item.state === 'waived') throw conflict('openness.problem.waived')
+  return item
+}
+
+type Edition = {url: string | null; pages: string[]; content: Part[]}
+
+async function putOut(work: Work, item: ItemTable, {url, pages, content}: Edition, met: string[]): Promise<void> {
+  const latest = await latestOf(work.db, item.id)
+  if (latest?.state === 'standing') await disclosures.update(work, latest, {state: 'replaced'})
+  const row = {itemId: item.id, dutyId: item.dutyId, edition: (latest?.edition ?? 0) + 1, publishedOn: work.today, url}
+  const kept = {title: item.title, pages: JSON.stringify(pages), content: JSON.stringify(content)}
+  await disclosures.add(work, {...row, ...kept, state: 'standing'}, 'published')
+  const done = (JSON.parse(item.demands) as string[]).every((demand) => met.includes(demand))
+  await answerItem(work, item.id, null, {answer: item.answer, met, done})
+}
+
+/** Keeps a copy of the item's live pages for the public, and makes them its evidence. @throws Refusal */
+export async function publishPages(work: Work, parts: Parts, id: string, {version, met, seen}: Checked & Seen) {
+  const item = await heldOwn(work, id, version)
+  const content = await produce(parts, work.db, item, (await dutyById(work.db, item.dutyId)).fiscalYear)
+  if (content.length === 0) throw conflict('openness.problem.empty')
+  if (seen && !seen.split(' ').includes(markOf(content))) throw conflict('openness.problem.unseen')
+  for (const {name: page, fiscalYear} of content) await addEvidence(work, parts, id, {form: 'page', page, fiscalYear})
+  await putOut(work, item, {url: null, pages: content.map(({name}) => name), content}, met)
+}
+
+/** Several that are not public yet, all or none. `checked`: each was found to meet all its demands. */
+export async function publishAll(
+  work: Work,
+  parts: Parts,
+  ids: readonly string[],
+  {checked, ...seen}: Seen & {checked: boolean},
+) {
+  for (const id of ids) {
+    const item = await heldOwn(work, id, null)
+    if ((await latestOf(work.db, id))?.state === 'standing') throw conflict('openness.problem.isPublic')
+    await publishPages(work, parts, id, {version: null, ...seen, met: JSON.parse(checked ? item.demands : item.met)})
+  }
+}
+
+/** Whether the item has this link as evidence already, with its picture. */
+export async function isPictured(db: Reader, itemId: string, url: string): Promise<boolean> {
+  const same = (await evidenceOf(db, 'itemId', itemId)).filter((row) => row.url === url && row.withdrawnOn === null)
+  const ids = same.map(({id}) => id)
+  return ids.length > 0 && (await filesOfRecords(db, evidenceSubject, ids)).length > 0
+}
+
+type Linked = Checked & {url: string; uploads: readonly Upload[]}
+
+/** The link is never fetched. Its picture is evidence, and stays inside the office. @throws Refusal */
+export async function publishLink(work: Work, parts: Parts, id: string, {version, met, url, uploads}: Linked) {
+  const item = await heldOwn(work, id, version)
+  if (uploads.length > 0) await addEvidence(work, parts, id, {form: 'link', title: item.title, url, uploads})
+  else if (!(await isPictured(work.db, id, url))) throw invalidField('files', 'openness.problem.noPicture')
+  await putOut(work, item, {url, pages: pagesOf(item).map(({page}) => page), content: []}, met)
+}
+
+/** Also in a closed year: what should not be public cannot wait for a reopening. @throws Refusal */
+export async function withdrawEdition(work: Work, itemId: string, id: string, reason: string): Promise<void> {
+  const seen = await items.one(work.db, work.ability, itemId)
+  if (!seen) throw notFound()
+  const duty = await duties.locked(work, seen.dutyId, null)
+  const item = await items.held(work, itemId, 'keep', null)
+  const row = await disclosures.locked(work, id, null, {itemId})
+  if (row.state !== 'standing') throw conflict('openness.problem.notStanding')
+  await disclosures.change(work, row, {state: 'withdrawn', withdrawnOn: work.today, reason}, 'unpublished')
+  if (!duty.closedOn && item.state === 'done') await items.change(work, item, reopened, 'reopened')
+  // a form that was opened before must not publish it again unawares
+  else await items.update(work, item, {})
+}
+
+type Score = Pick<ScoreTable, 'score' | 'remark' | 'explanation' | 'finalScore'>
+
+/** `version` is 0 for who saw none. @throws Refusal */
+export async function recordScore(work: Work, itemId: string, version: number, given: Score): Promise<void> {
+  const {dutyId, kind} = await heldItem(work, itemId, 'keep')
+  if (kind !== 'openness') throw notFound()
+  const [there] = await scoresOf(work.db, 'itemId', itemId)
+  if ((there?.version ?? 0) !== version) throw conflict('refusal.changed', {theirs: there})
+  await scores.put(work, there, {...given, itemId, dutyId}, 'scored')
+}

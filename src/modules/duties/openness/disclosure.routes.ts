@@ -1,0 +1,205 @@
+// Publishing one item, taking it back, and its score.
+import {z} from 'zod'
+import {inWork, type Parts, type Work} from '#core'
+import {notFound} from '#lib'
+import {acceptedFiles} from '#lib/file-kinds'
+import {uploadsOf} from '#services/files'
+import {livePagesOf} from '#services/live-pages'
+import {type Ctx, callerOf, type FieldDefinition, type FormValues, formPage, formRoute, type Routes, show} from '#web'
+import {choices, optionalText, optionalWholeNumber, readForm, requiredText, wholeNumber} from '#web/fields'
+import {evidenceOf} from '../duty.store.ts'
+import {type ItemTable, itemAddress} from '../duty.ts'
+import {webAddress} from '../evidence/evidence.routes.ts'
+import {type Opened, reasonField} from '../item/item-form.ts'
+import {doubted, doubtOf} from '../list/doubt.ts'
+import {openedItem} from '../year/opened.ts'
+import {
+  isPictured,
+  produce,
+  publishLink,
+  publishPages,
+  recordScore,
+  seenField,
+  withdrawEdition,
+} from './disclosure.actions.ts'
+import {editionOf, scoresOf} from './disclosure.store.ts'
+import {disclosureAddress, pagesOf} from './disclosure.ts'
+import {measuresOfYear} from './measure/measure.ts'
+import {partsModel} from './parts.page.ts'
+
+type Shown = {fields: FieldDefinition[]; values?: FormValues; version?: number; preview?: object}
+
+type Form = {
+  /** The end of its address, and the name of its words. */
+  name: string
+  below?: string
+  form(opened: Opened): Promise<Shown>
+  act(work: Work, opened: Opened, ctx: Ctx, version: number): Promise<void>
+}
+
+function route(router: Routes, parts: Parts, {name, below = '', form, act}: Form): void {
+  formRoute(router, {
+    path: disclosureAddress(':id', name + below),
+    async show(ctx, given) {
+      const opened = await openedItem(ctx, parts, 'keep', 'openness')
+      const {item, duty, above, t} = opened
+      const {fields, values, version = item.version, preview} = await form(opened)
+      const place = {
+        title: t(`openness.way.${name}`),
+        above,
+        lead: t(`openness.lead.${name}`, {item: `${item.code} ${item.title}`}),
+        verb: t(`openness.verb.${name}`),
+        action: ctx.path,
+        back: itemAddress(item.id),
+        version,
+      }
+      const page = formPage(place, fields, given, t, values)
+      if (preview)
+        show(ctx, parts, 'duties/openness/publish', {...page, ...preview, doubt: doubtOf(duty, t)}, given.status)
+      else show(ctx, parts, 'form', name === 'link' ? doubted(page, duty, t) : page, given.status)
+    },
+    async submit(ctx) {
+      const opened = await openedItem(ctx, parts, 'keep', 'openness')
+      const location = await inWork(parts, callerOf(ctx), async (work) => {
+        await act(work, opened, ctx, z.coerce.number().int().catch(0).parse(ctx.state.body.version))
+        return itemAddress(opened.item.id)
+      })
+      return {location, said: {key: `openness.said.${name}`}}
+    },
+  })
+}
+
+/** The self-check, as part of the form that publishes. */
+function checkOf(item: ItemTable) {
+  const [demands, met] = [JSON.parse(item.demands) as string[], JSON.parse(item.met) as string[]]
+  const options = demands.map((label, at) => ({value: String(at), label}))
+  const [label, help] = ['dutyItem.field.met', 'openness.help.met']
+  return {
+    fields:
+      demands.length > 0 ? [{name: 'met', kind: 'checkboxes', label, help, options, optional: true} as const] : [],
+    values: {met: options.filter(({label}) => met.includes(label)).map(({value}) => value)},
+    input: z.object({
+      met: choices(options.map(({value}) => value)).transform((ticks) =>
+        demands.filter((_, at) => ticks.includes(String(at))),
+      ),
+    }),
+  }
+}
+
+const publishing: Form = {
+  name: 'pages',
+  async form({parts, item, duty, t}) {
+    const made = await produce(parts, parts.db, item, duty.fiscalYear)
+    const asked = pagesOf(item)
+    if (asked.length === 0) throw notFound()
+    const lacking = (made.length > 0 ? asked : asked.slice(0, 1))
+      .filter(({page}) => !made.some(({name}) => name === page))
+      .map(({page, yearsBack}) => ({
+        text: t('openness.pageOfYear', {
+          title: livePagesOf(parts).has(page) ? t(`live.${page}`) : page,
+          year: duty.fiscalYear - yearsBack,
+        }),
+        href: /^(anti-corruption|integrity-measures)/.test(page) ? measuresOfYear(duty.fiscalYear - yearsBack) : null,
+      }))
+    const text = t(made.length > 0 ? 'openness.lacksPart' : 'openness.problem.empty')
+    const lacks = lacking.length > 0 ? {tone: 'attention', title: null, text, items: lacking} : null
+    return {...checkOf(item), preview: {parts: partsModel(made), lacks, hidden: [seenField([made])]}}
+  },
+  act: (work, {parts, item}, {state}, version) =>
+    publishPages(work, parts, item.id, {
+      version,
+      ...readForm(checkOf(item).input.extend({seen: optionalText(20)}), state.body),
+    }),
+}
+
+const linking: Form = {
+  name: 'link',
+  async form({parts, item}) {
+    const {fields, values} = checkOf(item)
+    const known = (await evidenceOf(parts.db, 'itemId', item.id)).findLast((row) => row.url && !row.withdrawnOn)
+    const optional = Boolean(known?.url && (await isPictured(parts.db, item.id, known.url)))
+    const help = optional ? 'openness.help.pictured' : 'openness.help.picture'
+    return {
+      fields: [
+        {name: 'url', kind: 'text', label: 'dutyItem.field.url', help: 'openness.help.url', max: 2000},
+        {
+          name: 'files',
+          kind: 'file',
+          label: 'dutyItem.picture',
+          help,
+          optional,
+          multiple: true,
+          accept: acceptedFiles(),
+        },
+        ...fields,
+      ],
+      values: {...values, url: known?.url},
+    }
+  },
+  async act(work, {parts, item}, {state}, version) {
+    const uploads = uploadsOf(state.uploads)
+    const pictured = uploads.length > 0 || (await isPictured(work.db, item.id, String(state.body.url).trim()))
+    const none = pictured ? [] : [{field: 'files', message: {key: 'openness.problem.noPicture'}}]
+    const given = readForm(checkOf(item).input.extend({url: webAddress()}), state.body, none)
+    await publishLink(work, parts, item.id, {...given, version, uploads})
+  },
+}
+
+const withdrawing: Form = {
+  name: 'withdrawal',
+  below: '/:edition',
+  form: async () => ({fields: [reasonField]}),
+  act(work, {item}, {state, params}) {
+    const {reason} = readForm(z.object({reason: requiredText(2000)}), state.body)
+    return withdrawEdition(work, item.id, String(params.edition), reason)
+  },
+}
+
+const scoreInput = z.object({
+  score: wholeNumber(0, 100),
+  remark: optionalText(4000),
+  explanation: optionalText(4000),
+  finalScore: optionalWholeNumber(0, 100),
+})
+
+const scoring: Form = {
+  name: 'score',
+  async form({parts, item}) {
+    const [row] = await scoresOf(parts.db, 'itemId', item.id)
+    const words = {kind: 'textarea', max: 4000, optional: true} as const
+    return {
+      fields: [
+        {name: 'score', kind: 'number', label: 'dutyItem.field.score', help: 'openness.help.score'},
+        {name: 'remark', label: 'dutyItem.field.remark', ...words},
+        {name: 'explanation', label: 'dutyItem.field.explanation', ...words},
+        {name: 'finalScore', kind: 'number', label: 'dutyItem.field.finalScore', optional: true},
+      ],
+      values: row
+        ? {
+            ...{remark: row.remark, explanation: row.explanation},
+            ...{score: String(row.score), finalScore: row.finalScore?.toString()},
+          }
+        : {},
+      version: row?.version ?? 0,
+    }
+  },
+  act: (work, {item}, {state}, version) => recordScore(work, item.id, version, readForm(scoreInput, state.body)),
+}
+
+export function disclosureRoutes(router: Routes, parts: Parts): void {
+  for (const form of [publishing, linking, withdrawing, scoring]) route(router, parts, form)
+  router.get(disclosureAddress(':id', 'editions/:edition'), async (context) => {
+    const ctx = context as Ctx
+    const {item, above, t} = await openedItem(ctx, parts, 'read', 'openness')
+    const row = await editionOf(parts.db, item.id, String(ctx.params.edition))
+    if (!row) throw notFound()
+    const edition = t('openness.edition', {edition: row.edition, day: row.publishedOn})
+    show(ctx, parts, 'duties/openness/edition', {
+      title: `${item.code} ${row.title ?? item.title}`,
+      crumbs: [...above, {label: edition, href: null}],
+      lead: `${edition} · ${t(`openness.state.${row.state}`)}`,
+      url: row.url,
+      parts: partsModel(JSON.parse(row.content)),
+    })
+  })
+}

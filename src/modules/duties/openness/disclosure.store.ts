@@ -1,0 +1,71 @@
+import {type Reader, withEvents} from '#core'
+import {itemsOf} from '../duty.store.ts'
+import {itemSubject} from '../duty.ts'
+
+const ofItem = {subject: itemSubject, of: 'itemId', event: 'duties.item'} as const
+
+export const disclosures = withEvents('disclosure', {
+  ...ofItem,
+  known: ['edition'],
+  untold: ['dutyId', 'state', 'title', 'pages', 'content'],
+})
+
+export const scores = withEvents('disclosureScore', {...ofItem, untold: ['dutyId']})
+
+const withoutContent = [
+  'id',
+  'itemId',
+  'edition',
+  'state',
+  'publishedOn',
+  'url',
+  'pages',
+  'withdrawnOn',
+  'reason',
+] as const
+
+/** The newest first. */
+export const editionsOf = (db: Reader, by: 'itemId' | 'dutyId', id: string) =>
+  db.selectFrom('disclosure').select(withoutContent).where(by, '=', id).orderBy('edition', 'desc').execute()
+
+export const latestOf = (db: Reader, itemId: string) =>
+  db.selectFrom('disclosure').selectAll().where('itemId', '=', itemId).orderBy('edition', 'desc').executeTakeFirst()
+
+export const editionOf = (db: Reader, itemId: string, id: string) =>
+  db.selectFrom('disclosure').selectAll().where('itemId', '=', itemId).where('id', '=', id).executeTakeFirst()
+
+export const scoresOf = (db: Reader, by: 'itemId' | 'dutyId', id: string) =>
+  db.selectFrom('disclosureScore').selectAll().where(by, '=', id).execute()
+
+/** Each item of a year with its latest edition and its score. */
+export async function standingOf(db: Reader, dutyId: string) {
+  const [items, editions, given] = await Promise.all([
+    itemsOf(db, dutyId),
+    editionsOf(db, 'dutyId', dutyId),
+    scoresOf(db, 'dutyId', dutyId),
+  ])
+  const [ofItems, scored] = [Map.groupBy(editions, ({itemId}) => itemId), new Map(given.map((it) => [it.itemId, it]))]
+  return items.map((item) => ({item, latest: ofItems.get(item.id)?.[0], score: scored.get(item.id)}))
+}
+
+/** All that anybody may read. */
+const standing = (db: Reader, provinceId: string) =>
+  db
+    .selectFrom('disclosure')
+    .innerJoin('dutyItem', 'dutyItem.id', 'disclosure.itemId')
+    .innerJoin('duty', 'duty.id', 'disclosure.dutyId')
+    .where('duty.unitId', '=', provinceId)
+    .where('disclosure.state', '=', 'standing')
+
+export const publicYears = async (db: Reader, provinceId: string): Promise<number[]> =>
+  (
+    await standing(db, provinceId).select('duty.fiscalYear').distinct().orderBy('duty.fiscalYear', 'desc').execute()
+  ).map(({fiscalYear}) => fiscalYear)
+
+export const publicItems = (db: Reader, provinceId: string, year: number) =>
+  standing(db, provinceId)
+    .where('duty.fiscalYear', '=', year)
+    .select(['disclosure.id', 'disclosure.itemId', 'disclosure.edition', 'disclosure.publishedOn', 'disclosure.url'])
+    .select(({fn}) => ['dutyItem.code', fn.coalesce('disclosure.title', 'dutyItem.title').as('title')])
+    .orderBy('dutyItem.position')
+    .execute()

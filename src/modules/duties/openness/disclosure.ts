@@ -1,0 +1,72 @@
+// What the office shows the public for an item of ITA's list: a kept copy of live pages, or a link.
+import {z} from 'zod'
+import type {Block} from '#services/live-pages'
+import {type Day, isDay} from '#thai'
+import {type DutyTable, dutyAddress, type ItemTable, itemAddress} from '../duty.ts'
+import {dueIn} from '../list/list.ts'
+
+declare module '#core' {
+  interface Database {
+    disclosure: DisclosureTable
+    disclosureScore: ScoreTable
+  }
+}
+
+type OfItem = {id: string; itemId: string; dutyId: string; recordedAt: string; recordedByName: string; version: number}
+
+/** One edition. An item has at most one that stands, and only that one is public. */
+export type DisclosureTable = OfItem & {
+  edition: number
+  /** The item's on that day: a changed list may give its code to something else. */
+  title: string | null
+  state: 'standing' | 'replaced' | 'withdrawn'
+  publishedOn: Day
+  url: string | null
+  /** JSON: the names of the live pages that it holds, or that its link stands for. */
+  pages: string
+  /** JSON: its parts as they were on the day. A link has none. */
+  content: string
+  withdrawnOn: Day | null
+  reason: string | null
+}
+
+/** Of a hundred. The office explains a score, and the assessor then gives the final one. */
+export type ScoreTable = OfItem & {
+  score: number
+  remark: string | null
+  explanation: string | null
+  finalScore: number | null
+}
+
+export type Part = {name: string; title: string; fiscalYear: number; blocks: Block[]}
+
+export const openWord = 'open'
+export const openAddress = (year?: number, code?: string): string =>
+  ['', openWord, ...(year ? [year] : []), ...(code ? [encodeURIComponent(code)] : [])].join('/')
+export const disclosureAddress = (itemId: string, end: string): string => `${itemAddress(itemId)}/disclosure/${end}`
+export const disclosuresAddress = (dutyId: string): string => `${dutyAddress(dutyId)}/disclosures`
+export const publicationAddress = (dutyId: string): string => `${dutyAddress(dutyId)}/publication`
+
+const monthDay = z.string().refine((day) => isDay(`2001-${day.replace(/^\+/, '')}`))
+const windowNames = ['register', 'publish', 'survey', 'explain', 'confirm', 'result'] as const
+const ofList = z.object({
+  windows: z.array(z.object({name: z.enum(windowNames), from: monthDay, until: monthDay})).default([]),
+})
+const ofItem = z.object({
+  also: z.array(z.object({page: z.string(), yearsBack: z.int().min(0).max(10).default(0)})).default([]),
+})
+
+/** The assessment's calendar, as the year's list has it. */
+export const windowsOf = ({more, fiscalYear}: Pick<DutyTable, 'more' | 'fiscalYear'>) =>
+  (ofList.safeParse(JSON.parse(more)).data?.windows ?? []).map(({name, from, until}) => ({
+    name,
+    from: dueIn(fiscalYear, from),
+    until: dueIn(fiscalYear, until),
+  }))
+
+/** The item's own live page, then those that are published with it where they have something to tell. */
+export const pagesOf = ({page, yearsBack, more}: Pick<ItemTable, 'page' | 'yearsBack' | 'more'>) =>
+  page === null ? [] : [{page, yearsBack}, ...(ofItem.safeParse(JSON.parse(more)).data?.also ?? [])]
+
+/** Whether the year still owes the item to the public. */
+export const isOwed = ({state}: Pick<ItemTable, 'state'>): boolean => state === 'open' || state === 'done'

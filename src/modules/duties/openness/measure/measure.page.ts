@@ -1,0 +1,58 @@
+import type {Translate} from '#core'
+import {type Day, fiscalYearOf} from '#thai'
+import {dutiesAddress} from '../../duty.ts'
+import {
+  type Measure,
+  measureAddress,
+  measuresAddress,
+  measuresOfYear,
+  plans,
+  points,
+  type Result,
+  resultAddress,
+  resultParts,
+} from './measure.ts'
+
+export const crumbsOf = (year: number, t: Translate) => [
+  {label: t('duty.many'), href: dutiesAddress},
+  {label: t('measure.title', {year}), href: measuresOfYear(year)},
+]
+
+function badgeOf({doneOn, dueOn}: Measure, today: Day, t: Translate) {
+  if (doneOn) return {tone: 'good', label: t('measure.state.done')}
+  return dueOn < today
+    ? {tone: 'attention', label: t('measure.state.late')}
+    : {tone: 'neutral', label: t('measure.state.open')}
+}
+
+export const resultFacts = (result: Result, t: Translate) =>
+  resultParts.map((part) => ({label: t(`measure.field.${part}`), value: points(result[part]), href: null, note: null}))
+
+type Read = {year: number; rows: Measure[]; result: Result | undefined; mayKeep: boolean; today: Day}
+
+export function measuresPage({year, rows, result, mayKeep, today}: Read, t: Translate) {
+  const now = fiscalYearOf(today)
+  return {
+    title: t('measure.title', {year}),
+    crumbs: crumbsOf(year, t).map((crumb, at) => (at === 0 ? crumb : {...crumb, href: null})),
+    years: [...new Set([now + 1, now, now - 1, now - 2, year])].map((each) => ({
+      label: String(each),
+      href: measuresOfYear(each),
+      current: each === year,
+    })),
+    plans: plans.map((plan) => ({
+      name: plan,
+      title: t(`measure.plan.${plan}`),
+      add: mayKeep ? `${measuresAddress}/new?year=${year}&plan=${plan}` : null,
+      rows: rows
+        .filter((row) => row.plan === plan)
+        .map((row) => ({...row, href: mayKeep ? measureAddress(row.id) : null, badge: badgeOf(row, today, t)})),
+    })),
+    result: {
+      title: t('measure.resultOf', {year: year - 1}),
+      facts: result ? resultFacts(result, t) : null,
+      analysis: result?.analysis ?? null,
+      edit: mayKeep ? resultAddress(year - 1) : null,
+    },
+  }
+}

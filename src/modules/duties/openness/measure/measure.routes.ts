@@ -1,0 +1,218 @@
+import {z} from 'zod'
+import {type Action, can, inWork, type Parts} from '#core'
+import {notFound, type Problem} from '#lib'
+import {provinceUnit} from '#modules/compliance'
+import {directoryFor, isGroup} from '#modules/personnel'
+import {arabicDigits, type Day, fiscalYearEnd, fiscalYearOf, fiscalYearStart, formatBaht, formatDay} from '#thai'
+import {
+  actionRoute,
+  type Ctx,
+  callerOf,
+  confirmButton,
+  fieldsIn,
+  formPage,
+  formRoute,
+  type Given,
+  queryOf,
+  type Routes,
+  show,
+  wordsFor,
+} from '#web'
+import {choice, optionalBaht, optionalText, optionalThaiDate, readForm, requiredText, thaiDate} from '#web/fields'
+import {recordResult} from './measure.actions.ts'
+import {crumbsOf, measuresPage} from './measure.page.ts'
+import {
+  type Measure,
+  measureAddress,
+  measureSubject,
+  measures,
+  measuresAddress,
+  measuresOf,
+  measuresOfYear,
+  plans,
+  points,
+  resultAddress,
+  resultOf,
+  resultParts,
+} from './measure.ts'
+
+export function measureRoutes(router: Routes, parts: Parts): void {
+  router.get(measuresAddress, (ctx) => showYear(ctx as Ctx, parts))
+  formRoute(router, {
+    path: `${measuresAddress}/result`,
+    show: (ctx, given) => showResult(ctx, parts, given),
+    async submit(ctx) {
+      const {unitId, year} = await askedIn(ctx, parts, 'keep', 0)
+      const {version, ...given} = readForm(resultInput, ctx.state.body)
+      await inWork(parts, callerOf(ctx), (work) => recordResult(work, {...given, unitId, fiscalYear: year}, version))
+      return {location: measuresOfYear(year + 1), said: {key: 'measure.said.result'}}
+    },
+  })
+  formRoute(router, {
+    path: `${measuresAddress}/new`,
+    show: (ctx, given) => showForm(ctx, parts, given, null),
+    async submit(ctx) {
+      const {unitId, year} = await askedIn(ctx, parts, 'keep')
+      const {version: _, ...given} = readMeasure(ctx, year, parts.clock.today())
+      const location = await inWork(parts, callerOf(ctx), async (work) => {
+        await measures.add(work, 'keep', {...given, unitId, fiscalYear: year})
+        return measuresOfYear(year)
+      })
+      return {location, said: {key: 'measure.said.saved'}, created: true}
+    },
+  })
+  formRoute(router, {
+    path: `${measuresAddress}/:id`,
+    async show(ctx, given) {
+      const row = await measureIn(ctx, parts)
+      if (can(ctx.state.caller.ability, 'keep', measureSubject, row)) return showForm(ctx, parts, given, row)
+      ctx.status = 303
+      ctx.redirect(measuresOfYear(row.fiscalYear))
+    },
+    async submit(ctx) {
+      const {id, fiscalYear} = await measureIn(ctx, parts)
+      const {version, ...given} = readMeasure(ctx, fiscalYear, parts.clock.today())
+      await inWork(parts, callerOf(ctx), async (work) =>
+        measures.change(work, await measures.held(work, id, 'keep', version), given),
+      )
+      return {location: measuresOfYear(fiscalYear), said: {key: 'measure.said.saved'}}
+    },
+  })
+  actionRoute(router, `${measuresAddress}/:id/remove`, async (ctx) => {
+    const {id, fiscalYear} = await measureIn(ctx, parts)
+    await inWork(parts, callerOf(ctx), async (work) =>
+      measures.remove(work, await measures.held(work, id, 'keep', Number(ctx.state.body.version))),
+    )
+    return {location: measuresOfYear(fiscalYear), said: {key: 'measure.said.removed'}}
+  })
+}
+
+const yearsKept = 20
+
+/** This year where none is named. @throws Refusal not-found */
+async function askedIn(ctx: Ctx, {db, clock}: Parts, action: Action<'IntegrityMeasure'>, yearsAhead = 1) {
+  const [unitId, now] = [await provinceUnit(db), fiscalYearOf(clock.today())]
+  const year = Number(queryOf(ctx).year ?? now)
+  const isYear = Number.isInteger(year) && year <= now + yearsAhead && year > now - yearsKept
+  if (!unitId || !isYear || !can(ctx.state.caller.ability, action, measureSubject, {unitId})) throw notFound()
+  return {unitId, year}
+}
+
+async function measureIn(ctx: Ctx, {db}: Parts): Promise<Measure> {
+  const row = await measures.one(db, ctx.state.caller.ability, String(ctx.params.id))
+  if (!row) throw notFound()
+  return row
+}
+
+async function showYear(ctx: Ctx, parts: Parts): Promise<void> {
+  const {unitId, year} = await askedIn(ctx, parts, 'read')
+  const [rows, result] = await Promise.all([measuresOf(parts.db, unitId, year), resultOf(parts.db, unitId, year - 1)])
+  const mayKeep = can(ctx.state.caller.ability, 'keep', measureSubject, {unitId})
+  const page = measuresPage({year, rows, result, mayKeep, today: parts.clock.today()}, wordsFor(ctx))
+  show(ctx, parts, 'duties/openness/measures', page)
+}
+
+const version = z.coerce.number().int().catch(0)
+const long = 2000
+
+const measureInput = z.object({
+  plan: choice(plans),
+  title: requiredText(240),
+  goal: requiredText(long),
+  owner: requiredText(240),
+  dueOn: thaiDate(),
+  budget: optionalBaht({zero: true}).transform((satang) => satang ?? 0),
+  result: optionalText(long),
+  spent: optionalBaht({zero: true}),
+  doneOn: optionalThaiDate(),
+  version,
+})
+
+function readMeasure({state: {body}}: Ctx, year: number, today: Day) {
+  const {dueOn, doneOn, result} = measureInput.shape
+  const [due, done] = [dueOn.safeParse(body.dueOn).data, doneOn.safeParse(body.doneOn).data]
+  const [from, until] = [fiscalYearStart(year), fiscalYearEnd(year)]
+  const wrong = {
+    dueOn: due && (due < from || due > until),
+    doneOn: done && (done < from || done > today),
+    result: done && !result.safeParse(body.result).data,
+  }
+  const problems = Object.entries(wrong).flatMap(([field, is]): Problem[] =>
+    is ? [{field, message: {key: `measure.problem.${field}`, values: {from, until}}}] : [],
+  )
+  return readForm(measureInput, body, problems)
+}
+
+const field = fieldsIn('measure')
+
+async function showForm(ctx: Ctx, parts: Parts, given: Given, row: Measure | null): Promise<void> {
+  const [t, year] = [wordsFor(ctx), row?.fiscalYear ?? (await askedIn(ctx, parts, 'keep')).year]
+  const directory = await directoryFor(parts.db, ctx.state.caller.ability)
+  const suggestions = [...directory.values()]
+    .filter((unit) => isGroup(unit) && directory.get(unit.officeId)?.kind === 'provincial-office')
+    .map(({name}) => name)
+  const fields = [
+    field('plan', 'radios', {options: plans.map((value) => ({value, label: t(`measure.plan.${value}`)}))}),
+    field('title', 'text', {max: 240}),
+    field('goal', 'textarea', {max: long, rows: 3}),
+    field('owner', 'text', {max: 240, suggestions, help: 'measure.help.owner'}),
+    field('dueOn', 'date'),
+    field('budget', 'money', {optional: true}),
+    field('result', 'textarea', {max: long, rows: 3, optional: true, help: 'measure.help.result'}),
+    field('spent', 'money', {optional: true}),
+    field('doneOn', 'date', {optional: true}),
+  ]
+  const place = {
+    title: t(row ? 'measure.one' : 'measure.add'),
+    above: crumbsOf(year, t),
+    lead: t('measure.formLead'),
+    verb: t('measure.save'),
+    action: row ? measureAddress(row.id) : `${measuresAddress}/new?year=${year}`,
+    back: measuresOfYear(year),
+    ...(row && {version: row.version}),
+  }
+  const removal = row && {
+    action: `${measureAddress(row.id)}/remove`,
+    label: t('measure.remove'),
+    what: t('measure.removeWhat', {title: row.title}),
+    version: row.version,
+    danger: true as const,
+  }
+  const form = formPage(place, fields, given, t, row ? typedOf(row) : {plan: queryOf(ctx).plan})
+  show(ctx, parts, 'duties/openness/measure', {...form, removal: removal && confirmButton(removal, t)}, given.status)
+}
+
+const typedOf = ({plan, title, goal, owner, dueOn, budget, result, spent, doneOn}: Measure) => ({
+  ...{plan, title, goal, owner, result},
+  dueOn: formatDay(dueOn, 'th', 'numeric'),
+  doneOn: doneOn && formatDay(doneOn, 'th', 'numeric'),
+  budget: formatBaht(budget),
+  spent: spent === null ? null : formatBaht(spent),
+})
+
+const score = requiredText(20)
+  .transform(arabicDigits)
+  .refine((typed) => /^\d{1,3}(\.\d{1,2})?$/.test(typed) && Number(typed) <= 100, 'measure.problem.points')
+  .transform((typed) => Math.round(Number(typed) * 100))
+
+const resultInput = z.object({iit: score, eit: score, oit: score, total: score, analysis: optionalText(8000), version})
+
+async function showResult(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const [{unitId, year}, t] = [await askedIn(ctx, parts, 'keep', 0), wordsFor(ctx)]
+  const row = await resultOf(parts.db, unitId, year)
+  const fields = [
+    ...resultParts.map((part) => field(part, 'number', {width: 'short'})),
+    field('analysis', 'textarea', {max: 8000, optional: true, help: 'measure.help.analysis'}),
+  ]
+  const place = {
+    title: t('measure.resultOf', {year}),
+    above: crumbsOf(year + 1, t),
+    lead: t('measure.resultLead'),
+    verb: t('measure.save'),
+    action: resultAddress(year),
+    back: measuresOfYear(year + 1),
+    version: row?.version ?? 0,
+  }
+  const values = row && {...Object.fromEntries(resultParts.map((it) => [it, points(row[it])])), analysis: row.analysis}
+  show(ctx, parts, 'form', formPage(place, fields, given, t, values), given.status)
+}

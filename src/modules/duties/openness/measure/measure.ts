@@ -1,0 +1,116 @@
+// The measures of a year against corruption, and those that answer the ITA result of the year before.
+import {type Caller, canSome, namesFrom, noun, type Parts, type Reader, translator} from '#core'
+import type {Task} from '#services/tasks'
+import {addDays, type Day, formatBaht} from '#thai'
+import {insiders} from '../../duty.store.ts'
+import {keepersOf} from '../../duty.ts'
+
+declare module '#core' {
+  interface Permissions {
+    IntegrityMeasure: 'read' | 'keep'
+    ItaResult: 'read' | 'keep'
+  }
+}
+
+export const plans = ['anti-corruption', 'integrity'] as const
+export type Plan = (typeof plans)[number]
+export const resultParts = ['iit', 'eit', 'oit', 'total'] as const
+
+declare module '#core' {
+  interface Database {
+    integrityMeasure: Measure
+    itaResult: Result
+  }
+}
+
+type OfYear = {
+  id: string
+  unitId: string
+  fiscalYear: number
+  recordedAt: string
+  recordedByName: string
+  version: number
+}
+
+/** All of it is written to be published, so `owner` is a division. Money is in satang. */
+export type Measure = OfYear & {
+  plan: Plan
+  title: string
+  goal: string
+  owner: string
+  dueOn: Day
+  budget: number
+  result: string | null
+  spent: number | null
+  doneOn: Day | null
+}
+
+/** As it was announced, in hundredths of a point. */
+export type Result = OfYear & Record<(typeof resultParts)[number], number> & {analysis: string | null}
+
+export const measureSubject = 'IntegrityMeasure'
+export const resultSubject = 'ItaResult'
+
+export const measuresAddress = '/duties/measures'
+export const measuresOfYear = (year: number): string => `${measuresAddress}?year=${year}`
+export const measureAddress = (id: string): string => `${measuresAddress}/${id}`
+export const resultAddress = (year: number): string => `${measuresAddress}/result?year=${year}`
+
+export const points = (hundredths: number): string => (hundredths / 100).toFixed(2)
+
+export const measures = noun('integrityMeasure', {
+  subject: measureSubject,
+  event: 'duties.measure',
+  name: 'title',
+  say: {spent: formatBaht},
+  page: {
+    label: 'measure.one',
+    words: 'measure',
+    href: measureAddress,
+    abilities({allow, provinces}) {
+      for (const subject of [measureSubject, resultSubject] as const) {
+        allow('read', subject, {unitId: {$in: provinces(...insiders)}})
+        allow('keep', subject, {unitId: {$in: provinces(...keepersOf.openness)}})
+      }
+    },
+  },
+})
+
+export const results = noun('itaResult', {
+  subject: resultSubject,
+  event: 'duties.result',
+  name: namesFrom('itaResult', ({fiscalYear: year}) => translator('th')('measure.resultOf', {year})),
+  say: {iit: points, eit: points, oit: points, total: points},
+  page: {label: 'measure.result', words: 'measure'},
+})
+
+export const measuresOf = (db: Reader, unitId: string, year: number) =>
+  db
+    .selectFrom('integrityMeasure')
+    .selectAll()
+    .where('unitId', '=', unitId)
+    .where('fiscalYear', '=', year)
+    .orderBy('dueOn')
+    .orderBy('id')
+    .execute()
+
+export const resultOf = (db: Reader, unitId: string, year: number) =>
+  db.selectFrom('itaResult').selectAll().where('unitId', '=', unitId).where('fiscalYear', '=', year).executeTakeFirst()
+
+const daysAhead = 14
+
+/** A measure whose day is near waits for those who write down its result. */
+export async function measureTasks({db, clock}: Parts, {ability}: Caller): Promise<Task[]> {
+  if (!canSome(ability, 'keep', measureSubject)) return []
+  const due = await measures
+    .all(db, ability)
+    .where('result', 'is', null)
+    .where('dueOn', '<=', addDays(clock.today(), daysAhead))
+    .execute()
+  return due.map(({id, title, dueOn}) => ({
+    label: {key: 'measure.task'},
+    about: {key: 'measure.about', values: {title}},
+    href: measureAddress(id),
+    dueOn,
+  }))
+}

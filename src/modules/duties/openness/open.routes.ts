@@ -1,0 +1,81 @@
+// The office's public page. It reads kept copies, and of the records only the day on which they begin.
+
+import {type Parts, translator} from '#core'
+import {notFound} from '#lib'
+import {provinceUnit} from '#modules/compliance'
+import {asFarAsRecorded, type Block, livePagesOf} from '#services/live-pages'
+import {readSetting} from '#services/settings'
+import {type Ctx, type DefinePages, doorsOf, show, wordsFor} from '#web'
+import {editionOf, publicItems, publicYears} from './disclosure.store.ts'
+import {openAddress, openWord, type Part} from './disclosure.ts'
+import {partsModel} from './parts.page.ts'
+
+export const openRoutes: DefinePages = (router, parts) => {
+  router.get(openAddress(), (ctx) => showYear(ctx as Ctx, parts))
+  router.get(`${openAddress()}/:year`, (ctx) => showYear(ctx as Ctx, parts))
+  router.get(`${openAddress()}/:year/:code`, (ctx) => showItem(ctx as Ctx, parts))
+}
+
+export const hasPublished = async ({db}: Parts): Promise<boolean> =>
+  (await publicYears(db, (await provinceUnit(db)) ?? '')).length > 0
+
+/** The latest year where the address names none. @throws Refusal not-found */
+async function yearIn(ctx: Ctx, parts: Parts) {
+  const [{db, clock}, t, asked] = [parts, wordsFor(ctx), ctx.params.year]
+  const provinceId = (await provinceUnit(db)) ?? ''
+  const years = await publicYears(db, provinceId)
+  const year = years.find((each) => asked === undefined || String(each) === asked) ?? null
+  if (year === null && asked !== undefined) throw notFound()
+  const doors = []
+  for (const {under, label, isOpen} of doorsOf(parts))
+    if (under !== openWord && (await isOpen(parts))) doors.push({label: t(label), href: `/${under}`})
+  const rows = year === null ? [] : await publicItems(db, provinceId, year)
+  return {years, rows, page: {crumbs: [], year, doors, office: await readSetting(db, 'office.name', clock.today())}}
+}
+
+async function showYear(ctx: Ctx, parts: Parts): Promise<void> {
+  const {years, rows, page} = await yearIn(ctx, parts)
+  show(ctx, parts, 'duties/openness/open', {
+    ...page,
+    title: wordsFor(ctx)('openness.public.title'),
+    years: years.map((year) => ({label: String(year), href: openAddress(year), current: year === page.year})),
+    items: rows.map(({code, title, edition, publishedOn, url}) => ({
+      ...{code, title, edition, publishedOn, url},
+      href: openAddress(page.year ?? 0, code),
+    })),
+  })
+}
+
+const thai = translator('th')
+const unknownForNone = (cell: string) => (cell === thai('tally.none') ? thai('setting.records.missing') : cell)
+const doubted = ({table, ...block}: Block): Block =>
+  table ? {...block, table: {...table, rows: table.rows.map((row) => row.map(unknownForNone))}} : block
+
+/** An edition may have been published with figures for a time that turns out not to be recorded. */
+async function withinRecords(parts: Parts, content: Part[]): Promise<Part[]> {
+  const today = {db: parts.db, on: parts.clock.today(), t: thai}
+  for (const part of content) {
+    const counts = livePagesOf(parts).get(part.name)?.counts
+    if (!counts) continue
+    const blocks = await asFarAsRecorded({...today, fiscalYear: part.fiscalYear}, counts, part.blocks)
+    const wasWarned = blocks[0]?.text === part.blocks[0]?.text
+    part.blocks = wasWarned ? blocks : blocks.map(doubted)
+  }
+  return content
+}
+
+async function showItem(ctx: Ctx, parts: Parts): Promise<void> {
+  const {rows, page} = await yearIn(ctx, parts)
+  const item = rows.find(({code}) => code === ctx.params.code)
+  const row = item && (await editionOf(parts.db, item.itemId, item.id))
+  if (!item || !row) throw notFound()
+  show(ctx, parts, 'duties/openness/open-item', {
+    ...page,
+    title: `${item.code} ${item.title}`,
+    back: openAddress(page.year ?? 0),
+    edition: row.edition,
+    publishedOn: row.publishedOn,
+    url: row.url,
+    parts: partsModel(await withinRecords(parts, JSON.parse(row.content))),
+  })
+}

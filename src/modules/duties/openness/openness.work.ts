@@ -1,0 +1,111 @@
+// What openness adds to the pages of a year and of an item.
+import {can} from '#core'
+import {fiscalYearOf, formatDay} from '#thai'
+import {evidenceOf} from '../duty.store.ts'
+import {itemSubject} from '../duty.ts'
+import type {Reading, Way, WorkOfKind} from '../work-of-kind.ts'
+import {editionsOf, scoresOf, standingOf} from './disclosure.store.ts'
+import {
+  disclosureAddress,
+  disclosuresAddress,
+  isOwed,
+  openAddress,
+  publicationAddress,
+  windowsOf,
+} from './disclosure.ts'
+import {resultFacts} from './measure/measure.page.ts'
+import {measuresOfYear, points, resultAddress, resultOf} from './measure/measure.ts'
+
+const card = (id: string, title: string, facts: object[]) => ({view: 'duties/openness/card', model: {id, title, facts}})
+
+const fact = (label: string, value: string | null, more: {href?: string; note?: string | null} = {}) =>
+  value === null ? [] : [{label, value, href: null, note: null, ...more}]
+
+const waysIn =
+  ({t}: Reading) =>
+  (shows: boolean, name: string, href: string, next = false): Way[] =>
+    shows ? [{name: `openness-${name}`, label: t(`openness.way.${name}`), href, next}] : []
+
+export const opennessWork: WorkOfKind = {
+  async year(reading) {
+    const {parts, duty, may, lang, t} = reading
+    const [{id, unitId, fiscalYear: year}, today, way] = [duty, parts.clock.today(), waysIn(reading)]
+    const [all, result] = await Promise.all([standingOf(parts.db, id), resultOf(parts.db, unitId, year)])
+    const owed = all.filter(({item}) => isOwed(item))
+    const waiting = owed.filter(({latest}) => latest?.state !== 'standing')
+    const given = all.flatMap(({score}) => (score ? [score.finalScore ?? score.score] : []))
+    const mean = given.length > 0 ? points((100 * given.reduce((sum, each) => sum + each)) / given.length) : null
+    const address = all.some(({latest}) => latest?.state === 'standing') ? openAddress(year) : null
+    const published = [
+      ...fact(t('openness.state.standing'), t('openness.of', {some: owed.length - waiting.length, all: owed.length})),
+      ...fact(t('openness.address'), address, {href: openAddress(year)}),
+      ...fact(t('openness.mean'), mean, {note: t('openness.meanOf', {count: given.length})}),
+    ]
+    const windows = windowsOf(duty).flatMap(({name, from, until}) =>
+      fact(t(`openness.window.${name}`), `${formatDay(from, lang, 'short')} – ${formatDay(until, lang, 'short')}`, {
+        note: from <= today && today <= until ? t('openness.now') : null,
+      }),
+    )
+    const producible = may.keep && waiting.some(({item}) => item.page !== null)
+    return {
+      main: [card('published', t('openness.title'), published)],
+      aside: [
+        ...(result ? [card('result', t('measure.resultOf', {year}), resultFacts(result, t))] : []),
+        ...(windows.length > 0 ? [card('windows', t('openness.windows'), windows)] : []),
+      ],
+      ways: [
+        ...way(producible, 'all', publicationAddress(id), true),
+        ...way(true, 'addresses', disclosuresAddress(id)),
+        ...way(true, 'measures', measuresOfYear(year)),
+        ...way(may.keep && year <= fiscalYearOf(today), 'result', resultAddress(year)),
+      ],
+    }
+  },
+
+  async item(reading, item) {
+    const {parts, caller, duty, may, t} = reading
+    const [editions, [score], evidence] = await Promise.all([
+      editionsOf(parts.db, 'itemId', item.id),
+      scoresOf(parts.db, 'itemId', item.id),
+      evidenceOf(parts.db, 'itemId', item.id),
+    ])
+    const standing = editions.find(({state}) => state === 'standing')
+    const [way, at] = [waysIn(reading), (end: string) => disclosureAddress(item.id, end)]
+    const publishes = may.keep && isOwed(item)
+    const isBacked = evidence.some(
+      ({url, page, withdrawnOn}) => !withdrawnOn && (standing?.url ? url === standing.url : page === item.page),
+    )
+    const href = openAddress(duty.fiscalYear, item.code)
+    const published = [
+      ...(standing
+        ? fact(t('openness.address'), (parts.config.publicUrl ?? '') + href, {
+            href,
+            note: isBacked && isOwed(item) ? null : t('openness.stillPublic'),
+          })
+        : fact(t('dutyItem.field.state'), t('openness.state.none'))),
+      ...editions.flatMap(({id, edition, state, publishedOn: day, withdrawnOn, reason}) =>
+        fact(t(`openness.state.${state}`), t('openness.edition', {edition, day}), {
+          href: at(`editions/${id}`),
+          note: withdrawnOn && t('dutyItem.withdrawn', {day: withdrawnOn, reason: reason ?? ''}),
+        }),
+      ),
+    ]
+    const scored = (['score', 'remark', 'explanation', 'finalScore'] as const).flatMap((name) =>
+      fact(t(`dutyItem.field.${name}`), score?.[name]?.toString() ?? null),
+    )
+    const withdraws = standing !== undefined && can(caller.ability, 'keep', itemSubject, item)
+    return {
+      leads: publishes && !standing,
+      main: [
+        card('published', t('openness.title'), published),
+        ...(score ? [card('score', t('openness.score'), scored)] : []),
+      ],
+      ways: [
+        ...way(publishes && item.page !== null, standing ? 'again' : 'pages', at('pages'), !standing),
+        ...way(publishes, 'link', at('link'), !standing && item.page === null),
+        ...way(withdraws, 'withdrawal', at(`withdrawal/${standing?.id}`)),
+        ...way(may.keep && item.state !== 'dropped', 'score', at('score')),
+      ],
+    }
+  },
+}

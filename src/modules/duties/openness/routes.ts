@@ -1,0 +1,10 @@
+import type {DefinePages} from '#web'
+import {disclosureRoutes} from './disclosure.routes.ts'
+import {measureRoutes} from './measure/measure.routes.ts'
+import {opennessYearRoutes} from './year.routes.ts'
+
+export const opennessRoutes: DefinePages = (router, parts) => {
+  opennessYearRoutes(router, parts)
+  disclosureRoutes(router, parts)
+  measureRoutes(router, parts)
+}

@@ -1,0 +1,129 @@
+// All items of a year at once: their addresses and scores, and publishing those that are ready.
+import {z} from 'zod'
+import {inWork, type Parts} from '#core'
+import {formatDay} from '#thai'
+import {
+  type Ctx,
+  callerOf,
+  type FieldDefinition,
+  formPage,
+  formRoute,
+  type Given,
+  listPage,
+  type Routes,
+  show,
+} from '#web'
+import {choices, flag, optionalText, readForm} from '#web/fields'
+import {itemsOf} from '../duty.store.ts'
+import {dutyAddress, type ItemTable, itemAddress} from '../duty.ts'
+import {doubtOf} from '../list/doubt.ts'
+import {openedYear} from '../year/opened.ts'
+import {produce, publishAll, seenField} from './disclosure.actions.ts'
+import {standingOf} from './disclosure.store.ts'
+import {disclosureAddress, disclosuresAddress, isOwed, openAddress, publicationAddress} from './disclosure.ts'
+import {partsModel} from './parts.page.ts'
+
+export function opennessYearRoutes(router: Routes, parts: Parts): void {
+  router.get(disclosuresAddress(':id'), (ctx) => showAll(ctx as Ctx, parts))
+  formRoute(router, {
+    path: publicationAddress(':id'),
+    show: (ctx, given) => showReady(ctx, parts, given),
+    async submit(ctx) {
+      const {duty} = await openedYear(ctx, parts, 'keep', 'openness')
+      const some = choices((await itemsOf(parts.db, duty.id)).map(({code}) => code))
+      const input = z.object({
+        items: some.refine((codes) => codes.length > 0, 'openness.problem.none'),
+        checked: flag(),
+        seen: optionalText(20_000),
+      })
+      const {items: codes, ...given} = readForm(input, ctx.state.body)
+      const location = await inWork(parts, callerOf(ctx), async (work) => {
+        const ids = (await itemsOf(work.db, duty.id)).flatMap(({id, code}) => (codes.includes(code) ? [id] : []))
+        await publishAll(work, parts, ids, given)
+        return dutyAddress(duty.id)
+      })
+      return {location, said: {key: 'openness.said.all', values: {count: codes.length}}}
+    },
+  })
+}
+
+const nameOf = ({code, title}: ItemTable) => `${code} ${title}`
+
+async function showReady(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const {duty, above, t} = await openedYear(ctx, parts, 'keep', 'openness')
+  const waiting = (await standingOf(parts.db, duty.id)).filter(
+    ({item, latest}) => item.page !== null && isOwed(item) && latest?.state !== 'standing',
+  )
+  const made = []
+  for (const each of waiting) made.push({...each, parts: await produce(parts, parts.db, each.item, duty.fiscalYear)})
+  const [ready, empty] = [made.filter(({parts}) => parts.length > 0), made.filter(({parts}) => parts.length === 0)]
+  const options = ready.map(({item}) => ({
+    value: item.code,
+    label: nameOf(item),
+    help: (JSON.parse(item.demands) as string[]).join(' · '),
+  }))
+  const fields: FieldDefinition[] = [
+    {name: 'items', kind: 'checkboxes', label: 'openness.ready', options},
+    {name: 'checked', kind: 'checkbox', label: 'openness.checked', help: 'openness.help.checked', optional: true},
+  ]
+  const place = {
+    title: t('openness.way.all'),
+    above,
+    lead: t(ready.length > 0 ? 'openness.lead.all' : 'openness.noneReady'),
+    verb: t('openness.verb.pages'),
+    action: ctx.path,
+    back: dutyAddress(duty.id),
+    hidden: [seenField(ready.map(({parts}) => parts))],
+  }
+  // what was withdrawn goes out again only when somebody ticks it
+  const values = {items: ready.filter(({latest}) => !latest).map(({item}) => item.code)}
+  const items = empty.map(({item}) => ({text: nameOf(item), href: disclosureAddress(item.id, 'pages')}))
+  const page = {
+    ...formPage(place, fields, given, t, values),
+    doubt: doubtOf(duty, t),
+    ready: ready.map(({item, parts}) => ({code: item.code, title: item.title, parts: partsModel(parts)})),
+    lacks: items.length > 0 ? {tone: 'info', title: null, text: t('openness.notReady'), items} : null,
+  }
+  show(ctx, parts, 'duties/openness/publish-all', page, given.status)
+}
+
+async function showAll(ctx: Ctx, parts: Parts): Promise<void> {
+  const {duty, above, lang, t} = await openedYear(ctx, parts, 'read', 'openness')
+  const site = parts.config.publicUrl ?? `${ctx.protocol}://${ctx.host}`
+  const rows = (await standingOf(parts.db, duty.id))
+    .filter(({item, latest}) => item.state !== 'dropped' || latest?.state === 'standing')
+    .map(({item, latest, score}) => ({
+      href: itemAddress(item.id),
+      name: nameOf(item),
+      code: item.code,
+      under: latest?.state === 'standing' ? site + openAddress(duty.fiscalYear, item.code) : null,
+      state: latest?.state ?? 'none',
+      publishedOn: latest?.state === 'standing' ? formatDay(latest.publishedOn, lang, 'short') : null,
+      score: score?.score.toString() ?? null,
+      finalScore: score?.finalScore?.toString() ?? null,
+    }))
+  const title = t('openness.way.addresses')
+  const place = {
+    title,
+    crumbs: [...above, {label: title, href: null}],
+    lead: t('openness.lead.addresses'),
+    empty: {why: t('openness.public.none'), todo: null, action: null},
+  }
+  const badge = ({state}: {state: string}) => ({
+    tone: state === 'standing' ? 'good' : 'neutral',
+    label: t(`openness.state.${state}`),
+  })
+  const page = listPage(
+    place,
+    'dutyItem.field.title',
+    rows,
+    [
+      {label: 'dutyItem.field.state', of: badge},
+      {label: 'dutyItem.field.publishedOn', of: ({publishedOn}) => publishedOn, as: 'nowrap'},
+      {label: 'dutyItem.field.score', of: ({score}) => score, as: 'number'},
+      {label: 'dutyItem.field.finalScore', of: ({finalScore}) => finalScore, as: 'number'},
+    ],
+    t,
+  )
+  show(ctx, parts, 'list', page)
+}

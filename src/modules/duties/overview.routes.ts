@@ -1,0 +1,83 @@
+// All duties of a year at a glance, and who is late.
+import {can, canSome, type Parts} from '#core'
+import {notFound} from '#lib'
+import {formatDay} from '#thai'
+import {type Ctx, listPage, type Routes, show, wordsFor} from '#web'
+import {duties, dutyName, provinceFor} from './duty.store.ts'
+import {dutiesAddress, dutyAddress, dutyKinds, dutySubject, itemAddress} from './duty.ts'
+import {lagging, standingOfYear} from './item/standing.store.ts'
+import {isLate, itemRows, tally} from './item/standing.ts'
+import {askedYear, dutyTabs, lateAddress, yearsBeside} from './tabs.ts'
+
+export function overviewRoutes(router: Routes, parts: Parts): void {
+  router.get(dutiesAddress, (ctx) => showOverview(ctx as Ctx, parts))
+  router.get(lateAddress, (ctx) => showLate(ctx as Ctx, parts))
+}
+
+async function showOverview(ctx: Ctx, parts: Parts): Promise<void> {
+  const [{ability}, t, {db}, today] = [ctx.state.caller, wordsFor(ctx), parts, parts.clock.today()]
+  const unitId = await provinceFor(db, ability)
+  if (!unitId) throw notFound()
+  const year = askedYear(ctx, today)
+  const all = await duties.all(db, ability).where('unitId', '=', unitId).orderBy('fiscalYear').execute()
+  const kinds = dutyKinds.map(async (kind) => {
+    const duty = all.find((each) => each.kind === kind && each.fiscalYear === year)
+    const counts = duty && !duty.destroyedOn ? tally(await standingOfYear(db, duty.id), today) : null
+    const opens = !duty && can(ability, 'keep', dutySubject, {unitId, kind})
+    const [tone, state] = duty ? (duty.closedOn ? ['good', 'closed'] : ['info', 'open']) : ['neutral', 'unopened']
+    return {
+      kind,
+      name: t(`duty.kind.${kind}`),
+      href: duty ? dutyAddress(duty.id) : null,
+      open: opens ? `${dutyAddress('new')}?kind=${kind}&year=${year}` : null,
+      badge: duty?.destroyedOn
+        ? {tone: 'neutral', label: t('disposal.fate.destroyed')}
+        : {tone, label: t(`duty.${state}`)},
+      counts,
+    }
+  })
+  const earlier = all.filter(({fiscalYear, closedOn}) => fiscalYear < year && !closedOn)
+  show(ctx, parts, 'duties/index', {
+    title: t('duty.ofYear', {year}),
+    crumbs: [{label: t('duty.many'), href: null}],
+    year,
+    tabs: dutyTabs(ability, dutiesAddress, t),
+    years: yearsBeside(dutiesAddress, year),
+    kinds: await Promise.all(kinds),
+    earlier: earlier.map((duty) => ({label: dutyName(duty, t), note: null, href: dutyAddress(duty.id), tone: 'info'})),
+  })
+}
+
+async function showLate(ctx: Ctx, parts: Parts): Promise<void> {
+  const [{caller, lang}, t, today] = [ctx.state, wordsFor(ctx), parts.clock.today()]
+  if (!canSome(caller.ability, 'read', dutySubject)) throw notFound()
+  const found = await lagging(parts.db, caller.ability, 'read', today)
+  const all = [...found.filter((item) => isLate(item, today)), ...found.filter((item) => !isLate(item, today))]
+  const shown = itemRows(all, today, t)
+  const rows = all.map((item, at) => ({
+    href: itemAddress(item.id),
+    name: `${item.code} ${item.title}`,
+    under: dutyName(item, t),
+    owner: [item.owner, shown[at]?.lacks].filter(Boolean).join(' · '),
+    dueOn: item.dueOn,
+    badge: shown[at]?.badge ?? null,
+  }))
+  const place = {
+    title: t('duty.late'),
+    crumbs: [
+      {label: t('duty.many'), href: dutiesAddress},
+      {label: t('duty.late'), href: null},
+    ],
+    lead: t('duty.lead.late'),
+    tabs: dutyTabs(caller.ability, lateAddress, t),
+    tabsLabel: t('duty.many'),
+    empty: {why: t('duty.noneLate'), todo: null, action: null},
+  }
+  type Row = (typeof rows)[number]
+  const columns = [
+    {label: 'dutyItem.field.owner', of: (row: Row) => row.owner},
+    {label: 'dutyItem.field.dueOn', of: (row: Row) => formatDay(row.dueOn, lang, 'short'), as: 'nowrap' as const},
+    {label: 'dutyItem.field.state', of: (row: Row) => row.badge},
+  ]
+  show(ctx, parts, 'list', listPage(place, 'dutyItem.field.title', rows, columns, t))
+}

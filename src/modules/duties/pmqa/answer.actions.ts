@@ -1,0 +1,120 @@
+// What is done at one item: its answer, an action for its gap, and both as a new year takes them over.
+
+import {type Parts, translator, type Work} from '#core'
+import {conflict, invalid, invalidField, notFound, type Problem} from '#lib'
+import {copyFiles, filesOfRecord} from '#services/files'
+import type {Day} from '#thai'
+import {evidence, evidenceOf, items} from '../duty.store.ts'
+import {evidenceSubject, type ItemTable} from '../duty.ts'
+import {addEvidence} from '../evidence/evidence.actions.ts'
+import {drawLive} from '../evidence/live.ts'
+import {addItem, finishItem, heldItem, reopenItem, waiveItem} from '../item/item.actions.ts'
+import type {WorkOfKind} from '../work-of-kind.ts'
+import {answers, assessments, standingById, standingsOf} from './pmqa.store.ts'
+import {answerParts, type Claims, hasReached, linesOf, profileParts, room, type Texts} from './pmqa.ts'
+import {type Asked, gapOf, type Standing} from './standing.ts'
+
+const thai = translator('th')
+
+/** @throws Refusal not-found: the item is none that is scored */
+export function askedIn({asked}: Standing, itemId: string): Asked {
+  const found = asked.find(({item}) => item.id === itemId)
+  if (!found) throw notFound()
+  return found
+}
+
+/** In place of a piece of evidence: a check point is met, and its evidence is to come. */
+export const bare = 'bare'
+export const pageChoice = (page: string): string => `page:${page}`
+
+/** `field`: where a problem with it is told. `by`: the id of evidence, an offered page, or `bare`. */
+type Claim = {point: string; field: string; by: string}
+export type NewAnswer = Texts & {ties: string[]; claims: Claim[]; done: boolean; version: number}
+
+/** What is wrong with the texts together. */
+export function textProblems(given: Partial<Texts>, done: boolean): Problem[] {
+  const lines = answerParts.map((part) => linesOf([given[part] ?? null]))
+  const all = lines.reduce((sum, each) => sum + each)
+  const values = {lines: all, most: room.lines, letters: (all - room.lines) * room.letters}
+  return answerParts.flatMap((field, at): Problem[] => {
+    if (all > room.lines && at === lines.indexOf(Math.max(...lines)))
+      return [{field, message: {key: 'pmqa.problem.tooLong', values}}]
+    return done && !given[field] ? [{field, message: {key: 'pmqa.problem.partMissing'}}] : []
+  })
+}
+
+async function evidenceFor(work: Work, parts: Parts, asked: Asked, fiscalYear: number, {field, by}: Claim) {
+  if (by === bare) return ''
+  if (asked.evidence.some(({id}) => id === by)) return by
+  const live = {form: 'page', page: asked.pages.find((page) => pageChoice(page) === by) ?? '', fiscalYear} as const
+  if (!(await drawLive(parts, work.db, asked.item.unitId, live))) throw invalidField(field, 'pmqa.problem.evidenceGone')
+  return addEvidence(work, parts, asked.item.id, live)
+}
+
+/** An offered live page that is chosen for a check point becomes the item's evidence. @throws Refusal */
+export async function writeAnswer(work: Work, parts: Parts, itemId: string, given: NewAnswer): Promise<void> {
+  const {dutyId, unitId, state} = await heldItem(work, itemId, 'answer')
+  const standing = await standingById(work.db, dutyId)
+  const asked = askedIn(standing, itemId)
+  if (hasReached(standing.stage, 'reviewed')) throw conflict('pmqa.problem.reviewed')
+  if ((asked.answer?.version ?? 0) !== given.version) throw conflict('refusal.changed')
+  const problems = textProblems(given, given.done)
+  if (problems.length > 0) throw invalid(problems)
+  const claims: Claims = {}
+  for (const claim of given.claims)
+    claims[claim.point] = await evidenceFor(work, parts, asked, standing.duty.fiscalYear, claim)
+  const {approach, deployment, outcome} = given
+  const said = {approach, deployment, outcome, ties: JSON.stringify(given.ties), claims: JSON.stringify(claims)}
+  await answers.put(work, asked.answer, {itemId, dutyId, unitId, ...said}, 'pmqa-answered')
+  if (given.done && state !== 'done') await finishItem(work, itemId)
+  if (!given.done && state === 'done') await reopenItem(work, itemId)
+}
+
+export type Gap = {opportunity: string; action: string; ownerId: string; dueOn: Day}
+
+/** The action is an item of the year, and is followed up as any other. @returns its id. @throws Refusal */
+export async function planGap(work: Work, itemId: string, {opportunity, action, ownerId, dueOn}: Gap): Promise<string> {
+  const {dutyId, code} = await heldItem(work, itemId, 'keep')
+  askedIn(await standingById(work.db, dutyId), itemId)
+  const demands = [thai('pmqa.closes', {code, opportunity: opportunity.replaceAll('\n', ' ')})]
+  const id = await addItem(work, dutyId, {title: action, demands, ownerId, dueOn})
+  await items.update(work, await items.locked(work, id, null), {more: JSON.stringify({gap: code})})
+  return id
+}
+
+/** An action that is not done moves on with its own day and its evidence so far; one that is settled stays behind. */
+async function carryOn(work: Work, {keys}: Parts, from: ItemTable, to: ItemTable, year: number): Promise<void> {
+  if (from.state !== 'open') return items.remove(work, to, 'pmqa-settled')
+  await items.change(work, to, {dueOn: from.dueOn})
+  for (const {id, form, title, url, page, fiscalYear, onDay, withdrawnOn} of await evidenceOf(
+    work.db,
+    'itemId',
+    from.id,
+  )) {
+    if (withdrawnOn !== null) continue
+    const copy = {form, title, url, page, fiscalYear, onDay, itemId: to.id, dutyId: to.dutyId}
+    const owner = {subject: evidenceSubject, subjectId: await evidence.add(work, copy, 'evidenced'), unitId: to.unitId}
+    await copyFiles(work, keys, await filesOfRecord(work.db, evidenceSubject, id), owner)
+  }
+  await waiveItem(work, from.id, null, thai('pmqa.carried', {year}))
+}
+
+/** Last year's profile and answers are drafts: no check point counts before it has this year's evidence. */
+export const copyYear: NonNullable<WorkOfKind['copy']> = async (work, years, pairs, parts) => {
+  const [last] = await standingsOf(work.db, [years.from])
+  const ofYear = {dutyId: years.to.id, unitId: years.to.unitId}
+  const profile = Object.fromEntries(profileParts.map((part) => [part, last?.assessment?.[part] ?? null]))
+  if (last?.assessment)
+    await assessments.add(work, {...ofYear, ...profile, state: 'profile', staff: '[]'}, 'pmqa-copied')
+  const copies = pairs.flatMap(({from, to}) => {
+    const answer = last?.asked.find(({item}) => item.id === from.id)?.answer
+    if (!answer) return []
+    const {approach, deployment, outcome, ties} = answer
+    const claims = JSON.stringify(
+      Object.fromEntries(Object.keys(JSON.parse(answer.claims)).map((point) => [point, ''])),
+    )
+    return [{...ofYear, itemId: to.id, approach, deployment, outcome, ties, claims}]
+  })
+  await answers.addAll(work, copies, 'pmqa-copied')
+  for (const {from, to} of pairs) if (gapOf(from)) await carryOn(work, parts, from, to, years.to.fiscalYear)
+}

@@ -1,0 +1,124 @@
+// The way of a year's self-assessment, from its profile to the assessor's score and the province's agreement.
+
+import {type Parts, translator, type Work} from '#core'
+import {conflict, invalidField, notFound} from '#lib'
+import {reportYearlyResult} from '#modules/performance'
+import {type Ended, propose, withdrawPaper} from '#services/approvals'
+import type {Day} from '#thai'
+import {duties} from '../duty.store.ts'
+import {dutySubject} from '../duty.ts'
+import {assignItems, finishItem, whileOpen} from '../item/item.actions.ts'
+import {assessments, staffOf, standingNow} from './pmqa.store.ts'
+import {type Profile, pmqaMatter, type Stage} from './pmqa.ts'
+import {formatScore, highestScore, type Level} from './score.ts'
+import {scoresOf} from './standing.ts'
+
+const thai = translator('th')
+
+/** The stages at which each step can be taken. */
+export const takenAt = {
+  profile: ['profile', 'drafting'],
+  owners: ['profile', 'drafting'],
+  review: ['drafting'],
+  amendment: ['reviewed', 'approved', 'submitted'],
+  submission: ['approved', 'submitted'],
+  assessor: ['submitted', 'assessed', 'plan-running'],
+  indicator: ['approved', 'submitted', 'assessed', 'plan-running'],
+} satisfies Record<string, Stage[]>
+export type Step = keyof typeof takenAt
+
+export const canTake = (step: Step, stage: Stage): boolean => (takenAt[step] as Stage[]).includes(stage)
+
+/** The year's lock stands for its assessment too. @throws Refusal */
+async function held(work: Work, dutyId: string, step: Step, version: number | null) {
+  const duty = whileOpen(await duties.held(work, dutyId, 'keep', null))
+  if (duty.kind !== 'pmqa') throw notFound()
+  const standing = await standingNow(work.db, duty)
+  if (!canTake(step, standing.stage)) throw conflict('pmqa.problem.otherStage')
+  if (version !== null && (standing.assessment?.version ?? 0) !== version) throw conflict('refusal.changed')
+  return standing
+}
+
+async function begun(...asked: Parameters<typeof held>) {
+  const standing = await held(...asked)
+  if (!standing.assessment) throw conflict('pmqa.problem.otherStage')
+  return {...standing, row: standing.assessment}
+}
+
+export async function writeProfile(work: Work, dutyId: string, version: number | null, profile: Profile) {
+  const {duty, assessment} = await held(work, dutyId, 'profile', version)
+  const staff = JSON.stringify(await staffOf(work.db, duty.unitId))
+  const row = {...profile, dutyId, unitId: duty.unitId, staff, state: 'drafting', profileUpdatedOn: work.today} as const
+  await assessments.put(work, assessment, row, 'pmqa-profiled')
+}
+
+/** `owners`: accounts by the number of a category. */
+export async function handOutCategories(work: Work, dutyId: string, owners: ReadonlyMap<number, string>) {
+  const {asked} = await held(work, dutyId, 'owners', null)
+  for (const [number, ownerId] of owners) {
+    const ids = asked.flatMap(({item, category}) => (category === number ? [item.id] : []))
+    await assignItems(work, dutyId, ids, ownerId)
+  }
+}
+
+function assertBetween(work: Work, field: string, day: Day, earliest: Day | null): void {
+  if (day > work.today) throw invalidField(field, 'pmqa.problem.dayAhead')
+  if (earliest && day < earliest) throw invalidField(field, 'pmqa.problem.dayEarly', {day: earliest})
+}
+
+/** Fixes the scores as the working group reviewed them, and sends them to the governor. @returns the paper's id */
+export async function review(work: Work, parts: Parts, dutyId: string, version: number | null, note: string | null) {
+  const {row, marks, own, asked, wrong} = await begun(work, dutyId, 'review', version)
+  if (wrong.length > 0) throw invalidField('', 'pmqa.wrongList', {places: wrong.join(', ')})
+  for (const {item, complete} of asked) if (complete && item.state === 'open') await finishItem(work, item.id)
+  const reviewed = {state: 'reviewed', reviewedOn: work.today, marks: JSON.stringify(marks)} as const
+  await assessments.change(work, row, reviewed, 'pmqa-reviewed', {after: {overall: formatScore(own.overall)}})
+  return propose(work, parts, {matter: pmqaMatter, subjectId: dutyId, route: null, note})
+}
+
+const draftAgain = {state: 'drafting', reviewedOn: null, marks: null, approvedOn: null, submittedOn: null} as const
+
+export async function decided(work: Work, dutyId: string, {state, on, words}: Ended): Promise<void> {
+  const {assessment: row} = await standingNow(work.db, await duties.locked(work, dutyId, null))
+  if (!row) throw notFound()
+  if (state === 'approved') await assessments.change(work, row, {state, approvedOn: on}, 'pmqa-approved')
+  else await assessments.change(work, row, draftAgain, 'pmqa-returned', words ? {reason: words} : {})
+}
+
+/** What was approved stays as an earlier edition. */
+export async function amend(work: Work, dutyId: string, version: number | null, reason: string): Promise<void> {
+  const {row} = await begun(work, dutyId, 'amendment', version)
+  await withdrawPaper(work, dutySubject, dutyId)
+  await assessments.change(work, row, draftAgain, 'pmqa-amended', {reason})
+}
+
+export async function recordSubmission(work: Work, dutyId: string, version: number | null, submittedOn: Day) {
+  const {row} = await begun(work, dutyId, 'submission', version)
+  assertBetween(work, 'submittedOn', submittedOn, row.approvedOn)
+  await assessments.change(work, row, {state: 'submitted', submittedOn}, 'pmqa-submitted')
+}
+
+/** `scores`: hundredths by code. An item that is left out was confirmed as the office scored it. */
+export type Assessed = {assessedOn: Day; assessorNote: string | null; scores: Record<string, number>}
+
+export async function recordAssessor(work: Work, dutyId: string, version: number | null, given: Assessed) {
+  const {row, marks} = await begun(work, dutyId, 'assessor', version)
+  const {scores, ...said} = given
+  assertBetween(work, 'assessedOn', said.assessedOn, row.submittedOn)
+  const changes = {...said, state: 'assessed', assessorScores: JSON.stringify(scores)} as const
+  const overall = formatScore(scoresOf(marks, scores).overall)
+  await assessments.change(work, row, changes, 'pmqa-assessed', {after: {overall}})
+}
+
+/** The targets of an indicator that can be this score: not those of a percentage. */
+export const scoreRange = (levels: readonly Level[]) => ({above: 100, most: highestScore(levels) / 100})
+
+/** Reports the score that counts as the indicator's result for the year. */
+export async function reportScore(work: Work, dutyId: string, version: number | null, indicatorId: string) {
+  const {row, duty, marks, final, assessed} = await begun(work, dutyId, 'indicator', version)
+  const overall = formatScore(final.overall)
+  const note = thai(assessed ? 'pmqa.source.assessor' : 'pmqa.source.own', {year: duty.fiscalYear})
+  const result = {hundredths: final.overall, note}
+  const indicator = await reportYearlyResult(work, {...duty, ...scoreRange(marks.levels)}, indicatorId, result)
+  await assessments.change(work, row, {indicatorId}, 'pmqa-reported', {after: {indicator, overall}})
+}

@@ -1,0 +1,225 @@
+import {z} from 'zod'
+import type {Parts, Work} from '#core'
+import {invalidField} from '#lib'
+import {optionalDecimal} from '#modules/performance'
+import {showIssued} from '#services/documents'
+import {formatDay} from '#thai'
+import {
+  type Ctx,
+  changing,
+  type FieldDefinition,
+  type FormRoute,
+  type FormValues,
+  formPage,
+  formRoute,
+  type Routes,
+  show,
+  wordsFor,
+} from '#web'
+import {choice, optionalChoice, optionalText, readForm, requiredText, thaiDate} from '#web/fields'
+import {dutyAddress} from '../duty.ts'
+import {ownerOptions, possibleOwners} from '../item/owner.store.ts'
+import {doubtNotes, doubtOf} from '../list/doubt.ts'
+import {openedYear} from '../year/opened.ts'
+import {
+  amend,
+  handOutCategories,
+  recordAssessor,
+  recordSubmission,
+  reportScore,
+  review,
+  type Step,
+  writeProfile,
+} from './assessment.actions.ts'
+import {indicatorsFor, notice, warningsOf} from './pmqa.page.ts'
+import {pmqaDocument} from './pmqa.paper.ts'
+import {staffOf, standingNow} from './pmqa.store.ts'
+import {hasReached, type Profile, profileParts, yearWay} from './pmqa.ts'
+import {formatScore, highestScore} from './score.ts'
+
+async function opened(ctx: Ctx, parts: Parts, action: 'read' | 'keep') {
+  const reading = await openedYear(ctx, parts, action, 'pmqa')
+  return {...reading, ...(await standingNow(parts.db, reading.duty))}
+}
+type Opened = Awaited<ReturnType<typeof opened>>
+
+/** `told` stands above the form; `act` is given what was sent, and the version that its sender saw. */
+type StepForm = {
+  fields: FieldDefinition[]
+  values?: FormValues
+  lead?: Record<string, string | number>
+  told?: string[]
+  act(work: Work, body: Ctx['state']['body'], version: number): Promise<unknown>
+}
+
+const typedDay = (day: string) => formatDay(day, 'th', 'numeric')
+const longest = 4000
+
+const forms: Record<Step, (opened: Opened) => StepForm | Promise<StepForm>> = {
+  async profile({parts, duty, assessment}) {
+    const staff = await staffOf(parts.db, duty.unitId)
+    const optional = (name: string) => name !== 'mission'
+    const shape = profileParts.map((name) => [name, (optional(name) ? optionalText : requiredText)(longest)])
+    return {
+      fields: profileParts.map((name) => ({
+        name,
+        kind: 'textarea',
+        label: `duty.field.${name}`,
+        max: longest,
+        optional: optional(name),
+      })),
+      values: Object.fromEntries(profileParts.map((name) => [name, assessment?.[name]])),
+      lead: {total: staff.reduce((all, {count}) => all + count, 0)},
+      act: (work, body, version) =>
+        writeProfile(work, duty.id, version, readForm(z.object(Object.fromEntries(shape)), body) as Profile),
+    }
+  },
+
+  async owners({parts, duty, marks, asked}) {
+    const options = ownerOptions(await possibleOwners(parts.db, duty.unitId, parts.clock.today()))
+    const all = marks.categories.map((title, at) => {
+      const owners = new Set(asked.flatMap(({item, category}) => (category === at + 1 ? [item.ownerId] : [])))
+      return {number: at + 1, title, name: `category-${at + 1}`, owner: owners.size === 1 ? [...owners][0] : null}
+    })
+    const owner = optionalChoice(options.map(({value}) => value))
+    return {
+      fields: all.map(({name, number, title}) => ({
+        ...{name, options, values: {number, title}},
+        kind: 'select',
+        label: 'pmqa.categoryNamed',
+        blank: 'pmqa.asItIs',
+      })),
+      values: Object.fromEntries(all.map(({name, owner}) => [name, owner])),
+      act(work, body) {
+        const given = readForm(z.object(Object.fromEntries(all.map(({name}) => [name, owner]))), body)
+        if (Object.values(given).every((id) => id === null)) throw invalidField('category-1', 'form.choiceRequired')
+        const changed = all.flatMap(({name, number, owner}) => {
+          const id = given[name]
+          return id && id !== owner ? [[number, id] as const] : []
+        })
+        return handOutCategories(work, duty.id, new Map(changed))
+      },
+    }
+  },
+
+  review({parts, duty, own, asked, incomplete, t}) {
+    const codes = (those: Opened['asked']) => those.map(({item}) => item.code).join(', ')
+    const doubt = doubtOf(duty, t)
+    const lacks = {
+      incomplete: incomplete.join(', '),
+      unfinished: codes(asked.filter(({item, complete}) => complete && item.state === 'open')),
+      unproven: codes(asked.filter(({checks}) => checks.flat().some(({claimed, by}) => claimed && !by))),
+    }
+    return {
+      fields: [{name: 'note', kind: 'textarea', label: 'pmqa.note', max: 2000, optional: true}],
+      lead: {score: formatScore(own.overall)},
+      told: [
+        ...Object.entries(lacks).flatMap(([name, codes]) => (codes ? [t(`pmqa.${name}`, {codes})] : [])),
+        ...(doubt ? [doubt.text] : []),
+      ],
+      act: (work, body, version) =>
+        review(work, parts, duty.id, version, readForm(z.object({note: optionalText(2000)}), body).note),
+    }
+  },
+
+  amendment: ({duty}) => ({
+    fields: [{name: 'reason', kind: 'textarea', label: 'duty.field.reason', max: 2000}],
+    act: (work, body, version) =>
+      amend(work, duty.id, version, readForm(z.object({reason: requiredText(2000)}), body).reason),
+  }),
+
+  submission: ({parts, duty, assessment}) => ({
+    fields: [{name: 'submittedOn', kind: 'date', label: 'duty.field.submittedOn'}],
+    values: {submittedOn: typedDay(assessment?.submittedOn ?? parts.clock.today())},
+    act: (work, body, version) =>
+      recordSubmission(work, duty.id, version, readForm(z.object({submittedOn: thaiDate()}), body).submittedOn),
+  }),
+
+  assessor({parts, duty, assessment, marks, own}) {
+    const there = new Map(Object.entries<number>(JSON.parse(assessment?.assessorScores ?? '{}')))
+    const all = marks.items.map(({code, title}, at) => ({code, title, name: `score-${at + 1}`, score: there.get(code)}))
+    const score = optionalDecimal({places: 2, min: 0, max: highestScore(marks.levels)})
+    const shape = Object.fromEntries(all.map(({name}) => [name, score]))
+    const input = z.object({assessedOn: thaiDate(), assessorNote: optionalText(longest), ...shape})
+    return {
+      fields: [
+        {name: 'assessedOn', kind: 'date', label: 'duty.field.assessedOn'},
+        {name: 'assessorNote', kind: 'textarea', label: 'duty.field.assessorNote', max: longest, optional: true},
+        ...all.map(({name, code, title}): FieldDefinition => {
+          const values = {code, title, score: formatScore(own.items.get(code) ?? 0)}
+          return {name, kind: 'number', label: 'pmqa.itemNamed', help: 'pmqa.help.score', values, optional: true}
+        }),
+      ],
+      values: {
+        assessedOn: typedDay(assessment?.assessedOn ?? parts.clock.today()),
+        assessorNote: assessment?.assessorNote,
+        ...Object.fromEntries(all.map(({name, score}) => [name, score === undefined ? '' : formatScore(score)])),
+      },
+      act(work, body, version) {
+        const {assessedOn, assessorNote, ...rest} = readForm(input, body)
+        const typed = rest as Record<string, number | null>
+        const scores = Object.fromEntries(
+          all.flatMap(({name, code}) => (typed[name] == null ? [] : [[code, typed[name]]])),
+        )
+        return recordAssessor(work, duty.id, version, {assessedOn, assessorNote, scores})
+      },
+    }
+  },
+
+  async indicator(year) {
+    const {parts, duty, final, t} = year
+    const {all, chosen, notYet} = await indicatorsFor(parts, year, t)
+    const options = all.map(({id, name, aims}) => ({
+      value: id,
+      label: name,
+      help: t('pmqa.aims', {aims: aims.join(' / ')}),
+    }))
+    return {
+      fields: [{name: 'indicatorId', kind: 'radios', label: 'duty.field.indicator', options}],
+      values: {indicatorId: chosen?.id},
+      lead: {score: formatScore(final.overall)},
+      told: all.length === 0 ? [t('pmqa.noIndicator')] : notYet ? [notYet] : [],
+      act: (work, body, version) =>
+        reportScore(
+          work,
+          duty.id,
+          version,
+          readForm(z.object({indicatorId: choice(all.map(({id}) => id))}), body).indicatorId,
+        ),
+    }
+  },
+}
+
+const change = changing(async (ctx) => ({id: String(ctx.params.id)}), dutyAddress, 'pmqa.said.')
+
+const stepRoute = (parts: Parts, step: Step): FormRoute => ({
+  path: yearWay(':id', step),
+  async show(ctx, given) {
+    const year = await opened(ctx, parts, 'keep')
+    const [{duty, above, assessment, t}, {fields, values, lead, told = []}] = [year, await forms[step](year)]
+    const title = t(`pmqa.way.${step}`)
+    const place = {title, above, verb: title, action: yearWay(duty.id, step), back: dutyAddress(duty.id)}
+    const version = assessment?.version ?? 0
+    const page = formPage({...place, lead: t(`pmqa.lead.${step}`, lead), version}, fields, given, t, values)
+    show(
+      ctx,
+      parts,
+      'form',
+      {...page, refused: page.refused ?? notice([...told, ...warningsOf(year, t)])},
+      given.status,
+    )
+  },
+  async submit(ctx) {
+    const [{act}, {body}] = [await forms[step](await opened(ctx, parts, 'keep')), ctx.state]
+    return change(ctx, parts, step, (work) => act(work, body, Number(body.version ?? 0)))
+  },
+})
+
+export function assessmentRoutes(router: Routes, parts: Parts): void {
+  for (const step of Object.keys(forms) as Step[]) formRoute(router, stepRoute(parts, step))
+  router.get(yearWay(':id', 'print'), async (ctx) => {
+    const {duty, stage} = await opened(ctx as Ctx, parts, 'read')
+    const asked = {drafting: !hasReached(stage, 'approved'), since: doubtNotes(duty, wordsFor(ctx as Ctx))}
+    await showIssued(ctx as Ctx, parts, pmqaDocument, duty.id, asked)
+  })
+}

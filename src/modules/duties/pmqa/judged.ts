@@ -1,0 +1,48 @@
+import type {JudgedSubject} from '#core/rules'
+import {fiscalYearEnd} from '#thai'
+import {dutyName} from '../duty.store.ts'
+import {dutyAddress, dutySubject, itemSubject} from '../duty.ts'
+
+const store = () => import('./pmqa.store.ts')
+
+/** A check for another day uses today's answers. */
+export const judgedPmqa: JudgedSubject = {
+  subject: {
+    name: 'pmqa-assessment',
+    label: {th: 'การประเมินตนเอง PMQA 4.0', en: 'PMQA 4.0 self-assessment'},
+    facts: {
+      fiscalYearEndsOn: {type: 'date', plan: true, label: {th: 'วันสิ้นปีงบประมาณ', en: 'last day of the fiscal year'}},
+      profileUpdatedOn: {type: 'date', label: {th: 'วันที่ปรับปรุงลักษณะสำคัญขององค์การ', en: 'day the profile was updated'}},
+      itemsIncomplete: {type: 'int', label: {th: 'จำนวนข้อที่ขาดคำตอบหรือหลักฐาน', en: 'items without answer or evidence'}},
+      itemsScoredPastGate: {type: 'int', label: {th: 'จำนวนข้อที่คะแนนเกินขั้นที่ผ่าน', en: 'items scored past their gate'}},
+      meanOfCategories: {type: 'number', label: {th: 'ค่าเฉลี่ยของทุกหมวด', en: 'mean of the categories'}},
+      overall: {type: 'number', label: {th: 'คะแนนรวม', en: 'overall score'}},
+      submittedOn: {type: 'date', label: {th: 'วันที่ส่งผลการประเมิน', en: 'day it was submitted'}},
+    },
+  },
+  record: dutySubject,
+  keeper: 'hr-head',
+  async facts({db}, which) {
+    const {standingsOf, yearsToJudge} = await store()
+    const all = await standingsOf(db, await yearsToJudge(db, which))
+    return all.map(({duty, assessment, incomplete, pastGate, supported, assessed, final}) => ({
+      id: duty.id,
+      unitId: duty.unitId,
+      label: dutyName(duty),
+      facts: {
+        fiscalYearEndsOn: fiscalYearEnd(duty.fiscalYear),
+        profileUpdatedOn: assessment?.profileUpdatedOn ?? null,
+        itemsIncomplete: incomplete.length,
+        itemsScoredPastGate: pastGate.length,
+        meanOfCategories: (assessed ?? supported).overall / 100,
+        overall: final.overall / 100,
+        submittedOn: assessment?.submittedOn ?? null,
+      },
+    }))
+  },
+  mend: dutyAddress,
+  touchedBy: {
+    hears: [itemSubject],
+    ids: async (db, events) => (await store()).yearsOfItems(db, [...new Set(events.map(({subjectId}) => subjectId))]),
+  },
+}

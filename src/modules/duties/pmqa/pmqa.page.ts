@@ -1,0 +1,209 @@
+// What PMQA adds to the pages of its year and of its items.
+
+import {can, type Parts, type Translate} from '#core'
+import {indicatorAddress, yearlyIndicators} from '#modules/performance'
+import {decisionAddress, decisionsOf, knownDecision} from '#services/approvals'
+import {blocksModel} from '#services/live-pages'
+import {formatDay} from '#thai'
+import {dutySubject, type ItemTable, itemAddress, itemSubject} from '../duty.ts'
+import {standingOfYear} from '../item/standing.store.ts'
+import {itemRows} from '../item/standing.ts'
+import type {Reading, Section, Way, WorkOfKind} from '../work-of-kind.ts'
+import {copyYear} from './answer.actions.ts'
+import {canTake, type Step, scoreRange} from './assessment.actions.ts'
+import {profileBlocks, scoreTable} from './pmqa.paper.ts'
+import {standingNow, twoYears} from './pmqa.store.ts'
+import {answerParts, hasReached, itemWay, type Profile, stages, yearWay} from './pmqa.ts'
+import {asIndicator, formatScore, isShut} from './score.ts'
+import {type Asked, gapOf, type Standing} from './standing.ts'
+
+const told = (score: number | undefined) => (score === undefined ? null : formatScore(score))
+export const notice = (texts: string[]) =>
+  texts.length > 0
+    ? {tone: 'attention', title: null, text: null, items: texts.map((text) => ({text, href: null}))}
+    : null
+
+/** The check points to meet next: those of the lowest level that is not complete. */
+export const gapsOf = ({checks}: Asked): string[] =>
+  checks.map((level) => level.flatMap(({point, by}) => (by ? [] : [point]))).find(({length}) => length > 0) ?? []
+
+export function warningsOf({wrong, pastGate}: Standing, t: Translate): string[] {
+  return [
+    ...(wrong.length > 0 ? [t('pmqa.wrongList', {places: wrong.join(', ')})] : []),
+    ...(pastGate.length > 0 ? [t('pmqa.pastGate', {codes: pastGate.join(', ')})] : []),
+  ]
+}
+
+function pathOf({stage, assessment: row}: Standing, {t, lang}: Reading) {
+  const days = [row?.profileUpdatedOn, null, row?.reviewedOn, row?.approvedOn, row?.submittedOn, row?.assessedOn]
+  return stages.map((each, at) => ({
+    place: at + 1,
+    label: t(`pmqa.stage.${each}`),
+    done: at < stages.indexOf(stage),
+    current: each === stage,
+    on: days[at] ? formatDay(days[at], lang, 'short') : null,
+  }))
+}
+
+/** Those that can take the score. `chosen`: the one it was reported to, else the one that is named after it. */
+export async function indicatorsFor({db, clock}: Parts, {duty, marks, assessment}: Standing, t: Translate) {
+  const all = await yearlyIndicators(db, {...duty, ...scoreRange(marks.levels)})
+  const chosen = all.find(({id}) => id === assessment?.indicatorId) ?? all.find(({name}) => /PMQA|4\.0/i.test(name))
+  const after = (chosen ?? all[0])?.opensAfter
+  return {all, chosen, notYet: after && after >= clock.today() ? t('pmqa.reportedAfter', {day: after}) : null}
+}
+
+/** How the agreement's indicator stands to the score. */
+async function reportedOf(now: Standing, {parts, t}: Reading) {
+  if (!canTake('indicator', now.stage)) return {fact: [], waits: false, possible: false}
+  const {all, chosen, notYet} = await indicatorsFor(parts, now, t)
+  const result = chosen?.hundredths == null ? null : {...chosen, score: formatScore(chosen.hundredths)}
+  const same = result?.hundredths === now.final.overall
+  const note = result ? t(same ? 'pmqa.reported' : 'pmqa.reportedOther', {score: result.score}) : notYet
+  const value = result?.name ?? t(all.length > 0 ? 'pmqa.unreported' : 'pmqa.noIndicator')
+  const possible = !notYet && (result ? [result] : all).some(({sentOn}) => sentOn === null)
+  return {fact: [{label: t('duty.field.indicator'), value, id: result?.id, note}], waits: possible && !same, possible}
+}
+
+async function paperOf({parts: {db}, caller, duty, t}: Reading): Promise<Way[]> {
+  const [latest] = await decisionsOf(db, dutySubject, duty.id)
+  if (!latest || !(await knownDecision(db, caller.ability, latest.id))) return []
+  return [{name: 'decision', label: t('pmqa.way.decision'), href: decisionAddress(latest.id), next: false}]
+}
+
+async function year(reading: Reading): Promise<Section> {
+  const {parts, duty, may, t, caller} = reading
+  const [now, last] = await twoYears(parts.db, duty.unitId, duty.fiscalYear)
+  if (!now) return {}
+  const {stage, asked, own, assessed, final, marks, plan} = now
+  const [reported, paper, all] = await Promise.all([
+    reportedOf(now, reading),
+    paperOf(reading),
+    plan.length > 0 ? standingOfYear(parts.db, duty.id) : [],
+  ])
+  const way = (name: string, next = false): Way => ({
+    name,
+    label: t(`pmqa.way.${name}`),
+    href: yearWay(duty.id, name),
+    next,
+  })
+  const step = (name: Step, next: boolean) => (may.keep && canTake(name, stage) ? [way(name, next)] : [])
+  const {head, rows} = scoreTable(now, last, t)
+  const indicator = asIndicator(marks.levels, final.overall)
+  const closes = new Map(plan.map((item) => [item.id, gapOf(item)]))
+  const readsAgreement = can(caller.ability, 'keep', dutySubject, duty)
+  const model = {
+    stage,
+    overall: formatScore(final.overall),
+    path: pathOf(now, reading),
+    notice: notice(warningsOf(now, t)),
+    head: head.slice(1),
+    rows: rows.map(([name, ...cells]) => ({name, cells: cells.map((text, at) => ({text, label: head[at + 1]}))})),
+    facts: [
+      {
+        label: t('pmqa.asIndicator'),
+        value: indicator === null ? t('pmqa.belowTarget') : formatScore(indicator),
+        href: null,
+        note: t('pmqa.asIndicatorNote', {score: formatScore(final.overall)}),
+      },
+      ...reported.fact.map(({id, ...fact}) => ({...fact, href: id && readsAgreement ? indicatorAddress(id) : null})),
+      ...(now.assessment?.assessorNote
+        ? [{label: t('duty.field.assessorNote'), value: now.assessment.assessorNote, href: null, note: null}]
+        : []),
+    ],
+    profile: now.assessment ? blocksModel(profileBlocks(now.assessment, t)) : null,
+    isAssessed: assessed !== null,
+    items: asked.map((each) => ({
+      name: `${each.item.code} ${each.item.title}`,
+      href: itemAddress(each.item.id),
+      own: told(own.items.get(each.item.code)),
+      assessor: told(assessed?.items.get(each.item.code)),
+      gaps: gapsOf(each).join(' · '),
+      planned: [...closes.values()].includes(each.item.code),
+      plan: may.keep ? itemWay(each.item.id, 'gap') : null,
+    })),
+    plan: itemRows(
+      all.filter(({id}) => closes.has(id)),
+      parts.clock.today(),
+      t,
+    ).map((row) => ({...row, gap: closes.get(row.id), reason: plan.find(({id}) => id === row.id)?.reason ?? null})),
+  }
+  const ways = [
+    ...step('profile', stage === 'profile'),
+    ...step(
+      'owners',
+      asked.some(({item}) => item.ownerId === null),
+    ),
+    ...step('review', now.incomplete.length === 0),
+    ...step('submission', stage === 'approved'),
+    ...step('assessor', stage === 'submitted'),
+    ...(reported.possible ? step('indicator', reported.waits) : []),
+    ...step('amendment', false),
+    ...paper,
+    way('print'),
+  ]
+  return {main: [{view: 'duties/pmqa/year', model}], ways}
+}
+
+/** A check point above a level that is not complete is shown as met, and as not counted. */
+function levelsShown({levels}: Standing, {checks, counts}: Asked, t: Translate) {
+  return checks.map((level, at) => ({
+    name: `${levels[at]?.name} ${counts[at]?.done}/${counts[at]?.all}`,
+    points: level.map(({point, claimed, by}) => {
+      const is = by ? (isShut(levels, counts, at) ? 'shut' : 'met') : claimed ? 'bare' : 'unmet'
+      const tone = {met: 'good', shut: 'attention', bare: 'attention', unmet: 'neutral'}[is]
+      return {point, is, tone, note: t(`pmqa.point.${is}`, {evidence: by?.title ?? ''})}
+    }),
+  }))
+}
+
+async function item(reading: Reading, row: ItemTable): Promise<Section> {
+  const {parts, duty, may, t, caller} = reading
+  const [now, last] = await twoYears(parts.db, duty.unitId, duty.fiscalYear)
+  const asked = now?.asked.find(({item}) => item.id === row.id)
+  if (!now || !asked) return {}
+  const score = (label: string, value: number | undefined) =>
+    value === undefined ? [] : [{label, value: formatScore(value), href: null, note: null}]
+  const before = last && hasReached(last.stage, 'approved') ? last.final.items.get(row.code) : undefined
+  const ties: (keyof Profile)[] = JSON.parse(asked.answer?.ties ?? '[]')
+  const actions = now.plan.filter((each) => gapOf(each) === row.code && can(caller.ability, 'read', itemSubject, each))
+  const model = {
+    score: told(now.own.items.get(row.code)),
+    notice: notice(now.pastGate.includes(row.code) ? [t('pmqa.pastGate', {codes: row.code})] : []),
+    texts: [
+      ...answerParts.map((part) => ({label: t(`pmqa.part.${part}`), text: asked.answer?.[part] ?? null})),
+      ...ties.map((part) => ({label: t('pmqa.tied', {part}), text: now.assessment?.[part] ?? null})),
+    ],
+    levels: levelsShown(now, asked, t),
+    source: duty.listSource,
+    facts: [
+      ...score(t('pmqa.own'), now.own.items.get(row.code)),
+      ...score(t('pmqa.byAssessor'), now.assessed?.items.get(row.code)),
+      ...score(t('pmqa.ofYear', {year: duty.fiscalYear - 1}), before),
+      ...actions.map(({id, title, state}) => ({
+        label: t('pmqa.plan'),
+        value: title,
+        href: itemAddress(id),
+        note: t(`dutyItem.state.${state}`),
+      })),
+    ],
+  }
+  const way = (shows: boolean, name: string, label: string, next = false) =>
+    shows ? [{name: `pmqa-${name}`, label: t(`pmqa.way.${label}`), href: itemWay(row.id, name), next}] : []
+  const ways = [
+    ...way(may.answer && !hasReached(now.stage, 'reviewed'), 'answer', 'answer', row.state === 'open'),
+    ...way(may.keep, 'gap', 'gap'),
+    ...way(true, 'print', 'printItem'),
+  ]
+  return {main: [{view: 'duties/pmqa/item', model}], ways}
+}
+
+export const pmqaWork: WorkOfKind = {
+  // once the answers are fixed, the usual form finishes an item that is still open
+  ownAnswer: async (db, duty) => !hasReached((await standingNow(db, duty)).stage, 'reviewed'),
+  year,
+  item,
+  copy: copyYear,
+  hindrances: async (db, duty) =>
+    hasReached((await standingNow(db, duty)).stage, 'submitted') ? [] : [{key: 'pmqa.problem.unsent'}],
+}

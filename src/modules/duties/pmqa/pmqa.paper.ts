@@ -1,0 +1,156 @@
+// The self-assessment on paper: its scores for the governor and as a live page, and the document of its answers.
+
+import {type Parts, type Reader, type Translate, translator} from '#core'
+import {directoryOn} from '#modules/personnel'
+import {cell, figure, namesSaid, officeNames, type PaperKind, text} from '#services/approvals'
+import type {PaperForm} from '#services/documents'
+import {type Block, blocksModel, type LivePage} from '#services/live-pages'
+import {dutyById} from '../duty.store.ts'
+import {dutyAddress, dutySubject, itemAddress} from '../duty.ts'
+import {doubtNotes} from '../list/doubt.ts'
+import {decided} from './assessment.actions.ts'
+import {standingById, twoYears} from './pmqa.store.ts'
+import {type AssessmentTable, answerParts, hasReached, profileParts, room, type Staff} from './pmqa.ts'
+import {bandOf, formatScore} from './score.ts'
+import type {Asked, Standing} from './standing.ts'
+
+const thai = translator('th')
+
+const bandName = ({marks}: Standing, overall: number, t: Translate): string =>
+  bandOf(marks.levels, overall)?.name ?? t('pmqa.belowBands')
+
+/** By category and overall: the office's own score, the assessor's once there is one, and last year's final one. */
+export function scoreTable(now: Standing, last: Standing | undefined, t: Translate) {
+  const before = last && hasReached(last.stage, 'approved') ? last : undefined
+  const columns = [
+    {label: t('pmqa.own'), of: now, scores: now.own},
+    ...(now.assessed ? [{label: t('pmqa.byAssessor'), of: now, scores: now.assessed}] : []),
+    ...(before ? [{label: t('pmqa.ofYear', {year: before.duty.fiscalYear}), of: before, scores: before.final}] : []),
+  ]
+  const told = (score: number | undefined) => (score === undefined ? '-' : formatScore(score))
+  return {
+    head: [t('pmqa.category'), ...columns.map(({label}) => label)],
+    rows: [
+      ...now.marks.categories.map((name, at) => [
+        `${at + 1} ${name}`,
+        ...columns.map(({scores}) => told(scores.categories.get(at + 1))),
+      ]),
+      [t('duty.field.overall'), ...columns.map(({scores}) => told(scores.overall))],
+      [t('pmqa.band'), ...columns.map(({of, scores}) => bandName(of, scores.overall, t))],
+    ],
+  }
+}
+
+/** Nothing is told before the governor has approved it. */
+export const scorePage: LivePage = async ({db, provinceId, fiscalYear, t}) => {
+  const [now, last] = await twoYears(db, provinceId, fiscalYear)
+  return now && hasReached(now.stage, 'approved') ? [{table: scoreTable(now, last, t)}] : null
+}
+
+export function profileBlocks(row: AssessmentTable | undefined, t: Translate): Block[] {
+  const staff: Staff[] = JSON.parse(row?.staff ?? '[]')
+  const total = staff.reduce((all, {count}) => all + count, 0)
+  const table = {
+    head: [t('pmqa.staff.kind'), t('pmqa.staff.level'), t('pmqa.staff.count')],
+    rows: staff.map(({kind, level, count}) => [kind, level || '-', String(count)]),
+  }
+  const counted = {heading: t('duty.field.staff'), text: t('pmqa.staff.on', {total, day: row?.profileUpdatedOn ?? ''})}
+  return [
+    ...profileParts.map((part) => ({heading: t(`duty.field.${part}`), text: row?.[part] ?? '-'})),
+    ...(row?.profileUpdatedOn ? [{...counted, ...(total > 0 && {table})}] : []),
+  ]
+}
+
+/** As many titles as there is room for. */
+function evidenceLine({evidence}: Asked): string {
+  const all = evidence.map(({title}) => title.replaceAll('\n', ' ')).join(', ') || '-'
+  return all.length > room.evidence
+    ? thai('pmqa.andOthers', {some: all.slice(0, room.evidence), count: evidence.length})
+    : all
+}
+
+function itemSheet({marks, own}: Standing, asked: Asked) {
+  const {code, title} = asked.item
+  const counts = marks.items.find((item) => item.code === code)?.counts ?? []
+  const ties: string[] = JSON.parse(asked.answer?.ties ?? '[]')
+  return {
+    name: `${code} ${title}`,
+    score: formatScore(own.items.get(code) ?? 0),
+    levels: counts.map(({done, all}, at) => `${marks.levels[at]?.name} ${done}/${all}`).join(', '),
+    texts: answerParts.map((part) => ({label: thai(`pmqa.part.${part}`), text: asked.answer?.[part] ?? '-'})),
+    ties: ties.map((part) => thai(`duty.field.${part}`)).join(', '),
+    evidence: evidenceLine(asked),
+  }
+}
+
+const titleOf = ({duty}: Standing) => thai('pmqa.report', {year: duty.fiscalYear})
+
+/** For the view `duties/pmqa/print`: one item, which is sent by itself. */
+export const itemDocument = (standing: Standing, asked: Asked) => ({
+  title: `${titleOf(standing)} ${asked.item.code}`,
+  crumbs: [],
+  back: itemAddress(asked.item.id),
+  front: null,
+  items: [itemSheet(standing, asked)],
+})
+
+async function drawDocument(parts: Parts, db: Reader, id: string) {
+  const now = await standingById(db, id)
+  const {unitId} = now.duty
+  const {unit: province} = await officeNames(parts, db, unitId)
+  const scores = {heading: thai('pmqa.scores'), table: scoreTable({...now, assessed: null}, undefined, thai)}
+  const model = {
+    title: titleOf(now),
+    crumbs: [],
+    back: dutyAddress(id),
+    front: {province, blocks: blocksModel([scores, ...profileBlocks(now.assessment, thai)])},
+    items: now.asked.map((asked) => itemSheet(now, asked)),
+  }
+  return {model, named: [{kind: 'Unit', id: unitId, name: province}]}
+}
+
+export const pmqaDocument: PaperForm = {
+  name: 'pmqa-assessment',
+  view: 'duties/pmqa/print',
+  draw: drawDocument,
+  unkept: async () => [],
+}
+
+export const pmqaPaper: PaperKind = {
+  label: 'pmqa.one',
+  subject: dutySubject,
+  routes: [
+    {
+      id: 'through-chief',
+      label: 'pmqa.route',
+      steps: [
+        {office: 'head-of-office', kind: 'opinion'},
+        {office: 'governor', kind: 'decision'},
+      ],
+    },
+  ],
+  href: dutyAddress,
+  printed: pmqaDocument,
+  ended: decided,
+  doubt: async (db, id, t) => doubtNotes(await dutyById(db, id), t)[0]?.text,
+  async draw(db, id, frozen) {
+    const {unitId, fiscalYear} = await dutyById(db, id)
+    const [[now, last], {say, said}] = [await twoYears(db, unitId, fiscalYear), namesSaid(frozen)]
+    if (!now) return null
+    const {head, rows} = scoreTable(now, last, thai)
+    const cells = (row: string[]) => row.map((each, at) => (at === 0 ? cell(each) : figure(each)))
+    const lacks = now.incomplete.length > 0 ? [text(thai('pmqa.incomplete', {codes: now.incomplete.join(', ')}))] : []
+    const {overall} = now.own
+    const document = {
+      opening: thai('pmqa.opening', {
+        year: fiscalYear,
+        score: formatScore(overall),
+        band: bandName(now, overall, thai),
+      }),
+      blocks: [{kind: 'table' as const, head: cells(head), rows: rows.map(cells)}, ...lacks],
+      closing: thai('pmqa.closing'),
+    }
+    const unitName = say(unitId, (await directoryOn(db)).get(unitId)?.name ?? '')
+    return {unitId, unitName, title: titleOf(now), amount: null, document, names: said}
+  },
+}

@@ -1,0 +1,113 @@
+import {sql} from 'kysely'
+import {type Reader, translator, withEvents} from '#core'
+import {leftService} from '#modules/personnel'
+import {inThaiOrder} from '#thai'
+import {dutyById, dutyOfYear} from '../duty.store.ts'
+import {type DutyTable, dutySubject, itemSubject} from '../duty.ts'
+import type {Claims, Staff} from './pmqa.ts'
+import {formatScore} from './score.ts'
+import {type Standing, standingOf} from './standing.ts'
+
+const thai = translator('th')
+
+export const assessments = withEvents('pmqaAssessment', {
+  subject: dutySubject,
+  of: 'dutyId',
+  event: 'duties.duty',
+  say: {
+    staff: (json) => (JSON.parse(json) as Staff[]).reduce((all, {count}) => all + count, 0),
+    assessorScores: (json) =>
+      Object.entries<number>(JSON.parse(json)).map(([code, score]) => `${code}: ${formatScore(score)}`),
+  },
+  // the verb tells the state; score and indicator are told in words
+  untold: ['state', 'marks', 'indicatorId'],
+})
+
+export const answers = withEvents('pmqaAnswer', {
+  subject: itemSubject,
+  of: 'itemId',
+  event: 'duties.item',
+  as: {outcome: 'reached'},
+  say: {
+    ties: (json) => (JSON.parse(json) as string[]).map((part) => thai(`duty.field.${part}`)),
+    claims: (json) =>
+      Object.entries(JSON.parse(json) as Claims).map(([point, by]) => (by ? point : `${point} (${thai('pmqa.bare')})`)),
+  },
+  untold: ['dutyId'],
+})
+
+/** In four queries, however many years there are. */
+export async function standingsOf(db: Reader, years: readonly DutyTable[]): Promise<Standing[]> {
+  if (years.length === 0) return []
+  const ids = years.map(({id}) => id)
+  const [assessed, items, answered, evidence] = await Promise.all([
+    db.selectFrom('pmqaAssessment').selectAll().where('dutyId', 'in', ids).execute(),
+    db.selectFrom('dutyItem').selectAll().where('dutyId', 'in', ids).orderBy('position').execute(),
+    db.selectFrom('pmqaAnswer').selectAll().where('dutyId', 'in', ids).execute(),
+    db
+      .selectFrom('dutyEvidence')
+      .selectAll()
+      .where('dutyId', 'in', ids)
+      .where('withdrawnOn', 'is', null)
+      .orderBy('id')
+      .execute(),
+  ])
+  return years.map((duty) => {
+    const own = <Row extends {dutyId: string}>(rows: Row[]) => rows.filter(({dutyId}) => dutyId === duty.id)
+    const rows = {assessment: own(assessed)[0], items: own(items), answers: own(answered), evidence: own(evidence)}
+    return standingOf(duty, rows)
+  })
+}
+
+export const standingNow = async (db: Reader, duty: DutyTable) => (await standingsOf(db, [duty]))[0] as Standing
+
+export const standingById = async (db: Reader, dutyId: string) => standingNow(db, await dutyById(db, dutyId))
+
+/** A year and the one before it, as far as they were opened. */
+export async function twoYears(db: Reader, unitId: string, fiscalYear: number) {
+  const years = await Promise.all([fiscalYear, fiscalYear - 1].map((year) => dutyOfYear(db, unitId, 'pmqa', year)))
+  const all = await standingsOf(
+    db,
+    years.filter((year) => year !== undefined),
+  )
+  return years.map((year) => all.find(({duty}) => duty === year))
+}
+
+export function yearsToJudge(db: Reader, which: {ids: string[]} | {after: string | null; limit: number}) {
+  const rows = db
+    .selectFrom('duty')
+    .selectAll()
+    .where('kind', '=', 'pmqa')
+    .where('destroyedOn', 'is', null)
+    .orderBy('id')
+  if ('ids' in which) return rows.where('id', 'in', which.ids).execute()
+  return rows
+    .where('id', '>', which.after ?? '')
+    .limit(sql.lit(which.limit))
+    .execute()
+}
+
+export async function yearsOfItems(db: Reader, ids: string[]): Promise<string[]> {
+  const rows = db.selectFrom('dutyItem').select('dutyId').distinct().where('kind', '=', 'pmqa')
+  return (await rows.where('id', 'in', ids).execute()).map(({dutyId}) => dutyId)
+}
+
+/** Those who serve in the province today, by kind and level. */
+export async function staffOf(db: Reader, provinceId: string): Promise<Staff[]> {
+  const columns = ['personnelType', 'positionType', 'positionLevel'] as const
+  const rows = await db
+    .selectFrom('official')
+    .select(columns)
+    .select(({fn}) => fn.countAll<number>().as('count'))
+    .where('unitId', 'in', db.selectFrom('unit').select('id').where('provinceId', '=', provinceId))
+    .where('status', '<>', leftService)
+    .groupBy(columns)
+    .execute()
+  return rows
+    .map((row) => ({
+      kind: row.personnelType,
+      level: `${row.positionType ?? ''} ${row.positionLevel ?? ''}`.trim(),
+      count: Number(row.count),
+    }))
+    .sort((one, other) => inThaiOrder(one.kind, other.kind) || inThaiOrder(one.level, other.level))
+}

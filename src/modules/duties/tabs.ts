@@ -1,0 +1,23 @@
+// The ways between the pages that look at all duties.
+import {type Ability, canSome, type Translate} from '#core'
+import {type Day, fiscalYearOf} from '#thai'
+import {type Ctx, queryOf} from '#web'
+import {dutiesAddress, dutySubject} from './duty.ts'
+
+export const lateAddress = `${dutiesAddress}/late`
+export const calendarAddress = `${dutiesAddress}/calendar`
+
+const places = {[dutiesAddress]: 'duty.many', [lateAddress]: 'duty.late', [calendarAddress]: 'duty.calendar'}
+
+export const dutyTabs = (ability: Ability, current: string, t: Translate) =>
+  canSome(ability, 'read', dutySubject)
+    ? Object.entries(places).map(([href, label]) => ({label: t(label), href, current: href === current}))
+    : null
+
+export function askedYear(ctx: Ctx, today: Day): number {
+  const {year = ''} = queryOf(ctx)
+  return /^2[56]\d\d$/.test(year) ? Number(year) : fiscalYearOf(today)
+}
+
+export const yearsBeside = (address: string, year: number) =>
+  [year - 1, year + 1].map((each) => ({year: each, href: `${address}?year=${each}`}))

@@ -1,0 +1,66 @@
+// The year or item of an address, as far as the reader may see it.
+import {type Ability, type Action, can, type Parts} from '#core'
+import {forbidden, notFound} from '#lib'
+import {type Ctx, wordsFor} from '#web'
+import {duties, dutyById, dutyName, items} from '../duty.store.ts'
+import {
+  type DutyKind,
+  type DutyTable,
+  dutiesAddress,
+  dutyAddress,
+  dutySubject,
+  itemAddress,
+  itemSubject,
+} from '../duty.ts'
+import type {Reading, Section} from '../work-of-kind.ts'
+
+type DutySubject = 'Duty' | 'DutyItem'
+
+function reading(
+  ctx: Ctx,
+  parts: Parts,
+  duty: DutyTable,
+  allows: (action: Action<DutySubject>) => boolean,
+  action: Action<DutySubject>,
+) {
+  if (!allows(action)) throw forbidden()
+  const {caller, lang} = ctx.state
+  const may = {keep: !duty.closedOn && allows('keep'), answer: !duty.closedOn && allows('answer')}
+  const [t, seesYear] = [wordsFor(ctx), can(caller.ability, 'read', dutySubject, duty)]
+  const above = [
+    {label: t('duty.many'), href: `${dutiesAddress}?year=${duty.fiscalYear}`},
+    {label: dutyName(duty, t), href: dutyAddress(duty.id)},
+  ]
+  return {...({parts, caller, duty, may, lang, t} satisfies Reading), above: seesYear ? above : []}
+}
+
+const allowing = (ability: Ability, subject: DutySubject, row: object) => (action: Action<DutySubject>) =>
+  can(ability, action, subject, row)
+
+/** `above`: the crumbs of a page below it. `kind`: the only one that has this address. @throws Refusal not-found; forbidden */
+export async function anyYear(ctx: Ctx, parts: Parts, action: Action<DutySubject> = 'read', kind?: DutyKind) {
+  const {ability} = ctx.state.caller
+  const duty = await duties.one(parts.db, ability, String(ctx.params.id))
+  if (!duty || (kind && duty.kind !== kind)) throw notFound()
+  return reading(ctx, parts, duty, allowing(ability, dutySubject, duty), action)
+}
+
+/** One that was destroyed has no page but its own. */
+export async function openedYear(...asked: Parameters<typeof anyYear>) {
+  const read = await anyYear(...asked)
+  if (read.duty.destroyedOn) throw notFound()
+  return read
+}
+
+export async function openedItem(ctx: Ctx, parts: Parts, action: Action<DutySubject> = 'read', kind?: DutyKind) {
+  const {ability} = ctx.state.caller
+  const item = await items.one(parts.db, ability, String(ctx.params.id))
+  if (!item || (kind && item.kind !== kind)) throw notFound()
+  const read = reading(ctx, parts, await dutyById(parts.db, item.dutyId), allowing(ability, itemSubject, item), action)
+  return {...read, item, above: [...read.above, {label: item.code, href: itemAddress(item.id)}]}
+}
+
+export function sectionsOf({main = [], aside = [], ways = [], leads}: Section = {}, own: Section['ways'] = []) {
+  const all = [...ways, ...own.map((way) => (leads ? {...way, next: false} : way))]
+  return {sections: {main, aside}, next: all.filter(({next}) => next), otherWays: all.filter(({next}) => !next)}
+}

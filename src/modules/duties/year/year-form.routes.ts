@@ -1,0 +1,154 @@
+import {z} from 'zod'
+import {can, inWork, type Parts} from '#core'
+import {notFound} from '#lib'
+import {fiscalYearOf} from '#thai'
+import {
+  type Ctx,
+  callerOf,
+  changing,
+  type FieldDefinition,
+  type FormPlace,
+  type FormValues,
+  formPage,
+  formRoute,
+  type Given,
+  queryOf,
+  type Routes,
+  show,
+  wordsFor,
+} from '#web'
+import {choice, flag, optionalThaiDate, readForm, requiredText, ticked, wholeNumber} from '#web/fields'
+import {itemsOf, provinceFor} from '../duty.store.ts'
+import {dutiesAddress, dutyAddress, dutyKinds, dutySubject} from '../duty.ts'
+import {assignItems} from '../item/item.actions.ts'
+import {ownerOptions, possibleOwners} from '../item/owner.store.ts'
+import {standingOfYear} from '../item/standing.store.ts'
+import {isOrphan} from '../item/standing.ts'
+import {differences, listFor} from '../list/list.ts'
+import {openedYear} from './opened.ts'
+import {closeDuty, hindrancesOf, openDuty, reopenDuty, takeOverList} from './year.actions.ts'
+
+const version = z.coerce.number().int().catch(0)
+const change = changing(async (ctx, parts) => (await openedYear(ctx, parts, 'keep')).duty, dutyAddress, 'duty.said.')
+
+type Opened = Awaited<ReturnType<typeof openedYear>>
+type Form = {fields?: FieldDefinition[]; values?: FormValues; place?: Partial<FormPlace>; told?: string[]}
+
+/** A form at the year's address; `told` stands above it. */
+const shown = (parts: Parts, name: string, of: (opened: Opened) => Promise<Form>) => ({
+  path: `${dutyAddress(':id')}/${name}`,
+  async show(ctx: Ctx, given: Given) {
+    const opened = await openedYear(ctx, parts, 'keep')
+    const [{duty, t, above}, {fields = [], values, place, told = []}] = [opened, await of(opened)]
+    const [title, back] = [t(`duty.way.${name}`), dutyAddress(duty.id)]
+    const usual = {title, above, lead: t(`duty.lead.${name}`), verb: title, action: `${back}/${name}`, back}
+    const page = formPage({...usual, ...place}, fields, given, t, values)
+    const notice = {tone: 'attention', title: null, text: null, items: told.map((text) => ({text, href: null}))}
+    const refused = page.refused ?? (told.length > 0 && given.problems.length === 0 ? notice : null)
+    show(ctx, parts, 'form', {...page, refused}, given.status)
+  },
+})
+
+export function yearFormRoutes(router: Routes, parts: Parts): void {
+  formRoute(router, {
+    path: dutyAddress('new'),
+    show: (ctx, given) => showOpening(ctx, parts, given),
+    async submit(ctx) {
+      const {unitId, kinds, latest} = await keptBy(ctx, parts)
+      const input = z.object({kind: choice(kinds), fiscalYear: wholeNumber(2560, latest), copy: flag()})
+      const given = {...readForm(input, ctx.state.body), unitId}
+      const location = await inWork(parts, callerOf(ctx), async (work) =>
+        dutyAddress(await openDuty(work, parts, given)),
+      )
+      return {location, said: {key: 'duty.said.opened'}, created: true}
+    },
+  })
+  formRoute(router, {
+    ...shown(parts, 'owners', (opened) => ownersForm(opened)),
+    submit: (ctx) =>
+      change(ctx, parts, 'assigned', (work, id) => {
+        const input = z.object({items: ticked(), ownerId: requiredText(26), dueOn: optionalThaiDate()})
+        const {items, ownerId, dueOn} = readForm(input, ctx.state.body)
+        return assignItems(work, id, items, ownerId, dueOn)
+      }),
+  })
+  formRoute(router, {
+    ...shown(parts, 'list', (opened) => listForm(opened)),
+    submit: (ctx) =>
+      change(ctx, parts, 'relisted', (work, id) => takeOverList(work, parts, id, `${ctx.state.body.seen}`)),
+  })
+  formRoute(router, {
+    ...shown(parts, 'closing', async ({duty, t}) => ({
+      told: (await hindrancesOf(parts, parts.db, duty)).map(({key, values}) => t(key, values)),
+      place: {version: duty.version},
+    })),
+    submit: (ctx) =>
+      change(ctx, parts, 'closed', (work, id) => closeDuty(work, parts, id, version.parse(ctx.state.body.version))),
+  })
+  formRoute(router, {
+    ...shown(parts, 'reopening', async ({duty}) => ({
+      fields: [{name: 'reason', kind: 'textarea', label: 'duty.field.reason', max: 2000}],
+      place: {version: duty.version},
+    })),
+    submit: (ctx) =>
+      change(ctx, parts, 'reopened', (work, id) => {
+        const given = readForm(z.object({reason: requiredText(2000), version}), ctx.state.body)
+        return reopenDuty(work, id, given.version, given.reason)
+      }),
+  })
+}
+
+async function keptBy(ctx: Ctx, {db, clock}: Parts) {
+  const {ability} = ctx.state.caller
+  const unitId = (await provinceFor(db, ability)) ?? ''
+  const kinds = dutyKinds.filter((kind) => can(ability, 'keep', dutySubject, {unitId, kind}))
+  if (kinds.length === 0) throw notFound()
+  return {unitId, kinds, latest: fiscalYearOf(clock.today()) + 1}
+}
+
+async function showOpening(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const {kinds, latest} = await keptBy(ctx, parts)
+  const [t, {kind = kinds[0], year}] = [wordsFor(ctx), queryOf(ctx)]
+  const options = kinds.map((value) => ({value, label: t(`duty.kind.${value}`)}))
+  const fields: FieldDefinition[] = [
+    {name: 'kind', kind: 'radios', label: 'duty.field.kind', options},
+    {name: 'fiscalYear', kind: 'number', label: 'duty.field.fiscalYear'},
+    {name: 'copy', kind: 'checkbox', label: 'duty.copy', help: 'duty.copyHelp', optional: true},
+  ]
+  const [title, above] = [t('duty.way.new'), [{label: t('duty.many'), href: dutiesAddress}]]
+  const place = {title, above, lead: t('duty.lead.new'), verb: title, action: dutyAddress('new'), back: dutiesAddress}
+  const values = {kind, fiscalYear: year ?? String(latest - 1), copy: 'yes'}
+  show(ctx, parts, 'form', formPage(place, fields, given, t, values), given.status)
+}
+
+async function ownersForm({parts: {db, clock}, duty}: Opened): Promise<Form> {
+  const all = (await standingOfYear(db, duty.id)).filter(({state}) => state !== 'dropped')
+  const options = all.map(({id, code, title, owner}) => ({
+    value: id,
+    label: `${code} ${title}`,
+    ...(owner && {help: owner}),
+  }))
+  const owners = ownerOptions(await possibleOwners(db, duty.unitId, clock.today()))
+  return {
+    fields: [
+      {name: 'ownerId', kind: 'select', label: 'dutyItem.field.owner', options: owners},
+      {name: 'dueOn', kind: 'date', label: 'dutyItem.field.dueOn', help: 'duty.keepsDays', optional: true},
+      {name: 'items', kind: 'checkboxes', label: 'duty.items', options},
+    ],
+    values: {items: all.every(isOrphan) ? [] : all.filter(isOrphan).map(({id}) => id)},
+  }
+}
+
+async function listForm({parts, duty, t}: Opened): Promise<Form> {
+  const list = listFor(parts, duty.kind, duty.fiscalYear)
+  const {added, kept, gone} = differences(await itemsOf(parts.db, duty.id), list)
+  const say = (what: string) => (item: {code: string; title: string}) =>
+    t(`duty.change.${what}`, {code: item.code, title: item.title})
+  const changed = kept.flatMap(({otherwise, listed}) => (otherwise ? [listed] : []))
+  const told = [...added.map(say('added')), ...changed.map(say('changed')), ...gone.map(say('gone'))]
+  const others = list.head.more === duty.more ? [] : [t('duty.change.more')]
+  return {
+    told: told.length + others.length > 0 ? [...told, ...others] : [t('duty.change.none')],
+    place: {hidden: [{name: 'seen', value: list.head.listHash}]},
+  }
+}

@@ -1,0 +1,110 @@
+import type {Parts, Reader, Work} from '#core'
+import {conflict, invalid, invalidField, type Message, notFound} from '#lib'
+import {lockProvince} from '#modules/personnel'
+import {keepIssued} from '#services/documents'
+import {addYears} from '#thai'
+import {duties, dutyById, dutyOfYear, evidenceOf, items, itemsOf} from '../duty.store.ts'
+import {type DutyKind, type DutyTable, dutySubject} from '../duty.ts'
+import {drawLive, evidencePaper} from '../evidence/live.ts'
+import {reopened, reworded, whileOpen} from '../item/item.actions.ts'
+import {possibleOwners} from '../item/owner.store.ts'
+import {differences, type List, listFor} from '../list/list.ts'
+import {works} from '../works.ts'
+import {yearPaper} from './year.paper.ts'
+
+const unanswered = ({id, unitId, kind}: DutyTable) => ({dutyId: id, unitId, kind, state: 'open', met: '[]'}) as const
+
+/** `copy`: with last year's owners who are still there, its answers as drafts, and the items the office added. */
+export type NewDuty = {unitId: string; kind: DutyKind; fiscalYear: number; copy?: boolean}
+
+/** @returns its id. @throws Refusal */
+export async function openDuty(work: Work, parts: Parts, {copy, ...given}: NewDuty): Promise<string> {
+  const {unitId, kind, fiscalYear} = given
+  work.require('keep', dutySubject, given)
+  await lockProvince(work.db, unitId)
+  if (await dutyOfYear(work.db, unitId, kind, fiscalYear)) throw invalidField('fiscalYear', 'duty.isThere')
+  const list = listFor(parts, kind, fiscalYear)
+  const duty = await dutyById(work.db, await duties.add(work, null, {...given, ...list.head}, 'opened'))
+  const from = copy ? await dutyOfYear(work.db, unitId, kind, fiscalYear - 1) : undefined
+  const before = new Map((from ? await itemsOf(work.db, from.id) : []).map((item) => [item.code, item]))
+  const owners = new Set(from ? (await possibleOwners(work.db, unitId, work.today)).map(({id}) => id) : [])
+  const own = [...before.values()]
+    .filter(({listed}) => listed === 0)
+    .map(({code, position, title, demands, page, yearsBack, more, dueOn}) => ({
+      ...{code, position, title, demands, page, yearsBack, more},
+      dueOn: addYears(dueOn, 1),
+      listed: 0,
+    }))
+  const rows = [...list.items.map((item) => ({...item, listed: 1})), ...own].map((item) => {
+    const {ownerId = null, answer = null} = before.get(item.code) ?? {}
+    return {...item, ...unanswered(duty), answer, ownerId: owners.has(ownerId ?? '') ? ownerId : null}
+  })
+  await items.addAll(work, rows)
+  if (!from) return duty.id
+  const pairs = (await itemsOf(work.db, duty.id)).flatMap((to) => {
+    const was = before.get(to.code)
+    return was ? [{from: was, to}] : []
+  })
+  await works[kind]?.copy?.(work, {from, to: duty}, pairs, parts)
+  return duty.id
+}
+
+/** Brings an open year up to a list that has changed. Nothing is deleted. `seen`: the hash of the list that was shown. */
+export async function takeOverList(work: Work, parts: Parts, id: string, seen: string): Promise<void> {
+  const duty = whileOpen(await duties.held(work, id, 'keep', null))
+  const list: List = listFor(parts, duty.kind, duty.fiscalYear)
+  if (list.head.listHash !== seen) throw conflict('duty.listChangedAgain')
+  const {added, kept, gone} = differences(await itemsOf(work.db, id), list)
+  await duties.change(work, duty, list.head, 'relisted')
+  await items.addAll(
+    work,
+    added.map((item) => ({...item, ...unanswered(duty), listed: 1})),
+  )
+  for (const {item, listed, otherwise} of kept) {
+    const {dueOn: _, ...asked} = listed
+    if (otherwise) await items.change(work, item, {...reworded(item, asked), ...reopened}, 'relisted')
+    else await items.update(work, item, {...asked, ...(item.doneBy !== listed.doneBy && {recordOn: null})})
+  }
+  for (const item of gone) await items.change(work, item, {state: 'dropped'}, 'relisted')
+}
+
+const pagesOf = async (db: Reader, dutyId: string) => {
+  const asked = new Map((await itemsOf(db, dutyId)).map((item) => [item.id, item]))
+  return (await evidenceOf(db, 'dutyId', dutyId)).flatMap((row) => {
+    const item = asked.get(row.itemId)
+    return item && row.form === 'page' && !row.withdrawnOn ? [{...row, item}] : []
+  })
+}
+
+/** All that keeps a year from being closed. */
+export async function hindrancesOf(parts: Parts, db: Reader, duty: DutyTable): Promise<Message[]> {
+  const open = (await itemsOf(db, duty.id)).filter(({state}) => state === 'open').map(({code}) => code)
+  const found: Message[] = open.length > 0 ? [{key: 'duty.stillOpen', values: {codes: open.join(', ')}}] : []
+  const pages = Map.groupBy(await pagesOf(db, duty.id), ({page, fiscalYear}) => `${page} ${fiscalYear}`)
+  for (const same of pages.values()) {
+    if (!same[0] || (await drawLive(parts, db, duty.unitId, same[0]))) continue
+    for (const {item, title} of same.filter(({item}) => item.state !== 'dropped'))
+      found.push({key: 'duty.pageGone', values: {code: item.code, title}})
+  }
+  return [...found, ...((await works[duty.kind]?.hindrances?.(db, duty)) ?? [])]
+}
+
+/** Its live pages and its summary are kept as they are today. @throws Refusal invalid with all hindrances */
+export async function closeDuty(work: Work, parts: Parts, id: string, version: number | null = null): Promise<void> {
+  const duty = whileOpen(await duties.held(work, id, 'keep', version))
+  const hindrances = await hindrancesOf(parts, work.db, duty)
+  if (hindrances.length > 0) throw invalid(hindrances.map((message) => ({field: '', message})))
+  await duties.change(work, duty, {closedOn: work.today}, 'closed')
+  await works[duty.kind]?.closing?.(work, parts, duty)
+  for (const row of await pagesOf(work.db, id))
+    if (row.item.state !== 'dropped') await keepIssued(work, parts, evidencePaper, row.id, {on: work.today})
+  await keepIssued(work, parts, yearPaper, id, {on: work.today})
+}
+
+/** What was kept stays as an earlier edition. */
+export async function reopenDuty(work: Work, id: string, version: number | null, reason: string): Promise<void> {
+  const duty = await duties.held(work, id, 'keep', version)
+  if (duty.destroyedOn) throw notFound()
+  if (!duty.closedOn) throw conflict('duty.isOpen')
+  await duties.change(work, duty, {closedOn: null}, 'reopened', {after: {reason}})
+}

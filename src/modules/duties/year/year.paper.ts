@@ -1,0 +1,40 @@
+// The summary of a year: every item with who did it, when, and by what evidence.
+
+import {translator} from '#core'
+import type {PaperForm} from '#services/documents'
+import {formatDay} from '#thai'
+import {dutyById, evidenceOf, itemsOf} from '../duty.store.ts'
+import {dutyAddress} from '../duty.ts'
+import {sheetOf} from '../evidence/live.ts'
+import {standingOfYear} from '../item/standing.store.ts'
+
+export const yearPaper: PaperForm = {
+  name: 'duty-year',
+  view: 'duties/sheet',
+  async draw(parts, db, id) {
+    const t = translator('th')
+    const {unitId, kind, fiscalYear} = await dutyById(db, id)
+    const owners = new Map((await standingOfYear(db, id)).map((item) => [item.id, item.owner]))
+    const shown = (await evidenceOf(db, 'dutyId', id)).filter(({withdrawnOn}) => !withdrawnOn)
+    const byItem = Map.groupBy(shown, ({itemId}) => itemId)
+    const rows = (await itemsOf(db, id))
+      .filter(({state}) => state !== 'dropped')
+      .map((item) => [
+        item.code,
+        item.title,
+        owners.get(item.id) ?? '',
+        [t(`dutyItem.state.${item.state}`), item.doneOn && formatDay(item.doneOn, 'th', 'short'), item.reason]
+          .filter(Boolean)
+          .join(' '),
+        [
+          ...(item.recordOn ? [t('dutyItem.byRecord', {record: t(`dutyItem.record.${item.doneBy}`)})] : []),
+          ...(byItem.get(item.id) ?? []).map(({title, url}) => (url ? `${title} ${url}` : title)),
+        ].join('; '),
+      ])
+    const head = ['code', 'title', 'owner', 'state', 'evidence'].map((name) => t(`dutyItem.field.${name}`))
+    const title = t('duty.summaryOf', {kind: t(`duty.kind.${kind}`)})
+    const model = await sheetOf(parts, db, {unitId, title, fiscalYear, back: dutyAddress(id)}, [{table: {head, rows}}])
+    return {model, named: []}
+  },
+  unkept: async () => [],
+}

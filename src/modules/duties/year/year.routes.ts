@@ -1,0 +1,104 @@
+import {can, type Parts} from '#core'
+import {type Message, Refusal} from '#lib'
+import {showDestroyed} from '#services/disposal'
+import {showIssued} from '#services/documents'
+import {timelineFor} from '#services/history'
+import {type Ctx, panelsOf, queryOf, type Routes, show, wantsJson} from '#web'
+import {dutyName} from '../duty.store.ts'
+import {type DutyTable, dutyAddress, dutySubject} from '../duty.ts'
+import {type Standing, standingOfYear} from '../item/standing.store.ts'
+import {itemRows, tally} from '../item/standing.ts'
+import {listFor} from '../list/list.ts'
+import {works} from '../works.ts'
+import {anyYear, openedYear, sectionsOf} from './opened.ts'
+import {yearPaper} from './year.paper.ts'
+
+export function yearRoutes(router: Routes, parts: Parts): void {
+  router.get(dutyAddress(':id'), (ctx) => showYear(ctx as Ctx, parts))
+  router.get(`${dutyAddress(':id')}/print`, async (ctx) => {
+    const {duty} = await openedYear(ctx as Ctx, parts)
+    await showIssued(ctx as Ctx, parts, yearPaper, duty.id, {drafting: !duty.closedOn})
+  })
+}
+
+/** Whether the file of its list says something else by now, or what is wrong with that file. */
+function newsOfList(parts: Parts, {kind, fiscalYear, listHash}: DutyTable): {changed: boolean; wrong: Message | null} {
+  try {
+    return {changed: listFor(parts, kind, fiscalYear).head.listHash !== listHash, wrong: null}
+  } catch (error) {
+    if (!(error instanceof Refusal)) throw error
+    return {changed: false, wrong: error.told}
+  }
+}
+
+const onePart = 50
+
+/** People see a long year in parts, each named by its first and last code; programs get all of it. */
+function partOf(ctx: Ctx, id: string, all: Standing[]) {
+  if (all.length <= onePart || wantsJson(ctx)) return {shown: all, tabs: []}
+  const parts = Array.from({length: Math.ceil(all.length / onePart)}, (_, at) =>
+    all.slice(at * onePart, (at + 1) * onePart),
+  )
+  const shown = parts[Number(queryOf(ctx).part) - 1] ?? parts[0] ?? []
+  const tabs = parts.map((part, at) => ({
+    label: `${part[0]?.code} – ${part.at(-1)?.code}`,
+    href: `${dutyAddress(id)}?part=${at + 1}#items`,
+    current: part === shown,
+  }))
+  return {shown, tabs}
+}
+
+async function showYear(ctx: Ctx, parts: Parts): Promise<void> {
+  const reading = await anyYear(ctx, parts)
+  const {duty, caller, may, lang, t, above} = reading
+  const [{id, kind, fiscalYear, closedOn}, today] = [duty, parts.clock.today()]
+  if (duty.destroyedOn) {
+    const place = {title: dutyName(duty, t), above: above.slice(0, 1)}
+    return showDestroyed(ctx, parts, {...place, subject: dutySubject, id, destroyedOn: duty.destroyedOn})
+  }
+  const [all, section, panels, history] = await Promise.all([
+    standingOfYear(parts.db, id),
+    works[kind]?.year?.(reading),
+    panelsOf(parts, caller, {subject: dutySubject, id}, lang),
+    timelineFor(parts, caller, dutySubject, id, lang, 5),
+  ])
+  const [counts, {shown, tabs}] = [tally(all, today), partOf(ctx, id, all)]
+  const {changed, wrong} = may.keep ? newsOfList(parts, duty) : {changed: false, wrong: null}
+  const way = (offered: boolean, name: string, next = false) =>
+    offered ? [{name, label: t(`duty.way.${name}`), href: `${dutyAddress(id)}/${name}`, next}] : []
+  const ways = [
+    ...way(changed, 'list', true),
+    ...way(may.keep, 'owners', counts.orphans > 0),
+    ...way(may.keep, 'item'),
+    ...way(may.keep, 'closing', counts.settled === counts.all),
+    ...way(closedOn !== null && can(caller.ability, 'keep', dutySubject, duty), 'reopening'),
+    ...way(true, 'print'),
+  ]
+  const fact = (name: string, value: string, note: string | null = null) => ({
+    label: t(`duty.field.${name}`),
+    value,
+    href: null,
+    note,
+  })
+  show(ctx, parts, 'duties/year', {
+    ...{id, kind, fiscalYear, closedOn, counts, panels},
+    title: dutyName(duty, t),
+    crumbs: [...above.slice(0, 1), {label: dutyName(duty, t), href: null}],
+    badge: {tone: closedOn ? 'good' : 'info', label: t(closedOn ? 'duty.closed' : 'duty.open')},
+    lead: t(closedOn ? 'duty.closedLead' : 'duty.tally', {...counts, day: closedOn ?? ''}),
+    notice: wrong && {tone: 'attention', title: null, text: t(wrong.key, wrong.values), items: []},
+    ...sectionsOf(section, ways),
+    head: Object.fromEntries(
+      ['title', 'dueOn', 'evidence', 'state'].map((name) => [name, t(`dutyItem.field.${name}`)]),
+    ),
+    tabs,
+    items: itemRows(shown, today, t),
+    facts: [
+      fact('listYear', String(duty.listYear), duty.listYear < fiscalYear ? t('duty.olderList') : null),
+      fact('listSource', duty.listSource),
+      fact('listCertainty', t(`duty.listCertainty.${duty.listCertainty}`)),
+    ],
+    history: history.events,
+    allHistory: history.all,
+  })
+}

@@ -1,0 +1,95 @@
+// The appeal against a penalty. ก.พ.ค. or a court decides it; the docket records what they do.
+
+import {penalties} from '#modules/committee'
+import {holidayCalendar} from '#services/settings'
+import {addDays, type Day, firstWorkingDay} from '#thai'
+import type {Said} from '../docket/dossier.ts'
+import {all, last} from '../docket/standing.ts'
+import {appealOf, isAfter, isGone, lastRuling, owedToRuling, penaltyOf, servingOf} from '../penalty/course.ts'
+import {numbersOn} from '../penalty/numbers.ts'
+import {rulable} from '../penalty/report.ts'
+import * as ask from '../step/ask.ts'
+import {type At, type Now, possible, stepKind} from '../step/step.ts'
+
+const own = {area: 'appeal', about: 'accused', by: 'keep', files: 'optional', own: ['onDay']} as const
+
+/** A person's last day moves to the next working day (DY-03). Without a table of that year's holidays it is not known. */
+export type InTime = {lastOn: Day | null; late?: boolean}
+
+export async function inTime({db}: Pick<At, 'db'>, knownOn: Day, days: number, filedOn: Day): Promise<InTime> {
+  const lastOn = firstWorkingDay(addDays(knownOn, days), await holidayCalendar(db))
+  return lastOn === null ? {lastOn} : {lastOn, late: filedOn > lastOn}
+}
+
+export function inTimeSaid({lastOn, late}: Partial<InTime>): Said {
+  const key = lastOn === undefined ? 'unserved' : lastOn === null ? 'noHolidays' : late ? 'late' : 'inTime'
+  return [{label: 'appeal.lastOn', value: {key: `appeal.${key}`, values: {day: lastOn ?? ''}}}]
+}
+
+const isContestable = (now: Now) => penaltyOf(now) !== undefined && !isGone(now) && !owedToRuling(now)
+
+/** An order that follows a ruling on appeal goes to court instead. */
+const wasAppealed = (now: Now) =>
+  isAfter(last(now, 'appealed'), penaltyOf(now)) || (lastRuling(now)?.by ?? 'superior') !== 'superior'
+
+export const appealed = stepKind({
+  ...own,
+  kind: 'appealed',
+  when: (now) => possible(isContestable(now) && !appealOf(now) && !wasAppealed(now)),
+  earliest: (now) => penaltyOf(now)?.onDay,
+  letter: 'optional',
+  words: 'optional',
+  async details(at, {onDay}) {
+    const knownOn = servingOf(at)?.details.knownOn
+    return knownOn ? inTime(at, knownOn, (await numbersOn(at, knownOn)).appeal, onDay) : {}
+  },
+  says: (_at, {details}) => inTimeSaid(details),
+})
+
+export const appealExtended = stepKind({
+  ...own,
+  kind: 'appeal-extended',
+  when: (now) => possible(appealOf(now)),
+  earliest: (now) => appealOf(now)?.onDay,
+  letter: 'optional',
+  words: 'optional',
+  details: () => ({}),
+  async problems(at) {
+    const {extensions: most} = await numbersOn(at, at.today)
+    const count = all(at, 'appeal-extended').filter((step) => isAfter(step, appealOf(at))).length
+    return count < most ? [] : [{field: '', message: {key: 'appeal.problem.extended', values: {most}}}]
+  },
+})
+
+const outcomes = ['upheld', 'reduced', 'increased', 'quashed', 'quashed-procedure'] as const
+
+export const appealDecided = stepKind({
+  ...own,
+  kind: 'appeal-decided',
+  when: (now) => isContestable(now) && (appealOf(now) ? 'next' : 'possible'),
+  earliest: (now) => (appealOf(now) ?? penaltyOf(now))?.onDay,
+  letter: 'required',
+  words: 'optional',
+  own: ['onDay', 'letter'],
+  asks: (at) => ({
+    by: ask.one(ask.worded('appeal.by', appealOf(at) ? ['commission', 'court'] : ['court']), {
+      first: appealOf(at) ? 'commission' : 'court',
+    }),
+    outcome: ask.one(ask.worded('appeal.outcome', outcomes)),
+    penalty: ask.optionalOne(rulable(at), {help: 'appeal.appeal-decided.penaltyHelp'}),
+    ocscAsked: ask.flag(),
+  }),
+  details(at, {by, outcome, penalty, ocscAsked}, refuse) {
+    const was = penaltyOf(at)?.details.penalty ?? 'ภาคทัณฑ์'
+    const heavier = penalty === null ? null : penalties.indexOf(penalty) - penalties.indexOf(was)
+    // a cut can be changed in its rate alone
+    const isOtherRate = heavier === 0 && penaltyOf(at)?.details.cutPercent !== null
+    if (outcome !== 'reduced' && outcome !== 'increased') {
+      if (penalty !== null) refuse('penalty', 'penalty.problem.notForThis')
+    } else if (heavier === null) refuse('penalty', 'penalty.problem.ruled')
+    else if (!isOtherRate && Math.sign(heavier) !== (outcome === 'reduced' ? -1 : 1))
+      refuse('penalty', `appeal.problem.${outcome}`, {was})
+    if (outcome === 'increased' && !(ocscAsked && by === 'commission')) refuse('ocscAsked', 'appeal.problem.unasked')
+    return {outcome, by, penalty}
+  },
+})

@@ -1,0 +1,82 @@
+// What the personnel register knows of an accused and the docket does not yet. Nothing goes the other way.
+import {numbersInForce} from '#modules/compliance'
+import {type Leaving, leavingOf, postsHeldOn} from '#modules/personnel'
+import {addMonths, addYears, type Day} from '#thai'
+import {newStepAddress} from '../docket/docket.ts'
+import type {Reading, Section} from '../docket/section.ts'
+import {ever, hasMovedAway} from '../docket/standing.ts'
+import type {AccusedTable} from '../docket/tables.ts'
+import {hasAnotherPost, isPending} from './accused.ts'
+import {findingOf, leftOn} from './basis.ts'
+
+const inquiryYears = {rule: 'civil-service/inquiry-after-leaving', name: 'years'}
+const penaltyYears = {rule: 'civil-service/penalty-after-leaving', name: 'years'}
+
+/** Retirement is told of this many months before. */
+const foresight = 6
+
+const item = (text: string, href: string | null = null) => ({text, href})
+
+/** DS-09. */
+async function limitsOf({parts, opened, t}: Reading, who: AccusedTable, left: Day) {
+  if (findingOf({...opened, who})) return [item(t('branch.limit.finding'))]
+  const numberOf = await numbersInForce(parts, parts.db)
+  const isAccusedAfter = opened.docket.receivedOn >= left && ever({...opened, who}, 'inquiry-ordered').length === 0
+  const limits = Object.entries({...(isAccusedAfter && {inquiry: inquiryYears}), penalty: penaltyYears})
+  return [
+    ...limits.flatMap(([name, number]) => {
+      const years = numberOf(number, left)
+      return years === null ? [] : item(t(`branch.limit.${name}`, {years, day: addYears(left, years)}))
+    }),
+    item(t('branch.limit.minor')),
+  ]
+}
+
+async function leavingNotice(reading: Reading, who: AccusedTable, {on, how}: Leaving) {
+  const {opened, parts, t} = reading
+  const isAhead = on !== null && on > parts.clock.today()
+  const kinds = isAhead ? [] : how ? ['accused-left'] : ['accused-left', 'accused-moved', 'accused-died']
+  const links = kinds.map((kind) =>
+    item(t('branch.news.record', {step: t(`docket.step.${kind}`)}), newStepAddress(opened.docket.id, kind, who.id)),
+  )
+  const name = on === null ? 'leftUndated' : isAhead ? (how ?? 'other') : 'left'
+  return {
+    title: t(`branch.news.${name}`, {name: who.name, day: on ?? ''}),
+    text: t(isAhead || how ? 'branch.news.goesOn' : 'branch.news.why'),
+    items: [...(on === null ? [] : await limitsOf(reading, who, on)), ...links],
+  }
+}
+
+export const registerSection: Section = async (reading) => {
+  const {parts, opened, t} = reading
+  const today = parts.clock.today()
+  const watched = opened.accused.filter((who) => {
+    const whose = {...opened, who}
+    const isOrdered = ever(whose, 'suspended', 'penalty-ordered').length > 0
+    return who.officialId && isPending(whose) && !isOrdered && leftOn(whose) === null && !hasMovedAway(whose)
+  })
+  if (!opened.allowed.keep || watched.length === 0) return null
+  const ids = watched.map(({officialId}) => officialId ?? '')
+  const [held, leavings] = await Promise.all([postsHeldOn(parts.db, ids, today), leavingOf(parts.db, ids, today)])
+  const notices = []
+  for (const who of watched) {
+    const isHis = ({officialId}: {officialId: string}) => officialId === who.officialId
+    const [post, leaving] = [held.find(isHis), leavings.find(isHis)]
+    if (leaving && (leaving.how !== 'retired' || (leaving.on ?? today) <= addMonths(today, foresight)))
+      notices.push(await leavingNotice(reading, who, leaving))
+    const stated = ever({...opened, who}, 'post-stated', 'accused-moved').flatMap(({details}) => details.before ?? [])
+    if (post && [who, ...stated].every((known) => hasAnotherPost(known, post)))
+      notices.push({
+        title: t('branch.news.moved', {name: who.name}),
+        text: [post.post, post.agency].filter(Boolean).join(' '),
+        items: [
+          item(
+            t('branch.news.record', {step: t('docket.step.accused-moved')}),
+            newStepAddress(opened.docket.id, 'accused-moved', who.id),
+          ),
+        ],
+      })
+  }
+  const shown = notices.map((notice) => ({tone: 'attention', ...notice}))
+  return shown.length > 0 ? {view: 'integrity/branch/_news', model: {notices: shown}} : null
+}

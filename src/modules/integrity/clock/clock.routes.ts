@@ -1,0 +1,43 @@
+import type {Parts} from '#core'
+import {notFound} from '#lib'
+import {type Ctx, type Routes, show, wordsFor} from '#web'
+import {docketTabs, hasLists} from '../docket/tabs.ts'
+import {clocksByDay, pageSize, wordingOf} from './clock.page.ts'
+import {clocksAddress, type Owner, owners} from './clock.ts'
+import {watchedBy} from './ticking.ts'
+
+export function clockRoutes(router: Routes, parts: Parts): void {
+  router.get(clocksAddress, (ctx) => showClocks(ctx as Ctx, parts))
+}
+
+function addressOf(whose: Owner | null, page = 1): string {
+  const query = new URLSearchParams({...(whose && {whose}), ...(page > 1 && {page: String(page)})})
+  return query.size > 0 ? `${clocksAddress}?${query}` : clocksAddress
+}
+
+async function showClocks(ctx: Ctx, parts: Parts): Promise<void> {
+  const {caller, lang} = ctx.state
+  if (!hasLists(caller.ability)) throw notFound()
+  const t = wordsFor(ctx)
+  const whose = owners.find((each) => each === ctx.query.whose) ?? null
+  const page = /^[1-9]\d{0,5}$/.test(String(ctx.query.page)) ? Number(ctx.query.page) : 1
+  const [watched, wording] = await Promise.all([watchedBy(parts, caller), wordingOf(parts, lang, t)])
+  const found = clocksByDay(watched, {whose, skip: (page - 1) * pageSize}, wording)
+  const next = found.total > page * pageSize ? addressOf(whose, page + 1) : null
+  const title = t('deadline.title')
+  show(ctx, parts, 'integrity/clock/index', {
+    title,
+    crumbs: [{label: title, href: null}],
+    ...docketTabs(caller.ability, clocksAddress, t),
+    sentence: t('deadline.sentence', {total: found.total, overdue: found.overdue, today: wording.today}),
+    owners: [null, ...owners].map((each) => ({
+      label: t(`deadline.whose.${each ?? 'all'}`),
+      href: addressOf(each),
+      current: each === whose,
+    })),
+    only: whose && t(`deadline.whose.${whose}`),
+    ...found,
+    pager: {more: page > 1 || next !== null, first: page > 1 ? addressOf(whose) : null, next},
+    empty: {why: t('deadline.none'), todo: t('deadline.noneWhy'), action: null},
+  })
+}

@@ -1,0 +1,73 @@
+// What 'my work' shows of dockets. That page is seen over one's shoulder, so it has references and steps, never names.
+import type {Caller, Parts} from '#core'
+import type {Task, Tile} from '#services/tasks'
+import type {Day} from '#thai'
+import {complaintsAddress, docketAddress, newStepAddress} from '../docket/docket.ts'
+import type {UnderWay} from './clock.store.ts'
+import {type Clock, clockState, clocksAddress, isOpen} from './clock.ts'
+import {type Watched, watchedBy} from './ticking.ts'
+
+/** The others stand on the page of the clocks, to which a tile leads. */
+const mostTasks = 30
+
+const asked = new WeakMap<Caller, Promise<Watched[]>>()
+
+/** Once for the tiles and the tasks of a request. */
+function watched(parts: Parts, caller: Caller): Promise<Watched[]> {
+  const known = asked.get(caller) ?? watchedBy(parts, caller)
+  asked.set(caller, known)
+  return known
+}
+
+/** What the office or its committee has to do: a right that it may use is no duty. */
+const isOwed = (clock: Clock, today: Day) =>
+  (clock.whose === 'office' || clock.whose === 'committee') &&
+  clock.name !== 'askReview' &&
+  isOpen(clockState(clock, clock.dueOn, today))
+
+const isHis = ({keep, investigator}: UnderWay, {whose}: Clock) => (whose === 'committee' ? investigator : keep) === 1
+
+export async function clockTasks(parts: Parts, caller: Caller): Promise<Task[]> {
+  const today = parts.clock.today()
+  const dockets = await watched(parts, caller)
+  const tasks = dockets.flatMap(({docket, clocks}): Task[] => {
+    const about = {key: 'deadline.about', values: {reference: docket.reference}}
+    const href = docketAddress(docket.id)
+    const own = clocks.filter(({clock}) => isOwed(clock, today) && isHis(docket, clock))
+    const once = new Map(own.map(({clock}) => [`${clock.name} ${clock.dueOn}`, clock]))
+    if (once.size > 0)
+      return [...once.values()].map(({name, dueOn}) => ({label: {key: `deadline.${name}.name`}, about, href, dueOn}))
+    const hasDuty = docket.closedOn === null && (docket.officer === 1 || docket.investigator === 1)
+    return hasDuty ? [{label: {key: 'deadline.duty', values: {state: docket.state}}, about, href, dueOn: null}] : []
+  })
+  const dated = tasks
+    .filter(({dueOn}) => dueOn !== null)
+    .sort((one, other) => (`${one.dueOn}` < `${other.dueOn}` ? -1 : 1))
+  const undated = [...dockets.flatMap(payerTasks), ...tasks.filter(({dueOn}) => dueOn === null)]
+  return [...dated.slice(0, mostTasks), ...undated.slice(0, mostTasks)]
+}
+
+const payerTasks = ({docket, payerUntold}: Watched): Task[] =>
+  (docket.keep === 1 ? payerUntold : []).map((accusedId) => ({
+    label: {key: 'docket.step.payer-told'},
+    about: {key: 'deadline.about', values: {reference: docket.reference}},
+    href: newStepAddress(docket.id, 'payer-told', accusedId),
+    dueOn: null,
+  }))
+
+/** Only those that count something. */
+export async function clockTiles(parts: Parts, caller: Caller): Promise<Tile[]> {
+  const [all, today] = [await watched(parts, caller), parts.clock.today()]
+  // whoever only inquires does not answer for the office's days
+  const owed = all.flatMap(({docket, clocks}) =>
+    clocks.filter(({clock}) => isOwed(clock, today) && (docket.keep === docket.inquire || isHis(docket, clock))),
+  )
+  const overdue = owed.filter(({clock}) => clock.dueOn < today).length
+  const fresh = all.filter(({docket}) => docket.assign === 1 && docket.state === 'received').length
+  const tiles: Tile[] = [
+    {label: {key: 'deadline.tile.overdue'}, count: overdue, href: clocksAddress, tone: 'breached'},
+    {label: {key: 'deadline.tile.fresh'}, count: fresh, href: complaintsAddress, tone: 'due'},
+    {label: {key: 'deadline.tile.running'}, count: owed.length - overdue, href: clocksAddress, tone: 'neutral'},
+  ]
+  return tiles.filter(({count}) => count !== 0)
+}

@@ -1,0 +1,85 @@
+// The clocks that are not met yet, in all dockets that somebody may read.
+import {type Caller, inBatches, letOthersIn, type Parts} from '#core'
+import {addDays, type Day} from '#thai'
+import {type Action, maySome} from '../docket/access.store.ts'
+import type {StepName} from '../docket/details.ts'
+import {dossiersOf} from '../docket/docket.store.ts'
+import {docketAddress, newStepAddress} from '../docket/docket.ts'
+import type {Dossier} from '../docket/dossier.ts'
+import {kindOf} from '../kinds.ts'
+import {lawOf} from '../law.ts'
+import {orderForPayer} from '../penalty/course.ts'
+import {whenOf} from '../step/step.actions.ts'
+import {docketsById, docketsUnderWay, type UnderWay} from './clock.store.ts'
+import {type Clock, clockKindOf} from './clock.ts'
+import {clocksOf} from './clocks.ts'
+
+export type Way = {kind: StepName; by: Exclude<Action, 'read'>; href: string}
+
+/** The step that meets a clock, if it can be taken now: one that is next before one that is only possible. */
+export function wayOf(dossier: Dossier, {name, accusedId}: Clock, today: Day): Way | null {
+  const ways = clockKindOf(name).steps.flatMap((step) => {
+    const kind = kindOf(step)
+    if (!kind?.by) return []
+    const whom = kind.about === 'docket' ? [null] : dossier.accused.filter(({id}) => (accusedId ?? id) === id)
+    return whom.map((who) => ({kind, who, when: whenOf(kind, {...dossier, who, today})}))
+  })
+  const {kind, who} = ways.find(({when}) => when === 'next') ?? ways.find(({when}) => when) ?? {}
+  return kind?.by ? {kind: kind.kind, by: kind.by, href: newStepAddress(dossier.docket.id, kind.kind, who?.id)} : null
+}
+
+/** `place`: of the accused, where there are several. */
+export type Ticking = {clock: Clock; way: Way | null; place: number | null}
+/** `payerUntold`: the accused whose payer has still to be told of an order. */
+export type Watched = {docket: UnderWay; clocks: Ticking[]; payerUntold: string[]}
+
+export const clocksOnPage = (docketId: string): string => `${docketAddress(docketId)}#clocks`
+
+/** A complainant may still have to be told of a docket that was closed. */
+const daysAfterClosing = 30
+const docketsAtOnce = 5000
+
+type Kept = {today: Day; dockets: Map<string, {changes: number} & Omit<Watched, 'docket'>>}
+
+/** By database. Only a docket that has changed is read anew; who may read it is asked every time. */
+const kept = new WeakMap<object, Kept>()
+
+export async function watchedBy(parts: Parts, caller: Caller): Promise<Watched[]> {
+  if (!maySome(caller.ability)) return []
+  const {db} = parts
+  const [today, key] = [parts.clock.today(), db.getExecutor().adapter]
+  const rows = await docketsUnderWay(db, caller.ability, addDays(today, -daysAfterClosing))
+  if (kept.get(key)?.today !== today) kept.set(key, {today, dockets: new Map()})
+  const {dockets} = kept.get(key) as Kept
+  const stale = rows.filter(({id, changes}) => dockets.get(id)?.changes !== Number(changes))
+  await inBatches(
+    stale,
+    async (some) => {
+      const changes = new Map(some.map((row) => [row.id, Number(row.changes)]))
+      const [law, found] = await Promise.all([lawOf({parts, db}), docketsById(db, [...changes.keys()])])
+      for (const [at, dossier] of (await dossiersOf(db, found)).entries()) {
+        const {id} = dossier.docket
+        dockets.set(id, {
+          changes: changes.get(id) ?? 0,
+          clocks: tickingIn(dossier, clocksOf(dossier, law, today), today),
+          payerUntold: dossier.accused.filter((who) => orderForPayer({...dossier, who})).map((who) => who.id),
+        })
+        if (at % 100 === 99) await letOthersIn()
+      }
+    },
+    docketsAtOnce,
+  )
+  return rows.map((docket) => {
+    const {clocks = [], payerUntold = []} = dockets.get(docket.id) ?? {}
+    return {docket, clocks, payerUntold}
+  })
+}
+
+const tickingIn = (dossier: Dossier, clocks: Clock[], today: Day): Ticking[] =>
+  clocks
+    .filter(({metOn}) => metOn === null)
+    .map((clock) => ({
+      clock,
+      way: wayOf(dossier, clock, today),
+      place: (dossier.accused.length > 1 && dossier.accused.findIndex(({id}) => id === clock.accusedId) + 1) || null,
+    }))

@@ -1,0 +1,118 @@
+import type {Work} from '#core'
+import {conflict, forbidden, invalidField, type Keys, newId, notFound} from '#lib'
+import {type CleanedUpload, setUncleanAside} from '#services/files'
+import {newReceiptCode, receiptHash} from '#services/portal'
+import type {Dossier} from '../docket/dossier.ts'
+import {holdDocket} from '../docket/held.ts'
+import type {DocketTable} from '../docket/tables.ts'
+import {complainants, complainantsOf, custodianOf, custodians, unsealings, unsealingsOf} from './complainant.store.ts'
+import {
+  complainantKeys,
+  complainantSubject,
+  type Identity,
+  identityOf,
+  openMinutes,
+  sealIdentity,
+} from './complainant.ts'
+
+type Sending = {
+  identity: Identity | null
+  wantsSecrecy: boolean
+  namesGovernor: boolean
+  letterHash: string
+  code?: string
+  /** Of a code that he was given elsewhere. */
+  receiptHash?: string
+}
+
+/** @returns the id of the sending */
+export function addComplainant(work: Work, keys: Keys, docket: DocketTable, sending: Sending): Promise<string> {
+  const [id, {identity, code}] = [newId(), sending]
+  const row = {
+    docketId: docket.id,
+    identitySealed: identity && sealIdentity(keys, id, identity),
+    wantsSecrecy: Number(sending.wantsSecrecy),
+    namesGovernor: Number(sending.namesGovernor),
+    receiptHash: code === undefined ? (sending.receiptHash ?? null) : receiptHash(keys, code),
+    letterHash: sending.letterHash,
+  }
+  return complainants.add(work, row, 'complainant-sealed', {unitId: docket.unitId}, id)
+}
+
+/** Puts on the sealed side what is not clean. @returns the rest, which may go into the docket */
+export async function sealUnclean(work: Work, keys: Keys, complainantId: string, files: readonly CleanedUpload[]) {
+  const owner = {subject: complainantSubject, subjectId: complainantId, sealWith: complainantKeys(keys)}
+  return setUncleanAside(work, files, owner)
+}
+
+/** Those who may be named: whoever has a duty in the docket, but not he to whom each opening is told. */
+export const mayGuard = ({duties}: Dossier, namedBy: string | null) => [
+  ...new Map(
+    duties.flatMap(({accountId, name}) => (accountId && accountId !== namedBy ? [[accountId, name] as const] : [])),
+  ),
+]
+
+/** @throws Refusal not-found; forbidden; invalid */
+export async function nameCustodian(work: Work, docketId: string, accountId: string): Promise<void> {
+  const dossier = await holdDocket(work, docketId, 'assign')
+  const [, name] = mayGuard(dossier, work.actor.accountId).find(([id]) => id === accountId) ?? []
+  if (name === undefined) throw invalidField('accountId', 'form.choiceRequired')
+  const there = await custodianOf(work.db, docketId)
+  await custodians.put(work, there, {docketId, accountId, name}, 'custodian-named', {unitId: dossier.docket.unitId})
+}
+
+type Asker = Pick<Work, 'actor'> & {db: Parameters<typeof custodianOf>[0]}
+
+/** Of a docket that is open to him. @throws Refusal forbidden */
+export async function assertCustodian({db, actor}: Asker, docketId: string): Promise<string> {
+  const custodian = await custodianOf(db, docketId)
+  if (custodian?.accountId !== actor.accountId) throw forbidden('complainant.problem.notCustodian')
+  return custodian.accountId
+}
+
+/** @throws Refusal forbidden, unless he is the custodian and has just opened the seal */
+export async function assertUnsealed(asker: Asker & Pick<Work, 'now'>, docketId: string): Promise<void> {
+  const accountId = await assertCustodian(asker, docketId)
+  const since = new Date(Date.parse(asker.now) - openMinutes * 60_000).toISOString()
+  const openings = await unsealingsOf(asker.db, docketId)
+  if (!openings.some((each) => each.accountId === accountId && each.recordedAt >= since))
+    throw forbidden('complainant.problem.sealedAgain')
+}
+
+export async function unsealComplainant(work: Work, docketId: string, reason: string): Promise<void> {
+  const {unitId} = (await holdDocket(work, docketId, 'read')).docket
+  const accountId = await assertCustodian(work, docketId)
+  await unsealings.add(work, {docketId, accountId, reason}, 'complainant-opened', {unitId})
+}
+
+/** Takes note of the openings that he saw: those up to `latestId`. */
+export async function noteUnsealings(work: Work, docketId: string, latestId: string): Promise<void> {
+  const {unitId} = (await holdDocket(work, docketId, 'assign')).docket
+  for (const row of await unsealingsOf(work.db, docketId))
+    if (row.notedByName === null && row.id <= latestId)
+      await unsealings.change(work, row, {notedByName: work.actor.name}, 'opening-noted', {unitId})
+}
+
+/** The code of a complaint that an officer entered. @throws Refusal conflict: it has one */
+export async function giveCode(work: Work, keys: Keys, docketId: string, id: string): Promise<string> {
+  const {unitId} = (await holdDocket(work, docketId, 'keep')).docket
+  const [row, code] = [await complainants.locked(work, id, null, {docketId}), newReceiptCode()]
+  if (row.receiptHash !== null) throw conflict('complainant.problem.hasCode')
+  await complainants.change(work, row, {receiptHash: receiptHash(keys, code)}, 'receipt-given', {unitId})
+  return code
+}
+
+/** A new code for somebody who signed; every code that he had for this docket ends. */
+export async function replaceCode(work: Work, keys: Keys, docketId: string, id: string): Promise<string> {
+  const {unitId} = (await holdDocket(work, docketId, 'read')).docket
+  await assertUnsealed(work, docketId)
+  const rows = await complainantsOf(work.db, docketId)
+  const [whose, code] = [rows.find((row) => row.id === id), newReceiptCode()]
+  const identity = whose && identityOf(keys, whose)
+  if (!identity) throw notFound()
+  for (const row of rows.filter((each) => JSON.stringify(identityOf(keys, each)) === JSON.stringify(identity))) {
+    const hash = receiptHash(keys, row === whose ? code : newReceiptCode())
+    await complainants.change(work, row, {receiptHash: hash}, 'receipt-replaced', {unitId})
+  }
+  return code
+}

@@ -1,0 +1,111 @@
+// The sealed side as the docket shows it, as its custodian sees it, and the receipt.
+
+import type {Parts, Translate} from '#core'
+import {idsOf} from '#lib'
+import {filesForMany, filesOfRecords} from '#services/files'
+import {readSettings} from '#services/settings'
+import {confirmButton} from '#web'
+import {docketCrumbs} from '../docket/docket.page.ts'
+import {docketAddress, newStepAddress} from '../docket/docket.ts'
+import type {Opened} from '../docket/held.ts'
+import type {Section} from '../docket/section.ts'
+import type {DocketTable} from '../docket/tables.ts'
+import {longDay} from '../step/paper.ts'
+import {complainantsOf, custodianOf, unsealingsOf} from './complainant.store.ts'
+import {
+  complainantKeys,
+  complainantSubject,
+  followAddress,
+  identityOf,
+  identityParts,
+  openMinutes,
+  sealedAddress,
+} from './complainant.ts'
+import {owedWord} from './told.ts'
+
+export const complainantSection: Section = async ({parts: {db}, caller, opened, t}) => {
+  const {docket, allowed} = opened
+  const rows = await complainantsOf(db, docket.id)
+  if (rows.length === 0) return null
+  const [custodian, openings, files] = await Promise.all([
+    custodianOf(db, docket.id),
+    unsealingsOf(db, docket.id),
+    filesOfRecords(db, complainantSubject, idsOf(rows)),
+  ])
+  const isSigned = rows.some(({identitySealed}) => identitySealed !== null)
+  const holdsAny = isSigned || files.length > 0
+  const owed = (isSigned || rows.some(({receiptHash}) => receiptHash)) && allowed.keep ? owedWord(opened) : null
+  const uncoded = allowed.keep ? rows.findLast(({receiptHash}) => receiptHash === null) : undefined
+  const isUnnoted = allowed.assign && openings.some(({notedByName}) => notedByName === null)
+  const model = {
+    lines: [
+      t(isSigned ? 'complainant.signed' : 'complainant.unsigned'),
+      rows.some(({wantsSecrecy}) => wantsSecrecy === 1) && t('complainant.wantsSecrecy'),
+      rows.length > 1 && t('complainant.repeated', {count: rows.length}),
+      files.length > 0 && t('complainant.sealedFiles', {count: files.length}),
+      holdsAny && (custodian ? t('complainant.custodianIs', {name: custodian.name}) : t('complainant.noCustodian')),
+    ].filter(Boolean),
+    sentAt: docket.channel === 'web' ? (rows[0]?.recordedAt ?? null) : null,
+    tell: owed && {label: t(`complainant.owed.${owed}`), href: newStepAddress(docket.id, 'told')},
+    receipt: uncoded ? sealedAddress(docket.id, `${uncoded.id}/receipt`) : null,
+    mask: allowed.keep ? sealedAddress(docket.id, 'masking') : null,
+    name: holdsAny && allowed.assign ? sealedAddress(docket.id, 'custodian') : null,
+    open: holdsAny && custodian?.accountId === caller.actor.accountId ? sealedAddress(docket.id, 'opening') : null,
+    openings: openings.map(({recordedByName: by, recordedAt: at, reason, notedByName}) => ({
+      by,
+      at,
+      reason,
+      notedByName,
+    })),
+    note: isUnnoted ? {action: sealedAddress(docket.id, 'noted'), latest: openings[0]?.id} : null,
+  }
+  return {view: 'integrity/complainant/_section', model}
+}
+
+/** Each person once, however often he sent the letter. */
+export async function unsealedPage({db, keys}: Parts, {docket}: Opened, t: Translate) {
+  const rows = await complainantsOf(db, docket.id)
+  const files = await filesForMany({db, keys: complainantKeys(keys)}, complainantSubject, idsOf(rows), t)
+  const read = rows.map((row) => ({...row, identity: identityOf(keys, row)}))
+  const people = [...Map.groupBy(read, ({identity}) => JSON.stringify(identity)).values()].map((own) => {
+    const [{id, identity, identitySealed}] = own as [(typeof own)[number]]
+    const replace = {
+      action: sealedAddress(docket.id, `${id}/code`),
+      label: t('complainant.code.label'),
+      what: t('complainant.code.what'),
+    }
+    return {
+      facts: identityParts.flatMap((part) =>
+        identity?.[part] ? [{label: t(`intake.field.${part}`), value: identity[part], href: null, note: null}] : [],
+      ),
+      nobody: identity ? null : t(identitySealed === null ? 'complainant.unsigned' : 'complainant.keyLost'),
+      files: own
+        .flatMap((row) => files.get(row.id) ?? [])
+        .map((file) => ({...file, href: sealedAddress(docket.id, `files/${file.id}`)})),
+      replace: identity && confirmButton(replace, t),
+    }
+  })
+  const title = t('complainant.unsealed.title')
+  return {
+    title,
+    crumbs: [...docketCrumbs(docket, t), {label: title, href: null}],
+    lead: t('complainant.unsealed.lead', {minutes: openMinutes}),
+    people,
+    back: docketAddress(docket.id),
+  }
+}
+
+/** It names neither the complainant nor the matter: a receipt gets lost. `origin`: where this request came to. */
+export async function receiptPage({db, clock, config}: Parts, docket: DocketTable, code: string, origin: string) {
+  const setting = await readSettings(db, ['office.name', 'report.open'], clock.today())
+  return {
+    title: 'ใบรับเรื่องร้องเรียน',
+    crumbs: [],
+    back: docketAddress(docket.id),
+    office: setting('office.name'),
+    reference: docket.reference,
+    received: longDay(docket.receivedOn),
+    code,
+    follow: setting('report.open') === 'on' ? `${config.publicUrl ?? origin}${followAddress}` : null,
+  }
+}

@@ -1,0 +1,70 @@
+import {sql} from 'kysely'
+import {type Ability, type Caller, canSome, type Parts, type Reader, withEvents} from '#core'
+import type {Tile} from '#services/tasks'
+import {docketsFor} from '../docket/access.store.ts'
+import {docketAddress, docketSubject} from '../docket/docket.ts'
+import type {} from './tables.ts'
+
+const within = {
+  subject: docketSubject,
+  event: 'integrity.docket',
+  of: 'docketId',
+  own: ['recordedAt', 'recordedByName'],
+} as const
+
+const isSo = (flag: number) => flag === 1
+
+export const complainants = withEvents('complainant', {
+  ...within,
+  untold: ['receiptHash', 'letterHash'],
+  say: {identitySealed: () => true, wantsSecrecy: isSo, namesGovernor: isSo},
+})
+export const custodians = withEvents('custodian', within)
+export const unsealings = withEvents('unsealing', {...within, as: {reason: 'unsealedFor'}})
+
+export const complainantsOf = (db: Reader, docketId: string) =>
+  db.selectFrom('complainant').selectAll().where('docketId', '=', docketId).orderBy('id').execute()
+
+export const complainantByReceipt = (db: Reader, receiptHash: string) =>
+  db
+    .selectFrom('complainant')
+    .innerJoin('docket', 'docket.id', 'complainant.docketId')
+    .selectAll('complainant')
+    .select('docket.reference')
+    .where('receiptHash', '=', receiptHash)
+    .executeTakeFirst()
+
+/** The open docket that began with this very letter; with an ability, only one that it keeps. */
+export async function docketOfLetter(db: Reader, letterHash: string, ability?: Ability): Promise<string | null> {
+  const row = await (ability ? docketsFor(db, ability, 'keep') : db.selectFrom('docket'))
+    .select('docket.id')
+    .where('docket.id', 'in', db.selectFrom('complainant').select('docketId').where('letterHash', '=', letterHash))
+    .where('docket.closedOn', 'is', null)
+    .orderBy('docket.id')
+    .executeTakeFirst()
+  return row?.id ?? null
+}
+
+export const custodianOf = (db: Reader, docketId: string) =>
+  db.selectFrom('custodian').selectAll().where('docketId', '=', docketId).executeTakeFirst()
+
+/** The latest first. */
+export const unsealingsOf = (db: Reader, docketId: string) =>
+  db.selectFrom('unsealing').selectAll().where('docketId', '=', docketId).orderBy('id', 'desc').execute()
+
+/** Tells whoever holds the desk of each opening, until he has taken note of it. */
+export async function unsealingTiles({db}: Parts, {ability}: Caller): Promise<Tile[]> {
+  if (!canSome(ability, 'assign', docketSubject)) return []
+  const rows = await docketsFor(db, ability, 'assign')
+    .innerJoin('unsealing', 'unsealing.docketId', 'docket.id')
+    .where('unsealing.notedByName', 'is', null)
+    .select(['docket.id', 'docket.reference', sql<number>`count(*)`.as('times')])
+    .groupBy(['docket.id', 'docket.reference'])
+    .execute()
+  return rows.map(({id, reference, times}) => ({
+    label: {key: 'complainant.tile', values: {reference}},
+    count: Number(times),
+    href: `${docketAddress(id)}#complainant`,
+    tone: 'due',
+  }))
+}

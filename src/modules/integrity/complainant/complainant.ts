@@ -1,0 +1,42 @@
+// Who sent a complaint. It is kept apart from the docket, under a key that opens nothing else.
+import {type Keys, keyFor, seal, unseal} from '#lib'
+import {certainMentionsOf, withoutMentions} from '#thai'
+import {docketAddress} from '../docket/docket.ts'
+import type {ComplainantTable} from './tables.ts'
+
+/** Of the files on the sealed side. */
+export const complainantSubject = 'Complainant'
+
+export const reportAddress = '/report'
+export const followAddress = `${reportAddress}/follow`
+export const sealedAddress = (docketId: string, below: string): string =>
+  `${docketAddress(docketId)}/complainant/${below}`
+
+export const identityParts = ['name', 'address', 'phone', 'email', 'nationalId'] as const
+export type Identity = Record<(typeof identityParts)[number], string | null>
+
+/** After an opening the custodian can fetch the sealed files, and replace a code, for so long. */
+export const openMinutes = 15
+
+export function complainantKeys(keys: Keys): Keys {
+  const own = keyFor(keys, 'complainant')
+  return {...keys, field: own, file: own}
+}
+
+export const sealIdentity = (keys: Keys, id: string, identity: Identity): string =>
+  seal(complainantKeys(keys), `complainant ${id}`, JSON.stringify(identity))
+
+/** Null when he gave none, or when the key file is no longer the one it was sealed with. */
+export function identityOf(keys: Keys, {id, identitySealed}: ComplainantTable): Identity | null {
+  try {
+    return identitySealed === null
+      ? null
+      : JSON.parse(unseal(complainantKeys(keys), `complainant ${id}`, identitySealed))
+  } catch {
+    return null
+  }
+}
+
+/** A text for the docket, without what certainly means the writer. A namesake stays: he may be the accused. */
+export const withoutWriter = (text: string, identity: Identity | null): string =>
+  identity === null ? text : withoutMentions(text, certainMentionsOf(text, identity), '[ผู้ร้อง]')

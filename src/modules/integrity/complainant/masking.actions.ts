@@ -1,0 +1,46 @@
+// Words that tell who wrote a complaint are masked for all who read the docket. The first text goes to the sealed side.
+import {z} from 'zod'
+import type {Work} from '#core'
+import {type Keys, notFound} from '#lib'
+import {hiderOf, linesOf, longestPhrases, phraseProblems} from '#thai'
+import type {State} from '#web'
+import {alsoBetween, readForm, requiredText} from '#web/fields'
+import {dockets, stepRowsOf, steps} from '../docket/docket.store.ts'
+import type {Said} from '../docket/dossier.ts'
+import {holdDocket} from '../docket/held.ts'
+import {thai} from '../step/paper.ts'
+import {sealUnclean} from './complainant.actions.ts'
+import {complainantsOf} from './complainant.store.ts'
+
+const columns = ['title', 'against', 'what', 'whenWhere', 'evidence', 'witnesses'] as const
+const input = z.object({phrases: requiredText(longestPhrases), reason: requiredText(500)})
+
+/** Other steps and their papers stay as they were signed. @throws Refusal not-found; forbidden; invalid */
+export async function maskInDocket(work: Work, keys: Keys, id: string, body: State['body']): Promise<void> {
+  const {docket} = await holdDocket(work, id, 'keep')
+  const [complainant] = await complainantsOf(work.db, id)
+  if (!complainant) throw notFound()
+  const rows = (await stepRowsOf(work.db, id)).filter(({kind}) => kind === 'added' || kind === 'note')
+  const texts = [...columns.map((name) => docket[name]), ...rows.map(({words}) => words)].flatMap((text) => text ?? [])
+  const {phrases, reason} = readForm(
+    alsoBetween(input, (read) => phraseProblems(linesOf(read.phrases), texts)),
+    body,
+  )
+  const hide = hiderOf(linesOf(phrases))
+  const bytes = Buffer.from(texts.filter((text) => hide(text) !== text).join('\n\n'))
+  await sealUnclean(work, keys, complainant.id, [
+    {field: 'phrases', name: thai('complainant.masking.file'), bytes, isClean: false},
+  ])
+  const more = {unitId: docket.unitId, reason: hide(reason)}
+  for (const row of rows) {
+    // a note may hold the title as it was before a correction
+    const facts = (JSON.parse(row.said) as Said).map((fact) =>
+      typeof fact.value === 'string' ? {...fact, value: hide(fact.value)} : fact,
+    )
+    const changes = {words: row.words && hide(row.words), said: JSON.stringify(facts)}
+    if (changes.words !== row.words || changes.said !== row.said) await steps.change(work, row, changes, 'masked', more)
+  }
+  const masked = Object.fromEntries(columns.map((name) => [name, docket[name] && hide(docket[name])]))
+  // the mark may be longer than what it stands for
+  await dockets.change(work, docket, {...masked, title: hide(docket.title).slice(0, 255).trim()}, 'masked', more)
+}

@@ -1,0 +1,74 @@
+// What passes between the office and the complainant after the first letter.
+import {lines} from '#services/approvals'
+import {isEnd} from '../docket/docket.ts'
+import type {Dossier} from '../docket/dossier.ts'
+import {guard} from '../docket/guard.ts'
+import {ever} from '../docket/standing.ts'
+import * as ask from '../step/ask.ts'
+import {longDay, thai} from '../step/paper.ts'
+import {possible, stepKind} from '../step/step.ts'
+
+const toldIn = (dossier: Dossier) => ever({...dossier, who: null}, 'told').map(({details}) => details.what)
+
+/** What the complainant still has to be told. A docket that was joined has no result of its own. */
+export function owedWord(dossier: Dossier): 'receipt' | 'result' | null {
+  const [{state}, told] = [dossier.docket, toldIn(dossier)]
+  if (isEnd(state) && state !== 'joined') return told.includes('result') ? null : 'result'
+  return told.length > 0 ? null : 'receipt'
+}
+
+const sentence = 400
+
+const said = {
+  receipt: 'ได้รับเรื่องของท่านไว้แล้ว และจะแจ้งความคืบหน้าให้ทราบต่อไป',
+  progress: 'ขอแจ้งความคืบหน้าดังนี้',
+  result: 'ขอแจ้งผลการพิจารณาดังนี้',
+}
+
+export const told = stepKind({
+  kind: 'told',
+  area: 'complainant',
+  about: 'docket',
+  by: 'keep',
+  when: (now) =>
+    possible(now.docket.kind === 'complaint' && !(isEnd(now.docket.state) && toldIn(now).includes('result'))),
+  letter: 'optional',
+  words: 'optional',
+  own: ['words'],
+  asks: (at) => ({
+    what: ask.one(ask.worded('complainant.what', ['receipt', 'progress', 'result']), {
+      first: owedWord(at) ?? 'progress',
+    }),
+  }),
+  details(_at, {what, words}, refuse) {
+    if (words === null && what !== 'receipt') refuse('words', 'complainant.problem.saySomething')
+    if (words && (words.length > sentence || words.includes('\n')))
+      refuse('words', 'complainant.problem.oneSentence', {most: sentence})
+    return {what}
+  },
+  // the name is for the envelope, which the custodian writes
+  paper: ({docket}, {details: {what}, words}) => ({
+    form: 'letter',
+    title: thai(`complainant.what.${what}`),
+    to: `ผู้ร้องเรียน เรื่องที่ ${docket.reference}`,
+    opening: `ตามที่ท่านได้ร้องเรียนต่อจังหวัด ซึ่งรับไว้เมื่อวันที่ ${longDay(docket.receivedOn)} นั้น จังหวัด${said[what]}`,
+    blocks: lines(words),
+    closing: 'จึงเรียนมาเพื่อทราบ',
+  }),
+  withdrawn: 'any-time',
+})
+
+/** By letter or telephone. What comes through the public page is written by the program. */
+export const added = stepKind({
+  kind: 'added',
+  area: 'complainant',
+  about: 'docket',
+  by: 'keep',
+  when: ({docket}) => possible(docket.kind === 'complaint' && !isEnd(docket.state)),
+  words: 'required',
+  files: 'optional',
+  details: () => ({}),
+  // it may name somebody
+  done: async (work, {docket}) => void (await guard(work, docket.id)),
+  withdrawn: 'any-time',
+})

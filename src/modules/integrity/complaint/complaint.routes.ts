@@ -1,0 +1,92 @@
+import {can, inWork, type Parts} from '#core'
+import {notFound, type Problem} from '#lib'
+import {provinceUnit} from '#modules/compliance'
+import type {PostHeld} from '#modules/personnel'
+import {cleanUploads, fileProblems, uploadsOf} from '#services/files'
+import {readSetting} from '#services/settings'
+import {cleanText, formatDay} from '#thai'
+import {type Ctx, callerOf, type Done, formPage, formRoute, type Given, type Routes, show, wordsFor} from '#web'
+import {readForm} from '#web/fields'
+import {complaintsAddress, docketAddress, docketSubject} from '../docket/docket.ts'
+import {officialMeant} from '../step/ask.ts'
+import {enterComplaint} from './complaint.actions.ts'
+import {bodies, entryAddress, entryFields, entryInput, entryProblems} from './complaint.ts'
+
+export function complaintRoutes(router: Routes, parts: Parts): void {
+  formRoute(router, {
+    path: entryAddress,
+    show: (ctx, given) => showEntry(ctx, parts, given),
+    submit: (ctx) => submitEntry(ctx, parts),
+  })
+}
+
+/** @throws Refusal not-found */
+async function ownProvince(ctx: Ctx, {db}: Parts): Promise<string> {
+  const unitId = await provinceUnit(db)
+  if (unitId === null || !can(ctx.state.caller.ability, 'enter', docketSubject, {unitId})) throw notFound()
+  return unitId
+}
+
+async function showEntry(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  await ownProvince(ctx, parts)
+  const t = wordsFor(ctx)
+  const place = {
+    title: t('intake.title'),
+    above: [{label: t('docket.complaints'), href: complaintsAddress}],
+    lead: t('intake.lead'),
+    verb: t('intake.verb'),
+    action: entryAddress,
+    back: complaintsAddress,
+  }
+  const fields = entryFields(t)
+  const first = {receivedOn: formatDay(parts.clock.today(), 'th', 'numeric')}
+  const page = formPage(place, Object.values(fields).flat(), given, t, first)
+  const groups = Object.entries(fields).map(([name, own]) => ({
+    heading: t(`intake.group.${name}`),
+    list: own.map((field) => page.form.fields[field.name]),
+  }))
+  show(ctx, parts, 'integrity/complaint/form', {...page, groups}, given.status)
+}
+
+const mostAccused = 30
+
+/** The officials whose names were typed, one on each line. */
+async function accusedIn({db, clock}: Parts, provinceId: string, typed: unknown) {
+  const names = [
+    ...new Set(
+      String(typed ?? '')
+        .split('\n')
+        .map(cleanText),
+    ),
+  ].filter(Boolean)
+  const [accused, problems] = [new Map<string | null, PostHeld>(), [] as Problem[]]
+  if (names.length > mostAccused)
+    problems.push({field: 'accused', message: {key: 'intake.problem.tooMany', values: {most: mostAccused}}})
+  for (const name of names.slice(0, mostAccused)) {
+    const found = await officialMeant({db, provinceId, day: clock.today()}, name.slice(0, 240))
+    if ('key' in found) problems.push({field: 'accused', message: found})
+    else accused.set(found.officialId, found)
+  }
+  return {accused: [...accused.values()], problems}
+}
+
+async function submitEntry(ctx: Ctx, parts: Parts): Promise<Done> {
+  const [unitId, today, {body, uploads}] = [await ownProvince(ctx, parts), parts.clock.today(), ctx.state]
+  const {accused, problems} = await accusedIn(parts, unitId, body.accused)
+  const wrongFiles = await fileProblems(uploads, await readSetting(parts.db, 'files.megabytes', today))
+  const given = readForm(entryInput, body, [...entryProblems(body, today), ...problems, ...wrongFiles])
+  const open = uploadsOf(uploads)
+  const files = [
+    ...(bodies.includes(given.channel) ? open.map((file) => ({...file, isClean: true})) : await cleanUploads(open)),
+    ...uploadsOf(uploads, 'sealedFiles').map((file) => ({...file, isClean: false})),
+  ]
+  let said = 'entered'
+  const location = await inWork(parts, callerOf(ctx), async (work) => {
+    const {id, isRepeated} = await enterComplaint(work, parts, {unitId, given, accused, files})
+    said = isRepeated ? 'repeated' : 'entered'
+    return id === null ? complaintsAddress : docketAddress(id)
+  })
+  // a program is answered with the docket at once, which only his new duty opens
+  ctx.state.caller.ability = await parts.abilityOf(ctx.state.caller.actor)
+  return {location, said: {key: `intake.said.${said}`}, created: true}
+}

@@ -1,0 +1,70 @@
+// Who may know of a docket: the one condition behind every page, list, file, event and result.
+import {type Expression, type SqlBool, sql} from 'kysely'
+import {type Ability, always, amongFew, canSome, type Reader, visible} from '#core'
+import {docketSubject} from './docket.ts'
+
+export type Action = 'read' | 'inquire' | 'keep' | 'assign'
+
+/** Whether he may do this in any docket at all: for navigation, never for data. */
+export const maySome = (ability: Ability, action: Action = 'read'): boolean =>
+  canSome(ability, action, docketSubject) || canSome(ability, action, 'DocketDuty')
+
+/** `few`: duties and bars are looked up for each docket, which is quicker than gathering the thousands of his. */
+type Scope = {table: string; few: boolean}
+
+function has({table, few}: Scope, rows: 'docket_bar' | 'docket_duty', his: Expression<SqlBool>) {
+  const [id, from] = [sql.ref(`${table}.id`), sql.table(rows)]
+  return few
+    ? sql`exists (select 1 from ${from} where docket_id = ${id} and ${amongFew(his)})`
+    : sql`${id} in (select docket_id from ${from} where ${his})`
+}
+
+/** The rows of `docket` that are not closed to him by a bar. */
+export const notBarred = (ability: Ability, scope: Scope = {table: 'docket', few: false}): Expression<SqlBool> =>
+  ability.can('manage', 'all')
+    ? always
+    : sql`not (${has(scope, 'docket_bar', visible(ability, 'heed', 'DocketBar', 'docketBar'))})`
+
+function byItself(ability: Ability, action: Action, scope: Scope): Expression<SqlBool> {
+  const byRole = visible(ability, action, docketSubject, scope.table)
+  if (!canSome(ability, action, 'DocketDuty')) return sql`(${byRole} and ${notBarred(ability, scope)})`
+  const duties = visible(ability, action, 'DocketDuty', 'docketDuty')
+  const byDuty = has(scope, 'docket_duty', duties)
+  return sql`(${canSome(ability, action, docketSubject) ? sql`(${byRole} or ${byDuty})` : byDuty} and ${notBarred(ability, scope)})`
+}
+
+/** One that was joined to another tells that there is another. */
+function withEarlier(ability: Ability, action: Action, few: boolean): Expression<SqlBool> {
+  const earlier = sql`select 1 from docket as earlier where earlier.id = docket.joined_to_id`
+  const knowsEarlier = sql`exists (${earlier} and ${byItself(ability, 'read', {table: 'earlier', few: true})})`
+  return sql`(${byItself(ability, action, {table: 'docket', few})} and (docket.joined_to_id is null or ${knowsEarlier}))`
+}
+
+/** The rows of `docket` in which he may do this. In one that was destroyed nobody may do anything. */
+export const may = (ability: Ability, action: Action = 'read', {few = false} = {}): Expression<SqlBool> =>
+  sql`(docket.destroyed_on is null and ${withEarlier(ability, action, few)})`
+
+/** Those that he may read, and what is left of those that were destroyed. */
+export const countedFor = (db: Reader, ability: Ability) =>
+  db.selectFrom('docket').where(withEarlier(ability, 'read', false))
+
+export const docketsFor = (db: Reader, ability: Ability, action: Action = 'read') =>
+  db.selectFrom('docket').where(may(ability, action))
+
+export type Allowed = Record<Exclude<Action, 'read'>, boolean>
+
+/** A docket with what else he may do in it; undefined when he may not know of it. */
+export async function knownDocket(db: Reader, ability: Ability, id: string) {
+  const flag = (action: Action) =>
+    sql<number>`case when ${may(ability, action, {few: true})} then 1 else 0 end`.as(action)
+  const row = await db
+    .selectFrom('docket')
+    .where(may(ability, 'read', {few: true}))
+    .selectAll()
+    .select([flag('inquire'), flag('keep'), flag('assign')])
+    .where('docket.id', '=', id)
+    .executeTakeFirst()
+  if (!row) return undefined
+  const {inquire, keep, assign, ...docket} = row as typeof row & Record<keyof Allowed, number>
+  return {docket, allowed: {inquire: inquire === 1, keep: keep === 1, assign: assign === 1} satisfies Allowed}
+}

@@ -1,0 +1,100 @@
+// Whom a docket concerns: the accused, their kin, and whoever the complainant names.
+
+import type {Reader} from '#core'
+import {conflictsOf} from '#modules/committee'
+import {type Relative, relativesOf} from '#modules/personnel'
+import {bareName, type Day, isCalled, searchText} from '#thai'
+import type {Desk} from './docket.ts'
+import type {Dossier} from './dossier.ts'
+import type {Watcher} from './guard.store.ts'
+import type {BarTable, Somebody} from './tables.ts'
+
+export type Why = BarTable['why']
+
+export function isSame(one: Somebody, other: Somebody): boolean {
+  if (one.accountId !== null && one.accountId === other.accountId) return true
+  if (one.officialId !== null && other.officialId !== null) return one.officialId === other.officialId
+  return (one.accountId === null || other.accountId === null) && isCalled(one.name, other.name)
+}
+
+export const isBarred = ({bars}: Pick<Dossier, 'bars'>, person: Somebody): boolean =>
+  bars.some((bar) => bar.liftedReason === null && isSame(bar, person))
+
+const posts: Record<Desk, RegExp> = {
+  'hr-head': /(หัวหน้า|ผู้อำนวยการ|ผอ\.?|หน\.?).{0,24}(ทรัพยากรบุคคล|ฝ่ายบุคคล|งานบุคคล)/,
+  'head-of-office': /(หัวหน้า|หน\.?)(สำนักงานจังหวัด|สนจ)/,
+  'deputy-governor': /รอง(ผู้ว่า|ผวจ)/,
+  governor: /(?<!รอง)(ผู้ว่า|ผวจ|พ่อเมือง)/,
+}
+
+export const namesPost = (against: string | null, desk: Desk): boolean => posts[desk].test(searchText(against ?? ''))
+
+/** The same few people are sought in thousands of dockets. */
+const sought = new WeakMap<object, string>()
+
+/** Whether his name stands in a text that went through `searchText`. A single word names nobody. */
+export function standsIn(written: string, person: {name: string}): boolean {
+  if (!sought.has(person)) {
+    const bare = bareName(person.name)
+    sought.set(person, bare.includes(' ') ? searchText(bare) : '')
+  }
+  const name = sought.get(person)
+  return Boolean(name) && written.includes(name ?? '')
+}
+
+/**
+ * A name counts wherever the complainant wrote it; a post only where he says whom the complaint is against. The words
+ * of other steps do not count: they name those who work on the docket all the time.
+ */
+function naming({docket, steps}: Dossier): (person: Somebody & Partial<Watcher>) => boolean {
+  const {title, what, whenWhere, evidence, witnesses} = docket
+  const added = steps.flatMap(({kind, words}) => (kind === 'added' ? (words ?? []) : []))
+  const against = searchText(docket.against ?? '')
+  // without its spaces and line ends it is found to be clean at a glance
+  const written = searchText(
+    [against, title, what, whenWhere, evidence, witnesses, ...added].join('').replace(/\s+/g, ''),
+  )
+  return (person) => (person.holds ?? []).some((desk) => posts[desk].test(against)) || standsIn(written, person)
+}
+
+/** Whom the complaint is against by its own words, which is known before anybody is entered as accused. */
+function meantBy({docket}: Dossier, people: readonly (Somebody & Partial<Watcher>)[], relatives: readonly Relative[]) {
+  if (docket.against === null) return []
+  const against = searchText(docket.against)
+  return [
+    ...people.filter((one) => one.holds?.some((desk) => posts[desk].test(against)) || standsIn(against, one)),
+    ...relatives.filter((one) => standsIn(against, one)).map(({name}) => ({officialId: null, name})),
+  ]
+}
+
+export const officialsIn = (people: readonly {officialId: string | null}[]): string[] => [
+  ...new Set(people.flatMap(({officialId}) => officialId ?? [])),
+]
+
+/** `relatives`: those in the files of these people and of the accused. A bar that was lifted is not found again. */
+export function concerns(
+  dossier: Dossier,
+  people: readonly Somebody[],
+  relatives: readonly Relative[],
+): (Why | null)[] {
+  const seats = people.map(({officialId, accountId, name}, at) => ({officialId, accountId, name, id: String(at)}))
+  const conflicts = conflictsOf(seats, dossier.accused, relatives)
+  const ofMeant = conflictsOf(seats, meantBy(dossier, people, relatives), relatives)
+  const isNamed = naming(dossier)
+  return people.map((person, at) => {
+    const own = dossier.bars.filter((bar) => isSame(bar, person))
+    const ground = conflicts.find(({memberId}) => memberId === String(at))?.ground
+    if (ground === 'party') return 'accused'
+    const isKin = ground || ofMeant.some((each) => each.memberId === String(at) && each.ground !== 'party')
+    const found = [isKin && ('kin' as const), isNamed(person) && ('named' as const)]
+    const fresh = found.find((why) => why && !own.some((bar) => bar.why === why))
+    return own.find(({liftedReason}) => liftedReason === null)?.why ?? (fresh || null)
+  })
+}
+
+/** Why the docket is closed to each of these people; null where it is not. */
+export const concernsOf = async (
+  {db, today}: {db: Reader; today: Day},
+  dossier: Dossier,
+  people: readonly Somebody[],
+) => concerns(dossier, people, await relativesOf(db, officialsIn([...people, ...dossier.accused]), today))

@@ -1,0 +1,88 @@
+// The page of a docket: what is next, the complaint, each step, who is accused and who works on it.
+
+import type {Translate} from '#core'
+import type {ShownFile} from '#services/files'
+import type {TimelineEvent} from '#services/history'
+import {formatDay, type Lang} from '#thai'
+import type {Panel} from '#web'
+import {casesAddress, complaintsAddress, type DocketState, docketAddress, isEnd} from './docket.ts'
+import type {Opened} from './held.ts'
+import {stateOf} from './standing.ts'
+import type {DocketTable} from './tables.ts'
+
+export const stateBadge = (state: DocketState, t: Translate) => ({
+  tone: isEnd(state) ? 'neutral' : state === 'received' ? 'attention' : 'info',
+  label: t(`docket.state.${state}`),
+})
+
+export const listCrumb = ({caseOn}: Pick<DocketTable, 'caseOn'>, t: Translate) =>
+  caseOn === null
+    ? {label: t('docket.complaints'), href: complaintsAddress}
+    : {label: t('docket.cases'), href: casesAddress}
+
+/** The pages above one that belongs to a docket. */
+export const docketCrumbs = (docket: DocketTable, t: Translate) => [
+  listCrumb(docket, t),
+  {label: docket.reference, href: docketAddress(docket.id)},
+]
+
+/** A step that the reader can take now. `next`: the proceedings wait for it. */
+export type Way = {kind: string; accusedId: string | null; label: string; href: string; next: boolean}
+
+export type Sections = {top: Panel[]; main: Panel[]; aside: Panel[]}
+
+type Beside = {
+  ways: Way[]
+  steps: object[]
+  waiting: object[]
+  returned: object[]
+  files: ShownFile[]
+  sections: Sections
+  panels: Panel[]
+  people: {of: Map<string, readonly object[]>; add: object[]; correct: object | null}
+  history: {events: TimelineEvent[]; all: string | null}
+}
+
+const stepsInView = 6
+
+const texts = ['against', 'what', 'whenWhere', 'evidence', 'witnesses'] as const
+
+export function docketPage(opened: Opened, {ways, history, people, ...beside}: Beside, lang: Lang, t: Translate) {
+  const {docket} = opened
+  const fact = (name: string, value: string | null) =>
+    value === null ? [] : [{label: t(`docket.field.${name}`), value, href: null, note: null}]
+  return {
+    id: docket.id,
+    reference: docket.reference,
+    isGrievance: docket.kind === 'grievance',
+    state: docket.state,
+    title: t('docket.title', {reference: docket.reference}),
+    crumbs: [listCrumb(docket, t), {label: docket.reference, href: null}],
+    lead: docket.title,
+    badge: stateBadge(docket.state, t),
+    next: ways.filter(({next}) => next),
+    otherWays: ways.filter(({next}) => !next),
+    texts: texts.flatMap((name) => fact(name, docket[name])),
+    facts: [
+      ...fact('receivedOn', formatDay(docket.receivedOn, lang, 'long')),
+      ...fact('channel', t(`docket.channel.${docket.channel}`)),
+      ...fact('sender', docket.sender),
+      ...fact('letter', docket.letter),
+      ...fact('category', t(`docket.category.${docket.category}`)),
+      ...fact('desk', docket.desk && t(`docket.desk.${docket.desk}`)),
+    ],
+    accused: opened.accused.map((who) => {
+      const state = stateOf({...opened, who})
+      const post = [who.post, who.agency].filter(Boolean).join(' ')
+      return {id: who.id, name: who.name, post, state, badge: stateBadge(state, t), ways: people.of.get(who.id) ?? []}
+    }),
+    accusedNames: opened.accused.map(({name}) => name).join(', '),
+    accusing: people.add,
+    correction: people.correct,
+    ...beside,
+    latestSteps: beside.steps.slice(0, stepsInView),
+    earlierSteps: beside.steps.slice(stepsInView),
+    history: history.events,
+    allHistory: history.all,
+  }
+}

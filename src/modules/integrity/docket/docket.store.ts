@@ -1,0 +1,114 @@
+import {hash} from 'node:crypto'
+import {type Reader, type RecordKind, withEvents} from '#core'
+import {docketsFor, maySome} from './access.store.ts'
+import {docketAddress, docketSubject, stepSubject} from './docket.ts'
+import type {Dossier, Step} from './dossier.ts'
+import type {DocketTable} from './tables.ts'
+
+const told = {subject: docketSubject, event: 'integrity.docket'} as const
+const within = {...told, of: 'docketId', own: ['recordedAt', 'recordedByName']} as const
+const digest = (json: string) => hash('sha256', json).slice(0, 16)
+
+/** What people wrote stands in the docket alone: it may tell who they are. */
+export const dockets = withEvents('docket', {
+  ...told,
+  long: ['title', 'against', 'what', 'whenWhere', 'evidence', 'witnesses'],
+  say: {anonymous: (is) => is === 1},
+})
+
+export const accusedRows = withEvents('accused', {...within, known: ['name']})
+export const bars = withEvents('docketBar', {...within, known: ['name']})
+export const duties = withEvents('docketDuty', {...within, known: ['name', 'duty']})
+
+export const steps = withEvents('docketStep', {
+  ...within,
+  known: ['kind'],
+  as: {kind: 'step', state: 'stepState'},
+  long: ['words'],
+  say: {details: digest, said: digest, typed: digest, paper: digest, signature: digest},
+})
+
+export const docketRecords: Record<string, RecordKind> = {
+  [docketSubject]: {
+    label: 'docket.one',
+    words: 'docket',
+    event: told.event,
+    table: 'docket',
+    confidential: true,
+    routine: [`${told.event}.viewed`],
+    href: docketAddress,
+    readable: (db, ability) => (maySome(ability) ? docketsFor(db, ability).select('docket.id') : null),
+    async names(db, ids) {
+      const rows = await db.selectFrom('docket').select(['id', 'reference']).where('id', 'in', ids).execute()
+      return new Map(rows.map(({id, reference}) => [id, reference]))
+    },
+  },
+  [stepSubject]: {
+    label: 'docket.stepRecord',
+    confidential: true,
+    readable: (db, ability) =>
+      maySome(ability)
+        ? docketsFor(db, ability).innerJoin('docketStep', 'docketStep.docketId', 'docket.id').select('docketStep.id')
+        : null,
+  },
+}
+
+const stepColumns = [
+  'id',
+  'docketId',
+  'accusedId',
+  'kind',
+  'state',
+  'place',
+  'onDay',
+  'letter',
+  'words',
+  'details',
+  'decisionId',
+  'withdrawnReason',
+  'recordedAt',
+  'recordedByName',
+] as const
+
+/** These dockets, whole, in four queries. Whether anybody may know of them is asked before. */
+export async function dossiersOf(db: Reader, rows: readonly DocketTable[]): Promise<Dossier[]> {
+  if (rows.length === 0) return []
+  const ids = rows.map(({id}) => id)
+  const byDocket = async <Row extends {docketId: string}>(found: Promise<Row[]>) =>
+    Map.groupBy(await found, ({docketId}) => docketId)
+  const all = <T extends 'accused' | 'docketBar' | 'docketDuty' | 'docketStep'>(table: T) =>
+    db
+      .selectFrom(table as 'docketBar')
+      .where('docketId', 'in', ids)
+      .orderBy('id') as unknown as ReturnType<typeof db.selectFrom<T>>
+  const [accused, taken, held, barred] = await Promise.all([
+    byDocket(all('accused').selectAll().where('removedReason', 'is', null).execute()),
+    byDocket(all('docketStep').select(stepColumns).where('state', 'in', ['done', 'proposed']).execute()),
+    byDocket(all('docketDuty').selectAll().where('endedOn', 'is', null).execute()),
+    byDocket(all('docketBar').selectAll().execute()),
+  ])
+  return rows.map((docket) => {
+    const read = (taken.get(docket.id) ?? []).map((row) => ({...row, details: JSON.parse(row.details)}) as Step)
+    return {
+      docket,
+      accused: accused.get(docket.id) ?? [],
+      steps: read.filter(({state}) => state === 'done').sort((one, other) => (one.place ?? 0) - (other.place ?? 0)),
+      proposed: read.filter(({state}) => state === 'proposed'),
+      duties: held.get(docket.id) ?? [],
+      bars: barred.get(docket.id) ?? [],
+    }
+  })
+}
+
+export const dossierOf = async (db: Reader, docket: DocketTable): Promise<Dossier> =>
+  (await dossiersOf(db, [docket]))[0] as Dossier
+
+/** With those that were returned or withdrawn, and with their papers. */
+export const stepRowsOf = (db: Reader, docketId: string) =>
+  db.selectFrom('docketStep').selectAll().where('docketId', '=', docketId).orderBy('id').execute()
+
+export const stepById = (db: Reader, id: string) =>
+  db.selectFrom('docketStep').selectAll().where('id', '=', id).executeTakeFirst()
+
+export const docketById = (db: Reader, id: string) =>
+  db.selectFrom('docket').selectAll().where('id', '=', id).executeTakeFirstOrThrow()

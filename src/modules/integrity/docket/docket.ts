@@ -1,0 +1,65 @@
+// A docket (แฟ้มเรื่องร้องเรียน) is the secret file of one complaint, from the letter to the last appeal.
+import {drawSigns} from '#services/portal'
+import {type Day, fiscalYearOf} from '#thai'
+
+export const docketSubject = 'Docket'
+export const stepSubject = 'DocketStep'
+
+/** The matter of its papers among those for decision, and in orders of delegation. */
+export const disciplineMatter = 'discipline'
+
+export const complaintsAddress = '/integrity/complaints'
+export const casesAddress = '/integrity/cases'
+export const docketAddress = (id: string): string => `/integrity/dockets/${id}`
+export const stepAddress = (docketId: string, stepId: string): string => `${docketAddress(docketId)}/steps/${stepId}`
+export const newStepAddress = (docketId: string, kind: string, accusedId: string | null = null): string =>
+  `${docketAddress(docketId)}/steps/new/${kind}${accusedId === null ? '' : `?accused=${accusedId}`}`
+
+export const channels = ['letter', 'telephone', 'in-person', 'web', 'damrongtham', 'nacc', 'pacc', 'commander'] as const
+export type Channel = (typeof channels)[number]
+
+export const categories = ['corruption', 'duty', 'conduct', 'absence', 'harassment', 'other'] as const
+export type Category = (typeof categories)[number]
+
+/** The offices that keep dockets. Each lies with the first whose holder it does not concern. */
+export const desks = ['hr-head', 'head-of-office', 'deputy-governor', 'governor'] as const
+export type Desk = (typeof desks)[number]
+
+/** In the order of the way: a docket stands where the hindmost of its accused stands. */
+export const docketStates = [
+  'received',
+  'screening',
+  'to-send-on',
+  'grieved',
+  'investigating',
+  'anew',
+  'minor',
+  'serious',
+  'inquiry',
+  'charged',
+  'heard',
+  'report',
+  'before-committee',
+  'resolved',
+  'no-grounds',
+  'discharged',
+  'ordered',
+  'reported-up',
+  'changed-by-superior',
+  'appealed',
+  'upheld',
+  'reduced',
+  'increased',
+  'quashed',
+  'quashed-procedure',
+  'final',
+  'accused-died',
+  'handed-over',
+  'joined',
+  'closed-no-accusation',
+] as const
+export type DocketState = (typeof docketStates)[number]
+
+export const isEnd = (state: DocketState): boolean => docketStates.indexOf(state) >= docketStates.indexOf('final')
+
+export const newReference = (receivedOn: Day): string => `${fiscalYearOf(receivedOn)}-${drawSigns(7)}`

@@ -1,0 +1,81 @@
+import type {Ability, Translate} from '#core'
+import {type Day, fiscalYearOf} from '#thai'
+import {formModel} from '#web'
+import {stateBadge} from '../docket.page.ts'
+import {complaintsAddress, docketAddress} from '../docket.ts'
+import {docketTabs, mayEnter} from '../tabs.ts'
+import type {Listed} from './list.store.ts'
+import {type Asked, fieldsOf, listAddress, listStates, lists, usualState} from './list.ts'
+
+const yearsOffered = 12
+
+const kept = (asked: Asked, ...names: string[]) =>
+  fieldsOf(asked).flatMap(([name, value]) => (names.includes(name) ? {name, value} : []))
+
+function filtersOf(asked: Asked, today: Day, t: Translate) {
+  const {list, state, year} = asked
+  const years = Array.from({length: yearsOffered}, (_, back) => String(fiscalYearOf(today) - back))
+  const states = listStates.map((value) => ({value, label: t(`dockets.state.${value}`)}))
+  const options = years.map((value) => ({value, label: value}))
+  const fields = [
+    {name: 'state', kind: 'radios', label: 'docket.field.state', options: states},
+    {name: 'year', kind: 'select', label: 'dockets.year', options, blank: 'dockets.anyYear'},
+  ] as const
+  const without = (changes: Partial<Asked>) => listAddress({...asked, after: null, ...changes})
+  const usual = usualState(asked)
+  const chips = [
+    ...(state === usual ? [] : [{label: t(`dockets.state.${state}`), href: without({state: usual})}]),
+    ...(year === null ? [] : [{label: t('dockets.ofYear', {year}), href: without({year: null})}]),
+  ]
+  const form = formModel({fields, submission: null}, {state, year: String(year ?? '')}, [], t)
+  return {
+    filters: {action: lists[list], count: chips.length, keep: kept(asked, 'q'), fields: form.list},
+    chips,
+    clear: lists[list],
+  }
+}
+
+/** The same whether there are none, or none that he may know of. */
+function emptyOf(asked: Asked, t: Translate) {
+  const other = asked.list === 'cases' ? 'complaints' : 'cases'
+  const elsewhere = {label: t(`dockets.searchIn.${other}`), href: listAddress({...asked, list: other, after: null})}
+  return asked.q === ''
+    ? {why: t('dockets.none'), todo: t('dockets.onlyOwn'), action: null}
+    : {why: t('dockets.notFound', {q: asked.q}), todo: t('dockets.onlyOwn'), action: elsewhere}
+}
+
+export function listPage({rows, more}: Listed, asked: Asked, ability: Ability, today: Day, t: Translate) {
+  const {list, q, state, after} = asked
+  const title = t(`docket.${list}`)
+  const last = rows.at(-1)
+  const next = more && last ? listAddress({...asked, after: {day: last.receivedOn, id: last.id}}) : null
+  return {
+    title,
+    crumbs: [{label: title, href: null}],
+    lead: t(`dockets.lead.${state}`, {what: t(`dockets.what.${list}`)}),
+    add: mayEnter(ability) ? {complaint: `${complaintsAddress}/new`, grievance: '/integrity/grievances/new'} : null,
+    ...docketTabs(ability, lists[list], t),
+    search: {
+      action: lists[list],
+      q,
+      label: t('list.search'),
+      placeholder: t('dockets.sought'),
+      keep: kept(asked, 'year', 'state'),
+    },
+    ...filtersOf(asked, today, t),
+    items: rows.map(({id, reference, kind, title, against, category, receivedOn, state, accused}) => ({
+      id,
+      href: docketAddress(id),
+      reference,
+      title,
+      accused: accused?.replace(/, */g, ', ') ?? against?.slice(0, 120) ?? null,
+      sort: t(kind === 'grievance' ? 'docket.kind.grievance' : `docket.category.${category}`),
+      receivedOn,
+      state,
+      badge: stateBadge(state, t),
+    })),
+    next,
+    pager: {more: after !== null || next !== null, first: after && listAddress({...asked, after: null}), next},
+    empty: emptyOf(asked, t),
+  }
+}

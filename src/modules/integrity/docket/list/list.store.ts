@@ -1,0 +1,84 @@
+import {type SqlBool, sql} from 'kysely'
+import {type Ability, amongFew, keptQuery, partOf, type Reader} from '#core'
+import {keptFor} from '#lib'
+import {fiscalYearEnd, fiscalYearStart, writingsOf} from '#thai'
+import {may} from '../access.store.ts'
+import {type Asked, atOnce} from './list.ts'
+
+type Values = Record<string, string | undefined>
+
+/** All that varies between two lists of one shape. A writing of the second word that is sought is `word 1 0`. */
+export function valuesOf({q, year, after}: Asked): Values {
+  const words = q.split(' ').filter(Boolean)
+  const writings = words.flatMap((word, at) =>
+    writingsOf(word.toLowerCase()).map((each, nth) => [`word ${at} ${nth}`, partOf(each)]),
+  )
+  const period = year === null ? {} : {from: fiscalYearStart(year), to: fiscalYearEnd(year)}
+  return {...period, ...after, ...Object.fromEntries(writings)}
+}
+
+function bears(writings: readonly unknown[]) {
+  const holds = (column: string) =>
+    sql.join(
+      writings.map((each) => sql`lower(${sql.ref(column)}) like ${each} escape '!'`),
+      sql` or `,
+    )
+  const accused = sql`select docket_id from accused where removed_reason is null and (${holds('name')})`
+  return sql<SqlBool>`(${holds('reference')} or ${holds('title')} or ${holds('against')} or docket.id in (${accused}))`
+}
+
+/** One more than a page shows, the latest first. Only the indexes that are in this order may find the rows. */
+export function listQuery(db: Reader, ability: Ability, {list, state}: Asked, {from, to, day, id, ...words}: Values) {
+  let query = db
+    .selectFrom('docket')
+    .where(amongFew(may(ability)))
+    .where(amongFew(list === 'cases' ? sql`case_on is not null` : sql`case_on is null`))
+  if (state === 'open') query = query.where('closedOn', 'is', null)
+  if (state === 'ended') query = query.where(amongFew(sql`closed_on is not null`))
+  if (from && to) query = query.where('receivedOn', '>=', from).where('receivedOn', '<=', to)
+  if (day && id)
+    query = query
+      .where('receivedOn', '<=', day)
+      .where((where) => where.or([where('receivedOn', '<', day), where('docket.id', '<', id)]))
+  for (const word of Map.groupBy(Object.keys(words), (name) => name.split(' ')[1]).values())
+    query = query.where(bears(word.map((name) => words[name])))
+  const page = query
+    .select('id')
+    .orderBy('receivedOn', 'desc')
+    .orderBy('id', 'desc')
+    .limit(sql.lit(atOnce + 1))
+  const names = sql<
+    string | null
+  >`(select group_concat(name) from accused where docket_id = docket.id and removed_reason is null)`
+  return db
+    .selectFrom(page.as('page'))
+    .innerJoin('docket', 'docket.id', 'page.id')
+    .select([
+      'docket.id',
+      'reference',
+      'kind',
+      'title',
+      'against',
+      'category',
+      'receivedOn',
+      'state',
+      names.as('accused'),
+    ])
+    .orderBy('receivedOn', 'desc')
+    .orderBy('docket.id', 'desc')
+}
+
+const queryFor = (ability: Ability, asked: Asked) =>
+  keptQuery((db, values: Values) => listQuery(db, ability, asked, values))
+
+const kept = keptFor<Ability, ReturnType<typeof queryFor>>(12)
+
+/** A page of the dockets that he may know of, in one query. */
+export async function listed(db: Reader, ability: Ability, asked: Asked) {
+  const values = valuesOf(asked)
+  const shape = `${asked.list} ${asked.state} ${Object.keys(values)}`
+  const found = await kept(ability, shape, () => queryFor(ability, asked))(db, values)
+  return {rows: found.slice(0, atOnce), more: found.length > atOnce}
+}
+
+export type Listed = Awaited<ReturnType<typeof listed>>

@@ -1,0 +1,49 @@
+// The two lists of dockets: complaints, and those that became cases.
+import {cleanText, type Day, isDay} from '#thai'
+import {casesAddress, complaintsAddress} from '../docket.ts'
+
+export const lists = {complaints: complaintsAddress, cases: casesAddress} as const
+export type ListName = keyof typeof lists
+
+export const listStates = ['open', 'ended', 'all'] as const
+
+export const atOnce = 50
+const mostWords = 6
+
+export type Asked = {
+  list: ListName
+  q: string
+  state: (typeof listStates)[number]
+  year: number | null
+  after: {day: Day; id: string} | null
+}
+
+/** Whoever searches, or asks for a year, means ended dockets too. */
+export const usualState = ({q, year}: Pick<Asked, 'q' | 'year'>) => (q === '' && year === null ? 'open' : 'all')
+
+/** What cannot be read is left out. */
+export function readAsked(list: ListName, query: Record<string, string>): Asked {
+  const words = cleanText((query.q ?? '').slice(0, 200)).split(' ')
+  const sought = {
+    q: words.slice(0, mostWords).join(' '),
+    year: /^2[56]\d\d$/.test(query.year ?? '') ? Number(query.year) : null,
+  }
+  const [, day = '', id = ''] = /^(.{10})_([0-9A-Z]{26})$/.exec(query.after ?? '') ?? []
+  const state = listStates.find((each) => each === query.state) ?? usualState(sought)
+  return {list, ...sought, state, after: isDay(day) ? {day, id} : null}
+}
+
+export function fieldsOf({q, year, state, after}: Asked): [string, string][] {
+  const fields = {
+    q,
+    year: String(year ?? ''),
+    state: state === usualState({q, year}) ? '' : state,
+    after: after ? `${after.day}_${after.id}` : '',
+  }
+  return Object.entries(fields).filter(([, value]) => value !== '')
+}
+
+export function listAddress(asked: Asked): string {
+  const query = String(new URLSearchParams(fieldsOf(asked)))
+  return query === '' ? lists[asked.list] : `${lists[asked.list]}?${query}`
+}

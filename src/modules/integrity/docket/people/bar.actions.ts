@@ -1,0 +1,66 @@
+// Bars that people set and lift, beside those that the records show.
+
+import {conflict} from '#lib'
+import {renewAbilities} from '#services/accounts'
+import * as ask from '../../step/ask.ts'
+import {isBarred, isSame} from '../concern.ts'
+import {bars} from '../docket.store.ts'
+import type {Dossier} from '../dossier.ts'
+import {addBar, guard} from '../guard.ts'
+import type {Somebody} from '../tables.ts'
+import {peopleForm, problem, rowAmong} from './people.ts'
+import {askWhom, guardKept, reaching, whoIs, whomProblems} from './whom.ts'
+
+const reason = () => ask.lines(1000, {label: 'dockets.field.reason'})
+
+export const barring = peopleForm({
+  name: 'barring',
+  path: 'bars/new',
+  by: 'assign',
+  asks: async (at) => ({
+    ...(await askWhom(at, ['hr-officer'], await reaching(at))),
+    why: ask.one(ask.worded('docket.why', ['named', 'kin', 'recused']), {label: 'docket.field.why'}),
+    reason: reason(),
+  }),
+  problems: (at, given) =>
+    whomProblems(
+      at,
+      given,
+      (person, field) => isBarred(at, person) && problem(field, 'barredAlready', {name: person.name}),
+    ),
+  async act(work, at, {why, reason, ...given}) {
+    await addBar(work, at.docket, (await whoIs(at, given)) as Somebody, why, reason)
+    await guardKept(work, at)
+  },
+})
+
+export const recusal = peopleForm({
+  name: 'recusal',
+  path: 'recusal',
+  by: 'read',
+  asks: () => ({reason: reason()}),
+  async act(work, at, {reason}) {
+    await addBar(work, at.docket, work.actor, 'recused', reason)
+    await guardKept(work, at)
+  },
+})
+
+export const isAccused = ({accused}: Pick<Dossier, 'accused'>, person: Somebody): boolean =>
+  accused.some((each) => isSame(each, person))
+
+export const lifting = peopleForm({
+  name: 'lifting',
+  path: 'bars/:row/lifting',
+  by: 'assign',
+  about: ({bars, row}) => rowAmong(bars, row).name,
+  asks: () => ({reason: ask.lines(1000, {label: 'docket.field.liftedReason'})}),
+  async act(work, at, {reason}) {
+    const [bar, {id, unitId}] = [rowAmong(at.bars, at.row), at.docket]
+    if (isAccused(at, bar)) throw conflict('dockets.problem.isAccused')
+    if (bar.liftedReason !== null) throw conflict('dockets.problem.liftedAlready')
+    for (const each of at.bars.filter((other) => other.liftedReason === null && (other === bar || isSame(other, bar))))
+      await bars.change(work, each, {liftedReason: reason}, 'unbarred', {unitId})
+    await guard(work, id)
+    await renewAbilities(work)
+  },
+})

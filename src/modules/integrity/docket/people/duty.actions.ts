@@ -1,0 +1,92 @@
+// Who works on a docket, or reads it by a written order. Investigators come and go by the orders that appoint them.
+
+import {conflict} from '#lib'
+import {renewAbilities} from '#services/accounts'
+import {addYears} from '#thai'
+import * as ask from '../../step/ask.ts'
+import type {At} from '../../step/step.ts'
+import {concernsOf, isSame} from '../concern.ts'
+import {duties} from '../docket.store.ts'
+import {endDuty, giveDuty, guard} from '../guard.ts'
+import {lockDocket} from '../held.ts'
+import type {DutyTable, Somebody} from '../tables.ts'
+import {dutiesToAdmit} from './people.store.ts'
+import {peopleForm, problem, rowAmong} from './people.ts'
+import {askWhom, guardKept, type Whom, whoIs, whomProblems} from './whom.ts'
+
+export const isLapsed = ({untilOn}: DutyTable, today: string): boolean => untilOn !== null && untilOn < today
+
+const unfit = (at: At, given: Whom, duty: DutyTable['duty']) =>
+  whomProblems(at, given, async (person, field) => {
+    const [why] = await concernsOf(at, at, [person])
+    if (why) return problem(field, 'concerned', {name: person.name, why})
+    const hasIt = at.duties.some((held) => held.duty === duty && isSame(held, person) && !isLapsed(held, at.today))
+    return hasIt && problem(field, 'assignedAlready', {name: person.name})
+  })
+
+export const assignment = peopleForm({
+  name: 'assignment',
+  path: 'duties/new',
+  by: 'assign',
+  asks: (at) => askWhom(at, ['hr-officer']),
+  problems: (at, given) => unfit(at, given, 'officer'),
+  act: async (work, at, given) => giveDuty(work, at, (await whoIs(at, given)) as Somebody, 'officer'),
+})
+
+export const reader = peopleForm({
+  name: 'reader',
+  path: 'readers/new',
+  by: 'assign',
+  asks: async (at) => ({
+    ...(await askWhom(at, ['chief-auditor', 'auditor'])),
+    letter: ask.text(120, {width: 'medium'}),
+    untilOn: ask.day(),
+  }),
+  async problems(at, given) {
+    const [{untilOn = at.today}, last] = [given, addYears(at.today, 1)]
+    const isWithin = untilOn >= at.today && untilOn <= last
+    return [...(await unfit(at, given, 'reader')), ...(isWithin ? [] : [problem('untilOn', 'within', {last})])]
+  },
+  async act(work, at, {letter, untilOn, ...given}) {
+    for (const duty of at.duties) if (isLapsed(duty, at.today)) await endDuty(work, at, duty)
+    const person = (await whoIs(at, given)) as Somebody
+    await giveDuty(work, await lockDocket(work, at.docket.id), {...person, letter, untilOn}, 'reader')
+  },
+})
+
+export const ending = peopleForm({
+  name: 'ending',
+  path: 'duties/:row/end',
+  by: 'assign',
+  about: ({duties, row}) => rowAmong(duties, row).name,
+  asks: () => ({reason: ask.lines(1000, {label: 'dockets.field.reason'})}),
+  async act(work, at, {reason}) {
+    const duty = rowAmong(at.duties, at.row)
+    if (duty.duty === 'investigator') throw conflict('dockets.problem.byOrder')
+    await endDuty(work, at, duty, reason)
+    await guardKept(work, at)
+  },
+})
+
+/** For all of his dockets that this keeper keeps: an officer may have hundreds. */
+export const admission = peopleForm({
+  name: 'admission',
+  path: 'duties/:row/admission',
+  by: 'assign',
+  about: ({duties, row}) => rowAmong(duties, row).name,
+  asks: () => ({reason: ask.text(240, {label: 'dockets.field.checked'})}),
+  async act(work, {docket, row}, {reason}) {
+    const here = await dutiesToAdmit(work.db, work.ability, {docketId: docket.id})
+    const {accountId} = here.find(({id}) => id === row) ?? {}
+    if (!accountId) throw conflict('dockets.problem.nothingToAdmit')
+    for (const {id, docketId} of await dutiesToAdmit(work.db, work.ability, {accountId})) {
+      const {unitId} = (await lockDocket(work, docketId)).docket
+      await duties.change(work, await duties.locked(work, id, null), {accountId, restedOn: null}, 'admitted', {
+        unitId,
+        reason,
+      })
+      await guard(work, docketId)
+    }
+    await renewAbilities(work)
+  },
+})

@@ -1,0 +1,82 @@
+// Beside a docket: who works on it, who may not know of it, and the forms that change this.
+import {searchText} from '#thai'
+import {isServed} from '../../own/own.ts'
+import {isBarred, isSame, officialsIn, standsIn} from '../concern.ts'
+import {watchersOn} from '../guard.store.ts'
+import type {Reading, Section} from '../section.ts'
+import {accusation, correction, mayRemove, outsider, ownAdmission, removal, takesAccused} from './accused.actions.ts'
+import {barring, isAccused, lifting, recusal} from './bar.actions.ts'
+import {admission, assignment, ending, isLapsed, reader} from './duty.actions.ts'
+import {accountsOf, dutiesToAdmit} from './people.store.ts'
+import {formAddress, type PeopleForm} from './people.ts'
+
+/** The link to a form, if there is a reason for it and the reader may use it. */
+const waysOf =
+  ({opened: {docket, allowed}, t}: Reading) =>
+  (form: PeopleForm, when: unknown, row?: string) =>
+    when && (form.by === 'read' || allowed[form.by])
+      ? [{form: form.name, label: t(`dockets.${form.name}.title`), href: formAddress(form, docket.id, row)}]
+      : []
+
+/** An accused is asked about his account only after service: the question would tell him of the docket. */
+export async function accusedWays(reading: Reading) {
+  const {opened, parts} = reading
+  const way = waysOf(reading)
+  const served = opened.accused.filter((who) => opened.allowed.keep && isServed({...opened, who}))
+  const accounts = served.length > 0 ? await accountsOf(parts.db, officialsIn(served)) : []
+  const of = opened.accused.map(({id, officialId, accountId}) => {
+    const awaits = accounts.some((account) => account.officialId === officialId && account.id !== accountId)
+    return [id, [...way(removal, mayRemove(opened, id), id), ...way(ownAdmission, awaits, id)]] as const
+  })
+  return {
+    of: new Map(of),
+    add: [accusation, outsider].flatMap((form) => way(form, takesAccused(opened))),
+    correct: way(correction, true)[0] ?? null,
+  }
+}
+
+/** Holders of an office whom a statement names. Whether that concerns them is for a person to judge. */
+async function mentioned({opened, parts}: Reading): Promise<string[]> {
+  const said = opened.steps.flatMap(({kind, words}) => (kind === 'statement' || kind === 'heard' ? (words ?? []) : []))
+  if (said.length === 0 || !opened.allowed.assign) return []
+  const [written, watchers] = [searchText(...said), await watchersOn(parts.db, parts.clock.today())]
+  return watchers.filter((one) => standsIn(written, one) && !isBarred(opened, one)).map(({name}) => name)
+}
+
+export const peopleSection: Section = async (reading) => {
+  const {opened, parts, caller, t} = reading
+  const {docket, allowed} = opened
+  const way = waysOf(reading)
+  const held = opened.duties.filter((duty) => !isLapsed(duty, parts.clock.today()))
+  const isShut = held.some(({accountId, restedOn}) => accountId === null || restedOn !== null)
+  const toAdmit = isShut && allowed.assign ? await dutiesToAdmit(parts.db, caller.ability, {docketId: docket.id}) : []
+  const barred = opened.bars
+    .filter((bar) => bar.liftedReason === null && !isAccused(opened, bar))
+    .filter((bar, at, all) => all.findIndex((other) => other === bar || isSame(other, bar)) === at)
+  const names = await mentioned(reading)
+  const model = {
+    duties: held.map(({id, name, duty, letter, untilOn, accountId, restedOn}) => {
+      const account = toAdmit.find((each) => each.id === id)?.accountName
+      const shut = accountId === null ? t('dockets.noAccount') : restedOn && t('dockets.rests', {day: restedOn})
+      return {
+        id,
+        name,
+        duty,
+        what: untilOn ? t('dockets.readsUntil', {letter: letter ?? '-', day: untilOn}) : t(`docket.duty.${duty}`),
+        shut: account ? t('dockets.toAdmit', {account}) : shut,
+        ways: [...way(admission, account, id), ...way(ending, duty !== 'investigator', id)],
+      }
+    }),
+    bars: barred.map(({id, name, why}) => ({
+      id,
+      name,
+      why,
+      what: t(why === 'accused' ? 'dockets.onceAccused' : `docket.why.${why}`),
+      ways: way(lifting, true, id),
+    })),
+    mentioned: names.length > 0 ? t('dockets.mentioned', {names: names.join(', ')}) : null,
+    assigning: [...way(assignment, true), ...way(reader, true)],
+    barring: [...way(barring, true), ...way(recusal, true)],
+  }
+  return {view: 'integrity/docket/_people', model}
+}

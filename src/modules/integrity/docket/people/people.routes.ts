@@ -1,0 +1,55 @@
+import {assertUnchanged, type Parts, type Work} from '#core'
+import {type Ctx, formPage, formRoute, type Given, type Routes, show, wordsFor} from '#web'
+import {memberAdmission} from '../../resolution/admission.ts'
+import {fieldOf, readAsks} from '../../step/step-form.ts'
+import {atWork} from '../../step/step-write.ts'
+import {changeDocket} from '../changing.ts'
+import {docketCrumbs} from '../docket.page.ts'
+import {docketAddress} from '../docket.ts'
+import {holdDocket, openDocket} from '../held.ts'
+import {accusation, correction, outsider, ownAdmission, removal} from './accused.actions.ts'
+import {barring, lifting, recusal} from './bar.actions.ts'
+import {admission, assignment, ending, reader} from './duty.actions.ts'
+import {formAddress, type PeopleForm, refuseAll} from './people.ts'
+
+const ofAccused = [accusation, outsider, removal, ownAdmission, correction]
+
+export function peopleRoutes(router: Routes, parts: Parts): void {
+  for (const form of [...ofAccused, assignment, reader, ending, admission, barring, recusal, lifting, memberAdmission])
+    formRoute(router, {
+      path: formAddress(form, ':id'),
+      show: (ctx, given) => showForm(ctx, parts, form, given),
+      submit: (ctx) =>
+        changeDocket(ctx, parts, `dockets.${form.name}.said`, (work, id) => submit(ctx, parts, form, work, id)),
+    })
+}
+
+async function submit(ctx: Ctx, parts: Parts, form: PeopleForm, work: Work, id: string): Promise<void> {
+  const {body} = ctx.state
+  const at = {...atWork(work, parts, await holdDocket(work, id, form.by)), row: ctx.params.row ?? ''}
+  form.about?.(at)
+  if (form.versioned) assertUnchanged(at.docket, Number(body.version))
+  const {answers, problems} = await readAsks(await form.asks(at), body)
+  refuseAll([...problems, ...((await form.problems?.(at, answers)) ?? [])])
+  await form.act(work, at, answers)
+}
+
+async function showForm(ctx: Ctx, parts: Parts, form: PeopleForm, given: Given): Promise<void> {
+  const [opened, t, row] = [await openDocket(ctx, parts, form.by), wordsFor(ctx), ctx.params.row ?? '']
+  const {docket} = opened
+  const {ability} = ctx.state.caller
+  const at = {...opened, who: null, today: parts.clock.today(), parts, db: parts.db, ability, row}
+  const [words, asks] = [`dockets.${form.name}`, Object.entries(await form.asks(at))]
+  const place = {
+    title: t(`${words}.title`),
+    above: docketCrumbs(docket, t),
+    lead: t(`${words}.lead`, {name: form.about?.(at) ?? ''}),
+    verb: t(`${words}.title`),
+    action: formAddress(form, docket.id, row),
+    back: docketAddress(docket.id),
+    ...(form.versioned && {version: docket.version}),
+  }
+  const fields = asks.map(([name, each]) => fieldOf(name, each.field.label ?? `${words}.${name}`, each, t))
+  const first = Object.fromEntries(asks.flatMap(([name, {first}]) => (first === undefined ? [] : [[name, first]])))
+  show(ctx, parts, 'form', formPage(place, fields, given, t, first), given.status)
+}

@@ -1,0 +1,63 @@
+import {sql} from 'kysely'
+import type {Ability, Reader, Role} from '#core'
+import {holders} from '#services/accounts'
+import type {Day} from '#thai'
+import {may} from '../access.store.ts'
+
+export const accountsHolding = (db: Reader, roles: readonly Role[], day: Day) =>
+  db
+    .selectFrom('account')
+    .select(['id as accountId', 'officialId', 'name'])
+    .where('id', 'in', holders(db, roles, day))
+    .where('closedAt', 'is', null)
+    .orderBy('name')
+    .execute()
+
+/** Duties in the dockets that he may assign which open nothing now, with the account that could be admitted to them. */
+export const awaitingAdmission = (db: Reader, ability: Ability) =>
+  db
+    .selectFrom('docketDuty')
+    .innerJoin('docket', 'docket.id', 'docketDuty.docketId')
+    .leftJoin('account as tied', 'tied.officialId', 'docketDuty.officialId')
+    .innerJoin('account', (on) =>
+      on.on(
+        'account.id',
+        '=',
+        sql<string>`case when docket_duty.official_id is null then docket_duty.account_id else tied.id end`,
+      ),
+    )
+    .where('docketDuty.endedOn', 'is', null)
+    .where((where) =>
+      where.or([where('docketDuty.accountId', 'is', null), where('docketDuty.restedOn', 'is not', null)]),
+    )
+    .where('account.closedAt', 'is', null)
+    .where(may(ability, 'assign'))
+
+export const dutiesToAdmit = (db: Reader, ability: Ability, of: {docketId: string} | {accountId: string}) =>
+  awaitingAdmission(db, ability)
+    .select(['docketDuty.id', 'docketDuty.docketId', 'account.id as accountId', 'account.accountName'])
+    .where((where) =>
+      'docketId' in of ? where('docket.id', '=', of.docketId) : where('account.id', '=', of.accountId),
+    )
+    .orderBy('docketDuty.docketId')
+    .execute()
+
+export const accountsToAdmit = (db: Reader, ability: Ability) =>
+  awaitingAdmission(db, ability)
+    .select(({fn}) => fn.max('docket.id').as('docketId'))
+    .groupBy('account.id')
+    .execute()
+
+/** The open accounts of these officials. */
+export const accountsOf = (db: Reader, officialIds: string[]) =>
+  db
+    .selectFrom('account')
+    .select(['id', 'officialId', 'accountName'])
+    .where('officialId', 'in', ['', ...officialIds])
+    .where('closedAt', 'is', null)
+    .execute()
+
+export async function ministriesKnown(db: Reader): Promise<string[]> {
+  const rows = await db.selectFrom('unit').select('ministry').distinct().orderBy('ministry').execute()
+  return rows.flatMap(({ministry}) => ministry || [])
+}

@@ -1,0 +1,28 @@
+import {type Ability, canSome, type Translate} from '#core'
+import {countsOwn, mayCount, statisticsAddress} from '../statistics/statistics.ts'
+import {maySome} from './access.store.ts'
+import {casesAddress, complaintsAddress, docketSubject} from './docket.ts'
+
+export const mayEnter = (ability: Ability): boolean => canSome(ability, 'enter', docketSubject)
+
+/** By his office or a duty, never by whether there is anything in the lists. */
+export const hasLists = (ability: Ability): boolean => mayEnter(ability) || maySome(ability)
+
+const tabs = [
+  {label: 'docket.complaints', href: complaintsAddress, shows: hasLists},
+  {label: 'docket.cases', href: casesAddress, shows: hasLists},
+  {label: 'dockets.clocks', href: '/integrity/clocks', shows: hasLists},
+  {
+    label: 'dockets.statistics',
+    href: statisticsAddress,
+    shows: (ability: Ability) => countsOwn(ability) || mayCount(ability),
+  },
+]
+
+/** The tabs over the lists, the clocks and the statistics. `current` is the address of one of them. */
+export const docketTabs = (ability: Ability, current: string, t: Translate) => ({
+  tabsLabel: t('docket.matter'),
+  tabs: tabs
+    .filter(({shows}) => shows(ability))
+    .map(({label, href}) => ({label: t(label), href, current: href === current})),
+})

@@ -1,0 +1,90 @@
+import {sql} from 'kysely'
+import type {Reader} from '#core'
+import {holders} from '#services/accounts'
+import type {Day} from '#thai'
+import {desks} from '../docket.ts'
+import {isOver} from '../duty-over.store.ts'
+
+const batch = 250
+
+/** Dockets in order of id: all, or those in which one of these people is accused or has a duty. */
+export const docketsAfter = (db: Reader, after: string, of: {officialIds: string[]; accountIds: string[]} | null) =>
+  db
+    .selectFrom('docket')
+    .selectAll()
+    .where('id', '>', after)
+    .where('destroyedOn', 'is', null)
+    .$if(of !== null, (query) => {
+      const [officialIds, accountIds] = [
+        ['', ...(of?.officialIds ?? [])],
+        ['', ...(of?.accountIds ?? [])],
+      ]
+      const held = db.selectFrom('docketDuty').select('docketId').where('endedOn', 'is', null)
+      const theirs = db
+        .selectFrom('accused')
+        .select('docketId')
+        .where('officialId', 'in', officialIds)
+        .union(held.where('officialId', 'in', officialIds))
+        .union(held.where('accountId', 'in', accountIds))
+      return query.where('id', 'in', db.selectFrom(theirs.as('theirs')).select('docketId'))
+    })
+    .orderBy('id')
+    .limit(sql.lit(batch))
+    .execute()
+
+export const grantsAmong = (db: Reader, ids: string[]) =>
+  db
+    .selectFrom('roleGrant')
+    .select(['accountId', 'role', 'revokedAt'])
+    .where('id', 'in', ['', ...ids])
+    .execute()
+
+/** Whether one of these mandates, or of these accounts, is of an office that dockets or their papers reach. */
+export async function isOfOffice(db: Reader, mandateIds: string[], accountIds: string[], day: Day): Promise<boolean> {
+  if (mandateIds.length + accountIds.length === 0) return false
+  const found = await holders(db, desks, day)
+    .where('roleGrant.accountId', 'in', ['', ...accountIds])
+    .union(
+      db
+        .selectFrom('mandate')
+        .select('accountId')
+        .where('id', 'in', ['', ...mandateIds])
+        .where('office', '<>', 'unit-head'),
+    )
+    .execute()
+  return found.length > 0
+}
+
+export async function officialsOfEntries(db: Reader, entryIds: string[]): Promise<string[]> {
+  if (entryIds.length === 0) return []
+  const rows = await db
+    .selectFrom('officialEntry')
+    .select('officialId')
+    .distinct()
+    .where('entryId', 'in', entryIds)
+    .execute()
+  return rows.map(({officialId}) => officialId)
+}
+
+const held = (db: Reader) =>
+  db
+    .selectFrom('docketDuty')
+    .innerJoin('docket', 'docket.id', 'docketDuty.docketId')
+    .selectAll('docketDuty')
+    .select('docket.unitId')
+    .where('docketDuty.endedOn', 'is', null)
+
+/** The duties that open dockets to these accounts. */
+export const dutiesOf = (db: Reader, accountIds: string[]) =>
+  held(db).where('docketDuty.accountId', 'in', accountIds).where('restedOn', 'is', null).execute()
+
+export const dutiesOver = (db: Reader, day: Day) => held(db).where(isOver(db, day)).execute()
+
+export const accusedWith = (db: Reader, accountIds: string[]) =>
+  db
+    .selectFrom('accused')
+    .innerJoin('docket', 'docket.id', 'accused.docketId')
+    .selectAll('accused')
+    .select('docket.unitId')
+    .where('accused.accountId', 'in', accountIds)
+    .execute()

@@ -1,0 +1,117 @@
+// Keeps dockets closed while offices, accounts and families change.
+
+import {inWork, letOthersIn, type Reader, type Recorded, type Work} from '#core'
+import {relativesOf} from '#modules/personnel'
+import {holders, renewAbilities} from '#services/accounts'
+import type {JobRunner} from '#services/jobs'
+import type {Day} from '#thai'
+import {concerns, officialsIn} from '../concern.ts'
+import {accusedRows, dossiersOf, duties} from '../docket.store.ts'
+import {desks} from '../docket.ts'
+import {ofHr} from '../duty-over.store.ts'
+import {type Watcher, watchersOn} from '../guard.store.ts'
+import {deskAmong, guard, stops} from '../guard.ts'
+import {
+  accusedWith,
+  docketsAfter,
+  dutiesOf,
+  dutiesOver,
+  grantsAmong,
+  isOfOffice,
+  officialsOfEntries,
+} from './watch.store.ts'
+
+type Whose = Parameters<typeof docketsAfter>[2]
+
+/**
+ * The dockets in which `guard` has something to do, found without a lock. One that has ended stays on its desk while
+ * that is vacant.
+ */
+async function* unguarded(db: Reader, today: Day, watchers: Watcher[], whose: Whose): AsyncGenerator<string> {
+  for (let rows = await docketsAfter(db, '', whose); rows.length > 0; ) {
+    const dossiers = await dossiersOf(db, rows)
+    const everybody = [...watchers, ...dossiers.flatMap(({accused, duties}) => [...accused, ...duties])]
+    const files = Map.groupBy(await relativesOf(db, officialsIn(everybody), today), ({officialId}) => officialId)
+    for (const dossier of dossiers) {
+      const {docket, bars, accused} = dossier
+      const people = [...watchers, ...dossier.duties]
+      const relatives = officialsIn([...people, ...accused]).flatMap((id) => files.get(id) ?? [])
+      const whys = concerns(dossier, people, relatives)
+      const isOpen = people.some((one, at) => whys[at] && ('duty' in one || !bars.some((bar) => stops(bar, one))))
+      const desk = deskAmong(watchers.filter((_, at) => !whys[at]))
+      const mayStay = docket.closedOn !== null && docket.desk !== null
+      if (isOpen || (desk !== docket.desk && !mayStay)) yield docket.id
+    }
+    await letOthersIn()
+    rows = await docketsAfter(db, rows.at(-1)?.id ?? '', whose)
+  }
+}
+
+async function rest(work: Work, held: Awaited<ReturnType<typeof dutiesOf>>): Promise<void> {
+  for (const {unitId, ...duty} of held) await duties.change(work, duty, {restedOn: work.today}, 'duty-rested', {unitId})
+  if (held.length > 0) await renewAbilities(work)
+}
+
+/** Whoever made the link, tied the account or wrote the national id may be the one who signs in now. */
+async function distrust(work: Work, accountIds: string[]): Promise<void> {
+  if (accountIds.length === 0) return
+  await rest(work, await dutiesOf(work.db, accountIds))
+  for (const {unitId, ...row} of await accusedWith(work.db, accountIds))
+    await accusedRows.change(work, row, {accountId: null}, 'duty-rested', {unitId})
+}
+
+/** An officer does not take his dockets with him out of the HR group. */
+async function restFormerOfficers(work: Work, grants: Awaited<ReturnType<typeof grantsAmong>>): Promise<void> {
+  const lost = grants.filter(({role, revokedAt}) => revokedAt !== null && ofHr.some((each) => each === role))
+  if (lost.length === 0) return
+  const still = new Set((await holders(work.db, ofHr, work.today).execute()).map(({accountId}) => accountId))
+  const gone = lost.map(({accountId}) => accountId).filter((id) => !still.has(id))
+  const held = await dutiesOf(work.db, ['', ...gone])
+  await rest(
+    work,
+    held.filter(({duty}) => duty === 'officer'),
+  )
+}
+
+/** More are not named in a query. */
+const mostNamed = 500
+
+/** Within the work that made the change, so that no docket is open for a moment; its maker is told nothing. */
+export async function followChanges(work: Work, events: readonly Recorded[]): Promise<void> {
+  const idsOf = (types: RegExp) => [
+    ...new Set(events.flatMap(({type, subjectId}) => (types.test(type) ? subjectId : []))),
+  ]
+  const accountIds = idsOf(/^identity\.account\.(renamed|tied|closed|reopened)$/)
+  const entryIds = idsOf(/^personnel\.entry\./)
+  const grants = await grantsAmong(work.db, idsOf(/^identity\.role-grant\./))
+  await distrust(work, idsOf(/^identity\.account\.(link-used|tied|sign-on-linked)$/))
+  await restFormerOfficers(work, grants)
+  const ofOffice =
+    grants.some(({role}) => desks.some((desk) => desk === role)) ||
+    (await isOfOffice(work.db, idsOf(/^mandate\./), idsOf(/^identity\.account\.closed$/), work.today))
+  if (ofOffice || accountIds.length + entryIds.length > 0) {
+    const watchers = await watchersOn(work.db, work.today)
+    const officialIds = entryIds.length > mostNamed ? null : await officialsOfEntries(work.db, entryIds)
+    const isTouched = ({accountId, officialId}: Watcher) =>
+      accountIds.includes(accountId ?? '') || officialIds?.includes(officialId ?? '')
+    const whose = ofOffice || !officialIds || watchers.some(isTouched) ? null : {officialIds, accountIds}
+    for await (const id of unguarded(work.db, work.today, watchers, whose)) await guard(work, id)
+  }
+  await work.flush()
+}
+
+/** The nightly job: offices and duties that begin or end with a day, and whatever no event told. */
+export const guardAll: JobRunner = async (parts, {caller, signal}) => {
+  const {db} = parts
+  const today = parts.clock.today()
+  await inWork(parts, caller, async (work) => {
+    const over = await dutiesOver(work.db, today)
+    for (const {unitId, ...duty} of over) await duties.change(work, duty, {endedOn: today}, 'duty-ended', {unitId})
+    if (over.length > 0) await renewAbilities(work)
+  })
+  for await (const id of unguarded(db, today, await watchersOn(db, today), null)) {
+    if (signal.aborted) return null
+    await inWork(parts, caller, (work) => guard(work, id))
+  }
+  return {}
+}

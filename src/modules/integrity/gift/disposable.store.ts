@@ -1,0 +1,32 @@
+// A report that is closed or withdrawn goes with its files and with what the rules found of it.
+
+import type {Reader} from '#core'
+import {forgetResults} from '#modules/compliance'
+import {deletedWhole, wipe} from '#services/disposal'
+import {bangkokDay, fiscalYearOf} from '#thai'
+import {giftSubject} from './gift.ts'
+import {judgedGifts} from './judged.ts'
+
+/** Only the trail has this day. */
+async function withdrawnOn(db: Reader, subjectId: string) {
+  const event = await db
+    .selectFrom('event')
+    .select('at')
+    .where((where) => where.and({subject: giftSubject, subjectId, type: 'integrity.gift.withdrawn'}))
+    .executeTakeFirst()
+  return event ? bangkokDay(event.at) : null
+}
+
+export const disposableGifts = deletedWhole('gift', {
+  subject: giftSubject,
+  async endedOn({id, state, reportedOn, decidedOn, settledOn}, db) {
+    if (state !== 'closed' && state !== 'withdrawn') return null
+    const days = state === 'closed' ? [decidedOn, settledOn] : [await withdrawnOn(db, id)]
+    return days.reduce<string>((last, day) => (day && day > last ? day : last), reportedOn)
+  },
+  async clear(work, {id, unitId, state, receivedOn}) {
+    await wipe(work, {[giftSubject]: [id]})
+    await forgetResults(work.db, judgedGifts.subject.name, [id])
+    return {unitId, fiscalYear: state === 'withdrawn' ? null : fiscalYearOf(receivedOn)}
+  },
+})

@@ -1,0 +1,213 @@
+import {z} from 'zod'
+import {hasRole, type Parts, type Work} from '#core'
+import {conflict, notFound, type Problem} from '#lib'
+import {provinceUnit} from '#modules/compliance'
+import {postsHeldOn, provinceOfUnit} from '#modules/personnel'
+import {officeNames, postOf} from '#services/approvals'
+import {attachAll, uploadsOf} from '#services/files'
+import {isCalled} from '#thai'
+import {fieldsIn, optionsOf} from '#web'
+import {alsoBetween, choice, optionalText, problemAt, readForm, requiredText, thaiDate} from '#web/fields'
+import {dayProblems, type RecordForm, type RecordForms, type Sent, versionSent} from '../record-form.ts'
+import {gifts} from './gift.store.ts'
+import {giftAddress, giftName, giftSubject, giftsAddress, outcomes} from './gift.ts'
+import {type GiftLaw, giftLaw} from './law.ts'
+import {filesField, readReport} from './report.ts'
+import type {GiftOutcome, GiftTable} from './tables.ts'
+
+const attach = (work: Work, {id, unitId}: Pick<GiftTable, 'id' | 'unitId'>, {uploads}: Sent) =>
+  attachAll(work, uploadsOf(uploads), {subject: giftSubject, subjectId: id, unitId})
+
+/** @returns its id. @throws Refusal forbidden, invalid */
+export async function reportGift(work: Work, parts: Parts, sent: Sent): Promise<string> {
+  const {db, actor, today} = work
+  const [accountId, {officialId}] = [actor.accountId ?? '', actor]
+  work.require('report', giftSubject, {accountId, officialId})
+  const given = await readReport(db, sent.body, today)
+  const [held] = await postsHeldOn(db, officialId ? [officialId] : [], today)
+  const unitId = held ? await provinceOfUnit(db, held.agencyId) : await provinceUnit(db)
+  if (!unitId) throw notFound()
+  const ofGovernor = hasRole(actor, 'governor')
+  const reporter = {
+    reporter: held?.name ?? actor.name,
+    post: ofGovernor ? postOf('governor', await officeNames(parts, db, unitId)) : (held?.post ?? null),
+    agency: held?.agency ?? null,
+    ofGovernor: Number(ofGovernor),
+  }
+  const row = {unitId, accountId, officialId, ...reporter, ...given, reportedOn: today, state: 'reported'} as const
+  const id = await gifts.add(work, 'report', row, 'reported')
+  await attach(work, {id, unitId}, sent)
+  return id
+}
+
+/** Until something was done on the strength of it. */
+export const isChangeable = ({state, sentUpOn, outcome}: GiftTable): boolean =>
+  state === 'reported' && sentUpOn === null && outcome === null
+
+export async function correctGift(work: Work, id: string, sent: Sent): Promise<void> {
+  const gift = await gifts.held(work, id, 'report', versionSent(sent))
+  if (!isChangeable(gift)) throw conflict('gift.problem.movedOn')
+  await gifts.change(work, gift, await readReport(work.db, sent.body, gift.reportedOn))
+  await attach(work, gift, sent)
+}
+
+export const mayBeKept = ({giverIs, amount, receivedOn}: GiftTable, law: GiftLaw): boolean =>
+  giverIs === 'relative' || amount <= law('customaryBaht', receivedOn) * 100
+
+/** What was given back or handed over already can only be approved of. */
+export const rulingsOf = (gift: GiftTable, law: GiftLaw): GiftOutcome[] =>
+  gift.outcome ? [gift.outcome] : outcomes.filter((each) => each !== 'kept' || mayBeKept(gift, law))
+
+/** What was ordered back and cannot be returned goes to the agency (GF-04); what was ordered to the agency goes nowhere else. */
+const settlementsOf = ({ruling}: GiftTable): GiftOutcome[] =>
+  ruling === 'handed-over' ? [ruling] : ['returned', 'handed-over']
+
+const ruled = {ruling: choice(outcomes), rulingWords: optionalText(2000)}
+
+function rulingProblems(gift: GiftTable, law: GiftLaw, ruling?: GiftOutcome): Problem[] {
+  if (!ruling || rulingsOf(gift, law).includes(ruling)) return []
+  const key = gift.outcome ? 'gift.problem.settled' : 'gift.problem.notCustomary'
+  return [problemAt('ruling', key, {baht: law('customaryBaht', gift.receivedOn)})]
+}
+
+type Ruling = Pick<GiftTable, 'ruling' | 'rulingWords' | 'decidedOn' | 'decidedByName'>
+
+function rule(work: Work, gift: GiftTable, ruling: Ruling, verb: string): Promise<void> {
+  const kept = ruling.ruling === 'kept' && ({outcome: 'kept', settledOn: ruling.decidedOn} as const)
+  return gifts.change(work, gift, {...ruling, ...kept, state: kept || gift.outcome ? 'closed' : 'decided'}, verb)
+}
+
+const field = fieldsIn('gift')
+
+const rulingFields: RecordForm<GiftTable, 'Gift'>['fields'] = async (gift, t, parts) => {
+  const law = await giftLaw(parts, parts.db)
+  const why = gift.outcome ? 'gift.problem.settled' : mayBeKept(gift, law) ? null : 'gift.problem.notCustomary'
+  return [
+    field('ruling', 'radios', {
+      options: optionsOf(rulingsOf(gift, law), 'gift.ruling', t),
+      ...(why && {help: why, values: {baht: law('customaryBaht', gift.receivedOn)}}),
+    }),
+    field('rulingWords', 'textarea', {optional: true, max: 2000}),
+  ]
+}
+
+const awaitsSending = ({state, ofGovernor, sentUpOn}: GiftTable) =>
+  state === 'reported' && ofGovernor === 1 && !sentUpOn
+
+const forms = {
+  decision: {
+    action: 'decide',
+    isOpen: ({state}) => state === 'reported',
+    fields: rulingFields,
+    async act(work, gift, {body}, parts) {
+      const law = await giftLaw(parts, work.db)
+      const given = readForm(
+        alsoBetween(z.object(ruled), ({ruling}) => rulingProblems(gift, law, ruling)),
+        body,
+      )
+      await rule(work, gift, {...given, decidedOn: work.today, decidedByName: work.actor.name}, 'decided')
+    },
+  },
+  sending: {
+    action: 'record',
+    isOpen: awaitsSending,
+    today: 'sentUpOn',
+    fields: (_, t) => [
+      field('sentUpTo', 'text', {max: 240, suggestions: [t('gift.aboveGovernor')]}),
+      field('sentUpLetter', 'text', {max: 120}),
+      field('sentUpOn', 'date'),
+      filesField,
+    ],
+    async act(work, gift, sent) {
+      const fields = z.object({sentUpTo: requiredText(240), sentUpLetter: requiredText(120), sentUpOn: thaiDate()})
+      const schema = alsoBetween(fields, ({sentUpOn}) => dayProblems('sentUpOn', sentUpOn, work.today, gift.reportedOn))
+      await gifts.change(work, gift, readForm(schema, sent.body), 'sent-up')
+      await attach(work, gift, sent)
+    },
+  },
+  'paper-decision': {
+    action: 'record',
+    isOpen: (gift) => gift.state === 'reported' && !awaitsSending(gift),
+    fields: async (...asked) => [
+      ...(await rulingFields(...asked)),
+      field('decidedByName', 'text', {max: 240}),
+      field('decidedOn', 'date'),
+      filesField,
+    ],
+    async act(work, gift, sent, parts) {
+      const law = await giftLaw(parts, work.db)
+      const fields = z.object({...ruled, decidedByName: requiredText(240), decidedOn: thaiDate()})
+      const isHe = (name: string) => isCalled(name, gift.reporter) || name === gift.reporter || name === gift.post
+      const schema = alsoBetween(fields, ({ruling, decidedByName, decidedOn}) => [
+        ...rulingProblems(gift, law, ruling),
+        ...(decidedByName && isHe(decidedByName) ? [problemAt('decidedByName', 'gift.problem.ownGift')] : []),
+        ...dayProblems('decidedOn', decidedOn, work.today, gift.sentUpOn ?? gift.reportedOn),
+      ])
+      await rule(work, gift, readForm(schema, sent.body), 'decided-on-paper')
+      await attach(work, gift, sent)
+    },
+  },
+  settlement: {
+    action: 'settle',
+    isOpen: ({state, outcome}) => state !== 'withdrawn' && outcome === null,
+    today: 'settledOn',
+    fields: (gift, t) => [
+      field('outcome', 'radios', {
+        options: optionsOf(settlementsOf(gift), 'gift.outcome', t),
+        ...(gift.ruling && {help: `gift.ordered.${gift.ruling}`}),
+      }),
+      field('settledOn', 'date'),
+      field('settledWords', 'textarea', {
+        optional: gift.ruling !== 'handed-over',
+        max: 2000,
+        help: 'gift.help.settledWords',
+      }),
+      filesField,
+    ],
+    async act(work, gift, sent) {
+      const fields = z.object({
+        outcome: choice(['returned', 'handed-over']),
+        settledOn: thaiDate(),
+        settledWords: optionalText(2000),
+      })
+      const schema = alsoBetween(fields, ({outcome, settledOn, settledWords}) => [
+        ...(outcome && !settlementsOf(gift).includes(outcome)
+          ? [problemAt('outcome', 'gift.ordered.handed-over')]
+          : []),
+        ...dayProblems('settledOn', settledOn, work.today, gift.receivedOn),
+        ...(outcome === 'handed-over' && settledWords === null
+          ? [problemAt('settledWords', 'gift.help.settledWords')]
+          : []),
+      ])
+      const state = gift.state === 'decided' ? 'closed' : gift.state
+      await gifts.change(work, gift, {...readForm(schema, sent.body), state}, 'settled')
+      await attach(work, gift, sent)
+    },
+  },
+  withdrawal: {
+    action: 'report',
+    isOpen: isChangeable,
+    fields: () => [field('reason', 'textarea', {max: 1000})],
+    act: (work, gift, {body}) =>
+      gifts.change(
+        work,
+        gift,
+        {state: 'withdrawn'},
+        'withdrawn',
+        readForm(z.object({reason: requiredText(1000)}), body),
+      ),
+  },
+} satisfies Record<string, RecordForm<GiftTable, 'Gift'>>
+
+export const giftForms: RecordForms<GiftTable, 'Gift'> = {
+  subject: giftSubject,
+  words: 'gift',
+  rows: gifts,
+  address: giftAddress,
+  above: (gift, t) => [
+    {label: t('gift.many'), href: giftsAddress},
+    {label: giftName(gift), href: giftAddress(gift.id)},
+  ],
+  about: ({reporter, giver, amount, items}, t) => t('gift.about', {reporter, giver, amount, what: giftName({items})}),
+  forms,
+}

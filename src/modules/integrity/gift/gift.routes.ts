@@ -1,0 +1,113 @@
+import {can, canSome, inWork, type Parts} from '#core'
+import {conflict, forbidden, notFound} from '#lib'
+import {provinceUnit} from '#modules/compliance'
+import {officeNames, postOf} from '#services/approvals'
+import {deletedOfYear, firstYearDeleted, showDeleted} from '#services/disposal'
+import {showDocument} from '#services/documents'
+import {filesFor} from '#services/files'
+import {timelineFor} from '#services/history'
+import {fiscalYearOf} from '#thai'
+import {type Ctx, callerOf, formPage, formRoute, type Given, panelsOf, queryOf, type Routes, show, wordsFor} from '#web'
+import {recordFormRoutes, rowAsked, typedDay} from '../record-form.ts'
+import {correctGift, giftForms, isChangeable, reportGift} from './gift.actions.ts'
+import {giftPage, giftSheet, giftsPage, type PageReader} from './gift.page.ts'
+import {firstGiftOn, gifts, giftsListed} from './gift.store.ts'
+import {giftAddress, giftSubject, giftsAddress} from './gift.ts'
+import {giftLaw} from './law.ts'
+import {agencyOptions, reportFields, reportValues} from './report.ts'
+import type {GiftTable} from './tables.ts'
+
+export const readerOf = (ctx: Ctx): PageReader => ({
+  ability: ctx.state.caller.ability,
+  lang: ctx.state.lang,
+  t: wordsFor(ctx),
+})
+
+export function giftRoutes(router: Routes, parts: Parts): void {
+  router.get(giftsAddress, (ctx) => showGifts(ctx as Ctx, parts))
+  formRoute(router, {
+    path: `${giftsAddress}/new`,
+    show: (ctx, given) => showReport(ctx, parts, null, given),
+    async submit(ctx) {
+      const location = await inWork(parts, callerOf(ctx), async (work) =>
+        giftAddress(await reportGift(work, parts, ctx.state)),
+      )
+      return {location, said: {key: 'gift.said.reported'}, created: true}
+    },
+  })
+  router.get(giftAddress(':id'), (ctx) => showGift(ctx as Ctx, parts))
+  router.get(`${giftAddress(':id')}/print`, (ctx) => showPrint(ctx as Ctx, parts))
+  formRoute(router, {
+    path: `${giftAddress(':id')}/edit`,
+    show: async (ctx, given) => showReport(ctx, parts, await rowAsked(giftForms, ctx, parts), given),
+    async submit(ctx) {
+      const id = String(ctx.params.id)
+      const location = await inWork(parts, callerOf(ctx), (work) =>
+        correctGift(work, id, ctx.state).then(() => giftAddress(id)),
+      )
+      return {location, said: {key: 'gift.said.corrected'}}
+    },
+  })
+  recordFormRoutes(router, parts, giftForms)
+}
+
+async function showGifts(ctx: Ctx, parts: Parts): Promise<void> {
+  const [reader, today] = [readerOf(ctx), parts.clock.today()]
+  if (!canSome(reader.ability, 'read', giftSubject)) throw notFound()
+  const [kept, now] = [fiscalYearOf((await firstGiftOn(parts.db, reader.ability)) ?? today), fiscalYearOf(today)]
+  const first = Math.min(kept, (await firstYearDeleted(parts.db, giftSubject)) ?? kept)
+  const years = Array.from({length: now - first + 1}, (_, back) => now - back)
+  const year = years.find((each) => each === Number(queryOf(ctx).year)) ?? now
+  const rows = await giftsListed(parts.db, reader.ability, year)
+  const deleted = await deletedOfYear(parts.db, giftSubject, (await provinceUnit(parts.db)) ?? '', year)
+  show(ctx, parts, 'integrity/gift/list', giftsPage(rows, {year, years, deleted}, reader))
+}
+
+async function showGift(ctx: Ctx, parts: Parts): Promise<void> {
+  const [{caller, lang}, reader] = [ctx.state, readerOf(ctx)]
+  const gift = await gifts.one(parts.db, caller.ability, String(ctx.params.id))
+  if (!gift) return showDeleted(ctx, parts, giftSubject, {label: reader.t('gift.many'), href: giftsAddress})
+  const agency = gift.agencyId && (await officeNames(parts, parts.db, gift.agencyId)).unit
+  show(ctx, parts, 'integrity/gift/show', {
+    ...giftPage(gift, agency, reader),
+    files: await filesFor(parts, giftSubject, gift.id, reader.t),
+    panels: await panelsOf(parts, caller, {subject: giftSubject, id: gift.id}, lang),
+    history: (await timelineFor(parts, caller, giftSubject, gift.id, lang)).events,
+  })
+}
+
+async function showPrint(ctx: Ctx, parts: Parts): Promise<void> {
+  const gift = await rowAsked(giftForms, ctx, parts)
+  const names = await officeNames(parts, parts.db, gift.unitId)
+  await showDocument(
+    ctx,
+    parts,
+    'integrity/gift/print',
+    giftSheet(gift, {...names, governor: postOf('governor', names)}, await giftLaw(parts, parts.db)),
+  )
+}
+
+async function showReport(ctx: Ctx, parts: Parts, gift: GiftTable | null, given: Given): Promise<void> {
+  const [{ability, t}, today] = [readerOf(ctx), parts.clock.today()]
+  if (!can(ability, 'report', giftSubject, gift ?? ctx.state.caller.actor)) throw forbidden()
+  if (gift && given.values === null && !isChangeable(gift)) throw conflict('gift.problem.movedOn')
+  const law = await giftLaw(parts, parts.db)
+  const place = {
+    title: t(gift ? 'gift.correct' : 'gift.add'),
+    above: gift ? giftForms.above(gift, t) : [{label: t('gift.many'), href: giftsAddress}],
+    lead: t('gift.formLead', {baht: law('customaryBaht', today), days: law('reportDays', today)}),
+    verb: t(gift ? 'gift.save' : 'gift.send'),
+    action: gift ? `${giftAddress(gift.id)}/edit` : `${giftsAddress}/new`,
+    back: gift ? giftAddress(gift.id) : giftsAddress,
+    ...(gift && {version: gift.version}),
+  }
+  const groups = reportFields(await agencyOptions(parts.db), t)
+  const values = gift ? reportValues(gift) : {receivedOn: typedDay(today)}
+  const page = formPage(place, Object.values(groups).flat(), given, t, values)
+  const [first, ...folded] = Object.entries(groups).map(([name, fields]) => {
+    const list = page.form.list.filter((shown) => fields.some((field) => field.name === shown.name))
+    const isUsed = list.some(({name, value, error}) => error || (value !== '' && !name.startsWith('kind')))
+    return {label: name === 'main' ? null : t(`gift.folded.${name}`), list, isUsed}
+  })
+  show(ctx, parts, 'integrity/gift/form', {...page, first, folded}, given.status)
+}

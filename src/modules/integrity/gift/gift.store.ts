@@ -1,0 +1,43 @@
+import {type Ability, namesFrom, noun, type Reader} from '#core'
+import {type Day, fiscalYearEnd, fiscalYearStart, formatBaht} from '#thai'
+import {giftAddress, giftName, giftSubject, itemsOf} from './gift.ts'
+
+export const gifts = noun('gift', {
+  subject: giftSubject,
+  event: 'integrity.gift',
+  name: namesFrom('gift', giftName),
+  say: {
+    items: (items) => itemsOf({items}).map(({what, value}) => `${what} ${formatBaht(value)} บาท`),
+    ofGovernor: (is) => is === 1,
+  },
+  untold: ['accountId', 'officialId', 'state'],
+  page: {label: 'gift.one', words: 'gift', href: giftAddress, confidential: true},
+})
+
+export const openGifts = (db: Reader, ability: Ability) =>
+  gifts.all(db, ability).where('state', 'in', ['reported', 'decided']).orderBy('id').execute()
+
+/** Those received in a year, and all that are not closed; the latest first. */
+export const giftsListed = (db: Reader, ability: Ability, fiscalYear: number) =>
+  gifts
+    .all(db, ability)
+    .where((where) =>
+      where.or([
+        where('state', 'in', ['reported', 'decided']),
+        where.between('receivedOn', fiscalYearStart(fiscalYear), fiscalYearEnd(fiscalYear)),
+      ]),
+    )
+    .orderBy('receivedOn', 'desc')
+    .orderBy('id', 'desc')
+    .execute()
+
+export const firstGiftOn = async (db: Reader, ability: Ability): Promise<Day | undefined> =>
+  (await gifts.all(db, ability).orderBy('receivedOn').limit(1).executeTakeFirst())?.receivedOn
+
+export const standingGifts = (db: Reader) => db.selectFrom('gift').selectAll().where('state', '!=', 'withdrawn')
+
+export const giftsOfYear = (db: Reader, provinceId: string, fiscalYear: number) =>
+  standingGifts(db)
+    .where('unitId', '=', provinceId)
+    .where((where) => where.between('receivedOn', fiscalYearStart(fiscalYear), fiscalYearEnd(fiscalYear)))
+    .execute()

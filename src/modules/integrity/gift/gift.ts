@@ -1,0 +1,72 @@
+// A gift that an official or his family received. He reports it, the governor decides, and it is returned, handed over
+// to the state, or kept by custom.
+import {type Actor, canSome, type DefineAbilities, type Slice} from '#core'
+import {isOfOneRecord} from '#services/accounts'
+import type {GiftTable} from './tables.ts'
+
+export const giftSubject = 'Gift'
+export const giftsAddress = '/integrity/gifts'
+export const giftAddress = (id: string): string => `${giftsAddress}/${id}`
+
+export const policySubject = 'GiftPolicy'
+export const policyMatter = 'gift-policy'
+export const policiesAddress = '/integrity/gift-policies'
+export const policyAddress = (id: string): string => `${policiesAddress}/${id}`
+
+export const givers = ['connected', 'colleague', 'relative', 'other'] as const
+export const outcomes = ['returned', 'handed-over', 'kept'] as const
+/** CI-01. */
+export const itemKinds = [
+  'goods',
+  'money',
+  'discount',
+  'entertainment',
+  'travel',
+  'training',
+  'service',
+  'digital',
+] as const
+
+/** `value` is an estimate, in satang. */
+export type Item = {what: string; kind: (typeof itemKinds)[number]; value: number}
+
+export const itemsOf = ({items}: Pick<GiftTable, 'items'>): Item[] => JSON.parse(items)
+
+export const giftName = (gift: Pick<GiftTable, 'items'>): string => {
+  const [first, ...others] = itemsOf(gift)
+  return `${first?.what}${others.length > 0 ? ' ฯลฯ' : ''}`
+}
+
+/** The days to report begin for a gift to the family when the official learns of it (GF-03). */
+export const countsFrom = ({knownOn, receivedOn}: Pick<GiftTable, 'knownOn' | 'receivedOn'>) => knownOn ?? receivedOn
+
+/** Assessors, members of committees and administrators may be people from outside. */
+const isOfficial = ({officialId, grants}: Actor): boolean =>
+  officialId !== null || grants.some(({role}) => role !== 'administrator' && !isOfOneRecord(role))
+
+export const giftTiles: NonNullable<Slice['tiles']> = async (_, {ability}) =>
+  canSome(ability, 'report', giftSubject)
+    ? [{label: {key: 'gift.nav'}, count: null, href: giftsAddress, tone: 'neutral', icon: 'shield'}]
+    : []
+
+/**
+ * A report is for its reporter, for HR, and for the governor or whoever acts in his absence; a delegation does not reach
+ * it. HR records what was decided on paper. Nobody decides or records about his own.
+ */
+export const giftAbilities: DefineAbilities = ({actor, allow, forbid, provinces, mandates}) => {
+  if (actor.kind !== 'account' || !isOfficial(actor)) return
+  const {accountId, officialId} = actor
+  const own = {$or: [{accountId}, ...(officialId ? [{officialId}] : [])]}
+  const ofHr = {unitId: {$in: provinces('hr-head', 'hr-officer')}}
+  const acting = mandates().flatMap(({mandate: {office, kind, matters}, provinces}) =>
+    office === 'governor' && kind !== 'delegated' && matters === null ? provinces : [],
+  )
+  allow(['read', 'report', 'settle'], giftSubject, own)
+  allow(['read', 'record', 'settle'], giftSubject, ofHr)
+  allow(['read', 'decide'], giftSubject, {unitId: {$in: [...provinces('governor'), ...acting]}, ofGovernor: 0})
+  forbid(['decide', 'record'], giftSubject, own)
+
+  allow('read', policySubject, {state: 'declared'})
+  allow(['read', 'inspect', 'propose'], policySubject, ofHr)
+  allow(['read', 'inspect'], policySubject, {unitId: {$in: [...provinces('governor', 'head-of-office'), ...acting]}})
+}

@@ -1,0 +1,70 @@
+import type {Fact, JudgedSubject, Subject} from '#core/rules'
+import {standingGifts} from './gift.store.ts'
+import {countsFrom, giftAddress, giftName, giftSubject} from './gift.ts'
+
+const fact = (type: 'date' | 'flag' | 'number' | 'list', th: string, en: string): Fact => ({type, label: {th, en}})
+
+const subject: Subject = {
+  name: 'gift-report',
+  label: {th: 'รายงานการรับของขวัญ', en: 'report of a gift'},
+  facts: {
+    valueBaht: fact('number', 'มูลค่าของขวัญ (บาท)', 'value of the gift in baht'),
+    fromRelative: fact('flag', 'ผู้ให้เป็นญาติ', 'the giver is a relative'),
+    byFamily: fact('flag', 'บุคคลในครอบครัวเป็นผู้รับ', 'received by the family'),
+    receivedOn: fact('date', 'วันที่ได้รับ หรือวันที่ทราบว่าครอบครัวได้รับ', 'day it was received, or learnt of'),
+    reportedOn: fact('date', 'วันที่รายงาน', 'day it was reported'),
+    itemsMissing: {
+      type: 'list',
+      values: ['receiver', 'giver', 'date', 'gift', 'value', 'reason'],
+      valueKeys: {
+        receiver: 'gift.field.receiver',
+        giver: 'gift.field.giver',
+        date: 'gift.field.receivedOn',
+        gift: 'gift.field.what',
+        value: 'gift.field.value',
+        reason: 'gift.field.occasion',
+      },
+      label: {th: 'รายการที่ขาดในรายงาน', en: 'what the report lacks'},
+    },
+    returnOrderedOn: {
+      type: 'date',
+      absent: null,
+      label: {th: 'วันที่สั่งให้ส่งคืนหรือส่งมอบ', en: 'day its return or handing over was ordered'},
+    },
+    returnedOrHandedOverOn: fact('date', 'วันที่ส่งคืนหรือส่งมอบให้หน่วยงาน', 'day it was returned or handed over'),
+  },
+}
+
+export const judgedGifts: JudgedSubject = {
+  subject,
+  record: giftSubject,
+  keeper: 'hr-head',
+  secret: true,
+  mend: giftAddress,
+  async facts({db}, which, on) {
+    const all = standingGifts(db).$if(Boolean(on), (query) => query.where('reportedOn', '<=', on ?? ''))
+    const some =
+      'ids' in which
+        ? all.where('id', 'in', ['', ...which.ids])
+        : all
+            .where('id', '>', which.after ?? '')
+            .orderBy('id')
+            .limit(which.limit)
+    return (await some.execute()).map((gift) => ({
+      id: gift.id,
+      label: `${gift.reporter} ${giftName(gift)}`.slice(0, 240),
+      unitId: gift.unitId,
+      facts: {
+        valueBaht: gift.amount / 100,
+        fromRelative: gift.giverIs === 'relative',
+        byFamily: gift.receiver !== null,
+        receivedOn: countsFrom(gift),
+        reportedOn: gift.reportedOn,
+        // the form takes no report that lacks one
+        itemsMissing: [],
+        returnOrderedOn: gift.ruling === 'kept' ? null : gift.decidedOn,
+        returnedOrHandedOverOn: gift.outcome === 'kept' ? null : gift.settledOn,
+      },
+    }))
+  },
+}

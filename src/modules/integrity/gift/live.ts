@@ -1,0 +1,55 @@
+// The policy and the gifts of a year as everybody may read them: no name, no giver, no single gift.
+import {deletedOfYear} from '#services/disposal'
+import type {LivePage} from '#services/live-pages'
+import {fiscalYearEnd, fiscalYearStart, formatDay} from '#thai'
+import {giftsOfYear} from './gift.store.ts'
+import {giftSubject, givers, outcomes} from './gift.ts'
+import {giftLaw} from './law.ts'
+import {paragraphsOf, policyTitle} from './policy.paper.ts'
+import {policiesDeclared} from './policy.store.ts'
+import type {GiftTable} from './tables.ts'
+
+const long = (day: string) => formatDay(day, 'th', 'long')
+
+export const policyPage: LivePage = async ({parts, db, provinceId, fiscalYear}) => {
+  const policy = (await policiesDeclared(db, provinceId, fiscalYear)).at(-1)
+  if (!policy?.declaredOn) return null
+  const {declaredOn: day, signature} = policy
+  const law = await giftLaw(parts, db)
+  return [
+    {heading: policyTitle(fiscalYear)},
+    ...paragraphsOf(policy).map((text) => ({text})),
+    {text: `ประกาศ ณ วันที่ ${long(day)} ${JSON.parse(signature ?? '[]').join(' ')}`},
+    {
+      heading: 'การรับทรัพย์สินหรือประโยชน์อื่นใดโดยธรรมจรรยา',
+      text: `มาตรา 128 แห่งพระราชบัญญัติประกอบรัฐธรรมนูญว่าด้วยการป้องกันและปราบปรามการทุจริต พ.ศ. 2561 ห้ามเจ้าพนักงานของรัฐรับทรัพย์สินหรือประโยชน์อื่นใดจากผู้ใด เว้นแต่ที่ควรได้ตามกฎหมาย หรือรับโดยธรรมจรรยาตามหลักเกณฑ์ของคณะกรรมการ ป.ป.ช. และใช้บังคับต่อไปอีก ${law('yearsAfterLeaving', day)} ปีหลังพ้นจากการเป็นเจ้าพนักงานของรัฐ`,
+    },
+    {
+      text: `จังหวัดถือปฏิบัติว่า ของขวัญจากผู้ที่มิใช่ญาติซึ่งมีมูลค่าเกิน ${law('customaryBaht', day).toLocaleString('en')} บาท จากผู้ให้แต่ละคนในแต่ละโอกาส ต้องรายงานภายใน ${law('reportDays', day)} วัน แล้วส่งคืนหรือส่งมอบให้หน่วยงานตามที่ผู้บังคับบัญชาสั่ง`,
+    },
+  ]
+}
+
+export const reportPage: LivePage = async ({db, provinceId, fiscalYear, on, t}) => {
+  const [from, end] = [fiscalYearStart(fiscalYear), fiscalYearEnd(fiscalYear)]
+  if (on < from) return null
+  const all = await giftsOfYear(db, provinceId, fiscalYear)
+  const period = `ปีงบประมาณ พ.ศ. ${fiscalYear} ตั้งแต่วันที่ ${long(from)} ถึงวันที่ ${long(on < end ? on : end)}`
+  const deleted = await deletedOfYear(db, giftSubject, provinceId, fiscalYear)
+  const told = {text: `${period} มีรายงานการรับของขวัญและของกำนัล ${all.length + deleted} ครั้ง`}
+  if (deleted > 0) return [told, {text: t('gift.deleted', {count: deleted})}]
+  if (all.length === 0) return [{text: `${period} ไม่มีรายงานการรับของขวัญและของกำนัล`}]
+  const row = (label: string, is: (gift: GiftTable) => boolean) => [label, String(all.filter(is).length || 'ไม่มี')]
+  const byOutcome = outcomes.map((each) => row(t(`gift.outcome.${each}`), ({outcome}) => outcome === each))
+  const byGiver = givers.map((each) => row(t(`gift.giverIs.${each}`), ({giverIs}) => giverIs === each))
+  return [
+    told,
+    {
+      table: {
+        head: ['การดำเนินการ', 'จำนวน (ครั้ง)'],
+        rows: [...byOutcome, row('อยู่ระหว่างดำเนินการ', ({outcome}) => !outcome)],
+      },
+    },
+    {table: {head: ['ผู้ให้', 'จำนวน (ครั้ง)'], rows: byGiver}},
+  ]
+}

@@ -1,0 +1,54 @@
+// What waits for somebody about gifts and about posts that ask for a declaration.
+import {type Action, can, canSome, type Slice} from '#core'
+import type {Task} from '#services/tasks'
+import {addDays} from '#thai'
+import {openPostChanges, ownInterests} from '../interest/interest.store.ts'
+import {awaitsDeclaration, givingUpOf, postChangeAddress, postChangeSubject} from '../interest/interest.ts'
+import {openGifts} from './gift.store.ts'
+import {giftAddress, giftName, giftSubject} from './gift.ts'
+import {giftLaw} from './law.ts'
+
+export const giftTasks: NonNullable<Slice['tasks']> = async (parts, {ability, actor}) => {
+  const {db} = parts
+  const [gifts, changes, interests] = await Promise.all([
+    openGifts(db, ability),
+    canSome(ability, 'read', postChangeSubject) ? openPostChanges(db, ability, actor.officialId) : [],
+    actor.officialId ? ownInterests(db, [actor.officialId]) : [],
+  ])
+  const tasks: Task[] = []
+  for (const gift of gifts) {
+    const may = (action: Action<'Gift'>) => can(ability, action, giftSubject, gift)
+    const add = (key: string) =>
+      tasks.push({
+        label: {key: `gift.task.${key}`},
+        about: {key: 'gift.task.about', values: {reporter: gift.reporter, what: giftName(gift)}},
+        href: giftAddress(gift.id),
+        // the regulation wants it done at once
+        dueOn: null,
+        cameOn: gift.decidedOn ?? gift.sentUpOn ?? gift.reportedOn,
+        ...(key === 'decide' && {notice: key}),
+      })
+    if (gift.state === 'decided' && may('report')) add(gift.ruling ?? '')
+    if (gift.state === 'reported' && may('decide')) add('decide')
+    if (gift.state === 'reported' && gift.ofGovernor === 1 && may('record')) add(gift.sentUpOn ? 'answer' : 'sendUp')
+  }
+  if (changes.length === 0) return tasks
+  const law = await giftLaw(parts, db)
+  for (const change of changes) {
+    const {id, name, effectiveOn, orderedOn} = change
+    const add = (key: string, from: string, days?: 'noticeDays' | 'giveUpDays') =>
+      tasks.push({
+        label: {key: `postChange.task.${key}`},
+        about: {key: 'postChange.task.about', values: {name, post: change.postTaken ?? change.postLeft ?? ''}},
+        href: postChangeAddress(id),
+        dueOn: days ? addDays(from, law(days, from)) : null,
+        cameOn: effectiveOn,
+      })
+    const [keeps, isOwn] = [can(ability, 'notify', postChangeSubject, change), change.officialId === actor.officialId]
+    if (keeps && change.naccToldOn === null) add('notify', orderedOn, 'noticeDays')
+    if ((keeps || isOwn) && awaitsDeclaration(change)) add(isOwn ? 'declare' : 'collect', effectiveOn)
+    if (isOwn && givingUpOf(change, interests).some(({givenUpOn}) => !givenUpOn))
+      add('giveUp', effectiveOn, 'giveUpDays')
+  }
+  return tasks
+}

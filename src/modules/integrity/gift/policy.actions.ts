@@ -1,0 +1,55 @@
+// The No Gift Policy of a year: HR proposes its words, and the governor's signature declares it.
+import {z} from 'zod'
+import type {Parts, Work} from '#core'
+import {conflict} from '#lib'
+import {lockProvince} from '#modules/personnel'
+import {type Ended, propose} from '#services/approvals'
+import {type Day, fiscalYearOf} from '#thai'
+import {choice, optionalText, readForm, requiredText} from '#web/fields'
+import type {Sent} from '../record-form.ts'
+import {policyMatter, policySubject} from './gift.ts'
+import {policies, policiesOf} from './policy.store.ts'
+
+export const usualWords = [
+  'เพื่อส่งเสริมวัฒนธรรมสุจริต และป้องกันการขัดกันระหว่างประโยชน์ส่วนตนกับประโยชน์ส่วนรวม จังหวัดจึงประกาศเจตนารมณ์ว่า ผู้บริหารและเจ้าหน้าที่ทุกคนจะไม่รับของขวัญและของกำนัลทุกชนิดจากการปฏิบัติหน้าที่ ทั้งก่อน ขณะ และหลังปฏิบัติหน้าที่ โดยให้ถือปฏิบัติ ดังนี้',
+  '1. ไม่ถามนำ ไม่ให้ และไม่รับของขวัญ ของกำนัล หรือประโยชน์อื่นใดจากการปฏิบัติหน้าที่',
+  '2. ไม่ยินยอมหรือรู้เห็นเป็นใจให้บุคคลในครอบครัวให้หรือรับของขวัญกับผู้ที่เกี่ยวข้องในการปฏิบัติหน้าที่',
+  '3. แสดงความยินดี ความปรารถนาดี หรือความเสียใจ ด้วยบัตรอวยพร สมุดอวยพร หรือสื่ออิเล็กทรอนิกส์ แทนการให้สิ่งของ',
+  '4. กรณีไม่อาจปฏิเสธได้ ให้รายงานต่อผู้ว่าราชการจังหวัดโดยเร็ว และปฏิบัติตามคำวินิจฉัย',
+].join('\n')
+
+/** It is often declared in September, for the year to come. */
+export const yearsOpen = (today: Day): string[] => [0, 1].map((ahead) => String(fiscalYearOf(today) + ahead))
+
+/**
+ * One that came back is proposed again with the new words.
+ * @returns the id of the paper. @throws Refusal forbidden, invalid; conflict: one of that year is on its way
+ */
+export async function proposePolicy(work: Work, parts: Parts, unitId: string, body: Sent['body']): Promise<string> {
+  work.require('propose', policySubject, {unitId})
+  const schema = z.object({
+    fiscalYear: choice(yearsOpen(work.today)),
+    words: requiredText(8000),
+    route: optionalText(60),
+  })
+  const {route, words, ...read} = readForm(schema, body)
+  const fiscalYear = Number(read.fiscalYear)
+  await lockProvince(work.db, unitId)
+  const open = (await policiesOf(work.db, unitId)).find(
+    (each) => each.fiscalYear === fiscalYear && each.state !== 'declared',
+  )
+  if (open?.state === 'proposed') throw conflict('decision.problem.onItsWay')
+  const subjectId = await policies.put(work, open, {unitId, fiscalYear, words, state: 'proposed'}, 'proposed')
+  return propose(work, parts, {matter: policyMatter, subjectId, route, note: null})
+}
+
+export async function policyEnded(work: Work, id: string, {state, on, signature = []}: Ended): Promise<void> {
+  const policy = await policies.locked(work, id, null)
+  if (state !== 'approved') return policies.change(work, policy, {state: 'draft'}, 'returned')
+  await policies.change(
+    work,
+    policy,
+    {state: 'declared', declaredOn: on, signature: JSON.stringify(signature)},
+    'declared',
+  )
+}

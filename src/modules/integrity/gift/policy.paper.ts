@@ -1,0 +1,64 @@
+// The No Gift Policy as a paper for the governor, and as the announcement that he signs.
+import {lines, officeNames, type PaperKind, postOf} from '#services/approvals'
+import type {PaperForm} from '#services/documents'
+import {formatDay} from '#thai'
+import {policiesAddress, policyMatter, policySubject} from './gift.ts'
+import {policyEnded} from './policy.actions.ts'
+import {policyById} from './policy.store.ts'
+import type {GiftPolicyTable} from './tables.ts'
+
+export const policyTitle = (fiscalYear: number): string =>
+  `นโยบายไม่รับของขวัญและของกำนัลทุกชนิดจากการปฏิบัติหน้าที่ (No Gift Policy) ประจำปีงบประมาณ พ.ศ. ${fiscalYear}`
+
+export const paragraphsOf = ({words}: GiftPolicyTable): string[] => words.split(/\s*\n\s*/)
+
+export const policySheet: PaperForm = {
+  name: policyMatter,
+  view: 'integrity/gift/announcement',
+  async draw(parts, db, id) {
+    const policy = await policyById(db, id)
+    if (!policy) return null
+    const {declaredOn, signature, fiscalYear, unitId} = policy
+    const names = await officeNames(parts, db, unitId)
+    const model = {
+      title: policyTitle(fiscalYear),
+      crumbs: [],
+      back: policiesAddress,
+      province: names.unit,
+      paragraphs: paragraphsOf(policy),
+      date: declaredOn && formatDay(declaredOn, 'th', 'long'),
+      signature: signature ? JSON.parse(signature) : [`(${' '.repeat(46)})`, postOf('governor', names)],
+    }
+    return {model, named: []}
+  },
+  unkept: async () => [],
+}
+
+const governor = {office: 'governor', kind: 'decision'} as const
+
+export const policyPaper: PaperKind = {
+  label: 'giftPolicy.one',
+  subject: policySubject,
+  routes: [
+    {
+      id: 'head-of-office',
+      label: 'giftPolicy.route.head',
+      steps: [{office: 'head-of-office', kind: 'opinion'}, governor],
+    },
+    {id: 'governor', label: 'giftPolicy.route.governor', steps: [governor]},
+  ],
+  href: () => policiesAddress,
+  async draw(db, id) {
+    const policy = await policyById(db, id)
+    if (!policy) return null
+    const title = policyTitle(policy.fiscalYear)
+    const document = {
+      opening: `กลุ่มงานบริหารทรัพยากรบุคคลขอเสนอประกาศจังหวัด เรื่อง ${title} ซึ่งมีข้อความ ดังนี้`,
+      blocks: lines(policy.words),
+      closing: 'จึงเรียนมาเพื่อโปรดพิจารณาอนุมัติและลงนามในประกาศ',
+    }
+    return {unitId: policy.unitId, unitName: 'กลุ่มงานบริหารทรัพยากรบุคคล', title: `ประกาศ${title}`, amount: null, document}
+  },
+  printed: policySheet,
+  ended: policyEnded,
+}

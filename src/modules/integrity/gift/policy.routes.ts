@@ -1,0 +1,98 @@
+import {can, canSome, inWork, type Parts} from '#core'
+import {forbidden, notFound} from '#lib'
+import {provinceUnit} from '#modules/compliance'
+import {decisionAddress, openDecision} from '#services/approvals'
+import {showIssued} from '#services/documents'
+import {formatDay} from '#thai'
+import {type Ctx, callerOf, fieldsIn, formPage, formRoute, type Given, listPage, type Routes, show} from '#web'
+import {rowAsked} from '../record-form.ts'
+import {giftTabs} from './gift.page.ts'
+import {readerOf} from './gift.routes.ts'
+import {policiesAddress, policyAddress, policySubject} from './gift.ts'
+import {proposePolicy, usualWords, yearsOpen} from './policy.actions.ts'
+import {policyPaper, policySheet} from './policy.paper.ts'
+import {policies, policiesOf} from './policy.store.ts'
+
+export function policyRoutes(router: Routes, parts: Parts): void {
+  router.get(policiesAddress, (ctx) => showPolicies(ctx as Ctx, parts))
+  formRoute(router, {
+    path: `${policiesAddress}/new`,
+    show: (ctx, given) => showForm(ctx, parts, given),
+    async submit(ctx) {
+      const unitId = (await provinceUnit(parts.db)) ?? ''
+      const location = await inWork(parts, callerOf(ctx), async (work) =>
+        decisionAddress(await proposePolicy(work, parts, unitId, ctx.state.body)),
+      )
+      return {location, said: {key: 'giftPolicy.said'}, created: true}
+    },
+  })
+  router.get(`${policyAddress(':id')}/print`, async (ctx) => {
+    const {id} = await rowAsked({rows: policies}, ctx as Ctx, parts)
+    await showIssued(ctx as Ctx, parts, policySheet, id)
+  })
+}
+
+const tones = {draft: 'attention', proposed: 'info', declared: 'good'}
+
+async function showPolicies(ctx: Ctx, parts: Parts): Promise<void> {
+  const {ability, lang, t} = readerOf(ctx)
+  if (!canSome(ability, 'read', policySubject)) throw notFound()
+  const rows = await policies.all(parts.db, ability).orderBy('fiscalYear', 'desc').orderBy('id', 'desc').execute()
+  const place = {
+    title: t('giftPolicy.one'),
+    crumbs: [{label: t('giftPolicy.one'), href: null}],
+    lead: t('giftPolicy.lead'),
+    add: canSome(ability, 'propose', policySubject) ? `${policiesAddress}/new` : null,
+    addLabel: t('giftPolicy.add'),
+    ...giftTabs(policiesAddress, {ability, t}),
+    empty: {why: t('giftPolicy.none'), todo: null, action: null},
+  }
+  const items = []
+  for (const {id, fiscalYear: year, state, declaredOn} of rows) {
+    const paper = state === 'proposed' ? await openDecision(parts.db, policySubject, id) : null
+    const href =
+      paper && can(ability, 'read', 'Decision', paper) ? decisionAddress(paper.id) : `${policyAddress(id)}/print`
+    items.push({href, name: t('giftPolicy.year', {year}), state, declaredOn})
+  }
+  const page = listPage(
+    place,
+    'giftPolicy.field.fiscalYear',
+    items,
+    [
+      {label: 'giftPolicy.field.declaredOn', of: ({declaredOn}) => declaredOn && formatDay(declaredOn, lang, 'short')},
+      {label: 'gift.standing', of: ({state}) => ({tone: tones[state], label: t(`giftPolicy.state.${state}`)})},
+    ],
+    t,
+  )
+  show(ctx, parts, 'list', page)
+}
+
+const field = fieldsIn('giftPolicy')
+
+async function showForm(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const {ability, t} = readerOf(ctx)
+  const unitId = (await provinceUnit(parts.db)) ?? ''
+  if (!can(ability, 'propose', policySubject, {unitId})) throw forbidden()
+  const [years, earlier] = [yearsOpen(parts.clock.today()), await policiesOf(parts.db, unitId)]
+  const place = {
+    title: t('giftPolicy.add'),
+    above: [{label: t('giftPolicy.one'), href: policiesAddress}],
+    lead: t('giftPolicy.formLead'),
+    verb: t('giftPolicy.verb'),
+    action: `${policiesAddress}/new`,
+    back: policiesAddress,
+  }
+  const fields = [
+    field('fiscalYear', 'radios', {options: years.map((year) => ({value: year, label: year}))}),
+    field('words', 'textarea', {max: 8000, rows: 12}),
+    field('route', 'radios', {options: policyPaper.routes.map(({id, label}) => ({value: id, label: t(label)}))}),
+  ]
+  const isTaken = (year: string) =>
+    earlier.some(({fiscalYear, state}) => String(fiscalYear) === year && state !== 'draft')
+  const values = {
+    fiscalYear: years.find((year) => !isTaken(year)),
+    words: earlier[0]?.words ?? usualWords,
+    route: policyPaper.routes[0].id,
+  }
+  show(ctx, parts, 'form', formPage(place, fields, given, t, values), given.status)
+}

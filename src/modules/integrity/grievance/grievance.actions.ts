@@ -1,0 +1,112 @@
+import {type Ability, can, type Parts, type Reader, type Work} from '#core'
+import {invalid, notFound} from '#lib'
+import {provinceUnit} from '#modules/compliance'
+import type {PostHeld} from '#modules/personnel'
+import {type Day, formatDay} from '#thai'
+import type {State, Upload} from '#web'
+import {inTime, inTimeSaid} from '../appeal/appeal.ts'
+import {beginDocket} from '../docket/docket.actions.ts'
+import {docketSubject} from '../docket/docket.ts'
+import {watchersOn} from '../docket/guard.store.ts'
+import {addBar, giveDuty, guard, isBarred, isSame} from '../docket/guard.ts'
+import {numbersOn} from '../penalty/numbers.ts'
+import * as ask from '../step/ask.ts'
+import {withPost} from '../step/paper.ts'
+import {readAsks} from '../step/step-form.ts'
+import {atWork, writeStep} from '../step/step-write.ts'
+import {causes, deciders} from './grievance.ts'
+
+/** The province and the questions of the form. @throws Refusal not-found: he enters no dockets */
+export async function grievanceForm({db, ability, today}: {db: Reader; ability: Ability; today: Day}) {
+  const unitId = await provinceUnit(db)
+  if (unitId === null || !can(ability, 'enter', docketSubject, {unitId})) throw notFound()
+  const where = {db, provinceId: unitId, day: today}
+  const asks = {
+    aggrieved: ask.official(where),
+    cause: ask.one(causes),
+    superior: ask.text(200, {help: 'grievance.superiorHelp'}),
+    title: ask.text(200),
+    what: ask.lines(20_000, {rows: 6}),
+    causeKnownOn: ask.day(),
+    receivedOn: ask.day({first: formatDay(today, 'th', 'numeric')}),
+  }
+  return {where, asks}
+}
+
+const somebody = ({officialId = null, name}: Pick<PostHeld, 'name'> & {officialId?: string | null}) => ({
+  officialId,
+  accountId: null,
+  name,
+})
+
+/** Begins the docket of a grievance, closed to both its sides. @returns its id @throws Refusal not-found; invalid */
+export async function fileGrievance(work: Work, parts: Parts, body: State['body'], uploads: readonly Upload[]) {
+  const {where, asks} = await grievanceForm(work)
+  const {answers, problems} = await readAsks(asks, body)
+  const given = answers as ask.Answers<typeof asks>
+  const {aggrieved, title, what, causeKnownOn, receivedOn} = given
+  const refuse = (field: string, key: string) => problems.push({field, message: {key}})
+  const meant = given.superior ? await ask.officialMeant(where, given.superior) : null
+  const held = meant && !('key' in meant) ? meant : null
+  if (meant && 'key' in meant && meant.key !== 'docket.problem.notInRegister')
+    problems.push({field: 'superior', message: meant})
+  if (held && held.officialId === aggrieved?.officialId) refuse('superior', 'grievance.problem.himself')
+  if (receivedOn > work.today) refuse('receivedOn', 'docket.problem.notYet')
+  if (causeKnownOn > receivedOn) refuse('causeKnownOn', 'grievance.problem.knownLater')
+  if (problems.length > 0) throw invalid(problems)
+
+  const superior = somebody(held ?? {name: given.superior})
+  const watchers = await watchersOn(work.db, work.today)
+  const cause = watchers.some((one) => one.holds.includes('governor') && isSame(one, superior))
+    ? 'governor'
+    : given.cause
+  const entry = {
+    kind: 'grievance',
+    channel: 'letter',
+    category: 'other',
+    anonymous: 0,
+    title,
+    what,
+    receivedOn,
+  } as const
+  const against = held ? withPost(held).slice(0, 240) : given.superior
+  const {docket} = await beginDocket(
+    work,
+    {...entry, unitId: where.provinceId, against},
+    {named: cause === 'governor' ? ['governor'] : []},
+  )
+  await addBar(work, docket, superior, 'named')
+  await addBar(work, docket, somebody(aggrieved), 'recused')
+  const dossier = await guard(work, docket.id)
+  const {accountId, officialId, name} = work.actor
+  const isFree = !isBarred(dossier, {accountId, officialId, name})
+  if (isFree && !can(work.ability, 'keep', docketSubject, dossier.docket))
+    await giveDuty(work, dossier, {accountId, officialId, name}, 'officer')
+
+  const timely = await inTime(
+    work,
+    causeKnownOn,
+    (await numbersOn({parts, db: work.db}, causeKnownOn)).grievance,
+    receivedOn,
+  )
+  const said = [
+    {label: 'grievance.field.aggrieved', value: withPost(aggrieved)},
+    {label: 'grievance.field.causeKnownOn', value: {key: 'docket.day', values: {day: causeKnownOn}}},
+    ...inTimeSaid(timely),
+    {label: 'grievance.goesTo', value: {key: `grievance.decider.${deciders[cause]}`}},
+  ]
+  const details = {
+    causeKnownOn,
+    cause,
+    ...timely,
+    aggrieved: {officialId: aggrieved.officialId, name: withPost(aggrieved)},
+  }
+  await writeStep(work, atWork(work, parts, dossier), {
+    kind: 'grievance-filed',
+    onDay: receivedOn,
+    details,
+    said,
+    uploads,
+  })
+  return {id: docket.id, isFree}
+}

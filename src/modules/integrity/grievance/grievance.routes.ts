@@ -1,0 +1,47 @@
+import {inWork, type Parts} from '#core'
+import {acceptedFiles} from '#lib/file-kinds'
+import {uploadsOf} from '#services/files'
+import {type Ctx, callerOf, formPage, formRoute, type Given, type Routes, show, wordsFor} from '#web'
+import {complaintsAddress, docketAddress} from '../docket/docket.ts'
+import {fieldOf} from '../step/step-form.ts'
+import {fileGrievance, grievanceForm} from './grievance.actions.ts'
+import {newGrievanceAddress} from './grievance.ts'
+
+export function grievanceRoutes(router: Routes, parts: Parts): void {
+  formRoute(router, {
+    path: newGrievanceAddress,
+    show: (ctx, given) => showForm(ctx, parts, given),
+    async submit(ctx) {
+      const location = await inWork(parts, callerOf(ctx), async (work) => {
+        const {id, isFree} = await fileGrievance(work, parts, ctx.state.body, uploadsOf(ctx.state.uploads))
+        return isFree ? docketAddress(id) : '/'
+      })
+      return {location, said: {key: location === '/' ? 'grievance.passedOn' : 'grievance.filed'}, created: true}
+    },
+  })
+}
+
+async function showForm(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const t = wordsFor(ctx)
+  const {asks} = await grievanceForm({db: parts.db, ability: ctx.state.caller.ability, today: parts.clock.today()})
+  const fields = [
+    ...Object.entries(asks).map(([name, each]) => fieldOf(name, `grievance.field.${name}`, each, t)),
+    {
+      name: 'files',
+      kind: 'file',
+      label: 'grievance.field.files',
+      multiple: true,
+      accept: acceptedFiles(),
+      optional: true,
+    } as const,
+  ]
+  const place = {
+    title: t('grievance.new'),
+    above: [{label: t('docket.complaints'), href: complaintsAddress}],
+    lead: t('grievance.lead'),
+    verb: t('grievance.file'),
+    action: newGrievanceAddress,
+    back: complaintsAddress,
+  }
+  show(ctx, parts, 'form', formPage(place, fields, given, t, {receivedOn: asks.receivedOn.first ?? ''}), given.status)
+}

@@ -1,0 +1,135 @@
+// Complaints against officials, discipline, gifts and private interests.
+
+import type {Slice} from '#core'
+import {later} from '#lib'
+import {counting} from '#services/live-pages'
+import {tilesOf} from '#services/tasks'
+import {abilities} from './abilities.ts'
+import {unsealingTiles} from './complainant/complainant.store.ts'
+import {docketRecords} from './docket/docket.store.ts'
+import {complaintsAddress, disciplineMatter} from './docket/docket.ts'
+import {admissionTiles} from './docket/people/people.tiles.ts'
+import {hasLists} from './docket/tabs.ts'
+import {gifts} from './gift/gift.store.ts'
+import {giftTiles, policyMatter} from './gift/gift.ts'
+import {judgedGifts} from './gift/judged.ts'
+import {policies} from './gift/policy.store.ts'
+import {interestsPanel} from './interest/interest.panel.ts'
+import {interests, postChanges} from './interest/interest.store.ts'
+import {judgedPostChanges} from './interest/judged.ts'
+import {judgedDockets, judgedRecords} from './judged/judged.ts'
+import {subjects} from './judged/subjects.ts'
+import {ownTiles} from './own/own.tiles.ts'
+import {complaintRecords, giftRecords} from './records-begin.store.ts'
+import {reportDoor} from './report/report.door.ts'
+import {matterListener} from './resolution/listener.ts'
+import {matterTies} from './resolution/withheld.ts'
+import {mayCount, statisticsAddress} from './statistics/statistics.ts'
+import {integrityTies} from './ties.ts'
+
+export type {Handed} from './centre/centre.ts'
+export {namesPost, standsIn} from './docket/concern.ts'
+export {categories, desks, docketSubject} from './docket/docket.ts'
+export {giftPolicyDeclaredOn} from './gift/policy.store.ts'
+
+export const complaintSubject = subjects.complaint
+export const officialMeant = later(async () => (await import('./step/ask.ts')).officialMeant)
+export const takeFromCentre = later(async () => (await import('./centre/centre.ts')).takeFromCentre)
+export const newsForCentre = later(async () => (await import('./centre/centre.ts')).newsForCentre)
+export const partForCentre = later(async () => (await import('./centre/centre.ts')).partForCentre)
+
+const clockTasks = later(async () => (await import('./clock/my-work.ts')).clockTasks)
+const giftTasks = later(async () => (await import('./gift/my-work.ts')).giftTasks)
+
+export const integrity: Slice = {
+  name: 'integrity',
+  abilities,
+  ties: async (...asked) => Object.assign({}, ...(await Promise.all([integrityTies(...asked), matterTies(...asked)]))),
+  pages: {under: ['integrity'], read: async () => (await import('./routes.ts')).routes},
+  records: {
+    ...docketRecords,
+    ...judgedRecords,
+    ...gifts.record,
+    ...policies.record,
+    ...interests.record,
+    ...postChanges.record,
+  },
+  door: {...reportDoor, read: async () => (await import('./report/report.routes.ts')).reportRoutes},
+  judged: [...judgedDockets, judgedGifts, judgedPostChanges],
+  nav: [
+    {
+      label: 'dockets.nav',
+      href: complaintsAddress,
+      icon: 'lock',
+      under: ['cases', 'grievances', 'clocks', 'statistics', 'dockets', 'items', 'own'].map(
+        (page) => `/integrity/${page}`,
+      ),
+      shows: (ability, actor) => actor.kind === 'account' && hasLists(ability),
+    },
+    {
+      label: 'tally.many',
+      href: statisticsAddress,
+      icon: 'lock',
+      seldom: () => true,
+      shows: (ability, actor) => actor.kind === 'account' && mayCount(ability) && !hasLists(ability),
+    },
+  ],
+  // nothing of a docket, not even a nameless day
+  calendar: {
+    deadline: ({label}) => (label.key.startsWith('postChange.') ? {label: {key: 'calendar.task'}, href: '/'} : null),
+  },
+  discreet: true,
+  tiles: tilesOf(
+    admissionTiles,
+    ownTiles,
+    unsealingTiles,
+    giftTiles,
+    later(async () => (await import('./clock/my-work.ts')).clockTiles),
+  ),
+  tasks: async (...asked) => (await Promise.all([clockTasks(...asked), giftTasks(...asked)])).flat(),
+  listeners: (parts) => [
+    {
+      hears: ['Account', 'RoleGrant', 'Mandate', 'OfficialFamily'],
+      listen: later(async () => (await import('./docket/watch/watch.ts')).followChanges),
+    },
+    matterListener(parts),
+    {hears: ['Order'], listen: later(async () => (await import('./interest/listener.ts')).followOrders)},
+  ],
+  jobs: {
+    'integrity.guard': later(async () => (await import('./docket/watch/watch.ts')).guardAll),
+    'integrity.follow-members': later(async () => (await import('./inquiry/follow.job.ts')).followNightly),
+  },
+  live: {
+    'gift-policy': later(async () => (await import('./gift/live.ts')).policyPage),
+    'gift-report': counting(
+      giftRecords,
+      later(async () => (await import('./gift/live.ts')).reportPage),
+    ),
+    'complaint-procedure': later(async () => (await import('./statistics/live.ts')).complaintProcedure),
+    'complaint-channel': later(async () => (await import('./statistics/live.ts')).complaintChannel),
+    'complaint-statistics': counting(
+      complaintRecords,
+      later(async () => (await import('./statistics/live.ts')).complaintStatistics),
+    ),
+  },
+  papers: {
+    [disciplineMatter]: async () => (await import('./step/proposal.ts')).proposedStep,
+    [policyMatter]: async () => (await import('./gift/policy.paper.ts')).policyPaper,
+  },
+  disposes: {
+    docket: async () => (await import('./disposal/disposable.store.ts')).disposableDockets,
+    gift: async () => (await import('./gift/disposable.store.ts')).disposableGifts,
+    interest: async () => (await import('./interest/disposable.store.ts')).disposableInterests,
+  },
+  tiedTo: later(async () => (await import('./interest/tied.ts')).tiedByGiftOrInterest),
+  async panels(parts, caller, of, lang) {
+    if (of.subject === 'Official') return interestsPanel(parts, caller, of, lang)
+    return of.subject === 'AgendaItem'
+      ? (await import('./resolution/resolution.panel.ts')).itemPanels(parts, caller, of, lang)
+      : []
+  },
+  sends: async () => [
+    (await import('./step/paper.ts')).stepPaper,
+    (await import('./gift/policy.paper.ts')).policySheet,
+  ],
+}

@@ -1,0 +1,53 @@
+// Documents and things as evidence, each file with the hash of its content as it was received.
+import {hash} from 'node:crypto'
+import {tidyName} from '#lib/file-kinds'
+import {heading, type PaperBlock, text} from '#services/approvals'
+import {isEnd} from '../docket/docket.ts'
+import type {Dossier} from '../docket/dossier.ts'
+import * as ask from '../step/ask.ts'
+import {longDay} from '../step/paper.ts'
+import {possible, stepKind} from '../step/step.ts'
+import {within} from './members.ts'
+
+export const evidence = stepKind({
+  kind: 'evidence',
+  area: 'inquiry',
+  about: 'docket',
+  by: 'inquire',
+  when: ({docket}) => possible(docket.kind === 'complaint' && !isEnd(docket.state)),
+  words: 'optional',
+  files: 'optional',
+  own: ['onDay', 'words'],
+  asks: () => ({
+    item: ask.text(500),
+    from: ask.text(500),
+    form: ask.one(ask.worded('inquiry.form', ['original', 'copy', 'electronic', 'thing'])),
+  }),
+  details(_at, {item, from, form, uploads}, refuse) {
+    if (form === 'electronic' && uploads.length === 0) refuse('files', 'docket.problem.noFile')
+    const files = uploads.map(({name, bytes}) => ({name: tidyName(name), sha256: hash('sha256', bytes)}))
+    return {item, from, files}
+  },
+  says: (_at, {details}, answers) => [
+    ...answers,
+    ...(details.files ?? []).map((file) => ({label: 'inquiry.evidence.hash', value: `${file.sha256} (${file.name})`})),
+  ],
+})
+
+/** For a report: whose statements were taken, and each piece of evidence. */
+export function evidenceBlocks(dossier: Dossier): PaperBlock[] {
+  const heard = within(dossier, 'statement').map(({onDay, accusedId, details}, at) => {
+    const name = details.witness?.name ?? dossier.accused.find(({id}) => id === accusedId)?.name ?? ''
+    return text(`${at + 1}. ${name} ${details.of === 'witness' ? 'พยาน' : 'ผู้ถูกกล่าวหา'} ให้ถ้อยคำเมื่อวันที่ ${longDay(onDay)}`)
+  })
+  const received = within(dossier, 'evidence').flatMap(
+    ({onDay, details: {item = '', from = '', files = []}}, at): PaperBlock[] => [
+      text(`${at + 1}. ${item} ได้มาจาก ${from} เมื่อวันที่ ${longDay(onDay)}`),
+      ...files.map(({name, sha256}) => text(`ไฟล์ ${name} ค่า SHA-256\n${sha256}`)),
+    ],
+  )
+  return [
+    ...(heard.length > 0 ? [heading('ผู้ให้ถ้อยคำ'), ...heard] : []),
+    ...(received.length > 0 ? [heading('พยานเอกสารและพยานวัตถุ'), ...received] : []),
+  ]
+}

@@ -1,0 +1,105 @@
+// Fact-finding (การสืบสวน): one official or a committee finds out whether there are grounds.
+
+import {heading, text} from '#services/approvals'
+import {act} from '../acts.ts'
+import {isOutside} from '../power/power.ts'
+import * as ask from '../step/ask.ts'
+import {longDay} from '../step/paper.ts'
+import {type At, next, stepKind} from '../step/step.ts'
+import {evidenceBlocks} from './evidence.ts'
+import {followMembers} from './follow.ts'
+import {within} from './members.ts'
+import {field, membersSaid, membersTyped, namingProblems, workProblems} from './naming.ts'
+import {dayAfter} from './numbers.ts'
+import {factFindersOf, factFindingOf, hasBarred, isInvestigating} from './stage.ts'
+import {accusedListed, memberLines, orderCited, part, provinceOf, signing} from './wording.ts'
+
+const caseOf = ({accused, docket}: At) =>
+  `${accused.length > 0 ? `มีการกล่าวหา ${accusedListed(accused)}` : 'มีกรณีเป็นที่สงสัยว่ามีการกระทำผิดวินัย'} ในเรื่อง ${docket.title}`
+
+export const factFindingOrdered = stepKind({
+  kind: 'fact-finding-ordered',
+  area: 'inquiry',
+  about: 'docket',
+  by: 'keep',
+  signed: true,
+  when(now) {
+    if (!isInvestigating(now)) return false
+    const finding = factFindingOf(now)
+    const isOurs = now.accused.length === 0 || !now.accused.every(isOutside)
+    return next(isOurs && (!finding || (finding.open && finding.members.length === 0))) || 'possible'
+  },
+  letter: 'optional',
+  isOrder: true,
+  words: 'optional',
+  own: ['words'],
+  asks: () => ({
+    chair: ask.text(240, {help: 'docket.help.official'}),
+    members: ask.optionalLines(4000, {...field('members'), rows: 3}),
+    secretary: ask.optionalText(240, field('secretary')),
+  }),
+  details: async (at, given, refuse) => ({members: await membersTyped(at, given, refuse)}),
+  problems: (at, {details}) => namingProblems(at, details.members),
+  says: (_at, {details}) => membersSaid(details.members),
+  async paper(at, {details: {members}, words}) {
+    const [earlier, {province}] = [factFindingOf(at), await provinceOf(at)]
+    const reached = within(at, 'screened').at(-1)?.details.proposedOn
+    const due = reached && (await dayAfter(at, reached, 'factFindingDays'))
+    const named = members.length > 1 ? 'คณะกรรมการสืบสวนข้อเท็จจริง' : 'ผู้สืบสวนข้อเท็จจริง'
+    return {
+      form: 'order',
+      title: `แต่งตั้ง${named}`,
+      opening: `ด้วย${caseOf(at)}`,
+      blocks: [
+        text(
+          `อาศัยอำนาจตามความในมาตรา 91 แห่ง${act} จึง${earlier?.open ? `ยกเลิก${orderCited(province, earlier.order)} และ` : ''}แต่งตั้ง${named} ดังนี้`,
+        ),
+        ...memberLines(members),
+        ...part('ประเด็นที่ให้สืบสวน', words),
+        text(
+          `ให้${named}รวบรวมข้อเท็จจริงและพยานหลักฐานในทางลับ แล้วรายงานพร้อมความเห็นว่ากรณีมีมูลที่ควรกล่าวหาว่ากระทำผิดวินัยหรือไม่ ${due && due > at.today ? `ภายในวันที่ ${longDay(due)}` : 'โดยเร็ว'}`,
+        ),
+      ],
+      closing: 'ทั้งนี้ ตั้งแต่บัดนี้เป็นต้นไป',
+    }
+  },
+  done: (work, at) => followMembers(work, at),
+})
+
+export const factFindingReported = stepKind({
+  kind: 'fact-finding-reported',
+  area: 'inquiry',
+  about: 'docket',
+  by: 'inquire',
+  when: (now) => next(factFindersOf(now).length > 0 && !hasBarred(now, factFindersOf(now))),
+  letter: 'optional',
+  files: 'optional',
+  own: ['words'],
+  earliest: (now) => factFindingOf(now)?.order.onDay,
+  asks: () => ({
+    words: ask.lines(20_000, {rows: 6}),
+    reasons: ask.lines(8000),
+    grounds: ask.one(ask.worded('inquiry.grounds', ['yes', 'no'])),
+  }),
+  details: (_at, {grounds}) => ({grounds: grounds === 'yes'}),
+  problems: (at) => workProblems(at, factFindersOf(at)),
+  async paper(at, {details, words}, {reasons}) {
+    const [finding, {province, governor}] = [factFindingOf(at), await provinceOf(at)]
+    const {order, members} = finding as NonNullable<typeof finding>
+    return {
+      form: 'memo',
+      title: 'รายงานการสืบสวนข้อเท็จจริง',
+      to: governor,
+      opening: `ตาม${orderCited(province, order)} ให้สืบสวนข้อเท็จจริงกรณี${caseOf(at)} นั้น บัดนี้ การสืบสวนเสร็จแล้ว ขอรายงานดังนี้`,
+      blocks: [
+        ...part('ข้อเท็จจริงที่ได้จากการสืบสวน', words),
+        ...evidenceBlocks(at),
+        ...part('ข้อพิจารณา', reasons),
+        heading('ความเห็น'),
+        text(`กรณี${details.grounds ? 'มีมูล' : 'ไม่มีมูล'}ที่ควรกล่าวหาว่ากระทำผิดวินัย`),
+      ],
+      closing: 'จึงเรียนมาเพื่อโปรดพิจารณา',
+      signers: signing(members, order.details.members),
+    }
+  },
+})

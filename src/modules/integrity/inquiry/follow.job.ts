@@ -1,0 +1,15 @@
+import {inWork} from '#core'
+import type {JobRunner} from '#services/jobs'
+import {lockDocket} from '../docket/held.ts'
+import {atWork} from '../step/step-write.ts'
+import {docketsWithMembers} from './follow.store.ts'
+import {followMembers} from './follow.ts'
+
+/** The administrator reads jobs: this one shows no progress and no count, and runs every night alike. */
+export const followNightly: JobRunner = async (parts, {caller, signal}) => {
+  for (const id of await docketsWithMembers(parts.db)) {
+    if (signal.aborted) return null
+    await inWork(parts, caller, async (work) => followMembers(work, atWork(work, parts, await lockDocket(work, id))))
+  }
+  return {}
+}

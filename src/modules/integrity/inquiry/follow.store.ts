@@ -1,0 +1,17 @@
+import type {Reader} from '#core'
+import {docketStates} from '../docket/docket.ts'
+
+const beforeReport = docketStates.slice(0, docketStates.indexOf('report'))
+
+/** Dockets in which somebody may be finding facts or inquiring, or still has that duty. */
+export async function docketsWithMembers(db: Reader): Promise<string[]> {
+  const ordered = db
+    .selectFrom('docketStep')
+    .innerJoin('docket', 'docket.id', 'docketStep.docketId')
+    .where('docket.state', 'in', beforeReport)
+    .where('docketStep.kind', 'in', ['fact-finding-ordered', 'inquiry-ordered'])
+    .where('docketStep.state', '=', 'done')
+    .select('docketStep.docketId')
+  const held = db.selectFrom('docketDuty').where('duty', '=', 'investigator').where('endedOn', 'is', null)
+  return (await ordered.union(held.select('docketId')).execute()).map(({docketId}) => docketId)
+}

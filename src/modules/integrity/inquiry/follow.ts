@@ -1,0 +1,84 @@
+// What follows for members from orders, objections and the calendar: who is out, and to whom the docket is open.
+
+import type {Work} from '#core'
+import {addDays} from '#thai'
+import type {Details, Member} from '../docket/details.ts'
+import type {Dossier, Said} from '../docket/dossier.ts'
+import {addBar, endDuty, giveDuty, guard, isBarred, isSame} from '../docket/guard.ts'
+import type {At} from '../step/step.ts'
+import {writeStep} from '../step/step-write.ts'
+import {membersOf, objectionsOf, within} from './members.ts'
+import {asSomebody, unfitAmong} from './naming.ts'
+import {factFindersOf, factFindingOf, inquiredInto, isInvestigating, sittingOf} from './stage.ts'
+
+type Out = Details['member-out']
+
+export const outSaid = ({name}: Member, why: Out['why']): Said => [
+  {label: 'inquiry.member-out.member', value: name},
+  {label: 'inquiry.member-out.why', value: {key: `inquiry.why.${why}`}},
+]
+
+const writeOut = async (work: Work, at: At, member: Member, out: Omit<Out, 'memberKey'>, onDay = work.today) => {
+  const step = {
+    kind: 'member-out',
+    onDay,
+    details: {memberKey: member.key, ...out},
+    said: outSaid(member, out.why),
+  } as const
+  return {...at, ...(await writeStep(work, {...at, who: null}, step)).dossier}
+}
+
+/** Writes down who is out because an objection was not decided in time, or the records say that he cannot sit. */
+async function putOut(work: Work, from: At): Promise<At> {
+  let at = {...from, who: null} as At
+  for (const {step, member, state} of sittingOf(at) ? objectionsOf(at, at.today) : []) {
+    const isWritten = within(at, 'member-out').some(({details}) => details.memberKey === member?.key)
+    if (state !== 'lapsed' || !member || isWritten) continue
+    at = await writeOut(
+      work,
+      at,
+      member,
+      {why: 'undecided', objectionStepId: step.id},
+      addDays(step.details.decideBy, 1),
+    )
+  }
+  for (const {member, why} of await unfitAmong(at, [...factFindersOf(at), ...(sittingOf(at)?.members ?? [])])) {
+    // a complainant can name anybody: the officer lifts that bar, or takes the member out
+    if (why !== 'named')
+      at = await writeOut(work, at, member, {why: why === 'left' ? why : 'kin', objectionStepId: null})
+  }
+  return at
+}
+
+const everNamed = (dossier: Dossier): Member[] =>
+  within(dossier, 'fact-finding-ordered', 'inquiry-ordered', 'members-changed').flatMap(({details}) => details.members)
+
+/** Closes the docket to a member for good. Where he kept it, it goes to the next desk. */
+export async function recuse(work: Work, at: At, member: Member): Promise<At> {
+  if (!isBarred(at, asSomebody(member))) await addBar(work, at.docket, asSomebody(member), 'recused')
+  return {...at, ...(await guard(work, at.docket.id))}
+}
+
+export const memberByKey = (dossier: Dossier, key: string): Member | undefined =>
+  everNamed(dossier).findLast((member) => member.key === key)
+
+/** After their report they may still print it, until the governor has acted on it. */
+function entitled(at: At): Member[] {
+  const finders = isInvestigating(at) ? (factFindingOf(at)?.members ?? []) : []
+  const reported = inquiredInto(at, ['report']).length > 0 ? membersOf(at, at.today) : []
+  return [...finders, ...(sittingOf(at)?.working ?? reported)]
+}
+
+/** Call it after whatever changes who sits or rests. A duty that no order gave is left alone. */
+export async function followMembers(work: Work, from: At): Promise<void> {
+  let at = await putOut(work, from)
+  for (const {details} of within({steps: at.steps.slice(from.steps.length)}, 'member-out'))
+    if (details.why !== 'left') at = await recuse(work, at, memberByKey(at, details.memberKey) as Member)
+  const wanted = entitled(at).filter((member) => member.officialId !== null && !isBarred(at, asSomebody(member)))
+  for (const duty of at.duties) {
+    const isHe = (member: Member) => isSame(duty, asSomebody(member))
+    if (duty.duty === 'investigator' && everNamed(at).some(isHe) && !wanted.some(isHe)) await endDuty(work, at, duty)
+  }
+  for (const member of new Map(wanted.map((each) => [each.officialId, each])).values())
+    await giveDuty(work, at, {officialId: member.officialId, name: member.name}, 'investigator')
+}

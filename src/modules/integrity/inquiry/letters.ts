@@ -1,0 +1,148 @@
+// More time, and what others must be told of an inquiry: the ministry's อ.ก.พ. of its length, ป.ป.ช. of corruption.
+
+import {text} from '#services/approvals'
+import {corruptionAct, regulation} from '../acts.ts'
+import {isCorruption} from '../branch/basis.ts'
+import {isEnd} from '../docket/docket.ts'
+import {stateOf} from '../docket/standing.ts'
+import * as ask from '../step/ask.ts'
+import {facts, longDay} from '../step/paper.ts'
+import {type Now, next, possible, stepKind} from '../step/step.ts'
+import {type Inquiry, inquiryOf, within} from './members.ts'
+import {problem} from './naming.ts'
+import {numberOf} from './numbers.ts'
+import {isWithoutCommittee, meetingsOf, sitting, sittingOf} from './stage.ts'
+import {accusedListed, listed, orderCited, part, provinceOf, underOrder} from './wording.ts'
+
+/** Whose time can be extended: for the committee's work, or for the governor's decision. */
+function running(now: Now) {
+  const committee = sittingOf(now)
+  const begun = committee && within(committee, 'chair-informed').length > 0
+  const decision = now.accused.filter((who) => {
+    const whose = {...now, who}
+    return (
+      isWithoutCommittee(whose) ||
+      (stateOf(whose) === 'report' && within(inquiryOf(whose), 'inquiry-reported').length > 0)
+    )
+  })
+  return {inquiry: begun ? committee.accused : [], decision}
+}
+
+const kindsOfTime = (now: Now) => (['inquiry', 'decision'] as const).filter((of) => running(now)[of].length > 0)
+
+export const extended = stepKind({
+  kind: 'extended',
+  area: 'inquiry',
+  about: 'docket',
+  by: 'keep',
+  signed: true,
+  when: (now) => possible(now.docket.kind === 'complaint' && kindsOfTime(now).length > 0),
+  letter: 'optional',
+  words: 'required',
+  own: ['words'],
+  async asks(at) {
+    const [kinds, most] = [kindsOfTime(at), await numberOf(at, 'longestExtensionDays')]
+    return {
+      of: ask.one(ask.worded('inquiry.time', kinds), {first: kinds[0] ?? ''}),
+      days: ask.number(1, most, {help: 'inquiry.help.days', values: {most}}),
+    }
+  },
+  details: (at, {of, days}) => ({of, days, accusedIds: running(at)[of].map(({id}) => id)}),
+  problems: async (at, {details}) => (kindsOfTime(at).includes(details.of) ? [] : [problem('of', 'timeOver')]),
+  async paper(at, {details: {of, days}, words}) {
+    const earlier = within(of === 'inquiry' ? sitting(at) : at, 'extended').filter(({details}) => details.of === of)
+    const what = of === 'inquiry' ? 'การสอบสวน' : 'การพิจารณาดำเนินการทางวินัย'
+    return {
+      form: 'memo',
+      title: `ขอขยายเวลา${what} ครั้งที่ ${earlier.length + 1}`,
+      to: (await provinceOf(at)).governor,
+      opening: `${of === 'inquiry' ? await underOrder(at, sitting(at).order) : `ตามที่มีการดำเนินการทางวินัยแก่ ${accusedListed(running(at).decision)} นั้น`} ${what}ไม่อาจแล้วเสร็จภายในกำหนดเวลา`,
+      blocks: part('เหตุผลและความจำเป็น', words),
+      closing: `จึงเรียนมาเพื่อโปรดพิจารณาขยายเวลา${what}ออกไปอีก ${days} วันนับแต่วันครบกำหนดเดิม ตาม${regulation}`,
+    }
+  },
+})
+
+/** The latest serious inquiry, while the docket is open and nobody was sent this letter about it. */
+function untold(now: Now, kind: 'delay-reported' | 'nacc-told'): Inquiry | undefined {
+  const inquiry = isEnd(now.docket.state) ? undefined : inquiryOf(now)
+  return inquiry?.order.details.serious && within(inquiry, kind).length === 0 ? inquiry : undefined
+}
+
+const accusedIn = (now: Now) => now.accused.filter(({id}) => sitting(now).order.details.accusedIds.includes(id))
+
+export const delayReported = stepKind({
+  kind: 'delay-reported',
+  area: 'inquiry',
+  about: 'docket',
+  by: 'keep',
+  signed: true,
+  when(now) {
+    const inquiry = untold(now, 'delay-reported')
+    const [first] = meetingsOf(inquiry, 'first')
+    const reportBy = first?.details.reportBy
+    if (!first) return false
+    if (sittingOf(now)) return next(reportBy && now.today >= reportBy) || 'possible'
+    return possible(reportBy && within(inquiry, 'inquiry-reported').some(({onDay}) => onDay > reportBy))
+  },
+  letter: 'optional',
+  words: 'required',
+  own: ['words'],
+  asks(at) {
+    const ministries = [...new Set(accusedIn(at).flatMap(({ministry}) => ministry ?? []))]
+    const first = listed(ministries.map((name) => `ประธาน อ.ก.พ. ${name}`))
+    return {to: ask.text(240, {label: 'inquiry.field.to', first: first || 'ประธาน อ.ก.พ. กระทรวง'})}
+  },
+  details: (at) => ({accusedIds: sitting(at).order.details.accusedIds}),
+  async paper(at, {words}, {to}) {
+    const committee = sitting(at)
+    const more = within(committee, 'extended').filter(({details}) => details.of === 'inquiry')
+    const days = more.reduce((sum, {details}) => sum + details.days, 0)
+    return {
+      form: 'letter',
+      title: 'รายงานการสอบสวนทางวินัยที่ใช้เวลาเกินกำหนด',
+      to,
+      opening: `${await underOrder(at, committee.order)} การสอบสวนไม่อาจแล้วเสร็จภายใน ${await numberOf(at, 'reportDelayDays')} วันนับแต่วันประชุมครั้งแรก จึงขอรายงานตาม${regulation} ดังนี้`,
+      blocks: [
+        facts({
+          วันประชุมครั้งแรก: longDay(meetingsOf(committee, 'first')[0]?.onDay ?? at.today),
+          การขยายเวลา: more.length > 0 ? `${more.length} ครั้ง รวม ${days} วัน` : 'ไม่มี',
+        }),
+        ...part('เหตุที่ล่าช้าและความคืบหน้า', words),
+      ],
+      closing: 'จึงเรียนมาเพื่อโปรดทราบและติดตามเร่งรัดต่อไป',
+    }
+  },
+})
+
+export const naccTold = stepKind({
+  kind: 'nacc-told',
+  area: 'inquiry',
+  about: 'docket',
+  by: 'keep',
+  signed: true,
+  when: (now) =>
+    untold(now, 'nacc-told') ? next(accusedIn(now).some((who) => isCorruption({...now, who}))) || 'possible' : false,
+  letter: 'optional',
+  words: 'optional',
+  own: ['words'],
+  asks: () => ({to: ask.text(240, {label: 'inquiry.field.to', first: 'เลขาธิการคณะกรรมการ ป.ป.ช.'})}),
+  details: (at) => ({accusedIds: sitting(at).order.details.accusedIds}),
+  async paper(at, {words}, {to}) {
+    const {order} = sitting(at)
+    return {
+      form: 'letter',
+      title: 'แจ้งการดำเนินการทางวินัยกรณีทุจริตต่อหน้าที่',
+      to,
+      enclosed: `สำเนา${orderCited((await provinceOf(at)).province, order)}`,
+      opening: await underOrder(at, order),
+      blocks: [
+        text(
+          `เนื่องจากเป็นการดำเนินการทางวินัยในความผิดฐานทุจริตต่อหน้าที่ จังหวัดจึงขอแจ้งให้คณะกรรมการ ป.ป.ช. ทราบ ตามมาตรา 136 แห่ง${corruptionAct}`,
+        ),
+        ...part('ข้อเท็จจริงโดยสังเขป', words),
+      ],
+      closing: 'จึงเรียนมาเพื่อโปรดทราบ',
+    }
+  },
+})

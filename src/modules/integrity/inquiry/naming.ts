@@ -1,0 +1,131 @@
+// The people whom an order names: how they are typed, and who may not be among them.
+
+import {newId, type Problem} from '#lib'
+import {leftService, type PostHeld, postsHeldOn} from '#modules/personnel'
+import {isCalled} from '#thai'
+import type {Member} from '../docket/details.ts'
+import type {Said} from '../docket/dossier.ts'
+import {concernsOf} from '../docket/guard.ts'
+import type {Somebody} from '../docket/tables.ts'
+import * as ask from '../step/ask.ts'
+import type {At, Refuse} from '../step/step.ts'
+
+export const field = (name: string) => ({label: `inquiry.field.${name}`, help: `inquiry.help.${name}`})
+
+export const problem = (field: string, key: string, values?: Record<string, string | number>): Problem => ({
+  field,
+  message: {key: `inquiry.problem.${key}`, ...(values && {values})},
+})
+
+export const fieldOfMember = ({capacity, officialId}: Member): string =>
+  capacity !== 'member' ? capacity : officialId === null ? 'outside' : 'members'
+
+export const asSomebody = ({officialId, name}: Member): Somebody => ({officialId, accountId: null, name})
+
+export const memberChoices = (members: readonly Member[]): ask.Choice[] =>
+  members.map(({key, name}) => ({value: key, label: name}))
+
+export const keyed = (members: readonly Member[], keys: readonly string[]): Member[] =>
+  members.filter(({key}) => keys.includes(key))
+
+export const membersSaid = (members: readonly Member[]): Said =>
+  members.map(({name, post, capacity}) => ({
+    label: `inquiry.capacity.${members.length === 1 ? 'alone' : capacity}`,
+    value: [name, post].filter(Boolean).join(' '),
+  }))
+
+/** No order names more, and each name is looked up. */
+const most = 15
+
+const linesOf = (typed: string | null | undefined) =>
+  [...new Set((typed ?? '').split('\n').map((line) => line.trim()))].filter(Boolean)
+
+const ofRegister = ({officialId, name, post, agency, positionType, positionLevel}: PostHeld) => ({
+  officialId,
+  name,
+  post: [post, agency].filter(Boolean).join(' '),
+  positionType,
+  positionLevel,
+  qualified: /นิติกร/.test(post ?? ''),
+})
+
+const unplaced = (name: string, post = '') => ({
+  officialId: null,
+  name,
+  post,
+  positionType: null,
+  positionLevel: null,
+  qualified: false,
+})
+
+type Typed = {chair: string | null; members: string | null; secretary: string | null; outside?: string | null}
+
+/**
+ * The members as typed; those who sat `before` keep their keys. A name that is refused still takes its seat, so that
+ * no other fault is said to follow from it.
+ */
+export async function membersTyped(at: At, typed: Typed, refuse: Refuse, before: readonly Member[] = []) {
+  const where = {db: at.db, provinceId: at.docket.unitId, day: at.today}
+  const members: Member[] = []
+  const seats = [
+    ['chair', 'chair'],
+    ['members', 'member'],
+    ['outside', 'member'],
+    ['secretary', 'secretary'],
+  ] as const
+  for (const [name, capacity] of seats) {
+    const lines = linesOf(typed[name])
+    if (lines.length > most) refuse(name, 'inquiry.problem.tooMany', {most})
+    for (const line of lines.slice(0, most)) {
+      const person = name === 'outside' ? outsider(line, refuse) : await registered(line, name)
+      const isHe = (other: Member) =>
+        person.officialId && other.officialId
+          ? person.officialId === other.officialId
+          : isCalled(person.name, other.name)
+      const sat = before.find(isHe)
+      if (members.some(isHe)) refuse(name, 'inquiry.problem.twice', {name: person.name})
+      else
+        members.push({...person, capacity, key: sat?.key ?? newId(), qualified: person.qualified || !!sat?.qualified})
+    }
+  }
+  return members
+
+  async function registered(line: string, name: string) {
+    const sat = before.filter((member) => member.officialId !== null && member.name === line)
+    const [held] = sat.length === 1 ? await postsHeldOn(at.db, [sat[0]?.officialId ?? ''], at.today) : []
+    const found = held ?? (await ask.officialMeant(where, line))
+    if (!('key' in found)) return ofRegister(found)
+    refuse(name, found.key, found.values)
+    return unplaced(line)
+  }
+}
+
+function outsider(line: string, refuse: Refuse) {
+  const [name = '', ...post] = line.split(',').map((each) => each.trim())
+  if (!name.includes(' ') || post.join('') === '' || name.length > 240)
+    refuse('outside', 'inquiry.problem.outsider', {name: name.slice(0, 60)})
+  return unplaced(name, post.join(' '))
+}
+
+export type Unfit = {member: Member; why: 'accused' | 'named' | 'kin' | 'recused' | 'left'}
+
+/** Those of them whom the docket concerns or who have left service, as the records say today. */
+export async function unfitAmong(at: At, members: readonly Member[]): Promise<Unfit[]> {
+  const ids = members.flatMap(({officialId}) => officialId ?? [])
+  const [concerns, held] = [await concernsOf(at, at, members.map(asSomebody)), await postsHeldOn(at.db, ids, at.today)]
+  return members.flatMap((member, place) => {
+    const left = held.some(({officialId, status}) => officialId === member.officialId && status === leftService)
+    const why = concerns[place] ?? (left ? 'left' : null)
+    return why ? {member, why} : []
+  })
+}
+
+/** For an order. */
+export const namingProblems = async (at: At, members: readonly Member[]): Promise<Problem[]> =>
+  (await unfitAmong(at, members)).map(({member, why}) =>
+    problem(fieldOfMember(member), `unfit.${why}`, {name: member.name}),
+  )
+
+/** For what members do: it may have turned out since their order that one cannot sit. */
+export const workProblems = async (at: At, members: readonly Member[], field = 'onDay'): Promise<Problem[]> =>
+  (await unfitAmong(at, members)).map(({member}) => problem(field, 'cannotSit', {name: member.name}))

@@ -1,0 +1,205 @@
+// An objection to a member, its answer and its decision; and a member who goes for another reason.
+
+import {text} from '#services/approvals'
+import {addDays} from '#thai'
+import {regulation} from '../acts.ts'
+import type {Member} from '../docket/details.ts'
+import * as ask from '../step/ask.ts'
+import {facts, longDay, thai} from '../step/paper.ts'
+import {type Now, next, possible, stepKind} from '../step/step.ts'
+import {followMembers, memberByKey, outSaid, recuse} from './follow.ts'
+import {grounds, servedSince} from './informing.ts'
+import {type Objection, objectionsOf, within} from './members.ts'
+import {memberChoices, problem} from './naming.ts'
+import {dayAfter, numberOf, personsLastDay} from './numbers.ts'
+import {factFindersOf, hasBarred, sitting, sittingOf} from './stage.ts'
+import {part, provinceOf, underOrder} from './wording.ts'
+
+const dayed = (label: string, day: string) => ({
+  label: `inquiry.objection.${label}`,
+  value: {key: 'docket.day', values: {day}},
+})
+
+export const objection = stepKind({
+  kind: 'objection',
+  area: 'inquiry',
+  about: 'accused',
+  by: 'keep',
+  when(now) {
+    const committee = sittingOf(now)
+    return possible(committee && committee.members.length > 0 && servedSince(committee, now.who, committee.order))
+  },
+  words: 'required',
+  files: 'optional',
+  own: ['onDay', 'words'],
+  earliest: (now) => sitting(now).order.onDay,
+  asks: (at) => ({
+    member: ask.one(memberChoices(sitting(at).members)),
+    ground: ask.one(ask.worded('inquiry.ground', grounds)),
+    learntOn: ask.optionalDay({help: 'inquiry.help.learntOn'}),
+  }),
+  async details(at, {member, ground, learntOn, onDay}, refuse) {
+    const committee = sitting(at)
+    const order = within(committee, 'inquiry-ordered', 'members-changed').find(({details}) =>
+      details.members.some(({key}) => key === member),
+    )
+    const known = servedSince(committee, at.who, order)?.details.knownOn ?? onDay
+    if (learntOn !== null && learntOn > onDay) refuse('learntOn', 'inquiry.problem.learntLater')
+    if (openObjections(at).some(({step}) => step.accusedId === at.who?.id && step.details.memberKey === member))
+      refuse('member', 'inquiry.problem.objectedAlready')
+    const from = learntOn !== null && learntOn > known ? learntOn : known
+    const lastDay = await personsLastDay(at, addDays(from, await numberOf(at, 'objectDays')))
+    return {
+      memberKey: member,
+      ground,
+      decideBy: await dayAfter(at, onDay, 'decideObjectionDays'),
+      late: onDay > lastDay,
+    }
+  },
+  says: (_at, {details}, answers) => [
+    ...answers,
+    {label: 'inquiry.objection.time', value: {key: `inquiry.objection.${details.late ? 'late' : 'inTime'}`}},
+    dayed('decideBy', details.decideBy),
+  ],
+  async paper(at, {onDay, words, details}) {
+    const {name} = memberByKey(at, details.memberKey) as Member
+    return {
+      form: 'record',
+      title: 'บันทึกแจ้งคำคัดค้านกรรมการสอบสวน',
+      to: name,
+      opening: `${await underOrder(at, sitting(at).order)} ${at.who?.name} ได้ยื่นหนังสือคัดค้านท่านเมื่อวันที่ ${longDay(onDay)} ด้วยเหตุว่าท่าน${thai(`inquiry.ground.${details.ground}`)}`,
+      blocks: part('ข้อเท็จจริงที่อ้างในคำคัดค้าน', words),
+      closing: `จึงแจ้งมาเพื่อให้หยุดปฏิบัติหน้าที่กรรมการสอบสวนไว้ก่อน และชี้แจงเป็นหนังสือต่อ${(await provinceOf(at)).governor}ภายใน ${await numberOf(at, 'answerObjectionDays')} วันนับแต่วันที่ได้รับแจ้ง`,
+      signers: [[`(${name})`, 'ผู้ถูกคัดค้าน รับทราบ']],
+    }
+  },
+  done: (work, at) => followMembers(work, at),
+  withdrawn: (work, at) => followMembers(work, at),
+})
+
+export function openObjections(now: Now): Objection[] {
+  const members = sittingOf({...now, who: null})?.members ?? []
+  return objectionsOf({...now, who: null}, now.today).filter(
+    ({state, member}) => state === 'open' && members.some(({key}) => key === member?.key),
+  )
+}
+
+const isAnswered = (now: Now, {step}: Objection) =>
+  within(now, 'objection-answered').some(({details}) => details.objectionStepId === step.id)
+
+function which(now: Now, objections: Objection[]) {
+  const choices = objections.map(({step, member}) => {
+    const by = now.accused.length > 1 ? ` (${now.accused.find(({id}) => id === step.accusedId)?.name})` : ''
+    return {value: step.id, label: `${member?.name}${by}`}
+  })
+  return ask.one(choices, {
+    label: 'inquiry.objection.member',
+    first: choices.length === 1 ? (choices[0]?.value ?? '') : '',
+  })
+}
+
+const objectionById = (now: Now, id: string) =>
+  objectionsOf({...now, who: null}, now.today).find(({step}) => step.id === id) as Objection
+
+export const objectionAnswered = stepKind({
+  kind: 'objection-answered',
+  area: 'inquiry',
+  about: 'docket',
+  by: 'keep',
+  when: (now) => next(openObjections(now).some((each) => !isAnswered(now, each))),
+  words: 'required',
+  files: 'optional',
+  own: ['words'],
+  asks: (at) => ({
+    objection: which(
+      at,
+      openObjections(at).filter((each) => !isAnswered(at, each)),
+    ),
+  }),
+  details(at, {objection: id, onDay}, refuse) {
+    const day = objectionById(at, id).step.onDay
+    if (onDay < day) refuse('onDay', 'docket.problem.tooEarly', {day})
+    return {objectionStepId: id}
+  },
+})
+
+const outcomes = {
+  upheld: 'คำคัดค้านรับฟังได้ จึงให้ผู้ถูกคัดค้านพ้นจากหน้าที่กรรมการสอบสวน',
+  refused: 'คำคัดค้านไม่อาจรับฟังได้ จึงให้ยกคำคัดค้าน และให้ผู้ถูกคัดค้านปฏิบัติหน้าที่ต่อไป คำสั่งยกคำคัดค้านนี้เป็นที่สุด',
+  late: 'คำคัดค้านยื่นเมื่อพ้นกำหนดเวลา จึงไม่รับคำคัดค้าน และให้ผู้ถูกคัดค้านปฏิบัติหน้าที่ต่อไป',
+}
+
+export const objectionDecided = stepKind({
+  kind: 'objection-decided',
+  area: 'inquiry',
+  about: 'docket',
+  by: 'keep',
+  signed: true,
+  handed: true,
+  when: (now) => next(openObjections(now).length > 0),
+  letter: 'optional',
+  isOrder: true,
+  words: 'required',
+  own: ['words'],
+  asks(at) {
+    const open = openObjections(at)
+    const late = open.some(({step}) => step.details.late) ? (['late'] as const) : []
+    return {objection: which(at, open), outcome: ask.one(ask.worded('inquiry.outcome', ['upheld', 'refused', ...late]))}
+  },
+  details(at, {objection: id, outcome}, refuse) {
+    if (outcome === 'late' && !objectionById(at, id).step.details.late) refuse('outcome', 'inquiry.problem.notLate')
+    return {objectionStepId: id, upheld: outcome === 'upheld'}
+  },
+  problems: async (at, {details}) =>
+    openObjections(at).some(({step}) => step.id === details.objectionStepId) ? [] : [problem('objection', 'notOpen')],
+  async paper(at, {words}, {objection: id, outcome}) {
+    const {step, member} = objectionById(at, id)
+    const answer = within(at, 'objection-answered').find(({details}) => details.objectionStepId === id)
+    return {
+      form: 'order',
+      title: 'การคัดค้านกรรมการสอบสวน',
+      opening: `${await underOrder(at, sitting(at).order)} ผู้ถูกกล่าวหาได้คัดค้านกรรมการสอบสวน ดังนี้`,
+      blocks: [
+        facts({
+          ผู้คัดค้าน: at.accused.find((who) => who.id === step.accusedId)?.name,
+          ผู้ถูกคัดค้าน: member?.name,
+          เหตุที่อ้าง: thai(`inquiry.ground.${step.details.ground}`),
+          วันที่ได้รับคำคัดค้าน: longDay(step.onDay),
+          วันที่ผู้ถูกคัดค้านชี้แจง: answer ? longDay(answer.onDay) : 'ไม่มีคำชี้แจง',
+          ต้องสั่งภายในวันที่: longDay(step.details.decideBy),
+        }),
+        ...part('ข้อพิจารณา', words),
+        text(`อาศัยอำนาจตาม${regulation} พิจารณาแล้วเห็นว่า${outcomes[outcome]}`),
+      ],
+      closing: 'ให้แจ้งผู้คัดค้าน ผู้ถูกคัดค้าน และประธานกรรมการทราบโดยเร็ว',
+    }
+  },
+  async done(work, at, {details}) {
+    const {member} = objectionById(at, details.objectionStepId)
+    await followMembers(work, details.upheld && member ? await recuse(work, at, member) : at)
+  },
+})
+
+const atWork = (now: Now) => [...factFindersOf(now), ...(sittingOf(now)?.members ?? [])]
+
+export const memberOut = stepKind({
+  kind: 'member-out',
+  area: 'inquiry',
+  about: 'docket',
+  by: 'keep',
+  when: (now) => next(hasBarred(now, atWork(now))) || possible(atWork(now).length > 0),
+  words: 'required',
+  files: 'optional',
+  earliest: (now) => within(now, 'fact-finding-ordered', 'inquiry-ordered').at(-1)?.onDay,
+  asks: (at) => ({
+    member: ask.one(memberChoices(atWork(at))),
+    why: ask.one(ask.worded('inquiry.why', ['kin', 'left', 'other'])),
+  }),
+  details: (_at, {member, why}) => ({memberKey: member, why, objectionStepId: null}),
+  says: (at, {details}) => outSaid(memberByKey(at, details.memberKey) as Member, details.why),
+  async done(work, at, {details}) {
+    const member = memberByKey(at, details.memberKey) as Member
+    await followMembers(work, details.why === 'kin' ? await recuse(work, at, member) : at)
+  },
+  withdrawn: 'never',
+})

@@ -1,0 +1,52 @@
+// What the accused receives must not tell him who accused him or bore witness. The sealed complainant is never
+// compared: a refusal would tell whoever types names which one is right. Every other person's name is asked back alike.
+import type {Problem} from '#lib'
+import {bareName, cleanText, searchText} from '#thai'
+import type {Dossier} from '../docket/dossier.ts'
+import {within} from './members.ts'
+import {problem} from './naming.ts'
+
+const title =
+  '(?:นางสาว|น\\.ส\\.|นาง|(?<!ท|เจ้า)นาย(?!อำเภอ|จ้าง|ทะเบียน|ช่าง|หน้า|ตรวจ|ด่าน|กรัฐ|กเทศ|กองค์|ก อบ)|ด\\.[ชญ]\\.|เด็กชาย|เด็กหญิง)'
+const word = '[\\u0e01-\\u0e4e]+'
+const titled = new RegExp(`${title} ?(${word})(?: (${word}))?`, 'g')
+
+/** Names with a title anywhere, and entries of a list that are two words. */
+function namesIn(text: string): string[] {
+  const entries = text.split(/[\n,;]| และ ?/).map((entry) => cleanText(entry.replace(/^\s*[\d๐-๙]+[.)]/, '')))
+  const called = entries.flatMap((entry) => [...entry.matchAll(titled)].map(([whole]) => whole))
+  return [...called, ...entries.filter((entry) => new RegExp(`^${word} ${word}$`).test(entry))].map(bareName)
+}
+
+/** The text without what is said of the accused themselves, whose first name or post a witness may share. */
+function withoutAccused({accused}: Dossier, text: string): string {
+  const own = accused
+    .flatMap(({name, post, agency}) => [name, bareName(name), post ?? '', agency ?? ''])
+    .filter(Boolean)
+  return own.reduce((rest, each) => rest.replaceAll(cleanText(each), '|'), cleanText(text))
+}
+
+/** The name, post or address of a witness of the docket that stands in a text. */
+export function witnessIn(dossier: Dossier, text: string): string | undefined {
+  const heard = within(dossier, 'statement').flatMap(({details}) => details.witness ?? [])
+  const names = [...heard.map(({name}) => bareName(name)), ...namesIn(dossier.docket.witnesses ?? '')]
+  const rest = withoutAccused(dossier, text)
+  const firstNames = [...rest.matchAll(titled)].map(([, first]) => first)
+  const written = searchText(rest)
+  const stands = (told: string | null) => told?.match(/\S \S|\S{12}/) && written.includes(searchText(told))
+  return (
+    names.find((name) => stands(name) || firstNames.includes(name.split(' ')[0])) ??
+    heard.flatMap(({post, address}) => [post, address]).find(stands) ??
+    undefined
+  )
+}
+
+/** `texts`: by field. `checked`: the typist says that the other people whom he names are neither accuser nor witness. */
+export function unnamedProblems(dossier: Dossier, texts: Record<string, string | null>, checked: boolean): Problem[] {
+  return Object.entries(texts).flatMap(([field, text]) => {
+    const witness = witnessIn(dossier, text ?? '')
+    if (witness) return problem(field, 'namesWitness', {name: witness})
+    const [other] = withoutAccused(dossier, text ?? '').match(titled) ?? []
+    return other && !checked ? problem(field, 'namesSomebody', {name: other.slice(0, 60)}) : []
+  })
+}

@@ -1,0 +1,55 @@
+// Phrases that the papers of an inquiry share.
+import {heading, lines, officeNames, type PaperBlock, postOf, text} from '#services/approvals'
+import type {Member} from '../docket/details.ts'
+import type {Step} from '../docket/dossier.ts'
+import type {AccusedTable} from '../docket/tables.ts'
+import {longDay, thai, withPost} from '../step/paper.ts'
+import type {At} from '../step/step.ts'
+
+export const gravity = (serious: boolean): string => (serious ? 'อย่างร้ายแรง' : 'อย่างไม่ร้ายแรง')
+
+export const blank = '.'.repeat(40)
+
+/** 'จังหวัดมุกดาหาร', and the post of its governor. */
+export async function provinceOf({parts, db, docket}: Pick<At, 'parts' | 'db' | 'docket'>) {
+  const names = await officeNames(parts, db, docket.unitId)
+  return {province: names.office.replace(/^สำนักงาน/, ''), governor: postOf('governor', names)}
+}
+
+/** A number that the order does not have yet is left for the pen. */
+export const orderCited = (province: string, {letter, onDay}: Pick<Step, 'letter' | 'onDay'>): string =>
+  `คำสั่ง${province} ที่ ${letter ?? blank.slice(20)} ลงวันที่ ${longDay(onDay)}`
+
+export function listed(names: readonly string[]): string {
+  return names.length < 2 ? names.join('') : `${names.slice(0, -1).join(' ')} และ${names.at(-1)}`
+}
+
+export const accusedListed = (accused: readonly AccusedTable[]): string => listed(accused.map(withPost))
+
+/** 'ตามคำสั่ง… แต่งตั้งคณะกรรมการสอบสวน …'. It says of the matter only what the order itself says. */
+export async function underOrder(
+  at: Parameters<typeof provinceOf>[0] & Pick<At, 'accused'>,
+  order: Step<'inquiry-ordered'>,
+) {
+  const {accusedIds, serious, matter} = order.details
+  const accused = accusedListed(at.accused.filter(({id}) => accusedIds.includes(id)))
+  const cited = orderCited((await provinceOf(at)).province, order)
+  const about = matter ? ` ในเรื่อง ${matter.replace(/\s*\n\s*/g, ' ')}` : ''
+  return `ตาม${cited} แต่งตั้งคณะกรรมการสอบสวน ${accused} ซึ่งถูกกล่าวหาว่ากระทำผิดวินัย${gravity(serious)}${about} นั้น`
+}
+
+/** One who finds facts alone is no committee. */
+export const capacityIn = (members: readonly Member[], {capacity}: Member, t = thai): string =>
+  t(`inquiry.capacity.${members.length === 1 && capacity === 'chair' ? 'alone' : capacity}`)
+
+export const memberLines = (members: readonly Member[], of = members): PaperBlock[] =>
+  members.map((member, at) =>
+    text(`${at + 1}. ${[member.name, member.post].filter(Boolean).join(' ')} เป็น${capacityIn(of, member)}`),
+  )
+
+export const signing = (members: readonly Member[], of = members): string[][] =>
+  members.map((member) => [`(${member.name})`, capacityIn(of, member)])
+
+/** A heading with its text; nothing without a text. */
+export const part = (name: string, typed: string | null | undefined): PaperBlock[] =>
+  typed ? [heading(name), ...lines(typed)] : []

@@ -1,0 +1,143 @@
+import {z} from 'zod'
+import {type Ability, can, type Reader, type Work} from '#core'
+import {notFound} from '#lib'
+import {postsHeldOn, provinceOfUnit} from '#modules/personnel'
+import {attachAll, uploadsOf} from '#services/files'
+import type {Day} from '#thai'
+import {fieldsIn} from '#web'
+import {alsoBetween, choice, flag, optionalChoice, optionalText, readForm, requiredText, thaiDate} from '#web/fields'
+import {agencyOptions, filesField} from '../gift/report.ts'
+import {dayProblems, type RecordForm, type RecordForms, type Sent} from '../record-form.ts'
+import {interests, ownInterests, postChanges} from './interest.store.ts'
+import {
+  awaitsDeclaration,
+  holders,
+  interestAddress,
+  interestSubject,
+  interestsAddress,
+  interestsOfAddress,
+  natures,
+  postChangeAddress,
+  postChangeSubject,
+} from './interest.ts'
+import type {InterestTable, PostChangeTable} from './tables.ts'
+
+/** The official, for those who may read his interests. @throws Refusal not-found */
+export async function holderOf(db: Reader, ability: Ability, officialId: string, today: Day) {
+  const [held] = await postsHeldOn(db, [officialId], today)
+  const holder = held && {officialId: held.officialId, name: held.name, unitId: await provinceOfUnit(db, held.agencyId)}
+  if (!holder || !can(ability, 'read', interestSubject, holder)) throw notFound()
+  return holder
+}
+
+export async function declareInterest(work: Work, of: string, body: Sent['body']): Promise<string> {
+  const {officialId, unitId} = await holderOf(work.db, work.ability, of, work.today)
+  work.require('declare', interestSubject, {officialId, unitId})
+  const schema = z.object({
+    nature: choice(natures),
+    heldBy: choice(holders),
+    party: requiredText(240),
+    agencyId: optionalChoice((await agencyOptions(work.db)).map(({value}) => value)),
+    words: optionalText(1000),
+  })
+  return interests.add(work, 'declare', {...readForm(schema, body), officialId, unitId, declaredOn: work.today})
+}
+
+export const interestForms: RecordForms<InterestTable, 'Interest'> = {
+  subject: interestSubject,
+  words: 'interest',
+  rows: interests,
+  address: interestAddress,
+  above: ({officialId}, t) => [{label: t('interest.many'), href: interestsOfAddress(officialId)}],
+  about: ({party}) => party,
+  forms: {
+    end: {
+      action: 'declare',
+      isOpen: ({givenUpOn}) => givenUpOn === null,
+      today: 'givenUpOn',
+      fields: () => [
+        fieldsIn('interest')('givenUpOn', 'date'),
+        fieldsIn('interest')('reason', 'textarea', {max: 1000}),
+      ],
+      async act(work, row, {body}) {
+        const fields = z.object({givenUpOn: thaiDate(), reason: requiredText(1000)})
+        const schema = alsoBetween(fields, (given) => dayProblems('givenUpOn', given.givenUpOn, work.today))
+        const {givenUpOn, reason} = readForm(schema, body)
+        await interests.change(work, row, {givenUpOn}, 'given-up', {reason})
+      },
+    },
+  },
+}
+
+const field = fieldsIn('postChange')
+
+const attach = (work: Work, {id, unitId}: PostChangeTable, {uploads}: Sent) =>
+  attachAll(work, uploadsOf(uploads), {subject: postChangeSubject, subjectId: id, unitId})
+
+const partiesHeld = async (db: Reader, {officialId}: PostChangeTable): Promise<string[]> =>
+  (await ownInterests(db, [officialId])).filter(({givenUpOn}) => givenUpOn === null).map(({party}) => party)
+
+/** HR finds that the post is not listed, or that it is after all. */
+const restating = (
+  from: PostChangeTable['state'],
+  state: PostChangeTable['state'],
+  verb: string,
+): RecordForm<PostChangeTable, 'PostChange'> => ({
+  action: 'waive',
+  isOpen: (change) => change.state === from && change.naccToldOn === null,
+  fields: () => [fieldsIn('gift')('reason', 'textarea', {max: 1000})],
+  act: (work, change, {body}) =>
+    postChanges.change(work, change, {state}, verb, readForm(z.object({reason: requiredText(1000)}), body)),
+})
+
+export const postChangeForms: RecordForms<PostChangeTable, 'PostChange'> = {
+  subject: postChangeSubject,
+  words: 'postChange',
+  rows: postChanges,
+  address: postChangeAddress,
+  above: ({id, name}, t) => [
+    {label: t('interest.many'), href: interestsAddress},
+    {label: name, href: postChangeAddress(id)},
+  ],
+  about: ({name, postTaken, postLeft}) => `${name} ${postTaken ?? postLeft}`,
+  forms: {
+    declaration: {
+      action: 'declare',
+      isOpen: awaitsDeclaration,
+      async fields(change, _, {db}) {
+        const parties = (await partiesHeld(db, change)).join(', ')
+        return [
+          {
+            name: 'affirmed',
+            kind: 'checkbox',
+            label: `postChange.affirm.${parties ? 'these' : 'none'}`,
+            values: {parties},
+          },
+          filesField,
+        ]
+      },
+      async act(work, change, sent) {
+        readForm(z.object({affirmed: flag().refine(Boolean, 'postChange.affirm.needed')}), sent.body)
+        const after = {parties: await partiesHeld(work.db, change)}
+        await postChanges.change(work, change, {declaredOn: work.today}, 'declared', {after})
+        await attach(work, change, sent)
+      },
+    },
+    notice: {
+      action: 'notify',
+      isOpen: ({state, naccToldOn}) => state === 'standing' && naccToldOn === null,
+      today: 'naccToldOn',
+      fields: () => [field('naccLetter', 'text', {max: 120}), field('naccToldOn', 'date'), filesField],
+      async act(work, change, sent) {
+        const fields = z.object({naccLetter: requiredText(120), naccToldOn: thaiDate()})
+        const schema = alsoBetween(fields, ({naccToldOn}) =>
+          dayProblems('naccToldOn', naccToldOn, work.today, change.orderedOn),
+        )
+        await postChanges.change(work, change, readForm(schema, sent.body), 'notified')
+        await attach(work, change, sent)
+      },
+    },
+    waiver: restating('standing', 'waived', 'waived'),
+    revival: restating('waived', 'standing', 'revived'),
+  },
+}

@@ -1,0 +1,126 @@
+import {can, type Translate} from '#core'
+import {addDays, addMonths, type Day, formatDay} from '#thai'
+import {listPage} from '#web'
+import {giftTabs, type PageReader} from '../gift/gift.page.ts'
+import type {GiftLaw} from '../gift/law.ts'
+import {factsOf, waysOf} from '../record-form.ts'
+import {interestForms, postChangeForms} from './interest.actions.ts'
+import {
+  awaitsDeclaration,
+  givingUpOf,
+  interestSubject,
+  interestsAddress,
+  interestsOfAddress,
+  postChangeAddress,
+} from './interest.ts'
+import type {InterestTable, PostChangeTable} from './tables.ts'
+
+export function badgeOf(change: PostChangeTable, interests: readonly InterestTable[], t: Translate) {
+  const badge = (tone: string, key: string) => ({tone, label: t(`postChange.stands.${key}`)})
+  if (change.state !== 'standing') return badge('neutral', change.state)
+  if (awaitsDeclaration(change)) return badge('attention', 'toDeclare')
+  if (givingUpOf(change, interests).some(({givenUpOn}) => !givenUpOn)) return badge('attention', 'toGiveUp')
+  return change.naccToldOn ? badge('good', 'done') : badge('attention', 'toNotify')
+}
+
+type Listed = {changes: PostChangeTable[]; interests: InterestTable[]; names: Map<string, string>; ownId: string | null}
+
+/** Changes of post, and below them all who have declared an interest. */
+export function listOfPostChanges({changes, interests, names, ownId}: Listed, reader: PageReader) {
+  const {lang, t} = reader
+  const place = {
+    title: t('interest.many'),
+    crumbs: [{label: t('interest.many'), href: null}],
+    lead: t('postChange.lead'),
+    add: ownId && interestsOfAddress(ownId),
+    addLabel: t('interest.own'),
+    ...giftTabs(interestsAddress, reader),
+    empty: {why: t('postChange.none'), todo: null, action: null},
+  }
+  const items = [
+    ...changes.map((change) => {
+      const {id, name, postTaken, postLeft, effectiveOn} = change
+      const day = formatDay(effectiveOn, lang, 'short')
+      return {href: postChangeAddress(id), name, postTaken, postLeft, day, badge: badgeOf(change, interests, t)}
+    }),
+    ...[...names].map(([id, name]) => ({
+      ...{href: interestsOfAddress(id), name, postTaken: null, postLeft: null, day: null},
+      badge: {tone: 'info', label: t('interest.volunteered')},
+    })),
+  ]
+  return listPage(
+    place,
+    'postChange.field.name',
+    items,
+    [
+      {label: 'postChange.field.postTaken', of: ({postTaken}) => postTaken ?? '–'},
+      {label: 'postChange.field.postLeft', of: ({postLeft}) => postLeft ?? '–'},
+      {label: 'postChange.field.effectiveOn', of: ({day}) => day ?? '–', as: 'nowrap'},
+      {label: 'gift.standing', of: ({badge}) => badge},
+    ],
+    t,
+  )
+}
+
+/** For the partial `_interests`. `from`: the change of post to which the form leads back. */
+export function interestsCard(
+  holder: {officialId: string; unitId: string},
+  rows: readonly InterestTable[],
+  agencies: ReadonlyMap<string, {label: string}>,
+  {ability, t}: PageReader,
+  from?: string,
+) {
+  const add = `${interestsOfAddress(holder.officialId)}/new${from ? `?from=${from}` : ''}`
+  return {
+    add: can(ability, 'declare', interestSubject, holder) ? add : null,
+    rows: rows.map((row) => ({
+      party: row.party,
+      about: [
+        t(`interest.nature.${row.nature}`),
+        t(`interest.heldBy.${row.heldBy}`),
+        agencies.get(row.agencyId ?? '')?.label,
+        row.words,
+      ]
+        .filter(Boolean)
+        .join(' · '),
+      badge: row.givenUpOn
+        ? {tone: 'neutral', label: t('interest.givenUp', {day: row.givenUpOn})}
+        : {tone: 'info', label: t('interest.declared', {day: row.declaredOn})},
+      end: waysOf(interestForms, row, ability, t)[0] ?? null,
+    })),
+  }
+}
+
+export function postChangePage(change: PostChangeTable, interests: InterestTable[], law: GiftLaw, reader: PageReader) {
+  const {ability, lang, t} = reader
+  const {name, postTaken, postLeft, effectiveOn, naccLetter} = change
+  const day = (on: Day | null) => on && formatDay(on, lang, 'long')
+  const ways = waysOf(postChangeForms, change, ability, t)
+  const main = ways.find(({name}) => name === 'declaration' || name === 'notice') ?? null
+  const years = law('yearsAfterLeaving', effectiveOn)
+  const asked = postTaken
+    ? t('postChange.taken', {days: law('giveUpDays', effectiveOn)})
+    : t('postChange.left', {years, until: addDays(addMonths(effectiveOn, years * 12), -1)})
+  return {
+    title: name,
+    crumbs: [
+      {label: t('interest.many'), href: interestsAddress},
+      {label: name, href: null},
+    ],
+    version: change.version,
+    badge: badgeOf(change, interests, t),
+    lead: change.state === 'standing' ? asked : t('postChange.asksNothing'),
+    main,
+    menu: ways
+      .filter((way) => way !== main)
+      .map((way) => ({...way, icon: {waiver: 'close', revival: 'check'}[way.name] ?? 'mail'})),
+    facts: factsOf(
+      'postChange',
+      {
+        ...{postTaken, postLeft, orderedOn: day(change.orderedOn), effectiveOn: day(effectiveOn)},
+        ...{declaredOn: day(change.declaredOn), naccToldOn: day(change.naccToldOn), naccLetter},
+      },
+      t,
+    ),
+  }
+}

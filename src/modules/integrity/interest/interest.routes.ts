@@ -1,0 +1,149 @@
+import {can, canSome, inWork, type Parts} from '#core'
+import {forbidden, idPattern, notFound} from '#lib'
+import {directoryFor} from '#modules/personnel'
+import {deletedById, showDeleted} from '#services/disposal'
+import {filesFor} from '#services/files'
+import {timelineFor} from '#services/history'
+import {
+  type Ctx,
+  callerOf,
+  fieldsIn,
+  formPage,
+  formRoute,
+  type Given,
+  optionsOf,
+  panelsOf,
+  queryOf,
+  type Routes,
+  show,
+} from '#web'
+import {giftTabs} from '../gift/gift.page.ts'
+import {readerOf} from '../gift/gift.routes.ts'
+import {giftLaw} from '../gift/law.ts'
+import {agencyOptions} from '../gift/report.ts'
+import {recordFormRoutes, rowAsked} from '../record-form.ts'
+import {declareInterest, holderOf, interestForms, postChangeForms} from './interest.actions.ts'
+import {badgeOf, interestsCard, listOfPostChanges, postChangePage} from './interest.page.ts'
+import {interests, ownInterests, postChanges} from './interest.store.ts'
+import {
+  holders,
+  interestSubject,
+  interestsAddress,
+  interestsOfAddress,
+  natures,
+  postChangeAddress,
+  postChangeSubject,
+} from './interest.ts'
+
+export function interestRoutes(router: Routes, parts: Parts): void {
+  router.get(interestsAddress, (ctx) => showList(ctx as Ctx, parts))
+  router.get(interestsOfAddress(':id'), (ctx) => showAsked(ctx as Ctx, parts))
+  formRoute(router, {
+    path: `${interestsOfAddress(':id')}/new`,
+    show: (ctx, given) => showForm(ctx, parts, given),
+    async submit(ctx) {
+      const location = await inWork(parts, callerOf(ctx), async (work) => {
+        await declareInterest(work, String(ctx.params.id), ctx.state.body)
+        return backOf(ctx)
+      })
+      return {location, said: {key: 'interest.said'}, created: true}
+    },
+  })
+  recordFormRoutes(router, parts, interestForms)
+  router.get(postChangeAddress(':id'), (ctx) => showPostChange(ctx as Ctx, parts))
+  recordFormRoutes(router, parts, postChangeForms)
+}
+
+function fromOf(ctx: Ctx): string | null {
+  const {from} = queryOf(ctx)
+  return typeof from === 'string' && idPattern.test(from) ? from : null
+}
+
+const backOf = (ctx: Ctx, from = fromOf(ctx)) =>
+  from ? postChangeAddress(from) : interestsOfAddress(String(ctx.params.id))
+
+/** Whoever may see only his own finds these here. */
+async function showList(ctx: Ctx, parts: Parts): Promise<void> {
+  const [reader, ownId, {db}] = [readerOf(ctx), ctx.state.caller.actor.officialId, parts]
+  if (!canSome(reader.ability, 'list', interestSubject)) {
+    if (!ownId) throw notFound()
+    return showInterests(ctx, parts, ownId)
+  }
+  const changes = await postChanges.all(db, reader.ability).orderBy('effectiveOn', 'desc').orderBy('id').execute()
+  const all = await interests.all(db, reader.ability).execute()
+  const others = all
+    .map(({officialId}) => officialId)
+    .filter((id) => !changes.some(({officialId}) => officialId === id))
+  const names = await interests.names(db, ['', ...new Set(others)], reader.lang)
+  show(ctx, parts, 'list', listOfPostChanges({changes, interests: all, names, ownId}, reader))
+}
+
+/** The address names an official or, as on a disposal list, one of his interests. */
+async function showAsked(ctx: Ctx, parts: Parts): Promise<void> {
+  const [{ability, t}, id] = [readerOf(ctx), String(ctx.params.id)]
+  if (await deletedById(parts.db, interestSubject, id))
+    return showDeleted(ctx, parts, interestSubject, {label: t('interest.many'), href: interestsAddress})
+  await showInterests(ctx, parts, (await interests.one(parts.db, ability, id))?.officialId ?? id)
+}
+
+async function showInterests(ctx: Ctx, parts: Parts, officialId: string): Promise<void> {
+  const [reader, {db}] = [readerOf(ctx), parts]
+  const {ability, lang, t} = reader
+  const holder = await holderOf(db, ability, officialId, parts.clock.today())
+  const rows = await ownInterests(db, [officialId])
+  const changes = await postChanges
+    .all(db, ability)
+    .where('officialId', '=', officialId)
+    .orderBy('effectiveOn', 'desc')
+    .execute()
+  const title = t('interest.of', {name: holder.name})
+  show(ctx, parts, 'integrity/interest/show', {
+    title,
+    crumbs: [{label: title, href: null}],
+    ...giftTabs(interestsAddress, reader),
+    interests: interestsCard(holder, rows, await directoryFor(db, ability), reader),
+    changes: changes.map((change) => {
+      const {tone, label: note} = badgeOf(change, rows, t)
+      return {label: change.postTaken ?? change.postLeft, href: postChangeAddress(change.id), tone, note}
+    }),
+    history: (await timelineFor(parts, ctx.state.caller, interestSubject, officialId, lang)).events,
+  })
+}
+
+async function showPostChange(ctx: Ctx, parts: Parts): Promise<void> {
+  const [reader, {caller, lang}, {db}] = [readerOf(ctx), ctx.state, parts]
+  const change = await rowAsked(postChangeForms, ctx, parts)
+  const {id, officialId} = change
+  const rows = await ownInterests(db, [officialId])
+  show(ctx, parts, 'integrity/interest/post-change', {
+    ...postChangePage(change, rows, await giftLaw(parts, db), reader),
+    interests: interestsCard(change, rows, await directoryFor(db, reader.ability), reader, id),
+    files: await filesFor(parts, postChangeSubject, id, reader.t),
+    panels: await panelsOf(parts, caller, {subject: postChangeSubject, id}, lang),
+    history: (await timelineFor(parts, caller, postChangeSubject, id, lang)).events,
+  })
+}
+
+const field = fieldsIn('interest')
+
+async function showForm(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const [{ability, t}, from] = [readerOf(ctx), fromOf(ctx)]
+  const holder = await holderOf(parts.db, ability, String(ctx.params.id), parts.clock.today())
+  if (!can(ability, 'declare', interestSubject, holder)) throw forbidden()
+  const place = {
+    title: t('interest.add'),
+    above: [{label: t('interest.of', {name: holder.name}), href: backOf(ctx)}],
+    lead: t('interest.lead'),
+    verb: t('gift.save'),
+    action: `${interestsOfAddress(holder.officialId)}/new${from ? `?from=${from}` : ''}`,
+    back: backOf(ctx),
+  }
+  const fields = [
+    field('party', 'text', {max: 240}),
+    field('nature', 'radios', {options: optionsOf(natures, 'interest.nature', t)}),
+    field('heldBy', 'radios', {options: optionsOf(holders, 'interest.heldBy', t)}),
+    field('agencyId', 'select', {optional: true, options: await agencyOptions(parts.db), help: 'gift.help.agencyId'}),
+    field('words', 'textarea', {optional: true, max: 1000}),
+  ]
+  show(ctx, parts, 'form', formPage(place, fields, given, t, {heldBy: 'self'}), given.status)
+}

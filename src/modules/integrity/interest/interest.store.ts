@@ -1,0 +1,62 @@
+import {type Ability, namesFrom, noun, type Reader} from '#core'
+import {fullName} from '#thai'
+import {interestSubject, interestsOfAddress, postChangeAddress, postChangeSubject} from './interest.ts'
+import type {InterestTable} from './tables.ts'
+
+/** All of one official have one history. */
+export const interests = noun('interest', {
+  subject: interestSubject,
+  of: 'officialId',
+  event: 'integrity.interest',
+  name: namesFrom('official', fullName),
+  known: ['party'],
+  page: {label: 'interest.one', words: 'interest', href: interestsOfAddress},
+})
+
+export const postChanges = noun('postChange', {
+  subject: postChangeSubject,
+  event: 'integrity.postChange',
+  name: 'name',
+  untold: ['officialId', 'orderId', 'state'],
+  page: {label: 'postChange.one', words: 'postChange', href: postChangeAddress, confidential: true},
+})
+
+export const ownInterests = (db: Reader, officialIds: readonly string[]): Promise<InterestTable[]> =>
+  db
+    .selectFrom('interest')
+    .selectAll()
+    .where('officialId', 'in', ['', ...officialIds])
+    .orderBy('id')
+    .execute()
+
+export const standingPostChanges = (db: Reader) =>
+  db.selectFrom('postChange').selectAll().where('state', '=', 'standing')
+
+/** Those about which something is left to do, and all of the reader's own. */
+export const openPostChanges = (db: Reader, ability: Ability, officialId: string | null) =>
+  postChanges
+    .all(db, ability)
+    .where('state', '=', 'standing')
+    .where((where) =>
+      where.or([
+        where('officialId', '=', officialId ?? ''),
+        where('naccToldOn', 'is', null),
+        where.and([where('postTaken', 'is not', null), where('declaredOn', 'is', null)]),
+      ]),
+    )
+    .orderBy('id')
+    .execute()
+
+export const postChangesOfOrder = (db: Reader, orderId: string) =>
+  db.selectFrom('postChange').selectAll().where('orderId', '=', orderId).execute()
+
+export const ordersApplied = (db: Reader, ids: readonly string[]) =>
+  db
+    .selectFrom('personnelOrder')
+    .select(['id', 'unitId', 'state', 'orderedOn', 'effectiveOn'])
+    .where('id', 'in', ids)
+    .where('state', 'in', ['applied', 'cancelled'])
+    .execute()
+
+export const linesOfOrder = (db: Reader, orderId: string) =>
+  db.selectFrom('personnelOrderLine').select(['officialId', 'action']).where('orderId', '=', orderId).execute()

@@ -1,0 +1,58 @@
+import type {JudgedSubject} from '#core/rules'
+import {appointmentSubject, rulesOfListedPosts} from '#modules/personnel'
+import {ownInterests, standingPostChanges} from './interest.store.ts'
+import {givingUpOf, interestSubject, postChangeAddress, postChangeSubject} from './interest.ts'
+
+/** Not the lines of the order themselves: whoever leaves is judged too, and not all who read an order may know this. */
+export const judgedPostChanges: JudgedSubject = {
+  subject: {
+    ...appointmentSubject,
+    name: 'post-change',
+    label: {th: 'การเข้ารับหรือพ้นจากตำแหน่งที่ ป.ป.ช. กำหนด', en: 'taking or leaving a listed post'},
+  },
+  borrows: rulesOfListedPosts,
+  record: postChangeSubject,
+  keeper: 'hr-head',
+  secret: true,
+  mend: postChangeAddress,
+  within: (db, {subject, id}) =>
+    subject === 'Order' ? standingPostChanges(db).clearSelect().select('id').where('orderId', '=', id) : null,
+  touchedBy: {
+    hears: [postChangeSubject, interestSubject],
+    async ids(db, events) {
+      const ids = [...new Set(events.map(({subjectId}) => subjectId))]
+      const rows = await standingPostChanges(db).where('officialId', 'in', ids).execute()
+      return [
+        ...events.filter(({subject}) => subject === postChangeSubject).map(({subjectId}) => subjectId),
+        ...rows.map(({id}) => id),
+      ]
+    },
+  },
+  async facts({db}, which, on) {
+    const all = standingPostChanges(db).$if(Boolean(on), (query) => query.where('orderedOn', '<=', on ?? ''))
+    const some =
+      'ids' in which
+        ? all.where('id', 'in', ['', ...which.ids])
+        : all
+            .where('id', '>', which.after ?? '')
+            .orderBy('id')
+            .limit(which.limit)
+    const changes = await some.execute()
+    const interests = await ownInterests(
+      db,
+      changes.map(({officialId}) => officialId),
+    )
+    return changes.map((change) => {
+      const days = givingUpOf(change, interests).map(({givenUpOn}) => givenUpOn)
+      const facts = {
+        declarablePost: true,
+        orderedOn: change.orderedOn,
+        naccToldOn: change.naccToldOn,
+        tookPostOn: change.postTaken === null ? null : change.effectiveOn,
+        ...((change.declaredOn !== null || days.length > 0) && {interestsToGiveUp: days.length}),
+        interestsGivenUpOn: days.includes(null) ? null : (days.sort().at(-1) ?? null),
+      }
+      return {id: change.id, label: change.name, unitId: change.unitId, facts}
+    })
+  },
+}

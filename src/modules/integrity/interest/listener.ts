@@ -1,0 +1,56 @@
+// Follows the orders: when one takes effect, whoever takes or leaves a listed post by it is noted.
+
+import {differs, inBatches, type Recorded, type Work} from '#core'
+import {emptiesPost, leftService, type PostHeld, postsHeldOn} from '#modules/personnel'
+import {readSetting} from '#services/settings'
+import {addDays} from '#thai'
+import {linesOfOrder, ordersApplied, postChanges, postChangesOfOrder} from './interest.store.ts'
+import {isListed} from './interest.ts'
+import type {PostChangeTable} from './tables.ts'
+
+type Order = Awaited<ReturnType<typeof ordersApplied>>[number]
+type Found = Pick<PostChangeTable, 'officialId' | 'name' | 'postTaken' | 'postLeft'>
+
+const changesEffect = /\.(issued|applied|cancelled|corrected|heading-changed|line-\w+)$/
+
+export async function followOrders(work: Work, events: readonly Recorded[]): Promise<void> {
+  const ids = new Set(events.filter(({type}) => changesEffect.test(type)).map(({subjectId}) => subjectId))
+  if (ids.size === 0) return
+  for (const order of await ordersApplied(work.db, [...ids])) {
+    const {id: orderId, unitId, effectiveOn} = order
+    const found = order.state === 'applied' ? await changesBy(work, order) : []
+    const known = await postChangesOfOrder(work.db, orderId)
+    for (const row of known)
+      if (row.state !== 'void' && !found.some(({officialId}) => officialId === row.officialId))
+        await postChanges.change(work, row, {state: 'void'}, 'voided')
+    for (const change of found) {
+      const row = known.find(({officialId}) => officialId === change.officialId)
+      const state = row?.state === 'waived' ? row.state : 'standing'
+      const now = {...change, orderedOn: order.orderedOn ?? effectiveOn, effectiveOn, state} as const
+      if (!row) await postChanges.add(work, null, {...now, unitId, orderId})
+      else if (differs(row, now)) await postChanges.change(work, row, now)
+    }
+  }
+  await work.flush()
+}
+
+async function changesBy({db, today}: Work, {id, effectiveOn}: Order): Promise<Found[]> {
+  const lines = (await linesOfOrder(db, id)).filter(emptiesPost)
+  if (lines.length === 0) return []
+  const listed = await readSetting(db, 'integrity.declaringPosts', today)
+  const postOf = (held?: PostHeld) =>
+    held && held.status !== leftService && isListed(held, listed) ? [held.post, held.agency].join(' ').trim() : null
+  const newcomers = new Set(lines.filter(({action}) => action === 'instate').map(({officialId}) => officialId))
+  const found: Found[] = []
+  await inBatches([...new Set(lines.map(({officialId}) => officialId))], async (ids) => {
+    const before = new Map(
+      (await postsHeldOn(db, ids, addDays(effectiveOn, -1))).map((held) => [held.officialId, held]),
+    )
+    for (const held of await postsHeldOn(db, ids, effectiveOn)) {
+      const {officialId, name} = held
+      const [postTaken, postLeft] = [postOf(held), newcomers.has(officialId) ? null : postOf(before.get(officialId))]
+      if (postTaken !== postLeft) found.push({officialId, name, postTaken, postLeft})
+    }
+  })
+  return found
+}

@@ -1,0 +1,51 @@
+import {sql} from 'kysely'
+import type {Ability, Reader} from '#core'
+import type {JudgedSubject} from '#core/rules'
+import {docketsFor} from '../docket/access.store.ts'
+import type {DocketTable} from '../docket/tables.ts'
+
+export type Which = Parameters<JudgedSubject['facts']>[1]
+
+export function docketsToJudge(db: Reader, kind: DocketTable['kind'], which: Which) {
+  const query = db
+    .selectFrom('docket')
+    .selectAll()
+    .where('kind', '=', kind)
+    .where('destroyedOn', 'is', null)
+    .orderBy('id')
+  if ('ids' in which) return query.where('id', 'in', which.ids).execute()
+  return query
+    .where('id', '>', which.after ?? '')
+    .limit(sql.lit(which.limit))
+    .execute()
+}
+
+/** The accused of cases, each with his docket. */
+export function accusedToJudge(db: Reader, which: Which) {
+  const query = db
+    .selectFrom('accused')
+    .innerJoin('docket', 'docket.id', 'accused.docketId')
+    .selectAll('docket')
+    .select('accused.id as accusedId')
+    .where('accused.removedReason', 'is', null)
+    .where('docket.kind', '=', 'complaint')
+    .where('docket.caseOn', 'is not', null)
+    .where('docket.destroyedOn', 'is', null)
+    .orderBy('accused.id')
+  if ('ids' in which) return query.where('accused.id', 'in', which.ids).execute()
+  return query
+    .where('accused.id', '>', which.after ?? '')
+    .limit(sql.lit(which.limit))
+    .execute()
+}
+
+/** Also those who were entered by mistake, whose results must go. */
+export const accusedIn = (db: Reader, docketIds: string[]) =>
+  db.selectFrom('accused').select('id').where('docketId', 'in', docketIds)
+
+export const docketOfAccused = (db: Reader, ability: Ability, accusedId: string) =>
+  docketsFor(db, ability)
+    .innerJoin('accused', 'accused.docketId', 'docket.id')
+    .select('docket.id')
+    .where('accused.id', '=', accusedId)
+    .executeTakeFirst()

@@ -1,0 +1,62 @@
+// Complaints and grievances are judged by docket; cases, penalties and appeals by accused.
+
+import type {RecordKind} from '#core'
+import type {JudgedSubject} from '#core/rules'
+import {later} from '#lib'
+import {docketsFor, maySome} from '../docket/access.store.ts'
+import {docketAddress, docketSubject} from '../docket/docket.ts'
+import {accusedIn} from './judged.store.ts'
+import {subjects} from './subjects.ts'
+
+const accusedSubject = 'Accused'
+
+/** Leads to his docket. */
+export const accusedAddress = (id: string): string => `/integrity/accused/${id}`
+
+export const judgedRecords: Record<string, RecordKind> = {
+  [accusedSubject]: {
+    label: 'docket.accused',
+    confidential: true,
+    href: accusedAddress,
+    readable: (db, ability) =>
+      maySome(ability)
+        ? docketsFor(db, ability).innerJoin('accused', 'accused.docketId', 'docket.id').select('accused.id')
+        : null,
+    async names(db, ids) {
+      const rows = await db.selectFrom('accused').select(['id', 'name']).where('id', 'in', ids).execute()
+      return new Map(rows.map(({id, name}) => [id, name]))
+    },
+  },
+}
+
+const byDocket = (name: keyof typeof subjects): JudgedSubject => ({
+  subject: subjects[name],
+  record: docketSubject,
+  keeper: 'hr-head',
+  secret: true,
+  facts: later(async () => (await import('./records.ts')).records[name]),
+  mend: docketAddress,
+})
+
+const byAccused = (name: keyof typeof subjects): JudgedSubject => ({
+  ...byDocket(name),
+  record: accusedSubject,
+  mend: accusedAddress,
+  within: (db, page) => (page.subject === docketSubject ? accusedIn(db, [page.id]) : null),
+  hasNoPage: true,
+  touchedBy: {
+    hears: [docketSubject],
+    async ids(db, events) {
+      const rows = await accusedIn(db, [...new Set(events.map(({subjectId}) => subjectId))]).execute()
+      return rows.map(({id}) => id)
+    },
+  },
+})
+
+export const judgedDockets: JudgedSubject[] = [
+  byDocket('complaint'),
+  byDocket('grievance'),
+  byAccused('disciplinaryCase'),
+  byAccused('penaltyOrder'),
+  byAccused('appeal'),
+]

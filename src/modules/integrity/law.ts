@@ -1,0 +1,69 @@
+// The numbers of the law on discipline, by plain names. Each stands in a rule, where the office may have set its own.
+
+import type {Parts, Reader} from '#core'
+import {namedNumbers} from '#modules/compliance'
+import type {Day} from '#thai'
+
+const civil = (rule: string, name: string) => ({rule: `civil-service/${rule}`, name})
+const finding = (name: string) => ({rule: 'anti-corruption/finding-acted-on', name})
+
+export const lawNumbers = {
+  tellComplainantDays: {rule: 'prime-minister/complaint-answered-in-15-days', name: 'days'},
+  screeningDays: {rule: 'interior/complaint-routed', name: 'screeningDays'},
+  factFindingDays: civil('fact-finding-time', 'days'),
+
+  minorDays: civil('minor-case-time', 'withoutCommitteeDays'),
+  minorInquiryDays: civil('minor-case-time', 'inquiryDays'),
+  minorDecisionDays: civil('minor-case-time', 'decisionDays'),
+
+  leastMembers: civil('inquiry-committee-composition', 'leastMembers'),
+  /** Every meeting needs this share of the members; those on the charge and the opinion `leastPresent` as well. */
+  presentPercent: civil('inquiry-committee', 'presentPercent'),
+  leastPresent: civil('inquiry-committee', 'leastPresent'),
+  objectDays: civil('objection-decided', 'objectDays'),
+  answerObjectionDays: civil('objection-decided', 'answerObjectionDays'),
+  decideObjectionDays: civil('objection-decided', 'days'),
+  firstMeetingDays: civil('inquiry-time', 'firstMeetingDays'),
+  inquiryDays: civil('inquiry-time', 'inquiryDays'),
+  longestExtensionDays: civil('inquiry-time', 'extensionDays'),
+  reportDelayDays: civil('inquiry-time', 'reportDelayDays'),
+  tellNaccDays: {rule: 'anti-corruption/inquiry-notified', name: 'days'},
+  sendToCommitteeDays: civil('inquiry-report-sent', 'days'),
+
+  naccDays: finding('naccDays'),
+  unusualWealthDays: finding('unusualWealthDays'),
+  paccDays: finding('paccDays'),
+  askReviewDays: finding('reviewDays'),
+  findingCourtDays: finding('courtDays'),
+
+  suspensionYears: civil('suspension-over-a-year', 'years'),
+  inquiryAfterLeavingYears: civil('inquiry-after-leaving', 'years'),
+  penaltyAfterLeavingYears: civil('penalty-after-leaving', 'years'),
+  anewYears: civil('proceedings-anew', 'years'),
+
+  lowCutPercent: civil('salary-cut-arithmetic', 'lowCutPercent'),
+  highCutPercent: civil('salary-cut-arithmetic', 'highCutPercent'),
+  leastCutMonths: civil('salary-cut-arithmetic', 'leastCutMonths'),
+  mostCutMonths: civil('salary-cut-arithmetic', 'mostCutMonths'),
+  lowReductionPercent: civil('salary-cut-arithmetic', 'lowReductionPercent'),
+  highReductionPercent: civil('salary-cut-arithmetic', 'highReductionPercent'),
+  roundingBaht: civil('salary-cut-arithmetic', 'roundingBaht'),
+  reportUpDays: civil('decision-reported-up', 'days'),
+
+  appealDays: civil('appeal-clock', 'appealDays'),
+  appealDecisionDays: civil('appeal-clock', 'decisionDays'),
+  appealExtensionDays: civil('appeal-clock', 'extensionDays'),
+  mostAppealExtensions: civil('appeal-clock', 'mostExtensions'),
+  carryOutDays: civil('appeal-clock', 'carryOutDays'),
+  courtDays: civil('appeal-clock', 'courtDays'),
+  grievanceDays: civil('grievance-in-30-days', 'days'),
+} as const
+
+export type LawNumber = keyof typeof lawNumbers
+
+/** A number as it is in force on a day. */
+export type Law = (name: LawNumber, day: Day) => number
+
+/** One query, however many numbers are asked for afterwards. */
+export const lawOf = ({parts, db}: {parts: Pick<Parts, 'slices'>; db: Reader}): Promise<Law> =>
+  namedNumbers(parts, db, lawNumbers)

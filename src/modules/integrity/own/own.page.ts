@@ -1,0 +1,37 @@
+import type {Translate} from '#core'
+import type {Step} from '../docket/dossier.ts'
+import type {AccusedTable, DocketTable} from '../docket/tables.ts'
+import {type Own, ownAddress} from './own.ts'
+
+/** `due`: the last days of what he may still do. */
+export type Served = {docket: DocketTable; who: AccusedTable; own: Own[]; due: {name: string; lastDay: string}[]}
+
+function outcomeOf(step: Step, who: AccusedTable, t: Translate): string | null {
+  if (step.kind === 'discharged' || step.kind === 'appeal-decided')
+    return t(`dockets.own.outcome.${step.details.outcome}`)
+  const opinion = step.kind === 'inquiry-reported' && step.details.opinions.find(({accusedId}) => accusedId === who.id)
+  return opinion ? t(`dockets.own.guilt.${opinion.guilt}`) : null
+}
+
+/** Of the docket itself it tells only the reference, which stands on his papers. */
+export function ownPage(served: readonly Served[], papers: ReadonlySet<string>, t: Translate) {
+  const title = t('dockets.own.title')
+  return {
+    title,
+    crumbs: [{label: title, href: null}],
+    lead: t('dockets.own.lead'),
+    matters: served.map(({docket: {reference}, who, own, due}) => ({
+      title: t('docket.title', {reference}),
+      due: due.map(({name, lastDay}) => ({name, lastDay, label: t(`deadline.${name}.name`)})),
+      items: own.map(({step, shows}) => ({
+        kind: step.kind,
+        what: t(step.kind === 'inquiry-reported' ? 'dockets.own.result' : `docket.step.${step.kind}`),
+        onDay: step.onDay,
+        letter: shows === 'paper' ? step.letter : null,
+        href: shows === 'paper' && papers.has(step.id) ? `${ownAddress}/${step.id}` : null,
+        outcome: shows === 'outcome' ? outcomeOf(step, who, t) : null,
+      })),
+    })),
+    empty: {why: t('dockets.own.none'), todo: t('dockets.own.ask'), action: null},
+  }
+}

@@ -1,0 +1,64 @@
+import {type Parts, recordSeen} from '#core'
+import {notFound} from '#lib'
+import {showIssued} from '#services/documents'
+import {holidayCalendar} from '#services/settings'
+import {type Ctx, type Routes, show, wordsFor} from '#web'
+import {timingOf} from '../clock/clock.ts'
+import {clocksOf} from '../clock/clocks.ts'
+import {dockets, dossiersOf} from '../docket/docket.store.ts'
+import type {Dossier} from '../docket/dossier.ts'
+import {lawOf} from '../law.ts'
+import {stepPaper} from '../step/paper.ts'
+import {ownPage, type Served} from './own.page.ts'
+import {servedOn, withPapers} from './own.store.ts'
+import {ownAddress, ownSteps} from './own.ts'
+
+export function ownRoutes(router: Routes, parts: Parts): void {
+  router.get(ownAddress, (ctx) => showOwn(ctx as Ctx, parts))
+  router.get(`${ownAddress}/:step`, (ctx) => showPaper(ctx as Ctx, parts))
+}
+
+async function servedOf(ctx: Ctx, parts: Parts): Promise<Served[]> {
+  const [{db}, today] = [parts, parts.clock.today()]
+  const {actor} = ctx.state.caller
+  const rows = await servedOn(db, actor).selectAll('docket').orderBy('docket.id', 'desc').execute()
+  const [dossiers, law, calendar] = await Promise.all([dossiersOf(db, rows), lawOf({parts, db}), holidayCalendar(db)])
+  const dueOf = (dossier: Dossier, id: string) =>
+    clocksOf(dossier, law, today).flatMap((clock) => {
+      const {state, lastDay} = timingOf(clock, calendar, today)
+      return clock.whose === 'person' && clock.accusedId === id && state === 'running'
+        ? {name: clock.name, lastDay}
+        : []
+    })
+  return dossiers.flatMap((dossier) =>
+    dossier.accused
+      .filter(({officialId}) => officialId === actor.officialId)
+      .map((who) => ({docket: dossier.docket, who, own: ownSteps({...dossier, who}), due: dueOf(dossier, who.id)})),
+  )
+}
+
+const papersOf = ({db}: Parts, served: readonly Served[]) =>
+  withPapers(
+    db,
+    served.flatMap(({own}) => own.flatMap(({step, shows}) => (shows === 'paper' ? step.id : []))),
+  )
+
+async function showOwn(ctx: Ctx, parts: Parts): Promise<void> {
+  const served = await servedOf(ctx, parts)
+  if (served.length > 0)
+    await recordSeen(parts, ctx.state.caller, async (work) => {
+      for (const {docket} of served) dockets.tell(work, docket, 'viewed')
+    })
+  show(ctx, parts, 'integrity/own/index', ownPage(served, await papersOf(parts, served), wordsFor(ctx)))
+}
+
+async function showPaper(ctx: Ctx, parts: Parts): Promise<void> {
+  const [id, served] = [String(ctx.params.step), await servedOf(ctx, parts)]
+  const found = served
+    .flatMap(({docket, own}) => own.map(({step}) => ({docket, step})))
+    .find(({step}) => step.id === id)
+  if (!found || !(await papersOf(parts, served)).has(id)) throw notFound()
+  const after = {step: found.step.kind}
+  await recordSeen(parts, ctx.state.caller, async (work) => dockets.tell(work, found.docket, 'viewed', {after}))
+  await showIssued(ctx, parts, stepPaper, id, {back: ownAddress})
+}

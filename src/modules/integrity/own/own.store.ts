@@ -1,0 +1,32 @@
+import type {Actor, Reader} from '#core'
+import {services} from './own.ts'
+
+/** Where he is accused and was served, as far as this account of his was admitted. */
+export const servedOn = (db: Reader, {accountId, officialId}: Actor) =>
+  db
+    .selectFrom('accused')
+    .innerJoin('docket', 'docket.id', 'accused.docketId')
+    .where('accused.accountId', '=', accountId)
+    .where('accused.officialId', '=', officialId)
+    .where('accused.removedReason', 'is', null)
+    .where(({exists, selectFrom}) =>
+      exists(
+        selectFrom('docketStep')
+          .select('docketStep.id')
+          .whereRef('docketStep.docketId', '=', 'accused.docketId')
+          .whereRef('docketStep.accusedId', '=', 'accused.id')
+          .where('docketStep.state', '=', 'done')
+          .where('docketStep.kind', 'in', services),
+      ),
+    )
+
+export async function withPapers(db: Reader, ids: string[]): Promise<Set<string>> {
+  if (ids.length === 0) return new Set()
+  const rows = await db
+    .selectFrom('docketStep')
+    .select('id')
+    .where('id', 'in', ids)
+    .where('paper', 'is not', null)
+    .execute()
+  return new Set(rows.map(({id}) => id))
+}

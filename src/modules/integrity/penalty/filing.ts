@@ -1,0 +1,165 @@
+// What the orders of a docket do to the personnel file. The register learns of them when they are signed.
+
+import type {Work} from '#core'
+import type {Problem} from '#lib'
+import {type Discipline, type DisciplinePlan, orderDiscipline, planDiscipline} from '#modules/personnel'
+import {orderRegister, takeNumber, writtenNumber} from '#services/registers'
+import {type Day, formatDay} from '#thai'
+import {act} from '../acts.ts'
+import {leftOn} from '../branch/basis.ts'
+import type {Effect} from '../docket/details.ts'
+import {steps} from '../docket/docket.store.ts'
+import {stepSubject} from '../docket/docket.ts'
+import type {Step} from '../docket/dossier.ts'
+import {ever} from '../docket/standing.ts'
+import * as ask from '../step/ask.ts'
+import {longDay} from '../step/paper.ts'
+import type {At, Now} from '../step/step.ts'
+import {penaltyOf, suspensionOf} from './course.ts'
+
+export type Order = Pick<Discipline, 'kind' | 'cut'> & {effect: Effect | undefined}
+
+export const firstOfMonth = (day: Day): Day => `${day.slice(0, 8)}01`
+
+const isAway = (now: Now): boolean => suspensionOf(now) !== undefined || penaltyOf(now)?.details.serious === true
+
+/** What becomes of him when nothing keeps him from work any more. */
+export function afterwards(now: Now): Effect['becomes'] {
+  if (!isAway(now)) return null
+  return leftOn(now) !== null || ever(now, 'accused-died').length > 0 ? 'out' : 'back'
+}
+
+/** What a reduction that is in force has taken from his salary. */
+export function reductionOf(now: Now): number {
+  const details = penaltyOf(now)?.details
+  return details?.penalty === 'ลดเงินเดือน' ? (details.cutAMonth ?? 0) : 0
+}
+
+function disciplineOf(now: Now, orderedOn: Day, {effect, ...order}: Order): Discipline | null {
+  const officialId = now.who?.officialId
+  if (!officialId || !effect) return null
+  const {becomes, from, positionNumber = null, salaryBy = 0} = effect
+  const earlier = ever(now, 'suspended', 'penalty-ordered').flatMap(({details}) => details.orderId ?? [])
+  const effectiveOn = from === 'month' ? firstOfMonth(orderedOn) : (from ?? orderedOn)
+  return {...order, officialId, orderedOn, effectiveOn, becomes, earlier, positionNumber, salaryBy}
+}
+
+/** Null for somebody who is not in the register. */
+export async function planOf(at: At, orderedOn: Day, order: Order): Promise<DisciplinePlan | null> {
+  const discipline = disciplineOf(at, orderedOn, order)
+  return discipline && planDiscipline(at.db, discipline)
+}
+
+/** His file on a day, as an order that changes nothing finds it. */
+export const fileOf = (at: At, day = at.today) => planOf(at, day, {kind: 'punish', effect: {becomes: null, from: null}})
+
+/** The effect with what its paper will say of his return. */
+export async function withReturn(at: At, effect: Effect): Promise<Effect> {
+  const plan = await planOf(at, at.today, {kind: 'bring-back', effect})
+  return {...effect, returns: plan?.returns ?? effect.becomes === 'back'}
+}
+
+export const effectiveOnAsk = (label: string, day?: Day) =>
+  ask.optionalDay({
+    label,
+    help: `penalty.${day ? 'noGapHelp' : 'effectiveOnHelp'}`,
+    first: day ? formatDay(day, 'th', 'numeric') : '',
+  })
+
+/** A dismissal that is cancelled leaves no gap in his service, unless the order names a later day. */
+export function dismissedOn(now: Now): Day | undefined {
+  const order = penaltyOf(now)
+  return order?.details.serious ? (order.details.effect?.from ?? order.onDay) : undefined
+}
+
+/** For an order that may bring him back. Only who was out of service can have lost his post. */
+export async function returnAsks(at: At) {
+  const isOut = suspensionOf(at)?.details.removed === true || penaltyOf(at)?.details.serious === true
+  const file = afterwards(at) === 'back' ? await fileOf(at) : undefined
+  const post = {label: 'penalty.positionNumber', help: 'penalty.positionNumberHelp', width: 'medium'} as const
+  return {
+    ...(file !== undefined && {effectiveOn: effectiveOnAsk('penalty.backOn', dismissedOn(at))}),
+    ...(file && isOut && {positionNumber: ask.optionalText(60, {...post, first: file.positionNumber ?? ''})}),
+  } as {effectiveOn: ask.Ask<Day | null>; positionNumber: ask.Ask<string | null>}
+}
+
+type Returned = {effectiveOn?: Day | null; positionNumber?: string | null}
+
+/** The effect of an order that only ends what keeps him from work, or from his whole salary. */
+export function releaseOf(at: At, {effectiveOn = null, positionNumber = null}: Returned): Promise<Effect> {
+  const [becomes, salaryBy] = [afterwards(at), reductionOf(at)]
+  const ended = becomes === 'out' ? ever(at, 'accused-left', 'accused-died')[0]?.onDay : undefined
+  const order = penaltyOf(at)
+  const reducedOn = order && salaryBy > 0 ? firstOfMonth(order.details.since ?? order.onDay) : null
+  const since = (becomes === 'back' ? dismissedOn(at) : null) ?? reducedOn
+  const from = ended && ended >= (suspensionOf(at)?.onDay ?? '') ? ended : (effectiveOn ?? since)
+  return withReturn(at, {becomes, from, positionNumber, salaryBy})
+}
+
+export const fromWords = ({from}: Pick<Effect, 'from'>): string =>
+  from === null ? 'ตั้งแต่วันที่มีคำสั่งนี้' : from === 'month' ? 'ตั้งแต่เดือนที่มีคำสั่งนี้' : `ตั้งแต่วันที่ ${longDay(from)}`
+
+/** What an order says of his return; null where he was not away. */
+export function returnWords(now: Now, effect: Effect | undefined): string | null {
+  if (!effect || !isAway(now)) return null
+  const suspension = suspensionOf(now)
+  const ends = suspension
+    ? `ให้คำสั่ง${suspension.details.removed ? 'ให้ออกจากราชการไว้ก่อน' : 'พักราชการ'} ${citedAs(suspension)} สิ้นผล`
+    : null
+  const post = effect.positionNumber ? `ในตำแหน่งเลขที่ ${effect.positionNumber}` : 'ในตำแหน่งเดิม'
+  const back = `ให้กลับเข้า${suspension && !suspension.details.removed ? 'ปฏิบัติ' : 'รับ'}ราชการ${post} ${fromWords(effect)}`
+  const stays = effect.becomes === 'out' && !suspension ? null : 'โดยไม่ต้องกลับเข้ารับราชการ เพราะพ้นจากราชการแล้ว'
+  return [ends, effect.returns ? `${ends ? 'และ' : ''}${back}` : stays].filter(Boolean).join(' ') || null
+}
+
+/** ครั้งที่ and เรื่องแดงที่ need no ที่ before them. */
+export const citedAs = ({letter, onDay}: Pick<Step, 'letter' | 'onDay'>): string =>
+  `${letter ? `${/^\S*ที่/.test(letter) ? '' : 'ที่ '}${letter} ` : ''}ลงวันที่ ${longDay(onDay)}`
+
+export const problemAt = (field: string, key: string, values = {}): Problem => ({
+  field,
+  message: {key: `penalty.problem.${key}`, values},
+})
+
+/** What prevents its effect on this day. `becomes`: what an order drawn now would do. */
+export async function problemsOfEffect(at: At, onDay: Day, order: Order, becomes: Effect['becomes']) {
+  const {effect} = order
+  if (effect?.from && effect.from !== 'month' && effect.from > onDay) return [problemAt('effectiveOn', 'ahead')]
+  const plan = await planOf(at, onDay, order)
+  if (effect?.becomes !== becomes || (plan && plan.returns !== (effect.returns ?? false)))
+    return [{field: '', message: {key: 'docket.problem.overtaken'}}]
+  return (plan?.problems ?? []).map(({about, message}) => ({field: about === 'post' ? 'positionNumber' : '', message}))
+}
+
+type Entered = Order & Pick<Parameters<typeof orderDiscipline>[2], 'subject' | 'cites' | 'cancels' | 'note' | 'notedOn'>
+
+/**
+ * Enters a signed order in the register and gives its paper that number. For somebody who has no file here it only
+ * takes the number. @returns the order's id in the register
+ */
+export async function enter(work: Work, at: At, {id, onDay}: Step, entered: Entered): Promise<string | null> {
+  const {kind, cut = null, effect, ...said} = entered
+  const provinceId = at.docket.unitId
+  const row = await steps.locked(work, id, null)
+  const discipline = disciplineOf(at, onDay, {kind, cut, effect})
+  const signature = JSON.parse(row.signature ?? '[]') as string[]
+  const order = discipline && (await orderDiscipline(work, at.parts, {...discipline, ...said, provinceId, signature}))
+  const holder = {subject: stepSubject, subjectId: id, label: said.subject, on: onDay}
+  const letter =
+    order?.written ??
+    writtenNumber(await takeNumber(work, at.parts, {provinceId, code: orderRegister}, {manner: 'next'}, holder))
+  await steps.change(work, row, {letter}, 'step-numbered', {unitId: provinceId})
+  return order?.id ?? null
+}
+
+/** The register is not told why a suspension ended. */
+export const returnSaid = ({returns}: Effect) => ({
+  subject: returns ? 'ให้กลับเข้าปฏิบัติราชการ' : 'ให้การพักราชการหรือการออกจากราชการไว้ก่อนสิ้นสุด',
+  cites: `มาตรา 101 แห่ง${act}`,
+})
+
+/** The `done` of a decision that ends a suspension beside what it decides. */
+export async function release(work: Work, at: At, step: Step<'discharged' | 'grounds-decided'>): Promise<void> {
+  const {effect} = step.details
+  if (effect) await enter(work, at, step, {kind: 'bring-back', effect, ...returnSaid(effect)})
+}

@@ -1,0 +1,28 @@
+// The numbers of the law that orders and their forms name.
+
+import type {Day} from '#thai'
+import {lawOf} from '../law.ts'
+import type {At} from '../step/step.ts'
+
+export async function numbersOn(at: Pick<At, 'parts' | 'db'>, day: Day) {
+  const law = await lawOf(at)
+  const [least, most] = [law('leastCutMonths', day), law('mostCutMonths', day)]
+  return {
+    percents: {
+      ตัดเงินเดือน: [law('lowCutPercent', day), law('highCutPercent', day)],
+      ลดเงินเดือน: [law('lowReductionPercent', day), law('highReductionPercent', day)],
+    },
+    months: Array.from({length: most - least + 1}, (_, place) => least + place),
+    /** In satang. */
+    step: law('roundingBaht', day) * 100,
+    appeal: law('appealDays', day),
+    extensions: law('mostAppealExtensions', day),
+    supremeCourt: law('courtDays', day),
+    court: law('findingCourtDays', day),
+    afterLeaving: law('penaltyAfterLeavingYears', day),
+    anew: law('anewYears', day),
+    grievance: law('grievanceDays', day),
+  }
+}
+
+export type Numbers = Awaited<ReturnType<typeof numbersOn>>

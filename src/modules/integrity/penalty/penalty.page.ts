@@ -1,0 +1,36 @@
+// What the personnel file says of an accused and should not, or should and does not. A docket writes there only by orders.
+import {officialAddress, unansweredAbsences} from '#modules/personnel'
+import {newStepAddress} from '../docket/docket.ts'
+import type {Section} from '../docket/section.ts'
+import {ever} from '../docket/standing.ts'
+import {suspensionOf} from './course.ts'
+import {mustReturn} from './suspension.ts'
+
+export const fileSection: Section = async ({parts, opened, t}) => {
+  if (!opened.allowed.keep) return null
+  const {id, category} = opened.docket
+  // before he is served, the day in his file would tell him of the docket
+  const served = opened.accused.flatMap((who) =>
+    category === 'absence' && ever({...opened, who}, 'order-served', 'charge-served').length > 0
+      ? (who.officialId ?? [])
+      : [],
+  )
+  const absent = await unansweredAbsences(parts.db, served)
+  const notices = opened.accused.flatMap((who) => {
+    const [whose, {name, officialId}] = [{...opened, who}, who]
+    const notice = (what: string, href: string, tone = 'attention') => ({
+      tone,
+      title: t(`penalty.notice.${what}`, {name, day: suspensionOf(whose)?.onDay ?? ''}),
+      text: null,
+      items: [{text: t(what === 'absent' ? 'penalty.notice.noteCase' : 'docket.step.brought-back'), href}],
+    })
+    const back = newStepAddress(id, 'brought-back', who.id)
+    return [
+      ...(suspensionOf(whose) ? [mustReturn(whose) ? notice('overdue', back) : notice('away', back, 'info')] : []),
+      ...(officialId && absent.includes(officialId)
+        ? [notice('absent', `${officialAddress(officialId)}/correction`)]
+        : []),
+    ]
+  })
+  return notices.length > 0 ? {view: 'integrity/penalty/_notices', model: {notices}} : null
+}

@@ -1,0 +1,228 @@
+// The order of a penalty, also one that takes the place of another.
+
+import type {Problem} from '#lib'
+import type {Penalty} from '#modules/committee'
+import {addYears, type Day, formatBaht} from '#thai'
+import * as read from '#web/fields'
+import {act} from '../acts.ts'
+import {basisOf, findingOf, isSerious, isUncharged, leftOn, opinionOf} from '../branch/basis.ts'
+import type {Details, Effect} from '../docket/details.ts'
+import {ever, last} from '../docket/standing.ts'
+import {resolutionProblems, resolvedPenalty, resolvedRateProblems} from '../resolution/resolved-penalty.ts'
+import * as ask from '../step/ask.ts'
+import {type At, type Draft, type Now, stepKind} from '../step/step.ts'
+import {
+  compareTerms,
+  isGrave,
+  isRipe,
+  isSpared,
+  lastRuling,
+  loweredSince,
+  owedToRuling,
+  penaltiesFor,
+  penaltyOf,
+} from './course.ts'
+import {cutOf} from './cut.ts'
+import * as filing from './filing.ts'
+import {numbersOn} from './numbers.ts'
+import {listedSections, sectionProblem, sectionsIn, wealthSection} from './offence.ts'
+import {penaltyPaper, powerCited} from './penalty.paper.ts'
+import {amountWords, offenceWords, payWords, penaltyWords, termsOf} from './wording.ts'
+
+const {problemAt} = filing
+
+/** The penalties among which the governor may choose; one where he must follow others. */
+function permitted(now: Now): Penalty[] {
+  const bound = owedToRuling(now) ? lastRuling(now)?.penalty : resolvedPenalty(now)
+  if (bound) return [bound]
+  return basisOf(now) === 'nacc-unusual-wealth' ? ['ไล่ออก'] : penaltiesFor(isSerious(now))
+}
+
+/** The last day for a penalty of somebody who has left; null where there is none (DS-09, DP-29, NC-02). */
+export async function lastDayAfterLeaving(at: At): Promise<Day | null> {
+  const left = leftOn(at)
+  if (left === null || findingOf(at)) return null
+  const years = await numbersOn(at, at.today)
+  const quashed = ever(at, 'appeal-decided').findLast(({details}) => details.outcome === 'quashed-procedure')
+  return quashed && left <= quashed.onDay ? addYears(quashed.onDay, years.anew) : addYears(left, years.afterLeaving)
+}
+
+function sectionSoFar(now: Now, serious: boolean): string {
+  if (basisOf(now) === 'nacc-unusual-wealth') return wealthSection
+  const others = [penaltyOf(now), last(now, 'charged'), findingOf(now)].map((step) => step?.details.section)
+  return [others[0], opinionOf(now)?.section, ...others].find((each) => each && !sectionProblem(each, serious)) ?? ''
+}
+
+async function sectionProblems(at: At, {section, serious}: Details['penalty-ordered']): Promise<Problem[]> {
+  if (serious && basisOf(at) === 'nacc-unusual-wealth')
+    return sectionsIn(section)[0] === wealthSection
+      ? []
+      : [problemAt('section', 'wealthSection', {section: wealthSection})]
+  const message = sectionProblem(section, serious, await listedSections(at, serious))
+  return message ? [{field: 'section', message}] : []
+}
+
+/** A ruling names only the penalty, so a cut that it lowers is lowered by the rate that the officer chooses. */
+function rateProblems(at: At, details: Details['penalty-ordered']): Problem[] {
+  const old = penaltyOf(at)?.details
+  const ruling = lastRuling(at)?.step
+  const isReduced = ruling?.kind === 'appeal-decided' && ruling.details.outcome === 'reduced'
+  if (!old || !isReduced || compareTerms(details, old) < 0) return []
+  return [problemAt('cutPercent', 'notLower', {was: penaltyWords(old)})]
+}
+
+/** A penalty that is lowered is worked out from the salary of the first order's day. */
+async function salaryOf(at: At, since: Day | undefined): Promise<number | null> {
+  const earlier = since && penaltyOf(at)?.details.salary
+  const filed = (await filing.fileOf(at, since))?.salary
+  return earlier || (filed ? filed + filing.reductionOf(at) : null)
+}
+
+/** When the order changes the file, unless the officer names the day of a dismissal or a return. */
+function usualStart(at: At, penalty: Penalty, since: Day | undefined): Effect['from'] {
+  const becomes = becomesBy(at, penalty)
+  if (!since) return isMoney(penalty) && becomes === null ? 'month' : null
+  if (becomes !== null) return filing.dismissedOn(at) ?? null
+  return isMoney(penalty) || filing.reductionOf(at) > 0 ? filing.firstOfMonth(since) : since
+}
+
+const isMoney = (penalty: Penalty) => penalty === 'ตัดเงินเดือน' || penalty === 'ลดเงินเดือน'
+const figures = (values: readonly number[]) => values.map(String).map((value) => ({value, label: value}))
+const short = {width: 'medium'} as const
+
+const salaryAsk: ask.Ask<number | null> = {
+  field: {kind: 'money', optional: true, help: 'penalty.penalty-ordered.salaryHelp'},
+  schema: read.optionalBaht(),
+  say: (satang) => (satang === null ? null : formatBaht(satang)),
+}
+
+async function asks(at: At) {
+  const [choices, law, file] = [permitted(at), await numbersOn(at, at.today), await filing.fileOf(at)]
+  const help = `penalty.penalty-ordered.${choices.length === 1 ? 'bound' : 'free'}`
+  const isSlight = choices.includes('ภาคทัณฑ์') && choices.length > 1
+  const serious = choices.some(isGrave)
+  const isLowered = choices.some((penalty) => loweredSince(at, {penalty, cutPercent: null, cutMonths: null}))
+  const suggestions = await listedSections(at, serious)
+  const more = {
+    ...(isSlight && {leniency: ask.optionalOne(ask.worded('penalty.leniency', ['slight', 'mitigated']))}),
+    ...(choices.some(isMoney) && {
+      cutPercent: ask.optionalOne(figures([...new Set(Object.values(law.percents).flat())]), short),
+    }),
+    ...(choices.includes('ตัดเงินเดือน') && {cutMonths: ask.optionalOne(figures(law.months), short)}),
+    ...(choices.some(isMoney) && !file?.salary && {salary: salaryAsk}),
+    ...(serious ? !isLowered && {effectiveOn: filing.effectiveOnAsk('penalty.outOn')} : await filing.returnAsks(at)),
+  }
+  return {
+    penalty: ask.one(
+      choices.map((value) => ({value, word: `penalty.name.${value}`})),
+      {help, first: choices.length === 1 ? choices : []},
+    ),
+    section: ask.text(120, {
+      ...short,
+      suggestions,
+      help: `penalty.penalty-ordered.${serious ? 'sectionHelp' : 'minorSectionHelp'}`,
+      first: sectionSoFar(at, serious),
+    }),
+    ...(more as Required<typeof more> & Awaited<ReturnType<typeof filing.returnAsks>>),
+  }
+}
+
+const becomesBy = (now: Now, penalty: Penalty): Effect['becomes'] => (isGrave(penalty) ? 'out' : filing.afterwards(now))
+
+const orderOf = ({penalty, cutAMonth, cutMonths, effect}: Details['penalty-ordered']) => ({
+  kind: 'punish' as const,
+  effect,
+  cut: penalty === 'ตัดเงินเดือน' && cutAMonth !== null ? {aMonth: cutAMonth, months: cutMonths ?? 1} : null,
+})
+
+async function problems(at: At, {details, onDay}: Draft<'penalty-ordered'>): Promise<Problem[]> {
+  const {penalty, salary, since} = details
+  if (!permitted(at).includes(penalty) || since !== loweredSince(at, details))
+    return [{field: '', message: {key: 'docket.problem.overtaken'}}]
+  const plan = await filing.planOf(at, onDay, orderOf(details))
+  if (!owedToRuling(at)) {
+    const [lastDay, resolvedOn] = [await lastDayAfterLeaving(at), last(at, 'resolved')?.onDay ?? '']
+    const misread = [...resolutionProblems(at), ...resolvedRateProblems(at, details)]
+    if (misread.length > 0) return misread
+    if (plan?.hasLeft && leftOn(at) === null) return [problemAt('', 'leftUnrecorded')]
+    if (lastDay !== null && onDay > lastDay) return [problemAt('', 'lapsed', {day: lastDay})]
+    if (onDay < resolvedOn) return [problemAt('', 'beforeResolution', {day: resolvedOn})]
+  }
+  const paid = plan?.salary ? plan.salary + filing.reductionOf(at) : salary
+  if (salary !== null && !since && paid !== salary) return [problemAt('', 'otherSalary', {salary: paid})]
+  return filing.problemsOfEffect(at, onDay, orderOf(details), becomesBy(at, penalty))
+}
+
+export const penaltyOrdered = stepKind({
+  kind: 'penalty-ordered',
+  area: 'penalty',
+  about: 'accused',
+  by: 'keep',
+  signed: true,
+  handed: true,
+  when(now) {
+    if (owedToRuling(now) === 'penalty-ordered') return 'next'
+    const resolved = last(now, 'resolved')?.details
+    if (!isRipe(now) || isSpared(now) || isUncharged(now) || resolved?.guilt === 'none') return false
+    // he may think otherwise than the committee
+    return !resolved && !findingOf(now) && opinionOf(now)?.guilt === 'none' ? 'possible' : 'next'
+  },
+  words: 'required',
+  own: ['words'],
+  asks,
+  async details(at, given, refuse) {
+    const {penalty, effectiveOn = null, positionNumber = null} = given
+    const needed = <T>(field: string, is: boolean, value: T | null | undefined): T | null => {
+      if (is && !value) refuse(field, `penalty.problem.${field}`)
+      if (!is && value && field !== 'salary') refuse(field, 'penalty.problem.notForThis')
+      return (is && value) || null
+    }
+    const leniency = needed('leniency', penalty === 'ภาคทัณฑ์' && 'leniency' in given, given.leniency)
+    const cutPercent = Number(needed('cutPercent', isMoney(penalty), given.cutPercent)) || null
+    const cutMonths = Number(needed('cutMonths', penalty === 'ตัดเงินเดือน', given.cutMonths)) || null
+    const since = loweredSince(at, {penalty, cutPercent, cutMonths})
+    const salary = needed('salary', isMoney(penalty), (await salaryOf(at, since)) ?? given.salary)
+    const {percents, step} = await numbersOn(at, at.today)
+    if (isMoney(penalty) && cutPercent && !percents[penalty].includes(cutPercent))
+      refuse('cutPercent', 'form.choiceUnknown')
+    const cutAMonth = salary && cutPercent ? cutOf(salary, cutPercent, step) : null
+    const effect = await filing.withReturn(at, {
+      becomes: becomesBy(at, penalty),
+      from: effectiveOn ?? usualStart(at, penalty, since),
+      positionNumber,
+      salaryBy: filing.reductionOf(at) - (penalty === 'ลดเงินเดือน' ? (cutAMonth ?? 0) : 0),
+    })
+    const section = given.section.replace(/^(มาตรา|ม\.)\s*/, '')
+    const links = {replacesStepId: penaltyOf(at)?.id ?? null, orderId: null, ...(since && {since})}
+    const money = {salary, cutPercent, cutMonths, cutAMonth}
+    return {penalty, serious: isGrave(penalty), section, ...money, ...links, effect, ...(leniency && {leniency})}
+  },
+  problems: async (at, draft) => [
+    ...(await sectionProblems(at, draft.details)),
+    ...rateProblems(at, draft.details),
+    ...(await problems(at, draft)),
+  ],
+  says(_at, {details}, answers) {
+    const amount = amountWords(details)
+    return amount ? [...answers, {label: 'penalty.amount', value: amount}] : answers
+  },
+  paper: penaltyPaper,
+  async done(work, at, step) {
+    const {details} = step
+    const replaced = ever(at, 'penalty-ordered').find(({id}) => id === details.replacesStepId)
+    const orderId = await filing.enter(work, at, step, {
+      ...orderOf(details),
+      subject: `ลงโทษ${penaltyWords(details)}`,
+      cites: `${powerCited(at, details.serious, lastRuling(at) !== undefined)} แห่ง${act} เพราะกระทำ${offenceWords(details)}`,
+      cancels: replaced?.details.orderId ?? null,
+      note: {
+        penalty: details.penalty,
+        penaltyTerms: termsOf(details),
+        penaltyPay: payWords(details, step.onDay),
+        penaltySection: offenceWords(details),
+      },
+      notedOn: details.since ?? step.onDay,
+    })
+    return {orderId}
+  },
+})

@@ -1,0 +1,67 @@
+// The power over each accused on the page of a docket, and the notice that a docket concerns the governor.
+import type {Translate} from '#core'
+import {isEnd, newStepAddress} from '../docket/docket.ts'
+import type {Opened} from '../docket/held.ts'
+import type {Section} from '../docket/section.ts'
+import {ever, isUndecided, isUnscreened, stateOf} from '../docket/standing.ts'
+import type {AccusedTable} from '../docket/tables.ts'
+import {aboveGovernor, commanderOf, pastGovernor} from './commander.ts'
+import {jointOf, powerOver, superiorOf} from './power.ts'
+
+const fact = (label: string, value: string, note: string | null = null) => ({label, value, note, href: null})
+
+function shownPower(opened: Opened, who: AccusedTable, t: Translate) {
+  const {holder, missing, clause, subcommittee} = powerOver(who)
+  const isOpen = !isEnd(stateOf({...opened, who}))
+  const wanted = holder === null || (opened.accused.length > 1 && jointOf(opened).across === null)
+  const note = missing
+    ? t(`power.missing.${missing}`)
+    : holder === 'outside-act'
+      ? t('power.outsideAct', {kind: who.personnelType ?? ''})
+      : t('power.clause', {section: 57, clause: clause ?? ''})
+  return {
+    id: who.id,
+    name: opened.accused.length > 1 ? who.name : null,
+    holder,
+    facts: [
+      fact(t('power.commander'), commanderOf(who, t), note),
+      ...(subcommittee ? [fact(t('power.decides'), t(`power.subcommittee.${subcommittee}`))] : []),
+    ],
+    state: wanted && isOpen && opened.allowed.keep ? newStepAddress(opened.docket.id, 'post-stated', who.id) : null,
+  }
+}
+
+/** Of those against whom anybody still proceeds, here or elsewhere. */
+function jointFacts(opened: Opened, t: Translate) {
+  const accused = opened.accused.filter((who) => {
+    const state = stateOf({...opened, who})
+    return isUnscreened(state) || isUndecided(state) || state === 'to-send-on' || state === 'handed-over'
+  })
+  const {across, appointer, clause} = jointOf({accused})
+  if (across === 'one') return []
+  const why = [t(`power.across.${across ?? 'unknown'}`), clause && t('power.clause', {section: 94, clause})]
+  return [fact(t('power.joint'), t(`power.holder.${appointer ?? 'unknown'}`), why.filter(Boolean).join(' · '))]
+}
+
+function sharedFacts(opened: Opened, t: Translate) {
+  const superior = superiorOf(opened, ever({...opened, who: null}, 'resolved').at(-1)?.details.by)
+  const reported = fact(t('power.reported'), t(`power.superior.${superior ?? 'unknown'}`), t('power.reportedBy'))
+  const isOurs = opened.accused.some((who) => powerOver(who).holder === 'governor')
+  return [...jointFacts(opened, t), ...(isOurs ? [reported] : [])]
+}
+
+export const powerSection: Section = async ({opened, t}) =>
+  opened.docket.kind === 'complaint' && opened.accused.length > 0 && opened.docket.state !== 'joined'
+    ? {
+        view: 'integrity/power/_panel',
+        model: {people: opened.accused.map((who) => shownPower(opened, who, t)), facts: sharedFacts(opened, t)},
+      }
+    : null
+
+export const governorSection: Section = async ({parts, opened, t}) => {
+  if (opened.docket.kind !== 'complaint' || isEnd(opened.docket.state)) return null
+  const signer = await pastGovernor({...opened, db: parts.db, today: parts.clock.today()})
+  if (!signer) return null
+  const text = t('power.governor.text', {to: aboveGovernor, signer: t(`docket.desk.${signer}`)})
+  return {view: 'partials/callout', model: {tone: 'attention', title: t('power.governor.title'), text, items: []}}
+}

@@ -1,0 +1,135 @@
+// Small forms that each change one record: where they stand, when they are offered, and how they are sent.
+import {
+  type Ability,
+  type Action,
+  can,
+  inWork,
+  type Parts,
+  type Reader,
+  type Subject,
+  type Translate,
+  type Work,
+} from '#core'
+import {conflict, forbidden, notFound, type Problem} from '#lib'
+import {type Day, formatDay} from '#thai'
+import {
+  type Crumb,
+  type Ctx,
+  callerOf,
+  type FieldDefinition,
+  type FormValues,
+  formPage,
+  formRoute,
+  type Routes,
+  show,
+  wordsFor,
+} from '#web'
+import {problemAt} from '#web/fields'
+
+export type Sent = Pick<Ctx['state'], 'body' | 'uploads'>
+
+type Row = {id: string; version: number}
+
+/** Its words are `<words>.form.<name>`: title, lead, verb and said. */
+export type RecordForm<R, S extends Subject> = {
+  action: Action<S>
+  isOpen(row: R): boolean
+  fields(row: R, t: Translate, parts: Parts): FieldDefinition[] | Promise<FieldDefinition[]>
+  /** Its field for a day, which begins as today. */
+  today?: string
+  act(work: Work, row: R, sent: Sent, parts: Parts): Promise<void>
+}
+
+export type RecordForms<R, S extends Subject> = {
+  subject: S
+  words: string
+  rows: {
+    one(db: Reader, ability: Ability, id: string): Promise<R | undefined>
+    held(work: Work, id: string, action: Action<S>, version: number | null): Promise<R>
+  }
+  address(id: string): string
+  /** The pages above its forms. The last is where they lead back to. */
+  above(row: R, t: Translate): Crumb[]
+  /** What exactly a form is about, said before its own words. */
+  about(row: R, t: Translate): string
+  forms: Record<string, RecordForm<R, S>>
+}
+
+/** The forms that this reader can use now. */
+export const waysOf = <R extends Row, S extends Subject>(
+  of: RecordForms<R, S>,
+  row: R,
+  ability: Ability,
+  t: Translate,
+) =>
+  Object.entries(of.forms)
+    .filter(([, {action, isOpen}]) => isOpen(row) && can(ability, action, of.subject, row))
+    .map(([name]) => ({name, label: t(`${of.words}.form.${name}.title`), href: `${of.address(row.id)}/${name}`}))
+
+/** @throws Refusal not-found */
+export async function rowAsked<R, S extends Subject>(
+  {rows}: Pick<RecordForms<R, S>, 'rows'>,
+  ctx: Ctx,
+  {db}: Parts,
+): Promise<R> {
+  const row = await rows.one(db, ctx.state.caller.ability, String(ctx.params.id))
+  if (!row) throw notFound()
+  return row
+}
+
+export const versionSent = ({body}: Pick<Sent, 'body'>): number => Number(body.version) || 0
+
+export function recordFormRoutes<R extends Row, S extends Subject>(
+  router: Routes,
+  parts: Parts,
+  of: RecordForms<R, S>,
+): void {
+  const backOf = (row: R, t: Translate) => of.above(row, t).at(-1)?.href ?? ''
+  for (const [name, form] of Object.entries(of.forms)) {
+    const words = `${of.words}.form.${name}`
+    formRoute(router, {
+      path: `${of.address(':id')}/${name}`,
+      async show(ctx, given) {
+        const [row, t] = [await rowAsked(of, ctx, parts), wordsFor(ctx)]
+        if (!can(ctx.state.caller.ability, form.action, of.subject, row)) throw forbidden()
+        if (given.values === null && !form.isOpen(row)) throw conflict('gift.problem.movedOn')
+        const place = {
+          title: t(`${words}.title`),
+          above: of.above(row, t),
+          lead: `${of.about(row, t)} · ${t(`${words}.lead`)}`,
+          verb: t(`${words}.verb`),
+          action: `${of.address(row.id)}/${name}`,
+          back: backOf(row, t),
+          version: row.version,
+        }
+        const values: FormValues =
+          form.today && given.values === null ? {[form.today]: typedDay(parts.clock.today())} : {}
+        show(ctx, parts, 'form', formPage(place, await form.fields(row, t, parts), given, t, values), given.status)
+      },
+      async submit(ctx) {
+        const location = await inWork(parts, callerOf(ctx), async (work) => {
+          const row = await of.rows.held(work, String(ctx.params.id), form.action, versionSent(ctx.state))
+          if (!form.isOpen(row)) throw conflict('gift.problem.movedOn')
+          await form.act(work, row, ctx.state, parts)
+          return backOf(row, wordsFor(ctx))
+        })
+        return {location, said: {key: `${words}.said`}}
+      },
+    })
+  }
+}
+
+export const typedDay = (day: Day): string => formatDay(day, 'th', 'numeric')
+
+/** What is wrong with the day on which something was done. */
+export function dayProblems(field: string, day: Day | null | undefined, today: Day, earliest?: Day | null): Problem[] {
+  if (!day) return []
+  if (day > today) return [problemAt(field, 'gift.problem.notYet')]
+  return earliest && day < earliest ? [problemAt(field, 'gift.problem.tooEarly', {day: earliest})] : []
+}
+
+/** For the partial `facts`; what has no value is left out. */
+export const factsOf = (words: string, values: Record<string, string | null>, t: Translate) =>
+  Object.entries(values).flatMap(([name, value]) =>
+    value ? [{label: t(`${words}.field.${name}`), value, href: null, note: null}] : [],
+  )

@@ -1,0 +1,71 @@
+// What a complainant does himself, without an account.
+
+import type {Parts, Reader, Work} from '#core'
+import {conflict, notFound} from '#lib'
+import {provinceUnit} from '#modules/compliance'
+import type {CleanedUpload} from '#services/files'
+import {newReceiptCode, receivedNow} from '#services/portal'
+import {addComplainant, sealUnclean} from '../complainant/complainant.actions.ts'
+import {docketOfLetter} from '../complainant/complainant.store.ts'
+import {identityOf, withoutWriter} from '../complainant/complainant.ts'
+import type {ComplainantTable} from '../complainant/tables.ts'
+import {type Letter, letterHashOf, textsOf, writerOf} from '../complaint/letter.ts'
+import {namesPost} from '../docket/concern.ts'
+import {beginDocket} from '../docket/docket.actions.ts'
+import {docketById} from '../docket/docket.store.ts'
+import {type Desk, isEnd} from '../docket/docket.ts'
+import {guard} from '../docket/guard.ts'
+import {lockDocket} from '../docket/held.ts'
+import type {DocketTable} from '../docket/tables.ts'
+import {atWork, type NewStep, writeStep} from '../step/step-write.ts'
+
+/** Begins a docket, unless an open one began with the same letter. Either way he gets a code of his own. */
+export async function sendLetter(work: Work, {keys, clock}: Parts, letter: Letter): Promise<{code: string}> {
+  const [unitId, letterHash, identity] = [await provinceUnit(work.db), letterHashOf(keys, letter), writerOf(letter)]
+  if (unitId === null) throw notFound()
+  const {named, wantsSecrecy} = letter
+  const earlier = await docketOfLetter(work.db, letterHash)
+  const entry = {...textsOf(letter), unitId, channel: 'web', anonymous: Number(identity === null)} as const
+  const {docket} = earlier
+    ? await lockDocket(work, earlier)
+    : await beginDocket(work, {...entry, receivedOn: await receivedNow(work.db, clock)}, {named})
+  const namesGovernor = named.includes('governor') || namesPost(docket.against, 'governor')
+  const code = newReceiptCode()
+  await addComplainant(work, keys, docket, {identity, wantsSecrecy, namesGovernor, letterHash, code})
+  return {code}
+}
+
+/** His own docket, and then each that the one before was joined to. */
+export async function docketsOnWay(db: Reader, docketId: string): Promise<DocketTable[]> {
+  const way: DocketTable[] = []
+  for (let id: string | null = docketId; id !== null && !way.some((docket) => docket.id === id); ) {
+    const docket = await docketById(db, id)
+    way.push(docket)
+    id = docket.joinedToId
+  }
+  return way
+}
+
+type Addition = {words?: string; named?: readonly Desk[]; files?: readonly CleanedUpload[]}
+
+/** Adds to the docket in which the matter is dealt with now, and to his own, which may be parted again. @throws Refusal conflict: it has ended */
+export async function addToComplaint(work: Work, parts: Parts, sender: ComplainantTable, addition: Addition) {
+  const {words, named = [], files = []} = addition
+  const {id} = (await docketsOnWay(work.db, sender.docketId)).at(-1) as DocketTable
+  const dossier = await lockDocket(work, id)
+  if (isEnd(dossier.docket.state)) throw conflict('publicReport.problem.ended')
+  const uploads = await sealUnclean(work, parts.keys, sender.id, files)
+  const sealed = files.length - uploads.length
+  const step: NewStep<'added'> = {
+    kind: 'added',
+    details: {},
+    onDay: await receivedNow(work.db, parts.clock),
+    words: words === undefined ? null : withoutWriter(words, identityOf(parts.keys, sender)),
+    said: sealed > 0 ? [{label: 'complainant.added.sealed', value: String(sealed)}] : [],
+    uploads,
+  }
+  for (const docketId of new Set([id, sender.docketId])) {
+    await writeStep(work, atWork(work, parts, await lockDocket(work, docketId)), step)
+    await guard(work, docketId, named)
+  }
+}

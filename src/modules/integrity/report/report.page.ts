@@ -1,0 +1,103 @@
+// What strangers are shown. Nothing here comes from a docket but its number, its day, and what was written for them.
+import type {Reader, Translate} from '#core'
+import type {Keys} from '#lib'
+import {refusedNotice} from '#services/accounts'
+import {
+  addingForm,
+  type Following,
+  filesField,
+  type Sender,
+  type Sent,
+  showsWriterField,
+  strangersForm,
+} from '#services/portal'
+import {readSetting} from '#services/settings'
+import {type Day, withoutOthers} from '#thai'
+import type {FieldDefinition, Given} from '#web'
+import {newsForCentre} from '../centre/centre.ts'
+import {complainantsOf} from '../complainant/complainant.store.ts'
+import {identityOf} from '../complainant/complainant.ts'
+import type {ComplainantTable} from '../complainant/tables.ts'
+import {letterFields, longest, namedField} from '../complaint/letter.ts'
+import {dossiersOf} from '../docket/docket.store.ts'
+import {isEnd} from '../docket/docket.ts'
+import {ever} from '../docket/standing.ts'
+import type {DocketTable} from '../docket/tables.ts'
+import {idsJoinedTo} from '../screening/joined.store.ts'
+import {docketsOnWay} from './report.actions.ts'
+
+export function reportPage(office: string, ticket: string, given: Given, t: Translate) {
+  const {matter, writer} = letterFields('publicReport', t)
+  const form = strangersForm([...matter, ...writer], given, t)
+  return {title: t('publicReport.title'), crumbs: [], office, ticket, form, refused: refusedNotice(given, t)}
+}
+
+/** Five words for some thirty states: which of them it is would tell what becomes of an official. */
+function progressOf({state, caseOn}: DocketTable) {
+  if (state === 'handed-over') return 'sentOn'
+  if (isEnd(state)) return 'ended'
+  if (state === 'received') return 'received'
+  return caseOn === null ? 'screening' : 'underWay'
+}
+
+/** What was told in his own docket since he wrote; of one that it was joined to, the result since. Never another's name. */
+async function toldOn(db: Reader, keys: Keys, sender: ComplainantTable, way: DocketTable[], t: Translate) {
+  const dossiers = await dossiersOf(db, way)
+  const ids = new Set([...way.map(({id}) => id), ...(await idsJoinedTo(db, way.at(-1)?.id ?? ''))])
+  const writers = (await Promise.all([...ids].map((id) => complainantsOf(db, id)))).flat()
+  const people = writers.map((row) => identityOf(keys, row))
+  return dossiers.flatMap((dossier, at) => {
+    const joinedAt = dossiers[at - 1]?.steps.findLast(({kind}) => kind === 'joined')?.id ?? ''
+    return ever({...dossier, who: null}, 'told')
+      .filter(({id, details}) => id > sender.id && (at === 0 || (details.what === 'result' && id > joinedAt)))
+      .map(({onDay, details, words}) => ({
+        onDay,
+        what: t(`complainant.what.${details.what}`),
+        words: words && withoutOthers(words, people)(identityOf(keys, sender)),
+      }))
+  })
+}
+
+/** His code now opens the centre's page as well. */
+const isAtCentre = async (db: Reader, docketId: string, today: Day): Promise<boolean> =>
+  (await readSetting(db, 'centre.open', today)) === 'on' && (await newsForCentre({db}, [docketId]))[0]?.isSent === true
+
+export async function progressPage(
+  {db, keys}: {db: Reader; keys: Keys},
+  {sender, visit, megabytes}: Following<ComplainantTable & Sender>,
+  sent: Sent,
+  today: Day,
+  t: Translate,
+) {
+  const way = await docketsOnWay(db, sender.docketId)
+  const [own, now] = [way[0], way.at(-1)] as [DocketTable, DocketTable]
+  const progress = progressOf(now)
+  const elsewhere = own.desk === null ? 'nobody' : sender.namesGovernor === 1 ? 'governor' : null
+  const words: FieldDefinition[] = [
+    {name: 'words', kind: 'textarea', label: 'publicReport.field.words', help: 'publicReport.help.what', max: longest},
+    namedField(t),
+  ]
+  const files = [filesField(megabytes), showsWriterField]
+  return {
+    title: t(visit.isNew ? 'door.received' : 'publicReport.follow'),
+    crumbs: [],
+    code: visit.isNew ? visit.code : null,
+    reference: own.reference,
+    receivedOn: own.receivedOn,
+    progress,
+    progressWords: t(`publicReport.progress.${progress}`),
+    elsewhere: elsewhere && {
+      tone: 'attention',
+      title: t(`publicReport.elsewhere.${elsewhere}`),
+      text: t('publicReport.elsewhere.where'),
+      items: [],
+    },
+    atCentre: progress === 'sentOn' && now === own && (await isAtCentre(db, own.id, today)),
+    told: await toldOn(db, keys, sender, way, t),
+    refused: refusedNotice(sent.given, t),
+    isOpen: !isEnd(now.state),
+    // what he typed comes back even when it can no longer be added
+    words: isEnd(now.state) && sent.form !== 'words' ? null : addingForm('words', words, sent, t),
+    files: addingForm('files', files, sent, t),
+  }
+}

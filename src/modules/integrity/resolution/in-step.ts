@@ -1,0 +1,116 @@
+// Keeps a docket and its matters in the province's อ.ก.พ. in step, within the work that changes either.
+
+import type {Parts, Work} from '#core'
+import {addParties, type Matter, mattersOf, peopleReached, type Reached, takeBack} from '#modules/committee'
+import {renewAbilities} from '#services/accounts'
+import {bars, steps} from '../docket/docket.store.ts'
+import {stepSubject} from '../docket/docket.ts'
+import type {Dossier, Step} from '../docket/dossier.ts'
+import {addBar, concernsOf, guard, isBarred, isSame, stops} from '../docket/guard.ts'
+import {lockDocket} from '../docket/held.ts'
+import {ever, last, stateOf} from '../docket/standing.ts'
+import type {BarTable} from '../docket/tables.ts'
+import {atWork, writeStep} from '../step/step-write.ts'
+import {answerIn, answerTo} from './resolution.ts'
+
+export async function keepInStep(work: Work, parts: Parts, ids: readonly string[]): Promise<void> {
+  for (const id of ids) {
+    const sent = ever({...(await lockDocket(work, id)), who: null}, 'sent-to-committee')
+    for (const step of sent) {
+      const matter = async () => (await mattersOf(work.db, stepSubject, [step.id]))[0] as Matter
+      if (!(await matter())) continue
+      await takeBackIfOver(work, step, await matter())
+      await noteAnswer(work, parts, step, await matter())
+      await keepApart(work, id, await matter())
+      await barWhoLeft(work, id, await matter())
+    }
+  }
+  await renewAbilities(work)
+  await work.flush()
+}
+
+async function whoseOf(work: Work, {docketId, accusedId}: Step) {
+  const dossier = await lockDocket(work, docketId)
+  return {...dossier, who: {id: accusedId ?? ''}}
+}
+
+/** The accused died or was entered by mistake, or the matter came back to a later agenda after it was withdrawn. */
+async function takeBackIfOver(work: Work, sent: Step, matter: Matter): Promise<void> {
+  const whose = await whoseOf(work, sent)
+  const isAccused = whose.accused.some(({id}) => id === sent.accusedId)
+  const waits = isAccused && stateOf(whose) === 'before-committee' && last(whose, 'sent-to-committee')?.id === sent.id
+  if (!waits) await takeBack(work, matter)
+}
+
+/** A resolution that is corrected before the order must be read anew; after it, the docket only learns of it. */
+async function noteAnswer(work: Work, parts: Parts, sent: Step, matter: Matter): Promise<void> {
+  const [whose, answer] = [await whoseOf(work, sent), answerIn(matter)]
+  const known = answerTo(whose, sent)
+  if (!answer || (known?.details.outcome === answer.outcome && known.words === answer.words)) return
+  const at = atWork(work, parts, whose, sent.accusedId)
+  if (!at.who) return
+  const isOpen = (known ? ['report', 'before-committee', 'resolved'] : ['before-committee']).includes(stateOf(whose))
+  const late = !isOpen || last(whose, 'sent-to-committee')?.id !== sent.id
+  const read = last(whose, 'resolved')
+  if (read && !late) {
+    const withdrawn = {state: 'withdrawn', withdrawnReason: 'เลขานุการแก้ไขบันทึกมติของที่ประชุม'} as const
+    await steps.change(work, await steps.locked(work, read.id, null), withdrawn, 'step-withdrawn', {
+      unitId: whose.docket.unitId,
+    })
+  }
+  const {outcome, resolutionId, letter, words, onDay} = answer
+  const said = [{label: `verdict.${known ? 'corrected' : 'outcomeLabel'}`, value: {key: `verdict.outcome.${outcome}`}}]
+  const details = {sentStepId: sent.id, outcome, resolutionId, late}
+  await writeStep(work, at, {kind: 'committee-answered', details, said, letter, words, onDay: onDay ?? work.today})
+}
+
+async function barAll(work: Work, dossier: Dossier, people: [Reached, BarTable['why']][]): Promise<void> {
+  const fresh = people.filter(
+    ([person], at) =>
+      (person.accountId ?? person.officialId) !== null &&
+      !dossier.bars.some((bar) => stops(bar, person)) &&
+      !people.slice(0, at).some(([other]) => isSame(other, person)),
+  )
+  for (const [person, why] of fresh) await addBar(work, dossier.docket, person, why)
+  if (fresh.length > 0) await guard(work, dossier.docket.id)
+}
+
+/** Bars the members and secretaries whom the docket concerns, and makes them leave the room. */
+async function keepApart(work: Work, id: string, matter: Matter): Promise<void> {
+  const people = await peopleReached(work, matter)
+  await readmit(work, await lockDocket(work, id), people)
+  const dossier = await lockDocket(work, id)
+  const whys = await concernsOf(work, dossier, people)
+  const concerned = people.flatMap((person, at): [Reached, BarTable['why']][] => (whys[at] ? [[person, whys[at]]] : []))
+  await barAll(work, dossier, concerned)
+  // the meeting finds the accused's relatives by itself, and names their ground
+  const byKinship = await concernsOf(work, {...dossier, bars: []}, people)
+  const others = people.filter(
+    ({out, back}, at) => whys[at] && out === null && (byKinship[at] !== 'kin' || back.length > 0),
+  )
+  await addParties(work, matter, [...dossier.accused, ...others])
+}
+
+/** A bar that came of a recusal, at the same instant, ends with it. */
+async function readmit(work: Work, {bars: all, docket}: Dossier, people: readonly Reached[]): Promise<void> {
+  for (const bar of all.filter(({why, liftedReason}) => why === 'recused' && liftedReason === null))
+    if (people.some((one) => isSame(one, bar) && one.out === null && one.back.includes(bar.recordedAt)))
+      await bars.change(work, bar, {liftedReason: 'ที่ประชุมให้กลับเข้าร่วมพิจารณา'}, 'unbarred', {unitId: docket.unitId})
+}
+
+/** Whoever must leave the room may not know of the docket by another office either, unless its keeper let him back. */
+async function barWhoLeft(work: Work, id: string, matter: Matter): Promise<void> {
+  const dossier = await lockDocket(work, id)
+  const wasLetBack = (person: Reached) =>
+    dossier.bars.some(
+      (bar) => isSame(bar, person) && bar.recordedAt >= (person.out ?? '') && !person.back.includes(bar.recordedAt),
+    )
+  const left = (await peopleReached(work, matter)).filter(
+    (person) => person.out !== null && !isBarred(dossier, person) && !wasLetBack(person),
+  )
+  await barAll(
+    work,
+    dossier,
+    left.map((person) => [person, 'recused']),
+  )
+}

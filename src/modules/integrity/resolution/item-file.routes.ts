@@ -1,0 +1,92 @@
+// The file of one accused, for those who decide on his item, and for that meeting only.
+
+import {type Parts, recordSeen} from '#core'
+import {notFound} from '#lib'
+import {itemBefore} from '#modules/committee'
+import {showIssued} from '#services/documents'
+import {fileById, filesForMany, sendFile} from '#services/files'
+import {type Ctx, type Routes, show, wordsFor} from '#web'
+import {dockets, dossierOf, stepRowsOf} from '../docket/docket.store.ts'
+import {stepSubject} from '../docket/docket.ts'
+import {concernsOf} from '../docket/guard.ts'
+import {inWords, stepPaper, withPost} from '../step/paper.ts'
+import {unadmitted} from './admission.ts'
+import {unbarredDocketOf} from './item-file.store.ts'
+import {fileOf, itemFileAddress} from './resolution.ts'
+
+export function itemFileRoutes(router: Routes, parts: Parts): void {
+  const base = itemFileAddress(':item')
+  router.get(base, (ctx) => showFile(ctx as Ctx, parts))
+  router.get(`${base}/steps/:step/paper`, (ctx) => showPaper(ctx as Ctx, parts))
+  router.get(`${base}/files/:file`, (ctx) => download(ctx as Ctx, parts))
+}
+
+/** @throws Refusal not-found */
+async function openFile(ctx: Ctx, parts: Parts) {
+  const [{db}, {caller}, today] = [parts, ctx.state, parts.clock.today()]
+  const item = await itemBefore(db, caller.ability, stepSubject, String(ctx.params.item), today)
+  const docket = item && (await unbarredDocketOf(db, caller.ability, item.sourceId ?? ''))
+  if (!item || !docket) throw notFound()
+  const dossier = await dossierOf(db, docket)
+  const sent = dossier.steps.find(({id}) => id === item.sourceId)
+  const who = dossier.accused.find(({id}) => id === sent?.accusedId)
+  // a kinship that was entered a moment ago has set no bar yet
+  const [why] = await concernsOf({db, today}, dossier, [caller.actor])
+  const [unsure] = await unadmitted(db, dossier, [caller.actor.accountId ?? ''])
+  if (!who || why || unsure) throw notFound()
+  const seen = (step?: string) => {
+    const after = {name: who.name, meeting: `${item.number}/${item.year}`, ...(step && {step})}
+    return recordSeen(parts, caller, async (work) => dockets.tell(work, docket, 'viewed', {after}))
+  }
+  return {item, who, steps: fileOf({...dossier, who}), docket, seen}
+}
+
+async function showFile(ctx: Ctx, parts: Parts): Promise<void> {
+  const {item, who, steps, docket, seen} = await openFile(ctx, parts)
+  await seen()
+  const [t, address, ids] = [wordsFor(ctx), itemFileAddress(item.id), steps.map(({id}) => id)]
+  const [rows, files] = await Promise.all([stepRowsOf(parts.db, docket.id), filesForMany(parts, stepSubject, ids, t)])
+  const title = t('verdict.file.title')
+  const meeting = `/meetings/${item.meetingId}`
+  show(ctx, parts, 'integrity/resolution/file', {
+    title,
+    crumbs: [
+      {label: t('verdict.meeting', {number: item.number, year: item.year, day: item.heldOn}), href: meeting},
+      {label: item.title, href: `${meeting}/items/${item.id}`},
+      {label: title, href: null},
+    ],
+    lead: withPost(who),
+    steps: ids
+      .flatMap((id) => rows.filter((row) => row.id === id))
+      .toReversed()
+      .map(({id, kind, onDay, letter, words, said, paper, recordedByName: by}) => ({
+        id,
+        kind,
+        what: t(`docket.step.${kind}`),
+        onDay,
+        letter,
+        words,
+        by,
+        facts: inWords(JSON.parse(said), t).map((fact) => ({...fact, href: null, note: null})),
+        files: (files.get(id) ?? []).map((file) => ({...file, href: `${address}/files/${file.id}`})),
+        paper: paper === null ? null : `${address}/steps/${id}/paper`,
+      })),
+  })
+}
+
+async function showPaper(ctx: Ctx, parts: Parts): Promise<void> {
+  const {item, steps, seen} = await openFile(ctx, parts)
+  const step = steps.find(({id}) => id === ctx.params.step)
+  if (!step) throw notFound()
+  await seen(step.kind)
+  await showIssued(ctx, parts, stepPaper, step.id, {back: itemFileAddress(item.id)})
+}
+
+async function download(ctx: Ctx, parts: Parts): Promise<void> {
+  const {steps, seen} = await openFile(ctx, parts)
+  const file = await fileById(parts.db, String(ctx.params.file))
+  const step = file?.subject === stepSubject && steps.find(({id}) => id === file.subjectId)
+  if (!file || !step) throw notFound()
+  await seen(step.kind)
+  await sendFile(ctx, parts, file, true)
+}

@@ -1,0 +1,26 @@
+import type {Listener, Parts} from '#core'
+import {docketSubject, stepSubject} from '../docket/docket.ts'
+import {docketsTouched} from './resolution.store.ts'
+
+/** Reading and signing in change nothing, a new docket has no matter yet, and notes are saved while they are typed. */
+const idle = /\.(viewed|exported|downloaded|received|noted)$|^identity\.account\.(?!renamed|tied)/
+
+/** Hears of whatever may change a docket's matter in a committee. */
+export const matterListener = (parts: Parts): Listener => ({
+  hears: [
+    docketSubject,
+    stepSubject,
+    'AgendaItem',
+    'Resolution',
+    'Meeting',
+    'Committee',
+    'RoleGrant',
+    'Account',
+    'OfficialFamily',
+  ],
+  async listen(work, events) {
+    const changes = events.filter(({type}) => !idle.test(type))
+    const ids = changes.length === 0 ? [] : await docketsTouched(work.db, changes)
+    if (ids.length > 0) await (await import('./in-step.ts')).keepInStep(work, parts, ids)
+  },
+})

@@ -1,0 +1,62 @@
+// Where a docket concerns every secretary, its keeper puts the matter on an agenda himself.
+import {z} from 'zod'
+import type {Parts, Reader} from '#core'
+import {conflict, notFound} from '#lib'
+import {mattersOf, meetingsAhead, placePastSecretary} from '#modules/committee'
+import type {Day} from '#thai'
+import {type Ctx, changing, formPage, formRoute, type Given, type Routes, show, wordsFor} from '#web'
+import {readForm, requiredText} from '#web/fields'
+import {docketCrumbs} from '../docket/docket.page.ts'
+import {docketAddress, stepAddress, stepSubject} from '../docket/docket.ts'
+import type {Dossier} from '../docket/dossier.ts'
+import {holdDocket, openDocket} from '../docket/held.ts'
+import {coverRoutes} from './cover.routes.ts'
+import {itemFileRoutes} from './item-file.routes.ts'
+import {isUnattended} from './resolution.panel.ts'
+
+const change = changing(async (ctx, parts) => (await openDocket(ctx, parts)).docket, docketAddress, 'verdict.said.')
+
+export function resolutionRoutes(router: Routes, parts: Parts): void {
+  itemFileRoutes(router, parts)
+  coverRoutes(router, parts)
+  formRoute(router, {
+    path: `${stepAddress(':id', ':step')}/placing`,
+    show: (ctx, given) => showPlacing(ctx, parts, given),
+    submit: (ctx) =>
+      change(ctx, parts, 'placed', async (work, id) => {
+        const offer = await unattendedOffer(work, await holdDocket(work, id, 'keep'), ctx.params.step)
+        const {meetingId} = readForm(z.object({meetingId: requiredText(26)}), ctx.state.body)
+        await placePastSecretary(work, offer.id, meetingId)
+      }),
+  })
+}
+
+/** @throws Refusal not-found; conflict: it is placed, or a secretary can place it */
+async function unattendedOffer(of: {db: Reader; today: Day}, dossier: Dossier, stepId: string | undefined) {
+  const ids = dossier.steps.flatMap(({id}) => (id === stepId ? id : []))
+  const [matter] = await mattersOf(of.db, stepSubject, ids)
+  if (!matter) throw notFound()
+  if (!(await isUnattended(of, dossier, matter))) throw conflict('docket.problem.notNow')
+  return matter.offer
+}
+
+async function showPlacing(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const [opened, t, today] = [await openDocket(ctx, parts, 'keep'), wordsFor(ctx), parts.clock.today()]
+  const offer = await unattendedOffer({db: parts.db, today}, opened, ctx.params.step)
+  const meetings = await meetingsAhead(parts.db, offer.committeeId, today)
+  if (meetings.length === 0) throw conflict('verdict.problem.noMeeting')
+  const options = meetings.map(({id, number, year, heldOn: day}) => ({
+    value: id,
+    label: t('verdict.meeting', {number, year, day}),
+  }))
+  const place = {
+    title: t('verdict.place'),
+    above: docketCrumbs(opened.docket, t),
+    lead: t('verdict.unattended'),
+    verb: t('verdict.place'),
+    action: `${stepAddress(opened.docket.id, offer.subjectId)}/placing`,
+    back: docketAddress(opened.docket.id),
+  }
+  const field = {name: 'meetingId', kind: 'radios', label: 'offer.field.meeting', options} as const
+  show(ctx, parts, 'form', formPage(place, [field], given, t, {meetingId: meetings[0]?.id ?? ''}), given.status)
+}

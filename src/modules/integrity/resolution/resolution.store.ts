@@ -1,0 +1,59 @@
+import type {Actor, Reader, Recorded} from '#core'
+import {docketSubject, stepSubject} from '../docket/docket.ts'
+
+const offered = (db: Reader) =>
+  db
+    .selectFrom('agendaOffer')
+    .innerJoin('docketStep', 'docketStep.id', 'agendaOffer.subjectId')
+    .where('agendaOffer.subject', '=', stepSubject)
+
+/** The offers and items of dockets that are closed to him; to a token, all are. */
+export function barredMatters(db: Reader, {accountId, officialId, token}: Actor) {
+  const all = offered(db)
+    .leftJoin('agendaItem', (on) =>
+      on.on('agendaItem.sourceSubject', '=', stepSubject).onRef('agendaItem.sourceId', '=', 'docketStep.id'),
+    )
+    .select(['agendaOffer.id as offerId', 'agendaItem.id as itemId'])
+  if (token) return all.execute()
+  return all
+    .innerJoin('docketBar', 'docketBar.docketId', 'docketStep.docketId')
+    .where('docketBar.liftedReason', 'is', null)
+    .where((where) =>
+      where.or([where('docketBar.accountId', '=', accountId), where('docketBar.officialId', '=', officialId)]),
+    )
+    .execute()
+}
+
+/** The dockets with a matter in a committee that these events are about; all, if seats, roles or families changed. */
+export async function docketsTouched(db: Reader, events: readonly Recorded[]): Promise<string[]> {
+  const of = (subject: string) => ['', ...events.flatMap((event) => (event.subject === subject ? event.subjectId : []))]
+  const resolved = db.selectFrom('resolution').select('itemId').where('id', 'in', of('Resolution'))
+  const sources = db
+    .selectFrom('agendaItem')
+    .select('sourceId')
+    .where((where) =>
+      where.or([
+        where('id', 'in', of('AgendaItem')),
+        where('id', 'in', resolved),
+        where('meetingId', 'in', of('Meeting')),
+      ]),
+    )
+  const isAll = events.some(({subject}) => ['Committee', 'RoleGrant', 'Account', 'OfficialFamily'].includes(subject))
+  const rows = await offered(db)
+    .innerJoin('docket', 'docket.id', 'docketStep.docketId')
+    .where('docket.destroyedOn', 'is', null)
+    .select('docketStep.docketId')
+    .distinct()
+    .$if(!isAll, (query) =>
+      query.where((where) =>
+        where.or([
+          where('docketStep.docketId', 'in', of(docketSubject)),
+          where('docketStep.id', 'in', of(stepSubject)),
+          where('docketStep.id', 'in', sources),
+        ]),
+      ),
+    )
+    .orderBy('docketStep.docketId')
+    .execute()
+  return rows.map(({docketId}) => docketId)
+}

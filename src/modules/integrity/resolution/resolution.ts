@@ -1,0 +1,57 @@
+// A serious case before the อ.ก.พ. (Civil Service Act 2551, s.97). That of the province decides it as an agenda item.
+import type {Matter} from '#modules/committee'
+import type {Details} from '../docket/details.ts'
+import type {Step} from '../docket/dossier.ts'
+import {ever, last, type Whose} from '../docket/standing.ts'
+
+export const subcommitteeKind = 'ocsc-subcommittee'
+
+/** The file of an accused, for those who decide on an item. */
+export const itemFileAddress = (itemId: string): string => `/integrity/items/${itemId}`
+
+/** What the committee last answered to the matter that this step sent. */
+export const answerTo = (whose: Whose, sent: Step): Step<'committee-answered'> | undefined =>
+  ever(whose, 'committee-answered').findLast(({details}) => details.sentStepId === sent.id)
+
+/** The resolution of the province's อ.ก.พ. on which the docket may now go on. */
+export function carriedFor(whose: Whose): Step<'committee-answered'> | undefined {
+  const sent = last(whose, 'sent-to-committee')
+  const answer = sent && answerTo(whose, sent)
+  return answer?.details.outcome === 'carried' ? answer : undefined
+}
+
+export type Answer = Pick<Details['committee-answered'], 'outcome' | 'resolutionId'> &
+  Pick<Step, 'letter' | 'words'> & {onDay: string | null}
+
+/** How the matter ended in the committee; null while it has not. Once withdrawn it stays so, even if it is carried over. */
+export function answerIn({offer, items}: Matter): Answer | null {
+  const none = {resolutionId: null, letter: null, words: null, onDay: null}
+  if (offer.state === 'refused') return {...none, outcome: 'refused', words: offer.refusal}
+  if (offer.state === 'withdrawn' || items.some(({state}) => state === 'withdrawn'))
+    return {...none, outcome: 'withdrawn'}
+  const item = items.at(-1)
+  if (item?.state !== 'decided' && item?.state !== 'noted') return null
+  const {resolutionId, text: words, resolvedOn, heldOn, carried} = item
+  const outcome = carried === null ? 'noted' : carried === 1 ? 'carried' : 'lost'
+  return {outcome, resolutionId, words, letter: `ครั้งที่ ${item.number}/${item.year}`, onDay: resolvedOn ?? heldOn}
+}
+
+/** Nothing of the complaint or from the complainant, and nothing of the office's own work. */
+const inFile: readonly Step['kind'][] = [
+  'finding-received',
+  'review-answered',
+  'manifest',
+  'inquiry-ordered',
+  'members-changed',
+  'evidence',
+  'statement',
+  'charged',
+  'charge-served',
+  'heard',
+  'inquiry-reported',
+  'inquiry-resumed',
+  'sent-to-committee',
+]
+
+/** The steps that the committee reads about one accused. */
+export const fileOf = (whose: Whose): Step[] => ever(whose, ...inFile)

@@ -1,0 +1,102 @@
+// The commander's letter that sends a case to the อ.ก.พ. (DP-20, DP-21).
+
+import {committeeOfProvince, offerSecret} from '#modules/committee'
+import {lines, text} from '#services/approvals'
+import {act} from '../acts.ts'
+import {awaitsDecision, type Basis, basisOf, isUncharged, needsResolution, opinionOf} from '../branch/basis.ts'
+import type {Subcommittee} from '../docket/details.ts'
+import {stepSubject} from '../docket/docket.ts'
+import {last} from '../docket/standing.ts'
+import {powerOver} from '../power/power.ts'
+import * as ask from '../step/ask.ts'
+import {facts, longDay, matterAsk, matterOf, thai, withPost} from '../step/paper.ts'
+import {type At, type Now, possible, stepKind} from '../step/step.ts'
+import {subcommitteeKind} from './resolution.ts'
+
+const subcommittees = ['province', 'department', 'ministry'] as const
+
+/** Only where his post tells. */
+const subcommitteeOf = ({who}: Now) => who && powerOver(who).subcommittee
+
+const committeeAt = ({db, docket}: At) => committeeOfProvince(db, docket.unitId, subcommitteeKind)
+
+const reasons: Record<Basis, string> = {
+  inquiry: 'คณะกรรมการสอบสวนได้สอบสวนเสร็จและเสนอรายงานการสอบสวนแล้ว',
+  manifest: 'เป็นกรณีความผิดที่ปรากฏชัดแจ้งตามมาตรา 95 ซึ่งดำเนินการได้โดยไม่ต้องสอบสวน',
+  nacc: 'คณะกรรมการ ป.ป.ช. มีมติชี้มูลความผิดทางวินัยแล้ว',
+  'nacc-unusual-wealth': 'คณะกรรมการ ป.ป.ช. มีมติว่าร่ำรวยผิดปกติ',
+  pacc: 'คณะกรรมการ ป.ป.ท. มีมติชี้มูลความผิดทางวินัยแล้ว',
+}
+
+async function nameOf(at: At, to: Subcommittee): Promise<string> {
+  const own = {province: null, department: at.who?.department, ministry: at.who?.ministry}[to]
+  const named = to === 'province' ? (await committeeAt(at))?.name : own && `อ.ก.พ.${own}`
+  return named || thai(`verdict.by.${to}`)
+}
+
+/** The members' agenda, the register of resolutions and the minutes show these words: they tell nothing of the case. */
+const matter = {
+  subject: stepSubject,
+  kind: 'serious-discipline',
+  title: 'การดำเนินการทางวินัย (ลับ)',
+  background: 'รายละเอียดอยู่ในสำนวน ซึ่งผู้ร่วมพิจารณาเปิดอ่านได้ตั้งแต่มีหนังสือเชิญประชุมจนเลิกประชุม',
+  proposal: `เพื่อพิจารณาตามมาตรา 97 แห่ง${act}`,
+}
+
+export const sentToCommittee = stepKind({
+  kind: 'sent-to-committee',
+  area: 'verdict',
+  about: 'accused',
+  by: 'keep',
+  signed: true,
+  when(now) {
+    if (now.docket.kind !== 'complaint' || !awaitsDecision(now) || isUncharged(now)) return false
+    // he may think it serious although the inquiry does not
+    return needsResolution(now) ? 'next' : possible(last(now, 'inquiry-ordered')?.details.serious)
+  },
+  letter: 'optional',
+  words: 'required',
+  own: ['words'],
+  asks: (at) => ({
+    to: ask.one(ask.worded('verdict.by', subcommittees), {first: subcommitteeOf(at) ?? ''}),
+    matter: matterAsk(at),
+  }),
+  details: (_at, {to}) => ({to}),
+  async problems(at, {details: {to}}) {
+    const own = subcommitteeOf(at)
+    const refused = (key: string, values = {}) => [{field: 'to', message: {key: `verdict.problem.${key}`, values}}]
+    if (own && own !== to) return refused('notHis', {by: own})
+    return to === 'province' && !(await committeeAt(at)) ? refused('noCommittee') : []
+  },
+  async paper(at, {details, words}, given) {
+    const [{who}, name] = [at, await nameOf(at, details.to)]
+    const report = basisOf(at) === 'inquiry' ? last(at, 'inquiry-reported') : undefined
+    const opinion = opinionOf(at)
+    return {
+      form: 'letter',
+      title: `ขอให้ ${name} พิจารณาการดำเนินการทางวินัยอย่างร้ายแรง`,
+      to: `ประธาน ${name}`,
+      enclosed: 'สำนวนการดำเนินการทางวินัย จำนวน 1 ชุด',
+      opening: `ด้วย ${who && withPost(who)} ถูกกล่าวหาว่ากระทำผิดวินัยอย่างร้ายแรง ในเรื่อง ${given.matter ?? matterOf(at)} และ${reasons[basisOf(at)]}`,
+      blocks: [
+        ...(report && opinion
+          ? [
+              facts({
+                รายงานการสอบสวนลงวันที่: longDay(report.onDay),
+                ความเห็นของคณะกรรมการ: thai(`verdict.guilt.${opinion.guilt}`),
+                ฐานความผิด: opinion.section,
+                โทษที่เสนอ: opinion.penalty,
+              }),
+            ]
+          : []),
+        text('จังหวัดพิจารณาแล้วมีความเห็น ดังนี้'),
+        ...lines(words),
+      ],
+      closing: `จึงเรียนมาเพื่อโปรดนำเสนอ ${name} พิจารณาตามมาตรา 97 แห่ง${act} ต่อไป`,
+    }
+  },
+  async done(work, at, {id, details}) {
+    const committee = details.to === 'province' && (await committeeAt(at))
+    if (committee) await offerSecret(work, committee, {...matter, subjectId: id})
+  },
+})

@@ -1,0 +1,28 @@
+// A bar on a docket closes its offers, items and resolutions too, from the moment it is set and whatever the meeting
+// recorded.
+import {type DefineAbilities, hasRole, type Ties, type TiesOf} from '#core'
+import {barredMatters} from './resolution.store.ts'
+
+declare module '#core' {
+  interface TieLists {
+    'integrity.barred-offers': string[]
+    'integrity.barred-items': string[]
+  }
+}
+
+const barredOffers = 'integrity.barred-offers'
+const barredItems = 'integrity.barred-items'
+
+export const matterTies: TiesOf = async (db, actor): Promise<Ties> => {
+  if (!actor.token && !hasRole(actor, 'committee-member', 'committee-secretary')) return {}
+  const rows = await barredMatters(db, actor)
+  return {[barredOffers]: rows.map(({offerId}) => offerId), [barredItems]: rows.flatMap(({itemId}) => itemId ?? [])}
+}
+
+export const matterAbilities: DefineAbilities = ({forbid, tied}) => {
+  const [offers, items] = [tied(barredOffers), tied(barredItems)]
+  if (offers.length > 0) forbid('place', 'AgendaOffer', {id: {$in: offers}})
+  if (items.length === 0) return
+  forbid(['read', 'keep', 'hear'], 'AgendaItem', {id: {$in: items}})
+  forbid(['read', 'keep'], 'Resolution', {itemId: {$in: items}})
+}

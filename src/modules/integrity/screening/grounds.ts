@@ -1,0 +1,99 @@
+// Whether there are grounds (มีมูล) to proceed against somebody, and whether the offence would be serious.
+
+import {lines} from '#services/approvals'
+import {act} from '../acts.ts'
+import {leftOn} from '../branch/basis.ts'
+import {hasMovedAway, isCommitteeAtWork, last, stateOf} from '../docket/standing.ts'
+import {suspensionOf} from '../penalty/course.ts'
+import * as filing from '../penalty/filing.ts'
+import {powerProblems} from '../power/post.ts'
+import {isOutside} from '../power/power.ts'
+import * as ask from '../step/ask.ts'
+import {facts, longDay, matterOf, thai, withPost} from '../step/paper.ts'
+import {type Now, possible, stepKind} from '../step/step.ts'
+
+const proposals = {
+  none: `ให้ยุติเรื่องตามมาตรา 91 และรายงานตามมาตรา 103 แห่ง${act}`,
+  minor: `ให้แจ้งข้อกล่าวหาและรับฟังคำชี้แจงตามมาตรา 92 แห่ง${act}`,
+  serious: `ให้ดำเนินการทางวินัยอย่างร้ายแรงตามมาตรา 93 แห่ง${act}`,
+}
+
+/** Whoever was charged with a minor offence is heard and gets a decision, unless it turns out to be serious. */
+const choicesOf = (now: Now) =>
+  last(now, 'charged') ? (['serious'] as const) : (['none', 'minor', 'serious'] as const)
+
+export const groundsDecided = stepKind({
+  kind: 'grounds-decided',
+  area: 'triage',
+  about: 'accused',
+  by: 'keep',
+  signed: true,
+  when(now) {
+    const state = stateOf(now)
+    if (now.docket.kind !== 'complaint' || (now.who && isOutside(now.who)) || hasMovedAway(now)) return false
+    if (state === 'investigating')
+      return last(now, 'fact-finding-reported') && !isCommitteeAtWork(now) ? 'next' : 'possible'
+    // he may think again until a committee is appointed
+    return possible(['minor', 'serious', 'charged', 'heard'].includes(state) && !last(now, 'inquiry-ordered'))
+  },
+  letter: 'optional',
+  words: 'required',
+  own: ['words'],
+  asks: async (at) => ({
+    grounds: ask.one(ask.worded('triage.grounds', choicesOf(at))),
+    corruption: ask.flag({
+      first: at.docket.category === 'corruption' ? 'yes' : '',
+      help: 'triage.grounds-decided.corruptionHelp',
+    }),
+    ...((suspensionOf(at) && (await filing.returnAsks(at))) as Awaited<ReturnType<typeof filing.returnAsks>>),
+  }),
+  async details(at, {grounds, corruption, ...given}, refuse) {
+    if (corruption && grounds === 'minor') refuse('grounds', 'triage.problem.corruptionIsSerious')
+    const effect = grounds === 'none' && suspensionOf(at) ? await filing.releaseOf(at, given) : undefined
+    if (effect && given.letter !== null) refuse('letter', 'penalty.problem.numbersItself')
+    return {grounds, corruption: corruption && grounds === 'serious', ...(effect && {effect})}
+  },
+  async problems(at, {details: {grounds, effect}, onDay}) {
+    const isOvertaken =
+      !choicesOf(at).some((each) => each === grounds) || (grounds === 'none' && !effect !== !suspensionOf(at))
+    if (isOvertaken) return [{field: 'grounds', message: {key: 'docket.problem.overtaken'}}]
+    return [
+      ...powerProblems(at.who, 'grounds'),
+      ...(effect ? await filing.problemsOfEffect(at, onDay, {kind: 'bring-back', effect}, filing.afterwards(at)) : []),
+    ]
+  },
+  says: (_at, {details}, answers) =>
+    answers.filter(({label}) =>
+      label.endsWith('.corruption') ? details.corruption : details.effect || !label.startsWith('penalty.'),
+    ),
+  done: (work, at, step) => filing.release(work, at, step),
+  paper(at, {details: {grounds, corruption, effect}, words}) {
+    const {docket, who} = at
+    // only an order ends a suspension, and he is handed it
+    if (effect)
+      return {
+        form: 'order',
+        title: 'ยุติเรื่องเพราะกรณีไม่มีมูล',
+        opening: `ตามที่มีการกล่าวหา ${who && withPost(who)} ในเรื่อง ${matterOf(at)} นั้น พิจารณาแล้วเห็นว่ากรณีไม่มีมูลที่ควรกล่าวหาว่ากระทำผิดวินัย`,
+        blocks: [],
+        closing: `อาศัยอำนาจตามความในมาตรา 91 และมาตรา 101 แห่ง${act} จึงให้ยุติเรื่อง ${filing.returnWords(at, effect)}`,
+      }
+    const [report, left] = [last(at, 'fact-finding-reported'), leftOn(at)]
+    return {
+      form: 'memo',
+      title: grounds === 'none' ? 'การยุติเรื่องเพราะกรณีไม่มีมูล' : 'การพิจารณาว่ากรณีมีมูลที่ควรกล่าวหาว่ากระทำผิดวินัย',
+      to: 'ผู้ว่าราชการจังหวัด',
+      opening: `ตามที่มีการกล่าวหา ${who && withPost(who)} เรื่อง ${docket.title} นั้น`,
+      blocks: [
+        ...lines(words),
+        facts({
+          ผลการสืบสวน: report && `${report.details.grounds ? 'มีมูล' : 'ไม่มีมูล'} ตามรายงานลงวันที่ ${longDay(report.onDay)}`,
+          ออกจากราชการเมื่อ: left && longDay(left),
+          ความเห็น: thai(`triage.grounds.${grounds}`),
+          ฐานความผิด: corruption ? 'ทุจริตต่อหน้าที่ ต้องแจ้ง ป.ป.ช. เมื่อสั่งสอบสวน' : null,
+        }),
+      ],
+      closing: `จึงเรียนมาเพื่อโปรดพิจารณา หากเห็นชอบ โปรดสั่งการ${proposals[grounds]}`,
+    }
+  },
+})

@@ -1,0 +1,74 @@
+import {sql} from 'kysely'
+import {type Ability, amongFew, type Reader} from '#core'
+import {comparedLength, likeThese} from '#thai'
+import {may} from '../docket/access.store.ts'
+import type {Dossier} from '../docket/dossier.ts'
+import type {DocketTable} from '../docket/tables.ts'
+
+/** Those to which he may join this one. Only a later one joins an earlier, so there are no circles. */
+export const earlierThan = (db: Reader, ability: Ability, {id, unitId, receivedOn}: DocketTable) =>
+  db
+    .selectFrom('docket')
+    .where((where) =>
+      amongFew(
+        where.and([
+          where('docket.unitId', '=', unitId),
+          where('docket.kind', '=', 'complaint'),
+          where('docket.joinedToId', 'is', null),
+          where('docket.receivedOn', '<=', receivedOn),
+          where.or([where('docket.receivedOn', '<', receivedOn), where('docket.id', '<', id)]),
+          may(ability, 'keep', {few: true}),
+        ]),
+      ),
+    )
+
+const shown = ['docket.id', 'docket.reference', 'docket.title', 'docket.receivedOn', 'docket.state'] as const
+const [latest, offered] = [200, 6]
+
+type Received = Pick<DocketTable, 'id' | 'receivedOn'>
+const olderFirst = (one: Received, other: Received) => (one.receivedOn + one.id < other.receivedOn + other.id ? -1 : 1)
+
+/** Earlier dockets against one of its accused, and those among the latest whose words are like its own. */
+export async function similarTo(db: Reader, ability: Ability, {docket, accused}: Dossier) {
+  const earlier = earlierThan(db, ability, docket)
+    .select([...shown, sql<string>`substr(docket.what, 1, ${comparedLength})`.as('what')])
+    .orderBy('docket.id', 'desc')
+    .limit(latest)
+  const against = db
+    .selectFrom('accused')
+    .select('docketId')
+    .where('removedReason', 'is', null)
+    .where((where) =>
+      where.or(
+        accused.map(({officialId, name}) =>
+          officialId ? where('officialId', '=', officialId) : where('name', '=', name),
+        ),
+      ),
+    )
+  const [same, recent] = await Promise.all([
+    accused.length > 0 ? earlier.where('docket.id', 'in', against).execute() : [],
+    earlier.execute(),
+  ])
+  const isAlike = likeThese(docket.title, docket.what)
+  const ids = new Set(same.map(({id}) => id))
+  return [...same, ...recent.filter(({id}) => !ids.has(id))]
+    .map(({what, ...row}) => ({...row, sameAccused: ids.has(row.id), alike: isAlike(row.title, what)}))
+    .filter(({sameAccused, alike}) => sameAccused || alike)
+    .sort((one, other) => Number(other.alike) - Number(one.alike) || (one.alike ? olderFirst(one, other) : 0))
+    .slice(0, offered)
+}
+
+/** The docket that this one was joined to, and those that were joined to it, as far as he may know of them. */
+export const joinedWith = (db: Reader, ability: Ability, {id, joinedToId}: DocketTable) =>
+  db
+    .selectFrom('docket')
+    .where(amongFew(may(ability, 'read', {few: true})))
+    .select(shown)
+    .where(joinedToId ? 'docket.id' : 'docket.joinedToId', '=', joinedToId ?? id)
+    .orderBy('docket.receivedOn')
+    .orderBy('docket.id')
+    .execute()
+
+/** All that were joined to it, whoever may know of them. */
+export const idsJoinedTo = async (db: Reader, id: string): Promise<string[]> =>
+  (await db.selectFrom('docket').select('id').where('joinedToId', '=', id).execute()).map((row) => row.id)

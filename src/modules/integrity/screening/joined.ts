@@ -1,0 +1,66 @@
+// The same complaint once more joins the earlier docket. From then on only who may know of both knows of it.
+import {conflict} from '#lib'
+import {arabicDigits, formatDay} from '#thai'
+import {dossierOf} from '../docket/docket.store.ts'
+import type {Dossier} from '../docket/dossier.ts'
+import {isBarred, isSame} from '../docket/guard.ts'
+import {lockDocket} from '../docket/held.ts'
+import {statesIn} from '../docket/standing.ts'
+import * as ask from '../step/ask.ts'
+import {possible, stepKind} from '../step/step.ts'
+import {atWork, writeStep} from '../step/step-write.ts'
+import {earlierThan, idsJoinedTo, similarTo} from './joined.store.ts'
+
+export const mayJoin = (dossier: Dossier): boolean =>
+  dossier.docket.kind === 'complaint' && statesIn(dossier).every((state) => state === 'received')
+
+/** An accusation must not vanish into a docket that does not hold it, or that is open to somebody it concerns. */
+const isCoveredBy = (earlier: Dossier, later: Dossier): boolean =>
+  later.bars.every((bar) => bar.liftedReason !== null || isBarred(earlier, bar)) &&
+  later.accused.every((who) =>
+    earlier.accused.some((other) => isSame({...who, accountId: null}, {...other, accountId: null})),
+  )
+
+export const joined = stepKind({
+  kind: 'joined',
+  area: 'triage',
+  about: 'docket',
+  by: 'keep',
+  when: (now) => possible(mayJoin(now)),
+  words: 'optional',
+  own: ['words'],
+  async asks(at) {
+    const choices = (await similarTo(at.db, at.ability, at)).map(({reference, title, receivedOn}) => ({
+      value: reference,
+      label: `${reference} · ${formatDay(receivedOn, 'th', 'short')}`,
+      help: title,
+    }))
+    return {
+      ...(choices.length > 0 && {similar: ask.optionalOne(choices, {kind: 'radios'})}),
+      reference: ask.optionalText(40, {
+        width: 'medium',
+        optional: choices.length > 0,
+        help: 'triage.joined.referenceHelp',
+      }),
+    } as {similar: ask.Ask<string | null | undefined>; reference: ask.Ask<string | null>}
+  },
+  async details(at, {similar, reference}, refuse) {
+    const field = reference === null && similar ? 'similar' : 'reference'
+    const meant = arabicDigits(reference ?? similar ?? '').toUpperCase()
+    const earlier = await earlierThan(at.db, at.ability, at.docket)
+      .selectAll()
+      .where('docket.reference', '=', meant.replace(/\s/g, ''))
+      .executeTakeFirst()
+    if (!earlier) refuse(field, meant === '' ? 'triage.problem.whichEarlier' : 'triage.problem.noEarlier')
+    else if (!isCoveredBy(await dossierOf(at.db, earlier), at)) refuse(field, 'triage.problem.wider')
+    return {docketId: earlier?.id ?? ''}
+  },
+  // the step stays when it is withdrawn, and is then read by people who may not know of the other docket
+  says: () => [],
+  async done(work, {parts, docket}, {details}) {
+    if ((await lockDocket(work, details.docketId)).docket.joinedToId !== null) throw conflict('docket.problem.notNow')
+    for (const id of await idsJoinedTo(work.db, docket.id))
+      await writeStep(work, atWork(work, parts, await lockDocket(work, id)), {kind: 'joined', details})
+  },
+  withdrawn: async () => {},
+})

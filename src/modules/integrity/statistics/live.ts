@@ -1,0 +1,74 @@
+// What the public is told of complaints of corruption: where to bring one, what follows, and how many there were.
+import type {LivePage} from '#services/live-pages'
+import {readSetting} from '#services/settings'
+import {lawOf} from '../law.ts'
+import {reportDoor} from '../report/report.door.ts'
+import {notesOf, type Read, tablesOf, unrecordedIn} from './statistics.page.ts'
+import {publicFigures} from './statistics.store.ts'
+
+const steps = ['receive', 'screen', 'find', 'inquire', 'decide'] as const
+
+export const complaintProcedure: LivePage = async ({parts, db, on, t}) => {
+  const [law, office] = [await lawOf({parts, db}), await readSetting(db, 'office.name', on)]
+  const days = {
+    tell: law('tellComplainantDays', on),
+    screening: law('screeningDays', on),
+    finding: law('factFindingDays', on),
+    inquiry: law('inquiryDays', on),
+  }
+  const part = (name: string) => ({
+    heading: t(`yearTold.procedure.${name}`),
+    text: t(`yearTold.procedure.${name}Text`, {office}),
+  })
+  return [
+    part('needed'),
+    {
+      heading: t('yearTold.procedure.steps'),
+      table: {
+        head: [t('yearTold.procedure.step'), t('yearTold.procedure.what')],
+        rows: steps.map((step) => [t(`yearTold.procedure.${step}`), t(`yearTold.procedure.${step}Text`, days)]),
+      },
+    },
+    part('who'),
+    part('secrecy'),
+  ]
+}
+
+export const complaintChannel: LivePage = async ({parts, db, on, t}) => {
+  const isOpen = (await readSetting(db, 'report.open', on)) === 'on'
+  const values = {
+    office: await readSetting(db, 'office.name', on),
+    closesAt: await readSetting(db, 'office.closesAt', on),
+    address: `${parts.config.publicUrl ?? ''}/${reportDoor.under}`,
+  }
+  const ways = [...(isOpen ? ['web'] : []), 'letter', 'inPerson', 'centre']
+  return [
+    {
+      table: {
+        head: [t('yearTold.channel.way'), t('yearTold.channel.how')],
+        rows: ways.map((way) => [t(`yearTold.channel.${way}`), t(`yearTold.channel.${way}Text`, values)]),
+      },
+    },
+    {heading: t('yearTold.procedure.secrecy'), text: t('yearTold.procedure.secrecyText')},
+  ]
+}
+
+/** The public edition of the statistics, figure for figure: any other would differ from it by a docket. */
+export const complaintStatistics: LivePage = async ({db, provinceId, fiscalYear: year, on, t}) => {
+  const figures = await publicFigures(db, {provinceId}, year, on)
+  if (!figures.figures) return null
+  const read: Read = {
+    ...figures,
+    unrecorded: await unrecordedIn(db, year, on, t),
+    year,
+    report: 'ita',
+    edition: 'public',
+  }
+  return [
+    ...tablesOf(read, 'th', t).map(({title, head, rows}) => ({
+      heading: title,
+      table: {head, rows: rows.map((row) => row.map(String))},
+    })),
+    {text: notesOf(read, t).join('\n')},
+  ]
+}

@@ -1,0 +1,145 @@
+// The same tables for the page, the paper and the workbook.
+import type {Reader, Translate} from '#core'
+import type {Figure} from '#lib'
+import type {WrittenCell} from '#lib/sheets'
+import {type Unrecorded, unrecordedOf} from '#services/settings'
+import {type Day, endOfTime, fiscalYearEnd, fiscalYearStart, formatMonth, type Lang} from '#thai'
+import {complaintRecords} from '../records-begin.store.ts'
+import {type Figures, type Month, type Shares, statisticsAddress} from './statistics.ts'
+
+export const reports = ['committee', 'ita'] as const
+
+/** `public`: for people who may not read the dockets. */
+export type Asked = {year: number; report: (typeof reports)[number]; edition: 'own' | 'public'}
+
+/** `figures` is null while the year of a public edition has not ended. */
+export type Read = Asked & {figures: Figures | null; until: Day; least: number; unrecorded: Unrecorded | null}
+
+export const unrecordedIn = (db: Reader, year: number, today: Day, t: Translate) =>
+  unrecordedOf(db, complaintRecords, {from: fiscalYearStart(year), until: fiscalYearEnd(year), today}, t)
+
+export const addressOf = ({year, report, edition}: Asked, end = ''): string =>
+  `${statisticsAddress}${end}?year=${year}&report=${report}&edition=${edition}`
+
+type Cell = number | string
+type Table = {name: string; title: string; head: string[]; rows: Cell[][]}
+
+const hiddenSign = '*'
+
+export function tablesOf({figures, report, edition, unrecorded}: Read, lang: Lang, t: Translate): Table[] {
+  if (!figures) return []
+  const count = (figure: Figure, isKnown = !unrecorded?.isWhole): Cell =>
+    figure === 0 ? t(isKnown ? 'tally.none' : 'setting.records.missing') : (figure ?? hiddenSign)
+  const table = (name: string, head: string[], rows: Cell[][]) => ({
+    name,
+    title: t(`tally.table.${name}`),
+    head: head.map((each) => t(`tally.head.${each}`)),
+    rows,
+  })
+  if (report === 'ita') {
+    const row = (name: string, {total, finished, pending}: Month, isKnown?: boolean) => [
+      name,
+      ...[total, finished, pending].map((figure) => count(figure, isKnown)),
+    ]
+    const beginsOn = unrecorded ? (unrecorded.beginsOn ?? endOfTime) : ''
+    const months = figures.corruption.months.map((month) =>
+      row(formatMonth(month.from, lang), month, month.from >= beginsOn),
+    )
+    return [
+      table(
+        'corruption',
+        ['month', 'total', 'finished', 'pending'],
+        [...months, row(t('tally.sum'), figures.corruption)],
+      ),
+    ]
+  }
+  const shares = (name: string, unit: string, {rows, total}: Shares, words: string | null) =>
+    table(
+      name,
+      [name, unit],
+      [
+        ...rows.map((row) => [words === null ? row.name : t(`${words}.${row.name}`), count(row.count)]),
+        [t('tally.sum'), count(total)],
+      ],
+    )
+  const times = figures.times.map(({name, count: cases, median, longest}) =>
+    edition === 'own'
+      ? [t(`tally.span.${name}`), count(cases), median ?? '-', longest ?? '-']
+      : [t(`tally.span.${name}`), median ?? hiddenSign],
+  )
+  return [
+    shares('category', 'dockets', figures.category, 'docket.category'),
+    shares('channel', 'dockets', figures.channel, 'docket.channel'),
+    shares('outcome', 'people', figures.outcome, 'tally.outcome'),
+    shares('penalty', 'people', figures.penalty, null),
+    table('times', edition === 'own' ? ['span', 'dockets', 'median', 'longest'] : ['span', 'median'], times),
+  ]
+}
+
+export const titleOf = ({report, year}: Asked, t: Translate): string => t(`tally.title.${report}`, {year})
+
+/** What the figures count, and what they leave out. */
+export const notesOf = ({edition, report, until: day, least}: Read, t: Translate): string[] => [
+  t('tally.note.counted', {day}),
+  t(`tally.note.${report}`),
+  t(`tally.note.${edition}`, {least}),
+]
+
+export const allNotesOf = (read: Read, t: Translate): string[] => [
+  ...(read.unrecorded ? [read.unrecorded.text] : []),
+  ...notesOf(read, t),
+]
+
+/** For the partial `paper/table`, and for the page. */
+export const shownTables = (tables: readonly Table[]) =>
+  tables.map(({name, title, head, rows}) => ({
+    name,
+    title,
+    head: head.map((text, at) => ({text, number: at > 0})),
+    rows: rows.map((row) =>
+      row.map((cell, at) => ({text: cell.toLocaleString('en-US'), number: at > 0, column: head[at] ?? ''})),
+    ),
+  }))
+
+/** One table under the other, with the notes beneath. */
+export function sheetOf(read: Read, lang: Lang, t: Translate): {headings: string[]; rows: WrittenCell[][]} {
+  const tables = tablesOf(read, lang, t).flatMap(({title, head, rows}) => [[], [title], head, ...rows])
+  const title = read.edition === 'own' ? t('tally.secret', {title: titleOf(read, t)}) : titleOf(read, t)
+  return {headings: [title, '', '', ''], rows: [...tables, [], ...allNotesOf(read, t).map((note) => [note])]}
+}
+
+type Choices = {years: number[]; editions: Asked['edition'][]}
+
+export function statisticsPage(read: Read, {years, editions}: Choices, lang: Lang, t: Translate) {
+  const tabs = <K extends keyof Asked>(name: K, values: readonly Asked[K][], label: (value: Asked[K]) => string) =>
+    values.map((value) => ({
+      label: label(value),
+      href: addressOf({...read, [name]: value}),
+      current: value === read[name],
+    }))
+  const link = (name: string, end: string, icon: string) => ({
+    label: t(`tally.${name}`),
+    href: addressOf(read, end),
+    icon,
+  })
+  return {
+    title: t('tally.many'),
+    crumbs: [{label: t('tally.many'), href: null}],
+    lead: titleOf(read, t),
+    choices: [
+      {label: t('tally.choose.year'), tabs: tabs('year', years, String)},
+      {label: t('tally.choose.report'), tabs: tabs('report', reports, (report) => t(`tally.report.${report}`))},
+      {label: t('tally.choose.edition'), tabs: tabs('edition', editions, (edition) => t(`tally.edition.${edition}`))},
+    ].filter(({tabs}) => tabs.length > 1),
+    print: read.figures && addressOf(read, '/print'),
+    menu: [
+      ...(read.figures ? [link('workbook', '/export.xlsx', 'download')] : []),
+      ...(editions.includes('own') ? [link('ministry', '/ministry.xlsx', 'download')] : []),
+    ],
+    figures: read.figures,
+    tables: shownTables(tablesOf(read, lang, t)),
+    notes: notesOf(read, t),
+    unrecorded: read.unrecorded && {tone: 'attention', title: null, text: read.unrecorded.text, items: []},
+    empty: {why: t('tally.notEnded'), todo: null, action: null},
+  }
+}

@@ -1,0 +1,99 @@
+// Reads the complaints of a fiscal year in a fixed number of queries.
+import {type Ability, type Reader, visible} from '#core'
+import {holders} from '#services/accounts'
+import {readSetting} from '#services/settings'
+import {type Day, fiscalYearEnd, fiscalYearStart} from '#thai'
+import {type docketsFor, notBarred} from '../docket/access.store.ts'
+import {docketSubject} from '../docket/docket.ts'
+import type {Step} from '../docket/dossier.ts'
+import {watchersOn} from '../docket/guard.store.ts'
+import {withoutSmall} from './small-numbers.ts'
+import {figuresOf} from './statistics.ts'
+
+type Dockets = ReturnType<typeof docketsFor>
+
+/** For a reader, or for the public of a province. */
+type Counting = {ability: Ability} | {provinceId: string}
+
+/**
+ * The dockets behind figures that leave the office. They are the same for every reader: one that is closed to anybody
+ * who has figures of his own is left out, or he would find it as the difference.
+ */
+export async function notClosed(db: Reader, today: Day): Promise<{dockets: Dockets}> {
+  const watchers = await watchersOn(db, today)
+  const counting = db
+    .selectFrom('account')
+    .where((where) =>
+      where.or([
+        where('id', 'in', holders(db, ['chief-auditor', 'auditor'], today)),
+        where('id', 'in', ['', ...watchers.flatMap(({accountId}) => accountId ?? [])]),
+      ]),
+    )
+  const closed = db
+    .selectFrom('docketBar')
+    .select('docketId')
+    .where('liftedReason', 'is', null)
+    .where((where) =>
+      where.or([
+        where('accountId', 'in', counting.select('id')),
+        where('officialId', 'in', counting.select('officialId')),
+      ]),
+    )
+  // a query cannot be the value of a promise
+  return {dockets: db.selectFrom('docket').where('docket.id', 'not in', closed)}
+}
+
+async function commonDockets(db: Reader, of: Counting, today: Day): Promise<{dockets: Dockets}> {
+  const {dockets} = await notClosed(db, today)
+  if ('provinceId' in of) return {dockets: dockets.where('docket.unitId', '=', of.provinceId)}
+  return {dockets: dockets.where(visible(of.ability, 'count', docketSubject, 'docket')).where(notBarred(of.ability))}
+}
+
+/** Others get only a year that has ended, as it stood on its last day: two days' figures would differ by one docket. */
+export async function publicFigures(db: Reader, of: Counting, year: number, today: Day) {
+  const [least, until] = [await readSetting(db, 'integrity.smallestShown', today), fiscalYearEnd(year)]
+  if (until >= today) return {least, until, figures: null}
+  const read = await readYear(db, (await commonDockets(db, of, today)).dockets, year, until)
+  return {least, until, figures: withoutSmall(figuresOf(read, year, until), least)}
+}
+
+/** Those that came in a year, with the steps taken until a day. One that was joined to another counts with that. */
+export async function readYear(db: Reader, among: Dockets, year: number, until: Day) {
+  const dockets = among
+    .where('docket.kind', '=', 'complaint')
+    .where('docket.joinedToId', 'is', null)
+    .where('docket.receivedOn', '>=', fiscalYearStart(year))
+    .where('docket.receivedOn', '<=', fiscalYearEnd(year))
+  const ids = dockets.select('docket.id')
+  const [rows, accused, steps] = await Promise.all([
+    dockets
+      .select(['id', 'unitId', 'reference', 'title', 'category', 'channel', 'receivedOn', 'caseOn'])
+      .orderBy('receivedOn')
+      .orderBy('id')
+      .execute(),
+    db
+      .selectFrom('accused')
+      .selectAll()
+      .where('docketId', 'in', ids)
+      .where('removedReason', 'is', null)
+      .orderBy('id')
+      .execute(),
+    db
+      .selectFrom('docketStep')
+      .select(['id', 'docketId', 'accusedId', 'kind', 'place', 'onDay', 'letter', 'details'])
+      .where('docketId', 'in', ids)
+      .where('state', '=', 'done')
+      .where('onDay', '<=', until)
+      .orderBy('place')
+      .execute(),
+  ])
+  const people = Map.groupBy(accused, ({docketId}) => docketId)
+  const taken = Map.groupBy(steps, ({docketId}) => docketId)
+  return rows.map((row) => ({
+    ...row,
+    accused: people.get(row.id) ?? [],
+    steps: (taken.get(row.id) ?? []).map((step) => ({...step, details: JSON.parse(step.details)}) as Step),
+  }))
+}
+
+export type DocketOfYear = Awaited<ReturnType<typeof readYear>>[number]

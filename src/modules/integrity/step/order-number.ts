@@ -1,0 +1,19 @@
+// An order of a docket whose number is typed shares the province's register with all other orders.
+
+import type {Work} from '#core'
+import type {Problem} from '#lib'
+import {keepTypedOrderNumber, orderRegister, typedNumberProblem} from '#services/registers'
+import {stepSubject} from '../docket/docket.ts'
+import type {At} from './step.ts'
+
+type Where = Pick<At, 'db' | 'parts' | 'docket' | 'today'>
+
+export async function orderNumberProblems({db, docket, today}: Where, text: string): Promise<Problem[]> {
+  const message = await typedNumberProblem(db, {provinceId: docket.unitId, code: orderRegister}, {text, on: today})
+  return message ? [{field: 'letter', message}] : []
+}
+
+export function keepOrderNumber(work: Work, {parts, docket, today}: Where, stepId: string, text: string) {
+  const holder = {subject: stepSubject, subjectId: stepId, label: 'คำสั่ง (ลับ)', on: today}
+  return keepTypedOrderNumber(work, parts, {provinceId: docket.unitId, text}, holder)
+}

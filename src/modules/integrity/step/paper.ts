@@ -1,0 +1,123 @@
+// The paper of a step. It is drawn once, when the step is taken, and kept as it went out.
+
+import {type Reader, type Translate, translator} from '#core'
+import {type PaperBlock, shownDocument} from '#services/approvals'
+import type {PaperForm} from '#services/documents'
+import {formatDay} from '#thai'
+import {docketById, stepById} from '../docket/docket.store.ts'
+import {docketAddress} from '../docket/docket.ts'
+import type {Dossier, Said} from '../docket/dossier.ts'
+import {ever, type Whose} from '../docket/standing.ts'
+import type {AccusedTable, DocketTable, StepTable} from '../docket/tables.ts'
+import {optionalText} from './ask.ts'
+import type {StepPaper} from './step.ts'
+
+/** Official papers are in Thai for every reader. */
+export const thai = translator('th')
+
+export const longDay = (day: string): string => formatDay(day, 'th', 'long')
+
+export const withPost = ({name, post, agency}: Pick<AccusedTable, 'name' | 'post' | 'agency'>): string =>
+  [name, post && `ตำแหน่ง${post}`, agency].filter(Boolean).join(' ')
+
+/** Labels and values, without those that have none. */
+export const facts = (rows: Record<string, string | null | undefined>): PaperBlock => ({
+  kind: 'facts',
+  rows: Object.entries(rows).flatMap(([label, value]) => (value ? [{label, value}] : [])),
+})
+
+export const inWords = (said: Said, t: Translate) =>
+  said.map(({label, value}) => ({
+    label: t(label),
+    value: [value]
+      .flat()
+      .map((each) => (typeof each === 'string' ? each : t(each.key, each.values)))
+      .join(', '),
+  }))
+
+/** With the name of the office as it was then. */
+export type KeptPaper = StepPaper & {office: string}
+
+const dots = (count: number) => '.'.repeat(count)
+
+type Signed = Pick<StepTable, 'typed' | 'signature' | 'recordedByName'>
+type Signer = {above: string; lines: string[]}
+
+/** A memorandum to somebody who decides is signed by its writer, and by him beneath. */
+const decides = /^((รอง)?ผู้ว่าราชการ|หัวหน้าสำนักงาน)จังหวัด/
+
+/** Who signs, in rows: those of a committee two beside each other. */
+function signaturesOf(step: Signed, {form, to = '', signers = [], office}: KeptPaper) {
+  const isSubmitted = step.typed !== null
+  const unsigned = [pen, ...(isSubmitted ? [`ผู้ว่าราชการ${provinceOf(office)}`] : [])]
+  const lines = step.signature === null ? unsigned : (JSON.parse(step.signature) as string[])
+  const alone = (above: string, lines: string[]) => ({beside: false, signers: [{above, lines}]})
+  const above = form === 'letter' ? 'ขอแสดงความนับถือ' : ''
+  const named: Signer[] = signers.map((lines) => ({above, lines}))
+  const rows = [...Map.groupBy(named, (_, at) => Math.floor(at / 2)).values()]
+  const others = rows.map((row) => ({beside: row.length > 1, signers: row}))
+  if (!isSubmitted) return others.length > 0 ? others : [alone(above, lines)]
+  if (form !== 'memo' || !decides.test(to)) return [alone(above, lines), ...others]
+  const writer = {above: '', lines: [`(${step.recordedByName})`, 'ผู้เสนอ']}
+  return [{beside: false, signers: [writer]}, alone(step.signature === null ? '' : 'เห็นชอบตามที่เสนอ', lines), ...others]
+}
+
+const provinceOf = (office: string) => office.replace(/^สำนักงาน/, '')
+
+function sheetOf(docket: DocketTable, paper: KeptPaper, step: Signed & Partial<StepTable>) {
+  const {form, title, to = '', refers = null, enclosed = null, office, opening, blocks, closing} = paper
+  const draft = step.state === 'proposed' || step.state === 'returned'
+  return {
+    title,
+    crumbs: [],
+    back: docketAddress(docket.id),
+    is: {order: form === 'order', letter: form === 'letter', memo: form === 'memo', record: form === 'record'},
+    draft,
+    reference: docket.reference,
+    from: office,
+    province: provinceOf(office),
+    to,
+    refers,
+    enclosed,
+    letter: step.letter ?? null,
+    date: draft || !step.onDay ? dots(40) : longDay(step.onDay),
+    document: shownDocument({opening, blocks, closing}),
+    signatures: signaturesOf(step, paper),
+  }
+}
+
+/** A paper to be filled in with a pen, before there is a step. */
+export const blankSheet = (docket: DocketTable, paper: KeptPaper) =>
+  sheetOf(docket, paper, {typed: null, signature: null, recordedByName: ''})
+
+async function draw(db: Reader, stepId: string) {
+  const step = await stepById(db, stepId)
+  if (!step?.paper) return null
+  return {model: sheetOf(await docketById(db, step.docketId), JSON.parse(step.paper), step), named: []}
+}
+
+export const stepPaper: PaperForm = {
+  name: 'docket-paper',
+  view: 'integrity/step/paper',
+  draw: (_parts, db, stepId) => draw(db, stepId),
+  unkept: async () => [],
+}
+
+/**
+ * What a paper that leaves the office calls the matter: the words of the appointing order, or else its category.
+ * Never its title, which the complainant may have written.
+ */
+export const matterOf = (whose: Whose & Pick<Dossier, 'docket'>): string =>
+  ever(whose, 'inquiry-ordered')
+    .at(-1)
+    ?.details.matter?.replace(/\s*\n\s*/g, ' ') ||
+  (whose.docket.category === 'other'
+    ? 'การปฏิบัติหน้าที่หรือความประพฤติของเจ้าหน้าที่'
+    : thai(`docket.category.${whose.docket.category}`))
+
+/** A name that is written in by hand. */
+export const pen = `(${' '.repeat(46)})`
+
+/** For a letter, whose writer may find better words for the matter. */
+export const matterAsk = (whose: Parameters<typeof matterOf>[0]) =>
+  optionalText(2000, {label: 'docket.field.matter', help: 'docket.help.matter', first: matterOf(whose)})

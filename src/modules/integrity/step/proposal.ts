@@ -1,0 +1,74 @@
+// A step that needs a signature goes up as any other paper does.
+
+import type {Parts, Work} from '#core'
+import {conflict, Refusal} from '#lib'
+import {renewAbilities} from '#services/accounts'
+import {type Ended, heading, type PaperKind, text} from '#services/approvals'
+import {freeOutsideNumber} from '#services/registers'
+import {docketById, stepById, steps} from '../docket/docket.store.ts'
+import {stepSubject} from '../docket/docket.ts'
+import type {Step} from '../docket/dossier.ts'
+import {lockDocket, restand} from '../docket/held.ts'
+import {kindOf} from '../kinds.ts'
+import {type KeptPaper, stepPaper} from './paper.ts'
+import {follow} from './step.actions.ts'
+import {atWork, nextPlace} from './step-write.ts'
+
+export const proposedStep: PaperKind = {
+  label: 'docket.matter',
+  subject: stepSubject,
+  routes: [
+    {
+      id: 'governor',
+      label: 'docket.desk.governor',
+      steps: [
+        {office: 'head-of-office', kind: 'opinion'},
+        {office: 'governor', kind: 'decision'},
+      ],
+    },
+    ...(['deputy-governor', 'head-of-office'] as const).map((office) => ({
+      id: office,
+      label: `docket.desk.${office}`,
+      steps: [{office, kind: 'decision' as const}],
+    })),
+  ],
+  href: (id) => `/integrity/steps/${id}`,
+  async draw(db, id) {
+    const step = await stepById(db, id)
+    if (!step?.paper) return null
+    const {unitId, reference} = await docketById(db, step.docketId)
+    const {form, to, title, office, blocks, closing, ...paper} = JSON.parse(step.paper) as KeptPaper
+    const opening = form === 'letter' ? `(หนังสือถึง ${to}) ${paper.opening}` : paper.opening
+    const marked = `(ลับ) ${title.slice(0, 200).trim()} เรื่องที่ ${reference}`
+    const document = paper.forSigner
+      ? {opening: paper.forSigner, blocks: [heading('คำสั่งที่เสนอให้ลงนาม'), text(opening), ...blocks], closing}
+      : {opening, blocks, closing}
+    return {unitId, unitName: office, title: marked, amount: null, document}
+  },
+  secrecy: 'ลับ',
+  printed: stepPaper,
+  ended,
+}
+
+/** @throws Refusal conflict: what was proposed is not possible any more, so it can only be sent back */
+async function ended(work: Work, id: string, {state, on, words, signature}: Ended, parts: Parts): Promise<void> {
+  const dossier = await lockDocket(work, (await stepById(work.db, id))?.docketId ?? '')
+  const {id: docketId, unitId} = dossier.docket
+  const row = await steps.locked(work, id, null)
+  await renewAbilities(work)
+  if (state !== 'approved') {
+    await steps.change(work, row, {state: 'returned', withdrawnReason: words}, 'step-returned', {unitId})
+    await freeOutsideNumber(work, stepSubject, id)
+    await restand(work, docketId)
+    return
+  }
+  const kind = kindOf(row.kind)
+  const at = atWork(work, parts, dossier, row.accusedId)
+  const step = {...dossier.proposed.find((each) => each.id === id), onDay: on} as Step
+  if ((row.accusedId !== null && !at.who) || !kind?.when(at)) throw conflict('docket.problem.overtaken')
+  const [problem] = (await kind.problems?.(at, step)) ?? []
+  if (problem) throw new Refusal('conflict', problem.message)
+  const signed = {state: 'done', place: nextPlace(dossier), onDay: on, signature: JSON.stringify(signature)} as const
+  await steps.change(work, row, signed, 'step-signed', {unitId})
+  await follow(work, parts, await restand(work, docketId), id)
+}

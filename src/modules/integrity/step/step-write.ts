@@ -1,0 +1,62 @@
+// Writes a step, whoever takes it: a person through its form, or the program by itself.
+
+import type {Parts, Work} from '#core'
+import {officeNames} from '#services/approvals'
+import {keepIssued} from '#services/documents'
+import {attachAll} from '#services/files'
+import type {Upload} from '#web'
+import type {StepName} from '../docket/details.ts'
+import {steps} from '../docket/docket.store.ts'
+import {stepSubject} from '../docket/docket.ts'
+import type {Dossier, Said} from '../docket/dossier.ts'
+import {guard} from '../docket/guard.ts'
+import {restand} from '../docket/held.ts'
+import {type KeptPaper, stepPaper} from './paper.ts'
+import type {At, Draft, StepPaper} from './step.ts'
+
+export const atWork = (work: Work, parts: Parts, dossier: Dossier, accusedId: string | null = null): At => ({
+  ...dossier,
+  who: dossier.accused.find(({id}) => id === accusedId) ?? null,
+  today: work.today,
+  parts,
+  db: work.db,
+  ability: work.ability,
+})
+
+export const nextPlace = ({steps}: Dossier): number => (steps.at(-1)?.place ?? 0) + 1
+
+export type NewStep<K extends StepName = StepName> = Pick<Draft<K>, 'kind' | 'details'> &
+  Partial<Pick<Draft, 'onDay' | 'letter' | 'words'>> & {
+    said?: Said
+    paper?: StepPaper | undefined
+    uploads?: readonly Upload[]
+    /** The form of a step that waits for a signature. */
+    typed?: object
+  }
+
+/** Writes a step into a locked docket and moves the docket on. @returns its id, and the docket afterwards */
+export async function writeStep<K extends StepName>(work: Work, at: At, step: NewStep<K>) {
+  const {kind, onDay = work.today, letter = null, words = null, said = [], paper, uploads = [], typed} = step
+  const {parts, docket, who} = at
+  const {unitId} = docket
+  const kept: KeptPaper | undefined = paper && {...paper, office: (await officeNames(parts, work.db, unitId)).office}
+  const row = {
+    docketId: docket.id,
+    accusedId: who?.id ?? null,
+    kind,
+    onDay,
+    letter,
+    words,
+    details: JSON.stringify(step.details),
+    said: JSON.stringify(said),
+    paper: kept ? JSON.stringify(kept) : null,
+    ...(typed
+      ? {state: 'proposed' as const, typed: JSON.stringify(typed)}
+      : {state: 'done' as const, place: nextPlace(at)}),
+  }
+  const id = await steps.add(work, row, typed ? 'step-proposed' : 'step-recorded', {unitId})
+  await attachAll(work, uploads, {subject: stepSubject, subjectId: id, unitId, sealWith: parts.keys})
+  if (paper && !typed) await keepIssued(work, parts, stepPaper, id, {on: onDay})
+  if (kind === 'added') await guard(work, docket.id)
+  return {id, dossier: await restand(work, docket.id)}
+}

@@ -1,0 +1,141 @@
+import type {Parts, Work} from '#core'
+import {conflict, invalid, notFound} from '#lib'
+import {renewAbilities} from '#services/accounts'
+import {propose, withdrawReturned} from '#services/approvals'
+import {keepIssued} from '#services/documents'
+import type {State, Upload} from '#web'
+import {stepRowsOf, steps} from '../docket/docket.store.ts'
+import {disciplineMatter, stepSubject} from '../docket/docket.ts'
+import type {Dossier, Step} from '../docket/dossier.ts'
+import {watchersOn} from '../docket/guard.store.ts'
+import {guard, isBarred} from '../docket/guard.ts'
+import {holdDocket, restand} from '../docket/held.ts'
+import {ever} from '../docket/standing.ts'
+import {kindOf} from '../kinds.ts'
+import {keepOrderNumber, orderNumberProblems} from './order-number.ts'
+import {stepPaper} from './paper.ts'
+import type {At, Now, StepKind} from './step.ts'
+import {readStep} from './step-form.ts'
+import {atWork, writeStep} from './step-write.ts'
+
+/** Whether the step can be taken now. One that waits for a signature is not proposed a second time. */
+export const whenOf = (kind: StepKind, now: Now) =>
+  now.proposed.some((step) => step.kind === kind.kind && step.accusedId === (now.who?.id ?? null))
+    ? false
+    : kind.when(now)
+
+/** How often it was taken. A form tells what this was when it was opened, as a step that can recur stays possible. */
+export const timesTaken = (kind: StepKind, now: Now): number => ever(now, kind.kind).length
+
+/** Whom a step is about: where there is one accused, he need not be named. @throws Refusal not-found */
+export function whoOf({about}: StepKind, {accused}: Dossier, accusedId: string | null) {
+  if (about === 'docket') return null
+  const who = accusedId === null && accused.length === 1 ? accused[0] : accused.find(({id}) => id === accusedId)
+  if (!who) throw notFound()
+  return who
+}
+
+type Taken = {
+  docketId: string
+  kind: string
+  accusedId?: string | null
+  body: State['body']
+  uploads?: readonly Upload[]
+}
+
+/**
+ * Takes a step from its form: records it, or submits it for a signature. @returns its id
+ * @throws Refusal not-found; forbidden; conflict: not now; invalid
+ */
+export async function takeStep(work: Work, parts: Parts, taken: Taken): Promise<string> {
+  const {docketId, accusedId = null, body, uploads = []} = taken
+  const kind = kindOf(taken.kind)
+  if (!kind?.by) throw notFound()
+  const dossier = await holdDocket(work, docketId, kind.by)
+  const at = atWork(work, parts, dossier, whoOf(kind, dossier, accusedId)?.id)
+  if (!whenOf(kind, at)) throw conflict('docket.problem.notNow')
+  const isOvertaken = body.taken && kind.withdrawn !== 'any-time' && Number(body.taken) < timesTaken(kind, at)
+  if (isOvertaken) throw conflict('docket.problem.takenMeanwhile')
+  const {draft, given, said, typed} = await readStep(kind, at, body, uploads)
+  const paper = await kind.paper?.(at, draft, given)
+  const step = {...draft, said, paper, uploads: kind.files ? uploads : [], ...(kind.signed && {typed})}
+  const {id, dossier: after} = await writeStep(
+    work,
+    atWork(work, parts, dossier, kind.whose?.(draft) ?? at.who?.id),
+    step,
+  )
+  if (kind.isOrder && draft.letter) await keepOrderNumber(work, at, id, draft.letter)
+  if (kind.signed) await submit(work, parts, kind, id, at)
+  else await follow(work, parts, after, id)
+  return id
+}
+
+async function submit(work: Work, parts: Parts, kind: StepKind, id: string, {docket, who}: At): Promise<void> {
+  // whoever took an office since must not get the paper if it concerns him
+  const route = await routeFor(work, kind, await guard(work, docket.id))
+  for (const earlier of await stepRowsOf(work.db, docket.id))
+    if (earlier.state === 'returned' && earlier.kind === kind.kind && earlier.accusedId === (who?.id ?? null))
+      await withdrawReturned(work, stepSubject, earlier.id)
+  const decisionId = await propose(work, parts, {matter: disciplineMatter, subjectId: id, route, note: null})
+  await steps.change(work, await steps.locked(work, id, null), {decisionId}, 'step-submitted', {unitId: docket.unitId})
+  await renewAbilities(work)
+}
+
+/** @throws Refusal conflict: the docket concerns the governor, and nobody below him can sign this */
+async function routeFor(work: Work, {signed}: StepKind, dossier: Dossier): Promise<string> {
+  const watchers = await watchersOn(work.db, work.today)
+  if (!watchers.some((one) => one.holds.includes('governor') && isBarred(dossier, one))) return 'governor'
+  const free = watchers.filter((one) => !isBarred(dossier, one) && one.accountId !== work.actor.accountId)
+  const office = (['deputy-governor', 'head-of-office'] as const).find((each) =>
+    free.some(({holds}) => holds.includes(each)),
+  )
+  if (signed !== 'past-governor' || !office) throw conflict('docket.problem.governorConcerned')
+  return office
+}
+
+/** Does what follows from a step that now counts. */
+export async function follow(work: Work, parts: Parts, dossier: Dossier, id: string): Promise<void> {
+  const step = dossier.steps.find((each) => each.id === id) as Step
+  const more = await kindOf(step.kind)?.done?.(work, atWork(work, parts, dossier, step.accusedId), step)
+  if (!more) return
+  const details = JSON.stringify({...step.details, ...more})
+  await steps.change(work, await steps.locked(work, id, null), {details}, 'step-carried-out', {
+    unitId: dossier.docket.unitId,
+  })
+}
+
+export function mayWithdraw({steps}: Dossier, {id, kind: name}: Pick<Step, 'id' | 'kind'>): boolean {
+  const kind = kindOf(name)
+  if (!kind?.by || kind.signed || kind.withdrawn === 'never' || !steps.some((step) => step.id === id)) return false
+  if (kind.withdrawn === 'any-time') return true
+  const rest = steps.filter((step) => kindOf(step.kind)?.withdrawn !== 'any-time')
+  return rest.at(-1)?.id === id && (!kind.done || kind.withdrawn !== undefined)
+}
+
+/** A step that was recorded by mistake no longer counts. It stays in the docket. @throws Refusal conflict */
+export async function withdrawStep(work: Work, parts: Parts, docketId: string, id: string, reason: string) {
+  const row = await steps.locked(work, id, null, {docketId})
+  const kind = kindOf(row.kind)
+  const dossier = await holdDocket(work, docketId, kind?.by ?? 'keep')
+  const step = dossier.steps.find((each) => each.id === id)
+  if (!step || !mayWithdraw(dossier, step)) throw conflict('docket.problem.stays')
+  const {unitId} = dossier.docket
+  await steps.change(work, row, {state: 'withdrawn', withdrawnReason: reason}, 'step-withdrawn', {unitId})
+  const after = await restand(work, docketId)
+  if (typeof kind?.withdrawn === 'function') await kind.withdrawn(work, atWork(work, parts, after, row.accusedId), step)
+}
+
+/** A paper gets its number from the register of secret papers, often after it was signed. */
+export async function numberStep(work: Work, parts: Parts, docketId: string, id: string, letter: string) {
+  const at = atWork(work, parts, await holdDocket(work, docketId, 'keep'))
+  const row = await steps.locked(work, id, null, {docketId, state: 'done'})
+  if (row.paper === null) throw notFound()
+  if (row.letter !== null) throw conflict('docket.problem.numbered')
+  if (kindOf(row.kind)?.isOrder) {
+    const problems = await orderNumberProblems(at, letter)
+    if (problems.length > 0) throw invalid(problems)
+    await keepOrderNumber(work, at, id, letter)
+  }
+  await steps.change(work, row, {letter}, 'step-numbered', {unitId: at.docket.unitId})
+  await keepIssued(work, parts, stepPaper, id, {on: work.today})
+}

@@ -1,0 +1,94 @@
+// The steps of a docket on its page, and those that can be taken now.
+
+import type {Translate} from '#core'
+import {decisionAddress} from '#services/approvals'
+import type {ShownFile} from '#services/files'
+import type {Day} from '#thai'
+import type {Way} from '../docket/docket.page.ts'
+import {newStepAddress, stepAddress} from '../docket/docket.ts'
+import type {Dossier} from '../docket/dossier.ts'
+import type {Opened} from '../docket/held.ts'
+import type {StepTable} from '../docket/tables.ts'
+import {kindOf, kinds} from '../kinds.ts'
+import {inWords} from './paper.ts'
+import {mayWithdraw, whenOf} from './step.actions.ts'
+
+/** The name of a step, with that of the accused where there are several. */
+export function stepName({accused}: Pick<Dossier, 'accused'>, kind: string, accusedId: string | null, t: Translate) {
+  const who = accused.length > 1 ? accused.find(({id}) => id === accusedId) : undefined
+  return who ? `${t(`docket.step.${kind}`)} (${who.name})` : t(`docket.step.${kind}`)
+}
+
+export const waysIn = (opened: Opened, today: Day, t: Translate): Way[] =>
+  kinds
+    .filter(({by}) => by !== null && opened.allowed[by])
+    .flatMap((kind) =>
+      (kind.about === 'docket' ? [null] : opened.accused).flatMap((who) => {
+        const when = whenOf(kind, {...opened, who, today})
+        if (!when) return []
+        const accusedId = who?.id ?? null
+        // what the governor is asked about somebody is answered before he is asked something else
+        const waits = kind.signed && who !== null && opened.proposed.some((step) => step.accusedId === accusedId)
+        const href = newStepAddress(opened.docket.id, kind.kind, accusedId)
+        return {
+          kind: kind.kind,
+          accusedId,
+          label: stepName(opened, kind.kind, accusedId, t),
+          href,
+          next: when === 'next' && !waits,
+        }
+      }),
+    )
+
+function shownStep(opened: Opened, row: StepTable, files: ShownFile[], t: Translate) {
+  const {id, kind, state, accusedId, onDay, letter, words, withdrawnReason} = row
+  const {docket, allowed} = opened
+  const address = stepAddress(docket.id, id)
+  const mayTake = allowed[kindOf(kind)?.by ?? 'keep']
+  const again = `${newStepAddress(docket.id, kind, accusedId)}${accusedId === null ? '?' : '&'}from=${id}`
+  return {
+    id,
+    kind,
+    accusedId,
+    state,
+    what: stepName(opened, kind, accusedId, t),
+    undone: state === 'returned' || state === 'withdrawn' ? t(`docket.stepState.${state}`) : null,
+    onDay,
+    letter,
+    words,
+    withdrawnReason,
+    by: row.recordedByName,
+    facts: inWords(JSON.parse(row.said), t).map((fact) => ({...fact, href: null, note: null})),
+    files,
+    paper: row.paper === null ? null : `${address}/paper`,
+    decision: state === 'proposed' && allowed.keep && row.decisionId ? decisionAddress(row.decisionId) : null,
+    number:
+      state === 'done' && allowed.keep && row.paper !== null && letter === null && kindOf(kind)?.letter
+        ? `${address}/number`
+        : null,
+    withdraw: mayTake && mayWithdraw(opened, row) ? `${address}/withdrawal` : null,
+    again: state === 'returned' && mayTake && !isRenewed(opened, row) ? again : null,
+  }
+}
+
+const isRenewed = ({steps, proposed}: Dossier, {id, kind, accusedId}: StepTable) =>
+  [...steps, ...proposed].some((step) => step.kind === kind && step.accusedId === accusedId && step.id > id)
+
+/** The newest first, and apart from them those that wait for a signature. */
+export function shownSteps(opened: Opened, rows: readonly StepTable[], files: Map<string, ShownFile[]>, t: Translate) {
+  const shown = rows.toReversed().map((row) => shownStep(opened, row, files.get(row.id) ?? [], t))
+  return {
+    steps: shown.filter(({state}) => state !== 'proposed'),
+    waiting: shown.filter(({state}) => state === 'proposed'),
+  }
+}
+
+/** A step whose paper came back, and that can still be taken, begins from what was typed. */
+export function withReturned(ways: readonly Way[], steps: ReturnType<typeof shownSteps>['steps']) {
+  const backOf = ({kind, accusedId}: Way) =>
+    steps.find((step) => step.again && step.kind === kind && step.accusedId === accusedId)
+  return {
+    ways: ways.map((way) => ({...way, href: backOf(way)?.again ?? way.href})),
+    returned: ways.flatMap((way) => backOf(way) ?? []),
+  }
+}

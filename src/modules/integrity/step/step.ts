@@ -1,0 +1,90 @@
+// A kind of step says when it can be taken, what its form asks, which paper it makes and what follows from it.
+import type {Ability, Parts, Reader, Work} from '#core'
+import type {Message, Problem} from '#lib'
+import type {PaperDocument} from '#services/approvals'
+import type {Day} from '#thai'
+import type {Upload} from '#web'
+import type {Action} from '../docket/access.store.ts'
+import type {Details, StepName} from '../docket/details.ts'
+import type {Dossier, Said, Step} from '../docket/dossier.ts'
+import type {AccusedTable} from '../docket/tables.ts'
+import type {Answers, Asks} from './ask.ts'
+
+/** A docket on a day, for one accused or as a whole. */
+export type Now = Dossier & {who: AccusedTable | null; today: Day}
+export type At = Now & {parts: Parts; db: Reader; ability: Ability}
+
+/** A step that is being taken. The day of one that needs a signature is today until it is signed. */
+export type Draft<K extends StepName = StepName> = Pick<Step<K>, 'kind' | 'onDay' | 'letter' | 'words' | 'details'>
+
+/** Always in Thai. A `record` is a paper of a committee, which names its own `signers`. */
+export type StepPaper = PaperDocument & {
+  form: 'order' | 'letter' | 'memo' | 'record'
+  title: string
+  to?: string
+  /** อ้างถึง and สิ่งที่ส่งมาด้วย of a letter. */
+  refers?: string
+  enclosed?: string
+  signers?: string[][]
+  /** What those who sign read above it. It is no part of the paper that goes out. */
+  forSigner?: string
+}
+
+/** What the form has of the fields that many steps share. */
+export type Shared = Pick<Draft, 'onDay' | 'letter' | 'words'> & {uploads: readonly Upload[]}
+export type Refuse = (field: string, key: string, values?: Message['values']) => void
+
+type Need = 'required' | 'optional'
+
+export type StepKind<K extends StepName = StepName, A extends Asks = Asks> = {
+  kind: K
+  /**
+   * Its file of messages. `<kind>.lead` stands over the form; `<kind>.<field>` is a label, also of `onDay`, `letter`,
+   * `words` and `files` where `own` names them. Its name is `docket.step.<kind>`.
+   */
+  area: string
+  about: 'docket' | 'accused'
+  /** Null: only the program writes it. */
+  by: Exclude<Action, 'read'> | null
+  /** `next`: the proceedings wait for it. Asked again when it is recorded, and when it is signed. */
+  when(now: Now): 'next' | 'possible' | false
+  /** It counts once the governor has signed. `past-governor`: where the docket concerns him, the next office signs. */
+  signed?: true | 'past-governor'
+  /** The accused is handed its paper, so its `words` may name no witness. */
+  handed?: true
+  letter?: Need
+  /** Its paper is an order of the province, so a typed number must be free in the register. */
+  isOrder?: true
+  words?: Need
+  files?: Need
+  own?: readonly ('onDay' | 'letter' | 'words' | 'files')[]
+  /** The first day it can bear, where that is not the day on which the complaint came. */
+  earliest?(now: Now): Day | undefined
+  /** Another record that gives it its day and number and stands for its files, so that the form asks none of them. */
+  takenFrom?(now: Now): Pick<Draft, 'onDay' | 'letter'> | undefined
+  asks?(at: At): A | Promise<A>
+  /** From the answers, once each could be read. `refuse` what does not fit together. */
+  details(at: At, given: Answers<A> & Shared, refuse: Refuse): Details[K] | Promise<Details[K]>
+  /** For a step about the docket whose answers may make it one about an accused: his id. */
+  whose?(draft: Draft<K>): string | null
+  /** What prevents it. Asked with the form, and again when it is signed. */
+  problems?(at: At, draft: Draft<K>): Promise<Problem[]>
+  /** What stands under the step, where it is more than the answers, or other. */
+  says?(at: At, draft: Draft<K>, answers: Said): Said
+  paper?(at: At, draft: Draft<K>, given: Answers<A> & Shared): StepPaper | Promise<StepPaper>
+  /** What follows when it counts; `at` holds the step already. @returns details that are known only then */
+  // biome-ignore lint/suspicious/noConfusingVoidType: most have nothing to return
+  done?(work: Work, at: At, step: Step<K>): Promise<Partial<Details[K]> | void>
+  /**
+   * A step is withdrawn only while it is the last, and never after a signature or when something followed from it.
+   * `any-time`: nothing rests on it.
+   */
+  withdrawn?: 'any-time' | 'never' | ((work: Work, at: At, step: Step<K>) => Promise<void>)
+}
+
+export const stepKind = <K extends StepName, A extends Asks = Record<never, never>>(kind: StepKind<K, A>): StepKind =>
+  kind as unknown as StepKind
+
+/** For `when`. */
+export const next = (holds: unknown): 'next' | false => (holds ? 'next' : false)
+export const possible = (holds: unknown): 'possible' | false => (holds ? 'possible' : false)

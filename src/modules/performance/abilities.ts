@@ -1,0 +1,66 @@
+import type {DefineAbilities} from '#core'
+import {agreementMatter} from './agreement/agreement.ts'
+
+declare module '#core' {
+  interface Permissions {
+    Agreement: 'read' | 'draft' | 'propose' | 'report' | 'reopen' | 'offer'
+    Indicator: 'read' | 'report'
+    AppraisalRound: 'read' | 'keep' | 'remind'
+    Appraisal:
+      | 'read'
+      | 'keep'
+      | 'witness'
+      | 'transcribe'
+      | 'review'
+      | 'develop'
+      | 'acknowledge'
+      | 'grieve'
+      | 'follow'
+      | 'calibrate'
+    AppraisalGrievance: 'read' | 'keep'
+    UnitAssessor: 'read' | 'keep'
+    AppraisalResult: 'read'
+    AppraisalShare: 'read' | 'transcribe' | 'assess' | 'self-assess'
+    AppraisalScreening: 'read' | 'opine' | 'keep'
+  }
+}
+
+/** Agreements of offices, which more people may see than those of single persons. */
+const ofOffices = {level: {$in: ['province', 'agency', 'group']}}
+
+/**
+ * HR keeps the agreements of the offices it is responsible for. The head of an office gives its agreement and receives
+ * those of its people. An agency's clerk reports its progress, and officials report on the indicators they answer for.
+ * The governor and deputy governors follow the agreements of offices but not those of persons. Everybody has access to
+ * their own.
+ */
+export const abilities: DefineAbilities = ({actor, allow, has, units}) => {
+  if (actor.kind !== 'account') return
+  const keepers = ['hr-head', 'hr-officer'] as const
+  if (has(...keepers)) {
+    const kept = {unitId: {$in: units(...keepers)}}
+    allow(['read', 'draft', 'propose', 'report', 'reopen'], 'Agreement', kept)
+    // a committee may look at an office's agreement, never at one person's
+    allow('offer', 'Agreement', {...kept, ...ofOffices})
+    // HR records what heads of agencies signed on paper; the governor's front office does so for the governor
+    const ofHeads = {office: {$in: ['unit-head', 'head-of-office']}, matter: agreementMatter}
+    allow(['follow', 'record'], 'DecisionStep', {...ofHeads, ...kept})
+  }
+  const heads = ['unit-head', 'head-of-office'] as const
+  if (has(...heads)) {
+    const headed = {unitId: {$in: units(...heads)}}
+    allow('read', 'Agreement', headed)
+    allow(['draft', 'propose', 'report'], 'Agreement', {...headed, ...ofOffices})
+  }
+  if (has('agency-hr-clerk'))
+    allow(['read', 'report'], 'Agreement', {unitId: {$in: units('agency-hr-clerk')}, ...ofOffices})
+  const sending = {unitId: {$in: units(...keepers, ...heads, 'agency-hr-clerk')}}
+  allow(['read', 'keep'], 'TableAnswer', {area: 'performance', ...sending})
+  if (has(...keepers, ...heads, 'agency-hr-clerk') || actor.officialId !== null)
+    allow('read', 'SentTable', {area: 'performance', accountId: actor.accountId})
+  const rulers = ['governor', 'deputy-governor'] as const
+  if (has(...rulers)) allow('read', 'Agreement', {unitId: {$in: units(...rulers)}, ...ofOffices})
+  if (actor.officialId === null) return
+  allow(['read', 'draft', 'propose', 'report'], 'Agreement', {officialId: actor.officialId})
+  allow(['read', 'report'], 'Indicator', {ownerOfficialId: actor.officialId})
+}

@@ -1,0 +1,25 @@
+// Agreements of offices that can be put on a committee's agenda, before they are signed or later to review their
+// results.
+import {canSome} from '#core'
+import type {OfferKind} from '#services/agenda-offers'
+import {agreementTitle} from './agreement.ts'
+import {agreementsToOffer} from './agreement-offer.store.ts'
+
+export const offeredAgreements: OfferKind = {
+  label: 'agreement.offered',
+  may: (ability) => canSome(ability, 'offer', 'Agreement'),
+  async offers({db}, ability, which) {
+    const rows = await agreementsToOffer(db, ability, which)
+    return rows.map((row) => ({
+      id: row.id,
+      unitId: row.unitId,
+      title: agreementTitle(row),
+      background: `${row.unitName} กำหนดตัวชี้วัดไว้ ${Number(row.indicators)} ตัว ผู้ทำคำรับรอง ${row.makerName}`,
+      proposal: 'พิจารณาตัวชี้วัด น้ำหนัก และเป้าหมาย',
+      secret: false,
+    }))
+  },
+  // targets belong to the office and to nobody personally, so its head may take part in the discussion
+  concerned: async () => [],
+  sharesFiles: true,
+}

@@ -1,0 +1,241 @@
+import {can} from '#core'
+import {decisionAddress, stateBadge as paperBadge, type SignedSide} from '#services/approvals'
+import type {TimelineEvent} from '#services/history'
+import {confirmButton, type Panel} from '#web'
+import {formatWeight, wholeWeight} from '../decimal.ts'
+import {changedSince, frameworkName, frameworkOf} from '../framework/framework.ts'
+import type {Draft} from '../indicator/draft.actions.ts'
+import {isDropped, lacksOf, weightsTotal} from '../indicator/indicator.ts'
+import {indicatorAddress} from '../indicator/result.ts'
+import type {KnownPaper} from '../papers-open.store.ts'
+import type {PageReader} from '../reader.ts'
+import {progressIn, reportAddress, scoreOfPeriod} from '../report/report.ts'
+import type {AgreementChangeTable, AgreementReportTable, IndicatorResultTable, IndicatorTable} from '../tables.ts'
+import type {NamedAgreement} from './agreement.store.ts'
+import {agreementAddress, agreementsAddress, isInForce, partySaid, periodsOf, stateBadge} from './agreement.ts'
+import {shortTitle} from './agreement-form.page.ts'
+import {scoreShown} from './agreements.page.ts'
+import {differences, editionAfter, editionBefore, editionOf, saidTargets} from './change.ts'
+
+export type AgreementRead = {
+  row: NamedAgreement
+  indicators: readonly IndicatorTable[]
+  results: readonly IndicatorResultTable[]
+  reports: readonly AgreementReportTable[]
+  changes: readonly AgreementChangeTable[]
+  draft: Draft | null
+  /** The names of the officials who answer for indicators, by id. */
+  owners: ReadonlyMap<string, string>
+  sides: readonly SignedSide[]
+  papers: readonly KnownPaper[]
+  files: object[]
+  panels: Panel[]
+  history: {events: TimelineEvent[]; all: string | null}
+}
+
+/** `/agreements/:id` */
+export function agreementPage(read: AgreementRead, reader: PageReader) {
+  const {row, draft, reports} = read
+  const {ability, lang, t} = reader
+  const address = agreementAddress(row.id)
+  const drafts = can(ability, 'draft', 'Agreement', row)
+  const writes = draft !== null && drafts
+  const sends = draft !== null && can(ability, 'propose', 'Agreement', row)
+  return {
+    title: shortTitle(row, t),
+    crumbs: [
+      {label: t('agreement.many'), href: `${agreementsAddress}?year=${row.fiscalYear}`},
+      {label: shortTitle(row, t), href: null},
+    ],
+    lead: frameworkName(row.framework, lang),
+    badge: stateBadge(row.state, t),
+    propose: sends ? `${address}/proposal` : null,
+    outside: isHalfSigned(read) && can(ability, 'propose', 'Agreement', row) ? `${address}/signature` : null,
+    add: writes ? `${address}/indicators/new` : null,
+    menu: menuOf(read, drafts, reader),
+    returned: returnedNotice(read, t),
+    news: frameworkNews(read, drafts, reader),
+    lacks: draft && writes ? lacksShown(draft, reader) : null,
+    change: changeShown(read, writes, reader),
+    indicators: rowsShown(read, writes, reader),
+    total: formatWeight(weightsTotal(draft?.indicators ?? read.indicators)),
+    whole: weightsTotal(draft?.indicators ?? read.indicators) === wholeWeight,
+    dropped: read.indicators.filter(isDropped).map(({id, name}) => ({name, href: indicatorAddress(id)})),
+    noIndicators: t(writes ? 'agreement.noIndicatorsTodo' : 'agreement.noIndicators'),
+    reports: isInForce(row) ? reports.map((report) => reportShown(report, read, reader)) : [],
+    editions: read.changes
+      .filter(({state}) => state === 'signed')
+      .map((change) => ({
+        name: t('agreement.editionOf', {edition: change.edition}),
+        signedOn: change.signedOn,
+        reason: change.reason,
+        differences: differences(editionBefore(change), editionAfter(change), t).map((each) =>
+          differenceShown(each, t),
+        ),
+      })),
+    facts: factsOf(read, reader),
+    papers: read.papers.map((paper) => ({
+      href: paper.opens ? decisionAddress(paper.id) : null,
+      title: paper.title,
+      badge: paperBadge(paper.state, t),
+      proposedOn: paper.proposedOn,
+      closedOn: paper.closedOn,
+    })),
+    files: read.files,
+    panels: read.panels,
+    history: read.history.events,
+    allHistory: read.history.all,
+  }
+}
+
+type T = PageReader['t']
+
+const openChange = ({changes}: AgreementRead) => changes.find(({state}) => state !== 'signed' && state !== 'withdrawn')
+
+const isHalfSigned = (read: AgreementRead): boolean => (openChange(read) ?? read.row).state === 'half-signed'
+
+function menuOf(read: AgreementRead, drafts: boolean, {t}: PageReader) {
+  const {row, draft} = read
+  const address = agreementAddress(row.id)
+  const item = (label: string, action: string, icon: string) => ({label: t(label), href: `${address}/${action}`, icon})
+  const form = (name: string, icon: string, action = name) => item(`agreement.${name}.title`, action, icon)
+  return [
+    ...(drafts && draft ? [item('agreementImport.indicators', 'imports/indicators', 'upload')] : []),
+    ...(drafts && draft && draft.indicators.length > 1 ? [form('weights', 'scale')] : []),
+    ...(drafts && draft ? [form(draft.change ? 'changeTerms' : 'terms', 'pencil', 'terms')] : []),
+    ...(drafts && row.state === 'signed' && !openChange(read) ? [form('change', 'pencil')] : []),
+    item('print.print', 'print', 'printer'),
+    item('dashboard.comparison.title', 'years', 'chart'),
+    ...(drafts && (row.state === 'draft' || row.state === 'half-signed') ? [form('cancellation', 'trash')] : []),
+  ]
+}
+
+/** A notice that the framework has changed since a day within this year, if nothing has been signed since that day. */
+function frameworkNews(read: AgreementRead, drafts: boolean, {today, t}: PageReader) {
+  const {row} = read
+  const news = isInForce(row) ? changedSince({...row, periods: periodsOf(row)}, today) : null
+  const agreedOn = [row.signedOn, ...read.changes.map(({signedOn}) => signedOn)]
+  if (!news || openChange(read) || agreedOn.some((day) => day !== null && day >= news.from)) return null
+  const periods = news.periods.map((months) => t('agreement.months', {months})).join(', ')
+  const begin = {text: t('agreement.change.title'), href: `${agreementAddress(row.id)}/change`}
+  return {
+    tone: 'attention',
+    title: t('agreement.news.title', {day: news.from}),
+    text: t('agreement.news.text', {scale: t(`agreement.scale.${news.scale}`), periods}),
+    items: drafts && row.state === 'signed' ? [begin] : [],
+  }
+}
+
+/** A notice that the latest paper was sent back or rejected, with a link to the reason. */
+function returnedNotice({draft, papers: [latest]}: AgreementRead, t: T) {
+  if (!draft || !latest || (latest.state !== 'returned' && latest.state !== 'rejected')) return null
+  return {
+    tone: 'attention',
+    title: t(`agreement.${latest.state}`),
+    text: null,
+    items: latest.opens ? [{text: t('agreement.returnedWhy'), href: decisionAddress(latest.id)}] : [],
+  }
+}
+
+function lacksShown({agreement, indicators}: Draft, {t}: PageReader) {
+  const lacks = lacksOf(indicators, agreement.scale)
+  if (lacks.length === 0) return null
+  const items = lacks.map(({id, message: {key, values}}) => ({
+    text: t(key, values),
+    href: id === null ? null : `${agreementAddress(agreement.id)}/indicators/${id}`,
+  }))
+  return {tone: 'info', title: t('agreement.lacks'), text: null, items}
+}
+
+const differenceShown = ({kind, name, fields}: ReturnType<typeof differences>[number], t: T) => ({
+  name,
+  kind: t(`agreement.difference.${kind}`),
+  fields: kind === 'added' ? [] : fields,
+})
+
+function changeShown(read: AgreementRead, writes: boolean, {t}: PageReader) {
+  const change = openChange(read)
+  if (!change) return null
+  const {row, indicators} = read
+  const withdrawal = {
+    action: `${agreementAddress(row.id)}/change/withdrawal`,
+    label: t('agreement.withdrawal.title'),
+    what: t('agreement.withdrawal.lead'),
+    version: change.version,
+  }
+  return {
+    title: t(`agreement.changing.${change.state}`, {edition: change.edition}),
+    reason: change.reason,
+    differences: differences(editionOf(row, [...indicators]), editionAfter(change), t).map((each) =>
+      differenceShown(each, t),
+    ),
+    withdrawal: writes ? confirmButton(withdrawal, t) : null,
+  }
+}
+
+function rowsShown({row, draft, indicators, results, owners}: AgreementRead, writes: boolean, {t}: PageReader) {
+  const latest = new Map(results.map((each) => [each.indicatorId, each]))
+  const shown = writes && draft ? draft.indicators : indicators
+  return shown
+    .filter((each) => !isDropped(each))
+    .map((each) => ({
+      id: each.id,
+      name: `${each.number}. ${each.name}`,
+      href: writes ? `${agreementAddress(row.id)}/indicators/${each.id}` : indicatorAddress(each.id),
+      under: [each.measure, owners.get(each.ownerOfficialId ?? '')].filter(Boolean).join(' · '),
+      weight: formatWeight(each.weight),
+      targets: saidTargets(each, t),
+      score: scoreShown(latest.get(each.id)?.score),
+    }))
+}
+
+const onFormerScale = (score: string | null, scale: string, t: T) =>
+  score === null ? null : t('agreement.report.onScale', {score, scale: t(`agreement.scale.${scale}`)})
+
+function reportShown(report: AgreementReportTable, {row, indicators, results}: AgreementRead, {today, t}: PageReader) {
+  const progress = progressIn(report, indicators, results)
+  const done = progress.filter(({result}) => result !== null).length
+  const isOver = report.endsOn < today
+  const score = scoreShown(report.score ?? scoreOfPeriod(progress).score)
+  const state = report.sentOn ? 'sent' : isOver ? 'owed' : 'open'
+  return {
+    name: t('agreement.months', {months: report.period}),
+    href: reportAddress(row.id, report.period),
+    endsOn: report.endsOn,
+    done: t('agreement.report.done', {done, count: progress.length}),
+    score: report.scale === null || report.scale === row.scale ? score : onFormerScale(score, report.scale, t),
+    badge: {
+      tone: state === 'sent' ? 'good' : state === 'owed' ? 'attention' : 'neutral',
+      label: t(`agreement.report.${state}`),
+    },
+  }
+}
+
+/** Signatures given by somebody other than the named parties, in their place. */
+const inPlaceOf = ({makerName, receiverName}: NamedAgreement, sides: readonly SignedSide[]): readonly SignedSide[] =>
+  sides.filter(({lines: [name = '']}) => ![makerName, receiverName].includes(name.replace(/^\(|\)$/g, '')))
+
+function factsOf({row, sides}: AgreementRead, {t}: PageReader) {
+  const fact = (name: string, value: string | null, note: string | null = null) => ({
+    label: t(`agreement.field.${name}`),
+    value,
+    href: null,
+    note,
+  })
+  const long = (day: string | null) => (day === null ? null : t('agreement.signedOn', {day}))
+  const {citation} = frameworkOf(row.framework, row.fiscalYear)
+  return [
+    fact('maker', partySaid(row.makerName, row.makerPost) || null, long(row.makerSignedOn)),
+    fact('receiver', partySaid(row.receiverName, row.receiverPost) || null, long(row.receiverSignedOn)),
+    ...inPlaceOf(row, sides).map(({lines, signedOn}) => fact('signature', lines.join(' '), long(signedOn))),
+    fact('scale', t(`agreement.scale.${row.scale}`)),
+    fact(
+      'periods',
+      periodsOf(row)
+        .map((months) => t('agreement.months', {months}))
+        .join(', '),
+      t(`agreement.certainty.${citation.certainty}`),
+    ),
+    fact('edition', String(row.edition)),
+  ]
+}

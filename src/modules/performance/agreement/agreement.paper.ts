@@ -1,0 +1,102 @@
+// The agreement as the paper that both sides sign. For a change, the paper shows the old terms and the new ones.
+
+import {type Reader, translator} from '#core'
+import {cell, figure, namesSaid, type Paper, type PaperBlock, type PaperKind} from '#services/approvals'
+import {formatDay} from '#thai'
+import {formatWeight} from '../decimal.ts'
+import {frameworkName} from '../framework/framework.ts'
+import {indicatorsOf} from '../indicator/indicator.store.ts'
+import {isDropped} from '../indicator/indicator.ts'
+import type {IndicatorTable} from '../tables.ts'
+import {agreementById, type NamedAgreement} from './agreement.store.ts'
+import {agreementAddress, agreementSubject, agreementTitle, partySaid} from './agreement.ts'
+import {openChange} from './change.store.ts'
+import {differences, type Edition, editionAfter, editionOf, saidTargets} from './change.ts'
+import {signingRoutes} from './parties.ts'
+import {agreementEnded} from './signing.actions.ts'
+
+const thai = translator('th')
+
+export const agreementPaper: PaperKind = {
+  label: 'agreement.one',
+  subject: agreementSubject,
+  routes: signingRoutes,
+  href: agreementAddress,
+  draw: drawAgreement,
+  ended: agreementEnded,
+}
+
+async function drawAgreement(db: Reader, id: string, frozen?: Paper['names']): Promise<Paper | null> {
+  const found = await agreementById(db, id)
+  if (!found) return null
+  const {say, said} = namesSaid(frozen)
+  const row = {...found, unitName: say(found.unitId, found.unitName)}
+  const change = row.state === 'signed' ? await openChange(db, id) : undefined
+  const before = editionOf(row, await indicatorsOf(db, id))
+  const after = change ? editionAfter(change) : before
+  const title = agreementTitle(row)
+  return {
+    unitId: row.unitId,
+    unitName: row.unitName,
+    title: change ? `ขอเปลี่ยนแปลง${title} ครั้งที่ ${change.edition - 1}` : title,
+    amount: null,
+    document: {
+      opening: change
+        ? `ทั้งสองฝ่ายตกลงเปลี่ยนแปลงตัวชี้วัด เนื่องจาก${change.reason}`
+        : `ข้าพเจ้า ${partySaid(row.makerName, row.makerPost)} ขอให้คำรับรองแก่ ${partySaid(row.receiverName, row.receiverPost)} ว่าจะปฏิบัติราชการให้เกิดผลตามตัวชี้วัดและเป้าหมายต่อไปนี้`,
+      blocks: [
+        factsOf({...row, scale: after.scale, makerSignedOn: (change ?? row).makerSignedOn}),
+        ...(change ? changesShown(before, after) : []),
+        {kind: 'heading', text: change ? 'ตัวชี้วัดหลังการเปลี่ยนแปลง' : 'ตัวชี้วัด'},
+        indicatorTable(after.indicators),
+      ],
+      closing: 'ทั้งสองฝ่ายเข้าใจคำรับรองนี้ตรงกัน จึงลงนามไว้เป็นหลักฐาน',
+    },
+    names: said,
+  }
+}
+
+function factsOf(row: NamedAgreement): PaperBlock {
+  const signed = row.officialId !== null && row.makerSignedOn !== null
+  return {
+    kind: 'facts',
+    rows: [
+      {label: 'กรอบการประเมิน', value: frameworkName(row.framework, 'th')},
+      {label: 'เกณฑ์การให้คะแนน', value: thai(`agreement.scale.${row.scale}`)},
+      ...(signed ? [{label: 'ผู้ทำคำรับรองลงนามเมื่อ', value: formatDay(row.makerSignedOn ?? '', 'th', 'long')}] : []),
+    ],
+  }
+}
+
+/** The table of indicators, for the paper and for printed pages. */
+export const indicatorTable = (rows: readonly IndicatorTable[]): PaperBlock => ({
+  kind: 'table',
+  head: [figure('ที่'), cell('ตัวชี้วัด'), cell('หน่วยวัด'), figure('น้ำหนัก (ร้อยละ)'), cell('เป้าหมายตามระดับคะแนน')],
+  rows: rows
+    .filter((row) => !isDropped(row))
+    .map((row) => [
+      figure(String(row.number)),
+      cell(row.name),
+      cell(row.measure),
+      figure(formatWeight(row.weight)),
+      cell(saidTargets(row, thai)),
+    ]),
+})
+
+function changesShown(before: Edition, after: Edition): PaperBlock[] {
+  const rows = differences(before, after, thai).flatMap(({kind, name, fields}) =>
+    fields.length > 0 && kind !== 'added'
+      ? fields.map(({label, ...said}) => [
+          cell(name || thai(`agreement.difference.${kind}`)),
+          cell(label),
+          cell(said.before || '-'),
+          cell(said.after || '-'),
+        ])
+      : [[cell(name), cell(thai(`agreement.difference.${kind}`)), cell(''), cell('')]],
+  )
+  const head = [cell('ตัวชี้วัด'), cell('รายการ'), cell('เดิม'), cell('เปลี่ยนเป็น')]
+  return [
+    {kind: 'heading', text: 'สิ่งที่เปลี่ยนแปลง'},
+    {kind: 'table', head, rows},
+  ]
+}

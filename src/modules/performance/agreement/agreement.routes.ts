@@ -1,0 +1,112 @@
+import {can, canSome, inWork, type Parts} from '#core'
+import {forbidden, idPattern, notFound} from '#lib'
+import {directoryFor} from '#modules/personnel'
+import {signedSides} from '#services/approvals'
+import {filesFor} from '#services/files'
+import {timelineFor} from '#services/history'
+import {fiscalYearOf} from '#thai'
+import {type Ctx, callerOf, type Done, formRoute, type Given, panelsOf, queryOf, type Routes, show} from '#web'
+import {readForm} from '#web/fields'
+import {frameworks, levels} from '../framework/framework.ts'
+import {draftOf} from '../indicator/draft.actions.ts'
+import {indicatorsOf, ownersOf} from '../indicator/indicator.store.ts'
+import {resultsOf} from '../indicator/result.store.ts'
+import {papersOf} from '../papers-open.store.ts'
+import {type PageReader, readerOf} from '../reader.ts'
+import {latestScores, reportsOf} from '../report/report.store.ts'
+import {draftAgreement} from './agreement.actions.ts'
+import {agreementPage} from './agreement.page.ts'
+import {agreedYears, agreementsFound, countAgreements} from './agreement.store.ts'
+import {agreementAddress, agreementSubject, agreementsAddress, newAgreement} from './agreement.ts'
+import {agreementOf} from './agreement-of.routes.ts'
+import {agreementsPage, listedStates, newAgreementPage} from './agreements.page.ts'
+import {changesOf} from './change.store.ts'
+
+const pageSize = 50
+
+export function agreementRoutes(router: Routes, parts: Parts): void {
+  router.get(agreementsAddress, (ctx) => showAgreements(ctx as Ctx, parts))
+  formRoute(router, {
+    path: `${agreementsAddress}/new`,
+    action: agreementsAddress,
+    show: (ctx, given) => showNew(ctx, parts, given),
+    submit: (ctx) => submitNew(ctx, parts),
+  })
+  router.get(`${agreementsAddress}/:id`, (ctx) => showAgreement(ctx as Ctx, parts))
+}
+
+const yearAsked = (ctx: Ctx, parts: Parts): number => {
+  const asked = Number(queryOf(ctx).year)
+  return Number.isInteger(asked) && asked > 2500 && asked < 2700 ? asked : fiscalYearOf(parts.clock.today())
+}
+
+async function showAgreements(ctx: Ctx, parts: Parts): Promise<void> {
+  const reader = readerOf(ctx, parts)
+  const {ability} = reader
+  if (!canSome(ability, 'read', 'Agreement')) throw notFound()
+  const {framework, state, q = '', after = ''} = queryOf(ctx)
+  const filter = {
+    fiscalYear: yearAsked(ctx, parts),
+    framework: frameworks.find((each) => each.framework === framework)?.framework ?? null,
+    state: listedStates.find((each) => each === state) ?? null,
+    text: q.trim().slice(0, 100),
+  }
+  const place = idPattern.test(after) ? after : null
+  const found = await agreementsFound(parts.db, ability, {...filter, after: place, most: pageSize + 1})
+  const rows = found.slice(0, pageSize)
+  const scores = await latestScores(
+    parts.db,
+    rows.map(({id}) => id),
+  )
+  const years = [...new Set([filter.fiscalYear, ...(await agreedYears(parts.db, ability))])].sort((a, b) => b - a)
+  const total = await countAgreements(parts.db, ability, filter)
+  const read = {rows, scores, years, filter, after: place, more: found.length > pageSize, total}
+  show(ctx, parts, 'performance/agreement/index', agreementsPage(read, reader))
+}
+
+/** Open units for which the reader may draft an agreement of at least one level. */
+async function unitsToDraft(parts: Parts, {ability}: PageReader) {
+  const units = [...(await directoryFor(parts.db, ability)).values()].filter(({closedOn}) => closedOn === null)
+  return units
+    .filter(({id}) => levels.some((level) => can(ability, 'draft', 'Agreement', {unitId: id, level, officialId: null})))
+    .map(({id, label}) => ({value: id, label}))
+}
+
+async function showNew(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const reader = readerOf(ctx, parts)
+  if (!canSome(reader.ability, 'draft', 'Agreement')) throw forbidden()
+  const units = await unitsToDraft(parts, reader)
+  show(ctx, parts, 'form', newAgreementPage(units, yearAsked(ctx, parts), given, reader), given.status)
+}
+
+async function submitNew(ctx: Ctx, parts: Parts): Promise<Done> {
+  if (!canSome(ctx.state.caller.ability, 'draft', 'Agreement')) throw forbidden()
+  const location = await inWork(parts, callerOf(ctx), async (work) =>
+    agreementAddress(await draftAgreement(work, parts, readForm(newAgreement, ctx.state.body))),
+  )
+  return {location, said: {key: 'agreement.said.drafted'}, created: true}
+}
+
+async function showAgreement(ctx: Ctx, parts: Parts): Promise<void> {
+  const {caller, lang} = ctx.state
+  const reader = readerOf(ctx, parts)
+  const row = await agreementOf(ctx, parts)
+  const {db} = parts
+  const indicators = await indicatorsOf(db, row.id)
+  const draft = await draftOf(db, row)
+  const read = {
+    row,
+    indicators,
+    draft,
+    results: await resultsOf(db, row.id),
+    reports: await reportsOf(db, row.id),
+    changes: await changesOf(db, row.id),
+    owners: await ownersOf(db, [...indicators, ...(draft?.indicators ?? [])]),
+    sides: row.decisionId === null || row.makerSignedOn === null ? [] : await signedSides(db, row.decisionId),
+    papers: await papersOf(parts.db, reader.ability, agreementSubject, row.id),
+    files: await filesFor(parts, agreementSubject, row.id, reader.t),
+    panels: await panelsOf(parts, caller, {subject: agreementSubject, id: row.id}, lang),
+    history: await timelineFor(parts, caller, agreementSubject, row.id, lang),
+  }
+  show(ctx, parts, 'performance/agreement/show', agreementPage(read, reader))
+}

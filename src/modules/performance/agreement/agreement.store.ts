@@ -1,0 +1,130 @@
+import {sql} from 'kysely'
+import {type Ability, lockRow, matches, noun, type Reader, visible, type Writer} from '#core'
+import {conflict} from '#lib'
+import {frameworkName} from '../framework/framework.ts'
+import type {AgreementState, AgreementTable} from '../tables.ts'
+import {agreementAddress, agreementSubject, agreementTitle} from './agreement.ts'
+
+export const agreements = noun('agreement', {
+  subject: agreementSubject,
+  event: 'performance.agreement',
+  name: async (db, ids) => {
+    const rows = await withUnits(db).where('agreement.id', 'in', ids).execute()
+    return new Map(rows.map((row) => [row.id, agreementTitle(row)]))
+  },
+  page: {
+    label: 'agreement.one',
+    words: 'agreement',
+    table: 'agreement',
+    href: agreementAddress,
+    routine: ['indicator-added', 'indicator-changed', 'result-recorded', 'report-written'].map(
+      (verb) => `performance.agreement.${verb}`,
+    ),
+  },
+  as: {makerName: 'maker', receiverName: 'receiver', scale: 'scoreScale', signedOn: 'day'},
+  say: {framework: (framework) => frameworkName(framework, 'th'), periods: (periods) => JSON.parse(periods).join(', ')},
+  // the maker is told by name, the decision is a record of its own
+  untold: ['officialId', 'state', 'receiverSignedOn', 'decisionId'],
+})
+
+const withUnits = (db: Reader) =>
+  db
+    .selectFrom('agreement')
+    .innerJoin('unit', 'unit.id', 'agreement.unitId')
+    .selectAll('agreement')
+    .select('unit.name as unitName')
+
+export type NamedAgreement = AgreementTable & {unitName: string}
+
+export const visibleAgreement = (db: Reader, ability: Ability, id: string): Promise<NamedAgreement | undefined> =>
+  withUnits(db)
+    .where('agreement.id', '=', id)
+    .where(visible(ability, 'read', 'Agreement', 'agreement'))
+    .executeTakeFirst()
+
+export const agreementById = (db: Reader, id: string): Promise<NamedAgreement | undefined> =>
+  withUnits(db).where('agreement.id', '=', id).executeTakeFirst()
+
+export const visibleAgreementIds = (db: Reader, ability: Ability) =>
+  db
+    .selectFrom('agreement')
+    .select('agreement.id')
+    .where(visible(ability, 'read', 'Agreement', 'agreement'))
+
+export type AgreementFilter = {
+  fiscalYear: number
+  framework: string | null
+  state: AgreementState | null
+  text: string
+}
+
+const found = (db: Reader, ability: Ability, {fiscalYear, framework, state, text}: AgreementFilter) => {
+  let query = withUnits(db)
+    .where('agreement.fiscalYear', '=', fiscalYear)
+    .where(visible(ability, 'read', 'Agreement', 'agreement'))
+  if (framework) query = query.where('agreement.framework', '=', framework)
+  query = state ? query.where('agreement.state', '=', state) : query.where('agreement.state', '<>', 'cancelled')
+  if (!text) return query
+  return query.where((where) =>
+    where.or([matches(where.ref('unit.name'), text), matches(where.ref('agreement.makerName'), text)]),
+  )
+}
+
+/** The latest first. `after`: the id of the last agreement on the page before. */
+export function agreementsFound(
+  db: Reader,
+  ability: Ability,
+  {after, most, ...filter}: AgreementFilter & {after: string | null; most: number},
+): Promise<NamedAgreement[]> {
+  let query = found(db, ability, filter)
+  if (after) query = query.where('agreement.id', '<', after)
+  return query.orderBy('agreement.id', 'desc').limit(sql.lit(most)).execute()
+}
+
+export async function countAgreements(db: Reader, ability: Ability, filter: AgreementFilter): Promise<number> {
+  const row = await found(db, ability, filter)
+    .clearSelect()
+    .select(({fn}) => fn.countAll().as('count'))
+    .executeTakeFirst()
+  return Number(row?.count ?? 0)
+}
+
+/** The fiscal years in which the reader can see an agreement, the latest first. */
+export async function agreedYears(db: Reader, ability: Ability): Promise<number[]> {
+  const rows = await db
+    .selectFrom('agreement')
+    .select('fiscalYear')
+    .distinct()
+    .where(visible(ability, 'read', 'Agreement', 'agreement'))
+    .orderBy('fiscalYear', 'desc')
+    .execute()
+  return rows.map(({fiscalYear}) => fiscalYear)
+}
+
+type Side = Pick<AgreementTable, 'framework' | 'fiscalYear' | 'unitId' | 'officialId'>
+
+/** @throws Refusal conflict: the same side already has an agreement for this year and framework */
+export async function assertFirst(db: Writer, {framework, fiscalYear, unitId, officialId}: Side): Promise<void> {
+  // the unit is locked, so that two requests cannot both find nothing there
+  await lockRow(db, db.selectFrom('unit').select('id').where('id', '=', unitId)).execute()
+  const there = await db
+    .selectFrom('agreement')
+    .select('id')
+    .where('framework', '=', framework)
+    .where('fiscalYear', '=', fiscalYear)
+    .where('unitId', '=', unitId)
+    .where('officialId', officialId === null ? 'is' : '=', officialId)
+    .where('state', '<>', 'cancelled')
+    .executeTakeFirst()
+  if (there) throw conflict('agreement.problem.there')
+}
+
+/** The name and post of an official who gives an agreement. */
+export const officialParty = (db: Reader, id: string) =>
+  db
+    .selectFrom('official')
+    .innerJoin('unit', 'unit.id', 'official.unitId')
+    .select(['official.id', 'official.title', 'official.firstName', 'official.surname'])
+    .select(['official.positionTitle', 'official.unitId', 'unit.provinceId'])
+    .where('official.id', '=', id)
+    .executeTakeFirst()

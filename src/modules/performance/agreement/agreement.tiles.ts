@@ -1,0 +1,28 @@
+import {canSome, type Slice} from '#core'
+import type {Tile} from '#services/tasks'
+import {dashboardAddress} from '../dashboard/reading.ts'
+import {indicatorsAddress} from '../indicator/result.ts'
+import {reportsMissing, resultsMissing} from '../report/report.store.ts'
+import {agreementAddress, agreementsAddress} from './agreement.ts'
+
+/** Reports that are overdue, and indicators the reader answers for that still lack a result. */
+export const agreementTiles: NonNullable<Slice['tiles']> = async ({db, clock}, {actor, ability}) => {
+  if (actor.kind !== 'account') return []
+  const today = clock.today()
+  const reports = canSome(ability, 'report', 'Agreement')
+  const [{count, agreementId}, results] = await Promise.all([
+    reports || canSome(ability, 'read', 'Agreement')
+      ? reportsMissing(db, ability, today, reports ? 'report' : 'read')
+      : {count: 0, agreementId: null},
+    actor.officialId === null ? 0 : resultsMissing(db, actor.officialId, today),
+  ])
+  const tiles: Tile[] = []
+  if (count > 0 && reports) {
+    const href = count === 1 && agreementId ? `${agreementAddress(agreementId)}#reports` : agreementsAddress
+    tiles.push({label: {key: 'agreement.tile.reports'}, count, href, tone: 'due'})
+  } else if (count > 0)
+    tiles.push({label: {key: 'agreement.tile.late'}, count, href: `${dashboardAddress}#agencies`, tone: 'info'})
+  if (results > 0)
+    tiles.push({label: {key: 'agreement.tile.results'}, count: results, href: indicatorsAddress, tone: 'due'})
+  return tiles
+}

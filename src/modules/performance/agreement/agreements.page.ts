@@ -1,0 +1,160 @@
+import {can, canSome} from '#core'
+import {formModel, formPage, type Given, type Option} from '#web'
+import {agreementTabs} from '../dashboard/reading.ts'
+import {formatScore} from '../decimal.ts'
+import {frameworkName, frameworks} from '../framework/framework.ts'
+import type {PageReader} from '../reader.ts'
+import type {AgreementState} from '../tables.ts'
+import type {AgreementFilter, NamedAgreement} from './agreement.store.ts'
+import {agreementAddress, agreementKinds, agreementsAddress, isPersonal, stateBadge} from './agreement.ts'
+
+export const listedStates = [
+  'draft',
+  'proposed',
+  'half-signed',
+  'signed',
+  'cancelled',
+] as const satisfies AgreementState[]
+
+/** The address of the list with these filters. */
+const addressOf = ({fiscalYear, framework, state, text}: AgreementFilter, after = ''): string => {
+  const asked = {year: String(fiscalYear), framework: framework ?? '', state: state ?? '', q: text, after}
+  return `${agreementsAddress}?${new URLSearchParams(Object.entries(asked).filter(([, value]) => value !== ''))}`
+}
+
+type Read = {
+  rows: readonly NamedAgreement[]
+  scores: ReadonlyMap<string, number>
+  years: readonly number[]
+  filter: AgreementFilter
+  after: string | null
+  more: boolean
+  total: number
+}
+
+/** `/agreements` */
+export function agreementsPage({rows, scores, years, filter, after, more, total}: Read, reader: PageReader) {
+  const {ability, lang, t} = reader
+  const title = t('agreement.many')
+  const {fiscalYear, framework, state, text} = filter
+  const next = more ? addressOf(filter, rows.at(-1)?.id) : null
+  const add = canSome(ability, 'draft', 'Agreement') ? `${agreementsAddress}/new?year=${fiscalYear}` : null
+  const isNarrowed = framework !== null || state !== null || text !== ''
+  const keep = (names: Record<string, string>) =>
+    Object.entries({year: String(fiscalYear), ...names}).flatMap(([name, value]) => (value ? [{name, value}] : []))
+  return {
+    title,
+    crumbs: [{label: title, href: null}],
+    lead: t('agreement.list.lead', {count: total, year: fiscalYear}),
+    add,
+    ...agreementTabs('agreements', {...reader, year: fiscalYear}),
+    years: years.map((year) => ({
+      label: String(year),
+      href: addressOf({...filter, fiscalYear: year}),
+      current: year === fiscalYear,
+    })),
+    search: {
+      action: agreementsAddress,
+      q: text,
+      label: t('agreement.list.search'),
+      placeholder: t('agreement.list.search'),
+      keep: keep({framework: framework ?? '', state: state ?? ''}),
+    },
+    filters: {
+      action: agreementsAddress,
+      count: [framework, state].filter(Boolean).length,
+      keep: keep({q: text}),
+      fields: filterFields(filter, reader),
+    },
+    chips: [
+      ...(framework ? [{label: frameworkName(framework, lang), href: addressOf({...filter, framework: null})}] : []),
+      ...(state ? [{label: t(`agreement.state.${state}`), href: addressOf({...filter, state: null})}] : []),
+    ],
+    clear: addressOf({fiscalYear, framework: null, state: null, text: ''}),
+    items: rows.map((row) => ({
+      id: row.id,
+      href: agreementAddress(row.id),
+      name: row.officialId === null ? row.unitName : row.makerName,
+      under: row.officialId === null ? null : row.unitName,
+      framework: frameworkName(row.framework, lang),
+      signedOn: row.signedOn,
+      score: scoreShown(scores.get(row.id)),
+      badge: stateBadge(row.state, t),
+    })),
+    next,
+    total,
+    pager: {more: after !== null || more, first: after === null ? null : addressOf(filter), next},
+    empty: {
+      why: t(isNarrowed ? 'agreement.list.noneFound' : 'agreement.list.none', {year: fiscalYear}),
+      todo: add && !isNarrowed ? t('agreement.list.noneTodo') : null,
+      action: null,
+    },
+  }
+}
+
+export const scoreShown = (score: number | null | undefined): string | null =>
+  score === null || score === undefined ? null : formatScore(score)
+
+const filterFields = ({framework, state}: AgreementFilter, {lang, t}: PageReader) => {
+  const one = {kind: 'select', blank: 'list.all', optional: true} as const
+  const ofFramework = frameworks.map(({framework: value}) => ({value, label: frameworkName(value, lang)}))
+  const ofState = listedStates.map((value) => ({value, label: t(`agreement.state.${value}`)}))
+  const fields = [
+    {...one, name: 'framework', label: 'agreement.field.framework', options: ofFramework},
+    {...one, name: 'state', label: 'agreement.field.state', options: ofState},
+  ]
+  return formModel({fields, submission: null}, {framework, state}, [], t).list
+}
+
+/** The kinds of agreement that the reader may draft somewhere. An official without a role may only draft their own. */
+export const kindsFor = ({ability, actor}: PageReader, unitIds: readonly string[]) =>
+  agreementKinds.filter(({level}) =>
+    [...unitIds.map((unitId) => ({unitId, officialId: null})), {unitId: '', officialId: actor.officialId}].some(
+      (side) => (side.officialId === null || isPersonal(level)) && can(ability, 'draft', 'Agreement', {...side, level}),
+    ),
+  )
+
+/** `/agreements/new`. `units`: those for which the reader may draft. */
+export function newAgreementPage(units: readonly Option[], year: number, given: Given, reader: PageReader) {
+  const {lang, t} = reader
+  const kinds = kindsFor(
+    reader,
+    units.map(({value}) => value),
+  )
+  const options = kinds.map(({value, framework, level}) => ({
+    value,
+    label: frameworkName(framework, lang),
+    help: t(`agreement.level.${level}`),
+  }))
+  const fields = [
+    {name: 'kind', kind: 'radios', label: 'agreement.field.framework', options},
+    {name: 'fiscalYear', kind: 'number', label: 'agreement.field.fiscalYear'},
+    ...(units.length > 0
+      ? ([
+          {name: 'unitId', kind: 'select', label: 'agreement.field.unit', options: units},
+          {
+            name: 'official',
+            kind: 'text',
+            label: 'agreement.field.official',
+            help: 'agreement.field.officialHelp',
+            optional: true,
+            max: 255,
+          },
+        ] as const)
+      : []),
+  ] as const
+  const place = {
+    title: t('agreement.new.title'),
+    lead: t('agreement.new.lead'),
+    verb: t('agreement.new.submit'),
+    above: [{label: t('agreement.many'), href: agreementsAddress}],
+    action: agreementsAddress,
+    back: agreementsAddress,
+  }
+  const [only] = units
+  return formPage(place, fields, given, t, {
+    kind: kinds.length === 1 ? (kinds[0]?.value ?? '') : '',
+    fiscalYear: String(year),
+    unitId: units.length === 1 ? (only?.value ?? '') : '',
+  })
+}

@@ -1,0 +1,25 @@
+import {type Reader, withEvents} from '#core'
+import type {AgreementChangeTable} from '../tables.ts'
+import {agreementSubject} from './agreement.ts'
+
+export const changes = withEvents('agreementChange', {
+  subject: agreementSubject,
+  of: 'agreementId',
+  event: 'performance.agreement',
+  as: {signedOn: 'day'},
+  // the event's type and reason, the decision, and what the events of drafting tell step by step
+  untold: ['state', 'reason', 'decisionId', 'newEdition', 'oldEdition'],
+})
+
+/** Every change of an agreement, the latest first. */
+export const changesOf = (db: Reader, agreementId: string): Promise<AgreementChangeTable[]> =>
+  db.selectFrom('agreementChange').selectAll().where('agreementId', '=', agreementId).orderBy('id', 'desc').execute()
+
+/** The change that is being drafted or signed, if there is one. */
+export const openChange = (db: Reader, agreementId: string): Promise<AgreementChangeTable | undefined> =>
+  db
+    .selectFrom('agreementChange')
+    .selectAll()
+    .where('agreementId', '=', agreementId)
+    .where('state', 'in', ['draft', 'proposed', 'half-signed'])
+    .executeTakeFirst()

@@ -1,0 +1,91 @@
+// What a new edition of an agreement changes: its scale and periods, and indicators that are added, dropped, or given
+// other weights or targets.
+import {z} from 'zod'
+import type {Translate} from '#core'
+import {requiredText} from '#web/fields'
+import {formatValue, formatWeight} from '../decimal.ts'
+import type {Scale} from '../framework/framework.ts'
+import {isDropped, targetsOf} from '../indicator/indicator.ts'
+import type {AgreementChangeTable, AgreementTable, IndicatorTable} from '../tables.ts'
+import {periodsOf} from './agreement.ts'
+
+const version = z.coerce.number().int().catch(0)
+
+export const changeBeginning = z.object({reason: requiredText(2000), version})
+export const changeWithdrawal = z.object({version})
+
+/** The part of an agreement that a change may touch. `periods` are in months. */
+export type Edition = {scale: Scale; periods: number[]; indicators: IndicatorTable[]}
+
+export const editionOf = (row: Pick<AgreementTable, 'scale' | 'periods'>, indicators: IndicatorTable[]): Edition => ({
+  scale: row.scale,
+  periods: periodsOf(row),
+  indicators,
+})
+
+export const editionAfter = ({newEdition}: Pick<AgreementChangeTable, 'newEdition'>): Edition =>
+  JSON.parse(newEdition) as Edition
+
+/** What held until a change was signed. */
+export const editionBefore = ({oldEdition, newEdition}: Pick<AgreementChangeTable, 'oldEdition' | 'newEdition'>) =>
+  JSON.parse(oldEdition ?? newEdition) as Edition
+
+/** The targets as people read them, such as `70 / 75 / 80`, or the words for a yes-or-no indicator. */
+export const saidTargets = (row: Pick<IndicatorTable, 'direction' | 'targets'>, t: Translate): string => {
+  if (row.direction === 'yes-no') return t('agreement.direction.yes-no')
+  return targetsOf(row).map(formatValue).join(' / ') || t('agreement.noTargets')
+}
+
+const told: readonly [label: string, say: (row: IndicatorTable, t: Translate) => string][] = [
+  ['agreement.field.name', ({name}) => name],
+  ['agreement.field.weight', ({weight}) => formatWeight(weight)],
+  ['agreement.field.measure', ({measure}) => measure],
+  ['agreement.field.direction', ({direction}, t) => t(`agreement.direction.${direction}`)],
+  ['agreement.field.targets', saidTargets],
+  ['agreement.field.dataSource', ({dataSource}) => dataSource ?? ''],
+  ['agreement.field.evidence', ({evidence}) => evidence ?? ''],
+]
+
+export type Difference = {
+  kind: 'terms' | 'added' | 'dropped' | 'changed'
+  name: string
+  fields: {label: string; before: string; after: string}[]
+}
+
+/** Differences in scale and periods first, then those of each indicator. Whatever stays the same is left out. */
+export const differences = (before: Edition, after: Edition, t: Translate): Difference[] => [
+  ...termsChanged(before, after, t),
+  ...indicatorsChanged(before.indicators, after.indicators, t),
+]
+
+function termsChanged(before: Edition, after: Edition, t: Translate): Difference[] {
+  const saidScale = ({scale}: Edition) => t(`agreement.scale.${scale}`)
+  const saidPeriods = ({periods}: Edition) => periods.map((months) => t('agreement.months', {months})).join(', ')
+  const fields = [
+    {label: t('agreement.field.scale'), before: saidScale(before), after: saidScale(after)},
+    {label: t('agreement.field.periods'), before: saidPeriods(before), after: saidPeriods(after)},
+  ].filter((field) => field.before !== field.after)
+  return fields.length === 0 ? [] : [{kind: 'terms', name: '', fields}]
+}
+
+function indicatorsChanged(
+  before: readonly IndicatorTable[],
+  after: readonly IndicatorTable[],
+  t: Translate,
+): Difference[] {
+  const [was, is] = [before, after].map(
+    (rows) => new Map(rows.filter((row) => !isDropped(row)).map((row) => [row.id, row])),
+  )
+  if (!was || !is) return []
+  const dropped = [...was.values()].filter(({id}) => !is.has(id))
+  return [
+    ...[...is.values()].flatMap((row): Difference[] => {
+      const old = was.get(row.id)
+      const fields = told
+        .map(([label, say]) => ({label: t(label), before: old ? say(old, t) : '', after: say(row, t)}))
+        .filter((field) => field.before !== field.after)
+      return fields.length === 0 ? [] : [{kind: old ? 'changed' : 'added', name: old?.name ?? row.name, fields}]
+    }),
+    ...dropped.map(({name}): Difference => ({kind: 'dropped', name, fields: []})),
+  ]
+}

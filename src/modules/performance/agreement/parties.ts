@@ -1,0 +1,70 @@
+// Finds who gives and who receives an agreement, as far as this program knows who holds their offices, and which way
+// the agreement goes to be signed.
+
+import type {Office, Parts, Reader} from '#core'
+import {type RouteTemplate, signersOf} from '#services/approvals'
+import {frameworkOf} from '../framework/framework.ts'
+import type {AgreementTable} from '../tables.ts'
+import {agreementMatter} from './agreement.ts'
+
+export type Party = {name: string; post: string}
+
+const heads = ['unit-head', 'head-of-office'] as const
+
+/** Who holds the office over a unit today, as their signature names them; null if nobody does. */
+async function holderOf(parts: Parts, db: Reader, unitId: string, office: Office): Promise<Party | null> {
+  const [signer] = await signersOf(parts, db, {offices: [office], unitId, matter: agreementMatter})
+  // a signer without a person has an id without a dot, and only the post in their lines
+  if (!signer?.id.includes('.')) return null
+  return {name: (signer.lines[0] ?? '').replace(/^\(|\)$/g, ''), post: signer.lines.at(-1) ?? ''}
+}
+
+/** Who heads a unit: its own head, or for the Provincial Office its Chief. */
+async function headOf(parts: Parts, db: Reader, unitId: string): Promise<(Party & {office: Office}) | null> {
+  for (const office of heads) {
+    const party = await holderOf(parts, db, unitId, office)
+    if (party) return {...party, office}
+  }
+  return null
+}
+
+type Sides = Pick<AgreementTable, 'framework' | 'fiscalYear' | 'level' | 'unitId'>
+
+/** The office holder who gives an agreement that is not a person's. */
+export async function makerOf(parts: Parts, db: Reader, {level, unitId}: Sides): Promise<Party> {
+  const found = level === 'province' ? await holderOf(parts, db, unitId, 'governor') : await headOf(parts, db, unitId)
+  return found ? {name: found.name, post: found.post} : {name: '', post: ''}
+}
+
+export async function receiverOf(parts: Parts, db: Reader, of: Sides): Promise<Party> {
+  const {side, post} = frameworkOf(of.framework, of.fiscalYear).receiver
+  if (side === 'outside') return {name: '', post}
+  const found =
+    side === 'governor' ? await holderOf(parts, db, of.unitId, 'governor') : await headOf(parts, db, of.unitId)
+  return found ? {name: found.name, post: found.post} : {name: '', post}
+}
+
+const signs = (office: Office) => ({office, kind: 'signature' as const})
+
+/**
+ * The ways an agreement can go to be signed. Officials sign their own agreement by sending it, so they are no step
+ * here.
+ */
+export const signingRoutes: [RouteTemplate, ...RouteTemplate[]] = [
+  {id: 'unit-head-governor', label: 'agreement.route.governor', steps: [signs('unit-head'), signs('governor')]},
+  {
+    id: 'head-of-office-governor',
+    label: 'agreement.route.governor',
+    steps: [signs('head-of-office'), signs('governor')],
+  },
+  {id: 'governor', label: 'agreement.route.outside', steps: [signs('governor')]},
+  {id: 'unit-head', label: 'agreement.route.head', steps: [signs('unit-head')]},
+  {id: 'head-of-office', label: 'agreement.route.head', steps: [signs('head-of-office')]},
+]
+
+export async function signingRoute(parts: Parts, db: Reader, of: Sides): Promise<string> {
+  const {side} = frameworkOf(of.framework, of.fiscalYear).receiver
+  if (side === 'outside') return 'governor'
+  const office = (await headOf(parts, db, of.unitId))?.office ?? 'unit-head'
+  return side === 'governor' ? `${office}-governor` : office
+}

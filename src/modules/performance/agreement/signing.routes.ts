@@ -1,0 +1,108 @@
+// The pages on which an agreement gets its parties, is signed, changed or cancelled.
+
+import {type Action, inWork, type Parts, type Work} from '#core'
+import {decisionAddress} from '#services/approvals'
+import {storeFile} from '#services/files'
+import {actionRoute, type Ctx, callerOf, changing, type Done, formRoute, type Given, type Routes, show} from '#web'
+import {readForm} from '#web/fields'
+import {type PageReader, readerOf} from '../reader.ts'
+import {cancelAgreement} from './agreement.actions.ts'
+import type {NamedAgreement} from './agreement.store.ts'
+import {
+  agreementAddress,
+  agreementProposal,
+  agreementSubject,
+  agreementTerms,
+  cancellation,
+  changeTerms,
+  outsideSignature,
+  penned,
+} from './agreement.ts'
+import {outsidePage, proposalPage, reasonPage, termsPage} from './agreement-form.page.ts'
+import {agreementOf, agreementTo, drafted} from './agreement-of.routes.ts'
+import {beginChange, withdrawChange} from './change.actions.ts'
+import {changeBeginning, changeWithdrawal} from './change.ts'
+import {proposeAgreement, recordOutsideSignature} from './signing.actions.ts'
+import {settleTerms} from './terms.actions.ts'
+
+const one = agreementAddress(':id')
+const change = changing(agreementOf, agreementAddress, 'agreement.said.')
+
+type Page = (row: NamedAgreement, given: Given, reader: PageReader) => Parameters<typeof show>[3]
+
+export function signingRoutesOf(router: Routes, parts: Parts): void {
+  const form = (path: string, action: Action<'Agreement'>, page: Page, submit: (ctx: Ctx) => Promise<Done>) =>
+    formRoute(router, {
+      path: `${one}/${path}`,
+      show: async (ctx, given) => {
+        const model = page(await agreementTo(ctx, parts, action), given, readerOf(ctx, parts))
+        show(ctx, parts, 'form', model, given.status)
+      },
+      submit,
+    })
+  formRoute(router, {
+    path: `${one}/terms`,
+    show: async (ctx, given) => {
+      const {agreement, draft} = await drafted(ctx, parts)
+      show(ctx, parts, 'form', termsPage(agreement, draft, given, readerOf(ctx, parts)), given.status)
+    },
+    submit: async (ctx) => {
+      const {draft} = await drafted(ctx, parts)
+      const given = draft.change ? readForm(changeTerms, ctx.state.body) : readForm(agreementTerms, ctx.state.body)
+      return change(ctx, parts, 'settled', (work, id) => settleTerms(work, id, given))
+    },
+  })
+  form(
+    'proposal',
+    'propose',
+    (row, given, reader) => proposalPage(row, isAnothers(row, reader.actor.officialId), given, reader),
+    (ctx) => submitProposal(ctx, parts),
+  )
+  form('signature', 'propose', outsidePage, (ctx) => submitOutside(ctx, parts))
+  form(
+    'change',
+    'draft',
+    (row, given, reader) => reasonPage(row, 'change', given, reader),
+    (ctx) =>
+      change(ctx, parts, 'changing', (work, id) => beginChange(work, id, readForm(changeBeginning, ctx.state.body))),
+  )
+  form(
+    'cancellation',
+    'draft',
+    (row, given, reader) => reasonPage(row, 'cancellation', given, reader),
+    (ctx) =>
+      change(ctx, parts, 'cancelled', (work, id) => cancelAgreement(work, id, readForm(cancellation, ctx.state.body))),
+  )
+  actionRoute(router, `${one}/change/withdrawal`, (ctx) =>
+    change(ctx, parts, 'withdrawn', (work, id) => withdrawChange(work, id, readForm(changeWithdrawal, ctx.state.body))),
+  )
+}
+
+/** Whether somebody else sends an official's agreement, who must then have signed it on paper. */
+const isAnothers = ({officialId}: NamedAgreement, reader: string | null) => officialId !== null && officialId !== reader
+
+async function submitProposal(ctx: Ctx, parts: Parts): Promise<Done> {
+  const row = await agreementTo(ctx, parts, 'propose')
+  const given = isAnothers(row, ctx.state.caller.actor.officialId)
+    ? readForm(penned, ctx.state.body)
+    : {...readForm(agreementProposal, ctx.state.body), signedOn: null}
+  const location = await inWork(parts, callerOf(ctx), async (work) => {
+    await keepScans(work, row, ctx)
+    return decisionAddress(await proposeAgreement(work, parts, row.id, given))
+  })
+  return {location, said: {key: 'agreement.said.proposed'}}
+}
+
+async function submitOutside(ctx: Ctx, parts: Parts): Promise<Done> {
+  const row = await agreementTo(ctx, parts, 'propose')
+  return change(ctx, parts, 'signed', async (work, id) => {
+    await recordOutsideSignature(work, id, readForm(outsideSignature, ctx.state.body))
+    await keepScans(work, row, ctx)
+  })
+}
+
+/** Stores the scans of a paper signature that came with the form. */
+async function keepScans(work: Work, {id, unitId}: NamedAgreement, ctx: Ctx): Promise<void> {
+  for (const {field, name, bytes} of ctx.state.uploads)
+    await storeFile(work, {name, bytes, subject: agreementSubject, subjectId: id, unitId, field})
+}

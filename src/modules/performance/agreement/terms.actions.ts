@@ -1,0 +1,42 @@
+// Sets the parties, scale and periods of a draft, which is either a new agreement or a change of a signed one.
+import {assertUnchanged, type Work} from '#core'
+import type {Scale} from '../framework/framework.ts'
+import {draftFor, keepDraft} from '../indicator/draft.actions.ts'
+import {targetsOf} from '../indicator/indicator.ts'
+import {targetsOnScale} from '../indicator/score.ts'
+import {begunPeriods} from '../report/report.store.ts'
+import type {IndicatorTable} from '../tables.ts'
+import {agreements} from './agreement.store.ts'
+import type {AgreementTerms, ChangeTerms} from './agreement.ts'
+
+/**
+ * On another scale the targets are converted, and may be corrected afterwards. Periods for which something was already
+ * reported are kept.
+ * @throws Refusal not-found, forbidden, conflict
+ */
+export async function settleTerms(work: Work, id: string, given: AgreementTerms | ChangeTerms): Promise<void> {
+  const draft = await draftFor(work, id)
+  const {agreement, change, indicators} = draft
+  assertUnchanged(change ?? agreement, given.version)
+  const wanted = [...new Set([...given.periods.map(Number), ...(await begunPeriods(work.db, id))])]
+  const periods = JSON.stringify(wanted.sort((a, b) => a - b))
+  const {scale} = given
+  const terms = {...('makerName' in given && !change ? partiesOf(given) : {}), scale, periods}
+  if (!change) await agreements.update(work, agreement, terms)
+  const rows = scale === agreement.scale ? indicators : indicators.map((row) => onScale(row, agreement.scale, scale))
+  await keepDraft(work, {...draft, agreement: {...agreement, ...terms}}, rows)
+  agreements.tell(work, agreement, 'terms-settled', agreements.changed(agreement, terms))
+}
+
+const partiesOf = ({makerName, makerPost, receiverName, receiverPost}: AgreementTerms) => ({
+  makerName,
+  makerPost,
+  receiverName: receiverName ?? '',
+  receiverPost,
+})
+
+const onScale = (row: IndicatorTable, from: Scale, to: Scale): IndicatorTable => ({
+  ...row,
+  targets: JSON.stringify(targetsOnScale(targetsOf(row), from, to)),
+  version: row.version + 1,
+})

@@ -1,0 +1,77 @@
+import type {Abilities, ConditionSource, DefineAbilities, Office} from '#core'
+import type {AppraisalState, RoundState} from './tables.ts'
+
+const publicStates: RoundState[] = ['announced', 'open', 'told', 'destroyed']
+const afterScoring: AppraisalState[] = ['scored', 'forwarded', 'reviewed', 'told', 'acknowledged']
+const afterForwarding = afterScoring.slice(1)
+const underReview: AppraisalState[] = ['scored', 'forwarded']
+const untold: AppraisalState[] = ['under-way', 'scored', 'forwarded', 'reviewed']
+const told: AppraisalState[] = ['told', 'acknowledged']
+
+/** `as` gives the condition under which the reader stands at a place on the form. */
+function allowSuperior(
+  allow: Abilities['allow'],
+  as: (place: 'assessor' | 'reviewer' | 'upper') => Record<string, ConditionSource[string]>,
+): void {
+  const whenCome = [
+    as('assessor'),
+    {...as('reviewer'), state: {$in: afterScoring}},
+    {...as('upper'), state: {$in: afterForwarding}},
+  ]
+  for (const subject of ['Appraisal', 'AppraisalResult'] as const)
+    for (const which of whenCome) allow('read', subject, which)
+  allow('review', 'Appraisal', {...as('reviewer'), state: 'scored'})
+  allow('review', 'Appraisal', {...as('upper'), state: 'forwarded'})
+  allow('witness', 'Appraisal', {...as('assessor'), state: 'told'})
+  allow('develop', 'Appraisal', {...as('assessor'), state: {$in: untold}})
+  allow(['read', 'assess'], 'AppraisalShare', as('assessor'))
+}
+
+/**
+ * The rules of a round are public once it is announced. A form may be read by its official, by the superiors it has
+ * reached, by the head of the unit and by HR. Its result (`AppraisalResult`, the same rows) is hidden from the official
+ * until it is told. Somebody who assessed only a part of the time reads that share alone. HR records what superiors
+ * signed on paper (`transcribe`) and may take back only what it recorded. Nobody assesses themselves or keeps their own
+ * form, whatever their roles.
+ */
+export const appraisalAbilities: DefineAbilities = ({actor, allow, forbid, has, units, mandates}) => {
+  if (actor.kind !== 'account') return
+  const rulers = ['governor', 'deputy-governor', 'head-of-office'] as const
+  const keepers = ['hr-head', 'hr-officer'] as const
+  if (actor.officialId !== null || has(...rulers)) allow('read', 'AppraisalRound', {state: {$in: publicStates}})
+  if (has(...rulers)) allow('read', 'AppraisalRound', {unitId: {$in: units(...rulers)}})
+  if (has(...keepers)) {
+    const kept = {unitId: {$in: units(...keepers)}}
+    for (const subject of ['AppraisalRound', 'Appraisal', 'AppraisalGrievance', 'UnitAssessor'] as const)
+      allow(['read', 'keep'], subject, kept)
+    for (const subject of ['AppraisalResult', 'AppraisalShare'] as const) allow('read', subject, kept)
+    allow('witness', 'Appraisal', {...kept, state: 'told'})
+    allow('transcribe', 'Appraisal', {...kept, state: {$in: underReview}})
+    allow('transcribe', 'AppraisalShare', {...kept, state: {$in: ['agreeing', 'under-way']}})
+    allow('transcribe', 'AppraisalShare', {...kept, onPaper: 1})
+    allow('appraise', 'Unit', {id: {$in: units(...keepers)}})
+  }
+  if (has('unit-head'))
+    for (const subject of ['Appraisal', 'AppraisalResult'] as const)
+      allow('read', subject, {unitId: {$in: units('unit-head')}})
+  const allowOffice = (office: Office, unitIds: string[]) =>
+    allowSuperior(allow, (place) => ({[`${place}Office`]: office, unitId: {$in: unitIds}}))
+  if (has('governor')) allowOffice('governor', units('governor'))
+  for (const {mandate, units: covered} of mandates())
+    if (mandate.office === 'governor' && mandate.matters === null) allowOffice('governor', covered)
+  const {officialId} = actor
+  if (officialId === null) return
+  allowSuperior(allow, (place) => ({[`${place}Id`]: officialId}))
+  const own = {officialId}
+  forbid(['assess', 'transcribe'], 'AppraisalShare', own)
+  forbid(['review', 'transcribe', 'witness', 'keep'], 'Appraisal', own)
+  forbid('keep', 'AppraisalGrievance', own)
+  forbid('read', 'AppraisalResult', {...own, state: {$in: untold}})
+  allow('read', 'AppraisalResult', {...own, state: {$in: told}})
+  allow('read', 'Appraisal', own)
+  allow(['read', 'self-assess'], 'AppraisalShare', own)
+  allow('develop', 'Appraisal', {...own, state: {$in: untold}})
+  allow('acknowledge', 'Appraisal', {...own, state: 'told'})
+  allow('grieve', 'Appraisal', {...own, state: {$in: told}})
+  allow('read', 'AppraisalGrievance', own)
+}

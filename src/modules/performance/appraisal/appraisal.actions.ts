@@ -1,0 +1,150 @@
+// What happens after a form is scored: superiors review it, and the official is told, acknowledges the result or files
+// a grievance.
+
+import type {Action, Work} from '#core'
+import {conflict, invalidField, notFound, Refusal} from '#lib'
+import {formsObjectedTo, hasOpenList} from '../calibration/screening/index.ts'
+import {roundKept} from '../round/round.actions.ts'
+import {roundById, rounds} from '../round/round.store.ts'
+import {developmentOf, someUntold, tellReviewed} from './appraisal.store.ts'
+import {
+  appraisalSubject,
+  type Development,
+  type GrievanceTyped,
+  type Outcome,
+  type Review,
+  type ReviewOnPaper,
+  type ToldOnPaper,
+} from './appraisal.ts'
+import {fileResults} from './file-results.actions.ts'
+import {developments, forms, grievances, reviews} from './records.store.ts'
+import type {AppraisalTable} from './tables.ts'
+
+/** @throws Refusal not-found; forbidden; conflict: `version` is not the current one */
+async function formHeld(
+  work: Work,
+  id: string,
+  action: Action<'Appraisal'>,
+  version: number | null,
+): Promise<AppraisalTable> {
+  if (!(await forms.one(work.db, work.ability, id))) throw notFound()
+  // what somebody may do depends on the state, so whoever sent an old form is told of the change first
+  const form = await forms.locked(work, id, version)
+  work.require(action, appraisalSubject, form)
+  return form
+}
+
+/**
+ * A superior agrees with the scores, or disagrees and says why. The form then goes to the next superior, if there is
+ * one.
+ */
+export async function reviewForm(work: Work, id: string, given: Review): Promise<void> {
+  const form = await formHeld(work, id, 'review', given.version)
+  await takeReview(work, form, {...given, on: work.today, onPaper: false})
+}
+
+/** HR records a review that was signed on the printed form. @throws Refusal invalid at `on` */
+export async function recordReviewOnPaper(work: Work, id: string, given: ReviewOnPaper): Promise<void> {
+  const form = await formHeld(work, id, 'transcribe', given.version)
+  if (given.on > work.today) throw invalidField('on', 'appraisal.problem.notYet')
+  const round = await roundById(work.db, form.roundId)
+  if (round && given.on < round.endsOn) throw invalidField('on', 'appraisal.problem.beforeEnd', {day: round.endsOn})
+  await takeReview(work, form, {...given, onPaper: true})
+}
+
+type Taken = Omit<ReviewOnPaper, 'version'> & {onPaper: boolean}
+
+async function takeReview(work: Work, form: AppraisalTable, {agrees, reason, on, onPaper}: Taken): Promise<void> {
+  const step = form.state === 'scored' ? 'reviewer' : 'upper'
+  const hasUpper = form.upperId !== null || form.upperOffice !== null
+  await forms.update(work, form, {state: step === 'reviewer' && hasUpper ? 'forwarded' : 'reviewed'})
+  const review = {
+    appraisalId: form.id,
+    step,
+    agrees: agrees ? 1 : 0,
+    reason,
+    reviewedOn: on,
+    onPaper: onPaper ? 1 : 0,
+  } as const
+  const verb = `${agrees ? 'agreed-to' : 'differed-from'}${onPaper ? '-on-paper' : ''}`
+  await reviews.add(work, review, verb, {unitId: form.unitId, ...(reason && {reason})})
+}
+
+/**
+ * Tells the result to every official whose form is reviewed, and adds it to their file. It can be repeated for forms
+ * that are reviewed later; the round stays open until everybody has been told.
+ * @returns how many were told @throws Refusal conflict: nothing is reviewed, or the screening committee objects to a
+ * list and nobody has decided yet
+ */
+export async function tellResults(work: Work, roundId: string): Promise<number> {
+  const round = await roundKept(work, roundId, 'open', 'told')
+  if (await hasOpenList(work.db, roundId)) throw conflict('calibration.problem.listOpen')
+  const count = await tellReviewed(work.db, roundId, work.today)
+  if (count === 0) {
+    const objected = await formsObjectedTo(work.db, roundId)
+    if (objected > 0) throw new Refusal('conflict', {key: 'calibration.problem.formsOpen', values: {count: objected}})
+    throw conflict('appraisalRound.problem.noneReviewed')
+  }
+  const state = (await someUntold(work.db, roundId)) ? 'open' : 'told'
+  await rounds.change(work, round, {state, toldOn: round.toldOn ?? work.today}, 'results-told', {after: {count}})
+  await fileResults(work, round)
+  return count
+}
+
+export async function acknowledge(work: Work, id: string, version: number): Promise<void> {
+  const form = await formHeld(work, id, 'acknowledge', version)
+  await forms.change(work, form, {state: 'acknowledged', acknowledgedOn: work.today}, 'acknowledged')
+}
+
+/**
+ * Records that the official signed the printed result, or refused to, and who witnessed the refusal. @throws Refusal
+ * invalid at `on`
+ */
+export async function recordToldOnPaper(work: Work, id: string, given: ToldOnPaper): Promise<void> {
+  const form = await formHeld(work, id, 'witness', given.version)
+  const {signed, on, witness, reason} = given
+  if (on > work.today) throw invalidField('on', 'appraisal.problem.notYet')
+  if (form.toldOn !== null && on < form.toldOn)
+    throw invalidField('on', 'appraisal.problem.beforeTold', {day: form.toldOn})
+  const refusal = signed ? {} : {refusalWitness: witness, refusalReason: reason}
+  const verb = signed ? 'acknowledged-on-paper' : 'acknowledgement-refused'
+  await forms.change(work, form, {state: 'acknowledged', acknowledgedOn: on, ...refusal}, verb)
+}
+
+/**
+ * Adds something the official is to learn; official and assessor both may. @throws Refusal forbidden: the result has
+ * been told
+ */
+export async function planDevelopment(work: Work, id: string, given: Development): Promise<void> {
+  const {unitId} = await formHeld(work, id, 'develop', null)
+  await developments.add(work, {appraisalId: id, ...given}, 'development-planned', {unitId})
+}
+
+export async function dropDevelopment(work: Work, id: string, entryId: string): Promise<void> {
+  const {unitId} = await formHeld(work, id, 'develop', null)
+  const entry = (await developmentOf(work.db, id)).find((each) => each.id === entryId)
+  if (!entry) throw notFound()
+  await developments.remove(work, entry, 'development-dropped', {unitId})
+}
+
+/** Records that the official has complained about the result, and to whom. @throws Refusal invalid at `filedOn` */
+export async function fileGrievance(work: Work, id: string, given: GrievanceTyped): Promise<void> {
+  const form = await formHeld(work, id, 'grieve', null)
+  if (given.filedOn > work.today) throw invalidField('filedOn', 'appraisal.problem.notYet')
+  if (form.toldOn !== null && given.filedOn < form.toldOn)
+    throw invalidField('filedOn', 'appraisal.problem.beforeTold', {day: form.toldOn})
+  const {officialId, unitId} = form
+  await grievances.add(work, null, {appraisalId: id, officialId, unitId, ...given}, 'filed')
+}
+
+/** Records how a grievance was decided. @throws Refusal invalid at `decidedOn`; conflict: already decided */
+export async function recordOutcome(work: Work, id: string, grievanceId: string, given: Outcome): Promise<void> {
+  const {version, ...outcome} = given
+  const row = await grievances.held(work, grievanceId, 'keep', version)
+  if (row.appraisalId !== id) throw notFound()
+  if (row.decidedOn !== null) throw conflict('refusal.changed')
+  if (outcome.decidedOn > work.today) throw invalidField('decidedOn', 'appraisal.problem.notYet')
+  if (outcome.decidedOn < row.filedOn)
+    throw invalidField('decidedOn', 'appraisal.problem.beforeFiled', {day: row.filedOn})
+  await grievances.change(work, row, outcome, 'decided')
+}

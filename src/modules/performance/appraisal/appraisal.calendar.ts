@@ -1,0 +1,25 @@
+import {type Caller, canSome, type Parts} from '#core'
+import type {CalendarEntry, Days} from '#services/calendar'
+import {appraisalsAddress} from '../round/round.ts'
+import {appraisalSubject, assessmentsAddress, reviewsAddress, shareSubject} from './appraisal.ts'
+import {formsWaiting, toAgree, toAssessOneself, toScore, type Waiting} from './tasks.store.ts'
+
+/** The next day of each step of an appraisal that is the reader's to take. */
+export async function appraisalEntries({db}: Parts, {ability, actor}: Caller, {to}: Days): Promise<CalendarEntry[]> {
+  const assesses = canSome(ability, 'assess', shareSubject)
+  const assessed = canSome(ability, 'self-assess', shareSubject)
+  const step = async (name: string, href: string, waiting?: Promise<Waiting> | false): Promise<CalendarEntry[]> => {
+    const day = waiting && (await waiting).dueOn
+    const key = `appraisal-${name}-${actor.accountId}`
+    return day ? [{key, kind: 'deadline', label: {key: `appraisal.tile.${name}`}, href, day}] : []
+  }
+  const steps = await Promise.all([
+    step('agree', assessmentsAddress, assesses && toAgree(db, ability, 'assess')),
+    step('score', assessmentsAddress, assesses && toScore(db, ability, to)),
+    step('review', reviewsAddress, canSome(ability, 'review', appraisalSubject) && formsWaiting(db, ability, 'review')),
+    step('write', appraisalsAddress, assessed && toAgree(db, ability, 'write')),
+    step('self', appraisalsAddress, assessed && toAssessOneself(db, ability, to)),
+    step('acknowledge', appraisalsAddress, assessed && formsWaiting(db, ability, 'acknowledge')),
+  ])
+  return steps.flat()
+}

@@ -1,0 +1,181 @@
+import {type Action, can} from '#core'
+import type {TimelineEvent} from '#services/history'
+import {formatDay, fullName} from '#thai'
+import {confirmButton} from '#web'
+import {formatWeight} from '../decimal.ts'
+import type {PageReader} from '../reader.ts'
+import {appraisalsAddress, roundAddress, roundName} from '../round/round.ts'
+import type {AppraisalRow} from './appraisal.store.ts'
+import {appraisalSubject, formAddress, grievanceSubject, resultSubject, stateTones} from './appraisal.ts'
+import {type Names, sayScore, shareShown, superiorName} from './share-card.page.ts'
+import type {
+  AppraisalDevelopmentTable,
+  AppraisalGrievanceTable,
+  AppraisalItemTable,
+  AppraisalReviewTable,
+  AppraisalShareTable,
+  AppraisalTable,
+} from './tables.ts'
+import {wayOf} from './way.page.ts'
+
+export const formBadge = ({state}: Pick<AppraisalTable, 'state'>, {t}: Pick<PageReader, 't'>) => ({
+  tone: stateTones[state],
+  label: t(`appraisal.state.${state}`),
+})
+
+export type FormContent = {
+  form: AppraisalRow
+  shares: readonly AppraisalShareTable[]
+  items: readonly AppraisalItemTable[]
+  reviews: readonly AppraisalReviewTable[]
+  development: readonly AppraisalDevelopmentTable[]
+  grievances: readonly AppraisalGrievanceTable[]
+  names: Names
+}
+
+export type FormRead = FormContent & {history: {events: TimelineEvent[]; all: string | null}}
+
+export const crumbsOf = (form: AppraisalRow, reader: PageReader) => [
+  {label: reader.t('appraisalRound.many'), href: appraisalsAddress},
+  {label: roundName({...form, number: form.roundNumber}, reader), href: roundAddress(form.roundId)},
+]
+
+/** `/appraisals/:id`. The result is shown only to readers who may see it. */
+export function appraisalPage(read: FormRead, reader: PageReader) {
+  const {form, shares, reviews, development, grievances, history} = read
+  const {ability, lang, t} = reader
+  const address = formAddress(form.id)
+  const may = (action: Action<'Appraisal'>) => can(ability, action, appraisalSubject, form)
+  const sees = can(ability, 'read', resultSubject, form)
+  const develops = may('develop')
+  const day = (of: string) => formatDay(of, lang, 'long')
+  const cards = shares.map((share) => shareShown(share, shares.length, read, sees, reader))
+  return {
+    title: fullName(form),
+    crumbs: [...crumbsOf(form, reader), {label: fullName(form), href: null}],
+    status: formBadge(form, reader),
+    lead: [form.positionTitle, form.positionLevel, form.unitName].filter(Boolean).join(' · '),
+    way: wayOf(form, shares, reader),
+    print: `${address}/print`,
+    review: may('review') ? `${address}/review` : null,
+    reviewOnPaper: may('transcribe') && !may('review') ? `${address}/review/paper` : null,
+    acknowledge: may('acknowledge') ? acknowledgeButton(form, address, reader) : null,
+    toldOnPaper: may('witness') ? `${address}/paper` : null,
+    grieve: may('grieve') ? `${address}/grievances/new` : null,
+    result: sees && form.score !== null ? resultOf(form, reader) : null,
+    pending: sees || form.state === 'under-way' ? null : t('appraisal.notTold'),
+    next: cards.flatMap(({ways}) => ways).find(({main}) => main) ?? null,
+    shares: cards,
+    reviews: sees
+      ? reviews.map((each) => ({
+          who: reviewerOf(each, read, reader),
+          note: each.onPaper === 1 ? t('appraisal.review.recordedBy', {name: each.recordedByName}) : null,
+          on: each.reviewedOn,
+          badge: {
+            tone: each.agrees === 1 ? 'good' : 'attention',
+            label: t(each.agrees === 1 ? 'appraisal.review.agrees' : 'appraisal.review.differs'),
+          },
+          reason: each.reason,
+        }))
+      : [],
+    development: development.map(({id, need, way, period}) => ({
+      need,
+      way,
+      period,
+      removal: develops
+        ? confirmButton(
+            {
+              action: `${address}/development/${id}/removal`,
+              label: t('appraisal.development.drop'),
+              what: need,
+              danger: true,
+            },
+            t,
+          )
+        : null,
+    })),
+    develop: develops ? `${address}/development/new` : null,
+    grievances: grievances.map((each) => ({
+      reason: each.reason,
+      said: t('appraisal.grievance.filed', {on: each.filedOn, with: each.filedWith}),
+      outcome: each.outcome,
+      decidedOn: each.decidedOn && day(each.decidedOn),
+      decide:
+        each.decidedOn === null && can(ability, 'keep', grievanceSubject, each)
+          ? `${address}/grievances/${each.id}`
+          : null,
+    })),
+    facts: factsOf(read, reader),
+    history: history.events,
+    allHistory: history.all,
+  }
+}
+
+/** Who reviewed a form. For a signature on paper it is the person the form names, not whoever recorded it. */
+export function reviewerOf(
+  {step, onPaper, recordedByName}: AppraisalReviewTable,
+  {form, names}: Pick<FormContent, 'form' | 'names'>,
+  reader: Pick<PageReader, 't'>,
+): string {
+  if (onPaper === 0) return recordedByName
+  return superiorName(form[`${step}Id`], form[`${step}Office`], names, reader) ?? recordedByName
+}
+
+const resultOf = (form: AppraisalRow, {t}: PageReader) => ({
+  grade: form.grade,
+  tiles: (['resultsScore', 'behaviourScore', 'score'] as const).map((name) => ({
+    label: t(`appraisal.field.${name}`),
+    value: sayScore(form[name]) ?? '-',
+    note:
+      name === 'score'
+        ? form.grade
+        : t('appraisal.ofWeight', {
+            weight: formatWeight(name === 'resultsScore' ? form.resultsWeight : form.behaviourWeight),
+          }),
+    href: null,
+    tone: 'neutral',
+  })),
+})
+
+const acknowledgeButton = ({version}: AppraisalRow, address: string, {t}: PageReader) =>
+  confirmButton(
+    {
+      action: `${address}/acknowledgement`,
+      label: t('appraisal.acknowledge.title'),
+      what: t('appraisal.acknowledge.what'),
+      follows: [t('appraisal.acknowledge.follows')],
+      version,
+    },
+    t,
+  )
+
+function factsOf({form, names}: FormRead, reader: PageReader) {
+  const {lang, t} = reader
+  const fact = (name: string, value: string | null, note: string | null = null) => ({
+    label: t(`appraisal.field.${name}`),
+    value,
+    href: null,
+    note,
+  })
+  const day = (of: string | null) => of && formatDay(of, lang, 'long')
+  const {assessorId, assessorOffice, reviewerId, reviewerOffice, upperId, upperOffice} = form
+  const facts = [
+    fact('period', t('appraisal.period', {from: form.startsOn, to: form.endsOn})),
+    fact('assessor', superiorName(assessorId, assessorOffice, names, reader)),
+    fact('reviewer', superiorName(reviewerId, reviewerOffice, names, reader)),
+    fact('upper', superiorName(upperId, upperOffice, names, reader)),
+    fact(
+      'weights',
+      `${formatWeight(form.resultsWeight)} : ${formatWeight(form.behaviourWeight)}`,
+      form.onProbation === 1 ? t('appraisal.onProbation') : null,
+    ),
+    fact('toldOn', day(form.toldOn)),
+    fact(
+      'acknowledgedOn',
+      day(form.acknowledgedOn),
+      form.refusalWitness && t('appraisal.refused', {witness: form.refusalWitness}),
+    ),
+  ]
+  // a missing assessor is shown as missing; other empty facts are left out, since the steps above show what is to come
+  return facts.filter(({value}, at) => value !== null || at === 1)
+}

@@ -1,0 +1,84 @@
+// The printed form, always in Thai: what was agreed and scored, with space for the signatures.
+
+import {type Ability, can, translator} from '#core'
+import {postName} from '#modules/personnel'
+import {fullName} from '#thai'
+import {formatWeight} from '../decimal.ts'
+import {periodName} from '../round/round.paper.ts'
+import {schemeOf} from '../round/round.ts'
+import {type FormContent, reviewerOf} from './appraisal.page.ts'
+import {formAddress, resultSubject} from './appraisal.ts'
+import {sayScore, superiorName} from './share-card.page.ts'
+import type {AppraisalItemTable, AppraisalShareTable} from './tables.ts'
+
+const thai = {t: translator('th')}
+const empty = '-'
+
+/** Scores are left out for readers who may not see them yet. */
+export function appraisalPaper({form, shares, items, reviews, development, names}: FormContent, ability: Ability) {
+  const {t} = thai
+  const sees = can(ability, 'read', resultSubject, form)
+  const round = {...form, number: form.roundNumber}
+  const about = schemeOf(form).about.th
+  const name = fullName(form)
+  const {assessorId, assessorOffice, reviewerId, reviewerOffice, upperId, upperOffice} = form
+  const signers = [
+    {name, post: 'ผู้รับการประเมิน'},
+    {name: superiorName(assessorId, assessorOffice, names, thai), post: 'ผู้ประเมิน'},
+    {name: superiorName(reviewerId, reviewerOffice, names, thai), post: 'ผู้บังคับบัญชาเหนือขึ้นไป'},
+    {name: superiorName(upperId, upperOffice, names, thai), post: 'ผู้บังคับบัญชาเหนือขึ้นไปอีกชั้นหนึ่ง'},
+  ]
+  return {
+    title: `แบบสรุป${about} ${name} ${periodName(round)}`,
+    crumbs: [],
+    back: formAddress(form.id),
+    head: `แบบสรุป${about}`,
+    period: periodName(round),
+    between: t('appraisal.paper.between', {from: form.startsOn, to: form.endsOn}),
+    facts: [
+      {label: 'ชื่อผู้รับการประเมิน', value: name},
+      {label: 'ตำแหน่ง', value: postName(form) || empty},
+      {label: 'หน่วยงาน', value: form.unitName},
+    ],
+    shares: shares.map((share) => ({
+      title:
+        shares.length > 1
+          ? t('appraisal.paper.share', {from: share.startsOn, to: share.endsOn, days: share.days})
+          : null,
+      parts: partsOf(share, items, sees),
+      comment: sees ? share.comment : null,
+    })),
+    summary: [
+      {part: 'ผลสัมฤทธิ์ของงาน', weight: formatWeight(form.resultsWeight), score: form.resultsScore},
+      {part: 'พฤติกรรมการปฏิบัติราชการ', weight: formatWeight(form.behaviourWeight), score: form.behaviourScore},
+      {part: 'คะแนนรวม', weight: '100', score: form.score},
+    ].map((row) => ({...row, score: (sees && sayScore(row.score)) || empty})),
+    grade: sees ? form.grade : null,
+    reviews: sees
+      ? reviews.map((review) =>
+          t(`appraisal.paper.${review.agrees === 1 ? 'agrees' : 'differs'}`, {
+            who: reviewerOf(review, {form, names}, thai),
+            on: review.reviewedOn,
+            reason: review.reason ?? '',
+          }),
+        )
+      : [],
+    refused: sees && form.refusalWitness ? t('appraisal.refused', {witness: form.refusalWitness}) : null,
+    development: development.map(({need, way, period}) => ({need, way, period})),
+    signers: signers.flatMap((signer) => (signer.name === null ? [] : [{...signer, name: signer.name}])),
+  }
+}
+
+const partsOf = ({id}: AppraisalShareTable, items: readonly AppraisalItemTable[], sees: boolean) =>
+  (['result', 'competency'] as const).map((kind) => ({
+    title: thai.t(`appraisal.part.${kind}`),
+    rows: items
+      .filter((item) => item.shareId === id && item.kind === kind)
+      .map(({number, name, target, weight, selfScore, score}) => ({
+        place: number,
+        name: target === null ? name : `${name} (เป้าหมาย ${target})`,
+        weight: formatWeight(weight),
+        selfScore: sayScore(selfScore) ?? empty,
+        score: (sees && sayScore(score)) || empty,
+      })),
+  }))

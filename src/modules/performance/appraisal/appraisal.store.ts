@@ -1,0 +1,192 @@
+import {type ExpressionBuilder, sql} from 'kysely'
+import {type Ability, type Database, type Reader, visible, type Writer} from '#core'
+import {fullName} from '#thai'
+import type {
+  AppraisalDevelopmentTable,
+  AppraisalGrievanceTable,
+  AppraisalItemTable,
+  AppraisalReviewTable,
+  AppraisalShareTable,
+} from './tables.ts'
+
+export const appraisalsWithNames = (db: Reader) =>
+  db
+    .selectFrom('appraisal')
+    .innerJoin('official', 'official.id', 'appraisal.officialId')
+    .innerJoin('unit', 'unit.id', 'appraisal.unitId')
+    .innerJoin('appraisalRound', 'appraisalRound.id', 'appraisal.roundId')
+    .selectAll('appraisal')
+    .select(['official.title', 'official.firstName', 'official.surname', 'unit.name as unitName'])
+    .select(['appraisalRound.staffKind', 'appraisalRound.fiscalYear', 'appraisalRound.number as roundNumber'])
+    .select(['appraisalRound.startsOn', 'appraisalRound.endsOn', 'appraisalRound.agreedBy', 'appraisalRound.scoredBy'])
+    .select(['appraisalRound.reviewedBy', 'appraisalRound.acknowledgedBy'])
+
+export type AppraisalRow = Awaited<ReturnType<ReturnType<typeof appraisalsWithNames>['execute']>>[number]
+
+export const visibleAppraisal = (db: Reader, ability: Ability, id: string): Promise<AppraisalRow | undefined> =>
+  appraisalsWithNames(db)
+    .where('appraisal.id', '=', id)
+    .where(visible(ability, 'read', 'Appraisal', 'appraisal'))
+    .executeTakeFirst()
+
+export const appraisalById = (db: Reader, id: string): Promise<AppraisalRow | undefined> =>
+  appraisalsWithNames(db).where('appraisal.id', '=', id).executeTakeFirst()
+
+export const visibleShare = (
+  db: Reader,
+  ability: Ability,
+  appraisalId: string,
+  id: string,
+): Promise<AppraisalShareTable | undefined> =>
+  db
+    .selectFrom('appraisalShare')
+    .selectAll()
+    .where('id', '=', id)
+    .where('appraisalId', '=', appraisalId)
+    .where(visible(ability, 'read', 'AppraisalShare', 'appraisalShare'))
+    .executeTakeFirst()
+
+/** The shares of a form, the earliest first. */
+export const sharesOfForm = (db: Reader, appraisalId: string): Promise<AppraisalShareTable[]> =>
+  db
+    .selectFrom('appraisalShare')
+    .selectAll()
+    .where('appraisalId', '=', appraisalId)
+    .orderBy('startsOn')
+    .orderBy('id')
+    .execute()
+
+/** The items of these shares, indicators before competencies. */
+export async function itemsOfShares(db: Reader, shareIds: readonly string[]): Promise<AppraisalItemTable[]> {
+  if (shareIds.length === 0) return []
+  return db
+    .selectFrom('appraisalItem')
+    .selectAll()
+    .where('shareId', 'in', shareIds)
+    .orderBy('kind', 'desc')
+    .orderBy('number')
+    .execute()
+}
+
+export const reviewsOf = (db: Reader, appraisalId: string): Promise<AppraisalReviewTable[]> =>
+  db.selectFrom('appraisalReview').selectAll().where('appraisalId', '=', appraisalId).orderBy('id').execute()
+
+export const developmentOf = (db: Reader, appraisalId: string): Promise<AppraisalDevelopmentTable[]> =>
+  db.selectFrom('appraisalDevelopment').selectAll().where('appraisalId', '=', appraisalId).orderBy('id').execute()
+
+export const grievancesOf = (db: Reader, ability: Ability, appraisalId: string): Promise<AppraisalGrievanceTable[]> =>
+  db
+    .selectFrom('appraisalGrievance')
+    .selectAll()
+    .where('appraisalId', '=', appraisalId)
+    .where(visible(ability, 'read', 'AppraisalGrievance', 'appraisalGrievance'))
+    .orderBy('id')
+    .execute()
+
+/** The names of officials and units, by id. */
+export async function namesOf(db: Reader, officialIds: readonly (string | null)[], unitIds: readonly string[]) {
+  const officials = [...new Set(officialIds.flatMap((id) => id ?? []))]
+  const names = new Map<string, string>()
+  if (officials.length > 0)
+    for (const row of await db
+      .selectFrom('official')
+      .select(['id', 'title', 'firstName', 'surname'])
+      .where('id', 'in', officials)
+      .execute())
+      names.set(row.id, fullName(row))
+  if (unitIds.length > 0)
+    for (const {id, name} of await db
+      .selectFrom('unit')
+      .select(['id', 'name'])
+      .where('id', 'in', [...new Set(unitIds)])
+      .execute())
+      names.set(id, name)
+  return names
+}
+
+/** The assessor of an official in a round; undefined if the official has no form in it. */
+export const assessorInRound = (db: Reader, roundId: string, officialId: string) =>
+  db
+    .selectFrom('appraisal')
+    .select('assessorId')
+    .where('roundId', '=', roundId)
+    .where('officialId', '=', officialId)
+    .executeTakeFirst()
+
+export const updateItem = (db: Writer, id: string, changes: Partial<AppraisalItemTable>) =>
+  db.updateTable('appraisalItem').set(changes).where('id', '=', id).execute()
+
+export const insertItems = (db: Writer, rows: AppraisalItemTable[]) =>
+  db.insertInto('appraisalItem').values(rows).execute()
+
+export const deleteItems = (db: Writer, ids: string[]) =>
+  db.deleteFrom('appraisalItem').where('id', 'in', ids).execute()
+
+/** Deletes the reviews of a form whose scores are taken back. */
+export const deleteReviews = (db: Writer, appraisalId: string) =>
+  db.deleteFrom('appraisalReview').where('appraisalId', '=', appraisalId).execute()
+
+/**
+ * Forms that are reviewed but not told. Forms to which the screening committee objects are left out until somebody has
+ * decided on the objection.
+ */
+const isToBeTold = ({and, eb, not, exists, selectFrom}: ExpressionBuilder<Database, 'appraisal'>) =>
+  and([
+    eb('appraisal.state', '=', 'reviewed'),
+    not(
+      exists(
+        selectFrom('appraisalOpinion')
+          .select('appraisalOpinion.id')
+          .whereRef('appraisalOpinion.roundId', '=', 'appraisal.roundId')
+          .whereRef('appraisalOpinion.appraisalId', '=', 'appraisal.id')
+          .where('appraisalOpinion.agrees', '=', 0)
+          .where('appraisalOpinion.answer', 'is', null),
+      ),
+    ),
+  ])
+
+/** @returns how many forms were told */
+export async function tellReviewed(db: Writer, roundId: string, toldOn: string): Promise<number> {
+  const [done] = await db
+    .updateTable('appraisal')
+    .set((set) => ({state: 'told', toldOn, version: set('version', '+', 1)}))
+    .where('roundId', '=', roundId)
+    .where(isToBeTold)
+    .execute()
+  return Number(done?.numUpdatedRows ?? 0)
+}
+
+/** Whether somebody in a round has not been told their result yet. */
+export async function someUntold(db: Reader, roundId: string): Promise<boolean> {
+  const row = await db
+    .selectFrom('appraisal')
+    .select('id')
+    .where('roundId', '=', roundId)
+    .where('state', 'not in', ['told', 'acknowledged'])
+    .limit(sql.lit(1))
+    .executeTakeFirst()
+  return row !== undefined
+}
+
+/** How many results can be told in each round that the reader keeps, with the last day for acknowledging them. */
+export const resultsToTell = (db: Reader, ability: Ability) =>
+  db
+    .selectFrom('appraisal')
+    .innerJoin('appraisalRound', 'appraisalRound.id', 'appraisal.roundId')
+    .select(({fn}) => ['appraisalRound.id as roundId', 'appraisalRound.acknowledgedBy', fn.countAll().as('count')])
+    .where('appraisalRound.state', 'in', ['open', 'told'])
+    .where(visible(ability, 'keep', 'AppraisalRound', 'appraisalRound'))
+    .where(isToBeTold)
+    .groupBy(['appraisalRound.id', 'appraisalRound.acknowledgedBy'])
+    .orderBy('appraisalRound.acknowledgedBy')
+    .execute()
+
+/** The results of a round that have been told. */
+export const toldForms = (db: Reader, roundId: string) =>
+  db
+    .selectFrom('appraisal')
+    .select(['officialId', 'unitId', 'grade', 'score'])
+    .where('roundId', '=', roundId)
+    .where('state', 'in', ['told', 'acknowledged'])
+    .where('grade', 'is not', null)
+    .execute()

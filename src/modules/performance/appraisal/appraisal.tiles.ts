@@ -1,0 +1,39 @@
+import {canSome, type Slice} from '#core'
+import type {Tile} from '#services/tasks'
+import {appraisalsAddress, roundAddress, roundSubject} from '../round/round.ts'
+import {resultsToTell} from './appraisal.store.ts'
+import {appraisalSubject, assessmentsAddress, reviewsAddress, shareSubject} from './appraisal.ts'
+import {formsWaiting, toAgree, toAssessOneself, toScore, type Waiting} from './tasks.store.ts'
+
+/** What waits for the reader as official, assessor, reviewer or HR. It is marked late from the day after it was due. */
+export const appraisalTiles: NonNullable<Slice['tiles']> = async ({db, clock}, {ability, actor}) => {
+  if (actor.kind !== 'account') return []
+  const today = clock.today()
+  const tile = (name: string, {count, dueOn}: Waiting, href: string): Tile => ({
+    label: {key: `appraisal.tile.${name}`},
+    count,
+    href,
+    tone: dueOn !== null && dueOn < today ? 'breached' : 'due',
+    dueOn,
+  })
+  const assesses = canSome(ability, 'assess', shareSubject)
+  const assessed = canSome(ability, 'self-assess', shareSubject)
+  const tiles = await Promise.all([
+    assesses && toAgree(db, ability, 'assess').then((waiting) => tile('agree', waiting, assessmentsAddress)),
+    assesses && toScore(db, ability, today).then((waiting) => tile('score', waiting, assessmentsAddress)),
+    canSome(ability, 'review', appraisalSubject) &&
+      formsWaiting(db, ability, 'review').then((waiting) => tile('review', waiting, reviewsAddress)),
+    assessed && toAgree(db, ability, 'write').then((waiting) => tile('write', waiting, appraisalsAddress)),
+    assessed && toAssessOneself(db, ability, today).then((waiting) => tile('self', waiting, appraisalsAddress)),
+    assessed &&
+      formsWaiting(db, ability, 'acknowledge').then((waiting) => tile('acknowledge', waiting, appraisalsAddress)),
+    canSome(ability, 'keep', roundSubject) &&
+      resultsToTell(db, ability).then((rounds) => {
+        const count = rounds.reduce((sum, round) => sum + Number(round.count), 0)
+        const [first, ...others] = rounds
+        const href = first && others.length === 0 ? roundAddress(first.roundId) : appraisalsAddress
+        return tile('tell', {count, dueOn: first?.acknowledgedBy ?? null}, href)
+      }),
+  ])
+  return tiles.filter((each) => each !== false && each.count !== 0) as Tile[]
+}

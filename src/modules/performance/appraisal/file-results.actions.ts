@@ -1,0 +1,28 @@
+// Adds the results of a round to the personnel files of officials who have been told.
+
+import {translator, type Work} from '#core'
+import {recordAppraisalResults} from '#modules/personnel'
+import {formatDecimal} from '../decimal.ts'
+import {roundName} from '../round/round.ts'
+import {toldForms} from './appraisal.store.ts'
+import type {AppraisalRoundTable} from './tables.ts'
+
+const thai = translator('th')
+
+/** Adds each result that has been told to the official's file once, and corrects it there if it has changed. */
+export async function fileResults(work: Work, round: AppraisalRoundTable): Promise<void> {
+  const name = roundName(round, {t: thai})
+  const forms = await toldForms(work.db, round.id)
+  await recordAppraisalResults(
+    work,
+    forms.map(({officialId, unitId, grade, score}) => ({
+      officialId,
+      unitId,
+      endedOn: round.endsOn,
+      round: name,
+      grade: grade ?? '',
+      score: score === null ? null : formatDecimal(score, 2, {least: 2}),
+    })),
+    thai('calibration.filed', {round: name}),
+  )
+}

@@ -1,0 +1,172 @@
+// Makes the forms of a round for everybody in it, and each night adapts them to changes in the register.
+
+import {inWork, type Work} from '#core'
+import {legsBetween} from '#modules/personnel'
+import {type JobRunner, planJob} from '#services/jobs'
+import {roundKept} from '../round/round.actions.ts'
+import {openRounds, rounds, unitsWithOwnRound} from '../round/round.store.ts'
+import {competenciesIn, roundAddress} from '../round/round.ts'
+import {makeFormsJob} from './appraisal.ts'
+import {
+  appraisedElsewhere,
+  dropShares,
+  formsOfRound,
+  insertForms,
+  type NewForms,
+  ownedIndicators,
+  type Person,
+  peopleIn,
+  sharesOfRound,
+} from './forms.store.ts'
+import {houseDuring, unitsUnder} from './house.store.ts'
+import {type Making, newForm, newShare, placesOf} from './new-form.ts'
+import {forms, shares} from './records.store.ts'
+import {type Share, sharesOf} from './shares.ts'
+import {inCircles, type Superior} from './superiors.ts'
+import type {AppraisalRoundTable, AppraisalShareTable, AppraisalTable} from './tables.ts'
+
+/** Plans the job that makes the forms of an announced round. @returns the job's address */
+export async function planForms(work: Work, roundId: string): Promise<string> {
+  const round = await roundKept(work, roundId, 'announced', 'open')
+  const slot = `${makeFormsJob} ${round.id}`
+  const payload = {roundId: round.id}
+  const id = await planJob(work.db, {kind: makeFormsJob, payload, accountId: work.actor.accountId, slot})
+  rounds.tell(work, round, 'forms-requested')
+  return `/jobs/${id}`
+}
+
+export const makeForms: JobRunner = (parts, run) =>
+  inWork(parts, run.caller, async (work) => {
+    const round = await roundKept(work, String(run.payload.roundId), 'announced', 'open')
+    const {made, changed} = await followRegister(work, round, (done) => run.progress(done))
+    if (round.state === 'announced') await rounds.update(work, round, {state: 'open', openedAt: work.now})
+    rounds.tell(work, round, 'forms-made', {after: {made, changed}})
+    const said = {key: 'appraisalRound.said.forms', values: {made, changed}}
+    const result = {location: roundAddress(round.id), said}
+    await run.conclude(work, result)
+    return result
+  })
+
+/** The nightly job: people who joined, moved, or got another head since the day before. */
+export const followOfficials: JobRunner = async (parts, {caller, signal}) => {
+  const total = {made: 0, changed: 0}
+  for (const {id} of await openRounds(parts.db)) {
+    if (signal.aborted) return null
+    await inWork(parts, caller, async (work) => {
+      const round = await rounds.locked(work, id, null)
+      if (round.state !== 'open') return
+      const {made, changed} = await followRegister(work, round)
+      if (made + changed > 0) rounds.tell(work, round, 'forms-followed', {after: {made, changed}})
+      total.made += made
+      total.changed += changed
+    })
+  }
+  return total
+}
+
+type Followed = {made: number; changed: number}
+
+/** Makes missing forms, and corrects the shares of existing ones as long as nobody has scored them. */
+async function followRegister(
+  work: Work,
+  round: AppraisalRoundTable,
+  progress: (done: number) => void = () => {},
+): Promise<Followed> {
+  const house = await houseDuring(work.db, round.unitId, round)
+  const unitIds = unitsUnder(house, round.unitId, await unitsWithOwnRound(work.db, round))
+  const legs = await legsBetween(
+    work.db,
+    {personnelType: round.staffKind, unitIds, directing: false},
+    round.startsOn,
+    round.endsOn,
+  )
+  const people = await peopleIn(work.db, unitIds, round.staffKind)
+  progress(0.2)
+  const worked = new Map(people.map(({id}) => [id, sharesOf(house, id, legs.get(id) ?? [])]))
+  openCircles(worked)
+  const making: Making = {
+    round,
+    house,
+    competencies: competenciesIn(round),
+    indicators: await ownedIndicators(work.db, round.fiscalYear),
+    now: work.now,
+    by: work.actor.name,
+  }
+  const known = new Map((await formsOfRound(work.db, round.id)).map((form) => [form.officialId, form]))
+  const stored = Map.groupBy(await sharesOfRound(work.db, round.id), ({appraisalId}) => appraisalId)
+  const isElsewhere = await appraisedElsewhere(work.db, round)
+  const fresh: NewForms = {forms: [], shares: [], items: []}
+  const add = (parts: ReturnType<typeof newShare>[]) => {
+    fresh.shares.push(...parts.map(({row}) => row))
+    for (const {items} of parts) fresh.items.push(...items)
+  }
+  let changed = 0
+  for (const person of people) {
+    const wanted = worked.get(person.id) ?? []
+    const form = known.get(person.id)
+    if (form) {
+      const parts = await followOne(work, making, {person, form, stored: stored.get(form.id) ?? [], wanted})
+      if (parts === null) continue
+      changed += 1
+      add(parts)
+      continue
+    }
+    const made = isElsewhere(person.id) ? null : newForm(making, person, wanted)
+    if (!made) continue
+    fresh.forms.push(made.form)
+    add(made.parts)
+  }
+  progress(0.5)
+  await insertForms(work.db, fresh)
+  return {made: fresh.forms.length, changed}
+}
+
+/** Two people must not assess each other, even through others. Their assessors are left open for HR to name. */
+function openCircles(shares: ReadonlyMap<string, Share[]>): void {
+  const assessors = new Map([...shares].map(([id, own]) => [id, own.at(-1)?.assessor?.officialId ?? null]))
+  for (const id of inCircles(assessors)) for (const share of shares.get(id) ?? []) share.assessor = null
+}
+
+type One = {person: Person; form: AppraisalTable; stored: AppraisalShareTable[]; wanted: Share[]}
+
+const assignedTo = ({assigned, assessorId, assessorOffice}: AppraisalShareTable): Superior | null => {
+  if (assigned === 0) return null
+  if (assessorId !== null) return {officialId: assessorId, office: null}
+  return assessorOffice === null ? null : {officialId: null, office: assessorOffice}
+}
+
+/** Brings one form in line with the register. @returns the shares to add, or null if nothing changed */
+async function followOne(work: Work, making: Making, {person, form, stored, wanted}: One) {
+  const last = wanted.at(-1)
+  if (form.state !== 'under-way' || !last) return null
+  const left = [...stored]
+  const pairs = wanted.map((share) => {
+    const at = left.findIndex(({unitId, startsOn}) => unitId === share.unitId && startsOn === share.startsOn)
+    return {share, row: at < 0 ? null : (left.splice(at, 1)[0] ?? null)}
+  })
+  // shares that are scored keep the days they were scored for
+  const isMoved = pairs.some(({share, row}) => row?.state === 'scored' && row.endsOn !== share.endsOn)
+  if (isMoved || left.some(({state}) => state === 'scored')) return null
+  const changes = pairs.flatMap(({share, row}) => {
+    if (row === null || row.state === 'scored') return []
+    const {officialId: assessorId, office: assessorOffice} = assignedTo(row) ?? share.assessor ?? noSuperior
+    const next = {endsOn: share.endsOn, days: share.days, assessorId, assessorOffice}
+    const differs = Object.entries(next).some(([name, value]) => row[name as keyof typeof next] !== value)
+    return differs ? [{row, next}] : []
+  })
+  const added = pairs.filter(({row}) => row === null)
+  if (changes.length + added.length + left.length === 0) return null
+  for (const {row, next} of changes) await shares.update(work, row, next)
+  await dropShares(
+    work.db,
+    left.map(({id}) => id),
+  )
+  const lastRow = pairs.at(-1)?.row ?? null
+  const places = placesOf(making.house, person.id, last, lastRow && assignedTo(lastRow))
+  const {positionTitle, positionLevel} = person
+  await forms.update(work, form, {...places, unitId: last.unitId, positionTitle, positionLevel})
+  const highest = Math.max(0, ...stored.map(({number}) => number))
+  return added.map(({share}, at) => newShare(making, person, form.id, share, highest + at + 1))
+}
+
+const noSuperior = {officialId: null, office: null}

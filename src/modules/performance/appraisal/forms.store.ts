@@ -1,0 +1,99 @@
+// Queries over all forms of a round at once.
+import {inBatches, insertMany, type Reader, type Writer} from '#core'
+import type {AppraisalItemTable, AppraisalShareTable, AppraisalTable} from './tables.ts'
+
+export type Person = {
+  id: string
+  unitId: string
+  positionTitle: string | null
+  positionType: string | null
+  positionLevel: string | null
+  onProbationSince: string | null
+}
+
+/** Everybody of one kind of staff who works in these units today, whatever their status. */
+export const peopleIn = (db: Reader, unitIds: readonly string[], personnelType: string): Promise<Person[]> =>
+  db
+    .selectFrom('official')
+    .select(['id', 'unitId', 'positionTitle', 'positionType', 'positionLevel', 'onProbationSince'])
+    .where('unitId', 'in', unitIds)
+    .where('personnelType', '=', personnelType)
+    .orderBy('id')
+    .execute()
+
+export const formsOfRound = (db: Reader, roundId: string): Promise<AppraisalTable[]> =>
+  db.selectFrom('appraisal').selectAll().where('roundId', '=', roundId).execute()
+
+type Period = {id: string; startsOn: string; endsOn: string}
+
+/**
+ * Whether somebody has a form for the same time in another round: one person has one appraisal for one period. In a
+ * round that is destroyed anybody may have had one.
+ */
+export async function appraisedElsewhere(db: Reader, {id, startsOn, endsOn}: Period) {
+  const rows = await db
+    .selectFrom('appraisalRound')
+    .leftJoin('appraisal', 'appraisal.roundId', 'appraisalRound.id')
+    .select(['appraisal.officialId', 'appraisalRound.destroyedOn'])
+    .where('appraisalRound.id', '<>', id)
+    .where('appraisalRound.startsOn', '<=', endsOn)
+    .where('appraisalRound.endsOn', '>=', startsOn)
+    .execute()
+  const appraised = new Set(rows.map(({officialId}) => officialId))
+  const isUnknown = rows.some(({destroyedOn}) => destroyedOn !== null)
+  return (officialId: string): boolean => isUnknown || appraised.has(officialId)
+}
+
+export const sharesOfRound = (db: Reader, roundId: string): Promise<AppraisalShareTable[]> =>
+  db
+    .selectFrom('appraisalShare')
+    .innerJoin('appraisal', 'appraisal.id', 'appraisalShare.appraisalId')
+    .selectAll('appraisalShare')
+    .where('appraisal.roundId', '=', roundId)
+    .orderBy('appraisalShare.startsOn')
+    .execute()
+
+export type OwnedIndicator = {
+  id: string
+  officialId: string
+  unitId: string
+  name: string
+  measure: string
+  weight: number
+  targets: string
+}
+
+/** The indicators of a year's signed agreements, by the official who answers for them. */
+export async function ownedIndicators(db: Reader, fiscalYear: number): Promise<Map<string, OwnedIndicator[]>> {
+  const rows = await db
+    .selectFrom('indicator')
+    .innerJoin('agreement', 'agreement.id', 'indicator.agreementId')
+    .select(['indicator.id', 'indicator.name', 'indicator.measure', 'indicator.weight', 'indicator.targets'])
+    .select(['indicator.ownerOfficialId', 'agreement.officialId', 'agreement.unitId'])
+    .where('agreement.fiscalYear', '=', fiscalYear)
+    .where('agreement.state', 'in', ['signed', 'half-signed'])
+    .where((where) =>
+      where.or([where('indicator.ownerOfficialId', 'is not', null), where('agreement.officialId', 'is not', null)]),
+    )
+    .orderBy('indicator.number')
+    .orderBy('indicator.id')
+    .execute()
+  const owned = rows.flatMap(({ownerOfficialId, officialId, ...row}): OwnedIndicator[] => {
+    const owner = ownerOfficialId ?? officialId
+    return owner === null ? [] : [{...row, officialId: owner}]
+  })
+  return Map.groupBy(owned, ({officialId}) => officialId)
+}
+
+export type NewForms = {forms: AppraisalTable[]; shares: AppraisalShareTable[]; items: AppraisalItemTable[]}
+
+export async function insertForms(db: Writer, {forms, shares, items}: NewForms): Promise<void> {
+  await insertMany(db, 'appraisal', forms)
+  await insertMany(db, 'appraisalShare', shares)
+  await insertMany(db, 'appraisalItem', items)
+}
+
+export async function dropShares(db: Writer, ids: string[]): Promise<void> {
+  await inBatches(ids, (batch) => db.deleteFrom('appraisalItem').where('shareId', 'in', batch).execute())
+  await inBatches(ids, (batch) => db.deleteFrom('appraisalShare').where('id', 'in', batch).execute())
+}

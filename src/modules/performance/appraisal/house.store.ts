@@ -1,0 +1,65 @@
+// Reads from the register who heads which unit during a round, for the whole province at once.
+
+import type {Reader} from '#core'
+import {directingRank, type Leg, legsBetween} from '#modules/personnel'
+import type {Day} from '#thai'
+import {type AssessingHouse, type Claim, headSpans} from './superiors.ts'
+import type {UnitAssessorTable} from './tables.ts'
+
+type Period = {startsOn: Day; endsOn: Day}
+
+/** Higher than the rank of any post, so that people named by HR come first. */
+const namedRank = 100
+
+/** The units of a province with who heads each from day to day: whoever HR named, otherwise the holder of the post. */
+export async function houseDuring(db: Reader, unitId: string, period: Period): Promise<AssessingHouse> {
+  const units = await db
+    .selectFrom('unit')
+    .select(['id', 'reportsToId', 'kind'])
+    .where('provinceId', '=', (of) =>
+      of.selectFrom('unit as own').select('own.provinceId').where('own.id', '=', unitId),
+    )
+    .execute()
+  const ids = units.map(({id}) => id)
+  const legs = await legsBetween(
+    db,
+    {personnelType: null, unitIds: ids, directing: true},
+    period.startsOn,
+    period.endsOn,
+  )
+  const named = await namedDuring(db, period)
+  const claims = new Map<string, Claim[]>()
+  const claim = (unit: string, made: Claim) => claims.set(unit, [...(claims.get(unit) ?? []), made])
+  for (const [officialId, own] of legs) for (const leg of own) claimOf(leg, officialId, claim)
+  for (const {unitId: unit, officialId, fromDay, toDay} of named)
+    claim(unit, {officialId, from: fromDay, to: toDay ?? period.endsOn, rank: namedRank})
+  return {
+    units: new Map(units.map((unit) => [unit.id, unit])),
+    heads: new Map([...claims].map(([unit, of]) => [unit, headSpans(of, period)])),
+  }
+}
+
+function claimOf(leg: Leg, officialId: string, claim: (unitId: string, made: Claim) => void): void {
+  const rank = directingRank(leg)
+  if (rank > 0 && leg.works) claim(leg.unitId, {officialId, from: leg.from, to: leg.to, rank})
+}
+
+const namedDuring = (db: Reader, {startsOn, endsOn}: Period): Promise<UnitAssessorTable[]> =>
+  db
+    .selectFrom('unitAssessor')
+    .selectAll()
+    .where('fromDay', '<=', endsOn)
+    .where((where) => where.or([where('toDay', 'is', null), where('toDay', '>=', startsOn)]))
+    .execute()
+
+/** A unit and all units below it, except those that have a round of their own and what is below them. */
+export function unitsUnder({units}: AssessingHouse, unitId: string, without: readonly string[]): string[] {
+  const below = Map.groupBy(units.entries(), ([, {reportsToId}]) => reportsToId)
+  const found: string[] = []
+  const open = [unitId]
+  for (let at = open.pop(); at !== undefined; at = open.pop()) {
+    found.push(at)
+    for (const [id] of below.get(at) ?? []) if (!without.includes(id) && !found.includes(id)) open.push(id)
+  }
+  return found
+}

@@ -1,0 +1,145 @@
+// A new form: its shares according to the register, the items each is judged by, and the superiors.
+import {newId} from '#lib'
+import type {Day} from '#thai'
+import {formatValue} from '../decimal.ts'
+import {type Competencies, competenciesOf} from '../round/competencies.ts'
+import type {OwnedIndicator, Person} from './forms.store.ts'
+import {spread} from './score.ts'
+import type {Share} from './shares.ts'
+import {type AssessingHouse, type Superior, superiorsOn, unitsAbove} from './superiors.ts'
+import type {AppraisalItemTable, AppraisalRoundTable, AppraisalShareTable, AppraisalTable} from './tables.ts'
+
+/** What is the same for all forms of a round. */
+export type Making = {
+  round: AppraisalRoundTable
+  competencies: Competencies
+  house: AssessingHouse
+  indicators: ReadonlyMap<string, OwnedIndicator[]>
+  now: string
+  by: string
+}
+
+const place = (superior: Superior | undefined | null) => ({
+  id: superior?.officialId ?? null,
+  office: superior?.office ?? null,
+})
+
+/** The assessor and the superiors above, as of the last day of the share. `assigned`: an assessor named by HR. */
+export function placesOf(house: AssessingHouse, officialId: string, share: Share, assigned: Superior | null = null) {
+  const above = superiorsOn(house, officialId, share.unitId, share.endsOn)
+  const assessor = assigned ?? share.assessor
+  const isAssessor = (each: Superior) => each.officialId === assessor?.officialId && each.office === assessor?.office
+  const at = above.findIndex(isAssessor)
+  const [reviewer, upper] = at >= 0 ? above.slice(at + 1) : above.filter((each) => !isAssessor(each))
+  return {
+    assessorId: place(assessor).id,
+    assessorOffice: place(assessor).office,
+    reviewerId: place(reviewer).id,
+    reviewerOffice: place(reviewer).office,
+    upperId: place(upper).id,
+    upperOffice: place(upper).office,
+  }
+}
+
+const isOnProbation = ({onProbationSince}: Person, endsOn: Day): boolean =>
+  onProbationSince !== null && onProbationSince <= endsOn
+
+export function newForm(making: Making, person: Person, shares: readonly Share[]) {
+  const {round, now, by, house} = making
+  const last = shares.at(-1)
+  if (!last) return null
+  const onProbation = isOnProbation(person, round.endsOn)
+  const form: AppraisalTable = {
+    id: newId(),
+    roundId: round.id,
+    officialId: person.id,
+    unitId: last.unitId,
+    positionTitle: person.positionTitle,
+    positionLevel: person.positionLevel,
+    onProbation: onProbation ? 1 : 0,
+    resultsWeight: onProbation ? round.probationResultsWeight : round.resultsWeight,
+    behaviourWeight: onProbation ? round.probationBehaviourWeight : round.behaviourWeight,
+    ...placesOf(house, person.id, last),
+    state: 'under-way',
+    resultsScore: null,
+    behaviourScore: null,
+    score: null,
+    grade: null,
+    scoredAt: null,
+    toldOn: null,
+    acknowledgedOn: null,
+    refusalWitness: null,
+    refusalReason: null,
+    recordedAt: now,
+    recordedByName: by,
+    version: 1,
+  }
+  return {form, parts: shares.map((share, at) => newShare(making, person, form.id, share, at + 1))}
+}
+
+export function newShare(making: Making, person: Person, appraisalId: string, share: Share, number: number) {
+  const {assessor, ...times} = share
+  const row: AppraisalShareTable = {
+    id: newId(),
+    appraisalId,
+    roundId: making.round.id,
+    officialId: person.id,
+    number,
+    ...times,
+    assessorId: place(assessor).id,
+    assessorOffice: place(assessor).office,
+    assigned: 0,
+    state: 'agreeing',
+    resultsScore: null,
+    behaviourScore: null,
+    comment: null,
+    selfComment: null,
+    selfAssessedAt: null,
+    scoredAt: null,
+    scoredByName: null,
+    onPaper: 0,
+    version: 1,
+  }
+  return {row, items: itemsOf(making, person, row)}
+}
+
+/** The competencies of the position, and the agreement indicators that the official answers for in that office. */
+function itemsOf({competencies, house, indicators}: Making, person: Person, share: AppraisalShareTable) {
+  const offices = unitsAbove(house, share.unitId)
+  const owned = (indicators.get(person.id) ?? []).filter(({unitId}) => offices.includes(unitId))
+  const behaviour = competenciesOf(competencies, person)
+  const resultWeights = spread(owned.map(({weight}) => weight))
+  const behaviourWeights = spread(behaviour.map(() => 1))
+  const item = (
+    kind: AppraisalItemTable['kind'],
+    at: number,
+    more: Pick<AppraisalItemTable, 'indicatorId' | 'name' | 'target' | 'expected' | 'weight'>,
+  ): AppraisalItemTable => ({
+    id: newId(),
+    shareId: share.id,
+    kind,
+    number: at + 1,
+    indicatorId: more.indicatorId,
+    name: more.name,
+    target: more.target,
+    expected: more.expected,
+    weight: more.weight,
+    selfScore: null,
+    score: null,
+    note: null,
+  })
+  return [
+    ...owned.map(({id, name, ...of}, at) =>
+      item('result', at, {indicatorId: id, name, target: targetOf(of), expected: null, weight: resultWeights[at] ?? 0}),
+    ),
+    ...behaviour.map(({name, expected}, at) =>
+      item('competency', at, {indicatorId: null, name, target: null, expected, weight: behaviourWeights[at] ?? 0}),
+    ),
+  ]
+}
+
+/** The targets of an indicator, the lowest level first, with their unit of measurement. */
+const targetOf = ({targets, measure}: Pick<OwnedIndicator, 'targets' | 'measure'>): string | null => {
+  const values = (JSON.parse(targets) as number[]).map((value) => formatValue(value))
+  return values.length > 0 ? `${values.join(' / ')} ${measure}`.trim() : null
+}

@@ -1,0 +1,111 @@
+// One share of a form as a card: its indicators, the scores and comments, and what the reader may do with it.
+import {type Action, can, type Office} from '#core'
+import {confirmButton} from '#web'
+import {formatDecimal, formatWeight} from '../decimal.ts'
+import type {PageReader} from '../reader.ts'
+import type {AppraisalRow} from './appraisal.store.ts'
+import {appraisalSubject, shareAddress, shareSubject} from './appraisal.ts'
+import type {AppraisalItemTable, AppraisalShareTable} from './tables.ts'
+
+/** The state of a share as the messages name it. `self-assessed`: the official has given their own view. */
+export const standingOf = ({state, selfAssessedAt}: Pick<AppraisalShareTable, 'state' | 'selfAssessedAt'>): string =>
+  state === 'under-way' && selfAssessedAt !== null ? 'self-assessed' : state
+
+/** A level or score with two decimals, as on the printed form. */
+export const sayScore = (score: number | null): string | null =>
+  score === null ? null : formatDecimal(score, 2, {least: 2})
+
+export type Names = ReadonlyMap<string, string>
+
+/** The name of a superior, or of the office where the form names no person. */
+export const superiorName = (id: string | null, office: Office | null, names: Names, {t}: Pick<PageReader, 't'>) =>
+  id !== null ? (names.get(id) ?? null) : office && t(`decision.office.${office}`)
+
+/** `count`: how many shares the form has. `sees`: whether the reader may see the assessor's scores and comments. */
+export function shareShown(
+  share: AppraisalShareTable,
+  count: number,
+  {form, items, names}: {form: AppraisalRow; items: readonly AppraisalItemTable[]; names: Names},
+  sees: boolean,
+  reader: PageReader,
+) {
+  const {ability, t} = reader
+  const address = shareAddress(share)
+  const own = items.filter(({shareId}) => shareId === share.id)
+  const may = (action: Action<'AppraisalShare'>) => can(ability, action, shareSubject, share)
+  const isScored = share.state === 'scored'
+  const writes = may('assess') || (may('self-assess') && share.state === 'agreeing')
+  const fromPaper = may('transcribe') && !may('assess') && !isScored
+  return {
+    id: share.id,
+    title: count > 1 ? t('appraisal.share.part', {from: share.startsOn, to: share.endsOn}) : t('appraisal.share.whole'),
+    said: t('appraisal.share.said', {
+      unit: names.get(share.unitId) ?? '',
+      days: share.days,
+      assessor: superiorName(share.assessorId, share.assessorOffice, names, reader) ?? t('appraisal.nobodyAssesses'),
+    }),
+    badge: {
+      tone: isScored ? 'good' : share.state === 'agreeing' ? 'attention' : 'info',
+      label: t(`appraisal.share.state.${standingOf(share)}`),
+    },
+    recorded:
+      share.onPaper === 1 && share.scoredByName !== null
+        ? t('appraisal.review.recordedBy', {name: share.scoredByName})
+        : null,
+    scored: sees && own.some(({score}) => score !== null),
+    selfs: own.some(({selfScore}) => selfScore !== null),
+    parts: {results: t('appraisal.part.result'), competencies: t('appraisal.part.competency')},
+    ...itemsShown(own, sees),
+    comment: sees ? share.comment : null,
+    selfComment: share.selfComment,
+    ways: [
+      {shown: writes && !isScored, words: 'indicators', href: 'indicators', main: share.state === 'agreeing'},
+      {
+        shown: may('self-assess') && share.state === 'under-way',
+        words: 'selfAssessment',
+        href: 'self-assessment',
+        main: true,
+      },
+      {shown: may('assess') && share.state === 'under-way', words: 'scores', href: 'scores', main: true},
+      {shown: fromPaper, words: 'indicatorsOnPaper', href: 'indicators', main: false},
+      {shown: fromPaper && share.state === 'under-way', words: 'scoresOnPaper', href: 'scores', main: false},
+      {
+        shown: can(ability, 'keep', appraisalSubject, form) && !isScored,
+        words: 'assign',
+        href: 'assessor',
+        main: false,
+      },
+    ]
+      .filter(({shown}) => shown)
+      .map(({words, href, main}) => ({label: t(`appraisal.${words}.title`), href: `${address}/${href}`, main})),
+    reopen:
+      (may('assess') || may('transcribe')) && isScored && (form.state === 'under-way' || form.state === 'scored')
+        ? confirmButton(
+            {
+              action: `${address}/reopening`,
+              label: t('appraisal.reopen.title'),
+              what: t('appraisal.reopen.what'),
+              version: share.version,
+            },
+            t,
+          )
+        : null,
+  }
+}
+
+/** Indicators and competencies as two lists. `sees`: whether to include the assessor's levels. */
+export function itemsShown(items: readonly AppraisalItemTable[], sees: boolean) {
+  const shown = (kind: AppraisalItemTable['kind']) =>
+    items
+      .filter((item) => item.kind === kind)
+      .map((item) => ({
+        name: item.name,
+        target: item.target,
+        expected: item.expected === null ? null : String(item.expected),
+        weight: formatWeight(item.weight),
+        selfScore: sayScore(item.selfScore),
+        score: sees ? sayScore(item.score) : null,
+        note: sees ? item.note : null,
+      }))
+  return {results: shown('result'), competencies: shown('competency')}
+}

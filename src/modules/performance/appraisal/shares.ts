@@ -1,0 +1,37 @@
+// Divides a form by time: one share for each unit and assessor, which counts by the days worked there.
+
+import type {Leg} from '#modules/personnel'
+import {addDays, type Day, daysBetween} from '#thai'
+import {type AssessingHouse, type Superior, superiorsOn, unitsAbove} from './superiors.ts'
+
+export type Share = {unitId: string; startsOn: Day; endsOn: Day; days: number; assessor: Superior | null}
+
+type Worked = Pick<Leg, 'from' | 'to' | 'unitId' | 'works'>
+
+const isSame = (a: Superior | null, b: Superior | null) => a?.officialId === b?.officialId && a?.office === b?.office
+
+/** The shares of an official with these postings (legs), the earliest first. Days not worked are not counted. */
+export function sharesOf(house: AssessingHouse, officialId: string, legs: readonly Worked[]): Share[] {
+  const shares: Share[] = []
+  for (const leg of legs)
+    for (const {from, to} of piecesOf(house, leg)) {
+      const assessor = superiorsOn(house, officialId, leg.unitId, from)[0] ?? null
+      const days = leg.works ? daysBetween(from, to) + 1 : 0
+      const last = shares.at(-1)
+      if (last && last.unitId === leg.unitId && isSame(last.assessor, assessor)) {
+        last.endsOn = to
+        last.days += days
+      } else shares.push({unitId: leg.unitId, startsOn: from, endsOn: to, days, assessor})
+    }
+  return shares.filter(({days}) => days > 0)
+}
+
+/** A leg, divided at the days on which one of the superiors changed. */
+function piecesOf(house: AssessingHouse, {from, to, unitId}: Worked): {from: Day; to: Day}[] {
+  const changes = unitsAbove(house, unitId).flatMap((unit) => (house.heads.get(unit) ?? []).map((span) => span.from))
+  const days = [...new Set([from, ...changes.filter((day) => day > from && day <= to)])].sort()
+  return days.map((day, at) => {
+    const next = days[at + 1]
+    return {from: day, to: next === undefined ? to : addDays(next, -1)}
+  })
+}

@@ -1,0 +1,93 @@
+// Who assesses whom. Officials are assessed by the head of their unit. Heads, and people in units without one, are
+// assessed by the head of the next unit above, up to the governor.
+import type {Office} from '#core'
+import {addDays, type Day} from '#thai'
+
+/** A person in the register, or an office whose holder need not be in it. */
+export type Superior = {officialId: string; office: null} | {officialId: null; office: Office}
+
+/** Both days are included. */
+export type Span = {from: Day; to: Day; officialId: string}
+
+type Period = {startsOn: Day; endsOn: Day}
+type House = {
+  units: ReadonlyMap<string, {reportsToId: string | null; kind: string}>
+  /** Who heads each unit on each day of the round. */
+  heads: ReadonlyMap<string, readonly Span[]>
+}
+
+export type {House as AssessingHouse}
+
+/** `rank`: if several people could head a unit, the one with the highest rank does. */
+export type Claim = Span & {rank: number}
+
+/**
+ * Who heads a unit from day to day. Days on which nobody did go to the next head, who will have to sign for that time
+ * too, or to the last one if nobody follows.
+ */
+export function headSpans(claims: readonly Claim[], {startsOn, endsOn}: Period): Span[] {
+  const begins = [startsOn, ...claims.flatMap(({from, to}) => [from, addDays(to, 1)])]
+  const days = [...new Set(begins.filter((day) => day >= startsOn && day <= endsOn))].sort()
+  const held = days.map((day, at) => {
+    const next = days[at + 1]
+    return {from: day, to: next === undefined ? endsOn : addDays(next, -1), officialId: headOn(claims, day)}
+  })
+  const spans: Span[] = []
+  for (const [at, {from, to, officialId}] of held.entries()) {
+    const filled =
+      officialId ?? held.slice(at).find((each) => each.officialId !== null)?.officialId ?? spans.at(-1)?.officialId
+    if (!filled) continue
+    const last = spans.at(-1)
+    if (last?.officialId === filled) last.to = to
+    else spans.push({from, to, officialId: filled})
+  }
+  return spans
+}
+
+function headOn(claims: readonly Claim[], day: Day): string | null {
+  const holding = claims.filter(({from, to}) => from <= day && day <= to)
+  const first = holding.sort(
+    (a, b) => b.rank - a.rank || a.from.localeCompare(b.from) || a.officialId.localeCompare(b.officialId),
+  )[0]
+  return first?.officialId ?? null
+}
+
+const headOf = ({heads}: House, unitId: string, day: Day): string | null =>
+  heads.get(unitId)?.find(({from, to}) => from <= day && day <= to)?.officialId ?? null
+
+/** The unit itself and those above it, up to the province. */
+export function unitsAbove({units}: House, unitId: string): string[] {
+  const above: string[] = []
+  for (let at: string | null = unitId; at !== null && !above.includes(at); at = units.get(at)?.reportsToId ?? null)
+    above.push(at)
+  return above
+}
+
+/** The people above an official who works in a unit, the nearest first. */
+export function superiorsOn(house: House, officialId: string, unitId: string, day: Day): Superior[] {
+  const found: Superior[] = []
+  for (const at of unitsAbove(house, unitId)) {
+    if (house.units.get(at)?.kind === 'province') return [...found, {officialId: null, office: 'governor'}]
+    const head = headOf(house, at, day)
+    if (head && head !== officialId && !found.some((each) => each.officialId === head))
+      found.push({officialId: head, office: null})
+  }
+  return found
+}
+
+/** Everybody who would be assessed, through others, by themselves. */
+export function inCircles(assessors: ReadonlyMap<string, string | null>): Set<string> {
+  const circling = new Set<string>()
+  const done = new Set<string>()
+  for (const start of assessors.keys()) {
+    const way: string[] = []
+    let at: string | null = start
+    while (at !== null && !done.has(at) && !way.includes(at)) {
+      way.push(at)
+      at = assessors.get(at) ?? null
+    }
+    if (at !== null && way.includes(at)) for (const each of way.slice(way.indexOf(at))) circling.add(each)
+    for (const each of way) done.add(each)
+  }
+  return circling
+}

@@ -1,0 +1,191 @@
+import type {Office} from '#core'
+
+declare module '#core' {
+  interface Database {
+    appraisalRound: AppraisalRoundTable
+    appraisal: AppraisalTable
+    appraisalShare: AppraisalShareTable
+    unitAssessor: UnitAssessorTable
+    appraisalItem: AppraisalItemTable
+    appraisalReview: AppraisalReviewTable
+    appraisalDevelopment: AppraisalDevelopmentTable
+    appraisalGrievance: AppraisalGrievanceTable
+  }
+}
+
+type Recorded = {recordedAt: string; recordedByName: string}
+
+/**
+ * 'announced': decided and published. 'open': everybody in it has a form, and somebody has yet to be told their result.
+ * 'told': everybody has been told. `toldOn` is the day on which the first results were told.
+ * 'destroyed': by a disposal list, with all its forms.
+ */
+export type RoundState = 'draft' | 'proposed' | 'approved' | 'announced' | 'open' | 'told' | 'destroyed'
+
+/**
+ * A round, with the rules that the province announces before it begins. Weights are hundredths of a percent (7000 is 70
+ * %). `bands` is JSON, `{grade, from}[]` from the highest; `competencies` is JSON, see `round/competencies.ts`.
+ */
+export type AppraisalRoundTable = Recorded & {
+  id: string
+  unitId: string
+  staffKind: string
+  fiscalYear: number
+  number: number
+  startsOn: string
+  endsOn: string
+  method: string
+  resultsWeight: number
+  behaviourWeight: number
+  probationResultsWeight: number
+  probationBehaviourWeight: number
+  bands: string
+  competencies: string
+  lateLimit: number | null
+  agreedBy: string
+  scoredBy: string
+  reviewedBy: string
+  acknowledgedBy: string
+  state: RoundState
+  decisionId: string | null
+  approvedOn: string | null
+  announcedOn: string | null
+  announcementNumber: string | null
+  openedAt: string | null
+  toldOn: string | null
+  destroyedOn: string | null
+  version: number
+}
+
+/**
+ * 'under-way': some share is not scored yet. 'scored': waiting for the reviewer. 'forwarded': waiting for the superior
+ * above the reviewer. 'reviewed': ready to be told. 'told': waiting for the official to acknowledge the result.
+ */
+export type AppraisalState = 'under-way' | 'scored' | 'forwarded' | 'reviewed' | 'told' | 'acknowledged'
+
+/**
+ * The form of one official in a round. Scores are hundredths (8525 is 85.25 of 100), null until every share is scored.
+ */
+export type AppraisalTable = Recorded & {
+  id: string
+  roundId: string
+  officialId: string
+  unitId: string
+  positionTitle: string | null
+  positionLevel: string | null
+  onProbation: number
+  resultsWeight: number
+  behaviourWeight: number
+  assessorId: string | null
+  assessorOffice: Office | null
+  reviewerId: string | null
+  reviewerOffice: Office | null
+  upperId: string | null
+  upperOffice: Office | null
+  state: AppraisalState
+  resultsScore: number | null
+  behaviourScore: number | null
+  score: number | null
+  grade: string | null
+  scoredAt: string | null
+  toldOn: string | null
+  acknowledgedOn: string | null
+  refusalWitness: string | null
+  refusalReason: string | null
+  version: number
+}
+
+/**
+ * The part of a round that an official worked in one unit under one assessor. A form has one or more shares, which
+ * count in proportion to their days.
+ */
+export type AppraisalShareTable = {
+  id: string
+  appraisalId: string
+  roundId: string
+  officialId: string
+  unitId: string
+  number: number
+  startsOn: string
+  endsOn: string
+  days: number
+  assessorId: string | null
+  assessorOffice: Office | null
+  /** 1 if HR named the assessor. Later changes in the register then do not replace them. */
+  assigned: number
+  state: 'agreeing' | 'under-way' | 'scored'
+  resultsScore: number | null
+  behaviourScore: number | null
+  comment: string | null
+  selfComment: string | null
+  selfAssessedAt: string | null
+  scoredAt: string | null
+  scoredByName: string | null
+  /** 1 if the levels come from the printed form; `scoredByName` is then whoever recorded them. */
+  onPaper: number
+  version: number
+}
+
+/** Somebody who assesses the people of a unit between two days in place of the holder of its directing post. */
+export type UnitAssessorTable = Recorded & {
+  id: string
+  unitId: string
+  officialId: string
+  fromDay: string
+  toDay: string | null
+  reason: string
+}
+
+/**
+ * An indicator or competency by which a share is judged. The weights of each kind add up to 10000. `score` and
+ * `selfScore` are levels from 1 to 5, in hundredths.
+ */
+export type AppraisalItemTable = {
+  id: string
+  shareId: string
+  kind: 'result' | 'competency'
+  number: number
+  indicatorId: string | null
+  name: string
+  target: string | null
+  expected: number | null
+  weight: number
+  selfScore: number | null
+  score: number | null
+  note: string | null
+}
+
+export type AppraisalReviewTable = Recorded & {
+  id: string
+  appraisalId: string
+  step: 'reviewer' | 'upper'
+  agrees: number
+  reason: string | null
+  reviewedOn: string
+  /**
+   * 1 if the review was signed on the printed form. It is then by the superior the form names for that step, and
+   * `recordedByName` only recorded it.
+   */
+  onPaper: number
+}
+
+export type AppraisalDevelopmentTable = Recorded & {
+  id: string
+  appraisalId: string
+  need: string
+  way: string
+  period: string
+}
+
+export type AppraisalGrievanceTable = Recorded & {
+  id: string
+  appraisalId: string
+  officialId: string
+  unitId: string
+  reason: string
+  filedOn: string
+  filedWith: string
+  outcome: string | null
+  decidedOn: string | null
+  version: number
+}

@@ -1,0 +1,122 @@
+import {fullName} from '#thai'
+import {confirmButton} from '#web'
+import type {PageReader} from '../reader.ts'
+import {appraisalsAddress, roundName} from '../round/round.ts'
+import type {AppraisalRow} from './appraisal.store.ts'
+import {agreementAddress, assessmentsAddress, formAddress, reviewsAddress, shareAddress} from './appraisal.ts'
+import {sayScore, standingOf} from './share-card.page.ts'
+import {type Asked, pageSize, type ShareRow} from './tasks.store.ts'
+
+type Row = {
+  id: string
+  href: string
+  name: string
+  post: string
+  round: string
+  startsOn: string
+  endsOn: string
+  badge: {tone: string; label: string}
+}
+
+function listPage(
+  words: string,
+  rows: Row[],
+  more: {next: string | null; first: string | null; tabs: object[]; state: string; agree: object | null},
+  reader: PageReader,
+) {
+  const {t} = reader
+  const title = t(`appraisal.${words}`)
+  return {
+    title,
+    crumbs: [
+      {label: t('appraisalRound.many'), href: appraisalsAddress},
+      {label: title, href: null},
+    ],
+    lead: t(`appraisal.${words}Lead`),
+    tabs: more.tabs,
+    state: t(more.state),
+    agree: more.agree,
+    items: rows,
+    next: more.next,
+    total: null,
+    pager: {more: more.next !== null || more.first !== null, first: more.first, next: more.next},
+    empty: {why: t(`appraisal.${words}None`), todo: null, action: null},
+  }
+}
+
+/** `/appraisals/to-assess`: whom the reader assesses, and by when. */
+export function assessmentsPage(found: readonly ShareRow[], {done, after}: Asked, reader: PageReader) {
+  const {t, today} = reader
+  const shown = found.slice(0, pageSize)
+  const rows = shown.map((row) => {
+    const dueOn = row.state === 'agreeing' ? row.agreedBy : row.scoredBy
+    const isLate = row.state !== 'scored' && dueOn < today
+    const toScore = row.state === 'under-way' && row.endsOn <= today
+    return {
+      id: row.id,
+      href: shareAddress(row),
+      name: fullName(row),
+      post: [row.positionTitle, row.unitName].filter(Boolean).join(' · '),
+      round: roundName({...row, number: row.roundNumber, startsOn: row.roundStartsOn}, reader),
+      startsOn: row.startsOn,
+      endsOn: row.endsOn,
+      badge: {
+        tone: row.state === 'scored' ? 'good' : isLate || toScore ? 'attention' : 'info',
+        label: isLate
+          ? t(`appraisal.share.late.${row.state}`, {day: dueOn})
+          : t(`appraisal.share.${toScore ? 'toScore' : 'state'}.${standingOf(row)}`, {day: dueOn}),
+      },
+    }
+  })
+  const base = done ? `${assessmentsAddress}?show=done` : assessmentsAddress
+  const last = shown.at(-1)
+  const next = found.length > pageSize && last ? `${base}${done ? '&' : '?'}after=${last.id}` : null
+  const tabs = [
+    {label: t('appraisal.open'), href: assessmentsAddress, current: !done},
+    {label: t('appraisal.done'), href: `${assessmentsAddress}?show=done`, current: done},
+  ]
+  const first = after === null ? null : base
+  return listPage('toAssess', rows, {next, first, tabs, state: 'appraisalRound.stateHead', agree: null}, reader)
+}
+
+/** The link to the next person the reader has to assess. */
+export const followingShown = (next: ShareRow | undefined) =>
+  next ? {name: fullName(next), href: shareAddress(next)} : null
+
+/** `/appraisals/to-review`: forms that wait for the reader's opinion. */
+export function reviewsPage(found: readonly AppraisalRow[], after: string | null, reader: PageReader) {
+  const shown = found.slice(0, pageSize)
+  const rows = shown.map((row) => ({
+    id: row.id,
+    href: formAddress(row.id),
+    name: fullName(row),
+    post: [row.positionTitle, row.unitName].filter(Boolean).join(' · '),
+    round: roundName({...row, number: row.roundNumber}, reader),
+    startsOn: row.startsOn,
+    endsOn: row.endsOn,
+    badge: {tone: 'info', label: [sayScore(row.score), row.grade].filter(Boolean).join(' ')},
+  }))
+  const last = shown.at(-1)
+  const next = found.length > pageSize && last ? `${reviewsAddress}?after=${last.id}` : null
+  const first = after === null ? null : reviewsAddress
+  return listPage(
+    'toReview',
+    rows,
+    {next, first, tabs: [], state: 'appraisal.result', agree: agreeButton(shown, reader)},
+    reader,
+  )
+}
+
+/** The button that agrees to every form on the page, provided none has changed since it was shown. */
+const agreeButton = (shown: readonly AppraisalRow[], {t}: PageReader) =>
+  shown.length < 2
+    ? null
+    : confirmButton(
+        {
+          action: `${agreementAddress}?forms=${shown.map(({id, version}) => `${id}.${version}`).join(',')}`,
+          label: t('appraisal.agreeAll.title'),
+          what: t('appraisal.agreeAll.what', {count: shown.length}),
+          follows: [t('appraisal.agreeAll.follows')],
+        },
+        t,
+      )

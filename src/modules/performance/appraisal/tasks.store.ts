@@ -1,0 +1,174 @@
+// Forms and shares that wait for a reader, and the reader's own forms.
+import {sql} from 'kysely'
+import {type Ability, type Action, can, type Reader, visible} from '#core'
+import type {Day} from '#thai'
+import {type AppraisalRow, appraisalsWithNames} from './appraisal.store.ts'
+import type {AppraisalShareTable} from './tables.ts'
+
+export const pageSize = 50
+
+/** The forms of one official, the latest round first. There are two or three a year. */
+export const ownAppraisals = (db: Reader, officialId: string): Promise<AppraisalRow[]> =>
+  appraisalsWithNames(db)
+    .where('appraisal.officialId', '=', officialId)
+    .orderBy('appraisalRound.startsOn', 'desc')
+    .orderBy('appraisal.id', 'desc')
+    .limit(sql.lit(pageSize))
+    .execute()
+
+const shares = (db: Reader, ability: Ability, action: Action<'AppraisalShare'>) =>
+  db
+    .selectFrom('appraisalShare')
+    .innerJoin('appraisalRound', 'appraisalRound.id', 'appraisalShare.roundId')
+    .where(visible(ability, action, 'AppraisalShare', 'appraisalShare'))
+
+const namedShares = (db: Reader, ability: Ability) =>
+  shares(db, ability, 'assess')
+    .innerJoin('official', 'official.id', 'appraisalShare.officialId')
+    .innerJoin('unit', 'unit.id', 'appraisalShare.unitId')
+    .selectAll('appraisalShare')
+    .select(['official.title', 'official.firstName', 'official.surname', 'official.positionTitle'])
+    .select(['unit.name as unitName', 'appraisalRound.staffKind', 'appraisalRound.fiscalYear'])
+    .select(['appraisalRound.number as roundNumber', 'appraisalRound.startsOn as roundStartsOn'])
+    .select(['appraisalRound.agreedBy', 'appraisalRound.scoredBy'])
+
+export type ShareRow = Awaited<ReturnType<ReturnType<typeof namedShares>['execute']>>[number]
+
+/**
+ * `after`: the last share of the page before. One row more than a page is read, to know whether another page follows.
+ */
+export type Asked = {done: boolean; after: string | null}
+
+export const sharesToAssess = (db: Reader, ability: Ability, {done, after}: Asked): Promise<ShareRow[]> =>
+  namedShares(db, ability)
+    .where('appraisalShare.state', done ? '=' : '<>', 'scored')
+    .$if(after !== null, (query) => query.where('appraisalShare.id', '>', after ?? ''))
+    .orderBy('appraisalShare.id')
+    .limit(sql.lit(pageSize + 1))
+    .execute()
+
+const awaitsAssessor = ({state, endsOn}: Pick<AppraisalShareTable, 'state' | 'endsOn'>, today: Day): boolean =>
+  state === 'agreeing' || (state === 'under-way' && endsOn <= today)
+
+/**
+ * The next person the reader has to assess after these shares of one form. It is somebody who waits for the same step:
+ * after scoring the next to score, after agreeing on indicators the next to agree with. Undefined while the shares
+ * themselves still wait for the reader.
+ */
+export async function nextToAssess(
+  db: Reader,
+  ability: Ability,
+  shares: readonly AppraisalShareTable[],
+  today: Day,
+): Promise<ShareRow | undefined> {
+  const own = shares.filter((share) => can(ability, 'assess', 'AppraisalShare', share))
+  const last = own.at(-1)
+  if (!last || own.some((share) => awaitsAssessor(share, today))) return undefined
+  const query = namedShares(db, ability).orderBy('appraisalShare.id').limit(sql.lit(1))
+  return last.state === 'scored'
+    ? query
+        .where('appraisalShare.state', '=', 'under-way')
+        .where('appraisalShare.endsOn', '<=', today)
+        .executeTakeFirst()
+    : query.where('appraisalShare.state', '=', 'agreeing').executeTakeFirst()
+}
+
+export const formsToReview = (db: Reader, ability: Ability, after: string | null): Promise<AppraisalRow[]> =>
+  appraisalsWithNames(db)
+    .where(visible(ability, 'review', 'Appraisal', 'appraisal'))
+    .$if(after !== null, (query) => query.where('appraisal.id', '>', after ?? ''))
+    .orderBy('appraisal.id')
+    .limit(sql.lit(pageSize + 1))
+    .execute()
+
+/** How many wait, and the earliest day on which one of them is due. */
+export type Waiting = {count: number; dueOn: Day | null}
+
+const waiting = (row: {count: number | string | bigint; dueOn: string | null} | undefined): Waiting => ({
+  count: Number(row?.count ?? 0),
+  dueOn: row?.dueOn ?? null,
+})
+
+/** Shares whose indicators the assessor has yet to settle ('assess'), or the official has yet to write ('write'). */
+export const toAgree = async (db: Reader, ability: Ability, as: 'assess' | 'write'): Promise<Waiting> =>
+  waiting(
+    await shares(db, ability, as === 'assess' ? as : 'self-assess')
+      .$if(as === 'write', (query) =>
+        query.where(({not, exists, selectFrom}) =>
+          not(
+            exists(
+              selectFrom('appraisalItem')
+                .select('appraisalItem.id')
+                .whereRef('appraisalItem.shareId', '=', 'appraisalShare.id')
+                .where('appraisalItem.kind', '=', 'result'),
+            ),
+          ),
+        ),
+      )
+      .select(({fn}) => [fn.countAll().as('count'), fn.min('appraisalRound.agreedBy').as('dueOn')])
+      .where('appraisalShare.state', '=', 'agreeing')
+      .executeTakeFirst(),
+  )
+
+/** Shares that can be scored because their time is over. */
+export const toScore = async (db: Reader, ability: Ability, today: Day): Promise<Waiting> =>
+  waiting(
+    await shares(db, ability, 'assess')
+      .select(({fn}) => [fn.countAll().as('count'), fn.min('appraisalRound.scoredBy').as('dueOn')])
+      .where('appraisalShare.state', '=', 'under-way')
+      .where('appraisalShare.endsOn', '<=', today)
+      .executeTakeFirst(),
+  )
+
+export const toAssessOneself = async (db: Reader, ability: Ability, today: Day): Promise<Waiting> =>
+  waiting(
+    await shares(db, ability, 'self-assess')
+      .select(({fn}) => [fn.countAll().as('count'), fn.min('appraisalRound.scoredBy').as('dueOn')])
+      .where('appraisalShare.state', '=', 'under-way')
+      .where('appraisalShare.selfAssessedAt', 'is', null)
+      .where('appraisalShare.endsOn', '<=', today)
+      .executeTakeFirst(),
+  )
+
+/** Forms that wait for the reader's review or acknowledgement. */
+export const formsWaiting = async (db: Reader, ability: Ability, action: 'review' | 'acknowledge'): Promise<Waiting> =>
+  waiting(
+    await db
+      .selectFrom('appraisal')
+      .innerJoin('appraisalRound', 'appraisalRound.id', 'appraisal.roundId')
+      .select(({fn}) => [
+        fn.countAll().as('count'),
+        fn.min(action === 'review' ? 'appraisalRound.reviewedBy' : 'appraisalRound.acknowledgedBy').as('dueOn'),
+      ])
+      .where(visible(ability, action, 'Appraisal', 'appraisal'))
+      .executeTakeFirst(),
+  )
+
+/** How many forms of a round are in each state. */
+export async function formCounts(db: Reader, ability: Ability, roundId: string): Promise<Map<string, number>> {
+  const rows = await db
+    .selectFrom('appraisal')
+    .select(({fn}) => ['state', fn.countAll().as('count')])
+    .where('roundId', '=', roundId)
+    .where(visible(ability, 'read', 'Appraisal', 'appraisal'))
+    .groupBy('state')
+    .execute()
+  return new Map(rows.map(({state, count}) => [state, Number(count)]))
+}
+
+/** The first hundred forms with a share that has no assessor. */
+export const withoutAssessor = (db: Reader, ability: Ability, roundId: string): Promise<AppraisalRow[]> =>
+  appraisalsWithNames(db)
+    .where('appraisal.roundId', '=', roundId)
+    .where(visible(ability, 'read', 'Appraisal', 'appraisal'))
+    .where('appraisal.id', 'in', (query) =>
+      query
+        .selectFrom('appraisalShare')
+        .select('appraisalShare.appraisalId')
+        .where('appraisalShare.roundId', '=', roundId)
+        .where('appraisalShare.assessorId', 'is', null)
+        .where('appraisalShare.assessorOffice', 'is', null),
+    )
+    .orderBy('appraisal.id')
+    .limit(sql.lit(100))
+    .execute()

@@ -1,0 +1,124 @@
+// HR names an assessor, for a unit or for one share. Nobody may assess themselves, not even through others.
+
+import {assertUnchanged, type Reader, type Work} from '#core'
+import {conflict, invalid, invalidField, notFound} from '#lib'
+import {officialsCalled, provinceOfUnit} from '#modules/personnel'
+import {planJob} from '#services/jobs'
+import {addDays, numberKey} from '#thai'
+import {assessorInRound, namesOf, sharesOfForm, visibleAppraisal} from '../appraisal/appraisal.store.ts'
+import {type AssessorTyped, appraisalSubject, followJob} from '../appraisal/appraisal.ts'
+import {houseDuring} from '../appraisal/house.store.ts'
+import {placesOf} from '../appraisal/new-form.ts'
+import {forms, shares} from '../appraisal/records.store.ts'
+import type {Place} from '../appraisal/share.actions.ts'
+import {type AssessingHouse, inCircles, superiorsOn} from '../appraisal/superiors.ts'
+import {assessorsOfUnit, unitAssessors, unitsOfOfficials} from './unit-assessor.store.ts'
+import {type AssessorEnd, type UnitAssessorTyped, unitAssessorSubject} from './unit-assessor.ts'
+
+/**
+ * Finds an official by name; if several have it, the number of their post tells them apart.
+ * @throws Refusal invalid at `assessor`: nobody has that name, or several do
+ */
+async function officialMeant(db: Reader, unitId: string, typed: string): Promise<string> {
+  const provinceId = await provinceOfUnit(db, unitId)
+  const [, name = typed, number = null] = /^(.*?)\s*\((\S+)\)$/.exec(typed) ?? []
+  const bearers = (provinceId && (await officialsCalled(db, provinceId, [name])).get(name)) || []
+  const meant = bearers.filter(
+    ({positionNumber}) => number === null || numberKey(positionNumber ?? '') === numberKey(number),
+  )
+  const [only, other] = meant
+  if (!only) throw invalidField('assessor', 'appraisal.problem.nobody', {name})
+  if (other) {
+    const which = meant.map((each) => `${each.name} (${each.positionNumber ?? '-'})`).join(', ')
+    throw invalidField('assessor', 'appraisal.problem.several', {which})
+  }
+  return only.id
+}
+
+/**
+ * Names the assessor of one share, whatever the register says.
+ * @throws Refusal invalid at `assessor`: the official, or somebody the official assesses; conflict
+ */
+export async function assignAssessor(work: Work, {appraisalId, shareId}: Place, given: AssessorTyped): Promise<void> {
+  const seen = await visibleAppraisal(work.db, work.ability, appraisalId)
+  if (!seen) throw notFound()
+  const form = await forms.locked(work, appraisalId, null)
+  const all = await sharesOfForm(work.db, appraisalId)
+  const share = all.find(({id}) => id === shareId)
+  if (!share) throw notFound()
+  work.require('keep', appraisalSubject, form)
+  assertUnchanged(share, given.version)
+  if (share.state === 'scored') throw conflict('appraisal.problem.scored')
+  const officialId = await officialMeant(work.db, form.unitId, given.assessor)
+  if (officialId === form.officialId) throw invalidField('assessor', 'appraisal.problem.himself')
+  const isLast = all.at(-1)?.id === shareId
+  if (isLast) await refuseCircle(work.db, form.roundId, form.officialId, officialId)
+  if (isLast) {
+    const house = await houseDuring(work.db, form.unitId, seen)
+    const {unitId, startsOn, endsOn, days} = share
+    const assigned = {officialId, office: null}
+    const places = placesOf(house, form.officialId, {unitId, startsOn, endsOn, days, assessor: assigned}, assigned)
+    await forms.update(work, form, places)
+  }
+  const names = await namesOf(work.db, [share.assessorId, officialId], [])
+  await shares.change(work, share, {assessorId: officialId, assessorOffice: null, assigned: 1}, 'assessor-assigned', {
+    subject: appraisalSubject,
+    unitId: form.unitId,
+    before: {assessor: names.get(share.assessorId ?? '') ?? share.assessorOffice},
+    after: {assessor: names.get(officialId) ?? ''},
+    reason: given.reason,
+  })
+}
+
+/**
+ * Follows the assessors in the round's forms upwards from the new one.
+ * @throws Refusal invalid at `assessor`: the official would assess themselves through others
+ */
+async function refuseCircle(db: Reader, roundId: string, officialId: string, assessorId: string): Promise<void> {
+  const passed = new Set<string>()
+  for (let at: string | null = assessorId; at !== null && !passed.has(at); ) {
+    passed.add(at)
+    at = (await assessorInRound(db, roundId, at))?.assessorId ?? null
+    if (at === officialId) throw invalidField('assessor', 'appraisal.problem.circle')
+  }
+}
+
+/**
+ * Names who assesses the people of a unit from a day on. The one named before ends the day before. Forms that nobody
+ * has scored change at once.
+ */
+export async function nameUnitAssessor(work: Work, given: UnitAssessorTyped): Promise<void> {
+  const {unitId, fromDay, reason} = given
+  work.require('keep', unitAssessorSubject, {unitId})
+  const officialId = await officialMeant(work.db, unitId, given.assessor)
+  const [latest] = await assessorsOfUnit(work.db, unitId)
+  if (latest && latest.fromDay >= fromDay)
+    throw invalidField('fromDay', 'appraisal.problem.afterLatest', {day: latest.fromDay})
+  if (latest && (latest.toDay === null || latest.toDay >= fromDay))
+    await unitAssessors.change(work, latest, {toDay: addDays(fromDay, -1)}, 'ended', {reason})
+  const name = (await namesOf(work.db, [officialId], [])).get(officialId) ?? ''
+  const named = {unitId, officialId, fromDay, reason}
+  await unitAssessors.add(work, 'keep', named, 'named', {after: {assessor: name}, reason})
+  const house = await houseDuring(work.db, unitId, {startsOn: fromDay, endsOn: fromDay})
+  if ((await circling(work.db, house, fromDay)).has(officialId))
+    throw invalid([{field: 'assessor', message: {key: 'appraisal.problem.circle'}}])
+  await planJob(work.db, {kind: followJob, slot: followJob})
+}
+
+/** Heads of units who would end up assessing each other. */
+async function circling(db: Reader, house: AssessingHouse, day: string): Promise<Set<string>> {
+  const heads = [...new Set([...house.heads.values()].flatMap((spans) => spans.map(({officialId}) => officialId)))]
+  const units = await unitsOfOfficials(db, heads)
+  return inCircles(
+    new Map([...units].map(([id, unitId]) => [id, superiorsOn(house, id, unitId, day)[0]?.officialId ?? null])),
+  )
+}
+
+/** Ends the assignment; from the next day the register decides again. @throws Refusal not-found; invalid at `toDay` */
+export async function endAssessor(work: Work, id: string, {toDay, reason}: AssessorEnd): Promise<void> {
+  const row = await unitAssessors.held(work, id, 'keep', null)
+  if (row.toDay !== null && row.toDay < work.today) throw conflict('appraisal.problem.ended')
+  if (toDay < row.fromDay) throw invalidField('toDay', 'appraisal.problem.beforeBeginning', {day: row.fromDay})
+  await unitAssessors.change(work, row, {toDay}, 'ended', {reason})
+  await planJob(work.db, {kind: followJob, slot: followJob})
+}

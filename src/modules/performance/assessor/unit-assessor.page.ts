@@ -1,0 +1,80 @@
+import {formatDay, fullName} from '#thai'
+import {type FieldDefinition, formPage, type Given} from '#web'
+import {placeOf, type ShareRead} from '../appraisal/share.page.ts'
+import type {PageReader} from '../reader.ts'
+import {appraisalsAddress} from '../round/round.ts'
+import type {assessorsNamed} from './unit-assessor.store.ts'
+import {assessorsAddress} from './unit-assessor.ts'
+
+const field = (name: string, kind: FieldDefinition['kind'], more: Partial<FieldDefinition> = {}): FieldDefinition => ({
+  name,
+  kind,
+  label: `unitAssessor.field.${name}`,
+  ...more,
+})
+
+type Named = Awaited<ReturnType<typeof assessorsNamed>>[number]
+
+const home = ({t}: PageReader) => ({label: t('appraisalRound.many'), href: appraisalsAddress})
+
+const above = (reader: PageReader) => [home(reader), {label: reader.t('unitAssessor.many'), href: assessorsAddress}]
+
+/** `/appraisal/assessors`: the units for which HR has named an assessor. */
+export function assessorsPage(rows: readonly Named[], reader: PageReader) {
+  const {t, today} = reader
+  const title = t('unitAssessor.many')
+  const add = `${assessorsAddress}/new`
+  return {
+    title,
+    crumbs: [home(reader), {label: title, href: null}],
+    lead: t('unitAssessor.lead'),
+    add,
+    items: rows.map((row) => ({
+      id: row.id,
+      unit: row.unitName,
+      name: fullName(row),
+      fromDay: row.fromDay,
+      toDay: row.toDay,
+      reason: row.reason,
+      end: row.toDay === null || row.toDay >= today ? `${assessorsAddress}/${row.id}/end` : null,
+    })),
+    next: null,
+    total: rows.length,
+    empty: {why: t('unitAssessor.none'), todo: null, action: null},
+  }
+}
+
+const assessor = field('assessor', 'text', {max: 300, help: 'unitAssessor.field.assessorHelp'})
+const reason = field('reason', 'textarea', {max: 2000, rows: 2})
+
+export function newAssessorPage(units: readonly {id: string; name: string}[], given: Given, reader: PageReader) {
+  const {t, today, lang} = reader
+  const place = {
+    title: t('unitAssessor.name.title'),
+    lead: t('unitAssessor.name.lead'),
+    verb: t('unitAssessor.name.submit'),
+    above: above(reader),
+    action: assessorsAddress,
+    back: assessorsAddress,
+  }
+  const options = units.map(({id, name}) => ({value: id, label: name}))
+  const fields = [field('unitId', 'select', {options}), assessor, field('fromDay', 'date'), reason]
+  return formPage(place, fields, given, t, {fromDay: formatDay(today, lang, 'numeric')})
+}
+
+export function endAssessorPage(row: Named, given: Given, reader: PageReader) {
+  const {t, today, lang} = reader
+  const place = {
+    title: t('unitAssessor.end.title'),
+    lead: t('unitAssessor.end.lead', {name: fullName(row), unit: row.unitName}),
+    verb: t('unitAssessor.end.submit'),
+    above: above(reader),
+    action: `${assessorsAddress}/${row.id}/end`,
+    back: assessorsAddress,
+  }
+  return formPage(place, [field('toDay', 'date'), reason], given, t, {toDay: formatDay(today, lang, 'numeric')})
+}
+
+/** The form that names another assessor for one share. */
+export const assignmentPage = (read: ShareRead, given: Given, reader: PageReader) =>
+  formPage(placeOf(read, 'assign', 'assessor', reader), [assessor, reason], given, reader.t)

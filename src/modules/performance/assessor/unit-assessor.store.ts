@@ -1,0 +1,37 @@
+import {type Ability, noun, type Reader, visible} from '#core'
+import {namedAfter} from '../appraisal/records.store.ts'
+import type {UnitAssessorTable} from '../appraisal/tables.ts'
+import {unitAssessorSubject} from './unit-assessor.ts'
+
+export const unitAssessors = noun('unitAssessor', {
+  subject: unitAssessorSubject,
+  event: 'performance.unit-assessor',
+  own: ['recordedAt', 'recordedByName'],
+  name: namedAfter('unitId', 'unitAssessor'),
+  page: {label: 'unitAssessor.one'},
+  // the assessor is told by name, the reason as that of the event
+  untold: ['officialId', 'reason'],
+})
+
+/** The assessors named for units, the latest first. */
+export const assessorsNamed = (db: Reader, ability: Ability) =>
+  db
+    .selectFrom('unitAssessor')
+    .innerJoin('unit', 'unit.id', 'unitAssessor.unitId')
+    .innerJoin('official', 'official.id', 'unitAssessor.officialId')
+    .selectAll('unitAssessor')
+    .select(['unit.name as unitName', 'official.title', 'official.firstName', 'official.surname'])
+    .where(visible(ability, 'read', 'UnitAssessor', 'unitAssessor'))
+    .orderBy('unitAssessor.fromDay', 'desc')
+    .orderBy('unitAssessor.id', 'desc')
+    .execute()
+
+export const assessorsOfUnit = (db: Reader, unitId: string): Promise<UnitAssessorTable[]> =>
+  db.selectFrom('unitAssessor').selectAll().where('unitId', '=', unitId).orderBy('fromDay', 'desc').execute()
+
+/** The unit in which each of these officials works today, by the official's id. */
+export async function unitsOfOfficials(db: Reader, ids: readonly string[]): Promise<Map<string, string>> {
+  if (ids.length === 0) return new Map()
+  const rows = await db.selectFrom('official').select(['id', 'unitId']).where('id', 'in', ids).execute()
+  return new Map(rows.map(({id, unitId}) => [id, unitId]))
+}

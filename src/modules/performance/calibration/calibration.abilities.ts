@@ -1,0 +1,29 @@
+import type {DefineAbilities} from '#core'
+
+/**
+ * HR follows the forms and scores of its offices. An agency's clerk and the head of a unit follow their own forms. The
+ * governor sees how scores are spread. A committee sees all scores of the round it screens; its secretary, or HR,
+ * records its opinions. Everybody may read the published names.
+ */
+export const calibrationAbilities: DefineAbilities = ({actor, allow, has, units}) => {
+  if (actor.kind !== 'account') return
+  const keepers = ['hr-head', 'hr-officer'] as const
+  if (has(...keepers)) {
+    const kept = {unitId: {$in: units(...keepers)}}
+    allow(['follow', 'calibrate'], 'Appraisal', kept)
+    allow('remind', 'AppraisalRound', kept)
+    allow(['read', 'opine', 'keep'], 'AppraisalScreening', kept)
+  }
+  const followers = ['agency-hr-clerk', 'unit-head'] as const
+  if (has(...followers)) {
+    allow('follow', 'Appraisal', {unitId: {$in: units(...followers)}})
+    allow('read', 'AppraisalRound', {state: {$in: ['announced', 'open', 'told', 'destroyed']}})
+  }
+  if (has('governor')) {
+    allow('calibrate', 'Appraisal', {unitId: {$in: units('governor')}})
+    allow('read', 'AppraisalScreening', {unitId: {$in: units('governor')}})
+  }
+  if (has('committee-secretary'))
+    allow(['read', 'opine'], 'AppraisalScreening', {committeeUnitId: {$in: units('committee-secretary')}})
+  if (has('committee-member')) allow('read', 'AppraisalScreening', {committeeId: {$in: units('committee-member')}})
+}

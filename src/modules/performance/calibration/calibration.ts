@@ -1,0 +1,99 @@
+// The pages about all forms of a round: their addresses, filters and tabs, and the offices they name.
+
+import {type Ability, canSome, type Translate} from '#core'
+import {idPattern, keptCounts} from '#lib'
+import type {directoryFor} from '#modules/personnel'
+import {appraisalsAddress} from '../round/round.ts'
+import {type Step, steps} from './step.ts'
+
+export const progressAddress = `${appraisalsAddress}/progress`
+export const waitingAddress = `${appraisalsAddress}/waiting`
+/** Where HR records many printed signatures at once. */
+export const signedAddress = `${waitingAddress}/signed`
+export const spreadAddress = `${appraisalsAddress}/calibration`
+export const scoresAddress = `${appraisalsAddress}/scores`
+export const honoursAddress = `${appraisalsAddress}/honours`
+
+export const screeningSubject = 'AppraisalScreening'
+
+/** The jobs that write lists which are too long to be sent at once. */
+export const exportWaitingJob = 'performance.export-waiting'
+export const exportScoresJob = 'performance.export-scores'
+export const exportSpreadJob = 'performance.export-spread'
+
+/** Counts over all forms of a round. Call `forgetCounts` when forms have changed. */
+export const {kept: countsKept, forget: forgetCounts} = keptCounts()
+
+export const groupings = ['unit', 'assessor'] as const
+export type Grouping = (typeof groupings)[number]
+
+/** The filters in an address. Values that make no sense are ignored. */
+export type Asked = {
+  round: string | null
+  unit: string | null
+  step: Step
+  grade: string | null
+  by: Grouping
+  after: string | null
+}
+
+export function readAsked(query: Readonly<Record<string, string>>): Asked {
+  const id = (value: string | undefined) => (value !== undefined && idPattern.test(value) ? value : null)
+  return {
+    round: id(query.round),
+    unit: id(query.unit),
+    step: steps.find((step) => step === query.step) ?? 'agree',
+    grade: query.grade?.slice(0, 60) || null,
+    by: groupings.find((each) => each === query.by) ?? 'unit',
+    after: id(query.after),
+  }
+}
+
+export function addressWith(list: string, fields: Readonly<Record<string, string | null>>): string {
+  const given = Object.entries(fields).flatMap(([name, value]): [string, string][] => (value ? [[name, value]] : []))
+  return given.length === 0 ? list : `${list}?${new URLSearchParams(given)}`
+}
+
+const ways = [
+  {key: 'progress', href: progressAddress, icon: 'clock', action: 'follow'},
+  {key: 'spread', href: spreadAddress, icon: 'chart', action: 'calibrate'},
+  {key: 'scores', href: scoresAddress, icon: 'people', action: 'calibrate'},
+  {key: 'honours', href: honoursAddress, icon: 'flag', action: null},
+] as const
+
+/** The menu that leads from a round to the pages about its forms. */
+export const followMenu = (round: string, {ability, t}: {ability: Ability; t: Translate}) =>
+  ways
+    .filter(({action}) => action === null || canSome(ability, action, 'Appraisal'))
+    .map(({key, href, icon}) => ({label: t(`calibration.${key}.title`), href: addressWith(href, {round}), icon}))
+
+/** `scores`: whether the reader may see the scores of the round. `honours`: whether names are published, or can be. */
+type Open = {scores: boolean; honours: boolean}
+
+export function tabsOf(current: string, round: string, ability: Ability, {scores, honours}: Open, t: Translate) {
+  const tabs = [
+    {href: progressAddress, key: 'progress', open: canSome(ability, 'follow', 'Appraisal')},
+    {href: spreadAddress, key: 'spread', open: scores},
+    {href: scoresAddress, key: 'scores', open: scores},
+    {href: honoursAddress, key: 'honours', open: honours},
+  ]
+  return {
+    tabsLabel: t('calibration.tabs'),
+    tabs: tabs
+      .filter(({open}) => open)
+      .map(({href, key}) => ({
+        label: t(`calibration.${key}.tab`),
+        href: addressWith(href, {round}),
+        current: href === current,
+      })),
+  }
+}
+
+export type Directory = Awaited<ReturnType<typeof directoryFor>>
+
+/** The ids of an office and the groups within it. */
+export const unitsOfOffice = (directory: Directory, officeId: string): string[] =>
+  [...directory.values()].flatMap(({id, officeId: of}) => (of === officeId || id === officeId ? [id] : []))
+
+export const officeNamed = (directory: Directory, id: string | null): string | null =>
+  id === null ? null : (directory.get(id)?.label ?? null)

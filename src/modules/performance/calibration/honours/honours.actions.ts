@@ -1,0 +1,33 @@
+import type {Parts, Work} from '#core'
+import {conflict, invalidField} from '#lib'
+import {keepIssued} from '#services/documents'
+import {requireOwnNumber, roundKept} from '../../round/round.actions.ts'
+import {bandsOf} from '../../round/round.ts'
+import {honoursList} from './honours.paper.ts'
+import {honours, honoursHeld} from './honours.store.ts'
+import {type HonoursInput, honoursForm} from './honours.ts'
+
+/**
+ * Publishes the names of officials with the upper grades, as the announcement promises. Publishing again corrects the
+ * earlier publication. @throws Refusal conflict: nobody has been told their result yet
+ */
+export async function publishHonours(
+  work: Work,
+  parts: Parts,
+  roundId: string,
+  read: (form: ReturnType<typeof honoursForm>) => HonoursInput,
+): Promise<void> {
+  const round = await roundKept(work, roundId, 'open', 'told')
+  if (round.toldOn === null) throw conflict('calibration.problem.notTold')
+  const {percents, version, ...published} = read(honoursForm(bandsOf(round)))
+  if (published.publishedOn > work.today) throw invalidField('publishedOn', 'appraisal.problem.notYet')
+  if (published.publishedOn < round.toldOn)
+    throw invalidField('publishedOn', 'appraisal.problem.beforeTold', {day: round.toldOn})
+  const before = await honoursHeld(work.db, roundId)
+  if ((before?.version ?? 0) !== version) throw conflict('refusal.changed')
+  if (published.number && published.number !== before?.number)
+    await requireOwnNumber(work, round, 'number', {text: published.number, on: published.publishedOn})
+  const given = {roundId, ...published, percents: JSON.stringify(percents)}
+  await honours.put(work, before, given, 'names-published', {unitId: round.unitId})
+  await keepIssued(work, parts, honoursList, roundId, {on: published.publishedOn})
+}

@@ -1,0 +1,171 @@
+import {can, translator} from '#core'
+import {postName} from '#modules/personnel'
+import {formatDay, fullName} from '#thai'
+import {formPage, type Given} from '#web'
+import {formatWeight} from '../../decimal.ts'
+import type {PageReader} from '../../reader.ts'
+import type {RoundRow} from '../../round/round.store.ts'
+import {appraisalsAddress, bandsOf, roundAddress, roundName, roundSubject, schemeOf} from '../../round/round.ts'
+import {addressWith, type Directory, honoursAddress, officeNamed, tabsOf} from '../calibration.ts'
+import {knowsScores, type Reading} from '../round-read.ts'
+import type {FollowedRound} from '../rounds-followed.store.ts'
+import type {AppraisalHonoursTable} from '../tables.ts'
+import type {HonouredRow} from './honours.store.ts'
+import {honoursPaper, percentField, percentsOf, publicationAddress, publishedGrades} from './honours.ts'
+
+export const pageSize = 50
+
+export type HonoursRead = {
+  round: FollowedRound
+  /** Null until names are published. Until then only HR sees how many there are. */
+  honours: AppraisalHonoursTable | null
+  counts: ReadonlyMap<string, number>
+  grade: string
+  rows: readonly HonouredRow[]
+  directory: Directory
+}
+
+const personOf = (row: HonouredRow, directory: Directory) => ({
+  name: fullName(row),
+  position: postName(row),
+  unit: officeNamed(directory, row.unitId) ?? '',
+})
+
+/** `/appraisal/honours`: the published names of a round, for everybody. */
+export function honoursPage(read: HonoursRead, reading: Reading) {
+  const {round, honours, counts, grade, rows, directory} = read
+  const {asked, reader, rounds} = reading
+  const {ability, t} = reader
+  const title = t('calibration.honours.title')
+  const keeps = can(ability, 'keep', roundSubject, round) && round.toldOn !== null
+  const shown = rows.slice(0, pageSize)
+  const next =
+    rows.length > pageSize
+      ? addressWith(honoursAddress, {round: round.id, grade, after: shown.at(-1)?.id ?? null})
+      : null
+  return {
+    title,
+    crumbs: [
+      {label: t('appraisalRound.many'), href: appraisalsAddress},
+      {label: roundName(round, reader), href: roundAddress(round.id)},
+      {label: title, href: null},
+    ],
+    ...tabsOf(honoursAddress, round.id, ability, {scores: knowsScores(ability, reading), honours: true}, t),
+    rounds: rounds.map((each) => ({
+      label: roundName(each, reader),
+      href: addressWith(honoursAddress, {round: each.id}),
+      current: each.id === round.id,
+    })),
+    lead: honours
+      ? t('calibration.honours.lead', {
+          round: roundName(round, reader),
+          number: honours.number,
+          day: honours.publishedOn,
+        })
+      : t(keeps ? 'calibration.honours.toPublish' : 'calibration.honours.notYet', {
+          round: roundName(round, reader),
+          count: [...counts.values()].reduce((sum, count) => sum + count, 0),
+        }),
+    publish: keeps
+      ? {href: publicationAddress(round.id), label: t(`calibration.honours.${honours ? 'correct' : 'publish'}`)}
+      : null,
+    print: honours ? honoursPaper(round.id) : null,
+    percents: honours
+      ? percentsOf(honours).map((each) => ({
+          label: each.grade,
+          value: t('calibration.honours.percent', {percent: formatWeight(each.percent)}),
+          href: null,
+          note: null,
+        }))
+      : [],
+    grades: honours
+      ? publishedGrades.map((each) => ({
+          label: t('calibration.honours.grade', {grade: each, count: counts.get(each) ?? 0}),
+          href: addressWith(honoursAddress, {round: round.id, grade: each}),
+          current: each === grade,
+        }))
+      : [],
+    gradesLabel: t('calibration.honours.grades'),
+    items: shown.map((row) => ({id: row.id, ...personOf(row, directory)})),
+    next,
+    total: honours ? (counts.get(grade) ?? 0) : 0,
+    pager: {
+      more: asked.after !== null || next !== null,
+      first: asked.after === null ? null : addressWith(honoursAddress, {round: round.id, grade}),
+      next,
+    },
+  }
+}
+
+export function publicationPage(
+  round: FollowedRound,
+  honours: AppraisalHonoursTable | null,
+  given: Given,
+  reader: PageReader,
+) {
+  const {lang, t} = reader
+  const bands = bandsOf(round)
+  const known = honours ? percentsOf(honours) : []
+  const title = t(`calibration.honours.${honours ? 'correct' : 'publish'}`)
+  return formPage(
+    {
+      title,
+      above: [
+        {label: t('appraisalRound.many'), href: appraisalsAddress},
+        {label: t('calibration.honours.title'), href: addressWith(honoursAddress, {round: round.id})},
+      ],
+      lead: t('calibration.honours.formLead', {grades: publishedGrades.join(' '), round: roundName(round, reader)}),
+      verb: title,
+      action: publicationAddress(round.id),
+      back: addressWith(honoursAddress, {round: round.id}),
+      version: honours?.version ?? 0,
+    },
+    [
+      {name: 'publishedOn', kind: 'date', label: 'calibration.field.publishedOn'},
+      {name: 'number', kind: 'text', label: 'calibration.field.number', max: 120},
+      ...bands.map(({grade}, at) => ({
+        name: percentField(at),
+        kind: 'text' as const,
+        label: `calibration.field.percent${at}`,
+        optional: !publishedGrades.some((each) => each === grade),
+        max: 8,
+      })),
+    ],
+    given,
+    t,
+    {
+      publishedOn: honours ? formatDay(honours.publishedOn, lang, 'numeric') : '',
+      number: honours?.number ?? '',
+      ...Object.fromEntries(
+        bands.map(({grade}, at) => {
+          const found = known.find((each) => each.grade === grade)
+          return [percentField(at), found ? formatWeight(found.percent) : '']
+        }),
+      ),
+    },
+  )
+}
+
+const thai = translator('th')
+
+/** The printed list that is put up in the office, always in Thai. */
+export function honoursSheet(
+  {round, honours, directory}: {round: RoundRow; honours: AppraisalHonoursTable; directory: Directory},
+  names: ReadonlyMap<string, readonly HonouredRow[]>,
+) {
+  const reader = {t: thai}
+  const about = schemeOf(round).about.th
+  return {
+    title: thai('calibration.paper.title', {about, round: roundName(round, reader)}),
+    crumbs: [],
+    back: addressWith(honoursAddress, {round: round.id}),
+    announcement: thai('calibration.paper.announcement', {number: honours.number, day: honours.publishedOn}),
+    percents: percentsOf(honours).map(({grade, percent}) =>
+      thai('calibration.paper.percent', {grade, percent: formatWeight(percent)}),
+    ),
+    grades: publishedGrades.map((grade) => ({
+      grade: thai('calibration.honours.grade', {grade, count: names.get(grade)?.length ?? 0}),
+      rows: (names.get(grade) ?? []).map((row, at) => ({at: at + 1, ...personOf(row, directory)})),
+    })),
+  }
+}

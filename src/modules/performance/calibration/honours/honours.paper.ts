@@ -1,0 +1,23 @@
+// The published names as a sheet of paper.
+import {directoryOn} from '#modules/personnel'
+import {type PaperForm, unkeptIn} from '#services/documents'
+import {roundById} from '../../round/round.store.ts'
+import {honoursSheet} from './honours.page.ts'
+import {honouredNames, honoursOf} from './honours.store.ts'
+import {publishedGrades} from './honours.ts'
+
+/** Its record is the round. */
+export const honoursList: PaperForm = {
+  name: 'appraisal-honours',
+  view: 'performance/calibration/honours-print',
+  async draw(_parts, db, roundId, on) {
+    const round = await roundById(db, roundId)
+    const honours = await honoursOf(db, roundId)
+    if (!round || !honours) return null
+    const names = new Map<string, Awaited<ReturnType<typeof honouredNames>>>()
+    for (const grade of publishedGrades)
+      names.set(grade, await honouredNames(db, {roundId, grade, after: null, limit: null}))
+    return {model: honoursSheet({round, honours, directory: await directoryOn(db, on)}, names), named: []}
+  },
+  unkept: unkeptIn('appraisal-honours', 'appraisalHonours', 'publishedOn', {}, 'roundId'),
+}

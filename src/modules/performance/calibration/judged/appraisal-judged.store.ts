@@ -1,0 +1,40 @@
+import {sql} from 'kysely'
+import {inBatches, type Reader, type Recorded} from '#core'
+
+type Which = {ids: string[]} | {after: string | null; limit: number}
+
+/** Forms with the data of their round that the rules need. */
+export async function appraisalsJudged(db: Reader, which: Which) {
+  const query = db
+    .selectFrom('appraisal')
+    .innerJoin('appraisalRound as round', 'round.id', 'appraisal.roundId')
+    .innerJoin('official', 'official.id', 'appraisal.officialId')
+    .select(['appraisal.id', 'appraisal.unitId', 'appraisal.onProbation', 'appraisal.score', 'appraisal.grade'])
+    .select(['appraisal.resultsWeight', 'appraisal.behaviourWeight', 'appraisal.scoredAt'])
+    .select(['round.staffKind', 'round.fiscalYear', 'round.number', 'round.startsOn', 'round.endsOn', 'round.bands'])
+    .select(['official.title', 'official.firstName', 'official.surname'])
+    .orderBy('appraisal.id')
+  if (!('ids' in which))
+    return query
+      .$if(which.after !== null, (all) => all.where('appraisal.id', '>', which.after ?? ''))
+      .limit(sql.lit(which.limit))
+      .execute()
+  const found: Awaited<ReturnType<typeof query.execute>> = []
+  await inBatches(which.ids, async (batch) => {
+    found.push(...(await query.where('appraisal.id', 'in', batch).execute()))
+  })
+  return found
+}
+
+export type JudgedAppraisalRow = Awaited<ReturnType<typeof appraisalsJudged>>[number]
+
+/** The ids of forms that these events concern, directly or through their round. */
+export async function appraisalsTouched(db: Reader, events: readonly Recorded[]): Promise<string[]> {
+  const of = (subject: string) => [
+    ...new Set(events.filter((event) => event.subject === subject).map(({subjectId}) => subjectId)),
+  ]
+  const rounds = of('AppraisalRound')
+  const ofRounds =
+    rounds.length === 0 ? [] : await db.selectFrom('appraisal').select('id').where('roundId', 'in', rounds).execute()
+  return [...of('Appraisal'), ...ofRounds.map(({id}) => id)]
+}

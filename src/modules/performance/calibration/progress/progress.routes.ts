@@ -1,0 +1,43 @@
+import {inWork, type Parts} from '#core'
+import {idPattern, notFound} from '#lib'
+import {directoryFor} from '#modules/personnel'
+import {actionRoute, type Ctx, callerOf, type Routes, show} from '#web'
+import {roundAddress} from '../../round/round.ts'
+import {addressWith, progressAddress} from '../calibration.ts'
+import {followsForms, noRoundPage, readingOf} from '../round-read.ts'
+import {remindable} from '../step.ts'
+import {progressPage} from './progress.page.ts'
+import {countForms} from './progress.store.ts'
+import {remind} from './reminder.actions.ts'
+import {lastReminders} from './reminder.store.ts'
+
+/** How far a round is. Register these routes before those of the rounds, which would take their addresses. */
+export function progressRoutes(router: Routes, parts: Parts): void {
+  router.get(progressAddress, (ctx) => showProgress(ctx as Ctx, parts))
+  actionRoute(router, `${roundAddress(':id')}/reminders/:step`, async (ctx) => {
+    const {id = '', step: given = ''} = ctx.params
+    const step = remindable.find((each) => each === given)
+    if (!idPattern.test(id) || !step) throw notFound()
+    const count = await inWork(parts, callerOf(ctx), (work) => remind(work, id, step))
+    return {
+      location: addressWith(progressAddress, {round: id}),
+      said: {key: 'calibration.remind.said', values: {count}},
+    }
+  })
+}
+
+async function showProgress(ctx: Ctx, parts: Parts): Promise<void> {
+  const {db} = parts
+  const {ability} = ctx.state.caller
+  if (!followsForms(ability)) throw notFound()
+  const reading = await readingOf(ctx, parts, 'progress')
+  const {round} = reading
+  if (!round) return show(ctx, parts, 'performance/calibration/none', noRoundPage('progress', reading.reader))
+  const read = {
+    round,
+    counts: await countForms(db, ability, round.id),
+    directory: await directoryFor(db, ability),
+    reminded: await lastReminders(db, round.id),
+  }
+  show(ctx, parts, 'performance/calibration/progress', progressPage(read, reading))
+}

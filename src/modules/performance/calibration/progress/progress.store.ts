@@ -1,0 +1,33 @@
+// Counts how many forms of a round wait at each step.
+import {type SqlBool, sql} from 'kysely'
+import {type Ability, type Reader, reaches} from '#core'
+import type {AppraisalState} from '../../appraisal/tables.ts'
+import {countsKept} from '../calibration.ts'
+
+/** Whether a form has a share whose indicators are not settled. */
+export const agreeing = sql<SqlBool>`exists (select 1 from appraisal_share where appraisal_share.appraisal_id = appraisal.id
+  and appraisal_share.state = 'agreeing')`
+
+/** `agreeing`: how many of the forms still wait for their indicators. */
+export type FormCount = {unitId: string; state: AppraisalState; count: number; agreeing: number}
+
+const countAll = countsKept(async (db: Reader, roundId): Promise<FormCount[]> => {
+  const rows = await db
+    .selectFrom('appraisal')
+    .select(({fn}) => [
+      'unitId',
+      'state',
+      fn.countAll().as('count'),
+      sql<number>`sum(case when appraisal.state = 'under-way' and ${agreeing} then 1 else 0 end)`.as('agreeing'),
+    ])
+    .where('roundId', '=', roundId)
+    .groupBy(['unitId', 'state'])
+    .execute()
+  return rows.map((row) => ({...row, count: Number(row.count), agreeing: Number(row.agreeing)}))
+})
+
+/** Counts only the offices in which the reader may follow forms. */
+export async function countForms(db: Reader, ability: Ability, roundId: string): Promise<FormCount[]> {
+  const counts = await countAll(db, roundId)
+  return counts.filter(({unitId}) => reaches(ability, 'follow', 'Appraisal', {unitId}))
+}

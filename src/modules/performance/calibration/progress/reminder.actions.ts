@@ -1,0 +1,29 @@
+import type {Work} from '#core'
+import {conflict, forbidden, newId} from '#lib'
+import {rounds} from '../../round/round.store.ts'
+import {type Step, stepOf} from '../step.ts'
+import {countForms} from './progress.store.ts'
+import {insertReminders} from './reminder.store.ts'
+
+/** Reminds everybody for whom forms wait at a step. They see it on their first page. @returns how many forms wait */
+export async function remind(work: Work, roundId: string, step: Step): Promise<number> {
+  const round = await rounds.held(work, roundId, 'remind', null)
+  const counts = await countForms(work.db, work.ability, roundId)
+  const waiting = counts
+    .map(({unitId, state, count, agreeing}) => ({
+      unitId,
+      count: step === 'agree' ? agreeing : stepOf(state, false) === step ? count - agreeing : 0,
+    }))
+    .filter(({count}) => count > 0)
+  const total = waiting.reduce((sum, {count}) => sum + count, 0)
+  if (total === 0) throw conflict('calibration.problem.nobodyWaits')
+  if (round.state !== 'open' && round.state !== 'told') throw forbidden()
+  const recorded = {sentOn: work.today, recordedAt: work.now, recordedByName: work.actor.name}
+  const units = [...new Set(waiting.map(({unitId}) => unitId))]
+  await insertReminders(
+    work.db,
+    units.map((unitId) => ({id: newId(), roundId, step, unitId, ...recorded})),
+  )
+  rounds.tell(work, round, 'reminded', {after: {step, count: total}})
+  return total
+}

@@ -1,0 +1,60 @@
+import {sql} from 'kysely'
+import {type Ability, insertMany, type Reader, visible, type Writer} from '#core'
+import type {Day} from '#thai'
+import type {AppraisalReminderTable} from '../tables.ts'
+
+export const insertReminders = (db: Writer, rows: AppraisalReminderTable[]) => insertMany(db, 'appraisalReminder', rows)
+
+/** The day of the last reminder for each step of a round. */
+export async function lastReminders(db: Reader, roundId: string): Promise<Map<string, Day>> {
+  const rows = await db
+    .selectFrom('appraisalReminder')
+    .select(({fn}) => ['step', fn.max('sentOn').as('sentOn')])
+    .where('roundId', '=', roundId)
+    .groupBy('step')
+    .execute()
+  return new Map(rows.map(({step, sentOn}) => [step, sentOn]))
+}
+
+/** Whether anybody was reminded of anything since a day. This spares most readers the slower queries below. */
+export async function remindedSince(db: Reader, day: Day): Promise<boolean> {
+  const row = await db
+    .selectFrom('appraisalReminder')
+    .select('id')
+    .where('sentOn', '>=', day)
+    .limit(sql.lit(1))
+    .executeTakeFirst()
+  return row !== undefined
+}
+
+const wasReminded = (of: string, step: string) => sql<boolean>`exists (select 1 from appraisal_reminder
+  where appraisal_reminder.round_id = ${sql.ref(`${of}.roundId`)} and appraisal_reminder.unit_id = ${sql.ref('appraisal.unitId')}
+  and appraisal_reminder.step = ${step})`
+
+/** How many shares the reader has been reminded to settle or score. */
+export async function sharesReminded(db: Reader, ability: Ability): Promise<number> {
+  const row = await db
+    .selectFrom('appraisalShare')
+    .innerJoin('appraisal', 'appraisal.id', 'appraisalShare.appraisalId')
+    .select(({fn}) => fn.countAll().as('count'))
+    .where(visible(ability, 'assess', 'AppraisalShare', 'appraisalShare'))
+    .where((where) =>
+      where.or([
+        where.and([where('appraisalShare.state', '=', 'agreeing'), wasReminded('appraisal', 'agree')]),
+        where.and([where('appraisalShare.state', '=', 'under-way'), wasReminded('appraisal', 'score')]),
+      ]),
+    )
+    .executeTakeFirst()
+  return Number(row?.count ?? 0)
+}
+
+/** How many forms the reader has been reminded to review or acknowledge. */
+export async function formsReminded(db: Reader, ability: Ability, action: 'review' | 'acknowledge'): Promise<number> {
+  const row = await db
+    .selectFrom('appraisal')
+    .select(({fn}) => fn.countAll().as('count'))
+    .where(visible(ability, action, 'Appraisal', 'appraisal'))
+    .where(wasReminded('appraisal', action))
+    .executeTakeFirst()
+  return Number(row?.count ?? 0)
+}

@@ -1,0 +1,106 @@
+// Finds the round a page is about, and what the reader may know of it.
+import {type Caller, can, canSome, type Parts} from '#core'
+import {idPattern, notFound} from '#lib'
+import {type Ctx, queryOf} from '#web'
+import {type PageReader, readerOf} from '../reader.ts'
+import {appraisalsAddress} from '../round/round.ts'
+import {type Asked, readAsked, screeningSubject} from './calibration.ts'
+import {type FollowedRound, roundsFollowed} from './rounds-followed.store.ts'
+
+export type RoundRead = {
+  asked: Asked
+  /** Null if no round has forms yet. */
+  round: FollowedRound | null
+  rounds: readonly FollowedRound[]
+  /**
+   * Whether the reader may see the scores of the whole round, as the screening committee does. Others see those of
+   * their offices.
+   */
+  screens: boolean
+}
+
+/** What the page shows: how far the round is, or its results. */
+export type About = 'progress' | 'results'
+
+/**
+ * The round that was asked for. Otherwise the latest usual one that has ended or, if there is none, the latest. For
+ * progress, a round no longer counts after its last day for acknowledging results. @throws Refusal not-found, also if
+ * the reader may not see the round
+ */
+export async function readRound(
+  {db, clock}: Pick<Parts, 'db' | 'clock'>,
+  {ability}: Pick<Caller, 'ability'>,
+  query: Readonly<Record<string, string>>,
+  about: About,
+): Promise<RoundRead> {
+  const asked = readAsked(query)
+  const rounds = await roundsFollowed(db, ability, asked.round)
+  const today = clock.today()
+  const isMeant = ({endsOn, acknowledgedBy}: FollowedRound) =>
+    endsOn < today && (about === 'results' || today <= acknowledgedBy)
+  const usual = asked.round === null ? await usualRounds(db, ability, rounds) : []
+  const round = usual.find(isMeant) ?? usual[0] ?? rounds[0] ?? null
+  if (round && !rounds.some(({id}) => id === round.id)) rounds.push(round)
+  if ((query.round ?? '') !== '' && round?.id !== query.round) throw notFound()
+  return {asked, round, rounds, screens: round !== null && screens(ability, round)}
+}
+
+/** The rounds of the province, and for the people of an agency also its own; all where there are none of these. */
+async function usualRounds(db: Parts['db'], ability: Caller['ability'], latest: FollowedRound[]) {
+  const follows = (unitId: string) => can(ability, 'follow', 'Appraisal', {unitId})
+  const usual = latest.filter(
+    ({unitId, provinceId}) => unitId === provinceId || (follows(unitId) && !follows(provinceId)),
+  )
+  if (usual.length > 0) return usual
+  const earlier = await roundsFollowed(db, ability, null, {provincial: true})
+  return earlier.length > 0 ? earlier : latest
+}
+
+const screens = (ability: Caller['ability'], {committeeId, committeeUnitId, unitId}: FollowedRound): boolean =>
+  committeeId !== null && can(ability, 'read', screeningSubject, {committeeId, committeeUnitId, unitId})
+
+export const knowsScores = (ability: Caller['ability'], {screens: all}: Pick<RoundRead, 'screens'>): boolean =>
+  all || canSome(ability, 'calibrate', 'Appraisal')
+
+export const followsForms = (ability: Caller['ability']): boolean => canSome(ability, 'follow', 'Appraisal')
+
+export type Reading = RoundRead & {reader: PageReader}
+
+export async function readingOf(ctx: Ctx, parts: Parts, about: About): Promise<Reading> {
+  return {...(await readRound(parts, ctx.state.caller, queryOf(ctx), about)), reader: readerOf(ctx, parts)}
+}
+
+/** The round with the id in the address. @throws Refusal not-found */
+export async function followedRound(ctx: Ctx, parts: Parts): Promise<FollowedRound> {
+  const {id = ''} = ctx.params
+  const [round] = idPattern.test(id) ? await roundsFollowed(parts.db, ctx.state.caller.ability, id) : []
+  if (round?.id !== id) throw notFound()
+  return round
+}
+
+/** @throws Refusal not-found: readers who may know no scores are not told that there are any */
+export async function readingOfScores(ctx: Ctx, parts: Parts): Promise<Reading> {
+  const reading = await readingOf(ctx, parts, 'results')
+  if (!knowsScores(ctx.state.caller.ability, reading)) throw notFound()
+  return reading
+}
+
+/** Shown instead of any of these pages until a round has forms. */
+export function noRoundPage(page: 'progress' | 'waiting' | 'spread' | 'scores' | 'honours', {t}: PageReader) {
+  const title = t(`calibration.${page}.title`)
+  return {
+    title,
+    crumbs: [
+      {label: t('appraisalRound.many'), href: appraisalsAddress},
+      {label: title, href: null},
+    ],
+    items: [],
+    next: null,
+    total: 0,
+    empty: {
+      why: t('calibration.noRound'),
+      todo: t('calibration.noRoundTodo'),
+      action: {label: t('appraisalRound.many'), href: appraisalsAddress},
+    },
+  }
+}

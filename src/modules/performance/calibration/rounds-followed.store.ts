@@ -1,0 +1,37 @@
+import {sql} from 'kysely'
+import {type Ability, type Reader, visible} from '#core'
+
+/** The most rounds a page offers, which is enough for some years. */
+const most = 12
+
+/**
+ * Rounds that have forms, the latest first, each with its screening committee and the day its names were published. The
+ * round with the id `asked` comes first, however old it is. `provincial`: only the rounds of a whole province.
+ */
+export function roundsFollowed(db: Reader, ability: Ability, asked: string | null, {provincial = false} = {}) {
+  const wanted = asked ?? ''
+  return db
+    .selectFrom('appraisalRound')
+    .leftJoin('appraisalScreening', 'appraisalScreening.roundId', 'appraisalRound.id')
+    .leftJoin('appraisalHonours', 'appraisalHonours.roundId', 'appraisalRound.id')
+    .innerJoin('unit', 'unit.id', 'appraisalRound.unitId')
+    .selectAll('appraisalRound')
+    .select('unit.provinceId')
+    .$if(provincial, (query) => query.where('unit.parentId', 'is', null))
+    .select(['appraisalScreening.committeeId', 'appraisalScreening.committeeUnitId', 'appraisalHonours.publishedOn'])
+    .where('appraisalRound.state', 'in', ['open', 'told'])
+    .where((where) =>
+      where.or([
+        visible(ability, 'read', 'AppraisalRound', 'appraisalRound'),
+        visible(ability, 'read', 'AppraisalScreening', 'appraisalScreening'),
+      ]),
+    )
+    .orderBy(sql`case when appraisal_round.id = ${wanted} then 0 else 1 end`)
+    .orderBy('appraisalRound.startsOn', 'desc')
+    .orderBy('appraisalRound.staffKind')
+    .orderBy('appraisalRound.id', 'desc')
+    .limit(sql.lit(most))
+    .execute()
+}
+
+export type FollowedRound = Awaited<ReturnType<typeof roundsFollowed>>[number]

@@ -1,0 +1,57 @@
+// Leads from the results of a round to an order on pay rises, with a workbook that the order accepts as its annex
+// (บัญชีแนบท้าย).
+
+import {can, type Parts, translator} from '#core'
+import {conflict, forbidden} from '#lib'
+import {directoryFor, postName} from '#modules/personnel'
+import {takeSheet} from '#services/exports'
+import {fullName} from '#thai'
+import {type Ctx, type Routes, sendWorkbook} from '#web'
+import {roundOf} from '../../round/round.routes.ts'
+import {roundSubject, salaryAnnexAddress} from '../../round/round.ts'
+import {officeNamed} from '../calibration.ts'
+import {sheetOfRound} from '../round-sheet.ts'
+import {toldWithPay} from './salary-annex.store.ts'
+
+/**
+ * The order finds the name and the new pay by these headings, which are therefore Thai for every reader. It ignores the
+ * other columns.
+ */
+const headings = ['ชื่อและนามสกุล', 'ตำแหน่ง', 'หน่วยงาน', 'คะแนน', 'ระดับผลการประเมิน', 'เงินเดือนปัจจุบัน', 'เงินเดือนใหม่']
+
+export function salaryAnnexRoutes(router: Routes, parts: Parts): void {
+  router.get(salaryAnnexAddress(':id'), (ctx) => sendAnnex(ctx as Ctx, parts))
+}
+
+/** Sends the workbook with the new pay left empty: how much each official gets is not decided here. */
+async function sendAnnex(ctx: Ctx, parts: Parts): Promise<void> {
+  const {caller} = ctx.state
+  const {ability} = caller
+  const round = await roundOf(ctx, parts)
+  if (!can(ability, 'keep', roundSubject, round)) throw forbidden()
+  if (round.toldOn === null) throw conflict('calibration.problem.notTold')
+  const t = translator('th')
+  const directory = await directoryFor(parts.db, ability)
+  const people = await toldWithPay(parts.db, ability, round.id)
+  const rows = people.map((person) => [
+    fullName(person),
+    postName(person),
+    officeNamed(directory, person.unitId),
+    person.score === null ? null : person.score / 100,
+    person.grade,
+    person.salary === null ? null : person.salary / 100,
+    null,
+  ])
+  const sheet = {
+    ...sheetOfRound(round, {title: t('calibration.salaryAnnex.name'), list: 'salary-annex', t}),
+    sheet: t('calibration.salaryAnnex.name'),
+    headings,
+    widths: [32, 40, 48, 12, 20, 20, 20],
+    rows: (async function* () {
+      yield* rows
+    })(),
+    count: rows.length,
+  }
+  const taken = await takeSheet(parts, caller, sheet, {form: 'xlsx'})
+  if (taken) sendWorkbook(ctx, sheet.name, taken.bytes)
+}

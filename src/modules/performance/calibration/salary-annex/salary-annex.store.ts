@@ -1,0 +1,17 @@
+import {type Ability, type Reader, visible} from '#core'
+
+/**
+ * Officials who have been told their result and whose pay the reader may see, office by office. `salary` is in satang.
+ */
+export const toldWithPay = (db: Reader, ability: Ability, roundId: string) =>
+  db
+    .selectFrom('appraisal')
+    .innerJoin('official', 'official.id', 'appraisal.officialId')
+    .select(['official.title', 'official.firstName', 'official.surname', 'official.salary', 'official.unitId'])
+    .select(['official.positionTitle', 'official.positionLevel', 'appraisal.score', 'appraisal.grade'])
+    .where('appraisal.roundId', '=', roundId)
+    .where('appraisal.state', 'in', ['told', 'acknowledged'])
+    .where(visible(ability, 'read', 'Official', 'official', 'salary'))
+    .orderBy('official.unitId')
+    .orderBy('official.sortKey')
+    .execute()

@@ -1,0 +1,59 @@
+// The scores of a round as a file, in the order of the page.
+
+import {translator} from '#core'
+import {forbidden} from '#lib'
+import {directoryFor, postName} from '#modules/personnel'
+import type {SheetOf} from '#services/exports'
+import {fullName} from '#thai'
+import {officeNamed, unitsOfOffice} from '../calibration.ts'
+import {knowsScores, readRound} from '../round-read.ts'
+import {sheetOfRound, stretches} from '../round-sheet.ts'
+import {scoresWithin} from '../spread/index.ts'
+import {listScores, type ScoredRow} from './scores.store.ts'
+
+const columns = ['name', 'position', 'unit', 'results', 'behaviour', 'score', 'grade'] as const
+
+const points = (hundredths: number | null): number | null => (hundredths === null ? null : hundredths / 100)
+
+export const scoresSheet: SheetOf = async (parts, caller, {query, lang}) => {
+  const {db} = parts
+  const {ability, actor} = caller
+  const read = await readRound(parts, caller, query, 'results')
+  if (!knowsScores(ability, read)) throw forbidden()
+  const {round, asked, screens} = read
+  const t = translator(lang)
+  const directory = await directoryFor(db, ability)
+  const {unit, grade} = asked
+  const units = unit === null ? null : unitsOfOffice(directory, unit)
+  const rows = stretches((last: ScoredRow | null, limit) =>
+    listScores(db, scoresWithin(ability, screens), {
+      roundId: round?.id ?? '',
+      units,
+      grade,
+      after: last && {score: last.score ?? 0, id: last.id},
+      officialId: actor.officialId,
+      limit,
+    }),
+  )
+  return {
+    ...sheetOfRound(round, {
+      title: t('calibration.scores.title'),
+      list: 'scores',
+      t,
+      more: grade === null ? {} : {grade},
+    }),
+    sheet: t('calibration.scores.tab'),
+    headings: columns.map((name) => t(`calibration.column.${name}`)),
+    widths: [32, 40, 48, 14, 14, 14, 16],
+    rows: rows((row) => [
+      fullName(row),
+      postName(row),
+      officeNamed(directory, row.unitId),
+      points(row.resultsScore),
+      points(row.behaviourScore),
+      points(row.score),
+      row.grade,
+    ]),
+    count: null,
+  }
+}

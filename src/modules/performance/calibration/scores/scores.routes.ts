@@ -1,0 +1,57 @@
+import {can, type Parts} from '#core'
+import {directoryFor} from '#modules/personnel'
+import {exportRoutes} from '#services/exports'
+import {type Ctx, queryOf, type Routes, show} from '#web'
+import {exportScoresJob, scoresAddress, screeningSubject, unitsOfOffice} from '../calibration.ts'
+import {noRoundPage, readingOfScores} from '../round-read.ts'
+import {opinionsOf, visibleScreening} from '../screening/index.ts'
+import {scoresWithin} from '../spread/index.ts'
+import {pageSize, readCursor, scoresPage} from './scores.page.ts'
+import {listScores, readableForms} from './scores.store.ts'
+import {scoresSheet} from './scores-sheet.ts'
+
+/** The scores of a round. Register these routes before those of the rounds, which would take their addresses. */
+export function scoresRoutes(router: Routes, parts: Parts): void {
+  router.get(scoresAddress, (ctx) => showScores(ctx as Ctx, parts))
+  exportRoutes(router, parts, {
+    list: scoresAddress,
+    title: 'calibration.scores.title',
+    forms: ['xlsx'],
+    job: exportScoresJob,
+    sheetOf: scoresSheet,
+  })
+}
+
+async function showScores(ctx: Ctx, parts: Parts): Promise<void> {
+  const {db} = parts
+  const {ability, actor} = ctx.state.caller
+  const reading = await readingOfScores(ctx, parts)
+  const {round, asked, screens} = reading
+  if (!round) return show(ctx, parts, 'performance/calibration/none', noRoundPage('scores', reading.reader))
+  const directory = await directoryFor(db, ability)
+  const after = readCursor(queryOf(ctx).after)
+  const {unit, grade} = asked
+  const rows = await listScores(db, scoresWithin(ability, screens), {
+    roundId: round.id,
+    units: unit === null ? null : unitsOfOffice(directory, unit),
+    grade,
+    after,
+    officialId: actor.officialId,
+    limit: pageSize + 1,
+  })
+  const screening = await visibleScreening(db, ability, round.id)
+  const read = {
+    round,
+    rows,
+    onFirst: after === null,
+    directory,
+    readable: await readableForms(
+      db,
+      ability,
+      rows.map(({id}) => id),
+    ),
+    opinions: await opinionsOf(db, round.id),
+    opines: screening !== undefined && can(ability, 'opine', screeningSubject, screening),
+  }
+  show(ctx, parts, 'performance/calibration/scores', scoresPage(read, reading))
+}

@@ -1,0 +1,67 @@
+// The scores of a round, the highest first, read page by page along an index.
+import {type Expression, type SqlBool, sql} from 'kysely'
+import {type Ability, type Reader, visible} from '#core'
+
+export type ScoresAsked = {
+  roundId: string
+  units: string[] | null
+  grade: string | null
+  after: {score: number; id: string} | null
+  /** The official who asks. Their own score is left out until they have been told. */
+  officialId: string | null
+  limit: number
+}
+
+export const listScores = (db: Reader, within: Expression<SqlBool>, asked: ScoresAsked) => {
+  const {roundId, units, grade, after, officialId, limit} = asked
+  return db
+    .selectFrom('appraisal')
+    .innerJoin('official', 'official.id', 'appraisal.officialId')
+    .select(['appraisal.id', 'appraisal.unitId', 'appraisal.positionTitle', 'appraisal.positionLevel'])
+    .select([
+      'appraisal.resultsScore',
+      'appraisal.behaviourScore',
+      'appraisal.score',
+      'appraisal.grade',
+      'appraisal.state',
+    ])
+    .select(['official.title', 'official.firstName', 'official.surname'])
+    .where('appraisal.roundId', '=', roundId)
+    .where('appraisal.score', 'is not', null)
+    .where(within)
+    .$if(officialId !== null, (query) =>
+      query.where((where) =>
+        where.or([
+          where('appraisal.officialId', '<>', officialId ?? ''),
+          where('appraisal.state', 'in', ['told', 'acknowledged']),
+        ]),
+      ),
+    )
+    .$if(units !== null, (query) => query.where('appraisal.unitId', 'in', units ?? []))
+    .$if(grade !== null, (query) => query.where('appraisal.grade', '=', grade))
+    .$if(after !== null, (query) =>
+      query
+        .where('appraisal.score', '<=', after?.score ?? 0)
+        .where((where) =>
+          where.or([where('appraisal.score', '<', after?.score ?? 0), where('appraisal.id', '<', after?.id ?? '')]),
+        ),
+    )
+    .orderBy('appraisal.score', 'desc')
+    .orderBy('appraisal.id', 'desc')
+    .limit(sql.lit(limit))
+    .execute()
+}
+
+export type ScoredRow = Awaited<ReturnType<typeof listScores>>[number]
+
+/** The forms among these that the reader may open. */
+export async function readableForms(db: Reader, ability: Ability, ids: string[]): Promise<Set<string>> {
+  if (ids.length === 0) return new Set()
+  const rows = await db
+    .selectFrom('appraisal')
+    .select('id')
+    .where('id', 'in', ids)
+    .where(visible(ability, 'read', 'Appraisal', 'appraisal'))
+    .execute()
+  return new Set(rows.map(({id}) => id))
+}

@@ -1,0 +1,93 @@
+import {can, inWork, type Parts, type Work} from '#core'
+import {forbidden, idPattern, notFound} from '#lib'
+import {committeesOfKind, meetingsHeld} from '#modules/committee'
+import {directoryFor} from '#modules/personnel'
+import {type Ctx, callerOf, type Done, formRoute, type Given, queryOf, type Routes, show} from '#web'
+import {readForm} from '#web/fields'
+import {readerOf} from '../../reader.ts'
+import {roundSubject} from '../../round/round.ts'
+import {addressWith, officeNamed, screeningSubject, spreadAddress} from '../calibration.ts'
+import {followedRound} from '../round-read.ts'
+import {answerOpinion, nameCommittee, recordOpinion} from './screening.actions.ts'
+import {answerPage, committeePage, opinionPage} from './screening.page.ts'
+import {nameOnForm, opinionsOf, visibleScreening} from './screening.store.ts'
+import {
+  answerAddress,
+  answerForm,
+  opinionForm,
+  opinionsAddress,
+  screeningAddress,
+  screeningForm,
+  screeningKind,
+} from './screening.ts'
+
+export function screeningRoutes(router: Routes, parts: Parts): void {
+  formRoute(router, {
+    path: screeningAddress(':id'),
+    show: (ctx, given) => showCommittee(ctx, parts, given),
+    submit: (ctx) =>
+      changing(ctx, parts, 'committee', (work, id) => nameCommittee(work, id, readForm(screeningForm, ctx.state.body))),
+  })
+  formRoute(router, {
+    path: opinionsAddress(':id'),
+    show: (ctx, given) => showOpinion(ctx, parts, given),
+    submit: (ctx) =>
+      changing(ctx, parts, 'opinion', (work, id) => recordOpinion(work, id, readForm(opinionForm, ctx.state.body))),
+  })
+  formRoute(router, {
+    path: answerAddress(':id', ':opinion'),
+    show: (ctx, given) => showAnswer(ctx, parts, given),
+    submit: (ctx) =>
+      changing(ctx, parts, 'answer', (work, id) =>
+        answerOpinion(work, id, ctx.params.opinion ?? '', readForm(answerForm, ctx.state.body)),
+      ),
+  })
+}
+
+type Act = (work: Work, roundId: string) => Promise<unknown>
+
+async function changing(ctx: Ctx, parts: Parts, said: string, act: Act): Promise<Done> {
+  const {id} = await followedRound(ctx, parts)
+  await inWork(parts, callerOf(ctx), (work) => act(work, id))
+  return {location: addressWith(spreadAddress, {round: id}), said: {key: `calibration.said.${said}`}}
+}
+
+async function showCommittee(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const round = await followedRound(ctx, parts)
+  const {ability} = ctx.state.caller
+  if (!can(ability, 'keep', roundSubject, round)) throw forbidden()
+  const read = {
+    committees: await committeesOfKind(parts.db, ability, screeningKind),
+    screening: (await visibleScreening(parts.db, ability, round.id)) ?? null,
+  }
+  show(ctx, parts, 'form', committeePage(round, read, given, readerOf(ctx, parts)), given.status)
+}
+
+async function showOpinion(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const {db} = parts
+  const {ability} = ctx.state.caller
+  const round = await followedRound(ctx, parts)
+  const screening = await visibleScreening(db, ability, round.id)
+  if (!screening) throw notFound()
+  if (!can(ability, 'opine', screeningSubject, screening)) throw forbidden()
+  const asked = given.values ?? queryOf(ctx)
+  const idIn = (name: string) => (typeof asked[name] === 'string' && idPattern.test(asked[name]) ? asked[name] : null)
+  const [form, unit] = [idIn('form'), idIn('unit')]
+  const name = form === null ? null : await nameOnForm(db, round.id, form)
+  if (name === undefined) throw notFound()
+  const read = {
+    about: name ?? officeNamed(await directoryFor(db, ability), unit),
+    form,
+    unit,
+    meetings: await meetingsHeld(db, screening.committeeId),
+  }
+  show(ctx, parts, 'form', opinionPage(round, read, given, readerOf(ctx, parts)), given.status)
+}
+
+async function showAnswer(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const round = await followedRound(ctx, parts)
+  if (!can(ctx.state.caller.ability, 'keep', roundSubject, round)) throw forbidden()
+  const row = (await opinionsOf(parts.db, round.id)).find(({id}) => id === ctx.params.opinion)
+  if (!row || row.agrees === 1) throw notFound()
+  show(ctx, parts, 'form', answerPage(round, row, given, readerOf(ctx, parts)), given.status)
+}

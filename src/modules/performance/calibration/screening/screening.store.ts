@@ -1,0 +1,115 @@
+import {type Ability, lockRow, type Reader, visible, type Writer, withEvents} from '#core'
+import {fullName} from '#thai'
+import {resultSubject} from '../../appraisal/appraisal.ts'
+import {roundSubject} from '../../round/round.ts'
+import type {AppraisalOpinionTable, AppraisalScreeningTable} from '../tables.ts'
+
+const ofRound = {subject: roundSubject, of: 'roundId', event: 'performance.appraisal-round'} as const
+
+export const screenings = withEvents('appraisalScreening', {...ofRound, untold: ['committeeUnitId']})
+
+/** What the committee thinks has no words in these histories: fewer people may read it. */
+const told = {
+  as: {meetingNumber: 'meeting', answerReason: 'reason', answeredOn: 'day'},
+  say: {agrees: (agrees: number) => agrees === 1},
+  untold: ['roundId', 'appraisalId', 'meetingId', 'heldOn'],
+} as const
+
+export const opinionsOnLists = withEvents('appraisalOpinion', {...told, ...ofRound})
+export const opinionsOnForms = withEvents('appraisalOpinion', {
+  ...told,
+  subject: resultSubject,
+  of: 'appraisalId',
+  event: 'performance.appraisal',
+})
+
+export const visibleScreening = (
+  db: Reader,
+  ability: Ability,
+  roundId: string,
+): Promise<AppraisalScreeningTable | undefined> =>
+  db
+    .selectFrom('appraisalScreening')
+    .selectAll()
+    .where('roundId', '=', roundId)
+    .where(visible(ability, 'read', 'AppraisalScreening', 'appraisalScreening'))
+    .executeTakeFirst()
+
+export const screeningHeld = (db: Writer, roundId: string): Promise<AppraisalScreeningTable | undefined> =>
+  lockRow(db, db.selectFrom('appraisalScreening').selectAll().where('roundId', '=', roundId)).executeTakeFirst()
+
+/** The committee's opinions on a round, the latest first, with the names of the officials they concern. */
+export const opinionsOf = (db: Reader, roundId: string) =>
+  db
+    .selectFrom('appraisalOpinion')
+    .leftJoin('appraisal', 'appraisal.id', 'appraisalOpinion.appraisalId')
+    .leftJoin('official', 'official.id', 'appraisal.officialId')
+    .selectAll('appraisalOpinion')
+    .select(['official.id as officialId', 'official.title', 'official.firstName', 'official.surname'])
+    .where('appraisalOpinion.roundId', '=', roundId)
+    .orderBy('appraisalOpinion.id', 'desc')
+    .execute()
+
+export type OpinionRow = Awaited<ReturnType<typeof opinionsOf>>[number]
+
+export const opinionHeld = (db: Writer, roundId: string, id: string): Promise<AppraisalOpinionTable | undefined> =>
+  lockRow(
+    db,
+    db.selectFrom('appraisalOpinion').selectAll().where('id', '=', id).where('roundId', '=', roundId),
+  ).executeTakeFirst()
+
+/** Whether the committee has given any opinion on a round. */
+export async function isScreened(db: Reader, roundId: string): Promise<boolean> {
+  const row = await db.selectFrom('appraisalOpinion').select('id').where('roundId', '=', roundId).executeTakeFirst()
+  return row !== undefined
+}
+
+/** When the first forms of a round were scored; null if none is. */
+export async function firstScoredAt(db: Reader, roundId: string): Promise<string | null> {
+  const row = await db
+    .selectFrom('appraisal')
+    .select(({fn}) => fn.min('scoredAt').as('first'))
+    .where('roundId', '=', roundId)
+    .executeTakeFirst()
+  return row?.first ?? null
+}
+
+/** Whose reviewed results cannot be told because the committee objects and nobody has decided on it yet. */
+export async function formsObjectedTo(db: Reader, roundId: string): Promise<number> {
+  const rows = await db
+    .selectFrom('appraisalOpinion')
+    .innerJoin('appraisal', 'appraisal.id', 'appraisalOpinion.appraisalId')
+    .select('appraisal.id')
+    .distinct()
+    .where('appraisalOpinion.roundId', '=', roundId)
+    .where('appraisal.state', '=', 'reviewed')
+    .where('agrees', '=', 0)
+    .where('answer', 'is', null)
+    .execute()
+  return rows.length
+}
+
+/** Whether the committee objects to an office's list or to the whole, and nobody has decided on it yet. */
+export async function hasOpenList(db: Reader, roundId: string): Promise<boolean> {
+  const row = await db
+    .selectFrom('appraisalOpinion')
+    .select('id')
+    .where('roundId', '=', roundId)
+    .where('appraisalId', 'is', null)
+    .where('agrees', '=', 0)
+    .where('answer', 'is', null)
+    .executeTakeFirst()
+  return row !== undefined
+}
+
+/** The name of the official a form belongs to; undefined if the round has no such form. */
+export async function nameOnForm(db: Reader, roundId: string, id: string): Promise<string | undefined> {
+  const row = await db
+    .selectFrom('appraisal')
+    .innerJoin('official', 'official.id', 'appraisal.officialId')
+    .select(['official.title', 'official.firstName', 'official.surname'])
+    .where('appraisal.id', '=', id)
+    .where('appraisal.roundId', '=', roundId)
+    .executeTakeFirst()
+  return row && fullName(row)
+}

@@ -1,0 +1,42 @@
+// The spread of scores as a file: the table below the chart, with a column for each grade.
+
+import {translator} from '#core'
+import {forbidden} from '#lib'
+import type {WrittenCell} from '#lib/sheets'
+import {directoryFor} from '#modules/personnel'
+import type {SheetOf} from '#services/exports'
+import {namesOf} from '../../appraisal/appraisal.store.ts'
+import {bandsOf} from '../../round/round.ts'
+import {knowsScores, readRound} from '../round-read.ts'
+import {sheetOfRound} from '../round-sheet.ts'
+import {groupsOf} from './spread.page.ts'
+import {countScores} from './spread.store.ts'
+
+export const spreadSheet: SheetOf = async (parts, caller, {query, lang}) => {
+  const {db} = parts
+  const {ability} = caller
+  const read = await readRound(parts, caller, query, 'results')
+  if (!knowsScores(ability, read)) throw forbidden()
+  const {round, asked, screens} = read
+  const t = translator(lang)
+  const counts = await countScores(db, ability, {roundId: round?.id ?? '', by: asked.by, all: screens})
+  const assessors = asked.by === 'assessor' ? counts.map(({who}) => who) : []
+  const directory = await directoryFor(db, ability)
+  const names = await namesOf(db, assessors, [])
+  const groups = round ? groupsOf({round, counts, directory, names}, asked.by, {t}) : []
+  return {
+    ...sheetOfRound(round, {title: t('calibration.spread.title'), list: 'spread', t, more: {by: asked.by}}),
+    sheet: t('calibration.spread.tab'),
+    headings: [
+      t(`calibration.spread.who.${asked.by}`),
+      t('calibration.column.count'),
+      t('calibration.column.mean'),
+      ...(round ? bandsOf(round) : []).map(({grade}) => grade),
+    ],
+    widths: [48, 12, 14],
+    rows: (async function* () {
+      for (const {name, count, mean, grades} of groups) yield [name, count, mean / 100, ...grades] as WrittenCell[]
+    })(),
+    count: groups.length,
+  }
+}

@@ -1,0 +1,152 @@
+import {formatDecimal} from '../../decimal.ts'
+import type {PageReader} from '../../reader.ts'
+import {appraisalsAddress, bandsOf, roundAddress, roundName, schemeOf} from '../../round/round.ts'
+import type {Band} from '../../round/scheme.ts'
+import {
+  addressWith,
+  type Directory,
+  type Grouping,
+  groupings,
+  scoresAddress,
+  spreadAddress,
+  tabsOf,
+} from '../calibration.ts'
+import type {Reading} from '../round-read.ts'
+import type {FollowedRound} from '../rounds-followed.store.ts'
+import type {ScreeningShown} from '../screening/index.ts'
+import {partsOf, type ScoreCount, type Spread, spreadOf} from './spread.ts'
+import {spreadChart} from './spread-chart.ts'
+
+/** The most assessors a page shows; those furthest from the mean come first. */
+export const mostAssessors = 100
+
+export type SpreadRead = {
+  round: FollowedRound
+  counts: readonly ScoreCount[]
+  forms: number
+  directory: Directory
+  /** The names of assessors, by id. */
+  names: ReadonlyMap<string, string>
+  screening: ScreeningShown
+}
+
+export const score = (hundredths: number): string => formatDecimal(hundredths, 2, {least: 2})
+
+type Grouped = Pick<SpreadRead, 'round' | 'counts' | 'directory' | 'names'>
+type Group = Spread & {id: string; name: string; href: string | null}
+
+/** The difference between a group's mean and the mean of all, with its sign. */
+const differenceOf = (mean: number, all: number): string =>
+  `${mean > all ? '+' : mean < all ? '−' : ''}${score(Math.abs(mean - all))}`
+
+/** The scores of each office, in the order of the directory. */
+function unitGroups({counts, directory, round}: Grouped, bands: readonly Band[]): Group[] {
+  const byOffice = Map.groupBy(counts, ({who}) => directory.get(who ?? '')?.officeId ?? '')
+  return [...directory.values()].flatMap(({id, label}) => {
+    const own = byOffice.get(id)
+    return own
+      ? [{id, name: label, href: addressWith(scoresAddress, {round: round.id, unit: id}), ...spreadOf(own, bands)}]
+      : []
+  })
+}
+
+type Who = Pick<ScoreCount, 'who' | 'office'>
+
+/** The scores given by each assessor, those furthest from the mean of all first. */
+export function assessorGroups(counts: readonly ScoreCount[], bands: readonly Band[]): (Spread & Who)[] {
+  const all = spreadOf(counts, bands).mean
+  return [...Map.groupBy(counts, ({who, office}) => `${who ?? ''} ${office ?? ''}`).values()]
+    .map((own) => ({who: own[0]?.who ?? null, office: own[0]?.office ?? null, ...spreadOf(own, bands)}))
+    .sort((a, b) => Math.abs(b.mean - all) - Math.abs(a.mean - all) || (a.who ?? '').localeCompare(b.who ?? ''))
+}
+
+export const assessorName = ({who, office}: Who, names: ReadonlyMap<string, string>, {t}: Pick<PageReader, 't'>) =>
+  who === null ? t(office === null ? 'calibration.spread.nobody' : `role.${office}`) : (names.get(who) ?? '')
+
+export function groupsOf(
+  read: Grouped,
+  by: Grouping,
+  reader: Pick<PageReader, 't'>,
+  most = Number.POSITIVE_INFINITY,
+): Group[] {
+  const bands = bandsOf(read.round)
+  if (by === 'unit') return unitGroups(read, bands)
+  return assessorGroups(read.counts, bands)
+    .slice(0, most)
+    .map((group) => ({
+      ...group,
+      id: group.who ?? group.office ?? '',
+      name: assessorName(group, read.names, reader),
+      href: null,
+    }))
+}
+
+/** `/appraisal/calibration`: how the scores of a round spread over the grades, by office and by assessor. */
+export function spreadPage(read: SpreadRead, {asked, reader, rounds}: Reading) {
+  const {round, counts, forms} = read
+  const {ability, t} = reader
+  const bands = bandsOf(round)
+  const all = spreadOf(counts, bands)
+  const title = t('calibration.spread.title')
+  const groups = groupsOf(read, asked.by, reader, mostAssessors)
+  return {
+    title,
+    crumbs: [
+      {label: t('appraisalRound.many'), href: appraisalsAddress},
+      {label: roundName(round, reader), href: roundAddress(round.id)},
+      {label: title, href: null},
+    ],
+    ...tabsOf(spreadAddress, round.id, ability, {scores: true, honours: true}, t),
+    rounds: rounds.map((each) => ({
+      label: roundName(each, reader),
+      href: addressWith(spreadAddress, {round: each.id}),
+      current: each.id === round.id,
+    })),
+    lead: t(all.count === 0 ? 'calibration.spread.leadNone' : 'calibration.spread.lead', {
+      round: roundName(round, reader),
+      scored: all.count,
+      count: forms,
+      mean: score(all.mean),
+    }),
+    chart: spreadChart(counts, bands),
+    bandsNote: t(
+      schemeOf(round).citation.certainty === 'office'
+        ? 'calibration.spread.bandsOffice'
+        : 'calibration.spread.bandsSet',
+    ),
+    grades: bands.map(({grade, from}, at) => ({
+      band: at,
+      grade,
+      from: score(from),
+      count: all.grades[at] ?? 0,
+      percent:
+        all.count === 0 ? '0' : formatDecimal(Math.round(((all.grades[at] ?? 0) * 1000) / all.count), 1, {least: 1}),
+      href: addressWith(scoresAddress, {round: round.id, grade}),
+    })),
+    by: groupings.map((by) => ({
+      label: t(`calibration.spread.by.${by}`),
+      href: addressWith(spreadAddress, {round: round.id, by}),
+      current: by === asked.by,
+    })),
+    byLabel: t('calibration.spread.byLabel'),
+    who: t(`calibration.spread.who.${asked.by}`),
+    items: groups.map(({id, name, href, count, mean, grades}) => ({
+      id,
+      name,
+      href,
+      count,
+      mean: score(mean),
+      difference: differenceOf(mean, all.mean),
+      parts: partsOf(grades).map((part, band) => ({...part, band})),
+      grades: grades.flatMap((of, at) => (of > 0 ? `${bands[at]?.grade} ${of}` : [])).join(' · '),
+    })),
+    more:
+      asked.by === 'assessor' && groups.length === mostAssessors
+        ? t('calibration.spread.most', {count: mostAssessors})
+        : null,
+    export: {href: addressWith(`${spreadAddress}/export.xlsx`, {round: round.id, by: asked.by}), count: null},
+    next: null,
+    total: groups.length,
+    screening: read.screening,
+  }
+}

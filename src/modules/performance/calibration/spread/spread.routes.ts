@@ -1,0 +1,49 @@
+import type {Parts} from '#core'
+import {directoryFor} from '#modules/personnel'
+import {exportRoutes} from '#services/exports'
+import {type Ctx, type Routes, show} from '#web'
+import {namesOf} from '../../appraisal/appraisal.store.ts'
+import {bandsOf} from '../../round/round.ts'
+import {exportSpreadJob, spreadAddress} from '../calibration.ts'
+import {noRoundPage, readingOfScores} from '../round-read.ts'
+import {readScreening} from '../screening/index.ts'
+import {assessorGroups, mostAssessors, spreadPage} from './spread.page.ts'
+import {countAll, countScores} from './spread.store.ts'
+import {spreadSheet} from './spread-sheet.ts'
+
+/** How scores are spread. Register these routes before those of the rounds, which would take their addresses. */
+export function spreadRoutes(router: Routes, parts: Parts): void {
+  router.get(spreadAddress, (ctx) => showSpread(ctx as Ctx, parts))
+  exportRoutes(router, parts, {
+    list: spreadAddress,
+    title: 'calibration.spread.title',
+    forms: ['xlsx'],
+    job: exportSpreadJob,
+    sheetOf: spreadSheet,
+  })
+}
+
+async function showSpread(ctx: Ctx, parts: Parts): Promise<void> {
+  const {db} = parts
+  const {ability} = ctx.state.caller
+  const reading = await readingOfScores(ctx, parts)
+  const {round, asked, screens} = reading
+  if (!round) return show(ctx, parts, 'performance/calibration/none', noRoundPage('spread', reading.reader))
+  const of = {roundId: round.id, all: screens}
+  const counts = await countScores(db, ability, {...of, by: asked.by})
+  const shown = asked.by === 'assessor' ? assessorGroups(counts, bandsOf(round)).slice(0, mostAssessors) : []
+  const directory = await directoryFor(db, ability)
+  const read = {
+    round,
+    counts,
+    forms: await countAll(db, ability, of),
+    directory,
+    names: await namesOf(
+      db,
+      shown.map(({who}) => who),
+      [],
+    ),
+    screening: await readScreening(parts, round, directory, reading.reader),
+  }
+  show(ctx, parts, 'performance/calibration/spread', spreadPage(read, reading))
+}

@@ -1,0 +1,73 @@
+// Counts the scores of a round in the database, for the charts.
+import {type Expression, type SqlBool, sql} from 'kysely'
+import {type Ability, type Reader, reaches, visible} from '#core'
+import {countsKept} from '../calibration.ts'
+import {columnWidth, type ScoreCount} from './spread.ts'
+
+/** The forms whose scores a reader may know: all of the round, or those of the reader's offices. */
+export const scoresWithin = (ability: Ability, all: boolean): Expression<SqlBool> =>
+  all ? sql<SqlBool>`1 = 1` : visible(ability, 'calibrate', 'Appraisal', 'appraisal')
+
+type Cell = ScoreCount & {unitId: string}
+
+const column = sql<number>`appraisal.score - appraisal.score % ${sql.lit(columnWidth)}`
+
+const cellsOf = (by: 'unit' | 'assessor') =>
+  countsKept(async (db: Reader, roundId): Promise<Cell[]> => {
+    const rows = await db
+      .selectFrom('appraisal')
+      .select(({fn}) => ['unitId', 'grade', column.as('from'), fn.countAll().as('count'), fn.sum('score').as('sum')])
+      .$if(by === 'assessor', (query) => query.select(['assessorId', 'assessorOffice']))
+      .where('roundId', '=', roundId)
+      .where('score', 'is not', null)
+      .groupBy(['unitId', 'grade', column])
+      .$if(by === 'assessor', (query) => query.groupBy(['assessorId', 'assessorOffice']))
+      .execute()
+    return rows.map(({assessorId = null, assessorOffice: office = null, ...row}) => ({
+      unitId: row.unitId,
+      who: by === 'unit' ? row.unitId : assessorId,
+      office,
+      grade: row.grade,
+      from: Number(row.from),
+      count: Number(row.count),
+      sum: Number(row.sum),
+    }))
+  })
+
+const cells = {unit: cellsOf('unit'), assessor: cellsOf('assessor')}
+
+/**
+ * Counts forms with a score by grade and chart column, for each unit or each assessor. `all`: the whole round, not only
+ * the offices whose scores the reader may know.
+ */
+export async function countScores(
+  db: Reader,
+  ability: Ability,
+  {roundId, by, all}: {roundId: string; by: 'unit' | 'assessor'; all: boolean},
+): Promise<ScoreCount[]> {
+  const counts = await cells[by](db, roundId)
+  return all ? counts : counts.filter(({unitId}) => reaches(ability, 'calibrate', 'Appraisal', {unitId}))
+}
+
+const formsByUnit = countsKept(async (db: Reader, roundId) => {
+  const rows = await db
+    .selectFrom('appraisal')
+    .select(({fn}) => ['unitId', fn.countAll().as('count')])
+    .where('roundId', '=', roundId)
+    .groupBy('unitId')
+    .execute()
+  return rows.map(({unitId, count}) => ({unitId, count: Number(count)}))
+})
+
+/** How many forms there are, with or without a score. */
+export async function countAll(
+  db: Reader,
+  ability: Ability,
+  {roundId, all}: {roundId: string; all: boolean},
+): Promise<number> {
+  const counts = await formsByUnit(db, roundId)
+  return counts.reduce(
+    (sum, {unitId, count}) => sum + (all || reaches(ability, 'calibrate', 'Appraisal', {unitId}) ? count : 0),
+    0,
+  )
+}

@@ -1,0 +1,61 @@
+import type {Step} from './step.ts'
+
+declare module '#core' {
+  interface Database {
+    appraisalReminder: AppraisalReminderTable
+    appraisalScreening: AppraisalScreeningTable
+    appraisalOpinion: AppraisalOpinionTable
+    appraisalHonours: AppraisalHonoursTable
+  }
+}
+
+type Recorded = {recordedAt: string; recordedByName: string}
+
+/** A reminder from HR to everybody for whom the forms of a unit waited at a step. */
+export type AppraisalReminderTable = Recorded & {
+  id: string
+  roundId: string
+  step: Step
+  unitId: string
+  sentOn: string
+}
+
+/**
+ * The committee that screens a round. `unitId` is the unit of the round, `committeeUnitId` the office whose secretary
+ * serves the committee.
+ */
+export type AppraisalScreeningTable = Recorded & {
+  id: string
+  roundId: string
+  unitId: string
+  committeeId: string
+  committeeUnitId: string
+  version: number
+}
+
+/** An opinion of the committee on one form, on the list of one office or, where both are null, on the whole list. */
+export type AppraisalOpinionTable = Recorded & {
+  id: string
+  roundId: string
+  appraisalId: string | null
+  unitId: string | null
+  meetingId: string
+  meetingNumber: string
+  heldOn: string
+  agrees: number
+  opinion: string | null
+  answer: 'kept' | 'reconsidered' | null
+  answerReason: string | null
+  answeredOn: string | null
+  version: number
+}
+
+/** The published names of a round; `percents` is JSON, `{grade, percent}[]` in hundredths of a percent. */
+export type AppraisalHonoursTable = Recorded & {
+  id: string
+  roundId: string
+  percents: string
+  publishedOn: string
+  number: string
+  version: number
+}

@@ -1,0 +1,58 @@
+// Most officials have no account, and most superiors sign on paper. Here HR records many printed signatures at once.
+import {z} from 'zod'
+import {canSome, inWork, type Parts} from '#core'
+import {forbidden, notFound} from '#lib'
+import {directoryFor} from '#modules/personnel'
+import {type Ctx, callerOf, formRoute, type Given, type Routes, show} from '#web'
+import {readForm, thaiDate, ticked} from '#web/fields'
+import {recordReviewOnPaper, recordToldOnPaper} from '../../appraisal/appraisal.actions.ts'
+import {appraisalSubject, seenForms} from '../../appraisal/appraisal.ts'
+import {addressWith, signedAddress, unitsOfOffice, waitingAddress} from '../calibration.ts'
+import {followsForms, noRoundPage, type Reading, readingOf} from '../round-read.ts'
+import {recordedBy, type SignedStep} from '../step.ts'
+import {signedFormsPage} from './signed-forms.page.ts'
+import {pageSize} from './waiting.page.ts'
+import {formsToSign} from './waiting.store.ts'
+
+const signedForms = z.object({on: thaiDate(), forms: ticked()})
+
+export function signedFormsRoutes(router: Routes, parts: Parts): void {
+  formRoute(router, {
+    path: signedAddress,
+    show: (ctx, given) => showSigned(ctx, parts, given),
+    submit: async (ctx) => {
+      const {round, step} = await readingToSign(ctx, parts)
+      if (!round) throw notFound()
+      const {on, forms} = readForm(signedForms, ctx.state.body)
+      const seen = seenForms(forms.join())
+      await inWork(parts, callerOf(ctx), async (work) => {
+        for (const {id, version} of seen)
+          if (step === 'review') await recordReviewOnPaper(work, id, {agrees: true, on, reason: null, version})
+          else await recordToldOnPaper(work, id, {signed: true, on, witness: null, reason: null, version})
+      })
+      return {
+        location: addressWith(waitingAddress, {round: round.id, step}),
+        said: {key: 'calibration.signed.said', values: {count: seen.length}},
+      }
+    },
+  })
+}
+
+async function readingToSign(ctx: Ctx, parts: Parts): Promise<Reading & {step: SignedStep}> {
+  const {ability} = ctx.state.caller
+  const reading = await readingOf(ctx, parts, 'progress')
+  const step = reading.asked.step === 'review' ? 'review' : 'acknowledge'
+  if (!followsForms(ability) || !canSome(ability, recordedBy[step], appraisalSubject)) throw forbidden()
+  return {...reading, step}
+}
+
+async function showSigned(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const reading = await readingToSign(ctx, parts)
+  const {round, step} = reading
+  if (!round) return show(ctx, parts, 'performance/calibration/none', noRoundPage('waiting', reading.reader))
+  const {ability} = ctx.state.caller
+  const {unit, after} = reading.asked
+  const units = unit === null ? null : unitsOfOffice(await directoryFor(parts.db, ability), unit)
+  const rows = await formsToSign(parts.db, ability, {roundId: round.id, step, units, after, limit: pageSize})
+  show(ctx, parts, 'form', signedFormsPage(round, step, rows, given, reading), given.status)
+}

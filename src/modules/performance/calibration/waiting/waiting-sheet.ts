@@ -1,0 +1,44 @@
+// The list of people who are waited for, as a file in the order of the page.
+
+import {translator} from '#core'
+import {forbidden} from '#lib'
+import {directoryFor} from '#modules/personnel'
+import type {SheetOf} from '#services/exports'
+import {fullName} from '#thai'
+import {officeNamed, unitsOfOffice} from '../calibration.ts'
+import {followsForms, readRound} from '../round-read.ts'
+import {sheetOfRound, stretches} from '../round-sheet.ts'
+import {dueOn} from '../step.ts'
+import {formsWaitingAt, type WaitingRow} from './waiting.store.ts'
+import {waitsFor} from './waiting.ts'
+
+const columns = ['name', 'position', 'unit', 'waitsFor', 'dueOn'] as const
+
+export const waitingSheet: SheetOf = async (parts, caller, {query, lang}) => {
+  const {db} = parts
+  const {ability} = caller
+  if (!followsForms(ability)) throw forbidden()
+  const {round, asked} = await readRound(parts, caller, query, 'progress')
+  const t = translator(lang)
+  const directory = await directoryFor(db, ability)
+  const {step, unit} = asked
+  const units = unit === null ? null : unitsOfOffice(directory, unit)
+  const title = t(`calibration.progress.step.${step}`)
+  const rows = stretches((last: WaitingRow | null, limit) =>
+    formsWaitingAt(db, ability, {roundId: round?.id ?? '', step, units, after: last?.id ?? null, limit}),
+  )
+  return {
+    ...sheetOfRound(round, {title, list: 'waiting', t, more: {step}}),
+    sheet: t('calibration.waiting.title'),
+    headings: columns.map((name) => t(`calibration.column.${name}`)),
+    widths: [32, 36, 48, 36, 16],
+    rows: rows((row) => [
+      fullName(row),
+      row.positionTitle,
+      officeNamed(directory, row.unitId),
+      waitsFor(step, row, t),
+      round && {date: dueOn(step, round)},
+    ]),
+    count: null,
+  }
+}

@@ -1,0 +1,89 @@
+import {can} from '#core'
+import {fullName} from '#thai'
+import {appraisalSubject, formAddress} from '../../appraisal/appraisal.ts'
+import {appraisalsAddress, roundName} from '../../round/round.ts'
+import {
+  addressWith,
+  type Directory,
+  officeNamed,
+  progressAddress,
+  signedAddress,
+  waitingAddress,
+} from '../calibration.ts'
+import type {Reading} from '../round-read.ts'
+import type {FollowedRound} from '../rounds-followed.store.ts'
+import {dueOn, isLate, recordedBy, steps} from '../step.ts'
+import type {WaitingRow} from './waiting.store.ts'
+import {waitsFor, waitsForOfficial} from './waiting.ts'
+
+export const pageSize = 50
+
+export type WaitingRead = {
+  round: FollowedRound
+  /** One row more than a page shows, if another page follows. */
+  rows: readonly WaitingRow[]
+  directory: Directory
+  /** The ids of the forms that this reader may open. */
+  readable: ReadonlySet<string>
+  /**
+   * The ids of officials who have an account. The others cannot see here that something waits for them, so somebody has
+   * to tell them.
+   */
+  withAccount: ReadonlySet<string>
+}
+
+/** `/appraisal/waiting`: the forms that wait at a step, and whom they wait for. */
+export function waitingPage({round, rows, directory, readable, withAccount}: WaitingRead, {asked, reader}: Reading) {
+  const {ability, today, t} = reader
+  const {step, unit, after} = asked
+  const shown = rows.slice(0, pageSize)
+  const isWithoutAccount = (officialId: string | null) => officialId !== null && !withAccount.has(officialId)
+  const fields = {round: round.id, step, unit}
+  const next = rows.length > pageSize ? addressWith(waitingAddress, {...fields, after: shown.at(-1)?.id ?? null}) : null
+  const office = officeNamed(directory, unit)
+  const title = t(`calibration.progress.step.${step}`)
+  const late = isLate(step, round, today)
+  return {
+    title,
+    crumbs: [
+      {label: t('appraisalRound.many'), href: appraisalsAddress},
+      {label: t('calibration.progress.title'), href: addressWith(progressAddress, {round: round.id})},
+      {label: title, href: null},
+    ],
+    lead: t(late ? 'calibration.waiting.late' : 'calibration.waiting.lead', {
+      round: roundName(round, reader),
+      day: dueOn(step, round),
+    }),
+    tabsLabel: t('calibration.waiting.steps'),
+    tabs: steps.map((each) => ({
+      label: t(`calibration.progress.column.${each}`),
+      href: addressWith(waitingAddress, {...fields, step: each}),
+      current: each === step,
+    })),
+    chips: office === null ? [] : [{label: office, href: addressWith(waitingAddress, {...fields, unit: null})}],
+    clear: addressWith(waitingAddress, {...fields, unit: null}),
+    items: shown.map((row) => ({
+      id: row.id,
+      href: readable.has(row.id) ? formAddress(row.id) : null,
+      name: fullName(row),
+      position: row.positionTitle,
+      unit: officeNamed(directory, row.unitId) ?? '',
+      waitsFor: waitsFor(step, row, t),
+      noAccount: isWithoutAccount(waitsForOfficial(step, row)),
+    })),
+    signed:
+      (step === 'review' || step === 'acknowledge') &&
+      shown.some((row) => can(ability, recordedBy[step], appraisalSubject, row))
+        ? {href: addressWith(signedAddress, {...fields, after}), label: t(`calibration.signed.${step}.title`)}
+        : null,
+    next,
+    total: null,
+    pager: {
+      more: after !== null || next !== null,
+      first: after === null ? null : addressWith(waitingAddress, fields),
+      next,
+    },
+    export: shown.length > 0 ? {href: addressWith(`${waitingAddress}/export.xlsx`, fields), count: null} : null,
+    empty: {why: t('calibration.waiting.none'), todo: null, action: null},
+  }
+}

@@ -1,0 +1,51 @@
+import type {Parts} from '#core'
+import {notFound} from '#lib'
+import {directoryFor} from '#modules/personnel'
+import {officialsWithAccount} from '#services/accounts'
+import {exportRoutes} from '#services/exports'
+import {type Ctx, type Routes, show} from '#web'
+import {exportWaitingJob, unitsOfOffice, waitingAddress} from '../calibration.ts'
+import {followsForms, noRoundPage, readingOf} from '../round-read.ts'
+import {readableForms} from '../scores/index.ts'
+import {pageSize, waitingPage} from './waiting.page.ts'
+import {formsWaitingAt} from './waiting.store.ts'
+import {waitsForOfficial} from './waiting.ts'
+import {waitingSheet} from './waiting-sheet.ts'
+
+/** Whom a round waits for. Register these routes before those of the rounds, which would take their addresses. */
+export function waitingRoutes(router: Routes, parts: Parts): void {
+  router.get(waitingAddress, (ctx) => showWaiting(ctx as Ctx, parts))
+  exportRoutes(router, parts, {
+    list: waitingAddress,
+    title: 'calibration.waiting.title',
+    forms: ['xlsx'],
+    job: exportWaitingJob,
+    sheetOf: waitingSheet,
+  })
+}
+
+async function showWaiting(ctx: Ctx, parts: Parts): Promise<void> {
+  const {db} = parts
+  const {ability} = ctx.state.caller
+  if (!followsForms(ability)) throw notFound()
+  const reading = await readingOf(ctx, parts, 'progress')
+  const {round, asked} = reading
+  if (!round) return show(ctx, parts, 'performance/calibration/none', noRoundPage('waiting', reading.reader))
+  const directory = await directoryFor(db, ability)
+  const {unit, step, after} = asked
+  const units = unit === null ? null : unitsOfOffice(directory, unit)
+  const rows = await formsWaitingAt(db, ability, {roundId: round.id, step, units, after, limit: pageSize + 1})
+  const readable = await readableForms(
+    db,
+    ability,
+    rows.map(({id}) => id),
+  )
+  const waitedFor = rows.flatMap((row) => waitsForOfficial(step, row) ?? [])
+  const withAccount = new Set(await officialsWithAccount(db, waitedFor))
+  show(
+    ctx,
+    parts,
+    'performance/calibration/waiting',
+    waitingPage({round, rows, directory, readable, withAccount}, reading),
+  )
+}

@@ -1,0 +1,47 @@
+import {type Ability, type Reader, visible} from '#core'
+
+const ofYear = (db: Reader, ability: Ability, year: number) =>
+  db
+    .selectFrom('agreement')
+    .where('agreement.fiscalYear', '=', year)
+    .where('agreement.state', '<>', 'cancelled')
+    .where(visible(ability, 'read', 'Agreement', 'agreement'))
+
+/** The agreements of a year that this reader may see, including those of persons. */
+export const agreementsIn = (db: Reader, ability: Ability, year: number) =>
+  ofYear(db, ability, year)
+    .select([
+      'agreement.id',
+      'agreement.framework',
+      'agreement.level',
+      'agreement.unitId',
+      'agreement.officialId',
+      'agreement.makerName',
+      'agreement.state',
+    ])
+    .orderBy('agreement.id')
+    .execute()
+
+export type CoverageAgreement = Awaited<ReturnType<typeof agreementsIn>>[number]
+
+/** The indicators of the provinces' agreements of a year, and every indicator that carries another. */
+export const cascadeIn = (db: Reader, ability: Ability, year: number) =>
+  ofYear(db, ability, year)
+    .innerJoin('indicator', 'indicator.agreementId', 'agreement.id')
+    .where('indicator.weight', '>', 0)
+    .where((where) =>
+      where.or([where('agreement.level', '=', 'province'), where('indicator.parentId', 'is not', null)]),
+    )
+    .select([
+      'indicator.id',
+      'indicator.agreementId',
+      'indicator.parentId',
+      'indicator.number',
+      'indicator.name',
+      'indicator.weight',
+    ])
+    .orderBy('indicator.agreementId')
+    .orderBy('indicator.number')
+    .execute()
+
+export type CoverageIndicator = Awaited<ReturnType<typeof cascadeIn>>[number]

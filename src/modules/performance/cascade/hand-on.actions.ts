@@ -1,0 +1,72 @@
+import type {Work} from '#core'
+import {conflict, invalid, newId, notFound, type Problem} from '#lib'
+import {recordedBy} from '../agreement/agreement.actions.ts'
+import {visibleAgreement} from '../agreement/agreement.store.ts'
+import {formatWeight, wholeWeight} from '../decimal.ts'
+import {type Draft, draftFor, keepDraft} from '../indicator/draft.actions.ts'
+import {indicators, visibleIndicator} from '../indicator/indicator.store.ts'
+import {weightsTotal} from '../indicator/indicator.ts'
+import type {AgreementTable, IndicatorTable} from '../tables.ts'
+import {type HandOn, isBelow} from './hand-on.ts'
+
+const plain = (name: string): string => name.replace(/\s/g, '')
+
+/**
+ * Adds the indicator to each of the agreements with this weight. An agreement that already has an indicator of that
+ * name keeps it and is linked to the higher one. Targets are copied if the scale is the same.
+ * @throws Refusal not-found, forbidden, conflict; invalid at `weight`: the weights would exceed 100
+ */
+export async function handOn(work: Work, indicatorId: string, {agreements, weight}: HandOn): Promise<void> {
+  const parent = await visibleIndicator(work.db, work.ability, indicatorId)
+  const above = parent && (await visibleAgreement(work.db, work.ability, parent.agreementId))
+  if (!parent || !above) throw notFound()
+  const drafts: Draft[] = []
+  for (const id of agreements) drafts.push(await draftFor(work, id))
+  const problems = drafts.flatMap((draft) => overFull(draft, parent, weight))
+  if (problems.length > 0) throw invalid(problems)
+  for (const draft of drafts) {
+    const {agreement, indicators: rows} = draft
+    if (agreement.fiscalYear !== above.fiscalYear || !isBelow(agreement.level, above.level))
+      throw conflict('cascade.problem.notBelow')
+    const same = sameIn(draft, parent)
+    const carrying = same
+      ? {...same, parentId: parent.id, weight, version: same.version + 1}
+      : copyOf(work, parent, above, agreement, {weight, number: rows.length + 1})
+    await keepDraft(work, draft, same ? rows.map((each) => (each === same ? carrying : each)) : [...rows, carrying])
+    work.record({
+      type: 'performance.indicator.handed-on',
+      subject: 'Agreement',
+      subjectId: agreement.id,
+      unitId: agreement.unitId,
+      after: indicators.fieldsOf(carrying),
+    })
+  }
+}
+
+const sameIn = ({indicators}: Draft, {id, name}: IndicatorTable): IndicatorTable | undefined =>
+  indicators.find((each) => each.parentId === id || plain(each.name) === plain(name))
+
+function overFull(draft: Draft, parent: IndicatorTable, weight: number): Problem[] {
+  const others = draft.indicators.filter((each) => each !== sameIn(draft, parent))
+  const total = weightsTotal(others) + weight
+  if (total <= wholeWeight) return []
+  const values = {name: draft.agreement.makerPost || draft.agreement.makerName, total: formatWeight(total)}
+  return [{field: 'weight', message: {key: 'cascade.problem.overWhole', values}}]
+}
+
+const copyOf = (
+  work: Work,
+  parent: IndicatorTable,
+  above: AgreementTable,
+  {id, scale}: AgreementTable,
+  own: {weight: number; number: number},
+): IndicatorTable => ({
+  ...parent,
+  ...own,
+  id: newId(),
+  agreementId: id,
+  parentId: parent.id,
+  targets: scale === above.scale ? parent.targets : '[]',
+  ownerOfficialId: null,
+  ...recordedBy(work),
+})

@@ -1,0 +1,77 @@
+import {can, inWork, type Parts} from '#core'
+import {forbidden, idPattern, notFound} from '#lib'
+import {directoryFor} from '#modules/personnel'
+import {type Ctx, callerOf, type Done, formPage, formRoute, type Given, type Routes, show, wordsFor} from '#web'
+import {readForm} from '#web/fields'
+import {visibleAgreement} from '../agreement/agreement.store.ts'
+import {agreementsAddress} from '../agreement/agreement.ts'
+import {coverageAddress} from '../dashboard/reading.ts'
+import {formatWeight} from '../decimal.ts'
+import {visibleIndicator} from '../indicator/indicator.store.ts'
+import {agreementsIn} from './coverage.store.ts'
+import {handOn} from './hand-on.actions.ts'
+import {carriersAddress, handOnForm, isBelow} from './hand-on.ts'
+
+export function handOnRoutes(router: Routes, parts: Parts): void {
+  formRoute(router, {
+    path: carriersAddress(':id'),
+    show: (ctx, given) => showForm(ctx, parts, given),
+    submit: (ctx) => submit(ctx, parts),
+  })
+}
+
+/** The indicator in the address, and the drafts at lower levels that the reader may change. */
+async function readIndicator(ctx: Ctx, parts: Parts) {
+  const {ability} = ctx.state.caller
+  const {id = ''} = ctx.params
+  const indicator = idPattern.test(id) ? await visibleIndicator(parts.db, ability, id) : undefined
+  const above = indicator && (await visibleAgreement(parts.db, ability, indicator.agreementId))
+  if (!indicator || !above) throw notFound()
+  const below = (await agreementsIn(parts.db, ability, above.fiscalYear)).filter(
+    (each) => each.state === 'draft' && isBelow(each.level, above.level) && can(ability, 'draft', 'Agreement', each),
+  )
+  if (below.length === 0 && !can(ability, 'draft', 'Agreement', above)) throw forbidden()
+  return {indicator, above, below}
+}
+
+async function showForm(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const {indicator, above, below} = await readIndicator(ctx, parts)
+  const t = wordsFor(ctx)
+  const directory = await directoryFor(parts.db, ctx.state.caller.ability)
+  const back = `${coverageAddress}?year=${above.fiscalYear}`
+  const options = below.map(({id, unitId, officialId, makerName}) => ({
+    value: id,
+    label: officialId === null ? (directory.get(unitId)?.label ?? makerName) : makerName,
+  }))
+  const page = formPage(
+    {
+      title: t('cascade.handOn.title'),
+      lead: t(below.length > 0 ? 'cascade.handOn.lead' : 'cascade.handOn.none', {
+        name: indicator.name,
+        year: above.fiscalYear,
+      }),
+      verb: t('cascade.handOn.submit'),
+      above: [{label: t('cascade.title'), href: back}],
+      action: carriersAddress(indicator.id),
+      back: below.length > 0 ? back : `${agreementsAddress}?year=${above.fiscalYear}`,
+    },
+    [
+      {name: 'agreements', kind: 'checkboxes', label: 'cascade.handOn.agreements', options},
+      {name: 'weight', kind: 'text', label: 'cascade.handOn.weight', help: 'cascade.handOn.weightHelp', width: 'short'},
+    ],
+    given,
+    t,
+    {weight: formatWeight(indicator.weight)},
+  )
+  show(ctx, parts, 'form', page, given.status)
+}
+
+async function submit(ctx: Ctx, parts: Parts): Promise<Done> {
+  const {indicator, above, below} = await readIndicator(ctx, parts)
+  const given = readForm(handOnForm(below.map(({id}) => id)), ctx.state.body)
+  const location = await inWork(parts, callerOf(ctx), async (work) => {
+    await handOn(work, indicator.id, given)
+    return `${coverageAddress}?year=${above.fiscalYear}`
+  })
+  return {location, said: {key: 'cascade.said.handedOn', values: {count: given.agreements.length}}}
+}

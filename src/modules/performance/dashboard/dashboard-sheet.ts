@@ -1,0 +1,70 @@
+// The indicators of a year's agreements as a workbook, with targets, results and scores.
+
+import type {WrittenCell} from '#lib/sheets'
+import type {Sheet} from '#services/exports'
+import {onePoint, oneUnit, wholeWeight} from '../decimal.ts'
+import {frameworkName} from '../framework/framework.ts'
+import {standingText, targetSaid, valueSaid} from './indicator-row.ts'
+import type {YearReader} from './reading.ts'
+import type {Measured, ScoredAgreement} from './standing.ts'
+
+/** Writes numbers as numbers, so that a spreadsheet can calculate with them. */
+const figure = (units: number, one: number): WrittenCell => units / one
+
+export function dashboardSheet(scored: readonly ScoredAgreement[], unitId: string, reader: YearReader): Sheet {
+  const {t, year} = reader
+  const title = `${t('dashboard.title')} ${year}`
+  const of = (key: string) => t(`dashboard.${key}`)
+  async function* rows(): AsyncGenerator<WrittenCell[], undefined> {
+    for (const each of scored) for (const measured of each.measured) yield cellsOf(each, measured, reader)
+  }
+  return {
+    name: title,
+    sheet: String(year),
+    headings: [
+      of('agency.title'),
+      t('cascade.level.title'),
+      of('frameworks'),
+      of('number'),
+      of('indicator'),
+      of('weightTitle'),
+      of('measure'),
+      of('target'),
+      of('periodTitle'),
+      of('value'),
+      of('score'),
+      of('standing.title'),
+    ],
+    widths: [40, 14, 40, 6, 60, 12, 16, 14, 12, 14, 10, 20],
+    rows: rows(),
+    count: scored.reduce((sum, {measured}) => sum + measured.length, 0),
+    told: (count) => ({
+      type: 'performance.agreements.exported',
+      subject: 'Unit',
+      subjectId: unitId,
+      unitId,
+      after: {fiscalYear: year, rows: count},
+    }),
+  }
+}
+
+function cellsOf({agreement}: ScoredAgreement, measured: Measured, {t, lang, nameOf}: YearReader): WrittenCell[] {
+  const {indicator, results} = measured
+  const last = results.at(-1)
+  const isNumber = indicator.direction !== 'yes-no'
+  const highest = isNumber ? (JSON.parse(indicator.targets) as number[]).at(-1) : undefined
+  return [
+    nameOf(agreement),
+    t(`cascade.level.${agreement.level}`),
+    frameworkName(agreement.framework, lang),
+    indicator.number,
+    indicator.name,
+    figure(indicator.weight, wholeWeight / 100),
+    indicator.measure,
+    highest === undefined ? targetSaid(indicator, t) : figure(highest, oneUnit),
+    last ? last.period : null,
+    last ? (isNumber && last.value !== null ? figure(last.value, oneUnit) : valueSaid(last.value, indicator, t)) : null,
+    last ? figure(last.score, onePoint) : null,
+    standingText(measured, 'standing', t),
+  ]
+}

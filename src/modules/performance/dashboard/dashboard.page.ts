@@ -1,0 +1,156 @@
+import type {Translate} from '#core'
+import {agreementAddress} from '../agreement/agreement.ts'
+import {coverageOf, uncarriedWeight} from '../cascade/coverage.ts'
+import {formatScore, formatWeight} from '../decimal.ts'
+import {frameworkName} from '../framework/framework.ts'
+import {highestScore} from '../indicator/score.ts'
+import {indicatorRow, standingText} from './indicator-row.ts'
+import {agreementTabs, coverageAddress, dashboardAddress, type YearReader, yearLinks} from './reading.ts'
+import {endangering, type ScoredAgreement} from './standing.ts'
+
+export type DashboardRead = {
+  /** The agreements of the year, those of the province first. */
+  scored: readonly ScoredAgreement[]
+  /** The selected agreement; null if the year has none. */
+  chosen: ScoredAgreement | null
+  years: readonly number[]
+}
+
+const mostEndangering = 5
+
+const isSigned = ({agreement}: ScoredAgreement) => agreement.state === 'signed' || agreement.state === 'half-signed'
+
+/** How many indicators of a signed agreement still lack a result for the period that ended last. */
+const lateness = (each: ScoredAgreement): number => (isSigned(each) ? each.awaited : 0)
+
+const isDue = (each: ScoredAgreement): boolean => isSigned(each) && each.ended !== null && each.measured.length > 0
+
+export function dashboardPage({scored, chosen, years}: DashboardRead, reader: YearReader) {
+  const {year, t} = reader
+  const title = t('dashboard.title')
+  return {
+    title,
+    crumbs: [{label: title, href: null}],
+    ...agreementTabs('dashboard', reader),
+    years: yearLinks(dashboardAddress, year, years),
+    lead: t(chosen ? 'dashboard.lead' : 'dashboard.none', {year}),
+    others: othersOf(scored, chosen, reader),
+    shown: chosen ? shownOf(chosen, scored, reader) : null,
+    empty: {why: t('dashboard.none', {year}), todo: t('dashboard.noneTodo'), action: null},
+    items: chosen ? chosen.measured.map((each) => indicatorRow(each, chosen.agreement.scale, t)) : [],
+    next: null,
+    total: chosen?.measured.length ?? 0,
+    print: chosen ? `${dashboardAddress}/print?year=${year}&of=${chosen.agreement.id}` : null,
+    export: chosen ? {href: `${dashboardAddress}/export.xlsx?year=${year}`, count: null} : null,
+  }
+}
+
+/** Links to other agreements at the same level. A province may have one with each body that assesses it. */
+function othersOf(scored: readonly ScoredAgreement[], chosen: ScoredAgreement | null, {lang, year}: YearReader) {
+  const same = scored.filter(({agreement}) => agreement.level === 'province' && chosen?.agreement.level === 'province')
+  if (same.length < 2) return []
+  return same.map(({agreement}) => ({
+    label: frameworkName(agreement.framework, lang),
+    href: `${dashboardAddress}?year=${year}&of=${agreement.id}`,
+    current: agreement.id === chosen?.agreement.id,
+  }))
+}
+
+/** The selected agreement in figures, its weakest indicators, and how the agreements below it stand. */
+export function shownOf(chosen: ScoredAgreement, scored: readonly ScoredAgreement[], reader: YearReader) {
+  const {lang, t, nameOf} = reader
+  const {agreement, measured} = chosen
+  const endangered = endangering(measured).slice(0, mostEndangering)
+  const most = Math.max(1, ...endangered.map(({atStake}) => atStake))
+  return {
+    name: nameOf(agreement),
+    framework: frameworkName(agreement.framework, lang),
+    href: agreementAddress(agreement.id),
+    comparison: `${agreementAddress(agreement.id)}/years`,
+    ended: endedSaid(chosen, t),
+    tiles: tilesOf(chosen, scored, reader),
+    endangering: endangered.map((each) => ({
+      ...indicatorRow(each, agreement.scale, t),
+      share: Math.round((each.atStake * 100) / most),
+      why: standingText(each, 'why', t),
+    })),
+    agencies: scored
+      .filter((each) => each.agreement.level !== 'province' && each !== chosen)
+      .sort((a, b) => lateness(b) - lateness(a) || (a.score ?? 0) - (b.score ?? 0))
+      .map((each) => agencyRow(each, reader)),
+  }
+}
+
+const endedSaid = ({ended}: ScoredAgreement, t: Translate): string =>
+  ended === null ? t('dashboard.noPeriodYet') : t('dashboard.endedPeriod', {period: ended})
+
+const scoreOfFull = ({score, agreement}: ScoredAgreement, t: Translate): string =>
+  score === null ? t('dashboard.notScored') : t('dashboard.ofFull', {full: highestScore(agreement.scale) / 100_000})
+
+function tilesOf(chosen: ScoredAgreement, scored: readonly ScoredAgreement[], {year, t}: YearReader) {
+  const {agreement, measured, score, reported} = chosen
+  const others = scored.filter((each) => each !== chosen)
+  const late = others.filter((each) => lateness(each) > 0)
+  const behind = measured.filter(({weakness}) => weakness).length
+  const withResult = measured.filter(({results}) => results.length > 0).length
+  const isCurrent = withResult > 0 && withResult === measured.length && chosen.awaited === 0
+  const all = scored.flatMap((each) => each.measured.map(({indicator}) => indicator))
+  const covered = coverageOf(
+    agreement.id,
+    all,
+    scored.map((each) => each.agreement),
+  )
+  const uncarried = covered.filter(({reach}) => reach === null).length
+  // a zero is good news only when there was something to count
+  const count = (key: string, value: number, isKnown: boolean, note: string | null, href: string) => ({
+    label: t(`dashboard.tile.${key}`),
+    value: String(value),
+    note,
+    href,
+    tone: value > 0 ? 'attention' : isKnown ? 'good' : 'neutral',
+  })
+  return [
+    {
+      label: t('dashboard.tile.score'),
+      value: score === null ? '–' : formatScore(score),
+      note: `${scoreOfFull(chosen, t)} · ${t('dashboard.reportedWeight', {weight: formatWeight(reported)})}`,
+      href: null,
+      tone: 'neutral',
+    },
+    count('awaited', chosen.awaited, isDue(chosen), endedSaid(chosen, t), '#indicators'),
+    count(
+      'behind',
+      behind,
+      isCurrent,
+      t('dashboard.ofReported', {count: withResult, of: measured.length}),
+      '#indicators',
+    ),
+    count('agencies', late.length, others.length > 0 && others.every(isDue), null, '#agencies'),
+    ...(agreement.level === 'province'
+      ? [
+          count(
+            'uncarried',
+            uncarried,
+            covered.length > 0,
+            t('dashboard.weight', {weight: formatWeight(uncarriedWeight(covered))}),
+            `${coverageAddress}?year=${year}&of=${agreement.id}`,
+          ),
+        ]
+      : []),
+  ]
+}
+
+function agencyRow(each: ScoredAgreement, {t, nameOf}: YearReader) {
+  const {agreement, measured, awaited, score, ended} = each
+  const signed = isSigned(each)
+  const standing = !signed ? 'unsigned' : awaited > 0 ? 'awaited' : ended === null ? 'coming' : 'reported'
+  const tone = {unsigned: 'neutral', awaited: 'attention', coming: 'neutral', reported: 'good'}[standing]
+  return {
+    id: agreement.id,
+    href: agreementAddress(agreement.id),
+    name: nameOf(agreement),
+    score: score === null ? null : formatScore(score),
+    badge: {tone, label: t(`dashboard.agency.${standing}`, {count: awaited, of: measured.length})},
+    late: standing === 'awaited',
+  }
+}

@@ -1,0 +1,36 @@
+// ผลการปฏิบัติราชการตามคำรับรอง: the dashboard printed for a meeting. Official papers are always in Thai.
+import {translator} from '#core'
+import {formatDay} from '#thai'
+import {formatScore} from '../decimal.ts'
+import {frameworkName} from '../framework/framework.ts'
+import {highestScore} from '../indicator/score.ts'
+import {type DashboardRead, shownOf} from './dashboard.page.ts'
+import {indicatorRow} from './indicator-row.ts'
+import {dashboardAddress, type YearReader} from './reading.ts'
+import type {ScoredAgreement} from './standing.ts'
+
+const thai = translator('th')
+
+export function dashboardPaper({scored}: DashboardRead, chosen: ScoredAgreement, asked: YearReader) {
+  const reader: YearReader = {...asked, t: thai, lang: 'th'}
+  const {year, today, nameOf} = reader
+  const {agreement, score, measured} = chosen
+  const shown = shownOf(chosen, scored, reader)
+  const name = nameOf(agreement)
+  return {
+    title: `ผลการปฏิบัติราชการตามคำรับรอง ${name} ปีงบประมาณ พ.ศ. ${year}`,
+    crumbs: [],
+    back: `${dashboardAddress}?year=${year}&of=${agreement.id}`,
+    name,
+    framework: frameworkName(agreement.framework, 'th'),
+    year,
+    asOf: formatDay(today, 'th', 'long'),
+    summary:
+      score === null
+        ? 'ยังไม่มีผลการดำเนินงานให้คิดคะแนน'
+        : `คะแนนตามผลที่รายงานล่าสุด ${formatScore(score)} จาก ${highestScore(agreement.scale) / 100_000} คะแนน (${shown.ended})`,
+    endangering: shown.endangering,
+    items: measured.map((each) => indicatorRow(each, agreement.scale, thai)),
+    agencies: shown.agencies,
+  }
+}

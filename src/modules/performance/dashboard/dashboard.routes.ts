@@ -1,0 +1,48 @@
+import type {Parts} from '#core'
+import {notFound} from '#lib'
+import {showDocument} from '#services/documents'
+import {type Ctx, queryOf, type Routes, show} from '#web'
+import {type DashboardRead, dashboardPage} from './dashboard.page.ts'
+import {dashboardPaper} from './dashboard.paper.ts'
+import {dashboardSheet} from './dashboard-sheet.ts'
+import {dashboardAddress, yearReader} from './reading.ts'
+import {sendSheet} from './send-sheet.ts'
+import {scoredAgreements} from './standing.ts'
+import {readAgreements, yearsOfAgreements} from './year.store.ts'
+
+export function dashboardRoutes(router: Routes, parts: Parts): void {
+  router.get(dashboardAddress, async (ctx) => {
+    const {read, reader} = await readDashboard(ctx as Ctx, parts)
+    show(ctx as Ctx, parts, 'performance/dashboard/show', dashboardPage(read, reader))
+  })
+  router.get(`${dashboardAddress}/print`, async (ctx) => {
+    const {read, reader} = await readDashboard(ctx as Ctx, parts)
+    if (!read.chosen) throw notFound()
+    const paper = dashboardPaper(read, read.chosen, reader)
+    await showDocument(ctx as Ctx, parts, 'performance/dashboard/print', paper)
+  })
+  router.get(`${dashboardAddress}/export.xlsx`, async (ctx) => {
+    const {read, reader} = await readDashboard(ctx as Ctx, parts)
+    if (!read.chosen) throw notFound()
+    await sendSheet(ctx as Ctx, parts, dashboardSheet(read.scored, read.chosen.agreement.unitId, reader))
+  })
+}
+
+const ofOffices = ['province', 'agency', 'group'] as const
+
+/**
+ * The agreements of offices in the year that was asked for. The selected one is that in the address, or the first of
+ * the province.
+ */
+async function readDashboard(ctx: Ctx, parts: Parts) {
+  const reader = await yearReader(ctx, parts)
+  const {ability, today, year} = reader
+  const found = await readAgreements(parts.db, ability, {year, levels: ofOffices})
+  const scored = scoredAgreements(found, today).sort(
+    (a, b) => ofOffices.indexOf(a.agreement.level as never) - ofOffices.indexOf(b.agreement.level as never),
+  )
+  const {of} = queryOf(ctx)
+  const chosen = scored.find(({agreement}) => agreement.id === of) ?? scored[0] ?? null
+  const read: DashboardRead = {scored, chosen, years: await yearsOfAgreements(parts.db, ability)}
+  return {read, reader}
+}

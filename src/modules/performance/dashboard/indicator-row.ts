@@ -1,0 +1,64 @@
+// An indicator as a row of the dashboard, which its printed page and workbook use too.
+import type {Translate} from '#core'
+import {formatScore, formatValue, formatWeight} from '../decimal.ts'
+import type {Scale} from '../framework/framework.ts'
+import {indicatorAddress} from '../indicator/result.ts'
+import type {Measured, Standing} from './standing.ts'
+import {trendLine} from './trend.ts'
+import type {YearIndicator} from './year.store.ts'
+
+const tones = {
+  full: 'good',
+  'on-way': 'info',
+  behind: 'attention',
+  'no-data': 'attention',
+  awaited: 'attention',
+  coming: 'neutral',
+} as const satisfies Record<Standing, string>
+
+/** Null unless the indicator is both late and weak, where its standing says only the first. */
+const alsoWeak = ({standing, weakness}: Measured, t: Translate): string | null =>
+  standing === 'awaited' && weakness ? t('dashboard.lastResult', {standing: t(`dashboard.standing.${weakness}`)}) : null
+
+/** The standing in the words of `dashboard.standing` or `dashboard.why`, with the weakness of a late indicator. */
+export const standingText = (measured: Measured, words: 'standing' | 'why', t: Translate): string =>
+  [t(`dashboard.${words}.${measured.standing}`), alsoWeak(measured, t)].filter(Boolean).join(' · ')
+
+/** The measured value, or a word for a yes-or-no indicator. */
+export function valueSaid(value: number | null, {direction}: Pick<YearIndicator, 'direction'>, t: Translate): string {
+  if (value === null) return t('dashboard.noData')
+  if (direction === 'yes-no') return t(value > 0 ? 'layout.yes' : 'layout.no')
+  return formatValue(value)
+}
+
+/** The target that earns full points. */
+export function targetSaid({direction, targets}: Pick<YearIndicator, 'direction' | 'targets'>, t: Translate): string {
+  if (direction === 'yes-no') return t('layout.yes')
+  const highest = (JSON.parse(targets) as number[]).at(-1)
+  return highest === undefined ? t('dashboard.noTarget') : formatValue(highest)
+}
+
+export function indicatorRow(measured: Measured, scale: Scale, t: Translate) {
+  const {indicator, results, standing, weakness, trend, atStake} = measured
+  const last = results.at(-1)
+  return {
+    id: indicator.id,
+    href: indicatorAddress(indicator.id),
+    place: indicator.number,
+    name: indicator.name,
+    weight: formatWeight(indicator.weight),
+    measure: indicator.measure,
+    target: targetSaid(indicator, t),
+    value: last ? valueSaid(last.value, indicator, t) : null,
+    period: last ? t('dashboard.period', {period: last.period}) : null,
+    score: last ? formatScore(last.score) : null,
+    standing,
+    weakness,
+    badge: {tone: tones[standing], label: t(`dashboard.standing.${standing}`)},
+    alsoWeak: alsoWeak(measured, t),
+    trend,
+    trendSaid: trend ? t(`dashboard.trend.${trend}`) : null,
+    line: trendLine(results, scale, t),
+    atStake: formatScore(atStake),
+  }
+}

@@ -1,0 +1,24 @@
+import {canSome, type Slice} from '#core'
+import {lateByAgency} from '#services/briefing'
+import {fiscalYearOf} from '#thai'
+import {agreementSubject} from '../agreement/agreement.ts'
+import {overdueByUnit} from '../report/report.store.ts'
+import {dashboardAddress as href} from './reading.ts'
+import {scoredAgreements} from './standing.ts'
+import {readAgreements} from './year.store.ts'
+
+/** Who is late with a report, and how many of the province's indicators were weak when last reported. */
+export const mondayNews: NonNullable<Slice['monday']> = async ({db}, {ability}, {from}) => {
+  if (!canSome(ability, 'read', agreementSubject)) return []
+  const [overdue, agreements] = await Promise.all([
+    overdueByUnit(db, ability, from),
+    readAgreements(db, ability, {year: fiscalYearOf(from), levels: ['province']}),
+  ])
+  const late = overdue.map(({name, count}) => ({agency: name, count: Number(count), href}))
+  const count = scoredAgreements(agreements, from)
+    .flatMap(({measured}) => measured)
+    .filter(({weakness}) => weakness).length
+  const list = 'monday.list.indicators'
+  const line = {text: {key: list}, note: {key: 'monday.count', values: {count}}, href, count}
+  return [lateByAgency('monday.list.agreements', href, late), {part: 'risks', count, list, href, lines: [line]}]
+}

@@ -1,0 +1,78 @@
+// What the pages about a year's agreements read from a request: the year, the reader, and the names of units.
+
+import {type Ability, type Actor, canSome, type Parts, type Translate} from '#core'
+import {notFound} from '#lib'
+import {directoryFor} from '#modules/personnel'
+import {type Day, fiscalYearOf, type Lang} from '#thai'
+import {type Ctx, queryOf, wordsFor} from '#web'
+import {agreementsAddress} from '../agreement/agreement.ts'
+import {indicatorsAddress} from '../indicator/result.ts'
+import type {YearAgreement} from './year.store.ts'
+
+export type YearReader = {
+  actor: Actor
+  ability: Ability
+  lang: Lang
+  today: Day
+  t: Translate
+  year: number
+  /**
+   * The short name of an agreement: the unit for an office, the unit and its head for a group, otherwise the person.
+   */
+  nameOf(agreement: Pick<YearAgreement, 'level' | 'unitId' | 'officialId' | 'makerName'>): string
+}
+
+/** @throws Refusal not-found: the reader may see no agreement at all */
+export async function yearReader(ctx: Ctx, parts: Parts): Promise<YearReader> {
+  const {ability} = ctx.state.caller
+  if (!canSome(ability, 'read', 'Agreement')) throw notFound()
+  const today = parts.clock.today()
+  const asked = queryOf(ctx).year ?? ''
+  const directory = await directoryFor(parts.db, ability)
+  return {
+    actor: ctx.state.caller.actor,
+    ability,
+    lang: ctx.state.lang,
+    today,
+    t: wordsFor(ctx),
+    year: /^2[4-7]\d\d$/.test(asked) ? Number(asked) : fiscalYearOf(today),
+    nameOf({level, unitId, officialId, makerName}) {
+      const unit = directory.get(unitId)?.label
+      if (unit === undefined || level === 'person') return makerName
+      return officialId === null ? unit : `${unit} (${makerName})`
+    },
+  }
+}
+
+export const dashboardAddress = `${agreementsAddress}/dashboard`
+export const coverageAddress = `${agreementsAddress}/coverage`
+
+const places = {
+  dashboard: dashboardAddress,
+  agreements: agreementsAddress,
+  coverage: coverageAddress,
+  own: indicatorsAddress,
+} as const
+type Place = keyof typeof places
+
+/** The tabs between the pages of a year. Readers without a role see only the list and their own indicators. */
+export function agreementTabs(current: Place, {actor, year, t}: Pick<YearReader, 'actor' | 'year' | 't'>) {
+  const open: Place[] = [
+    ...(actor.grants.length > 0 ? (['dashboard', 'agreements', 'coverage'] as const) : (['agreements'] as const)),
+    ...(actor.officialId === null ? [] : (['own'] as const)),
+  ]
+  return {
+    tabsLabel: t('dashboard.tabs.label'),
+    tabs: open.map((place) => ({
+      label: t(`dashboard.tabs.${place}`),
+      href: `${places[place]}?year=${year}`,
+      current: place === current,
+    })),
+  }
+}
+
+/** Links to the years that have agreements and to the current one. */
+export const yearLinks = (address: string, current: number, known: readonly number[]) =>
+  [...new Set([...known, current])]
+    .sort((a, b) => b - a)
+    .map((year) => ({label: String(year), href: `${address}?year=${year}`, current: year === current}))

@@ -1,0 +1,110 @@
+// How an indicator stands within its year: whether it was reported, how close it is to its target, and whether it
+// improves.
+import {addDays, addMonths, type Day, fiscalYearStart} from '#thai'
+import {timesOver, wholeWeight} from '../decimal.ts'
+import type {Scale} from '../framework/framework.ts'
+import {highestScore, levelPoints, lowestScore, weightedScore} from '../indicator/score.ts'
+import type {AgreementsRead, YearAgreement, YearIndicator, YearResult} from './year.store.ts'
+
+/** `coming`: no period has ended yet. `awaited`: one has, and nothing was reported for it. */
+export type Standing = 'full' | 'on-way' | 'behind' | 'no-data' | 'awaited' | 'coming'
+
+export type Trend = 'better' | 'worse' | 'same'
+
+/** The last day of a period that is so many months long. */
+export const periodEnd = (fiscalYear: number, months: number): Day =>
+  addDays(addMonths(fiscalYearStart(fiscalYear), months), -1)
+
+/** The latest period that has ended, in months; null if none has. */
+export const endedPeriod = (periods: readonly number[], fiscalYear: number, today: Day): number | null =>
+  periods.findLast((months) => periodEnd(fiscalYear, months) < today) ?? null
+
+/** The points of the middle level. An indicator below them lags behind. */
+const middleScore = (scale: Scale): number => {
+  const points = levelPoints[scale]
+  return points[Math.floor(points.length / 2)] ?? 0
+}
+
+/** `results` are in the order of their periods; `ended` comes from `endedPeriod`. */
+export function standingOf(results: readonly YearResult[], ended: number | null, scale: Scale): Standing {
+  const last = results.at(-1)
+  if (!last || (ended !== null && last.period < ended)) return ended === null ? 'coming' : 'awaited'
+  if (last.value === null) return 'no-data'
+  if (last.score >= highestScore(scale)) return 'full'
+  return last.score < middleScore(scale) ? 'behind' : 'on-way'
+}
+
+export type Weakness = 'behind' | 'no-data'
+
+/** What is wrong with the latest result, even if a later one is overdue. */
+function weaknessOf(results: readonly YearResult[], scale: Scale): Weakness | null {
+  const standing = standingOf(results, null, scale)
+  return standing === 'behind' || standing === 'no-data' ? standing : null
+}
+
+export function trendOf(results: readonly YearResult[]): Trend | null {
+  const [before, last] = results.slice(-2)
+  if (!before || !last) return null
+  return last.score === before.score ? 'same' : last.score > before.score ? 'better' : 'worse'
+}
+
+export type Measured = {
+  indicator: YearIndicator
+  results: readonly YearResult[]
+  standing: Standing
+  weakness: Weakness | null
+  trend: Trend | null
+  /**
+   * How much the agreement's score would lose through this indicator if the year ended now, in hundred-thousandths of a
+   * point.
+   */
+  atStake: number
+}
+
+export type ScoredAgreement = {
+  agreement: YearAgreement
+  ended: number | null
+  measured: Measured[]
+  score: number | null
+  /** The total weight of the reported indicators, in hundredths of a percent. */
+  reported: number
+  /** How many indicators have no result for the period that ended last. */
+  awaited: number
+}
+
+const none: readonly never[] = []
+
+/** Scores agreements by their latest results, in the given order. */
+export function scoredAgreements({agreements, indicators, results}: AgreementsRead, today: Day): ScoredAgreement[] {
+  const resultsOf = Map.groupBy(results, ({indicatorId}) => indicatorId)
+  const indicatorsOf = Map.groupBy(indicators, ({agreementId}) => agreementId)
+  return agreements.map((agreement) => {
+    const {scale} = agreement
+    const ended = endedPeriod(JSON.parse(agreement.periods) as number[], agreement.fiscalYear, today)
+    const measured = (indicatorsOf.get(agreement.id) ?? none).map((indicator): Measured => {
+      const own = resultsOf.get(indicator.id) ?? none
+      const score = own.at(-1)?.score ?? lowestScore(scale)
+      return {
+        indicator,
+        results: own,
+        standing: standingOf(own, ended, scale),
+        weakness: weaknessOf(own, scale),
+        trend: trendOf(own),
+        atStake: timesOver(indicator.weight, highestScore(scale) - score, wholeWeight),
+      }
+    })
+    const rows = measured.map((each) => ({weight: each.indicator.weight, score: each.results.at(-1)?.score ?? null}))
+    const {score, reported} = weightedScore(rows)
+    const awaited = measured.filter(({standing}) => standing === 'awaited').length
+    return {agreement, ended, measured, score, reported, awaited}
+  })
+}
+
+/**
+ * The indicators that cost an agreement the most points, the worst first. Left out are those not due yet and those with
+ * full points.
+ */
+export const endangering = (measured: readonly Measured[]): Measured[] =>
+  measured
+    .filter(({standing, atStake}) => atStake > 0 && standing !== 'coming')
+    .sort((a, b) => b.atStake - a.atStake || a.indicator.number - b.indicator.number)

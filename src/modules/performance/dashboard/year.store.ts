@@ -1,0 +1,127 @@
+import {sql} from 'kysely'
+import {type Ability, type Reader, visible} from '#core'
+import type {Level} from '../framework/framework.ts'
+import type {AgreementTable, IndicatorResultTable, IndicatorTable} from '../tables.ts'
+
+export type YearAgreement = Pick<
+  AgreementTable,
+  | 'id'
+  | 'framework'
+  | 'level'
+  | 'fiscalYear'
+  | 'unitId'
+  | 'officialId'
+  | 'makerName'
+  | 'makerPost'
+  | 'scale'
+  | 'periods'
+  | 'state'
+>
+export type YearIndicator = Pick<
+  IndicatorTable,
+  'id' | 'agreementId' | 'parentId' | 'number' | 'name' | 'weight' | 'measure' | 'direction' | 'targets'
+>
+export type YearResult = Pick<IndicatorResultTable, 'indicatorId' | 'period' | 'value' | 'score'>
+
+/** Agreements with their indicators and results, as far as a reader may see them. */
+export type AgreementsRead = {agreements: YearAgreement[]; indicators: YearIndicator[]; results: YearResult[]}
+
+/** The agreements of one year, or those of one side within a framework in all years. */
+type Asked =
+  | {year: number; levels: readonly Level[]}
+  | {like: Pick<AgreementTable, 'framework' | 'level' | 'unitId' | 'officialId'>}
+
+function within(db: Reader, ability: Ability, asked: Asked) {
+  const seen = db
+    .selectFrom('agreement')
+    .where('agreement.state', '<>', 'cancelled')
+    .where(visible(ability, 'read', 'Agreement', 'agreement'))
+  if ('year' in asked)
+    return seen.where('agreement.fiscalYear', '=', asked.year).where('agreement.level', 'in', asked.levels)
+  const {framework, level, unitId, officialId} = asked.like
+  return seen
+    .where('agreement.unitId', '=', unitId)
+    .where('agreement.framework', '=', framework)
+    .where('agreement.level', '=', level)
+    .where('agreement.officialId', officialId === null ? 'is' : '=', officialId)
+}
+
+const agreementsOf = (db: Reader, ability: Ability, asked: Asked): Promise<YearAgreement[]> =>
+  within(db, ability, asked)
+    .select([
+      'agreement.id',
+      'agreement.framework',
+      'agreement.level',
+      'agreement.fiscalYear',
+      'agreement.unitId',
+      'agreement.officialId',
+      'agreement.makerName',
+      'agreement.makerPost',
+      'agreement.scale',
+      'agreement.periods',
+      'agreement.state',
+    ])
+    .orderBy('agreement.fiscalYear')
+    .orderBy('agreement.id')
+    .execute()
+
+const indicatorsOf = (db: Reader, ability: Ability, asked: Asked): Promise<YearIndicator[]> =>
+  within(db, ability, asked)
+    .innerJoin('indicator', 'indicator.agreementId', 'agreement.id')
+    // indicators that a later edition dropped have no weight
+    .where('indicator.weight', '>', 0)
+    .select([
+      'indicator.id',
+      'indicator.agreementId',
+      'indicator.parentId',
+      'indicator.number',
+      'indicator.name',
+      'indicator.weight',
+      'indicator.measure',
+      'indicator.direction',
+      'indicator.targets',
+    ])
+    .orderBy('indicator.agreementId')
+    .orderBy('indicator.number')
+    .execute()
+
+const resultsOf = (db: Reader, ability: Ability, asked: Asked): Promise<YearResult[]> =>
+  within(db, ability, asked)
+    .innerJoin('indicatorResult', 'indicatorResult.agreementId', 'agreement.id')
+    .select(['indicatorResult.indicatorId', 'indicatorResult.period', 'indicatorResult.value', 'indicatorResult.score'])
+    .orderBy('indicatorResult.indicatorId')
+    .orderBy('indicatorResult.period')
+    .execute()
+
+/** Takes three queries, however many agreements there are. */
+export async function readAgreements(db: Reader, ability: Ability, asked: Asked): Promise<AgreementsRead> {
+  const agreements = await agreementsOf(db, ability, asked)
+  if (agreements.length === 0) return {agreements, indicators: [], results: []}
+  return {
+    agreements,
+    indicators: await indicatorsOf(db, ability, asked),
+    results: await resultsOf(db, ability, asked),
+  }
+}
+
+/** The fiscal years in which the reader can see an agreement, the latest first. */
+export async function yearsOfAgreements(db: Reader, ability: Ability): Promise<number[]> {
+  const rows = await db
+    .selectFrom('agreement')
+    .select('agreement.fiscalYear')
+    .distinct()
+    .where(visible(ability, 'read', 'Agreement', 'agreement'))
+    .orderBy('agreement.fiscalYear', 'desc')
+    .limit(sql.lit(20))
+    .execute()
+  return rows.map(({fiscalYear}) => fiscalYear)
+}
+
+/** The framework, level, unit and official of an agreement, if the reader may see it. */
+export const agreementSide = (db: Reader, ability: Ability, id: string) =>
+  db
+    .selectFrom('agreement')
+    .select(['framework', 'level', 'unitId', 'officialId'])
+    .where('agreement.id', '=', id)
+    .where(visible(ability, 'read', 'Agreement', 'agreement'))
+    .executeTakeFirst()

@@ -1,0 +1,30 @@
+import type {Parts} from '#core'
+import {idPattern, notFound} from '#lib'
+import {type Ctx, type Routes, show} from '#web'
+import {agreementAddress} from '../agreement/agreement.ts'
+import {yearReader} from './reading.ts'
+import {scoredAgreements} from './standing.ts'
+import {agreementSide, readAgreements} from './year.store.ts'
+import {yearsPage} from './years.page.ts'
+
+/** The most years that fit beside each other on a page. */
+const mostYears = 5
+
+/** The page that compares an agreement with those of earlier years. */
+export function yearsRoutes(router: Routes, parts: Parts): void {
+  router.get(`${agreementAddress(':id')}/years`, (ctx) => showYears(ctx as Ctx, parts))
+}
+
+async function showYears(ctx: Ctx, parts: Parts): Promise<void> {
+  const reader = await yearReader(ctx, parts)
+  const {ability, today} = reader
+  const {id = ''} = ctx.params
+  const like = idPattern.test(id) ? await agreementSide(parts.db, ability, id) : undefined
+  if (!like) throw notFound()
+  const all = scoredAgreements(await readAgreements(parts.db, ability, {like}), today)
+  const place = all.findIndex(({agreement}) => agreement.id === id)
+  const of = all[place]
+  if (!of) throw notFound()
+  const years = all.slice(Math.max(0, place + 1 - mostYears), place + 1)
+  show(ctx, parts, 'performance/dashboard/years', yearsPage(of, years, reader))
+}

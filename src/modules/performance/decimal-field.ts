@@ -1,0 +1,31 @@
+// Form fields for exact decimal numbers.
+import {z} from 'zod'
+import {optionalText} from '#web/fields'
+import {formatDecimal, readDecimal} from './decimal.ts'
+
+type Limits = {places: number; min?: number; max?: number}
+
+/** The number in units of its last decimal place, as are `min` and `max`; null when nothing was typed. */
+export const optionalDecimal = ({places, min = -Infinity, max = Infinity}: Limits) =>
+  z.preprocess(
+    (value) => (typeof value === 'number' ? String(value) : value),
+    optionalText(40).transform((text, context) => {
+      const refuse = (key: string, values: Record<string, string | number> = {}) => {
+        context.addIssue({code: 'custom', message: key, params: values})
+        return z.NEVER
+      }
+      const read = readDecimal(text ?? '', places)
+      if (!read.ok) return refuse(read.problem.key, read.problem.values)
+      if (read.units !== null && read.units < min) return refuse('form.tooSmall', {min: formatDecimal(min, places)})
+      if (read.units !== null && read.units > max) return refuse('form.tooLarge', {max: formatDecimal(max, places)})
+      return read.units
+    }),
+  )
+
+/** The same for a field that must not be empty. */
+export const decimal = (limits: Limits) =>
+  optionalDecimal(limits).transform((units, context) => {
+    if (units !== null) return units
+    context.addIssue({code: 'custom', message: 'form.required'})
+    return z.NEVER
+  })

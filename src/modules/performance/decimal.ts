@@ -1,0 +1,63 @@
+// Exact decimals, kept as whole numbers of a small unit: weights in hundredths of a percent, values in ten-thousandths,
+// scores in hundred-thousandths.
+import type {Message} from '#lib'
+import {arabicDigits, cleanText, grouped} from '#thai'
+
+export const weightPlaces = 2
+export const valuePlaces = 4
+
+/** A weight of 100 %. */
+export const wholeWeight = 10_000
+/** One point of a scale, as a score. */
+export const onePoint = 100_000
+/** The number 1, as a value of an indicator. */
+export const oneUnit = 10_000
+
+/** A number with more digits would not be exact once it is kept with four decimals. */
+const mostDigits = 11
+
+export type ReadDecimal = {ok: true; units: number | null} | {ok: false; problem: Message}
+
+/** Reads `1,234.5`, `๙๙.๙๙`, `-2.5`, `80 %`; null when nothing was typed. */
+export function readDecimal(text: string, places: number): ReadDecimal {
+  const clean = arabicDigits(cleanText(text)).replace(/ ?%$/, '')
+  if (clean === '') return {ok: true, units: null}
+  const bare = clean.replace(/^[‐-―−]/, '-')
+  const [, sign, whole, fraction = ''] = /^(-?)(\d+|\d{1,3}(?:,\d{3})+)(?:\.(\d+))?$/.exec(bare) ?? []
+  if (whole === undefined) return {ok: false, problem: {key: 'agreement.decimal.unreadable'}}
+  const digits = whole.replaceAll(',', '').replace(/^0+(?=\d)/, '')
+  if (digits.length > mostDigits) return {ok: false, problem: {key: 'agreement.decimal.tooLarge'}}
+  if (fraction.replace(/0+$/, '').length > places)
+    return {ok: false, problem: {key: 'agreement.decimal.places', values: {places}}}
+  const units = Number(digits) * 10 ** places + Number(fraction.slice(0, places).padEnd(places, '0'))
+  return {ok: true, units: sign && units > 0 ? -units : units}
+}
+
+/** Writes `1,234.5`, without trailing zeros beyond `least` decimals. */
+export function formatDecimal(units: number, places: number, {least = 0}: {least?: number} = {}): string {
+  const one = 10 ** places
+  const size = Math.abs(units)
+  const fraction = String(size % one).padStart(places, '0')
+  const told = fraction.replace(/0+$/, '').padEnd(least, '0')
+  return `${units < 0 ? '-' : ''}${grouped(Math.floor(size / one))}${told ? `.${told}` : ''}`
+}
+
+export const formatWeight = (weight: number): string => formatDecimal(weight, weightPlaces)
+export const formatValue = (value: number): string => formatDecimal(value, valuePlaces)
+
+/** Rounded to the four decimals that reports show. */
+export const formatScore = (score: number): string => formatDecimal(Math.round(score / 10), 4, {least: 4})
+
+/**
+ * a * b / c to the nearest whole number, halves rounded up. Exact however large the product is; `c` must be above 0.
+ */
+export function timesOver(a: number, b: number, c: number): number {
+  const product = a * b
+  if (Number.isSafeInteger(product)) {
+    const rest = ((product % c) + c) % c
+    return (product - rest) / c + (rest * 2 >= c ? 1 : 0)
+  }
+  const [large, over] = [BigInt(a) * BigInt(b), BigInt(c)]
+  const rest = ((large % over) + over) % over
+  return Number((large - rest) / over + (rest * 2n >= over ? 1n : 0n))
+}

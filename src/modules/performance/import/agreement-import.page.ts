@@ -1,0 +1,98 @@
+import {saidAt, tableField} from '#services/imports'
+import {confirmButton, formPage, type Given} from '#web'
+import type {NamedAgreement} from '../agreement/agreement.store.ts'
+import {agreementAddress} from '../agreement/agreement.ts'
+import {crumbsTo} from '../agreement/agreement-form.page.ts'
+import type {PageReader} from '../reader.ts'
+import type {AgreementImportTable} from '../tables.ts'
+import {contentOf, countRows, importsAddress, ofIndicators} from './agreement-import.ts'
+import {type Column, mostRows} from './columns.ts'
+import type {ReadRow} from './read-rows.ts'
+
+const titleOf = (what: string, t: PageReader['t']): string =>
+  what === ofIndicators ? t('agreementImport.indicators') : t('agreementImport.results', {period: what})
+
+/** The form on which a workbook is sent. */
+export function uploadPage(
+  agreement: NamedAgreement,
+  {what, columns}: {what: string; columns: readonly Column[]},
+  given: Given,
+  {t}: PageReader,
+) {
+  const address = importsAddress(agreement.id, what)
+  const page = formPage(
+    {
+      title: titleOf(what, t),
+      lead: t('agreementImport.lead', {columns: columns.map(({heading}) => heading).join(', ')}),
+      verb: t('agreementImport.read'),
+      above: crumbsTo(agreement, t),
+      action: address,
+      back: agreementAddress(agreement.id),
+    },
+    [tableField('agreementImport.file', mostRows)],
+    given,
+    t,
+  )
+  return {...page, template: `${address}/template.xlsx`}
+}
+
+const tones = {refused: 'danger', new: 'good', changed: 'info', same: 'neutral', empty: 'neutral'} as const
+const order = {refused: 0, changed: 1, new: 2, same: 3, empty: 4}
+
+/** Shows what the workbook would change, before anything is changed. */
+export function previewPage(agreement: NamedAgreement, row: AgreementImportTable, writes: boolean, {t}: PageReader) {
+  const content = contentOf(row)
+  const counts = countRows(content)
+  const here = `${importsAddress(agreement.id, row.what)}/${row.id}`
+  const open = writes && row.state === 'read'
+  const rows = content.rows as ReadRow<unknown>[]
+  const emptying = rows.filter(({emptied}) => emptied?.length).length
+  return {
+    title: t('agreementImport.preview', {file: row.fileName}),
+    crumbs: [
+      ...crumbsTo(agreement, t),
+      {label: titleOf(row.what, t), href: importsAddress(agreement.id, row.what)},
+      {label: t('agreementImport.previewShort'), href: null},
+    ],
+    lead: t(row.state === 'applied' ? 'agreementImport.applied' : 'agreementImport.counts', counts),
+    apply:
+      open && counts.effective > 0
+        ? confirmButton(
+            {
+              action: `${here}/application`,
+              version: row.version,
+              follows: emptying > 0 ? [t('agreementImport.emptying', {count: emptying})] : [],
+              label: t('agreementImport.apply', {count: counts.effective}),
+              what: t(counts.refused > 0 ? 'agreementImport.applyRest' : 'agreementImport.applyWhat', {
+                count: counts.effective,
+                refused: counts.refused,
+              }),
+            },
+            t,
+          )
+        : null,
+    discard: open
+      ? confirmButton(
+          {
+            action: `${here}/removal`,
+            label: t('agreementImport.discard'),
+            what: t('agreementImport.discardWhat'),
+            danger: true,
+          },
+          t,
+        )
+      : null,
+    items: [...rows]
+      .sort((a, b) => order[a.outcome] - order[b.outcome])
+      .map((each) => ({
+        row: each.row,
+        sheet: each.sheet ?? null,
+        name: each.name || '–',
+        badge: {tone: tones[each.outcome], label: t(`agreementImport.outcome.${each.outcome}`)},
+        problems: each.problems.map((problem) => saidAt(problem, t)),
+        emptied: each.emptied?.length ? t('agreementImport.emptied', {columns: each.emptied.join(', ')}) : null,
+      })),
+    next: null,
+    total: rows.length,
+  }
+}

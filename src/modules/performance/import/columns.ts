@@ -1,0 +1,60 @@
+// The columns of the workbooks for indicators and results, both for writing and for reading.
+import {translator} from '#core'
+import {listedWords, type Column as TableColumn} from '#lib/tables'
+import {onePoint} from '../decimal.ts'
+import type {Scale} from '../framework/framework.ts'
+import {directions, targetNames} from '../indicator/indicator.ts'
+import {levelPoints} from '../indicator/score.ts'
+
+export type Column = TableColumn & {width: number}
+
+export const mostRows = 500
+
+const directionWords = listedWords(
+  'direction',
+  directions.map((value) => ({
+    value,
+    label: translator('th')(`agreement.direction.${value}`),
+    also: [translator('en')(`agreement.direction.${value}`)],
+  })),
+)
+
+const name: Column = {
+  field: 'name',
+  heading: 'ตัวชี้วัด',
+  also: ['ชื่อตัวชี้วัด', /^ตัวชี้วัดผล(?:งาน|การปฏิบัติราชการ)$/, 'indicator', 'KPI'],
+  kind: 'text',
+  needed: true,
+  key: true,
+  width: 60,
+}
+
+const target = (points: number, at: number): Column => ({
+  field: targetNames[at] ?? 'target1',
+  heading: `เป้าหมาย ${points} คะแนน`,
+  also: [
+    new RegExp(`^(?:(?:ค่า)?เป้าหมาย|เกณฑ์(?:การให้คะแนน)?)?(?:ระดับ|คะแนน|ขั้น(?:ต้น|ต่ำ|สูง)|มาตรฐาน)?${points}(?:คะแนน)?$`),
+  ],
+  kind: 'number',
+  width: 16,
+})
+
+/** The columns for indicators, with one target for each level of the scale. */
+export const indicatorColumns = (scale: Scale): Column[] => [
+  name,
+  {field: 'weight', heading: 'น้ำหนัก (ร้อยละ)', also: ['น้ำหนัก', 'ค่าน้ำหนัก'], kind: 'number', needed: true, width: 16},
+  {field: 'measure', heading: 'หน่วยวัด', also: ['หน่วยนับ', 'หน่วย'], kind: 'text', needed: true, width: 16},
+  {field: 'direction', heading: 'ทิศทาง', also: ['ประเภทตัวชี้วัด'], kind: directionWords, width: 22},
+  ...levelPoints[scale].map((points, at) => target(points / onePoint, at)),
+  {field: 'dataSource', heading: 'แหล่งข้อมูล', also: ['แหล่งที่มาของข้อมูล'], kind: 'text', width: 30},
+  {field: 'evidence', heading: 'หลักฐาน', also: ['เอกสารหลักฐาน', 'หลักฐานอ้างอิง'], kind: 'lines', width: 30},
+  {field: 'owner', heading: 'ผู้รับผิดชอบ', also: ['ผู้รับผิดชอบตัวชี้วัด'], kind: 'text', width: 30},
+]
+
+/** The columns for the results of one period. */
+export const resultColumns: Column[] = [
+  {field: 'number', heading: 'ที่', also: ['ลำดับ', 'ลำดับที่'], kind: 'any', width: 6},
+  name,
+  {field: 'value', heading: 'ผลการดำเนินงาน', also: ['ผล', 'ผลงาน', 'ผลที่ได้'], kind: 'number', needed: true, width: 18},
+  {field: 'note', heading: 'คำอธิบาย หรือเหตุที่ไม่มีข้อมูล', also: ['คำอธิบาย', 'คำชี้แจง', 'หมายเหตุ'], kind: 'lines', width: 50},
+]

@@ -1,0 +1,78 @@
+import {differs} from '#core'
+import {cleanCell, rowAt, type Table, type TableRow} from '#lib/tables'
+import {atColumns} from '#services/imports'
+import {zodProblems} from '#web/fields'
+import {formatValue} from '../decimal.ts'
+import type {Scale} from '../framework/framework.ts'
+import {indicatorForm, readable, targetNames, targetProblems, targetsOf} from '../indicator/indicator.ts'
+import type {IndicatorTable} from '../tables.ts'
+import {indicatorColumns} from './columns.ts'
+import {bare, emptiedBy, type ReadRow} from './read-rows.ts'
+
+/** An indicator from a row, as the table keeps it, without what the file has no column for. */
+export type ImportedIndicator = Pick<IndicatorTable, 'name' | 'weight' | 'measure' | 'direction' | 'targets'> &
+  Partial<Pick<IndicatorTable, 'dataSource' | 'evidence' | 'ownerOfficialId'>> & {owner: string | null}
+
+/** 0.4, 0.3 and 0.3 may be shares of the whole that lost their format. Thirds that were rounded come close to 1. */
+function areFractions(rows: readonly TableRow[]): boolean {
+  const total = rows.reduce((sum, {values}) => sum + (Number(values.weight) || 0), 0)
+  return Math.abs(total - 1) < 0.025 && !rows.some(({written}) => /%|ร้อยละ/.test(cleanCell(written.weight)))
+}
+
+function directionOf(typed: TableRow['values']) {
+  const given = readable(typed)
+  const [first = 0, ...rest] = targetNames.flatMap((name) => given[name] ?? [])
+  const last = rest.at(-1)
+  return last === undefined ? undefined : last < first ? 'falling' : 'rising'
+}
+
+const problemIf = (holds: boolean, field: string, key: string) => (holds ? [{field, message: {key}}] : [])
+
+/** Does not look for owners; that is done later for all rows at once. */
+export function readIndicators({rows, reading}: Table, scale: Scale, indicators: readonly IndicatorTable[]) {
+  const columns = indicatorColumns(scale)
+  const byName = new Map(indicators.map((each) => [bare(each.name), each]))
+  const seen = new Set<string>()
+  const isFraction = areFractions(rows)
+  return rows.map((row): ReadRow<ImportedIndicator> => {
+    const {values, written} = row
+    const key = bare(values.name ?? '')
+    const before = byName.get(key)
+    const stored = Object.fromEntries(
+      (before ? targetsOf(before) : []).map((it, at) => [targetNames[at], formatValue(it)]),
+    )
+    // a dash is a unit of measure for what is only done or not
+    const typed = {...stored, ...values, measure: cleanCell(written.measure), version: '0'}
+    typed.direction ||= directionOf(typed) ?? before?.direction
+    const {data, error} = indicatorForm.safeParse(typed)
+    const problems = atColumns(row, columns, [
+      ...problemIf(isFraction, 'weight', 'agreementImport.fractions'),
+      ...problemIf(!typed.direction, 'direction', 'agreementImport.noDirection'),
+      ...(error ? zodProblems(error) : []),
+      ...targetProblems(readable(typed), scale),
+      ...problemIf(seen.has(key), 'name', 'agreementImport.twice'),
+    ])
+    seen.add(key)
+    const said = {...rowAt(row.place, reading.sheets), name: cleanCell(written.name), problems}
+    if (!data || problems.length > 0) return {...said, outcome: 'refused', input: null}
+    const {name, weight, measure, direction, dataSource, evidence, owner} = data
+    const input = {
+      ...{name, weight, measure, direction, owner},
+      targets: JSON.stringify(targetNames.flatMap((each) => data[each] ?? [])),
+      ...('dataSource' in values && {dataSource}),
+      ...('evidence' in values && {evidence}),
+      ...('owner' in values && {ownerOfficialId: null}),
+    }
+    const emptied = emptiedBy(row, columns, {
+      ...stored,
+      dataSource: before?.dataSource,
+      evidence: before?.evidence,
+      owner: before?.ownerOfficialId,
+    })
+    return {...said, outcome: before ? 'changed' : 'new', input, emptied}
+  })
+}
+
+/** Whether the agreement already has the indicator exactly like this. */
+export const isSame = ({owner: _, ...input}: ImportedIndicator, before: IndicatorTable | undefined): boolean =>
+  before !== undefined && !differs(before, input)

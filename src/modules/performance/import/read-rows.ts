@@ -1,0 +1,18 @@
+// The rows of a preview of indicators or results.
+
+import type {TableRow} from '#lib/tables'
+import type {AtColumn} from '#services/imports'
+import {arabicDigits, cleanText} from '#thai'
+import type {Column} from './columns.ts'
+
+/** A row and what will happen to it. `empty`: a result that is not filled in yet. */
+export type ReadRow<Input> = {row: number; sheet?: string; name: string; problems: AtColumn[]; emptied?: string[]} & (
+  | {outcome: 'new' | 'changed' | 'same'; input: Input}
+  | {outcome: 'refused' | 'empty'; input: null}
+)
+
+export const bare = (text: string): string => arabicDigits(cleanText(text)).replace(/\s/g, '')
+
+/** The headings of the empty cells that delete a stored value. */
+export const emptiedBy = ({values}: TableRow, columns: readonly Column[], stored: Record<string, unknown>): string[] =>
+  columns.filter(({field}) => values[field] === '' && stored[field] != null).map(({heading}) => heading)

@@ -1,0 +1,92 @@
+import {canSome, type Slice} from '#core'
+import {later} from '#lib'
+import {exportJob} from '#services/exports'
+import {abilities} from './abilities.ts'
+import {agreementRecords} from './agreement/agreement.record.ts'
+import {agreementMatter, agreementSubject, agreementsAddress} from './agreement/agreement.ts'
+import {judgedAgreement} from './agreement/agreement-judged.ts'
+import {offeredAgreements} from './agreement/agreement-offer.ts'
+import {appraisalAbilities} from './appraisal/appraisal.abilities.ts'
+import {appraisalRecords} from './appraisal/appraisal.record.ts'
+import {followJob, formsAddress, makeFormsJob} from './appraisal/appraisal.ts'
+import {calibrationAbilities} from './calibration/calibration.abilities.ts'
+import {exportScoresJob, exportSpreadJob, exportWaitingJob, forgetCounts} from './calibration/calibration.ts'
+import {judgedAppraisal} from './calibration/judged/index.ts'
+import {indicatorsAddress} from './indicator/result.ts'
+import {appraisalsAddress, roundMatter, roundSubject} from './round/round.ts'
+
+export {gapsIn, hasDestroyedRound, superiorsIn, toldAppraisals, wishesIn} from './appraisal/gaps.store.ts'
+export {optionalDecimal} from './decimal-field.ts'
+export {indicatorAddress} from './indicator/result.ts'
+
+export const yearlyIndicators = later(async () => (await import('./indicator/yearly.store.ts')).yearlyIndicators)
+export const reportYearlyResult = later(async () => (await import('./indicator/yearly.actions.ts')).reportYearlyResult)
+
+export const performance: Slice = {
+  name: 'performance',
+  programs: {area: 'performance'},
+  abilities(define) {
+    abilities(define)
+    appraisalAbilities(define)
+    calibrationAbilities(define)
+    if (define.has('hr-head', 'hr-officer'))
+      define.allow('read', 'Reading', {
+        type: {$in: ['performance.appraisals.exported', 'performance.agreements.exported']},
+      })
+  },
+  pages: {
+    under: ['agreements', 'indicators', 'appraisal', 'appraisals'],
+    read: async () => (await import('./routes.ts')).routes,
+  },
+  papers: {
+    [agreementMatter]: async () => (await import('./agreement/agreement.paper.ts')).agreementPaper,
+    [roundMatter]: async () => (await import('./round/round.paper.ts')).roundPaper,
+  },
+  records: {...agreementRecords, ...appraisalRecords},
+  tables: {agreement: later(async () => (await import('./import/agreement-import.actions.ts')).agreementIntake)},
+  judged: [judgedAgreement, judgedAppraisal],
+  disposes: {appraisal: async () => (await import('./round/disposable.store.ts')).disposableRounds},
+  offers: {Agreement: offeredAgreements},
+  calendar: {entries: later(async () => (await import('./appraisal/appraisal.calendar.ts')).appraisalEntries)},
+  tiles: later(async () => (await import('./tiles.ts')).tiles),
+  monday: later(async () => (await import('./dashboard/monday.ts')).mondayNews),
+  jobs: {
+    [makeFormsJob]: later(async () => (await import('./appraisal/forms.actions.ts')).makeForms),
+    [followJob]: later(async () => (await import('./appraisal/forms.actions.ts')).followOfficials),
+    [exportWaitingJob]: exportJob(later(async () => (await import('./calibration/waiting/index.ts')).waitingSheet)),
+    [exportScoresJob]: exportJob(later(async () => (await import('./calibration/scores/index.ts')).scoresSheet)),
+    [exportSpreadJob]: exportJob(later(async () => (await import('./calibration/spread/index.ts')).spreadSheet)),
+  },
+  sends: async () => [
+    (await import('./paper/agreement.paper.ts')).agreementSheet,
+    (await import('./paper/report.paper.ts')).reportSheet,
+    (await import('./round/announcement.paper.ts')).announcement,
+    (await import('./calibration/honours/index.ts')).honoursList,
+  ],
+  listeners: (parts) => [
+    {hears: Object.keys(appraisalRecords), listen: forgetCounts},
+    {
+      hears: [agreementSubject],
+      listen: later(async () => (await import('./paper/agreement-kept.ts')).keepSigned(parts)),
+    },
+  ],
+  nav: [
+    {
+      label: 'agreement.nav',
+      href: agreementsAddress,
+      icon: 'flag',
+      under: [indicatorsAddress],
+      // the HR group needs its room for complaints
+      seldom: (ability) => canSome(ability, 'draft', 'Order'),
+      shows: (ability, actor) => actor.kind === 'account' && canSome(ability, 'read', 'Agreement'),
+    },
+    {
+      label: 'appraisalRound.nav',
+      href: appraisalsAddress,
+      icon: 'chart',
+      under: [formsAddress],
+      seldom: (ability) => !canSome(ability, 'remind', roundSubject),
+      shows: (ability, actor) => actor.kind === 'account' && canSome(ability, 'read', roundSubject),
+    },
+  ],
+}

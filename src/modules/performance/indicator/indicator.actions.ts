@@ -1,0 +1,159 @@
+import {assertUnchanged, type Reader, type Work} from '#core'
+import {conflict, invalid, newId, notFound, type Problem} from '#lib'
+import {officialsCalled, provinceOfUnit} from '#modules/personnel'
+import {recordedBy} from '../agreement/agreement.actions.ts'
+import {agreements} from '../agreement/agreement.store.ts'
+import {formatWeight, wholeWeight} from '../decimal.ts'
+import type {Scale} from '../framework/framework.ts'
+import type {IndicatorTable} from '../tables.ts'
+import {type Draft, draftFor, keepDraft} from './draft.actions.ts'
+import {indicators} from './indicator.store.ts'
+import {
+  type IndicatorInput,
+  overWhole,
+  type ReadableInput,
+  targetNames,
+  targetProblems,
+  weightsTotal,
+} from './indicator.ts'
+import {levelPoints} from './score.ts'
+
+/** Finds the official who answers for an indicator, by name within the province. */
+async function ownerOf(
+  db: Reader,
+  unitId: string,
+  name: string | null,
+): Promise<{id: string | null; problems: Problem[]}> {
+  if (name === null) return {id: null, problems: []}
+  const found = (await officialsCalled(db, await provinceOfUnit(db, unitId), [name])).get(name) ?? []
+  if (found.length === 1) return {id: found[0]?.id ?? null, problems: []}
+  const key = `agreement.problem.${found.length === 0 ? 'nobodyCalled' : 'severalCalled'}`
+  return {id: null, problems: [{field: 'owner', message: {key, values: {name}}}]}
+}
+
+/** Every problem that an indicator has among the others of its agreement. `id`: null for a new one. */
+export async function indicatorProblems(
+  db: Reader,
+  {agreement, indicators}: Draft,
+  id: string | null,
+  given: ReadableInput,
+) {
+  const others = indicators.filter((row) => row.id !== id)
+  const owner = await ownerOf(db, agreement.unitId, given.owner)
+  return [
+    ...overWhole(weightsTotal(others) + (given.weight ?? 0), 'weight'),
+    ...targetProblems(given, agreement.scale),
+    ...owner.problems,
+  ]
+}
+
+async function fieldsOf(work: Work, draft: Draft, id: string | null, given: IndicatorInput) {
+  const problems = await indicatorProblems(work.db, draft, id, given)
+  if (problems.length > 0) throw invalid(problems)
+  const {agreement} = draft
+  const {name, weight, measure, direction, dataSource, evidence} = given
+  return {
+    name,
+    weight,
+    measure,
+    direction,
+    targets: JSON.stringify(targetsGiven(given, agreement.scale)),
+    dataSource,
+    evidence,
+    ownerOfficialId: (await ownerOf(work.db, agreement.unitId, given.owner)).id,
+  }
+}
+
+const targetsGiven = (given: IndicatorInput, scale: Scale): number[] =>
+  targetNames.slice(0, levelPoints[scale].length).flatMap((name) => given[name] ?? [])
+
+/** @returns the id of the indicator @throws Refusal invalid, with every problem at its field */
+export async function addIndicator(work: Work, agreementId: string, given: IndicatorInput): Promise<string> {
+  const draft = await draftFor(work, agreementId)
+  const row: IndicatorTable = {
+    id: newId(),
+    agreementId,
+    parentId: null,
+    number: draft.indicators.length + 1,
+    ...(await fieldsOf(work, draft, null, given)),
+    ...recordedBy(work),
+  }
+  await keepDraft(work, draft, [...draft.indicators, row])
+  agreements.tell(work, draft.agreement, 'indicator-added', {after: indicators.fieldsOf(row)})
+  return row.id
+}
+
+function drafted({indicators}: Draft, id: string, version: number): IndicatorTable {
+  const row = indicators.find((each) => each.id === id)
+  if (!row) throw notFound()
+  assertUnchanged(row, version)
+  return row
+}
+
+export async function changeIndicator(
+  work: Work,
+  agreementId: string,
+  id: string,
+  given: IndicatorInput,
+): Promise<void> {
+  const draft = await draftFor(work, agreementId)
+  const row = drafted(draft, id, given.version)
+  const fields = await fieldsOf(work, draft, id, given)
+  const changed = {...row, ...fields, version: row.version + 1}
+  await keepDraft(
+    work,
+    draft,
+    draft.indicators.map((each) => (each === row ? changed : each)),
+  )
+  agreements.tell(work, draft.agreement, 'indicator-changed', indicators.changed(row, fields))
+}
+
+export async function removeIndicator(work: Work, agreementId: string, id: string, version: number): Promise<void> {
+  const draft = await draftFor(work, agreementId)
+  const row = drafted(draft, id, version)
+  await keepDraft(
+    work,
+    draft,
+    draft.indicators.filter((each) => each !== row),
+  )
+  agreements.tell(work, draft.agreement, 'indicator-removed', {before: indicators.fieldsOf(row)})
+}
+
+/** Sets the weights of all indicators, which must add up to 100. @throws Refusal invalid at the last weight */
+export async function weighIndicators(
+  work: Work,
+  agreementId: string,
+  weights: ReadonlyMap<string, number>,
+  version: string,
+): Promise<void> {
+  const draft = await draftFor(work, agreementId)
+  if (weighedVersion(draft.indicators) !== version) throw conflict('refusal.changed')
+  const rows = draft.indicators.map((row) => {
+    const weight = weights.get(row.id) ?? row.weight
+    return weight === row.weight ? row : {...row, weight, version: row.version + 1}
+  })
+  const problem = notWholeAt(rows, weightsTotal(rows))
+  if (problem) throw invalid([problem])
+  await keepDraft(work, draft, rows)
+  const say = (all: readonly IndicatorTable[]) => all.map(({weight}) => formatWeight(weight)).join(' / ')
+  const [before, after] = [{weight: say(draft.indicators)}, {weight: say(rows)}]
+  agreements.tell(work, draft.agreement, 'weighed', {before, after})
+}
+
+/** The indicators a form showed, each with its version, to notice changes made meanwhile. */
+export const weighedVersion = (rows: readonly IndicatorTable[]): string =>
+  rows.map(({id, version}) => `${id.slice(-6)}${version}`).join('.')
+
+export function notWholeAt(rows: readonly Pick<IndicatorTable, 'id'>[], total: number): Problem | null {
+  const last = rows.at(-1)
+  if (total === wholeWeight || !last) return null
+  const key = total < wholeWeight ? 'underWhole' : 'overWhole'
+  const off = formatWeight(Math.abs(wholeWeight - total))
+  return {
+    field: `weight-${last.id}`,
+    message: {
+      key: `agreement.problem.${key}`,
+      values: {total: formatWeight(total), [total < wholeWeight ? 'lacks' : 'over']: off},
+    },
+  }
+}

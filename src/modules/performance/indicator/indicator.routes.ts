@@ -1,0 +1,101 @@
+// The pages for drafting indicators, one by one, and for setting all their weights at once.
+
+import type {Parts} from '#core'
+import {invalid, notFound, type Problem} from '#lib'
+import {actionRoute, type Ctx, changing, formRoute, type Given, type Routes, show} from '#web'
+import {readForm, zodProblems} from '#web/fields'
+import {agreementAddress} from '../agreement/agreement.ts'
+import {agreementOf, drafted} from '../agreement/agreement-of.routes.ts'
+import {readerOf} from '../reader.ts'
+import type {Draft} from './draft.actions.ts'
+import {
+  addIndicator,
+  changeIndicator,
+  indicatorProblems,
+  notWholeAt,
+  removeIndicator,
+  weighIndicators,
+} from './indicator.actions.ts'
+import {ownersOf} from './indicator.store.ts'
+import {indicatorForm, indicatorRemoval, readable, weightField} from './indicator.ts'
+import {indicatorFormPage, weightsPage} from './indicator-form.page.ts'
+
+const one = agreementAddress(':id')
+const change = changing(agreementOf, agreementAddress, 'agreement.said.')
+
+export function indicatorRoutes(router: Routes, parts: Parts): void {
+  formRoute(router, {
+    path: `${one}/indicators/new`,
+    action: `${one}/indicators`,
+    show: (ctx, given) => showForm(ctx, parts, given),
+    submit: async (ctx) => {
+      const input = await inputOf(ctx, parts)
+      return change(ctx, parts, 'indicatorAdded', (work, id) => addIndicator(work, id, input))
+    },
+  })
+  formRoute(router, {
+    path: `${one}/indicators/:indicator`,
+    show: (ctx, given) => showForm(ctx, parts, given),
+    submit: async (ctx) => {
+      const input = await inputOf(ctx, parts)
+      return change(ctx, parts, 'indicatorChanged', (work, id) =>
+        changeIndicator(work, id, String(ctx.params.indicator), input),
+      )
+    },
+  })
+  actionRoute(router, `${one}/indicators/:indicator/removal`, (ctx) =>
+    change(ctx, parts, 'indicatorRemoved', (work, id) =>
+      removeIndicator(work, id, String(ctx.params.indicator), readForm(indicatorRemoval, ctx.state.body).version),
+    ),
+  )
+  formRoute(router, {
+    path: `${one}/weights`,
+    show: async (ctx, given) => {
+      const {agreement, draft} = await drafted(ctx, parts)
+      show(ctx, parts, 'form', weightsPage(agreement, draft, given, readerOf(ctx, parts)), given.status)
+    },
+    submit: (ctx) => submitWeights(ctx, parts),
+  })
+}
+
+const indicatorAt = (ctx: Ctx, {indicators}: Draft) => {
+  const {indicator: id} = ctx.params
+  const row = id === undefined ? null : indicators.find((each) => each.id === id)
+  if (row === undefined) throw notFound()
+  return row
+}
+
+async function showForm(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const {agreement, draft} = await drafted(ctx, parts)
+  const row = indicatorAt(ctx, draft)
+  const owner = row ? ((await ownersOf(parts.db, [row])).get(row.ownerOfficialId ?? '') ?? null) : null
+  const page = indicatorFormPage(agreement, draft, {row, owner}, given, readerOf(ctx, parts))
+  show(ctx, parts, 'performance/indicator/form', page, given.status)
+}
+
+/** Collects problems with single fields and with the indicator among the others, so that all are shown at once. */
+async function inputOf(ctx: Ctx, parts: Parts) {
+  const {draft} = await drafted(ctx, parts)
+  const row = indicatorAt(ctx, draft)
+  const more = await indicatorProblems(parts.db, draft, row?.id ?? null, readable(ctx.state.body))
+  return readForm(indicatorForm, ctx.state.body, more)
+}
+
+async function submitWeights(ctx: Ctx, parts: Parts) {
+  const {draft} = await drafted(ctx, parts)
+  const problems: Problem[] = []
+  const weights = new Map<string, number>()
+  for (const {id} of draft.indicators) {
+    const field = `weight-${id}`
+    const read = weightField().safeParse(ctx.state.body[field])
+    if (read.success) weights.set(id, read.data)
+    else problems.push(...zodProblems(read.error).map(({message}) => ({field, message})))
+  }
+  const total = [...weights.values()].reduce((sum, weight) => sum + weight, 0)
+  const whole = problems.length === 0 ? notWholeAt(draft.indicators, total) : null
+  if (whole) problems.push(whole)
+  if (problems.length > 0) throw invalid(problems)
+  return change(ctx, parts, 'weighed', (work, id) =>
+    weighIndicators(work, id, weights, String(ctx.state.body.seen ?? '')),
+  )
+}

@@ -1,0 +1,107 @@
+// ตัวชี้วัด: what is measured, its weight, and a target for each level of the agreement's scale.
+import {z} from 'zod'
+import type {Problem} from '#lib'
+import {choice, optionalText, requiredText} from '#web/fields'
+import {formatValue, formatWeight, valuePlaces, weightPlaces, wholeWeight} from '../decimal.ts'
+import {decimal, optionalDecimal} from '../decimal-field.ts'
+import type {Scale} from '../framework/framework.ts'
+import type {Direction, IndicatorTable} from '../tables.ts'
+import {levelPoints} from './score.ts'
+
+export const directions = ['rising', 'falling', 'yes-no'] as const satisfies Direction[]
+
+const version = z.coerce.number().int().catch(0)
+const target = () => optionalDecimal({places: valuePlaces})
+
+export const weightField = () => decimal({places: weightPlaces, min: 1, max: wholeWeight})
+
+const targetFields = {target1: target(), target2: target(), target3: target(), target4: target(), target5: target()}
+export const targetNames = Object.keys(targetFields) as (keyof typeof targetFields)[]
+
+export const indicatorForm = z.object({
+  name: requiredText(2000),
+  weight: weightField(),
+  measure: requiredText(255),
+  direction: choice(directions),
+  ...targetFields,
+  dataSource: optionalText(2000),
+  evidence: optionalText(2000),
+  owner: optionalText(255),
+  version,
+})
+export type IndicatorInput = z.output<typeof indicatorForm>
+
+/**
+ * Reads as many fields of a form as possible, so that all problems can be shown at once. Unreadable fields count as
+ * empty.
+ */
+export type ReadableInput = {[Name in keyof IndicatorInput]: IndicatorInput[Name] | null}
+
+export const readable = (body: Readonly<Record<string, unknown>>): ReadableInput =>
+  Object.fromEntries(
+    Object.entries(indicatorForm.shape).map(([name, field]) => {
+      const read = field.safeParse(body[name])
+      return [name, read.success ? read.data : null]
+    }),
+  ) as ReadableInput
+
+export const indicatorRemoval = z.object({version})
+
+export const targetsOf = ({targets}: Pick<IndicatorTable, 'targets'>): number[] => JSON.parse(targets) as number[]
+
+/** A later edition can drop an indicator: it then has no weight but keeps its results. */
+export const isDropped = ({weight}: Pick<IndicatorTable, 'weight'>): boolean => weight === 0
+
+/** Whether the indicator has everything it needs to be scored. */
+export const hasTargets = (row: Pick<IndicatorTable, 'direction' | 'targets'>, scale: Scale): boolean =>
+  row.direction === 'yes-no' || targetsOf(row).length === levelPoints[scale].length
+
+const at = (field: string, key: string, values?: Record<string, string | number>): Problem => ({
+  field,
+  message: values ? {key: `agreement.problem.${key}`, values} : {key: `agreement.problem.${key}`},
+})
+
+/**
+ * Problems with targets, each at its field. Either all levels have a target or none, and each must go further than the
+ * one before.
+ */
+export function targetProblems(given: ReadableInput, scale: Scale): Problem[] {
+  if (given.direction === null) return []
+  const levels = levelPoints[scale].length
+  const typed = targetNames.map((name) => given[name])
+  const some = typed.some((each) => each !== null)
+  return targetNames.flatMap((name, place): Problem[] => {
+    const value = typed[place] ?? null
+    if (value !== null && given.direction === 'yes-no') return [at(name, 'yesNoHasNone')]
+    if (value !== null && place >= levels) return [at(name, 'beyondScale', {scale, levels})]
+    if (value === null) return some && place < levels && given.direction !== 'yes-no' ? [at(name, 'targetMissing')] : []
+    const before = typed[place - 1] ?? null
+    if (before === null) return []
+    const further = given.direction === 'falling' ? value < before : value > before
+    return further
+      ? []
+      : [at(name, given.direction === 'falling' ? 'notFalling' : 'notRising', {before: formatValue(before)})]
+  })
+}
+
+export const weightsTotal = (rows: readonly Pick<IndicatorTable, 'weight'>[]): number =>
+  rows.reduce((sum, {weight}) => sum + weight, 0)
+
+/** A problem if the weights of all indicators exceed 100. */
+export function overWhole(total: number, field: string): Problem[] {
+  if (total <= wholeWeight) return []
+  return [at(field, 'overWhole', {total: formatWeight(total), over: formatWeight(total - wholeWeight)})]
+}
+
+/** Everything that keeps an agreement from being signed. `id`: the indicator a problem belongs to, or null. */
+export function lacksOf(rows: readonly IndicatorTable[], scale: Scale): (Problem & {id: string | null})[] {
+  const counted = rows.filter((row) => !isDropped(row))
+  if (counted.length === 0) return [{...at('', 'noIndicators'), id: null}]
+  const total = weightsTotal(counted)
+  return [
+    ...(total === wholeWeight ? [] : [{...at('', 'notWhole', {total: formatWeight(total)}), id: null}]),
+    ...counted
+      .filter((row) => !hasTargets(row, scale))
+      .map(({id, number}) => ({...at('', 'noTargets', {number, scale}), id})),
+  ]
+}

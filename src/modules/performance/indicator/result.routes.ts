@@ -1,0 +1,82 @@
+// The page of an indicator with its results, for those who answer for it and those who may read its agreement.
+
+import type {Parts} from '#core'
+import {forbidden, idPattern, notFound} from '#lib'
+import {filesForMany} from '#services/files'
+import {type Ctx, changing, formRoute, type Given, type Routes, show} from '#web'
+import {readForm} from '#web/fields'
+import {agreementById} from '../agreement/agreement.store.ts'
+import {readerOf} from '../reader.ts'
+import {reportsOf} from '../report/report.store.ts'
+import type {IndicatorTable} from '../tables.ts'
+import {indicatorsOwned, ownersOf, visibleIndicator} from './indicator.store.ts'
+import {mayReport, recordResult} from './result.actions.ts'
+import {indicatorPage, ownIndicatorsPage, resultPage} from './result.page.ts'
+import {resultsOfIndicator} from './result.store.ts'
+import {indicatorAddress, indicatorsAddress, resultAddress, resultForm, resultSubject} from './result.ts'
+
+const change = changing(indicatorOf, indicatorAddress, 'agreement.said.')
+
+export function resultRoutes(router: Routes, parts: Parts): void {
+  router.get(indicatorsAddress, async (ctx) => {
+    const reader = readerOf(ctx as Ctx, parts)
+    const {officialId} = reader.actor
+    if (officialId === null) throw notFound()
+    const rows = await indicatorsOwned(parts.db, officialId)
+    show(ctx as Ctx, parts, 'performance/indicator/index', ownIndicatorsPage(rows, reader))
+  })
+  router.get(indicatorAddress(':id'), (ctx) => showIndicator(ctx as Ctx, parts))
+  formRoute(router, {
+    path: resultAddress(':id', ':period'),
+    show: (ctx, given) => showResult(ctx, parts, given),
+    submit: async (ctx) => {
+      const {direction} = await indicatorOf(ctx, parts)
+      const given = readForm(resultForm(direction), ctx.state.body)
+      return change(ctx, parts, 'resultRecorded', (work, id) =>
+        recordResult(work, id, Number(ctx.params.period), given, ctx.state.uploads),
+      )
+    },
+  })
+}
+
+async function indicatorOf(ctx: Ctx, parts: Parts): Promise<IndicatorTable> {
+  const {id = ''} = ctx.params
+  const row = idPattern.test(id) ? await visibleIndicator(parts.db, ctx.state.caller.ability, id) : undefined
+  if (!row) throw notFound()
+  return row
+}
+
+async function withAgreement(ctx: Ctx, parts: Parts) {
+  const indicator = await indicatorOf(ctx, parts)
+  const agreement = await agreementById(parts.db, indicator.agreementId)
+  if (!agreement) throw notFound()
+  return {indicator, agreement}
+}
+
+async function showIndicator(ctx: Ctx, parts: Parts): Promise<void> {
+  const of = await withAgreement(ctx, parts)
+  const reader = readerOf(ctx, parts)
+  const results = await resultsOfIndicator(parts.db, of.indicator.id)
+  const read = {
+    ...of,
+    results,
+    owner: (await ownersOf(parts.db, [of.indicator])).get(of.indicator.ownerOfficialId ?? '') ?? null,
+    reports: await reportsOf(parts.db, of.agreement.id),
+    evidence: await filesForMany(
+      parts,
+      resultSubject,
+      results.map(({id}) => id),
+      reader.t,
+    ),
+  }
+  show(ctx, parts, 'performance/indicator/show', indicatorPage(read, reader))
+}
+
+async function showResult(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const of = await withAgreement(ctx, parts)
+  if (!mayReport(ctx.state.caller.ability, of.agreement, of.indicator)) throw forbidden()
+  const period = Number(ctx.params.period)
+  if (!(await reportsOf(parts.db, of.agreement.id)).some((report) => report.period === period)) throw notFound()
+  const result = (await resultsOfIndicator(parts.db, of.indicator.id)).find((row) => row.period === period) ?? null
+  show(ctx, parts, 'form', resultPage({...of, period, result}, given, readerOf(ctx, parts)), given.status)
+}

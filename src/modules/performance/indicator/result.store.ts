@@ -1,0 +1,45 @@
+import {type Ability, lockRow, type Reader, type Writer, withEvents} from '#core'
+import {agreementSubject} from '../agreement/agreement.ts'
+import {formatScore, formatValue} from '../decimal.ts'
+import type {IndicatorResultTable} from '../tables.ts'
+import {visibleIndicatorIds} from './indicator.store.ts'
+
+export const results = withEvents('indicatorResult', {
+  subject: agreementSubject,
+  of: 'agreementId',
+  event: 'performance.agreement',
+  as: {value: 'result'},
+  say: {value: formatValue, score: formatScore},
+  // the indicator is told by name, the note as the event's reason
+  untold: ['indicatorId', 'note'],
+})
+
+/** The results of all indicators of an agreement, period by period. */
+export const resultsOf = (db: Reader, agreementId: string): Promise<IndicatorResultTable[]> =>
+  db
+    .selectFrom('indicatorResult')
+    .selectAll()
+    .where('agreementId', '=', agreementId)
+    .orderBy('period')
+    .orderBy('id')
+    .execute()
+
+export const resultsOfIndicator = (db: Reader, indicatorId: string): Promise<IndicatorResultTable[]> =>
+  db.selectFrom('indicatorResult').selectAll().where('indicatorId', '=', indicatorId).orderBy('period').execute()
+
+/** Lock the agreement first: a result that somebody else has just recorded is then seen. */
+export const lockedResult = (
+  db: Writer,
+  indicatorId: string,
+  period: number,
+): Promise<IndicatorResultTable | undefined> =>
+  lockRow(
+    db,
+    db.selectFrom('indicatorResult').selectAll().where('indicatorId', '=', indicatorId).where('period', '=', period),
+  ).executeTakeFirst()
+
+export const visibleResultIds = (db: Reader, ability: Ability) =>
+  db
+    .selectFrom('indicatorResult')
+    .select('indicatorResult.id')
+    .where('indicatorResult.indicatorId', 'in', visibleIndicatorIds(db, ability))

@@ -1,0 +1,42 @@
+import type {Reader} from '#core'
+import {oneUnit} from '../decimal.ts'
+import {targetsOf} from './indicator.ts'
+
+/** The period of a whole year, in months. */
+export const wholeYear = 12
+
+/** A province's year, and between which numbers the highest target of an indicator has to lie. */
+export type Yearly = {unitId: string; fiscalYear: number; above: number; most: number}
+
+/** The indicators of the province's agreements in force that can take a score measured elsewhere, with their results. */
+export async function yearlyIndicators(db: Reader, {unitId, fiscalYear, above, most}: Yearly) {
+  const rows = await db
+    .selectFrom('indicator')
+    .innerJoin('agreement', 'agreement.id', 'indicator.agreementId')
+    .innerJoin('agreementReport as report', 'report.agreementId', 'agreement.id')
+    .leftJoin('indicatorResult as result', (join) =>
+      join.onRef('result.indicatorId', '=', 'indicator.id').onRef('result.period', '=', 'report.period'),
+    )
+    .select(['indicator.id', 'indicator.name', 'indicator.targets', 'result.value', 'result.version', 'report.sentOn'])
+    .select(({selectFrom}) =>
+      selectFrom('agreementReport as earlier')
+        .select(({fn}) => fn.max('earlier.endsOn').as('endsOn'))
+        .whereRef('earlier.agreementId', '=', 'agreement.id')
+        .where('earlier.period', '<', wholeYear)
+        .as('opensAfter'),
+    )
+    .where('agreement.level', '=', 'province')
+    .where('agreement.unitId', '=', unitId)
+    .where('agreement.fiscalYear', '=', fiscalYear)
+    .where('agreement.state', 'in', ['signed', 'half-signed'])
+    .where('report.period', '=', wholeYear)
+    .where('indicator.weight', '>', 0)
+    .where('indicator.direction', '=', 'rising')
+    .orderBy('indicator.number')
+    .execute()
+  return rows.flatMap(({targets, value, ...row}) => {
+    const aims = targetsOf({targets}).map((target) => target / oneUnit)
+    const top = aims.at(-1) ?? 0
+    return top > above && top <= most ? [{...row, aims, hundredths: value === null ? null : value / 100}] : []
+  })
+}

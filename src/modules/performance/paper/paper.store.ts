@@ -1,0 +1,44 @@
+import type {Reader} from '#core'
+import type {AgreementReportTable, AgreementTable, IndicatorResultTable, IndicatorTable} from '../tables.ts'
+
+/** An agreement with its indicators in order. */
+export async function agreementOnPaper(
+  db: Reader,
+  id: string,
+): Promise<{agreement: AgreementTable; indicators: IndicatorTable[]} | null> {
+  const agreement = await db.selectFrom('agreement').selectAll().where('id', '=', id).executeTakeFirst()
+  if (!agreement) return null
+  const indicators = await db
+    .selectFrom('indicator')
+    .selectAll()
+    .where('agreementId', '=', id)
+    .where('weight', '>', 0)
+    .orderBy('number')
+    .orderBy('id')
+    .execute()
+  return {agreement, indicators}
+}
+
+export const reportById = (db: Reader, id: string) =>
+  db.selectFrom('agreementReport').selectAll().where('id', '=', id).executeTakeFirst()
+
+/** The results of a period, and the report on it if one was written. */
+export async function periodOnPaper(
+  db: Reader,
+  agreementId: string,
+  period: number,
+): Promise<{results: IndicatorResultTable[]; report: AgreementReportTable | undefined}> {
+  const results = await db
+    .selectFrom('indicatorResult')
+    .selectAll()
+    .where('agreementId', '=', agreementId)
+    .where('period', '=', period)
+    .execute()
+  const report = await db
+    .selectFrom('agreementReport')
+    .selectAll()
+    .where('agreementId', '=', agreementId)
+    .where('period', '=', period)
+    .executeTakeFirst()
+  return {results, report}
+}

@@ -1,0 +1,65 @@
+import {type Action, assertUnchanged, type Parts, type Work} from '#core'
+import {conflict, invalid, notFound} from '#lib'
+import {keepIssued} from '#services/documents'
+import {agreements} from '../agreement/agreement.store.ts'
+import {isInForce} from '../agreement/agreement.ts'
+import {indicatorsOf} from '../indicator/indicator.store.ts'
+import {resultsOf} from '../indicator/result.store.ts'
+import {reportSheet} from '../paper/report.paper.ts'
+import {lockedReport, reports} from './report.store.ts'
+import {progressOf, type ReportInput, scoreOfPeriod} from './report.ts'
+
+/** The report of a period, for somebody who may write it. @throws Refusal not-found, forbidden, conflict */
+async function reportFor(work: Work, id: string, period: number, action: Action<'Agreement'>, version: number) {
+  const agreement = await agreements.held(work, id, action, null)
+  if (!isInForce(agreement)) throw conflict('agreement.problem.notSigned')
+  const report = await lockedReport(work.db, id, period)
+  if (!report) throw notFound()
+  assertUnchanged(report, version)
+  return {agreement, report, about: {unitId: agreement.unitId, after: {period}}}
+}
+
+export async function writeReport(work: Work, id: string, period: number, {version, ...said}: ReportInput) {
+  const {report, about} = await reportFor(work, id, period, 'report', version)
+  if (report.sentOn !== null) throw conflict('agreement.problem.reported')
+  await reports.change(work, report, {...said, ...signature(work)}, 'report-written', about)
+}
+
+/**
+ * Sends the report with the current score. @throws Refusal invalid: results or texts are missing; conflict: the period
+ * is not over
+ */
+export async function sendReport(work: Work, parts: Parts, id: string, period: number, version: number): Promise<void> {
+  const {agreement, report, about} = await reportFor(work, id, period, 'report', version)
+  if (report.sentOn !== null) throw conflict('agreement.problem.reported')
+  if (work.today < report.endsOn) throw conflict('agreement.problem.periodNotOver')
+  const progress = progressOf(await indicatorsOf(work.db, id), await resultsOf(work.db, id), period)
+  const missing = progress.filter(({result}) => result === null)
+  const problems = [
+    ...missing.map(({indicator: {number}}) => ({
+      field: '',
+      message: {key: 'agreement.problem.noResult', values: {number}},
+    })),
+    ...(report.achievements === null ? [{field: 'achievements', message: {key: 'agreement.problem.noWords'}}] : []),
+  ]
+  if (problems.length > 0) throw invalid(problems)
+  const {score} = scoreOfPeriod(progress)
+  const sent = {score, scale: agreement.scale, progress: JSON.stringify(progress), sentOn: work.today}
+  await reports.change(work, report, {...sent, ...signature(work)}, 'reported', about)
+  await keepIssued(work, parts, reportSheet, report.id, {on: work.today})
+}
+
+const signature = ({now, actor}: Work) => ({recordedAt: now, recordedByName: actor.name})
+
+/** HR reopens a report for correction. What had been sent stays as an edition of its paper. */
+export async function reopenReport(
+  work: Work,
+  id: string,
+  period: number,
+  {reason, version}: {reason: string; version: number},
+): Promise<void> {
+  const {report, about} = await reportFor(work, id, period, 'reopen', version)
+  if (report.sentOn === null) throw conflict('agreement.problem.notReported')
+  const none = {sentOn: null, score: null, scale: null, progress: null}
+  await reports.change(work, report, none, 'report-reopened', {...about, reason})
+}

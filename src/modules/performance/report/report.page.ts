@@ -1,0 +1,118 @@
+import {can} from '#core'
+import {confirmButton, formPage, type Given} from '#web'
+import type {NamedAgreement} from '../agreement/agreement.store.ts'
+import {agreementAddress} from '../agreement/agreement.ts'
+import {crumbsTo, field, shortTitle} from '../agreement/agreement-form.page.ts'
+import {scoreShown} from '../agreement/agreements.page.ts'
+import {saidTargets} from '../agreement/change.ts'
+import {formatScore, formatWeight, timesOver, wholeWeight} from '../decimal.ts'
+import {importsAddress} from '../import/agreement-import.ts'
+import {valueShown} from '../indicator/result.page.ts'
+import {indicatorAddress, resultAddress} from '../indicator/result.ts'
+import type {PageReader} from '../reader.ts'
+import type {AgreementReportTable} from '../tables.ts'
+import {type Progress, reportAddress, scoreOfPeriod} from './report.ts'
+
+type Read = {agreement: NamedAgreement; report: AgreementReportTable; progress: readonly Progress[]; given: Given}
+
+/** `/agreements/:id/reports/:period`: รายงานการประเมินตนเอง */
+export function reportPage({agreement, report, progress, given}: Read, reader: PageReader) {
+  const {ability, today, t} = reader
+  const address = reportAddress(agreement.id, report.period)
+  const sent = report.sentOn !== null
+  const writes = !sent && can(ability, 'report', 'Agreement', agreement)
+  const {score, reported, complete} = scoreOfPeriod(progress)
+  const title = t('agreement.report.title', {months: report.period})
+  return {
+    title,
+    crumbs: [...crumbsTo(agreement, t), {label: title, href: null}],
+    lead: t('agreement.report.lead', {name: shortTitle(agreement, t), day: report.endsOn}),
+    badge: {tone: sent ? 'good' : 'attention', label: t(`agreement.report.${sent ? 'sent' : 'open'}`)},
+    menu: [
+      ...(writes
+        ? [
+            {
+              label: t('agreementImport.resultsShort'),
+              href: importsAddress(agreement.id, String(report.period)),
+              icon: 'upload',
+            },
+          ]
+        : []),
+      {label: t('print.print'), href: `${address}/print`, icon: 'printer'},
+    ],
+    edit: writes ? `${address}/edit` : null,
+    send: writes && today >= report.endsOn ? sendButton(address, report, t) : null,
+    reopen: sent && can(ability, 'reopen', 'Agreement', agreement) ? `${address}/reopening` : null,
+    problems:
+      given.problems.length === 0 && given.refused === null
+        ? null
+        : {
+            tone: 'attention',
+            title: t(given.refused?.key ?? 'agreement.report.notYet', given.refused?.values),
+            text: null,
+            items: given.problems.map(({message}) => ({text: t(message.key, message.values), href: null})),
+          },
+    score: scoreShown(report.score ?? score),
+    partly: complete || score === null ? null : t('agreement.report.partly', {weight: formatWeight(reported)}),
+    items: progress.map(({indicator, result}) => ({
+      name: `${indicator.number}. ${indicator.name}`,
+      href: indicatorAddress(indicator.id),
+      weight: formatWeight(indicator.weight),
+      targets: saidTargets(indicator, t),
+      record: writes ? {href: resultAddress(indicator.id, report.period), label: verbOf(result, t)} : null,
+      value: result ? valueShown(indicator, result.value, t) : null,
+      score: scoreShown(result?.score),
+      weighted: result ? formatScore(timesOver(indicator.weight, result.score, wholeWeight)) : null,
+    })),
+    parts: [
+      {title: t('agreement.field.achievements'), text: report.achievements},
+      {title: t('agreement.field.obstacles'), text: report.obstacles},
+      {title: t('agreement.field.plans'), text: report.plans},
+    ],
+    back: agreementAddress(agreement.id),
+    by: report.sentOn ? t('agreement.report.by', {name: report.recordedByName, day: report.sentOn}) : null,
+  }
+}
+
+const verbOf = (result: Progress['result'], t: PageReader['t']) =>
+  t(result ? 'agreement.result.correct' : 'agreement.result.title')
+
+const sendButton = (address: string, {version}: AgreementReportTable, t: PageReader['t']) =>
+  confirmButton(
+    {
+      action: `${address}/sending`,
+      label: t('agreement.report.send'),
+      what: t('agreement.report.sendWhat'),
+      version,
+    },
+    t,
+  )
+
+type Of = {agreement: NamedAgreement; report: AgreementReportTable}
+
+const placeOf = ({agreement, report}: Of, form: 'writing' | 'reopening', action: string, {t}: PageReader) => {
+  const back = reportAddress(agreement.id, report.period)
+  return {
+    title: t(`agreement.report.${form}.title`),
+    lead: t(`agreement.report.${form}.lead`),
+    verb: t(`agreement.report.${form}.submit`),
+    above: [...crumbsTo(agreement, t), {label: t('agreement.report.title', {months: report.period}), href: back}],
+    action: `${back}/${action}`,
+    back,
+    version: report.version,
+  }
+}
+
+export function reportFormPage(of: Of, given: Given, reader: PageReader) {
+  const fields = [
+    field('achievements', 'textarea', {max: 20_000, rows: 8}),
+    field('obstacles', 'textarea', {max: 20_000, rows: 5, optional: true}),
+    field('plans', 'textarea', {max: 20_000, rows: 5, optional: true}),
+  ]
+  const {achievements, obstacles, plans} = of.report
+  const values = {achievements: achievements ?? '', obstacles: obstacles ?? '', plans: plans ?? ''}
+  return formPage(placeOf(of, 'writing', 'edit', reader), fields, given, reader.t, values)
+}
+
+export const reopeningPage = (of: Of, given: Given, reader: PageReader) =>
+  formPage(placeOf(of, 'reopening', 'reopening', reader), [field('reason', 'textarea', {max: 2000})], given, reader.t)

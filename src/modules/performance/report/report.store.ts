@@ -1,0 +1,109 @@
+import {type Ability, lockRow, type Reader, visible, type Writer, withEvents} from '#core'
+import type {Day} from '#thai'
+import {agreementSubject} from '../agreement/agreement.ts'
+import {formatScore} from '../decimal.ts'
+import type {AgreementReportTable} from '../tables.ts'
+
+export const reports = withEvents('agreementReport', {
+  subject: agreementSubject,
+  of: 'agreementId',
+  event: 'performance.agreement',
+  say: {score: formatScore},
+  // the event's type and time, and the results as they were then
+  untold: ['endsOn', 'scale', 'progress', 'sentOn'],
+})
+
+/** The reports of an agreement, one for each period, in order. */
+export const reportsOf = (db: Reader, agreementId: string): Promise<AgreementReportTable[]> =>
+  db.selectFrom('agreementReport').selectAll().where('agreementId', '=', agreementId).orderBy('period').execute()
+
+export const lockedReport = (
+  db: Writer,
+  agreementId: string,
+  period: number,
+): Promise<AgreementReportTable | undefined> =>
+  lockRow(
+    db,
+    db.selectFrom('agreementReport').selectAll().where('agreementId', '=', agreementId).where('period', '=', period),
+  ).executeTakeFirst()
+
+export const deleteReport = (db: Writer, id: string) => db.deleteFrom('agreementReport').where('id', '=', id).execute()
+
+/** The periods for which a report or a result was written. */
+export async function begunPeriods(db: Reader, agreementId: string): Promise<number[]> {
+  const results = await db
+    .selectFrom('indicatorResult')
+    .select('period')
+    .distinct()
+    .where('agreementId', '=', agreementId)
+    .execute()
+  const reports = await db
+    .selectFrom('agreementReport')
+    .select('period')
+    .where('agreementId', '=', agreementId)
+    .where('achievements', 'is not', null)
+    .execute()
+  return [...new Set([...results, ...reports].map(({period}) => period))]
+}
+
+/** The latest reported score of each of these agreements, unless its scale has changed since. */
+export async function latestScores(db: Reader, agreementIds: string[]): Promise<Map<string, number>> {
+  if (agreementIds.length === 0) return new Map()
+  const rows = await db
+    .selectFrom('agreementReport')
+    .innerJoin('agreement', 'agreement.id', 'agreementReport.agreementId')
+    .select(['agreementId', 'score'])
+    .where('agreementId', 'in', agreementIds)
+    .where('sentOn', 'is not', null)
+    .whereRef('agreementReport.scale', '=', 'agreement.scale')
+    .orderBy('period')
+    .execute()
+  return new Map(rows.flatMap(({agreementId, score}) => (score === null ? [] : [[agreementId, score] as const])))
+}
+
+const overdue = (db: Reader, ability: Ability, today: Day, may: 'report' | 'read') =>
+  db
+    .selectFrom('agreementReport')
+    .innerJoin('agreement', 'agreement.id', 'agreementReport.agreementId')
+    .where('agreementReport.sentOn', 'is', null)
+    .where('agreementReport.endsOn', '<', today)
+    .where('agreement.state', 'in', ['signed', 'half-signed'])
+    .where(visible(ability, may, 'Agreement', 'agreement'))
+
+/** The units with overdue reports, those with most first. */
+export const overdueByUnit = (db: Reader, ability: Ability, today: Day) =>
+  overdue(db, ability, today, 'read')
+    .innerJoin('unit', 'unit.id', 'agreement.unitId')
+    .select(({fn}) => ['unit.name', fn.countAll().as('count')])
+    .groupBy(['unit.id', 'unit.name'])
+    .orderBy('count', 'desc')
+    .orderBy('unit.id')
+    .execute()
+
+/** How many overdue reports the reader may send (or read), and the id of one agreement they belong to. */
+export async function reportsMissing(db: Reader, ability: Ability, today: Day, may: 'report' | 'read' = 'report') {
+  const rows = await overdue(db, ability, today, may)
+    .select(({fn}) => [fn.countAll().as('count'), fn.min('agreementReport.agreementId').as('agreementId')])
+    .executeTakeFirst()
+  return {count: Number(rows?.count ?? 0), agreementId: rows?.agreementId ?? null}
+}
+
+/** How many indicators of an official lack a result for a period that is over and not reported. */
+export async function resultsMissing(db: Reader, officialId: string, today: Day): Promise<number> {
+  const row = await db
+    .selectFrom('indicator')
+    .innerJoin('agreementReport', 'agreementReport.agreementId', 'indicator.agreementId')
+    .leftJoin('indicatorResult', (join) =>
+      join
+        .onRef('indicatorResult.indicatorId', '=', 'indicator.id')
+        .onRef('indicatorResult.period', '=', 'agreementReport.period'),
+    )
+    .select(({fn}) => fn.countAll().as('count'))
+    .where('indicator.ownerOfficialId', '=', officialId)
+    .where('indicator.weight', '>', 0)
+    .where('agreementReport.sentOn', 'is', null)
+    .where('agreementReport.endsOn', '<', today)
+    .where('indicatorResult.id', 'is', null)
+    .executeTakeFirst()
+  return Number(row?.count ?? 0)
+}

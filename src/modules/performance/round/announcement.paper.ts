@@ -1,0 +1,34 @@
+// The announcement of a round as a sheet of paper. It is kept when it is published.
+import {contentOf, decisionsOf, letterheadOf, officeNames, paperKinds, postOf, shownDocument} from '#services/approvals'
+import {type PaperForm, unkeptIn} from '#services/documents'
+import {roundById} from './round.store.ts'
+import {roundAddress, roundMatter, roundSubject} from './round.ts'
+
+export const announcement: PaperForm = {
+  name: 'appraisal-announcement',
+  view: 'performance/round/print',
+  async draw(parts, db, id) {
+    const round = await roundById(db, id)
+    const [latest] = await decisionsOf(db, roundSubject, id)
+    const paper =
+      latest?.state === 'approved'
+        ? {...latest, document: contentOf(latest)}
+        : await (await paperKinds(parts.slices)).get(roundMatter)?.draw(db, id)
+    if (!round || !paper) return null
+    const names = await officeNames(parts, db, round.unitId)
+    const [head = '', subject = ''] = paper.title.split(' เรื่อง ')
+    const model = {
+      title: paper.title,
+      crumbs: [],
+      head,
+      subject,
+      document: shownDocument(paper.document),
+      announcedOn: round.announcedOn,
+      signer: postOf(round.unitKind === 'province' ? 'governor' : 'unit-head', names),
+      back: roundAddress(id),
+    }
+    const name = await letterheadOf(parts, db, round.unitId)
+    return {model, named: [{kind: 'Unit', id: round.unitId, name}]}
+  },
+  unkept: unkeptIn('appraisal-announcement', 'appraisalRound', 'announcedOn', {state: ['announced', 'open', 'told']}),
+}

@@ -1,0 +1,142 @@
+// A round is destroyed with all its forms. Its name, unit, days, weights and bands stay, and so does what was written
+// into personnel files, orders and individual plans.
+
+import {inBatches, lockRow, type Reader, visible, type Work} from '#core'
+import {idsOf} from '#lib'
+import {forgetResults} from '#modules/compliance'
+import {type Disposable, wipe} from '#services/disposal'
+import {type Day, fullName} from '#thai'
+import {appraisalSubject, grievanceSubject, resultSubject} from '../appraisal/appraisal.ts'
+import type {AppraisalRoundTable} from '../appraisal/tables.ts'
+import {judgedAppraisal} from '../calibration/judged/index.ts'
+import {rounds} from './round.store.ts'
+import {roundCode, roundSubject} from './round.ts'
+
+const formsOf = (db: Reader, roundId: string) => db.selectFrom('appraisal').where('appraisal.roundId', '=', roundId)
+
+const sharesOf = (db: Reader, roundId: string) =>
+  formsOf(db, roundId).innerJoin('appraisalShare', 'appraisalShare.appraisalId', 'appraisal.id')
+
+const grievancesOf = (db: Reader, roundId: string) =>
+  formsOf(db, roundId).innerJoin('appraisalGrievance', 'appraisalGrievance.appraisalId', 'appraisal.id')
+
+const opinionsOf = (db: Reader, roundId: string) => db.selectFrom('appraisalOpinion').where('roundId', '=', roundId)
+
+const valuesIn = (rows: readonly object[]): string[] => [
+  ...new Set(rows.flatMap((row) => Object.values(row)).filter((value) => typeof value === 'string')),
+]
+
+/** The last day on which anything happened in a round or was due. Null while a grievance or an objection is undecided. */
+async function lastDayOf(db: Reader, {id, acknowledgedBy}: AppraisalRoundTable): Promise<Day | null> {
+  const grievances = await grievancesOf(db, id).select('decidedOn').execute()
+  const opinions = await opinionsOf(db, id).select(['agrees', 'heldOn', 'answeredOn']).execute()
+  if (grievances.some(({decidedOn}) => decidedOn === null)) return null
+  if (opinions.some(({agrees, answeredOn}) => agrees === 0 && answeredOn === null)) return null
+  const forms = await formsOf(db, id).select(['toldOn', 'acknowledgedOn']).distinct().execute()
+  const honours = await db.selectFrom('appraisalHonours').select('publishedOn').where('roundId', '=', id).execute()
+  const days = valuesIn([...grievances, ...opinions, ...forms, ...honours])
+  return days.reduce((last, day) => (day > last ? day : last), acknowledgedBy)
+}
+
+/** The names of those who were appraised and of their superiors, and all that anybody wrote. */
+async function wordsOf(db: Reader, id: string): Promise<string[]> {
+  const [forms, shares] = [formsOf(db, id), sharesOf(db, id)]
+  const people = valuesIn([
+    ...(await forms.select(['officialId', 'assessorId', 'reviewerId', 'upperId']).execute()),
+    ...(await shares.select('appraisalShare.assessorId').distinct().execute()),
+  ])
+  const names: string[] = []
+  await inBatches(people, async (some) => {
+    const officials = db.selectFrom('official').select(['title', 'firstName', 'surname']).where('id', 'in', some)
+    names.push(...(await officials.execute()).map(fullName))
+  })
+  const written: object[] = []
+  for (const query of [
+    db.selectFrom('appraisalRound').select(['method', 'competencies']).where('id', '=', id),
+    forms.select(['refusalWitness', 'refusalReason']).distinct(),
+    shares.select(['comment', 'selfComment', 'scoredByName']).distinct(),
+    shares
+      .innerJoin('appraisalItem', 'appraisalItem.shareId', 'appraisalShare.id')
+      .select(['name', 'target', 'note'])
+      .distinct(),
+    forms
+      .innerJoin('appraisalReview', 'appraisalReview.appraisalId', 'appraisal.id')
+      .select(['reason', 'appraisalReview.recordedByName'])
+      .distinct(),
+    forms
+      .innerJoin('appraisalDevelopment', 'appraisalDevelopment.appraisalId', 'appraisal.id')
+      .select(['need', 'way', 'period']),
+    grievancesOf(db, id).select(['reason', 'filedWith', 'outcome']),
+    opinionsOf(db, id).select(['opinion', 'answerReason']),
+  ])
+    for (const row of await query.execute()) written.push(row)
+  return [...names, ...valuesIn(written)]
+}
+
+async function destroy(work: Work, id: string): Promise<void> {
+  const {db} = work
+  const forms = idsOf(await formsOf(db, id).select('id').execute())
+  const shares = idsOf(await sharesOf(db, id).select('appraisalShare.id').execute())
+  await wipe(work, {
+    [roundSubject]: [id],
+    [appraisalSubject]: forms,
+    [resultSubject]: forms,
+    [grievanceSubject]: idsOf(await grievancesOf(db, id).select('appraisalGrievance.id').execute()),
+  })
+  await forgetResults(db, judgedAppraisal.subject.name, forms)
+  for (const table of ['appraisalOpinion', 'appraisalScreening', 'appraisalHonours', 'appraisalReminder'] as const)
+    await db.deleteFrom(table).where('roundId', '=', id).execute()
+  await inBatches(shares, (some) => db.deleteFrom('appraisalItem').where('shareId', 'in', some).execute())
+  await inBatches(forms, async (some) => {
+    // a plan has its own copy of the needs that it took from a form
+    await db.updateTable('individualPlan').set({appraisalId: null}).where('appraisalId', 'in', some).execute()
+    for (const table of ['appraisalShare', 'appraisalReview', 'appraisalDevelopment', 'appraisalGrievance'] as const)
+      await db.deleteFrom(table).where('appraisalId', 'in', some).execute()
+    await db.deleteFrom('appraisal').where('id', 'in', some).execute()
+  })
+  await rounds.update(work, await rounds.locked(work, id, null), {
+    method: '',
+    competencies: JSON.stringify({forAll: [], byType: {}}),
+    decisionId: null,
+    announcementNumber: null,
+    state: 'destroyed',
+    destroyedOn: work.today,
+  })
+}
+
+export const disposableRounds: Disposable = {
+  subject: roundSubject,
+  async ended(db, ability, until, id) {
+    const rows = await db
+      .selectFrom('appraisalRound')
+      .selectAll()
+      // everybody reads a round, but only those who keep it read its forms
+      .where(visible(ability, 'keep', roundSubject, 'appraisalRound'))
+      .where('state', '=', 'told')
+      .where('acknowledgedBy', '<=', until)
+      .$if(id !== undefined, (query) => query.where('id', '=', id ?? ''))
+      .orderBy('id')
+      .execute()
+    const ended = []
+    for (const row of rows) {
+      const endedOn = await lastDayOf(db, row)
+      if (endedOn !== null && endedOn <= until) ended.push({id: row.id, reference: roundCode(row), endedOn})
+    }
+    return ended.sort((a, b) => a.endedOn.localeCompare(b.endedOn))
+  },
+  async numbered(db, ability, code) {
+    const rows = await rounds.all(db, ability).where('destroyedOn', 'is', null).execute()
+    return rows.find((row) => roundCode(row) === code.toUpperCase())?.id
+  },
+  async contents({db}, ids) {
+    const contents = []
+    for (const id of ids) contents.push({id, ids: [id], words: await wordsOf(db, id)})
+    return contents
+  },
+  async lock(work, id) {
+    await rounds.locked(work, id, null)
+    // a grievance is filed under the lock of its form alone
+    await lockRow(work.db, formsOf(work.db, id).select('id')).execute()
+  },
+  destroy,
+}

@@ -1,0 +1,163 @@
+import {assertUnchanged, can, type Given, type Parts, type Work} from '#core'
+import {conflict, invalidField, notFound} from '#lib'
+import {type Ended, propose} from '#services/approvals'
+import {keepIssued} from '#services/documents'
+import {announcementRegister, typedNumberProblem} from '#services/registers'
+import {addDays, addMonths, fiscalYearStart} from '#thai'
+import type {AppraisalRoundTable, RoundState} from '../appraisal/tables.ts'
+import {wholeWeight} from '../decimal.ts'
+import {announcement} from './announcement.paper.ts'
+import {usualCompetencies} from './competencies.ts'
+import {rounds, roundsOfUnit, unitsToAppraise} from './round.store.ts'
+import {type Announcement, type Publication, roundMatter, roundSubject} from './round.ts'
+import {periodsOf, schemeOn, staffKinds} from './scheme.ts'
+
+type Made = {unitId: string; fiscalYear: number}
+
+/**
+ * Makes the missing rounds of a fiscal year for every kind of staff. Each takes over the rules of the round before it.
+ * @returns how many were made @throws Refusal invalid at `unitId`; at `fiscalYear`: nothing is missing
+ */
+export async function makeRounds(work: Work, {unitId, fiscalYear}: Made): Promise<number> {
+  const units = await unitsToAppraise(work.db, work.ability)
+  if (!units.some(({id}) => id === unitId)) throw invalidField('unitId', 'form.choiceUnknown')
+  work.require('keep', roundSubject, {unitId})
+  const there = await roundsOfUnit(work.db, unitId)
+  const rows = staffKinds.flatMap((staffKind) =>
+    periodsOf(staffKind, fiscalYear)
+      .filter(
+        ({number}) =>
+          !there.some(
+            (each) => each.staffKind === staffKind && each.fiscalYear === fiscalYear && each.number === number,
+          ),
+      )
+      .map((period): Given<'appraisalRound'> => {
+        const earlier = there.find(
+          (each) => each.staffKind === staffKind && each.startsOn < period.startsOn && !each.destroyedOn,
+        )
+        return {
+          unitId,
+          staffKind,
+          fiscalYear,
+          ...period,
+          ...(earlier ? asBefore(earlier) : asUsual(staffKind, fiscalYear)),
+          agreedBy: addDays(addMonths(period.startsOn, 1), -1),
+          scoredBy: addDays(period.endsOn, 10),
+          reviewedBy: addDays(period.endsOn, 17),
+          acknowledgedBy: addMonths(period.endsOn, 1),
+          state: 'draft',
+        }
+      }),
+  )
+  if (rows.length === 0) throw invalidField('fiscalYear', 'appraisalRound.problem.there')
+  await rounds.addAll(work, rows, 'made')
+  return rows.length
+}
+
+const asBefore = (earlier: AppraisalRoundTable) => ({
+  method: earlier.method,
+  resultsWeight: earlier.resultsWeight,
+  behaviourWeight: earlier.behaviourWeight,
+  probationResultsWeight: earlier.probationResultsWeight,
+  probationBehaviourWeight: earlier.probationBehaviourWeight,
+  bands: earlier.bands,
+  competencies: earlier.competencies,
+  lateLimit: earlier.lateLimit,
+})
+
+function asUsual(staffKind: string, fiscalYear: number) {
+  const {method, resultsWeight, probationResultsWeight, bands} = schemeOn(staffKind, fiscalYearStart(fiscalYear))
+  return {
+    method,
+    resultsWeight,
+    behaviourWeight: wholeWeight - resultsWeight,
+    probationResultsWeight,
+    probationBehaviourWeight: wholeWeight - probationResultsWeight,
+    bands: JSON.stringify(bands),
+    competencies: JSON.stringify(usualCompetencies()),
+    lateLimit: null,
+  }
+}
+
+/** The round, locked, for HR. @throws Refusal not-found, forbidden; conflict: it is in another state */
+export async function roundKept(work: Work, id: string, ...states: RoundState[]): Promise<AppraisalRoundTable> {
+  const round = await rounds.held(work, id, 'keep', null)
+  if (!states.includes(round.state)) throw conflict(`appraisalRound.problem.state.${round.state}`)
+  return round
+}
+
+/**
+ * Changes the rules that are to be announced. @throws Refusal conflict: no longer a draft, or changed by somebody else
+ */
+export async function settleAnnouncement(
+  work: Work,
+  id: string,
+  read: (round: AppraisalRoundTable) => {changes: Announcement; version: number},
+): Promise<void> {
+  const round = await roundKept(work, id, 'draft')
+  const {changes, version} = read(round)
+  assertUnchanged(round, version)
+  await rounds.change(work, round, changes, 'settled')
+}
+
+/** Removes a round that was made but never used. @throws Refusal conflict: its announcement is under way or decided */
+export async function removeRound(work: Work, id: string, version: number): Promise<void> {
+  const round = await roundKept(work, id, 'draft')
+  assertUnchanged(round, version)
+  await rounds.remove(work, round)
+}
+
+type Proposal = {route: string | null; note: string | null}
+
+/** Sends the announcement up for decision. @returns the id of the paper */
+export async function proposeRound(work: Work, parts: Parts, id: string, given: Proposal): Promise<string> {
+  const round = await roundKept(work, id, 'draft')
+  await rounds.change(work, round, {state: 'proposed'}, 'proposed')
+  return propose(work, parts, {matter: roundMatter, subjectId: id, ...given})
+}
+
+/** Settles the round when its paper has been decided. After a rejection or return it is a draft again. */
+export async function roundEnded(work: Work, id: string, {state, on, decisionId}: Ended): Promise<void> {
+  const round = await rounds.locked(work, id, null)
+  if (round.state !== 'proposed') throw notFound()
+  const isApproved = state === 'approved'
+  const settled = {state: isApproved ? 'approved' : 'draft', approvedOn: isApproved ? on : null, decisionId} as const
+  await rounds.change(work, round, settled, state, {after: {day: on}})
+}
+
+/**
+ * Records the number and day of the announcement.
+ * @throws Refusal invalid: the day lies before the approval, or in the future
+ */
+export async function announceRound(work: Work, parts: Parts, id: string, given: Publication): Promise<void> {
+  const round = await roundKept(work, id, 'approved')
+  const {version, ...published} = given
+  assertUnchanged(round, version)
+  if (published.announcedOn > work.today) throw invalidField('announcedOn', 'appraisal.problem.notYet')
+  if (round.approvedOn !== null && published.announcedOn < round.approvedOn)
+    throw invalidField('announcedOn', 'appraisalRound.problem.beforeApproval', {day: round.approvedOn})
+  await requireOwnNumber(work, round, 'announcementNumber', {
+    text: published.announcementNumber,
+    on: published.announcedOn,
+  })
+  await rounds.change(work, round, {...published, state: 'announced'}, 'announced')
+  await keepIssued(work, parts, announcement, id, {on: published.announcedOn})
+}
+
+/** Only a round of the province itself has a register of announcements. @throws Refusal invalid at `field` */
+export async function requireOwnNumber(
+  work: Work,
+  {unitId}: AppraisalRoundTable,
+  field: string,
+  typed: {text: string; on: string},
+) {
+  const problem = await typedNumberProblem(
+    work.db,
+    {provinceId: unitId, code: announcementRegister},
+    {...typed, cited: true},
+  )
+  if (problem) throw invalidField(field, problem.key, problem.values)
+}
+
+export const keepsRound = (ability: Work['ability'], round: Pick<AppraisalRoundTable, 'unitId'>): boolean =>
+  can(ability, 'keep', roundSubject, round)

@@ -1,0 +1,219 @@
+import {can} from '#core'
+import type {TimelineEvent} from '#services/history'
+import {daysBetween, formatDay} from '#thai'
+import {confirmButton} from '#web'
+import {formAddress} from '../appraisal/appraisal.ts'
+import type {AppraisalRoundTable} from '../appraisal/tables.ts'
+import {followMenu} from '../calibration/calibration.ts'
+import {formatWeight} from '../decimal.ts'
+import type {PageReader} from '../reader.ts'
+import type {RoundRow} from './round.store.ts'
+import {
+  appraisalsAddress,
+  bandsOf,
+  competenciesIn,
+  roundAddress,
+  roundCode,
+  roundName,
+  roundSubject,
+  roundTones,
+  salaryAnnexAddress,
+  schemeOf,
+} from './round.ts'
+
+type Standing = Pick<AppraisalRoundTable, 'state' | 'toldOn'>
+
+const isPartlyTold = ({state, toldOn}: Standing): boolean => state === 'open' && toldOn !== null
+
+export const roundBadge = (round: Standing, {t}: Pick<PageReader, 't'>) => ({
+  tone: roundTones[round.state],
+  label: t(isPartlyTold(round) ? 'appraisalRound.partlyTold' : `appraisalRound.state.${round.state}`),
+})
+
+/** While results are partly told, the badge tells HR how many people know theirs. */
+function countedBadge(round: RoundRow, counts: ReadonlyMap<string, number> | undefined, reader: PageReader) {
+  const badge = roundBadge(round, reader)
+  if (!counts || !isPartlyTold(round)) return badge
+  const told = (counts.get('told') ?? 0) + (counts.get('acknowledged') ?? 0)
+  const total = [...counts.values()].reduce((sum, count) => sum + count, 0)
+  return {...badge, label: reader.t('appraisalRound.toldSoFar', {told, total})}
+}
+
+export type RoundRead = {
+  round: RoundRow
+  /**
+   * Only for HR: how many forms are in each state, which have no assessor, and whether the screening committee has
+   * given an opinion.
+   */
+  forms: {
+    counts: ReadonlyMap<string, number>
+    without: {id: string; name: string; unit: string}[]
+    screened: boolean
+  } | null
+  papers: {href: string | null; title: string; state: {tone: string; label: string}}[]
+  history: {events: TimelineEvent[]; all: string | null} | null
+}
+
+/** `/appraisal/rounds/:id` */
+export function roundPage(read: RoundRead, reader: PageReader) {
+  const {round, forms, papers, history} = read
+  const {ability, lang, t} = reader
+  const address = roundAddress(round.id)
+  const {state} = round
+  const keeps = can(ability, 'keep', roundSubject, round)
+  const name = roundName(round, reader)
+  const link = (form: string, action: string, ...states: string[]) =>
+    keeps && states.includes(state) ? {label: t(`appraisalRound.${form}.title`), href: `${address}/${action}`} : null
+  const bands = bandsOf(round)
+  const {forAll, byType} = competenciesIn(round)
+  return {
+    title: name,
+    crumbs: [
+      {label: t('appraisalRound.many'), href: appraisalsAddress},
+      {label: name, href: null},
+    ],
+    status: countedBadge(round, forms?.counts, reader),
+    lead: t('appraisalRound.lead', {unit: round.unitName, from: round.startsOn, to: round.endsOn}),
+    late: lateness(round, reader),
+    settle: link('settle', 'edit', 'draft'),
+    propose: link('propose', 'proposal', 'draft'),
+    publish: link('publish', 'announcement', 'approved'),
+    make: keeps ? makeButton(round, address, reader) : null,
+    makeIsNext: state === 'announced',
+    tell: keeps && forms ? tellButton(round, forms, address, reader) : null,
+    print: `${address}/print`,
+    remove: keeps && state === 'draft' ? removeButton(round, address, reader) : null,
+    follow: [
+      ...(state === 'open' || state === 'told' ? followMenu(round.id, reader) : []),
+      ...(keeps && round.toldOn !== null
+        ? [{label: t('calibration.salaryAnnex.title'), href: salaryAnnexAddress(round.id), icon: 'download'}]
+        : []),
+    ],
+    method: round.method,
+    bands: bands.map(({grade, from}, at) => ({
+      grade,
+      from: formatWeight(from),
+      below: at === 0 ? null : formatWeight(bands[at - 1]?.from ?? 0),
+    })),
+    competencies: [
+      {type: t('appraisalRound.everybody'), names: forAll},
+      ...Object.entries(byType).map(([type, names]) => ({type, names})),
+    ].filter(({names}) => names.length > 0),
+    citation: citationOf(round, reader),
+    tiles: forms
+      ? [...forms.counts].map(([of, count]) => ({
+          label: t(`appraisal.state.${of}`),
+          value: String(count),
+          note: null,
+          href: null,
+          tone: 'neutral',
+        }))
+      : [],
+    without: (forms?.without ?? []).map(({id, ...person}) => ({...person, href: formAddress(id)})),
+    facts: factsOf(round, reader, (day) => formatDay(day, lang, 'long')),
+    papers,
+    history: history?.events ?? null,
+    allHistory: history?.all ?? null,
+  }
+}
+
+/** Officials must know the rules before the round begins, so a late announcement is pointed out. */
+function lateness({announcedOn, startsOn}: RoundRow, {today, t}: PageReader) {
+  const days = daysBetween(startsOn, announcedOn ?? today)
+  if (days <= 0) return null
+  return {
+    tone: 'attention',
+    title: t(announcedOn ? 'appraisalRound.announcedLate' : 'appraisalRound.notAnnounced', {days}),
+    text: null,
+    items: [],
+  }
+}
+
+function makeButton({state, version}: RoundRow, address: string, {t}: PageReader) {
+  if (state !== 'announced' && state !== 'open') return null
+  const words = `appraisalRound.forms.${state}`
+  return confirmButton(
+    {
+      action: `${address}/forms`,
+      label: t(`${words}.title`),
+      what: t(`${words}.what`),
+      follows: [t('appraisalRound.forms.follows')],
+      version,
+    },
+    t,
+  )
+}
+
+const removeButton = ({version}: RoundRow, address: string, {t}: PageReader) =>
+  confirmButton(
+    {
+      action: `${address}/removal`,
+      label: t('appraisalRound.remove.title'),
+      what: t('appraisalRound.remove.what'),
+      follows: [t('appraisalRound.remove.follows')],
+      version,
+    },
+    t,
+  )
+
+const notReady = ['under-way', 'scored', 'forwarded']
+
+/**
+ * The button first lists what speaks against telling the results now: forms that are not ready, or a missing opinion of
+ * the screening committee.
+ */
+function tellButton(
+  {state, version}: RoundRow,
+  {counts, screened}: NonNullable<RoundRead['forms']>,
+  address: string,
+  {t}: PageReader,
+) {
+  const reviewed = counts.get('reviewed') ?? 0
+  if ((state !== 'open' && state !== 'told') || reviewed === 0) return null
+  const waiting = notReady.reduce((sum, each) => sum + (counts.get(each) ?? 0), 0)
+  return confirmButton(
+    {
+      action: `${address}/results`,
+      label: t('appraisalRound.tell.title'),
+      what: t('appraisalRound.tell.what', {count: reviewed}),
+      follows: [
+        ...(screened ? [] : [t('appraisalRound.tell.notScreened')]),
+        ...(waiting > 0 ? [t('appraisalRound.tell.notReady', {count: waiting})] : []),
+        t('appraisalRound.tell.follows'),
+      ],
+      version,
+    },
+    t,
+  )
+}
+
+function citationOf(round: RoundRow, {t}: PageReader) {
+  const {instrument, certainty} = schemeOf(round).citation
+  if (instrument === null) return {text: t('appraisalRound.office'), certainty: null}
+  return {text: instrument, certainty: t(`rules.certainty.${certainty}`)}
+}
+
+function factsOf(round: RoundRow, {t}: PageReader, long: (day: string) => string) {
+  const fact = (name: string, value: string | null, note: string | null = null) => ({
+    label: t(`appraisalRound.field.${name}`),
+    value,
+    href: null,
+    note,
+  })
+  return [
+    fact('resultsWeight', formatWeight(round.resultsWeight)),
+    fact('behaviourWeight', formatWeight(round.behaviourWeight)),
+    ...(round.probationResultsWeight === round.resultsWeight
+      ? []
+      : [
+          fact(
+            'probation',
+            `${formatWeight(round.probationResultsWeight)} : ${formatWeight(round.probationBehaviourWeight)}`,
+          ),
+        ]),
+    fact('lateLimit', round.lateLimit === null ? null : t('appraisalRound.times', {count: round.lateLimit})),
+    fact('announcedOn', round.announcedOn && long(round.announcedOn), round.announcementNumber),
+    ...(['agreedBy', 'scoredBy', 'reviewedBy', 'acknowledgedBy'] as const).map((name) => fact(name, long(round[name]))),
+    fact('code', roundCode(round)),
+  ]
+}

@@ -1,0 +1,196 @@
+import {can, canSome, inWork, type Parts} from '#core'
+import {conflict, forbidden, idPattern, notFound} from '#lib'
+import {decisionAddress, proposal, stateBadge} from '#services/approvals'
+import {showDestroyed} from '#services/disposal'
+import {showIssued} from '#services/documents'
+import {timelineFor} from '#services/history'
+import {fiscalYearOf, fullName} from '#thai'
+import {
+  actionRoute,
+  type Ctx,
+  callerOf,
+  changing,
+  type Done,
+  formRoute,
+  type Given,
+  queryOf,
+  type Routes,
+  show,
+} from '#web'
+import {readForm} from '#web/fields'
+import {tellResults} from '../appraisal/appraisal.actions.ts'
+import {planForms} from '../appraisal/forms.actions.ts'
+import type {AppraisalRoundTable, RoundState} from '../appraisal/tables.ts'
+import {formCounts, ownAppraisals, withoutAssessor} from '../appraisal/tasks.store.ts'
+import {isScreened} from '../calibration/screening/index.ts'
+import {papersOf} from '../papers-open.store.ts'
+import {readerOf} from '../reader.ts'
+import {announcement} from './announcement.paper.ts'
+import {announceRound, keepsRound, makeRounds, proposeRound, removeRound, settleAnnouncement} from './round.actions.ts'
+import {roundPage} from './round.page.ts'
+import {type RoundRow, roundsOfYear, roundYears, unitsToAppraise, visibleRound} from './round.store.ts'
+import {
+  announcementForm,
+  appraisalsAddress,
+  newRounds,
+  publication,
+  roundAddress,
+  roundName,
+  roundStep,
+  roundSubject,
+  roundsAddress,
+} from './round.ts'
+import {announcementPage, newRoundsForm, proposalPage, publicationPage} from './round-form.page.ts'
+import {roundsPage} from './rounds.page.ts'
+
+const one = roundAddress(':id')
+const change = changing(roundOf, roundAddress, 'appraisalRound.said.')
+
+export function roundRoutes(router: Routes, parts: Parts): void {
+  router.get(appraisalsAddress, (ctx) => showRounds(ctx as Ctx, parts))
+  formRoute(router, {
+    path: `${roundsAddress}/new`,
+    action: roundsAddress,
+    show: (ctx, given) => showNew(ctx, parts, given),
+    submit: (ctx) => submitNew(ctx, parts),
+  })
+  router.get(one, (ctx) => showRound(ctx as Ctx, parts))
+  router.get(`${one}/print`, (ctx) => showPrint(ctx as Ctx, parts))
+  formRoute(router, {
+    path: `${one}/edit`,
+    show: (ctx, given) => showOwn(ctx, parts, given, 'draft', announcementPage),
+    submit: (ctx) =>
+      change(ctx, parts, 'settled', (work, id) =>
+        settleAnnouncement(work, id, (round) => readForm(announcementForm(round), ctx.state.body)),
+      ),
+  })
+  formRoute(router, {
+    path: `${one}/proposal`,
+    show: (ctx, given) => showOwn(ctx, parts, given, 'draft', proposalPage),
+    submit: (ctx) => submitProposal(ctx, parts),
+  })
+  formRoute(router, {
+    path: `${one}/announcement`,
+    show: (ctx, given) => showOwn(ctx, parts, given, 'approved', publicationPage),
+    submit: (ctx) =>
+      change(ctx, parts, 'announced', (work, id) =>
+        announceRound(work, parts, id, readForm(publication, ctx.state.body)),
+      ),
+  })
+  actionRoute(router, `${one}/removal`, async (ctx) => {
+    const {id} = await roundOf(ctx, parts)
+    const {version} = readForm(roundStep, ctx.state.body)
+    await inWork(parts, callerOf(ctx), (work) => removeRound(work, id, version))
+    return {location: appraisalsAddress, said: {key: 'appraisalRound.said.removed'}}
+  })
+  actionRoute(router, `${one}/forms`, (ctx) => submitForms(ctx, parts))
+  actionRoute(router, `${one}/results`, (ctx) => change(ctx, parts, 'told', tellResults))
+}
+
+async function roundOrRest(ctx: Ctx, parts: Parts): Promise<RoundRow> {
+  const {id = ''} = ctx.params
+  const row = idPattern.test(id) ? await visibleRound(parts.db, ctx.state.caller.ability, id) : undefined
+  if (!row) throw notFound()
+  return row
+}
+
+/** The round in the address. @throws Refusal not-found, also if the reader may not see it, or it is destroyed */
+export async function roundOf(ctx: Ctx, parts: Parts): Promise<RoundRow> {
+  const round = await roundOrRest(ctx, parts)
+  if (round.destroyedOn) throw notFound()
+  return round
+}
+
+async function showRounds(ctx: Ctx, parts: Parts): Promise<void> {
+  const reader = readerOf(ctx, parts)
+  const {actor} = ctx.state.caller
+  if (!canSome(reader.ability, 'read', roundSubject)) throw forbidden()
+  const now = fiscalYearOf(reader.today)
+  const asked = queryOf(ctx).year ?? ''
+  const year = /^2[567]\d\d$/.test(asked) ? Number(asked) : now
+  const years = [...new Set([now, year, ...(await roundYears(parts.db, reader.ability))])].sort((a, b) => b - a)
+  const own = actor.officialId === null ? null : await ownAppraisals(parts.db, actor.officialId)
+  const rounds = await roundsOfYear(parts.db, reader.ability, year)
+  show(ctx, parts, 'performance/round/index', roundsPage({year, years, rounds, own}, reader))
+}
+
+async function showNew(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const reader = readerOf(ctx, parts)
+  if (!canSome(reader.ability, 'keep', roundSubject)) throw forbidden()
+  const now = fiscalYearOf(reader.today)
+  const units = await unitsToAppraise(parts.db, reader.ability)
+  show(ctx, parts, 'form', newRoundsForm({units, years: [now, now + 1, now - 1]}, given, reader), given.status)
+}
+
+async function submitNew(ctx: Ctx, parts: Parts): Promise<Done> {
+  if (!canSome(ctx.state.caller.ability, 'keep', roundSubject)) throw forbidden()
+  const given = readForm(newRounds, ctx.state.body)
+  let count = 0
+  const location = await inWork(parts, callerOf(ctx), async (work) => {
+    count = await makeRounds(work, given)
+    return `${appraisalsAddress}?year=${given.fiscalYear}`
+  })
+  return {location, said: {key: 'appraisalRound.said.made', values: {count}}, created: true}
+}
+
+async function showRound(ctx: Ctx, parts: Parts): Promise<void> {
+  const round = await roundOrRest(ctx, parts)
+  const reader = readerOf(ctx, parts)
+  const {id, destroyedOn} = round
+  if (destroyedOn) {
+    const above = [{label: reader.t('appraisalRound.many'), href: appraisalsAddress}]
+    return showDestroyed(ctx, parts, {subject: roundSubject, id, title: roundName(round, reader), above, destroyedOn})
+  }
+  const keeps = keepsRound(reader.ability, round)
+  const without = keeps ? await withoutAssessor(parts.db, reader.ability, round.id) : []
+  const papers = keeps ? await papersOf(parts.db, reader.ability, roundSubject, round.id) : []
+  const read = {
+    round,
+    forms: keeps
+      ? {
+          counts: await formCounts(parts.db, reader.ability, round.id),
+          without: without.map((form) => ({id: form.id, name: fullName(form), unit: form.unitName})),
+          screened: await isScreened(parts.db, round.id),
+        }
+      : null,
+    papers: papers.map((paper) => ({
+      href: paper.opens ? decisionAddress(paper.id) : null,
+      title: paper.title,
+      state: stateBadge(paper.state, reader.t),
+    })),
+    history: keeps ? await timelineFor(parts, ctx.state.caller, roundSubject, round.id, reader.lang) : null,
+  }
+  show(ctx, parts, 'performance/round/show', roundPage(read, reader))
+}
+
+type OwnPage = (
+  round: AppraisalRoundTable,
+  given: Given,
+  reader: ReturnType<typeof readerOf>,
+) => ReturnType<typeof announcementPage>
+
+/** Opens a form only for HR, and only in the state in which it can be sent. */
+async function showOwn(ctx: Ctx, parts: Parts, given: Given, state: RoundState, page: OwnPage): Promise<void> {
+  const round = await roundOf(ctx, parts)
+  if (!can(ctx.state.caller.ability, 'keep', roundSubject, round)) throw forbidden()
+  if (given.values === null && round.state !== state) throw conflict(`appraisalRound.problem.state.${round.state}`)
+  show(ctx, parts, 'form', page(round, given, readerOf(ctx, parts)), given.status)
+}
+
+async function submitProposal(ctx: Ctx, parts: Parts): Promise<Done> {
+  const {id} = await roundOf(ctx, parts)
+  const location = await inWork(parts, callerOf(ctx), async (work) =>
+    decisionAddress(await proposeRound(work, parts, id, readForm(proposal, ctx.state.body))),
+  )
+  return {location, said: {key: 'appraisalRound.said.proposed'}}
+}
+
+async function submitForms(ctx: Ctx, parts: Parts): Promise<Done> {
+  const {id} = await roundOf(ctx, parts)
+  return {location: await inWork(parts, callerOf(ctx), (work) => planForms(work, id))}
+}
+
+async function showPrint(ctx: Ctx, parts: Parts): Promise<void> {
+  const {id} = await roundOf(ctx, parts)
+  await showIssued(ctx, parts, announcement, id)
+}

@@ -1,0 +1,126 @@
+import {type Ability, canSome, noun, type Reader, translator, visible} from '#core'
+import type {AppraisalRoundTable} from '../appraisal/tables.ts'
+import {formatWeight} from '../decimal.ts'
+import {bandsOf, competenciesIn, roundAddress, roundName, roundSubject} from './round.ts'
+
+export const rounds = noun('appraisalRound', {
+  subject: roundSubject,
+  event: 'performance.appraisal-round',
+  name: async (db, ids, lang) => {
+    const rows = await db
+      .selectFrom('appraisalRound')
+      .select(['id', 'staffKind', 'fiscalYear', 'number', 'startsOn'])
+      .where('id', 'in', ids)
+      .execute()
+    return new Map(rows.map((row) => [row.id, roundName(row, {t: translator(lang)})]))
+  },
+  page: {
+    label: 'appraisalRound.one',
+    table: 'appraisal_round',
+    href: roundAddress,
+    // everybody may read an announced round, but only HR its history
+    readable: (db, ability) => (canSome(ability, 'keep', roundSubject) ? visibleRoundIds(db, ability) : null),
+  },
+  as: {probationResultsWeight: 'probation'},
+  say: {
+    resultsWeight: formatWeight,
+    behaviourWeight: formatWeight,
+    probationResultsWeight: (weight, {probationBehaviourWeight: rest}) =>
+      `${formatWeight(weight)} : ${formatWeight(rest)}`,
+    bands: (_, round) =>
+      bandsOf(round)
+        .map(({grade, from}) => `${grade} ${formatWeight(from)}`)
+        .join(', '),
+    competencies: (_, round) => {
+      const {forAll, byType} = competenciesIn(round)
+      return [...new Set([...forAll, ...Object.values(byType).flat()])].join(', ')
+    },
+  },
+  // the event's type and time
+  untold: ['probationBehaviourWeight', 'state', 'decisionId', 'approvedOn', 'openedAt', 'toldOn'],
+})
+
+const visibleRows = (db: Reader, ability: Ability) =>
+  db
+    .selectFrom('appraisalRound')
+    .innerJoin('unit', 'unit.id', 'appraisalRound.unitId')
+    .where(visible(ability, 'read', 'AppraisalRound', 'appraisalRound'))
+    .selectAll('appraisalRound')
+    .select(['unit.name as unitName', 'unit.kind as unitKind'])
+
+export type RoundRow = AppraisalRoundTable & {unitName: string; unitKind: string}
+
+/** The rounds of a fiscal year by kind of staff, the earliest first. */
+export const roundsOfYear = (db: Reader, ability: Ability, fiscalYear: number): Promise<RoundRow[]> =>
+  visibleRows(db, ability)
+    .where('appraisalRound.fiscalYear', '=', fiscalYear)
+    .orderBy('appraisalRound.staffKind')
+    .orderBy('appraisalRound.startsOn')
+    .orderBy('appraisalRound.id')
+    .execute()
+
+/** The fiscal years that have rounds, the latest first. */
+export async function roundYears(db: Reader, ability: Ability): Promise<number[]> {
+  const rows = await db
+    .selectFrom('appraisalRound')
+    .select('fiscalYear')
+    .distinct()
+    .where(visible(ability, 'read', 'AppraisalRound', 'appraisalRound'))
+    .orderBy('fiscalYear', 'desc')
+    .execute()
+  return rows.map(({fiscalYear}) => fiscalYear)
+}
+
+export const visibleRound = (db: Reader, ability: Ability, id: string): Promise<RoundRow | undefined> =>
+  visibleRows(db, ability).where('appraisalRound.id', '=', id).executeTakeFirst()
+
+export const roundById = (db: Reader, id: string): Promise<RoundRow | undefined> =>
+  db
+    .selectFrom('appraisalRound')
+    .innerJoin('unit', 'unit.id', 'appraisalRound.unitId')
+    .selectAll('appraisalRound')
+    .select(['unit.name as unitName', 'unit.kind as unitKind'])
+    .where('appraisalRound.id', '=', id)
+    .executeTakeFirst()
+
+/** The rounds of a unit, the latest first. New rounds take over the rules of the one before. */
+export const roundsOfUnit = (db: Reader, unitId: string): Promise<AppraisalRoundTable[]> =>
+  db
+    .selectFrom('appraisalRound')
+    .selectAll()
+    .where('unitId', '=', unitId)
+    .orderBy('startsOn', 'desc')
+    .orderBy('id', 'desc')
+    .execute()
+
+/** Rounds in which somebody has yet to be told their result. */
+export const openRounds = (db: Reader): Promise<AppraisalRoundTable[]> =>
+  db.selectFrom('appraisalRound').selectAll().where('state', '=', 'open').orderBy('id').execute()
+
+/** Units with their own round for the same staff and time. They are left out of this round. */
+export async function unitsWithOwnRound(db: Reader, {id, staffKind, startsOn}: AppraisalRoundTable): Promise<string[]> {
+  const rows = await db
+    .selectFrom('appraisalRound')
+    .select('unitId')
+    .where('staffKind', '=', staffKind)
+    .where('startsOn', '=', startsOn)
+    .where('id', '<>', id)
+    .execute()
+  return rows.map(({unitId}) => unitId)
+}
+
+const visibleRoundIds = (db: Reader, ability: Ability) =>
+  db
+    .selectFrom('appraisalRound')
+    .select('appraisalRound.id')
+    .where(visible(ability, 'read', 'AppraisalRound', 'appraisalRound'))
+
+/** Open units for which the reader may keep rounds. */
+export const unitsToAppraise = (db: Reader, ability: Ability) =>
+  db
+    .selectFrom('unit')
+    .select(['unit.id', 'unit.name', 'unit.kind'])
+    .where('unit.closedOn', 'is', null)
+    .where(visible(ability, 'appraise', 'Unit', 'unit'))
+    .orderBy('unit.id')
+    .execute()

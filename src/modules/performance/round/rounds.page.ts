@@ -1,0 +1,76 @@
+import {canSome} from '#core'
+import {formBadge} from '../appraisal/appraisal.page.ts'
+import type {AppraisalRow} from '../appraisal/appraisal.store.ts'
+import {assessmentsAddress, formAddress, reviewsAddress} from '../appraisal/appraisal.ts'
+import {assessorsAddress, unitAssessorSubject} from '../assessor/unit-assessor.ts'
+import type {PageReader} from '../reader.ts'
+import {roundBadge} from './round.page.ts'
+import type {RoundRow} from './round.store.ts'
+import {appraisalsAddress, roundAddress, roundName, roundSubject, roundsAddress} from './round.ts'
+
+export type RoundsRead = {
+  year: number
+  years: readonly number[]
+  rounds: readonly RoundRow[]
+  /** The reader's own forms; null if the account belongs to no official. */
+  own: readonly AppraisalRow[] | null
+}
+
+/** `/appraisal`: the reader's own forms, and the rounds of a fiscal year. */
+export function roundsPage({year, years, rounds, own}: RoundsRead, reader: PageReader) {
+  const {ability, t} = reader
+  const title = t('appraisalRound.many')
+  const keeps = canSome(ability, 'keep', roundSubject)
+  const menu = [
+    {
+      shown: canSome(ability, 'assess', 'AppraisalShare'),
+      label: 'appraisal.toAssess',
+      href: assessmentsAddress,
+      icon: 'clipboard',
+    },
+    {shown: canSome(ability, 'review', 'Appraisal'), label: 'appraisal.toReview', href: reviewsAddress, icon: 'eye'},
+    {
+      shown: canSome(ability, 'keep', unitAssessorSubject),
+      label: 'unitAssessor.many',
+      href: assessorsAddress,
+      icon: 'people',
+    },
+  ]
+  return {
+    title,
+    crumbs: [{label: title, href: null}],
+    lead: t(own === null ? 'appraisalRound.listLead' : 'appraisalRound.ownLead'),
+    add: keeps ? `${roundsAddress}/new` : null,
+    menu: menu.filter(({shown}) => shown).map(({label, href, icon}) => ({label: t(label), href, icon})),
+    own: (own ?? []).map((form) => ({
+      id: form.id,
+      href: formAddress(form.id),
+      round: roundName({...form, number: form.roundNumber}, reader),
+      startsOn: form.startsOn,
+      endsOn: form.endsOn,
+      badge: formBadge(form, reader),
+    })),
+    tabsLabel: t('appraisalRound.field.fiscalYear'),
+    tabs: years.map((each) => ({
+      label: t('appraisalRound.year', {year: each}),
+      href: `${appraisalsAddress}?year=${each}`,
+      current: each === year,
+    })),
+    items: rounds.map((round) => ({
+      id: round.id,
+      href: roundAddress(round.id),
+      name: roundName(round, reader),
+      unit: round.unitName,
+      startsOn: round.startsOn,
+      endsOn: round.endsOn,
+      badge: roundBadge(round, reader),
+    })),
+    next: null,
+    total: rounds.length,
+    empty: {
+      why: t('appraisalRound.none', {year}),
+      todo: keeps ? t('appraisalRound.noneTodo') : null,
+      action: keeps ? {label: t('appraisalRound.make.title'), href: `${roundsAddress}/new`} : null,
+    },
+  }
+}

@@ -1,0 +1,56 @@
+// What each kind of staff requires of a round, as dated data. To add a kind, add it to the table.
+import table from '#rules/parameters/appraisal-schemes.json' with {type: 'json'}
+import {type Day, fiscalYearStart, type Lang} from '#thai'
+
+export type Band = {grade: string; from: number}
+
+/**
+ * Weights and scores are in hundredths of a percent. `certainty` 'office': the numbers are the office's own, not taken
+ * from a legal text.
+ */
+export type Scheme = {
+  from: Day
+  to: Day | null
+  /** Days as `MM-DD`. */
+  rounds: {number: number; startsOn: string; endsOn: string}[]
+  about: Record<Lang, string>
+  people: Record<Lang, string>
+  /** The usual text about how people are assessed, which an office may change. */
+  method: string
+  resultsAtLeast: number
+  resultsWeight: number
+  probationResultsWeight: number
+  /** The lowest passing band must not begin below this score. */
+  lowestPass: number
+  bands: Band[]
+  citation: {instrument: string | null; facts: string[]; certainty: string}
+}
+
+const kinds: readonly {staffKind: string; versions: Scheme[]}[] = table
+
+export const staffKinds: readonly string[] = kinds.map(({staffKind}) => staffKind)
+
+/**
+ * The scheme for a kind of staff on a day. Days before the first version get that version.
+ * @throws Error for a kind that is not in the table
+ */
+export function schemeOn(staffKind: string, day: Day): Scheme {
+  const versions = kinds.find((kind) => kind.staffKind === staffKind)?.versions ?? []
+  const found = versions.findLast(({from}) => from <= day) ?? versions[0]
+  if (!found) throw new Error(`no appraisal of ${staffKind}`)
+  return found
+}
+
+export type Period = {number: number; startsOn: Day; endsOn: Day}
+
+/** The rounds of a fiscal year, from October to September. */
+export function periodsOf(staffKind: string, fiscalYear: number): Period[] {
+  const start = fiscalYearStart(fiscalYear)
+  const year = Number(start.slice(0, 4))
+  const inYear = (day: string): Day => `${day >= '10-01' ? year : year + 1}-${day}`
+  return schemeOn(staffKind, start).rounds.map(({number, startsOn, endsOn}) => ({
+    number,
+    startsOn: inYear(startsOn),
+    endsOn: inYear(endsOn),
+  }))
+}

@@ -1,0 +1,51 @@
+import type {DefinePages} from '#web'
+import {agreementRoutes} from './agreement/agreement.routes.ts'
+import {signingRoutesOf} from './agreement/signing.routes.ts'
+import {appraisalRoutes} from './appraisal/appraisal.routes.ts'
+import {shareRoutes} from './appraisal/share.routes.ts'
+import {assessorRoutes} from './assessor/unit-assessor.routes.ts'
+import {honoursRoutes} from './calibration/honours/index.ts'
+import {progressRoutes} from './calibration/progress/index.ts'
+import {salaryAnnexRoutes} from './calibration/salary-annex/index.ts'
+import {scoresRoutes} from './calibration/scores/index.ts'
+import {screeningRoutes} from './calibration/screening/index.ts'
+import {spreadRoutes} from './calibration/spread/index.ts'
+import {signedFormsRoutes, waitingRoutes} from './calibration/waiting/index.ts'
+import {coverageRoutes} from './cascade/coverage.routes.ts'
+import {handOnRoutes} from './cascade/hand-on.routes.ts'
+import {dashboardRoutes} from './dashboard/dashboard.routes.ts'
+import {yearsRoutes} from './dashboard/years.routes.ts'
+import {agreementImportRoutes} from './import/agreement-import.routes.ts'
+import {indicatorRoutes} from './indicator/indicator.routes.ts'
+import {resultRoutes} from './indicator/result.routes.ts'
+import {agreementPaperRoutes} from './paper/paper.routes.ts'
+import {reportRoutes} from './report/report.routes.ts'
+import {roundRoutes} from './round/round.routes.ts'
+
+/** Every page of this slice. The first route that fits an address answers it. */
+export const routes: DefinePages = (router, parts) => {
+  // these come before the agreements, whose `:id` would take their addresses
+  dashboardRoutes(router, parts)
+  coverageRoutes(router, parts)
+  handOnRoutes(router, parts)
+  yearsRoutes(router, parts)
+  agreementPaperRoutes(router, parts)
+  agreementImportRoutes(router, parts)
+  agreementRoutes(router, parts)
+  signingRoutesOf(router, parts)
+  indicatorRoutes(router, parts)
+  resultRoutes(router, parts)
+  reportRoutes(router, parts)
+  assessorRoutes(router, parts)
+  progressRoutes(router, parts)
+  waitingRoutes(router, parts)
+  signedFormsRoutes(router, parts)
+  spreadRoutes(router, parts)
+  scoresRoutes(router, parts)
+  screeningRoutes(router, parts)
+  honoursRoutes(router, parts)
+  salaryAnnexRoutes(router, parts)
+  roundRoutes(router, parts)
+  appraisalRoutes(router, parts)
+  shareRoutes(router, parts)
+}

@@ -1,0 +1,130 @@
+// The tables of performance agreements. For the units of values, weights and scores see `decimal.ts`.
+import type {Level, Scale} from './framework/framework.ts'
+
+declare module '#core' {
+  interface Database {
+    agreement: AgreementTable
+    indicator: IndicatorTable
+    indicatorResult: IndicatorResultTable
+    agreementReport: AgreementReportTable
+    agreementChange: AgreementChangeTable
+    agreementImport: AgreementImportTable
+  }
+}
+
+export type Recorded = {recordedAt: string; recordedByName: string}
+
+/** `half-signed`: the other side does not use this program, and has not signed yet. */
+export type AgreementState = 'draft' | 'proposed' | 'half-signed' | 'signed' | 'cancelled'
+
+/**
+ * `officialId` is the person who gives the agreement; where it is null, the head of the unit does. `scale` and
+ * `periods` (months, as JSON) belong to the agreement and stay when the framework changes. `edition` goes up with every
+ * change that both sides have signed.
+ */
+export type AgreementTable = Recorded & {
+  id: string
+  framework: string
+  level: Level
+  fiscalYear: number
+  unitId: string
+  officialId: string | null
+  makerName: string
+  makerPost: string
+  receiverName: string
+  receiverPost: string
+  scale: Scale
+  periods: string
+  state: AgreementState
+  edition: number
+  makerSignedOn: string | null
+  receiverSignedOn: string | null
+  signedOn: string | null
+  decisionId: string | null
+  version: number
+}
+
+export type Direction = 'rising' | 'falling' | 'yes-no'
+
+/**
+ * `parentId`: the indicator of a higher agreement that this one carries. `targets`: a JSON list with one target for
+ * each level of the scale, the lowest level first.
+ */
+export type IndicatorTable = Recorded & {
+  id: string
+  agreementId: string
+  parentId: string | null
+  number: number
+  name: string
+  weight: number
+  measure: string
+  direction: Direction
+  targets: string
+  dataSource: string | null
+  evidence: string | null
+  ownerOfficialId: string | null
+  version: number
+}
+
+/**
+ * For a yes-or-no indicator `value` is 1 or 0 (in ten-thousandths). Without data `value` is null, and `score` is the
+ * lowest of the scale.
+ */
+export type IndicatorResultTable = Recorded & {
+  id: string
+  indicatorId: string
+  agreementId: string
+  period: number
+  value: number | null
+  score: number
+  note: string | null
+  version: number
+}
+
+/**
+ * The report on one period. The row exists from the day the agreement is signed, and `sentOn` is null until the report
+ * is sent. A sent report keeps the indicators and scale of that time (`progress`, as JSON), whatever is agreed later.
+ */
+export type AgreementReportTable = Recorded & {
+  id: string
+  agreementId: string
+  period: number
+  endsOn: string
+  achievements: string | null
+  obstacles: string | null
+  plans: string | null
+  score: number | null
+  scale: Scale | null
+  progress: string | null
+  sentOn: string | null
+  version: number
+}
+
+/** A change in mid-period: the new terms and the old ones, each an `Edition` as JSON. */
+export type AgreementChangeTable = Recorded & {
+  id: string
+  agreementId: string
+  edition: number
+  reason: string
+  state: 'draft' | 'proposed' | 'half-signed' | 'signed' | 'withdrawn'
+  newEdition: string
+  oldEdition: string | null
+  makerSignedOn: string | null
+  signedOn: string | null
+  decisionId: string | null
+  version: number
+}
+
+/**
+ * A workbook that was read, kept until it is applied or given up. `what`: 'indicators', or the months of a period.
+ * `content`: its rows as JSON.
+ */
+export type AgreementImportTable = Recorded & {
+  id: string
+  agreementId: string
+  what: string
+  fileName: string
+  content: string
+  state: 'read' | 'applied'
+  version: number
+}

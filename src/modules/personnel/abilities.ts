@@ -1,0 +1,135 @@
+import type {DefineAbilities} from '#core'
+
+declare module '#core' {
+  interface Permissions {
+    Unit: 'read' | 'import' | 'open' | 'rename' | 'move' | 'merge' | 'close' | 'appraise'
+    Official: 'read' | 'create' | 'correct' | 'export' | 'reveal' | 'erase' | 'certify' | 'ask' | 'seat'
+    CorrectionRequest: 'read' | 'answer'
+    OfficialFamily: 'read' | 'keep'
+    Import: 'read' | 'preview' | 'apply' | 'reverse' | 'remove'
+    Position: 'read' | 'keep' | 'seat'
+    PositionImport: 'read'
+    Order: 'read' | 'draft'
+    OrderLine: 'read' | 'correct'
+    Certificate: 'read' | 'issue'
+    Comparison: 'read' | 'keep'
+    CommissionLetter: 'read' | 'keep'
+  }
+}
+
+/**
+ * The fields of an official in groups; each role may read whole groups. Whoever may read an official sees `basic`.
+ * `career` includes most kinds of entries (`entry/entry-kind.ts`). His family is a subject of its own, for the head
+ * of HR and the official himself.
+ */
+export const fieldGroups = {
+  basic: [
+    'id',
+    'title',
+    'firstName',
+    'surname',
+    'personnelType',
+    'positionNumber',
+    'positionTitle',
+    'positionType',
+    'positionLevel',
+    'positionSince',
+    'unitId',
+    'status',
+  ],
+  contact: ['phone', 'email'],
+  service: [
+    'enteredOn',
+    'education',
+    'retiresOn',
+    'onProbationSince',
+    'probationEvaluations',
+    'probationExtended',
+    'probationExtendedAgain',
+  ],
+  career: ['formerNames', 'training', 'decorations', 'licences', 'contract', 'belonging'],
+  salary: ['salary'],
+  appraisals: ['appraisals'],
+  conduct: ['absentSince', 'absenceExcused', 'disciplinaryCaseOpenedOn', 'penalties'],
+  birthDate: ['birthDate'],
+  nationalId: ['nationalId'],
+  documents: ['documents'],
+} as const satisfies Record<string, string[]>
+
+/** The documents in a file, which may show anything in it. */
+export const documentsField = 'documents'
+
+/** The kind of job that writes a long export. */
+export const exportOfficialsJob = 'personnel.export-officials'
+
+export type FieldGroup = keyof typeof fieldGroups
+
+const fieldsOf = (...groups: FieldGroup[]): string[] => groups.flatMap((group) => fieldGroups[group])
+
+/** The roles that keep the register, each within its units. */
+export const registrars = ['hr-head', 'hr-officer', 'agency-hr-clerk'] as const
+
+/** Records whose events stand under the id of an official, who sees who looked at them. */
+const ownRecords = ['Official', 'OfficialFile', 'OfficialDocument']
+const registerRecords = [...ownRecords, 'OfficialEntry', 'OfficialFamily', 'CorrectionRequest']
+const registerExports = ['personnel.official.exported', 'personnel.position.exported', 'personnel.order.exported']
+
+/**
+ * Those who keep the register read whole files. Superiors see what they need for that, auditors see who holds which
+ * post, and the administrator sees nothing about officials. Everybody may read his own file completely, but change
+ * nothing in it.
+ */
+export const abilities: DefineAbilities = ({actor, allow, forbid, has, units}) => {
+  if (actor.kind === 'nobody') return
+  allow('read', 'Unit')
+  if (actor.kind !== 'account') {
+    allow(['read', 'create', 'correct', 'export', 'reveal', 'erase'], 'Official')
+    allow(['open', 'rename', 'move', 'merge', 'close', 'import'], 'Unit')
+    allow(['read', 'keep'], 'OfficialFamily')
+    allow(['read', 'answer'], 'CorrectionRequest')
+    return
+  }
+  if (has('administrator', ...registrars)) allow('read', 'SentTable', {area: 'personnel', accountId: actor.accountId})
+  if (has('administrator')) {
+    allow('import', 'Unit')
+    allow(['read', 'keep'], 'TableAnswer', {area: 'personnel'})
+  }
+  const arranged = {id: {$in: units('hr-head')}}
+  if (has('hr-head')) allow(['open', 'rename', 'move', 'merge', 'close'], 'Unit', arranged)
+  const within = (...roles: Parameters<typeof units>) => ({unitId: {$in: units(...roles)}})
+  if (has(...registrars)) {
+    allow(['read', 'create', 'correct', 'export', 'reveal'], 'Official', within(...registrars))
+    allow(['read', 'keep'], 'TableAnswer', {area: 'personnel', ...within(...registrars)})
+    allow('read', 'Export', {accountId: actor.accountId, kind: exportOfficialsJob})
+    allow(['read', 'answer'], 'CorrectionRequest', within(...registrars))
+  }
+  allow('read', 'Reading', {subject: {$in: registerRecords}, ...within(...registrars)})
+  if (has('hr-head', 'hr-officer')) {
+    allow('read', 'Reading', {subject: {$in: ['Order', 'OrderAnnex', 'Import', 'PositionImport']}})
+    allow('read', 'Reading', {type: {$in: registerExports}})
+  }
+  if (has('hr-head')) allow(['read', 'keep'], 'OfficialFamily', within('hr-head'))
+  if (has('hr-head')) allow('erase', 'Official', within('hr-head'))
+  if (has('governor'))
+    allow(
+      'read',
+      'Official',
+      fieldsOf('basic', 'contact', 'service', 'career', 'salary', 'appraisals', 'conduct'),
+      within('governor'),
+    )
+  if (has('deputy-governor'))
+    allow('read', 'Official', fieldsOf('basic', 'contact', 'service', 'career', 'conduct'), within('deputy-governor'))
+  if (has('head-of-office'))
+    allow('read', 'Official', fieldsOf('basic', 'contact', 'service', 'career'), within('head-of-office'))
+  if (has('unit-head')) allow('read', 'Official', fieldsOf('basic', 'contact'), within('unit-head'))
+  if (has('chief-auditor', 'auditor')) allow('read', 'Official', fieldsOf('basic'), within('chief-auditor', 'auditor'))
+  if (actor.officialId === null) return
+  allow(['read', 'reveal'], 'Official', {id: actor.officialId})
+  allow('read', 'Reading', {subject: {$in: ownRecords}, subjectId: actor.officialId})
+  forbid(['create', 'correct'], 'Official', {id: actor.officialId})
+  allow('read', 'OfficialFamily', {id: actor.officialId})
+  forbid('keep', 'OfficialFamily', {id: actor.officialId})
+  allow(['certify', 'ask'], 'Official', {id: actor.officialId})
+  allow('read', 'CorrectionRequest', {id: actor.officialId})
+  forbid('answer', 'CorrectionRequest', {id: actor.officialId})
+}

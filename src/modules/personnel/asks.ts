@@ -1,0 +1,13 @@
+// Lets a form of HR answer an official's request: the form is filled in with his values, and saving it answers him.
+import type {FormPlace} from '#web'
+
+/** `said` is his request in words, with an introduction. */
+export type Asks = {requestId: string; values: Record<string, string>; said: string}
+
+/** The address of a form, with the request that it answers when it is saved. */
+export const answering = (address: string, requestId: string): string => `${address}?request=${requestId}`
+
+export const asFor = (asks: Asks | null, place: FormPlace): FormPlace =>
+  asks === null
+    ? place
+    : {...place, lead: `${asks.said} ${place.lead}`, action: answering(place.action, asks.requestId)}

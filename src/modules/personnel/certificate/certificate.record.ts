@@ -1,0 +1,14 @@
+import {canSome, type RecordKind} from '#core'
+import {visibleAskedIds} from '../asked.store.ts'
+import {certificateNumbers} from './certificate.store.ts'
+import {certificatePrint} from './certificate.ts'
+
+/** Whoever may read a certificate may read its events. */
+export const certificateRecord: RecordKind = {
+  label: 'certificate.one',
+  table: 'certificate',
+  readable: (db, ability) =>
+    canSome(ability, 'read', 'Certificate') ? visibleAskedIds(db, ability, 'certificate') : null,
+  href: certificatePrint,
+  names: certificateNumbers,
+}

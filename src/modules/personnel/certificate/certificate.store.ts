@@ -1,0 +1,60 @@
+import {sql} from 'kysely'
+import {type Ability, type Reader, visible, withEvents} from '#core'
+import type {CertificateState} from './tables.ts'
+
+export const certificates = withEvents('certificate', {
+  subject: 'Certificate',
+  event: 'personnel.certificate',
+  own: ['version'],
+  as: {issuedOn: 'day'},
+  // the event's type, time, actor and reason; the number is told with its year, the text stands on the certificate
+  untold: ['state', 'askedAt', 'askedByName', 'answeredAt', 'answeredByName', 'reason', 'numberYear', 'said'],
+})
+
+const allCertificates = (db: Reader) =>
+  db
+    .selectFrom('certificate')
+    .innerJoin('official', 'official.id', 'certificate.officialId')
+    .selectAll('certificate')
+    .select(['title', 'firstName', 'surname', 'unitId'])
+
+const visibleCertificates = (db: Reader, ability: Ability) =>
+  allCertificates(db).where(visible(ability, 'read', 'Certificate', 'official'))
+
+export type CertificateRow = Awaited<ReturnType<typeof certificatesOf>>[number]
+
+/** How many certificates an official's file shows. */
+const mostOfOne = 50
+
+/** The newest certificates of one official. The caller must check that the reader may see them. */
+export const certificatesOf = (db: Reader, officialId: string) =>
+  allCertificates(db)
+    .where('officialId', '=', officialId)
+    .orderBy('certificate.id', 'desc')
+    .limit(sql.lit(mostOfOne))
+    .execute()
+
+/** The certificates in a state, newest first, beginning after a place. */
+export const certificatesIn = (
+  db: Reader,
+  ability: Ability,
+  {state, before, most}: {state: CertificateState; before: string | null; most: number},
+): Promise<CertificateRow[]> =>
+  visibleCertificates(db, ability)
+    .where('state', '=', state)
+    .$if(before !== null, (query) => query.where('certificate.id', '<', before ?? ''))
+    .orderBy('certificate.id', 'desc')
+    .limit(sql.lit(most))
+    .execute()
+
+export const visibleCertificate = (db: Reader, ability: Ability, id: string): Promise<CertificateRow | undefined> =>
+  visibleCertificates(db, ability).where('certificate.id', '=', id).executeTakeFirst()
+
+export async function certificateNumbers(db: Reader, ids: string[]): Promise<Map<string, string>> {
+  const rows = await db
+    .selectFrom('certificate')
+    .select(['id', 'number', 'numberYear'])
+    .where('id', 'in', ids)
+    .execute()
+  return new Map(rows.flatMap(({id, number, numberYear}) => (number === null ? [] : [[id, `${number}/${numberYear}`]])))
+}

@@ -1,0 +1,75 @@
+// A certificate (หนังสือรับรอง) confirms an official's post and service to anybody concerned, in the form that the
+// rules for official papers (งานสารบรรณ) give.
+
+import {z} from 'zod'
+import {addDays, bahtWords, type Day, formatBaht, formatDay, fullName} from '#thai'
+import {alsoBetween, choice, flag, optionalText, problemAt} from '#web/fields'
+import {type PersonnelType, postName} from '../official/official.ts'
+import type {OfficialRow} from '../official/official-row.ts'
+import {leftService} from '../official/official-status.ts'
+import type {Break} from '../official/tenure/index.ts'
+
+export const certificatesAddress = '/personnel/certificates'
+export const certificatePrint = (id: string): string => `${certificatesAddress}/${id}/print`
+
+export const newCertificate = z.object({purpose: optionalText(200), withSalary: flag()})
+
+/** The answer: issued, with a signer, or refused, with a reason. */
+export const certificateAnswer = alsoBetween(
+  z.object({
+    outcome: choice(['issue', 'refuse']),
+    signer: optionalText(60),
+    reason: optionalText(2000),
+    version: z.coerce.number('official.form.versionMissing').int(),
+  }),
+  ({outcome, signer, reason}) => [
+    ...(outcome === 'issue' && signer === null ? [problemAt('signer', 'form.choiceRequired')] : []),
+    ...(outcome === 'refuse' && reason === null ? [problemAt('reason', 'form.required')] : []),
+  ],
+)
+
+/** The text of a certificate, which never changes after it is issued. */
+export type Said = {office: string; text: string[]; givenOn: string; signature: string[]}
+
+/** The words for each kind of staff, its service and its pay. */
+const words: Record<PersonnelType, {is: string; serves: string; pay: string}> = {
+  ข้าราชการ: {is: 'ข้าราชการพลเรือนสามัญ', serves: 'รับราชการ', pay: 'เงินเดือน'},
+  พนักงานราชการ: {is: 'พนักงานราชการ', serves: 'ปฏิบัติงาน', pay: 'ค่าตอบแทน'},
+  ลูกจ้างประจำ: {is: 'ลูกจ้างประจำ', serves: 'ปฏิบัติงาน', pay: 'ค่าจ้าง'},
+}
+
+type Certified = {row: OfficialRow; unit: string; breaks: readonly Break[]}
+
+const day = (of: Day) => formatDay(of, 'th', 'long')
+
+/** Each period of service with its first and last day. The last one is left open. */
+function periodsText(enteredOn: Day, breaks: readonly Break[]): string {
+  const returns = breaks.flatMap(({from, backOn}) => {
+    const until = from === null ? 'ถึงวันที่พ้นจากราชการซึ่งไม่ปรากฏในทะเบียน' : `ถึงวันที่ ${day(addDays(from, -1))}`
+    return backOn === null ? [] : [`${until} และตั้งแต่วันที่ ${day(backOn)}`]
+  })
+  return [`ตั้งแต่วันที่ ${day(enteredOn)}`, ...returns].join(' ')
+}
+
+/** The sentences of a certificate, for the official as he is today. */
+export function certifiedText(
+  {row, unit, breaks}: Certified,
+  {purpose, withSalary}: {purpose: string | null; withSalary: boolean},
+): string[] {
+  const {is, serves, pay} = words[row.personnelType as PersonnelType]
+  const leftOn = breaks.find(({backOn}) => backOn === null)?.from ?? null
+  const gone = row.status === leftService
+  const post = postName(row)
+  const said = [
+    `หนังสือฉบับนี้ให้ไว้เพื่อรับรองว่า ${fullName(row)} ${gone ? 'เคยเป็น' : 'เป็น'}${is}`,
+    post === '' ? null : `ตำแหน่ง${post}`,
+    row.positionNumber === null ? null : `ตำแหน่งเลขที่ ${row.positionNumber}`,
+    `สังกัด${unit}`,
+    serves + periodsText(row.enteredOn, breaks),
+    gone ? (leftOn === null ? 'ปัจจุบันพ้นจากราชการแล้ว' : `และพ้นจากราชการตั้งแต่วันที่ ${day(leftOn)}`) : 'จนถึงปัจจุบัน',
+    withSalary && !gone && row.salary !== null
+      ? `ได้รับ${pay} เดือนละ ${formatBaht(row.salary)} บาท (${bahtWords(row.salary)})`
+      : null,
+  ]
+  return [said.filter(Boolean).join(' '), ...(purpose === null ? [] : [`หนังสือรับรองฉบับนี้ออกให้เพื่อ${purpose}`])]
+}

@@ -1,0 +1,105 @@
+import {type Ability, canSome, type Translate} from '#core'
+import {type Day, daysBetween, fullName} from '#thai'
+import {writePlace} from '../day-place.ts'
+import type {Entry} from '../entry/entry.ts'
+import {officialAddress, officialsAddress} from '../official/official.ts'
+import type {UnderWay} from '../order/list/list.store.ts'
+import {orderAddress, ordersAddress, startAddress} from '../order/order.ts'
+import {addressOf} from '../position/position-list.ts'
+import type {Directory} from '../unit/unit-directory.ts'
+import {type ContractRow, type countContracts, noEnd} from './contract.store.ts'
+import {type ContractFilter, contractsAddress, contractTabs, fieldsOf} from './contract.ts'
+
+export type ContractsRead = {
+  rows: ContractRow[]
+  later: boolean
+  counts: Awaited<ReturnType<typeof countContracts>>
+  contracts: ReadonlyMap<string, Entry[]>
+  renewals: UnderWay
+  filter: ContractFilter
+  directory: Directory
+  today: Day
+}
+
+export function contractsPage(read: ContractsRead, ability: Ability, t: Translate) {
+  const {rows, later, counts, filter, directory} = read
+  const title = t('personnel.contract.many')
+  const fields = fieldsOf(filter)
+  const last = rows.at(-1)
+  const chips = filter.unit
+    ? [
+        {
+          label: directory.get(filter.unit)?.label ?? filter.unit,
+          href: addressOf(contractsAddress, fieldsOf(filter, 'unit')),
+        },
+      ]
+    : []
+  return {
+    title,
+    crumbs: [
+      {label: t('personnel.official.list.title'), href: officialsAddress},
+      {label: title, href: null},
+    ],
+    sentence: t(`personnel.contract.sentence.${filter.tab}`, {count: counts[filter.tab]}),
+    add: canSome(ability, 'draft', 'Order') ? `${ordersAddress}/new` : null,
+    tabs: contractTabs.map((tab) => ({
+      label: t('personnel.contract.tab', {tab: t(`personnel.contract.${tab}`), count: counts[tab]}),
+      href: addressOf(contractsAddress, fieldsOf({...filter, tab})),
+      current: tab === filter.tab,
+    })),
+    filters: {href: addressOf(`${contractsAddress}/filters`, fields), count: chips.length},
+    chips,
+    clear: addressOf(contractsAddress, fieldsOf({...filter, unit: ''})),
+    export: canSome(ability, 'export', 'Official')
+      ? {href: addressOf(`${contractsAddress}/export.xlsx`, fields), count: null}
+      : null,
+    items: rows.map((row) => contractItem(row, {...read, drafts: canSome(ability, 'draft', 'Order')}, t)),
+    next:
+      later && last
+        ? addressOf(contractsAddress, [...fields, ['after', writePlace({...last, day: last.endsOn})]])
+        : null,
+    total: counts[filter.tab],
+    empty:
+      rows.length > 0
+        ? null
+        : {
+            why: t(`personnel.contract.empty.${filter.tab}`),
+            todo: null,
+            action: chips.length > 0 ? {label: t('list.clear'), href: contractsAddress} : null,
+          },
+  }
+}
+
+export function contractItem(
+  row: ContractRow,
+  {
+    contracts,
+    renewals,
+    directory,
+    today,
+    drafts,
+  }: Pick<ContractsRead, 'contracts' | 'renewals' | 'directory' | 'today'> & {drafts: boolean},
+  t: Translate,
+) {
+  const contract = contracts.get(row.id)?.at(-1)
+  const renewal = renewals.get(row.id)
+  return {
+    id: row.id,
+    href: officialAddress(row.id),
+    name: fullName(row),
+    position: row.positionTitle,
+    unit: directory.get(row.unitId)?.label ?? '',
+    number: String(contract?.details.contractNumber ?? ''),
+    from: contract?.validFrom ?? null,
+    to: row.endsOn === noEnd ? null : row.endsOn,
+    left: leftOf(today, row.endsOn, t),
+    renew: !renewal && drafts ? startAddress('renew', row.id) : null,
+    renewal: renewal ? {label: t(`order.state.${renewal.state}`), href: orderAddress(renewal.orderId)} : null,
+  }
+}
+
+function leftOf(today: Day, endsOn: Day, t: Translate): string {
+  if (endsOn === noEnd) return t('personnel.contract.notRecorded')
+  const days = daysBetween(today, endsOn)
+  return days < 0 ? t('personnel.contract.over', {count: -days}) : t('personnel.retirement.left', {count: days})
+}

@@ -1,0 +1,84 @@
+import {canSome, type Parts} from '#core'
+import {notFound} from '#lib'
+import {takeSheet} from '#services/exports'
+import {type Ctx, filtersPage, isFetched, queryOf, type Routes, show, wordsFor} from '#web'
+import {type DayPlace, readPlace} from '../day-place.ts'
+import {contractsOf} from '../entry/entry.store.ts'
+import {pageSize, unitsWithin} from '../official/list/list.ts'
+import {ordersUnderWay} from '../order/list/list.store.ts'
+import {addressOf} from '../position/position-list.ts'
+import {directoryFor} from '../unit/unit-directory.ts'
+import {unitFilter} from '../unit/unit-filter.ts'
+import {contractsPage} from './contract.page.ts'
+import {contractRows, countContracts} from './contract.store.ts'
+import {contractsAddress, fieldsOf, foreseenUntil, readContractFilter} from './contract.ts'
+import {contractSheet} from './contract-workbook.ts'
+
+/** The contracts that end soon, and whether their renewal is under way, as a page and a workbook. */
+export function contractRoutes(router: Routes, parts: Parts): void {
+  router.get(contractsAddress, async (ctx) => {
+    const after = readPlace(queryOf(ctx as Ctx).after ?? '')
+    const read = await readContracts(ctx as Ctx, parts, after)
+    show(
+      ctx as Ctx,
+      parts,
+      'personnel/official/contracts',
+      contractsPage(read, ctx.state.caller.ability, wordsFor(ctx as Ctx)),
+    )
+  })
+  router.get(`${contractsAddress}/filters`, (ctx) => showFilters(ctx as Ctx, parts))
+  router.get(`${contractsAddress}/export.xlsx`, (ctx) => sendWorkbook(ctx as Ctx, parts))
+}
+
+async function askedOf(ctx: Ctx, parts: Parts) {
+  const {ability} = ctx.state.caller
+  if (!canSome(ability, 'read', 'Official')) throw notFound()
+  const filter = readContractFilter(queryOf(ctx))
+  const directory = await directoryFor(parts.db, ability)
+  const units = filter.unit === '' ? null : unitsWithin(directory, filter.unit)
+  const today = parts.clock.today()
+  return {ability, filter, directory, today, asked: {units, until: foreseenUntil(today)}}
+}
+
+async function readContracts(ctx: Ctx, parts: Parts, after: DayPlace | null) {
+  const {db} = parts
+  const {ability, filter, directory, today, asked} = await askedOf(ctx, parts)
+  const reading = {...asked, may: 'read' as const}
+  const found = await contractRows(db, ability, reading, {tab: filter.tab, after, limit: pageSize + 1})
+  const rows = found.slice(0, pageSize)
+  const ids = rows.map(({id}) => id)
+  return {
+    rows,
+    later: found.length > pageSize,
+    counts: await countContracts(db, ability, reading),
+    contracts: await contractsOf(db, ids),
+    renewals: await ordersUnderWay(db, ability, ids, ['renew']),
+    filter,
+    directory,
+    today,
+  }
+}
+
+async function showFilters(ctx: Ctx, parts: Parts): Promise<void> {
+  const {filter, directory} = await askedOf(ctx, parts)
+  const t = wordsFor(ctx)
+  const place = {
+    list: t('personnel.contract.many'),
+    action: contractsAddress,
+    back: addressOf(contractsAddress, fieldsOf(filter)),
+    chosen: {unit: filter.unit},
+    count: filter.unit ? 1 : 0,
+    keep: [{name: 'tab', value: filter.tab}],
+    fetched: isFetched(ctx),
+  }
+  show(ctx, parts, 'filters', filtersPage(place, [unitFilter(directory)], t))
+}
+
+async function sendWorkbook(ctx: Ctx, parts: Parts): Promise<void> {
+  const {ability, filter, directory, today, asked} = await askedOf(ctx, parts)
+  if (!canSome(ability, 'export', 'Official')) throw notFound()
+  const sheet = contractSheet(parts, ctx.state.caller, {question: asked, filter, directory, today}, wordsFor(ctx))
+  const taken = await takeSheet(parts, ctx.state.caller, sheet, {form: 'xlsx'})
+  ctx.attachment(`${sheet.name}.xlsx`)
+  ctx.body = Buffer.from(taken?.bytes ?? [])
+}

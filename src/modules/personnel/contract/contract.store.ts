@@ -1,0 +1,107 @@
+import {type RawBuilder, type SqlBool, sql} from 'kysely'
+import {type Ability, type Reader, reaches, visible} from '#core'
+import {keptCounts} from '#lib'
+import type {Day} from '#thai'
+import type {DayPlace} from '../day-place.ts'
+import {leftService} from '../official/official-status.ts'
+import {contracted} from '../order/renewal/renewal.ts'
+import type {ContractTab} from './contract.ts'
+
+/**
+ * `units` is null for all units. `may` selects the officials whom the reader may read, or only those he may also
+ * export.
+ */
+export type ContractQuestion = {units: readonly string[] | null; until: Day; may: 'read' | 'export'}
+
+/** The last day for people without a contract, which sorts them after all others. */
+export const noEnd = '9999-12-31'
+
+const endsOn = sql<string>`coalesce(contract.ends_on, ${noEnd})`
+
+/** Government employees in service with the last day of their latest contract. */
+function allEmployed(db: Reader) {
+  const contracts = db
+    .selectFrom('officialEntry')
+    .select(({fn}) => ['officialId', fn.max('validTo').as('endsOn')])
+    .where('kind', '=', 'contract')
+    .where('supersededAt', 'is', null)
+    .groupBy('officialId')
+  return db
+    .selectFrom('official')
+    .leftJoin(contracts.as('contract'), 'contract.officialId', 'official.id')
+    .where('official.personnelType', '=', contracted)
+    .where('official.status', '<>', leftService)
+}
+
+/** Those whose contracts the reader may see. */
+function employed(db: Reader, ability: Ability, {units, may}: ContractQuestion) {
+  let query = allEmployed(db).where(visible(ability, 'read', 'Official', 'official', 'contract'))
+  if (may === 'export') query = query.where(visible(ability, 'export', 'Official', 'official'))
+  if (units)
+    query = query.where(units.length > 0 ? sql<SqlBool>`official.unit_id in (${sql.join(units)})` : sql<SqlBool>`0 = 1`)
+  return query
+}
+
+const within = (tab: ContractTab, until: Day): RawBuilder<SqlBool> => {
+  if (tab === 'none') return sql`contract.ends_on is null`
+  return tab === 'due' ? sql`contract.ends_on <= ${until}` : sql`contract.ends_on > ${until}`
+}
+
+const {kept, forget} = keptCounts()
+
+/** Call this after changing officials or their contracts, so that the next question looks again. */
+export const forgetContracts = forget
+
+/** To find these, the database goes through every contract ever recorded. */
+const allDue = kept((db: Reader, until: Day) =>
+  allEmployed(db).select(['official.id', 'official.unitId']).where(within('due', until)).execute(),
+)
+
+/** The number of contracts that end by a day, as old as a moment at most. */
+export const countDue = async (db: Reader, ability: Ability, until: Day): Promise<number> =>
+  (await allDue(db, until)).filter((official) => reaches(ability, 'read', 'Official', official, 'contract')).length
+
+export async function countContracts(
+  db: Reader,
+  ability: Ability,
+  asked: ContractQuestion,
+): Promise<Record<ContractTab, number>> {
+  const count = (tab: ContractTab) =>
+    sql<number>`coalesce(sum(case when ${within(tab, asked.until)} then 1 else 0 end), 0)`
+  const found = await employed(db, ability, asked)
+    .select([count('due').as('due'), count('later').as('later'), count('none').as('none')])
+    .executeTakeFirstOrThrow()
+  return {due: Number(found.due), later: Number(found.later), none: Number(found.none)}
+}
+
+export type ContractRow = Awaited<ReturnType<typeof contractRows>>[number]
+
+/** In order of the last day, then of name; at most `limit` after a place. */
+export const contractRows = (
+  db: Reader,
+  ability: Ability,
+  asked: ContractQuestion,
+  {tab, after, limit}: {tab: ContractTab; after: DayPlace | null; limit: number},
+) =>
+  employed(db, ability, asked)
+    .select([
+      'official.id',
+      'official.title',
+      'official.firstName',
+      'official.surname',
+      'official.positionTitle',
+      'official.unitId',
+      'official.sortKey',
+      endsOn.as('endsOn'),
+    ])
+    .where(within(tab, asked.until))
+    .$if(after !== null, (query) =>
+      query.where(
+        sql<SqlBool>`(${endsOn} > ${after?.day ?? ''} or (${endsOn} = ${after?.day ?? ''} and (official.sort_key > ${after?.sortKey ?? ''} or (official.sort_key = ${after?.sortKey ?? ''} and official.id > ${after?.id ?? ''}))))`,
+      ),
+    )
+    .orderBy(endsOn)
+    .orderBy('official.sortKey')
+    .orderBy('official.id')
+    .limit(sql.lit(limit))
+    .execute()

@@ -1,0 +1,61 @@
+// Writes the results of an appraisal round into the files of many officials, with the same few statements for all of
+// them.
+import {inBatches, insertMany, type Work} from '#core'
+import {newId} from '#lib'
+import type {Day} from '#thai'
+import {entriesOfDay, supersedeEntries} from './entry.store.ts'
+import type {Entry} from './entry.ts'
+import {addedRow} from './entry-batch.actions.ts'
+import {entryEvent, fieldsOfEntry} from './entry-event.ts'
+
+const kind = 'appraisal'
+
+/** `round` is the name of the round in the file. `score` is out of a hundred with two decimals: `87.50`. */
+export type AppraisalResult = {
+  officialId: string
+  unitId: string
+  endedOn: Day
+  round: string
+  grade: string
+  score: string | null
+}
+
+/**
+ * Writes results into the files, each dated on the last day of its round. A result that has changed since is
+ * corrected, with `reason`. The caller must check that the actor may write them.
+ * @returns how many files changed
+ */
+export async function recordAppraisalResults(
+  work: Work,
+  results: readonly AppraisalResult[],
+  reason: string,
+): Promise<number> {
+  const ids = results.map(({officialId}) => officialId)
+  const before = new Map<string, Entry>()
+  for (const day of new Set(results.map(({endedOn}) => endedOn)))
+    for (const entry of await entriesOfDay(work.db, ids, kind, day)) before.set(keyOf(entry), entry)
+  const said = results.flatMap((result) => {
+    const {officialId, endedOn: validFrom, round, grade, score} = result
+    const details = {appraisalRound: round, appraisalGrade: grade, appraisalScore: score}
+    const was = before.get(keyOf({officialId, validFrom, details}))
+    if (was?.details.appraisalGrade === grade && was.details.appraisalScore === score) return []
+    return [{result, was, details}]
+  })
+  const rows = said.map(({result: {officialId, endedOn: validFrom}, was, details}) => {
+    const row = addedRow(work, newId(), {officialId, kind, validFrom, validTo: null, details})
+    return was ? {...row, entryId: was.entryId, deed: 'corrected', reason, version: was.version + 1} : row
+  })
+  const wrong = said.flatMap(({was}) => (was ? [was.id] : []))
+  await inBatches(wrong, (batch) => supersedeEntries(work.db, batch, {at: work.now, name: work.actor.name}))
+  await insertMany(work.db, 'officialEntry', rows)
+  for (const [at, {result, was, details}] of said.entries())
+    work.record({
+      ...entryEvent(was ? 'corrected' : 'recorded', {entryId: rows[at]?.entryId ?? '', kind}, result.unitId),
+      ...(was && {before: fieldsOfEntry(was), reason}),
+      after: fieldsOfEntry({kind, validFrom: result.endedOn, validTo: null, details}),
+    })
+  return said.length
+}
+
+const keyOf = ({officialId, validFrom, details}: Pick<Entry, 'officialId' | 'validFrom' | 'details'>): string =>
+  `${officialId} ${validFrom} ${details.appraisalRound}`

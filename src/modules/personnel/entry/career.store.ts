@@ -1,0 +1,87 @@
+// What the files say of level, pay, decorations and penalties over the years, for all whom somebody keeps.
+
+import {type Ability, type Reader, visible} from '#core'
+import {bangkokDay, type Day, fullName} from '#thai'
+import {postName} from '../official/official.ts'
+import {leftService, suspended} from '../official/official-status.ts'
+import {type Break, breaksOf} from '../official/tenure/index.ts'
+
+export type Career = {
+  id: string
+  unitId: string
+  name: string
+  post: string
+  personnelType: string
+  /** Type and level of a civil servant, `วิชาการ ชำนาญการ`; the group of a contract; else null. */
+  grade: string | null
+  enteredOn: Day
+  /** His times out of service, which no count of years includes. */
+  breaks?: Break[]
+  stands: 'serves' | 'suspended' | 'left'
+  /** The earliest day for which the file shows him at this level and at no other since. */
+  levelSince: Day | null
+  /** In satang, latest first, each from the earliest day for which the file shows it. */
+  pay: {since: Day; salary: number | null}[]
+  decorations: {on: Day; name: string}[]
+  penalties: {on: Day; name: string}[]
+}
+
+/** In the order of their names. */
+export async function careersFor(db: Reader, ability: Ability): Promise<Career[]> {
+  const kept = db.selectFrom('official').where(visible(ability, 'export', 'Official', 'official'))
+  const holding = <T extends 'officialPosting' | 'officialSalary' | 'officialStatus' | 'officialEntry'>(table: T) =>
+    db
+      .selectFrom(table as 'officialPosting')
+      .where('officialId', 'in', kept.select('id'))
+      .where('supersededAt', 'is', null)
+      .orderBy('validFrom', 'desc')
+      .orderBy('id', 'desc') as unknown as ReturnType<typeof db.selectFrom<T>>
+  const [officials, postings, salaries, statuses, entries] = await Promise.all([
+    kept.selectAll().orderBy('sortKey').orderBy('id').execute(),
+    holding('officialPosting')
+      .select(['officialId', 'validFrom', 'positionSince', 'positionType', 'positionLevel'])
+      .where('pending', '=', 0)
+      .execute(),
+    holding('officialSalary')
+      .select(['officialId', 'validFrom', 'recordedAt', 'salary'])
+      .where('pending', '=', 0)
+      .execute(),
+    holding('officialStatus').select(['officialId', 'validFrom', 'status']).where('pending', '=', 0).execute(),
+    holding('officialEntry')
+      .select(['officialId', 'validFrom', 'kind', 'details'])
+      .where('kind', 'in', ['decoration', 'penalty', 'contract'])
+      .execute(),
+  ])
+  const byOfficial = <Row extends {officialId: string}>(rows: Row[]) => Map.groupBy(rows, ({officialId}) => officialId)
+  const [posted, paid, noted] = [byOfficial(postings), byOfficial(salaries), byOfficial(entries)]
+  const statusesById = byOfficial(statuses.reverse())
+  return officials.map((row) => {
+    const named = (kind: string, field = kind) =>
+      (noted.get(row.id) ?? [])
+        .filter((entry) => entry.kind === kind)
+        .map(({validFrom, details}) => ({on: validFrom ?? '', name: String(JSON.parse(details)[field] ?? '')}))
+    const posts = posted.get(row.id) ?? []
+    const other = posts.findIndex(
+      (each) => each.positionType !== row.positionType || each.positionLevel !== row.positionLevel,
+    )
+    const days = posts
+      .slice(0, other < 0 ? undefined : other)
+      .flatMap((each) => each.validFrom ?? each.positionSince ?? [])
+    return {
+      ...{id: row.id, unitId: row.unitId, name: fullName(row), post: postName(row)},
+      ...{personnelType: row.personnelType, enteredOn: row.enteredOn},
+      grade: row.positionLevel
+        ? `${row.positionType} ${row.positionLevel}`
+        : named('contract', 'payGroup')[0]?.name || null,
+      breaks: breaksOf(row.enteredOn, statusesById.get(row.id) ?? []),
+      stands: row.status === leftService ? 'left' : row.status === suspended ? 'suspended' : 'serves',
+      levelSince: days.at(-1) ?? null,
+      pay: (paid.get(row.id) ?? []).map((each) => ({
+        since: each.validFrom ?? bangkokDay(each.recordedAt),
+        salary: each.salary,
+      })),
+      decorations: named('decoration'),
+      penalties: named('penalty'),
+    }
+  })
+}

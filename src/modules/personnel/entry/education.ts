@@ -1,0 +1,67 @@
+// An official's education (วุฒิการศึกษา) is the highest of what was typed for him and the degrees in his file. It is
+// worked out when it is read, so that a corrected or removed degree leaves nothing behind.
+import {type Reader, translator} from '#core'
+import {arabicDigits} from '#thai'
+import {entriesOfKind} from './entry.store.ts'
+import type {Entry} from './entry.ts'
+
+/** The levels of a degree, highest first, each with the words that name it in a typed text. */
+const levels: readonly (readonly [string, RegExp])[] = [
+  ['doctor', /(?:ปริญญา|ป\.) ?เอก|ดุษฎีบัณฑิต|[ก-๙]\.ด\./],
+  ['master', /(?:ปริญญา|ป\.) ?โท|มหาบัณฑิต|[ก-๙]\.ม\.(?![ก-๙\d])/],
+  ['bachelor', /(?<!ต่ำกว่า)(?:ปริญญา|ป\.) ?ตรี|บัณฑิต|[ก-๙]\.บ\./],
+  ['diploma', /ปวส|ปวท|อนุปริญญา|ต่ำกว่าปริญญา/],
+  ['vocational', /ปวช/],
+  ['secondary', /มัธยม|^ม\.(?:ศ\.)? ?\d/],
+  ['primary', /ประถม|^ป\. ?\d/],
+]
+
+const longest = 255
+
+type Educated = {id: string; education: string | null}
+type Degree = Pick<Entry, 'details'>
+
+const rankOf = ({details}: Degree): number => levels.findIndex(([level]) => level === details.educationLevel)
+
+/** `degrees` are the valid ones, earliest first. A typed text of unknown level may be the higher one, so it stays too. */
+export function educationOf(typed: string | null, degrees: readonly Degree[]): string | null {
+  const highest = degrees.toSorted((a, b) => rankOf(b) - rankOf(a)).at(-1)
+  if (!highest) return typed
+  const {educationLevel, degree} = highest.details
+  const name = `${translator('th')(`entry.value.educationLevel.${educationLevel}`)} ${degree}`.slice(0, longest)
+  if (typed === null) return name
+  const typedRank = levels.findIndex(([, words]) => words.test(arabicDigits(typed)))
+  if (typedRank < 0) return `${name} / ${typed}`.slice(0, longest)
+  return typedRank <= rankOf(highest) ? typed : name
+}
+
+export const degreesOf = (db: Reader, officialIds: string[]) => entriesOfKind(db, officialIds, 'education')
+
+/** The officials with their education as it is shown. These rows must not be written back. */
+export async function withEducation<Row extends Educated>(db: Reader, rows: readonly Row[]): Promise<Row[]> {
+  const degrees = await degreesOf(
+    db,
+    rows.map(({id}) => id),
+  )
+  return rows.map((row) => {
+    const own = degrees.get(row.id)
+    return own ? {...row, education: educationOf(row.education, own)} : row
+  })
+}
+
+/**
+ * What to store when a form or a workbook sends an education. What is shown already is no change, and neither is a text
+ * that a degree would hide; then `problem` names that degree.
+ */
+export function educationToStore(stored: string | null, sent: string | null, degrees: readonly Degree[]) {
+  if (sent === stored || sent === educationOf(stored, degrees)) return {education: stored, problem: null}
+  const degree = educationOf(null, degrees)
+  if (sent === null || degree === null || sent === degree || educationOf(sent, degrees) !== degree)
+    return {education: sent, problem: null}
+  return {education: stored, problem: {key: 'official.form.higherDegree', values: {degree}}}
+}
+
+/** The same for one official. A field that could not be read is undefined, and counts as unchanged. */
+export async function educationOfForm(db: Reader, {id, education}: Educated, sent: string | null = education) {
+  return educationToStore(education, sent, (await degreesOf(db, [id])).get(id) ?? [])
+}

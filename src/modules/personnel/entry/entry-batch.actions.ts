@@ -1,0 +1,42 @@
+// Writes entries for many officials at once. Each statement covers all of them.
+import {insertMany, type Work} from '#core'
+import {newId} from '#lib'
+import type {EntryTable} from '../tables.ts'
+import type {Entry} from './entry.ts'
+import {entryEvent, fieldsOfEntry} from './entry-event.ts'
+import type {EntryGiven} from './entry-form.ts'
+import type {EntryKind} from './entry-kind.ts'
+
+export type NewEntry = {official: {id: string; unitId: string}; kind: EntryKind; given: EntryGiven}
+
+/** Adds entries that were checked before, for somebody who may keep all of them. @throws Refusal forbidden */
+export async function recordEntries(work: Work, entries: readonly NewEntry[]): Promise<void> {
+  const rows = entries.map(({official, kind, given: {validFrom, validTo, details}}) => {
+    work.require('correct', 'Official', official)
+    return addedRow(work, newId(), {officialId: official.id, kind: kind.name, validFrom, validTo, details})
+  })
+  await insertMany(work.db, 'officialEntry', rows)
+  for (const [at, {official, kind, given}] of entries.entries())
+    work.record({
+      ...entryEvent('recorded', {entryId: rows[at]?.entryId ?? '', kind: kind.name}, official.unitId),
+      after: fieldsOfEntry({kind: kind.name, ...given}),
+    })
+}
+
+type Added = Pick<Entry, 'officialId' | 'kind' | 'validFrom' | 'validTo' | 'details'>
+
+/** The row of a new entry. */
+export const addedRow = (work: Work, id: string, {details, ...said}: Added): EntryTable => ({
+  id,
+  entryId: id,
+  ...said,
+  details: JSON.stringify(details),
+  deed: 'added',
+  reason: null,
+  recordedAt: work.now,
+  recordedByName: work.actor.name,
+  supersededAt: null,
+  supersededByName: null,
+  removed: 0,
+  version: 1,
+})

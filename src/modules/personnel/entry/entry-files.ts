@@ -1,0 +1,31 @@
+// Documents attached to an entry. They are stored encrypted, and whoever may read the entry may read them.
+
+import type {Work} from '#core'
+import type {Keys} from '#lib'
+import {storeFile} from '#services/files'
+import type {Upload} from '#web'
+import {type EntryKind, subjectOf} from './entry-kind.ts'
+
+export const paperKinds = ['pdf', 'jpg', 'png'] as const
+
+/** @throws Refusal invalid at `document` when a file is too large or of another kind */
+export async function attachAll(
+  work: Work,
+  keys: Keys,
+  kind: EntryKind,
+  {entryId}: {entryId: string},
+  {unitId}: {unitId: string},
+  uploads: readonly Upload[],
+): Promise<void> {
+  for (const {name, bytes} of uploads.filter(({field}) => field === 'document'))
+    await storeFile(work, {
+      name,
+      bytes,
+      subject: subjectOf(kind),
+      subjectId: entryId,
+      unitId,
+      kinds: paperKinds,
+      sealWith: keys,
+      field: 'document',
+    })
+}

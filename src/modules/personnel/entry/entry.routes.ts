@@ -1,0 +1,128 @@
+import {inWork, type Parts, recordSeen, type Work} from '#core'
+import {idPattern, notFound} from '#lib'
+import {filesForMany} from '#services/files'
+import {type Ctx, callerOf, type Done, formRoute, type Given, type Routes, show, wordsFor} from '#web'
+import {noteFileViewed} from '../official/file/index.ts'
+import {visibleOfficial} from '../official/official-file.store.ts'
+import type {OfficialRow} from '../official/official-row.ts'
+import {answerOf, asksOf} from '../owner/asks-answered.ts'
+import {answerByCorrection} from '../owner/owner.actions.ts'
+import {copyEvidence} from '../owner/request-files.ts'
+import {
+  correctEntry,
+  endEntry,
+  mayKeep,
+  mayRead,
+  recordEntry,
+  removeEntry,
+  requireKeep,
+  type Sent,
+} from './entry.actions.ts'
+import {entriesPage, entryVerbForm, newEntryForm} from './entry.page.ts'
+import {entriesOf, entryHolding, orderedEntryIds} from './entry.store.ts'
+import {entriesAddress} from './entry.ts'
+import {type EntryKind, entryKind, subjectOf} from './entry-kind.ts'
+import {type EntryVerb, requireByHand, verbsBesideOrder} from './entry-ordered.ts'
+import {noteFamilyViewed} from './family.actions.ts'
+
+const base = '/personnel/officials/:id/entries/:kind'
+
+/** The pages for the entries of a file, the same for every kind. */
+export function entryRoutes(router: Routes, parts: Parts): void {
+  router.get(base, (ctx) => showKind(ctx as Ctx, parts))
+  formRoute(router, {
+    path: `${base}/new`,
+    action: base,
+    show: (ctx, given) => showNew(ctx, parts, given),
+    submit: (ctx) =>
+      change(ctx, parts, 'recorded', (work, place, sent) => recordEntry(work, place, sent)).then((done) => ({
+        ...done,
+        created: true as const,
+      })),
+  })
+  const verbs: Record<EntryVerb, Act> = {
+    correction: (work, place, sent, id) => correctEntry(work, place, id, sent),
+    end: (work, place, {body}, id) => endEntry(work, place, id, body),
+    removal: (work, place, {body}, id) => removeEntry(work, place, id, body),
+  }
+  for (const [verb, act] of Object.entries(verbs) as [EntryVerb, Act][])
+    formRoute(router, {
+      path: `${base}/:entry/${verb}`,
+      show: (ctx, given) => showVerb(ctx, parts, verb, given),
+      submit: (ctx) => change(ctx, parts, verb, act),
+    })
+}
+
+/** The official and the kind in the address, if the reader may see both. */
+async function placeOf(ctx: Ctx, parts: Parts): Promise<{row: OfficialRow; kind: EntryKind}> {
+  const {id = '', kind: named = ''} = ctx.params
+  const {ability} = ctx.state.caller
+  const kind = entryKind(named)
+  const row = kind && idPattern.test(id) ? await visibleOfficial(parts.db, ability, id) : undefined
+  if (!kind || !row || !mayRead(ability, kind, row)) throw notFound()
+  return {row, kind}
+}
+
+const wordsOf = (ctx: Ctx) => ({t: wordsFor(ctx), lang: ctx.state.lang})
+
+async function showKind(ctx: Ctx, parts: Parts): Promise<void> {
+  const {row, kind} = await placeOf(ctx, parts)
+  const {caller} = ctx.state
+  if (kind.narrow && row.id !== caller.actor.officialId)
+    await recordSeen(parts, caller, (work) => noteFamilyViewed(work, row))
+  if (!kind.narrow) await noteFileViewed(parts, caller, row)
+  const entries = await entriesOf(parts.db, row.id, [kind.name])
+  const ids = [...new Set(entries.map(({entryId}) => entryId))]
+  const files = await filesForMany(parts, subjectOf(kind), ids, wordsFor(ctx))
+  const keeps = mayKeep(caller.ability, kind, row)
+  const ordered = {ids: await orderedEntryIds(parts.db, ids), verbs: verbsBesideOrder(caller.ability, kind, row)}
+  const read = {row, kind, entries, files, keeps, ordered, today: parts.clock.today()}
+  show(ctx, parts, 'personnel/entry/index', entriesPage(read, wordsOf(ctx)))
+}
+
+async function showNew(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const {row, kind} = await placeOf(ctx, parts)
+  requireKeep(ctx.state.caller, kind, row)
+  if (given.values === null && kind.of && kind.of !== row.personnelType) throw notFound()
+  const known = kind.name === 'name' ? nameKnown(row) : {}
+  const asks = await asksOf(ctx, parts, row.id)
+  show(ctx, parts, 'form', newEntryForm({row, kind, given, t: wordsFor(ctx), asks}, known), given.status)
+}
+
+/** The form begins with the present name, because most people change only their surname. */
+const nameKnown = ({title, firstName, surname}: OfficialRow): Record<string, string> => ({
+  formerTitle: title,
+  formerFirstName: firstName,
+  formerSurname: surname,
+  newTitle: title,
+  newFirstName: firstName,
+})
+
+async function showVerb(ctx: Ctx, parts: Parts, verb: EntryVerb, given: Given): Promise<void> {
+  const {row, kind} = await placeOf(ctx, parts)
+  requireKeep(ctx.state.caller, kind, row)
+  const entry = await entryHolding(parts.db, row.id, kind.name, String(ctx.params.entry))
+  if (!entry || (verb === 'end' && kind.to === 'none')) throw notFound()
+  await requireByHand(parts.db, ctx.state.caller.ability, {kind, row, entryId: entry.entryId, verb})
+  const words = wordsOf(ctx)
+  const asks = await asksOf(ctx, parts, row.id)
+  const page = entryVerbForm({row, kind, given, t: words.t, asks}, entry, verb, words)
+  show(ctx, parts, 'form', page, given.status)
+}
+
+type Place = {officialId: string; kind: EntryKind}
+type Act = (work: Work, place: Place, sent: Sent, entryId: string) => Promise<unknown>
+
+async function change(ctx: Ctx, parts: Parts, said: string, act: Act): Promise<Done> {
+  const {row, kind} = await placeOf(ctx, parts)
+  const sent = {body: ctx.state.body, uploads: ctx.state.uploads, keys: parts.keys}
+  let answers = false
+  const location = await inWork(parts, callerOf(ctx), async (work) => {
+    const addedId = await act(work, {officialId: row.id, kind}, sent, String(ctx.params.entry ?? ''))
+    answers = await answerByCorrection(work, row.id, answerOf(ctx))
+    if (answers && said !== 'removal')
+      await copyEvidence(work, parts.keys, answerOf(ctx).requestId ?? '', kind, String(ctx.params.entry ?? addedId))
+    return entriesAddress(row.id, kind)
+  })
+  return {location, said: {key: answers ? 'entry.owner.saidCorrected' : `entry.said.${said}`}}
+}

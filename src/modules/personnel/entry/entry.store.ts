@@ -1,0 +1,228 @@
+import {type Expression, type SqlBool, sql} from 'kysely'
+import {type Ability, askPlainly, inBatches, insertMany, type Reader, visible, type Writer} from '#core'
+import {type Day, endOfTime} from '#thai'
+import type {EntryTable} from '../tables.ts'
+import type {Details, Entry} from './entry.ts'
+import {entryKind, entryKinds} from './entry-kind.ts'
+
+const read = (row: EntryTable): Entry => ({...row, details: JSON.parse(row.details) as Details})
+
+const columns = `id, entry_id as entryId, official_id as officialId, kind, valid_from as validFrom, valid_to as validTo,
+  details, deed, reason, recorded_at as recordedAt, recorded_by_name as recordedByName, superseded_at as supersededAt,
+  superseded_by_name as supersededByName, removed, version`
+
+/**
+ * The entries of an official in these kinds that begin by a day, in order of recording, including corrected ones; also
+ * later changes of name, which tell the earlier one. The caller must check which kinds the reader may see.
+ */
+export async function entriesOf(
+  db: Reader,
+  officialId: string,
+  kinds: readonly string[],
+  until: Day = endOfTime,
+): Promise<Entry[]> {
+  if (kinds.length === 0) return []
+  const rows = await askPlainly<EntryTable>(db, entriesBegun, [officialId, until])
+  const erased = rows.flatMap(({kind, removed, entryId}) => (removed === 1 && entryKind(kind)?.erased ? [entryId] : []))
+  return rows
+    .filter(({kind, entryId}) => kinds.includes(kind) && !erased.includes(entryId))
+    .map(read)
+    .sort((a, b) => (a.id < b.id ? -1 : 1))
+}
+
+/** An official has few entries: reading all of them takes less time than looking for their kinds. */
+const entriesBegun = `select ${columns} from official_entry
+  where official_id = ? and (coalesce(valid_from, '') <= ? or kind = 'name')`
+
+/** The valid contracts of each of these officials, in order of their days. */
+export const contractsOf = (db: Reader, officialIds: string[]) => entriesOfKind(db, officialIds, 'contract')
+
+/** The same for any kind of entry. */
+export async function entriesOfKind(db: Reader, officialIds: string[], kind: string): Promise<Map<string, Entry[]>> {
+  const found: Entry[] = []
+  await inBatches(officialIds, async (batch) => {
+    const rows = await db
+      .selectFrom('officialEntry')
+      .selectAll()
+      .where('officialId', 'in', batch)
+      .where('kind', '=', kind)
+      .where('supersededAt', 'is', null)
+      .orderBy('validFrom')
+      .execute()
+    found.push(...rows.map(read))
+  })
+  return Map.groupBy(found, ({officialId}) => officialId)
+}
+
+/** The valid entries of one kind that begin on a day, for all these officials. */
+export async function entriesOfDay(
+  db: Reader,
+  officialIds: string[],
+  kind: string,
+  validFrom: string,
+): Promise<Entry[]> {
+  const found: Entry[] = []
+  await inBatches(officialIds, async (batch) => {
+    const rows = await db
+      .selectFrom('officialEntry')
+      .selectAll()
+      .where('officialId', 'in', batch)
+      .where('kind', '=', kind)
+      .where('validFrom', '=', validFrom)
+      .where('supersededAt', 'is', null)
+      .execute()
+    found.push(...rows.map(read))
+  })
+  return found
+}
+
+/** The valid row of an entry of one official. */
+export async function entryHolding(
+  db: Reader,
+  officialId: string,
+  kind: string,
+  entryId: string,
+): Promise<Entry | undefined> {
+  const row = await db
+    .selectFrom('officialEntry')
+    .selectAll()
+    .where('entryId', '=', entryId)
+    .where('officialId', '=', officialId)
+    .where('kind', '=', kind)
+    .where('supersededAt', 'is', null)
+    .executeTakeFirst()
+  return row && read(row)
+}
+
+/** Those of these entries that are still valid. */
+export async function entriesHeld(db: Reader, entryIds: string[]): Promise<Set<string>> {
+  const held = new Set<string>()
+  await inBatches(entryIds, async (batch) => {
+    const rows = await db
+      .selectFrom('officialEntry')
+      .select('entryId')
+      .where('entryId', 'in', batch)
+      .where('supersededAt', 'is', null)
+      .execute()
+    for (const {entryId} of rows) held.add(entryId)
+  })
+  return held
+}
+
+/** Those of one official's entries that an order wrote: each has the id of the order's line. */
+export async function orderedEntryIds(db: Reader, entryIds: string[]): Promise<Set<string>> {
+  const lines = db
+    .selectFrom('personnelOrderLine')
+    .select('id')
+    .where('id', 'in', ['', ...entryIds])
+  return new Set((await lines.execute()).map(({id}) => id))
+}
+
+export const insertEntry = (db: Writer, {details, ...row}: Entry) =>
+  db
+    .insertInto('officialEntry')
+    .values({...row, details: JSON.stringify(details)})
+    .execute()
+
+/** Writes the entries of an order. One that was taken back to be corrected goes on as its next version. */
+export const insertOrdered = (db: Writer, rows: EntryTable[]) =>
+  inBatches(rows, async (batch) => {
+    const ids = batch.map(({entryId}) => entryId)
+    const earlier = await db
+      .selectFrom('officialEntry')
+      .select(['entryId', 'version'])
+      .where('entryId', 'in', ids)
+      .orderBy('version')
+      .execute()
+    const last = new Map(earlier.map(({entryId, version}) => [entryId, version]))
+    await insertMany(
+      db,
+      'officialEntry',
+      batch.map((row) => ({...row, version: (last.get(row.entryId) ?? 0) + 1})),
+    )
+  })
+
+/** Marks a row as superseded. @returns whether it was still valid */
+export async function supersedeEntry(
+  db: Writer,
+  id: string,
+  by: {at: string; name: string; removed?: {reason: string}},
+): Promise<boolean> {
+  const {numUpdatedRows} = await db
+    .updateTable('officialEntry')
+    .set({
+      supersededAt: by.at,
+      supersededByName: by.name,
+      ...(by.removed ? {removed: 1, reason: by.removed.reason} : {}),
+    })
+    .where('id', '=', id)
+    .where('supersededAt', 'is', null)
+    .executeTakeFirst()
+  return numUpdatedRows > 0n
+}
+
+/** The same for many rows that the transaction has read. */
+export const supersedeEntries = (db: Writer, ids: string[], by: {at: string; name: string}) =>
+  db
+    .updateTable('officialEntry')
+    .set({supersededAt: by.at, supersededByName: by.name})
+    .where('id', 'in', ids)
+    .where('supersededAt', 'is', null)
+    .execute()
+
+/**
+ * The ids of the entries that a reader may see, which depends on the official and on the field that the kind belongs
+ * to.
+ */
+export function visibleEntryIds(db: Reader, ability: Ability) {
+  const allowed = entryKinds
+    .filter(({narrow}) => !narrow)
+    .map(
+      ({name, reads}): Expression<SqlBool> =>
+        sql<SqlBool>`(official_entry.kind = ${name} and ${visible(ability, 'read', 'Official', 'official', reads)})`,
+    )
+  return db
+    .selectFrom('officialEntry')
+    .innerJoin('official', 'official.id', 'officialEntry.officialId')
+    .select('officialEntry.entryId')
+    .where(sql<SqlBool>`(${sql.join(allowed, sql` or `)})`)
+}
+
+/** The same for the confidential kinds. */
+export const visibleFamilyIds = (db: Reader, ability: Ability) =>
+  db
+    .selectFrom('officialEntry')
+    .innerJoin('official', 'official.id', 'officialEntry.officialId')
+    .select('officialEntry.entryId')
+    .where('officialEntry.kind', '=', 'family')
+    .where(visible(ability, 'read', 'OfficialFamily', 'official'))
+
+/** The kind of each entry, which names it in the trail. */
+export async function kindsOfEntries(db: Reader, ids: string[]): Promise<Map<string, string>> {
+  const kinds = new Map<string, string>()
+  await inBatches(ids, async (batch) => {
+    const rows = await db
+      .selectFrom('officialEntry')
+      .select(['entryId', 'kind'])
+      .where('entryId', 'in', batch)
+      .where('version', '=', 1)
+      .execute()
+    for (const {entryId, kind} of rows) kinds.set(entryId, kind)
+  })
+  return kinds
+}
+
+/** The valid changes of name of many officials, in no particular order. */
+export async function nameEntriesOf(db: Reader, officialIds: string[]): Promise<Map<string, Entry[]>> {
+  const found: Entry[] = []
+  await inBatches(officialIds, async (batch) => {
+    const rows = await db
+      .selectFrom('officialEntry')
+      .selectAll()
+      .where('officialId', 'in', batch)
+      .where('kind', '=', 'name')
+      .execute()
+    found.push(...rows.map(read))
+  })
+  return Map.groupBy(found, ({officialId}) => officialId)
+}

@@ -1,0 +1,62 @@
+// An entry in an official's file, with the days on which it is true and its corrections.
+import type {Day} from '#thai'
+import {officialAddress} from '../official/official.ts'
+import type {EntryTable} from '../tables.ts'
+import type {EntryKind} from './entry-kind.ts'
+
+/** The entries of one kind in an official's file. */
+export const entriesAddress = (officialId: string, kind: {name: string}): string =>
+  `${officialAddress(officialId)}/entries/${kind.name}`
+
+export type Details = Record<string, string | number | null>
+
+/** An entry with its details parsed. */
+export type Entry = Omit<EntryTable, 'details'> & {details: Details}
+
+/** The moment as of which a file is read: what was true on `asOf`, as known at the end of `knownOn`. */
+export type Moment = {asOf: Day; knownOn: Day | null}
+
+/** The end of a day in Thailand. What was recorded before it was known on that day. */
+export const endOfDay = (day: Day): string => `${day}T17:00:00.000Z`
+
+type Recorded = {recordedAt: string; supersededAt: string | null}
+
+/** Whether a row was known and valid at the end of a day; without a day, whether it is valid now. */
+export function isKnown({recordedAt, supersededAt}: Recorded, knownOn: Day | null): boolean {
+  if (knownOn === null) return supersededAt === null
+  const end = endOfDay(knownOn)
+  return recordedAt < end && (supersededAt === null || supersededAt >= end)
+}
+
+export type EntryState = 'holds' | 'ended' | 'coming'
+export type EntryShown = {entry: Entry; state: EntryState}
+
+/**
+ * The entries of one kind as of a moment: those that were known then and had begun. With `coming`, also those that begin
+ * later. Latest first; entries without a day come last.
+ */
+export function entriesOn(
+  rows: readonly Entry[],
+  {shape}: Pick<EntryKind, 'shape'>,
+  {asOf, knownOn}: Moment,
+  coming = false,
+): EntryShown[] {
+  const known = rows.filter((row) => isKnown(row, knownOn)).sort(latestFirst)
+  const latest = known.find(({validFrom}) => (validFrom ?? '') <= asOf)
+  return known.flatMap((entry): EntryShown[] => {
+    if ((entry.validFrom ?? '') > asOf) return coming ? [{entry, state: 'coming'}] : []
+    if (shape === 'succession') return [{entry, state: entry === latest ? 'holds' : 'ended'}]
+    const over = shape === 'period' && entry.validTo !== null && entry.validTo < asOf
+    return [{entry, state: over ? 'ended' : 'holds'}]
+  })
+}
+
+/**
+ * On the same day, the entry that was added last comes first. Its own id decides, so that a correction does not move
+ * it.
+ */
+function latestFirst(a: Entry, b: Entry): number {
+  const [one, other] = [a.validFrom ?? '', b.validFrom ?? '']
+  if (one !== other) return one < other ? 1 : -1
+  return a.entryId < b.entryId ? 1 : a.entryId > b.entryId ? -1 : 0
+}

@@ -1,0 +1,121 @@
+import {sql} from 'kysely'
+import {inBatches, type Parts, type Reader} from '#core'
+import type {JudgedRecord, JudgedSubject} from '#core/rules'
+import {type Day, fullName} from '#thai'
+import {pastCircumstances} from './official/judged/judged.past.store.ts'
+import {type CircumstancesThen, circumstancesOn, official} from './official/judged/judged.ts'
+import {standingOn} from './official/moment/moment.store.ts'
+import {officialAddress} from './official/official.ts'
+import {readableNationalId} from './official/official-row.ts'
+import {leftService} from './official/official-status.ts'
+
+const columns = [
+  'id',
+  'title',
+  'firstName',
+  'surname',
+  'unitId',
+  'nationalIdSealed',
+  'birthDate',
+  'retiresOn',
+  'personnelType',
+  'positionType',
+  'positionLevel',
+  'onProbationSince',
+  'probationEvaluations',
+  'probationExtended',
+  'probationExtendedAgain',
+  'absentSince',
+  'absenceExcused',
+  'disciplinaryCaseOpenedOn',
+  'enteredOn',
+  'status',
+] as const
+
+const everybody = (db: Reader) => db.selectFrom('official').select(columns)
+
+/** Officials who have left service are no longer judged. */
+const inService = (db: Reader) => everybody(db).where('status', '<>', leftService)
+
+type RowOfToday = Awaited<ReturnType<ReturnType<typeof inService>['execute']>>[number]
+
+/** For a past day, some values may not be known. */
+type Row = Omit<RowOfToday, keyof CircumstancesThen> & CircumstancesThen
+
+type Which = Parameters<JudgedSubject['facts']>[1]
+
+async function rowsOf(db: Reader, which: Which, from: typeof inService): Promise<RowOfToday[]> {
+  if (!('ids' in which)) {
+    const all = from(db).orderBy('id').limit(sql.lit(which.limit))
+    return (which.after === null ? all : all.where('id', '>', which.after)).execute()
+  }
+  const rows: RowOfToday[] = []
+  await inBatches(which.ids, async (ids) => rows.push(...(await from(db).where('id', 'in', ids).execute())))
+  return rows
+}
+
+/** Those who were in service on another day, with their postings of that time. Reads on until the batch is full. */
+async function rowsOn(db: Reader, which: Which, day: Day): Promise<Row[]> {
+  if ('ids' in which) return servingOn(db, await rowsOf(db, which, everybody), day)
+  const found: Row[] = []
+  for (let after = which.after; ; ) {
+    const rows: RowOfToday[] = await rowsOf(db, {after, limit: which.limit}, everybody)
+    found.push(...(await servingOn(db, rows, day)))
+    after = rows.at(-1)?.id ?? null
+    if (rows.length < which.limit || found.length >= which.limit) return found.slice(0, which.limit)
+  }
+}
+
+/** The birth date and the retirement day are the same on every day, so a correction applies to past days as well. */
+async function servingOn(db: Reader, rows: RowOfToday[], day: Day): Promise<Row[]> {
+  const serving = (await standingOn(db, rows, day)).filter(({status}) => status !== leftService)
+  const ids = serving.map(({id}) => id)
+  const past = await pastCircumstances(db, ids)
+  return serving.map((row) => {
+    const known = past.get(row.id)
+    return known ? {...row, ...circumstancesOn(known, row, day)} : row
+  })
+}
+
+/**
+ * A null day means that it has not happened, and a null type or level that there is none (rules.md 2, null). Other
+ * facts are left out if they are not known: whether an absence is excused, a national id whose key is lost, and the
+ * number of evaluations on a past day.
+ */
+const factsOf = (row: Row, keys: Parts['keys']): JudgedRecord => ({
+  id: row.id,
+  label: fullName(row),
+  unitId: row.unitId,
+  facts: {
+    ...nationalIdFact(row, keys),
+    birthDate: row.birthDate,
+    retiresOn: row.retiresOn,
+    personnelType: row.personnelType,
+    positionType: row.positionType,
+    positionLevel: row.positionLevel,
+    onProbationSince: row.onProbationSince,
+    ...(row.probationEvaluations === null ? {} : {probationEvaluations: row.probationEvaluations}),
+    ...(row.probationExtended === null ? {} : {probationExtended: row.probationExtended === 1}),
+    probationExtendedAgain: row.probationExtendedAgain === 1,
+    absentSince: row.absentSince,
+    ...(row.absenceExcused === null ? {} : {absenceExcused: row.absenceExcused === 1}),
+    disciplinaryCaseOpenedOn: row.disciplinaryCaseOpenedOn,
+  },
+})
+
+function nationalIdFact(row: Row, keys: Parts['keys']): {nationalId?: string} {
+  const nationalId = readableNationalId(keys, row)
+  return nationalId === null ? {} : {nationalId}
+}
+
+/** Officials as the subject of rules of law. */
+export const judgedOfficial: JudgedSubject = {
+  subject: official,
+  record: 'Official',
+  async facts({db, keys}, which, on = null) {
+    const rows = on === null ? await rowsOf(db, which, inService) : await rowsOn(db, which, on)
+    return rows.map((row) => factsOf(row, keys))
+  },
+  mend: (id, fact) => `${officialAddress(id)}/correction#f-${fact}`,
+  keeper: 'hr-head',
+}

@@ -1,0 +1,24 @@
+// The next step for a new installation, shown to those who can take it. There is only one at a time, because each
+// needs the one before.
+import {canSome, type Slice} from '#core'
+import {holdersOf} from '#services/accounts'
+import type {Tile} from '#services/tasks'
+import {isEmpty} from './first-steps.store.ts'
+import {importsAddress} from './import/import.ts'
+
+const step = (name: string, href: string): Tile[] => [
+  {label: {key: `personnel.first.${name}`}, count: null, href, tone: 'due'},
+]
+
+export const firstSteps: NonNullable<Slice['tiles']> = async ({db, clock}, {ability}) => {
+  if (canSome(ability, 'import', 'Unit') && (await isEmpty(db, 'unit'))) return step('units', '/personnel/units/import')
+  if (canSome(ability, 'create', 'Account')) {
+    const confirmers = [
+      ...(await holdersOf(db, 'governor', clock.today())),
+      ...(await holdersOf(db, 'head-of-office', clock.today())),
+    ]
+    if (confirmers.length === 0) return step('confirmer', '/accounts/new')
+  }
+  if (canSome(ability, 'apply', 'Import') && (await isEmpty(db, 'official'))) return step('officials', importsAddress)
+  return []
+}

@@ -1,0 +1,33 @@
+// The units for an import: those in which the importer may put people, and the name of every unit in a workbook.
+
+import {type Ability, can, type Reader} from '#core'
+import {allUnits} from '../unit/unit.store.ts'
+import {directoryOf} from '../unit/unit-directory.ts'
+import type {Unit} from '../workbook/unit-lookup.ts'
+import {unitsFor} from '../workbook/unit-words.ts'
+import type {UnitNames} from './import-row.ts'
+
+export type ImportDirectory = {
+  units: Unit[]
+  /** The open units within the importer's reach. */
+  within: ReadonlySet<string>
+  officeOf(unitId: string): string | undefined
+  namesOf: UnitNames
+}
+
+export async function importDirectory(db: Reader, ability: Ability): Promise<ImportDirectory> {
+  const directory = directoryOf(await allUnits(db))
+  const units = unitsFor(directory.values(), (unitId) => can(ability, 'create', 'Official', {unitId}))
+  const officeOf = (unitId: string) => directory.get(unitId)?.officeId
+  return {
+    units,
+    within: new Set(units.filter(({barred}) => !barred).map(({id}) => id)),
+    officeOf,
+    namesOf(unitId) {
+      const unit = directory.get(unitId)
+      if (!unit) return
+      const office = directory.get(unit.officeId) ?? unit
+      return {office: office.name, group: office === unit ? null : unit.name}
+    },
+  }
+}

@@ -1,0 +1,100 @@
+// Turns the plan for each row into the row that is stored, and adds up the counts.
+import {type Keys, newId} from '#lib'
+import type {Remark} from '#lib/tables'
+import {derivedAnew} from '../official/official-row.ts'
+import type {RefusedRow, WorkbookReading} from '../workbook/reading.ts'
+import type {ImportCounts} from './import.ts'
+import type {Planned} from './import-match.ts'
+import {nameOf} from './import-plan.ts'
+import {
+  type ColumnSet,
+  cellsChanged,
+  moved,
+  moves,
+  type RowContent,
+  sealRow,
+  setOf,
+  type UnitNames,
+  warned,
+} from './import-row.ts'
+import type {ImportRowTable} from './tables.ts'
+
+export type DraftContext = {
+  keys: Pick<Keys, 'file'>
+  importId: string
+  namesOf: UnitNames
+  /** The warnings of the reading, by row. */
+  warnings: ReadonlyMap<number, Remark[]>
+  /** Whether the row is applied at once, so that the values of a new official need not be stored here. */
+  atOnce?: boolean
+}
+
+export const warningsByRow = ({warnings}: WorkbookReading) => Map.groupBy(warnings, ({row}) => row ?? 0)
+
+/** The row to store. A new official gets his id now, so that exactly what was previewed is applied. */
+export function draftOf(planned: Planned, context: DraftContext): ImportRowTable {
+  const {row, nationalId} = planned
+  const warnings = [...(context.warnings.get(row) ?? []), ...planned.warnings]
+  const more = warnings.length > 0 ? {warnings} : {}
+  if (planned.outcome === 'refused')
+    return keep(planned, {name: planned.name, nationalId, problems: planned.problems, ...more}, context)
+  if (planned.outcome === 'created') {
+    const {official} = planned
+    const waiting = context.atOnce ? {} : {official}
+    return keep(planned, {name: nameOf(official), nationalId, ...waiting, ...more}, context, {id: newId(), version: 0})
+  }
+  const {stored} = planned
+  const name = nameOf(stored)
+  if (planned.outcome === 'unchanged') return keep(planned, {name, nationalId, ...more}, context, stored)
+  const {retiresOn} = stored
+  const isOther = derivedAnew(stored, planned.values).retiresOn !== retiresOn
+  const content = {name, nationalId, changes: planned.changes, ...(isOther ? {retiresOn} : {}), ...more}
+  return keep(planned, content, context, stored)
+}
+
+/** A row that could not be read. Its cells stay in the file. */
+export const draftOfRefused = ({row, name, nationalId, problems}: RefusedRow, context: DraftContext): ImportRowTable =>
+  keep({row, outcome: 'refused'}, {name, nationalId, problems: [...problems]}, context)
+
+function keep(
+  {row, outcome}: Pick<Planned, 'row' | 'outcome'>,
+  content: RowContent,
+  {keys, importId, namesOf}: DraftContext,
+  official: {id: string; version: number} | null = null,
+): ImportRowTable {
+  const cells = content.changes ? cellsChanged(content.changes, namesOf).map(({field}) => field) : []
+  const refused = content.problems?.map(({column}) => column) ?? []
+  return {
+    importId,
+    sheetRow: row,
+    outcome,
+    columnsTouched:
+      setOf([...cells, ...refused]) | (content.warnings ? warned : 0) | (moves(content.changes ?? []) ? moved : 0),
+    officialId: official?.id ?? null,
+    officialVersion: official?.version ?? null,
+    content: sealRow(keys, importId, row, content),
+  }
+}
+
+const marks = warned | moved
+
+export type Tally = ImportCounts & {warned: number; columnsChanged: ColumnSet; columnsRefused: ColumnSet}
+
+export const emptyTally = (): Tally => ({
+  created: 0,
+  changed: 0,
+  unchanged: 0,
+  refused: 0,
+  warned: 0,
+  columnsChanged: 0,
+  columnsRefused: 0,
+})
+
+export function addTo(tally: Tally, drafts: readonly ImportRowTable[]): void {
+  for (const {outcome, columnsTouched} of drafts) {
+    tally[outcome] += 1
+    if (columnsTouched & warned) tally.warned += 1
+    if (outcome === 'changed') tally.columnsChanged |= columnsTouched & ~marks
+    if (outcome === 'refused') tally.columnsRefused |= columnsTouched & ~marks
+  }
+}

@@ -1,0 +1,20 @@
+// Limits how many officials one import may move. An import may correct some mistakes, but more than that needs an
+// order.
+import type {Reader} from '#core'
+import {invalid, type Refusal} from '#lib'
+import {readSetting} from '#services/settings'
+import type {Day} from '#thai'
+import {movedRows} from './import.store.ts'
+
+/** The import has more rows than the office allows that change what only orders should change. */
+export type TooMany = {rows: number; allowed: number}
+
+/** Null if the import moves no more officials than the setting `imports.movedRows` allows. */
+export async function tooManyMoved({db, today}: {db: Reader; today: Day}, importId: string): Promise<TooMany | null> {
+  const rows = await movedRows(db, importId)
+  const allowed = await readSetting(db, 'imports.movedRows', today)
+  return rows > allowed ? {rows, allowed} : null
+}
+
+export const orderNeeded = (values: TooMany): Refusal =>
+  invalid([{field: '', message: {key: 'import.problem.orderNeeded', values}}])

@@ -1,0 +1,153 @@
+// Imports a workbook without a preview, for the command line and the example province.
+
+import {allDone, type Caller, canSome, inWork, oneAhead, type Parts, translator, type Work} from '#core'
+import {forbidden, type Keys, newId} from '#lib'
+import {parseSheets} from '#lib/sheets/parse'
+import type {Answers} from '#lib/tables'
+import {answeredBy, answersOf, remember} from '#services/imports'
+import {readSetting} from '#services/settings'
+import type {Lang} from '#thai'
+import {newRow} from '../official/official-row.ts'
+import {officeOfSender} from '../workbook/office.ts'
+import {type ReadingOptions, readOfficials} from '../workbook/read-officials.ts'
+import {readOfficialsFile} from '../workbook/read-officials-file.ts'
+import type {WorkbookReading} from '../workbook/reading.ts'
+import {newImport} from './import.actions.ts'
+import {imports, insertImport, insertRows} from './import.store.ts'
+import {keptSheets} from './import.ts'
+import {unlessOvertaken} from './import-apply.ts'
+import {type ImportDirectory, importDirectory} from './import-directory.ts'
+import {addTo, draftOf, draftOfRefused, emptyTally, warningsByRow} from './import-draft.ts'
+import {carryOut, type Effect, fillingOfficials} from './import-effect.ts'
+import {type Planned, planRows} from './import-match.ts'
+import {orderNeeded, tooManyMoved} from './import-moves.ts'
+import {type ImportReport, reporting} from './import-report.ts'
+import {moves} from './import-row.ts'
+import type {ImportRowTable} from './tables.ts'
+
+export type ImportOptions = {
+  /** Reports what would happen without writing anything. */
+  dryRun?: boolean
+  fileName?: string
+  /** Those about words and headings are remembered, unless it is a dry run. */
+  answers?: Answers
+  lang?: Lang
+  /** Reads the file in this thread, which saves memory in a program that has no other requests to answer. */
+  alone?: boolean
+  /** Called with the number of rows done and of all rows. */
+  progress?(done: number, of: number): void
+}
+
+/**
+ * Imports a personnel workbook completely or not at all. Refused rows do not stop the others.
+ * @throws Refusal forbidden; too-large or invalid when the file itself cannot be read
+ */
+export async function importOfficials(
+  parts: Parts,
+  caller: Caller,
+  bytes: Uint8Array,
+  options: ImportOptions = {},
+): Promise<ImportReport> {
+  if (!canSome(caller.ability, 'create', 'Official')) throw forbidden()
+  const directory = await importDirectory(parts.db, caller.ability)
+  const office = await officeOfSender(parts.db, caller.actor)
+  const answers = {...(await answersOf(parts.db, office)), ...options.answers}
+  const reading = await read(bytes, {units: directory.units, today: parts.clock.today(), answers}, options)
+  const answered = answeredBy(options.answers ?? {}, reading.table)
+  const isUnreadable = reading.read === 0 && reading.problems.length > 0
+  if (options.dryRun || isUnreadable) return foretell(parts, caller, reading, directory, options)
+  return unlessOvertaken(() =>
+    inWork(parts, caller, async (work) => {
+      await remember(work, office, answered)
+      return importReading(parts, work, reading, directory, options)
+    }),
+  )
+}
+
+const read = async (bytes: Uint8Array, reading: ReadingOptions, {alone}: ImportOptions): Promise<WorkbookReading> =>
+  alone ? readOfficials(await parseSheets(bytes), reading) : readOfficialsFile(bytes, reading)
+
+async function foretell(
+  {db, keys, clock}: Parts,
+  {ability}: Caller,
+  reading: WorkbookReading,
+  directory: ImportDirectory,
+  {lang = 'th'}: ImportOptions,
+): Promise<ImportReport> {
+  const t = translator(lang)
+  const told = reporting(reading, directory, t)
+  let rows = 0
+  for await (const planned of planRows(db, {keys, ability, directory, reading, today: clock.today()})) {
+    told.add(planned)
+    rows += planned.filter((row) => row.outcome === 'changed' && moves(row.changes)).length
+  }
+  const allowed = await readSetting(db, 'imports.movedRows', clock.today())
+  if (rows > allowed) told.report.warnings.push({problem: t('import.problem.orderNeeded', {rows, allowed})})
+  return told.finish()
+}
+
+async function importReading(
+  {keys}: Parts,
+  work: Work,
+  reading: WorkbookReading,
+  directory: ImportDirectory,
+  {fileName = '', lang = 'th', progress}: ImportOptions,
+): Promise<ImportReport> {
+  const {rows, refused, table} = reading
+  const importId = newId()
+  const warnings = warningsByRow(reading)
+  const context = {keys, importId, namesOf: directory.namesOf, warnings, atOnce: true}
+  const told = reporting(reading, directory, translator(lang))
+  const tally = emptyTally()
+  const begun = await newImport(work, keys, {id: importId, fileName, fileId: null})
+  await insertImport(work.db, begun)
+  const refusals = refused.map((row) => draftOfRefused(row, context))
+  addTo(tally, refusals)
+  await insertRows(work.db, refusals)
+  let done = 0
+  async function* drafted() {
+    const matching = {keys, ability: work.ability, directory, reading, today: work.today}
+    for await (const planned of planRows(work.db, matching, true)) {
+      const drafts = planned.map((row) => draftOf(row, context))
+      yield {planned, drafts, effect: effectOf(planned, drafts, keys, work.now)}
+    }
+  }
+  await fillingOfficials(work.db, rows.length, async () => {
+    for await (const {planned, drafts, effect} of oneAhead(drafted())) {
+      addTo(tally, drafts)
+      told.add(planned)
+      await allDone([carryOut(work, importId, effect), insertRows(work.db, drafts)])
+      done += planned.length
+      progress?.(done, rows.length)
+    }
+  })
+  const tooMany = await tooManyMoved(work, importId)
+  if (tooMany) throw orderNeeded(tooMany)
+  const applied = {
+    ...tally,
+    state: 'applied',
+    rowsRead: reading.read,
+    warnings: JSON.stringify(table.remarks),
+    sheets: keptSheets(table.sheets),
+    readAt: work.now,
+    appliedAt: work.now,
+    appliedByName: work.actor.name,
+  } as const
+  const {created, changed, unchanged, refused: refusedCount} = tally
+  await imports.change(work, begun, applied, 'applied', {
+    after: {created, changed, unchanged, refused: refusedCount},
+  })
+  return told.finish()
+}
+
+function effectOf(planned: readonly Planned[], drafts: readonly ImportRowTable[], keys: Keys, now: string): Effect {
+  const effect: Effect = {created: [], changed: []}
+  for (const [at, row] of planned.entries()) {
+    if (row.outcome === 'created') {
+      const {official, nationalIdIndex} = row
+      effect.created.push(newRow(keys, drafts[at]?.officialId ?? '', official, now, nationalIdIndex))
+    }
+    if (row.outcome === 'changed') effect.changed.push({row: row.stored, values: row.values, changes: row.changes})
+  }
+  return effect
+}

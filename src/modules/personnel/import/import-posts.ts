@@ -1,0 +1,99 @@
+// Warns of the position numbers in a workbook: those that will not be linked to a post, and those that two people have.
+
+import {type Ability, can, type Reader} from '#core'
+import {type Message, once} from '#lib'
+import {rowsNamed} from '#lib/tables'
+import type {OfficialRow} from '../official/official-row.ts'
+import {leftService} from '../official/official-status.ts'
+import {departmentsOf} from '../position/department.ts'
+import {type Candidates, candidatesFor, postMeant} from '../position/position-link.store.ts'
+import {type Named, namesPostAnew, titlesFit} from '../position/position-link.ts'
+import {holdersIn, seatOf, share} from '../position/shared-post.store.ts'
+import {allUnits} from '../unit/unit.store.ts'
+import {headingOf} from '../workbook/columns.ts'
+import type {PlannedRow} from './import-plan.ts'
+
+type Row = PlannedRow<OfficialRow>
+
+/** `isNew`: the post is looked up when the row is written; otherwise the link stays as it is. */
+type Posting = {row: Row; named: Named; isNew: boolean}
+
+/** The index values of the national ids in the file, the units of its rows, and its sheets. */
+type InFile = {people: ReadonlySet<string>; unitIds: ReadonlySet<string>; sheets: readonly string[]}
+
+/** Returns what adds the warnings to the planned rows of one file, a batch at a time and in its order. */
+export async function postWarnings(db: Reader, ability: Ability, file: InFile) {
+  const departments = departmentsOf(await allUnits(db))
+  const registered = once(() => holdersBeside(db, file, departments))
+  const firstRows = new Map<string, number>()
+  const postsByRow = new Map<number, string>()
+  return async (planned: readonly Row[]): Promise<void> => {
+    const postings = planned
+      .flatMap(postingOf)
+      .filter(({named}) => named.positionNumber !== null && named.status !== leftService)
+    const candidatesOf = await candidatesFor(
+      db,
+      postings.map(({named}) => named),
+    )
+    const held = postings.some(({isNew}) => isNew) ? await registered() : null
+    const check = ({row, named, isNew}: Posting) => {
+      const candidates = candidatesOf(named)
+      const post = isNew
+        ? postMeant(candidates, named.positionTitle)
+        : candidates.own.find(({id}) => id === named.positionId)
+      const {personnelType, positionNumber} = named
+      const holder = {personnelType, positionNumber, positionId: post?.id ?? null, unitId: (post ?? named).unitId}
+      const seat = seatOf(holder, departments)
+      const first = firstRows.get(seat)
+      if (post) postsByRow.set(row.row, post.id)
+      if (!first) firstRows.set(seat, row.row)
+      else if (share({positionId: postsByRow.get(first) ?? null}, holder))
+        warn(row, named, {key: 'workbook.positionNumber.shared', values: {row: rowsNamed([first], file.sheets)}})
+      if (!isNew) return
+      if (held?.get(seat)?.some((other) => share(other, holder))) warn(row, named, {key: 'import.postHeld'})
+      if (!post) warn(row, named, whyUnlinked(candidates, named, ability))
+    }
+    postings.forEach(check)
+  }
+}
+
+function postingOf(row: Row): Posting[] {
+  if (row.outcome === 'refused') return []
+  if (row.outcome === 'created') return [{row, named: row.official, isNew: true}]
+  if (row.outcome === 'unchanged') return [{row, named: row.stored, isNew: false}]
+  return [
+    {row, named: {...row.values, positionId: row.stored.positionId}, isNew: namesPostAnew(row.stored, row.values)},
+  ]
+}
+
+/** Those who have a number in the departments of the file and are not in it, by seat. */
+async function holdersBeside(db: Reader, {people, unitIds}: InFile, departments: ReadonlyMap<string, string>) {
+  const wanted = new Set([...unitIds].map((id) => departments.get(id)))
+  const holders = await holdersIn(
+    db,
+    [...departments.keys()].filter((id) => wanted.has(departments.get(id))),
+  )
+  return Map.groupBy(
+    holders.filter(({nationalIdIndex}) => !people.has(nationalIdIndex)),
+    (holder) => seatOf(holder, departments),
+  )
+}
+
+/** A post that the importer may not see is as one that does not exist. */
+function whyUnlinked({own, others}: Candidates, {positionTitle}: Named, ability: Ability): Message | null {
+  const seen = (posts: Candidates['own']) =>
+    posts.filter((post) => post.abolishedOn === null && can(ability, 'read', 'Position', post))
+  const near = seen(own)
+  if (near.some(({title}) => titlesFit(title, positionTitle))) return {key: 'position.unlinked.several'}
+  if (near[0]) return {key: 'position.unlinked.otherTitle', values: {title: near[0].title}}
+  const [far] = seen(others)
+  return far
+    ? {key: 'position.unlinked.otherDepartment', values: {department: far.department, ministry: far.ministry}}
+    : null
+}
+
+function warn({row, warnings}: Row, {positionNumber}: Named, said: Message | null): void {
+  if (!said) return
+  const values = {number: positionNumber ?? '', ...said.values}
+  warnings.push({row, column: headingOf('positionNumber'), problem: {key: said.key, values}})
+}

@@ -1,0 +1,117 @@
+// Reads the file of an import and stores what would become of each row. The register is not changed.
+
+import {inWork, type Parts} from '#core'
+import {conflict, notFound, Refusal} from '#lib'
+import type {CellProblem, Remark} from '#lib/tables'
+import {keepReading, keptTable} from '#services/imports'
+import type {JobResult, JobRun} from '#services/jobs'
+import {readOfficialsFile} from '../workbook/read-officials-file.ts'
+import type {WorkbookReading} from '../workbook/reading.ts'
+import {deleteRows, imports, insertRows} from './import.store.ts'
+import {importAddress, keptSheets} from './import.ts'
+import {clearing} from './import-cleared.ts'
+import {importDirectory} from './import-directory.ts'
+import {addTo, draftOf, draftOfRefused, emptyTally, type Tally, warningsByRow} from './import-draft.ts'
+import {planRows} from './import-match.ts'
+import type {ImportRowTable, ImportTable} from './tables.ts'
+
+const rowsAtOnce = 1000
+/** The share of the progress bar for reading the file. */
+const read = 0.4
+
+/** If it runs again after a crash, it replaces what it had stored. Returns null when the program is closing. */
+export async function previewImport(parts: Parts, run: JobRun, importId: string): Promise<JobResult | null> {
+  const {caller, progress, signal} = run
+  const row = await imports.one(parts.db, caller.ability, importId)
+  if (!row?.fileId) throw notFound()
+  await clear(parts, run, importId)
+  progress(0.05, {key: 'import.doing.reading'})
+  const directory = await importDirectory(parts.db, caller.ability)
+  const {bytes, answers} = await keptTable(parts, row.fileId)
+  const reading = await readOrRefuse(bytes, {
+    answers,
+    units: directory.units,
+    today: parts.clock.today(),
+  })
+  if (reading.read === 0 && reading.problems.length > 0) return conclude(parts, run, row, reading, emptyTally())
+  progress(read, {key: 'import.doing.comparing', values: {rows: reading.read}})
+  const warnings = warningsByRow(reading)
+  const cleared = clearing(directory.namesOf)
+  const context = {keys: parts.keys, importId, namesOf: directory.namesOf, warnings}
+  const tally = emptyTally()
+  const write = async (drafts: ImportRowTable[]) => {
+    addTo(tally, drafts)
+    await inWork(parts, caller, (work) => insertRows(work.db, drafts))
+    const {created, changed, unchanged, refused} = tally
+    progress(read + ((1 - read) * (created + changed + unchanged + refused)) / reading.read)
+  }
+  const {refused} = reading
+  for (let from = 0; from < refused.length; from += rowsAtOnce) {
+    if (signal.aborted) return null
+    await write(refused.slice(from, from + rowsAtOnce).map((each) => draftOfRefused(each, context)))
+  }
+  const matching = {keys: parts.keys, ability: caller.ability, directory, reading, today: parts.clock.today()}
+  for await (const planned of planRows(parts.db, matching)) {
+    if (signal.aborted) return null
+    cleared.add(planned)
+    await write(planned.map((each) => draftOf(each, context)))
+  }
+  return conclude(parts, run, row, reading, tally, cleared.remarks())
+}
+
+async function clear(parts: Parts, {caller}: JobRun, importId: string): Promise<void> {
+  while ((await inWork(parts, caller, (work) => deleteRows(work.db, importId, rowsAtOnce))) > 0);
+}
+
+/** A file that is no workbook is treated like one with wrong headings: its page shows the reason. */
+async function readOrRefuse(
+  bytes: Uint8Array,
+  options: Parameters<typeof readOfficialsFile>[1],
+): Promise<WorkbookReading> {
+  try {
+    return await readOfficialsFile(bytes, options)
+  } catch (error) {
+    if (!(error instanceof Refusal)) throw error
+    const problem: CellProblem = {row: 0, column: '', value: '', problem: error.told, hint: null}
+    return {
+      read: 0,
+      rows: [],
+      refused: [],
+      problems: [problem],
+      warnings: [],
+      table: {sheets: [], questions: [], remarks: [], problems: [problem]},
+    }
+  }
+}
+
+async function conclude(
+  parts: Parts,
+  run: JobRun,
+  seen: ImportTable,
+  reading: WorkbookReading,
+  tally: Tally,
+  cleared: Remark[] = [],
+) {
+  const isUnreadable = reading.read === 0 && reading.problems.length > 0
+  const result: JobResult = {location: importAddress(seen.id)}
+  await inWork(parts, run.caller, async (work) => {
+    const {created, changed, unchanged, refused} = tally
+    const row = await imports.locked(work, seen.id, null)
+    if (row.version !== seen.version) throw conflict('import.problem.changedMeanwhile')
+    const state = isUnreadable ? 'unreadable' : 'previewed'
+    const read = {
+      ...tally,
+      state,
+      rowsRead: reading.read,
+      problems: isUnreadable ? JSON.stringify(reading.problems) : null,
+      warnings: JSON.stringify([...reading.table.remarks, ...cleared]),
+      sheets: keptSheets(reading.table.sheets),
+      touched: null,
+      readAt: work.now,
+    } as const
+    await imports.change(work, row, read, state, {after: {created, changed, unchanged, refused}})
+    await keepReading(work, parts.keys, row.id, reading.table)
+    await run.conclude(work, result)
+  })
+  return result
+}

@@ -1,0 +1,116 @@
+// Undoes an import: removes those who were added and restores those who were changed, if nobody has changed them
+// since.
+import {can, inWork, type Parts, type Work} from '#core'
+import {conflict, Refusal} from '#lib'
+import {officialsWithAccount} from '#services/accounts'
+import type {JobResult, JobRun} from '#services/jobs'
+import {officialsHeld} from '../official/official-batch.store.ts'
+import {type OfficialRow, valuesOf} from '../official/official-row.ts'
+import {imports, rowsOf, touchedSince} from './import.store.ts'
+import {importAddress, type TouchedRow} from './import.ts'
+import {fieldsOf, withChanges} from './import-effect.ts'
+import {openRow} from './import-row.ts'
+import {holdUnlessTouched, Touched} from './import-touched.ts'
+import {deleteOfficials, type Restored, restoreOfficials} from './official-restore.store.ts'
+import type {ImportRowTable} from './tables.ts'
+
+const rowsAtOnce = 250
+const mostTouched = 1000
+
+export const reverseImport = (parts: Parts, run: JobRun, importId: string): Promise<JobResult> =>
+  holdUnlessTouched(parts, run, importId, 'reversal-held', () =>
+    inWork(parts, run.caller, (work) => reverseRows(parts, run, work, importId)),
+  )
+
+async function reverseRows(parts: Parts, run: JobRun, work: Work, importId: string): Promise<JobResult> {
+  const row = await imports.held(work, importId, 'read', null)
+  const {appliedAt} = row
+  if (row.state !== 'applied' || appliedAt === null) throw conflict('import.problem.not.reverse')
+  const outcomes = ['created', 'changed'] as const
+  const touched = await touchedSince(work.db, importId, {outcomes: [...outcomes], grown: 1, limit: mostTouched})
+  if (touched.length > 0) throw new Touched(touched)
+  let done = 0
+  for (const outcome of outcomes) {
+    for (let after = 0; ; ) {
+      const rows = await rowsOf(work.db, importId, {outcomes: [outcome], touched: 0, after, limit: rowsAtOnce})
+      const last = rows.at(-1)
+      if (!last) break
+      after = last.sheetRow
+      const held = await heldOf(work, rows)
+      if (outcome === 'created') await removeAll(work, importId, held)
+      else await restoreAll(parts, work, appliedAt, rows, held)
+      await work.flush()
+      done += rows.length
+      run.progress(done / (row.created + row.changed))
+    }
+  }
+  const reversed = {state: 'reversed', reversedAt: work.now, reversedByName: work.actor.name, touched: null} as const
+  await imports.change(work, row, reversed, 'reversed', {after: {created: row.created, changed: row.changed}})
+  const result = {location: importAddress(importId), said: {key: 'import.said.reversed'}}
+  await run.conclude(work, result)
+  return result
+}
+
+/**
+ * Locks the officials and checks that they are as the import left them. In the order of the rows.
+ * @throws Touched if one of them was changed
+ */
+async function heldOf(work: Work, rows: readonly ImportRowTable[]): Promise<OfficialRow[]> {
+  const held = await officialsHeld(
+    work.db,
+    rows.map(({officialId}) => officialId ?? ''),
+  )
+  const found: OfficialRow[] = []
+  const touched: TouchedRow[] = []
+  for (const {sheetRow, officialId, officialVersion} of rows) {
+    const row = held.get(officialId ?? '')
+    const isSame = row !== undefined && row.version === Number(officialVersion) + 1
+    if (isSame && can(work.ability, 'correct', 'Official', row)) found.push(row)
+    else touched.push({row: sheetRow, officialId: officialId ?? ''})
+  }
+  if (touched.length > 0) throw new Touched(touched)
+  return found
+}
+
+async function removeAll(work: Work, importId: string, rows: readonly OfficialRow[]): Promise<void> {
+  const ids = rows.map(({id}) => id)
+  const tied = await officialsWithAccount(work.db, ids)
+  if (tied.length > 0) throw new Refusal('conflict', {key: 'import.problem.hasAccount', values: {count: tied.length}})
+  await deleteOfficials(work.db, ids)
+  for (const row of rows)
+    work.record({
+      ...reversed(row.id, row.unitId),
+      before: {...valuesOf(row), nationalId: row.nationalIdSealed, retiresOn: row.retiresOn},
+      after: {importId},
+    })
+}
+
+async function restoreAll(
+  {keys}: Parts,
+  work: Work,
+  appliedAt: string,
+  rows: readonly ImportRowTable[],
+  held: readonly OfficialRow[],
+): Promise<void> {
+  const restored: Restored[] = []
+  for (const [at, {importId, sheetRow, content}] of rows.entries()) {
+    const row = held[at]
+    if (!row) continue
+    const {changes = [], retiresOn} = openRow(keys, importId, sheetRow, content)
+    const values = withChanges(row, changes, 'before')
+    restored.push({row, values, retiresOn})
+    work.record({
+      ...reversed(row.id, values.unitId),
+      before: fieldsOf(changes, 'after'),
+      after: {...fieldsOf(changes, 'before'), importId},
+    })
+  }
+  await restoreOfficials(work.db, restored, {since: appliedAt, now: work.now})
+}
+
+const reversed = (subjectId: string, unitId: string) => ({
+  type: 'personnel.official.import-reversed',
+  subject: 'Official',
+  subjectId,
+  unitId,
+})

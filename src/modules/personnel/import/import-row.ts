@@ -1,0 +1,82 @@
+// A stored row of an import. Its content is encrypted; which columns it concerns can be queried.
+import {type Keys, openBytes, sealBytes} from '#lib'
+import type {CellProblem, Remark} from '#lib/tables'
+import type {Day} from '#thai'
+import {type ColumnField, columns} from '../workbook/columns.ts'
+import type {OfficialRead} from '../workbook/reading.ts'
+import type {FieldChange, Value} from './import.ts'
+
+/** The person in the row, and what its outcome needs: all values of a new official, the changes, or the problems. */
+export type RowContent = {
+  name: string
+  nationalId: string
+  official?: OfficialRead
+  changes?: FieldChange[]
+  /** The former retirement day, if the change leads to another one. */
+  retiresOn?: Day | null
+  problems?: CellProblem[]
+  warnings?: Remark[]
+}
+
+const purpose = (importId: string, row: number) => `import_row.content ${importId} ${row}`
+
+export const sealRow = (keys: Pick<Keys, 'file'>, importId: string, row: number, content: RowContent): Buffer =>
+  sealBytes(keys.file, purpose(importId, row), Buffer.from(JSON.stringify(content)))
+
+export const openRow = (keys: Pick<Keys, 'file'>, importId: string, row: number, sealed: Uint8Array): RowContent =>
+  JSON.parse(openBytes(keys.file, purpose(importId, row), sealed).toString('utf8'))
+
+/** A set of columns, with one bit for each in the order of the workbook, and one that marks a warning. */
+export type ColumnSet = number
+
+const bits = new Map<string, ColumnSet>(
+  columns.flatMap(({field, heading}, at) => [[field, 1 << at] as const, [heading, 1 << at] as const]),
+)
+
+export const warned: ColumnSet = 1 << columns.length
+
+/** Marks a row that replaces a value which otherwise only orders change. Filling in an empty field does not count. */
+export const moved: ColumnSet = 1 << (columns.length + 1)
+
+const changedByOrders = new Set<string>([
+  'positionNumber',
+  'positionTitle',
+  'positionType',
+  'positionLevel',
+  'unitId',
+  'salary',
+  'status',
+])
+
+/** Whether these changes replace something that otherwise only orders change: post, pay or status. */
+export const moves = (changes: readonly FieldChange[]): boolean =>
+  changes.some(({field, before}) => before !== null && changedByOrders.has(field))
+
+/** The set with one column, by its field or heading; empty for any other name. */
+export const columnSet = (name: string): ColumnSet => bits.get(name) ?? 0
+
+export const setOf = (names: Iterable<string>): ColumnSet => {
+  let set = 0
+  for (const name of names) set |= columnSet(name)
+  return set
+}
+
+export const columnsIn = (set: ColumnSet) => columns.filter((_column, at) => (set & (1 << at)) !== 0)
+
+/** The names of a unit that `cellsChanged` needs. */
+export type UnitNames = (unitId: string) => {office: string; group: string | null} | undefined
+
+export type CellChange = {field: ColumnField; before: Value; after: Value}
+
+/** The changes by column of the workbook, where a unit takes two columns: office and group. */
+export function cellsChanged(changes: readonly FieldChange[], namesOf: UnitNames): CellChange[] {
+  return changes.flatMap(({field, before, after}): CellChange[] => {
+    if (field !== 'unitId') return [{field, before, after}]
+    const [old, now] = [namesOf(String(before)), namesOf(String(after))]
+    const cells: CellChange[] = [
+      {field: 'unit', before: old?.office ?? null, after: now?.office ?? null},
+      {field: 'group', before: old?.group ?? null, after: now?.group ?? null},
+    ]
+    return cells.filter((cell) => cell.before !== cell.after)
+  })
+}

@@ -1,0 +1,51 @@
+// Handles an import that conflicts with somebody else's changes: nothing of it is written, and its page names the
+// rows.
+import {inWork, isFull, isReferenced, type Parts} from '#core'
+import {Refusal} from '#lib'
+import type {JobResult, JobRun} from '#services/jobs'
+import {imports} from './import.store.ts'
+import {importAddress, type TouchedRow} from './import.ts'
+
+/** Thrown to roll back what was already written for the other rows. */
+export class Touched extends Error {
+  readonly rows: TouchedRow[]
+
+  constructor(rows: TouchedRow[]) {
+    super(`${rows.length} rows were touched meanwhile`)
+    this.rows = rows
+  }
+}
+
+/** Nobody reads more rows than this one by one. The page also gives the total. */
+const mostNamed = 200
+
+export async function holdUnlessTouched(
+  parts: Parts,
+  run: JobRun,
+  importId: string,
+  verb: string,
+  act: () => Promise<JobResult>,
+): Promise<JobResult> {
+  try {
+    return await act()
+  } catch (error) {
+    if (isFull(error)) throw new Refusal('conflict', {key: 'import.problem.diskFull'})
+    if (isReferenced(error)) throw new Refusal('conflict', {key: 'import.problem.inUse'})
+    if (!(error instanceof Touched)) throw error
+    return hold(parts, run, importId, verb, error.rows)
+  }
+}
+
+async function hold(parts: Parts, run: JobRun, importId: string, verb: string, rows: TouchedRow[]): Promise<JobResult> {
+  const result = {
+    location: importAddress(importId),
+    said: {key: 'import.said.held', values: {count: rows.length}},
+  }
+  await inWork(parts, run.caller, async (work) => {
+    const row = await imports.held(work, importId, 'read', null)
+    const touched = JSON.stringify({count: rows.length, rows: rows.slice(0, mostNamed)})
+    await imports.change(work, row, {touched}, verb, {after: {rows: rows.length}})
+    await run.conclude(work, result)
+  })
+  return result
+}

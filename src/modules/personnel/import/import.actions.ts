@@ -1,0 +1,126 @@
+import {type Caller, canSome, type Parts, type Reader, type Work} from '#core'
+import {conflict, forbidden, type Keys, seal, unseal} from '#lib'
+import {dropTable, type Intake, keptUntil} from '#services/imports'
+import {jobProgress, planJob} from '#services/jobs'
+import {keptUnits, officeOfSender} from '../workbook/office.ts'
+import {deleteRows, imports, insertImport} from './import.store.ts'
+import {type ImportVerb, importAddress, importJobs, importsAddress, mayIn} from './import.ts'
+import {orderNeeded, tooManyMoved} from './import-moves.ts'
+import type {ImportTable} from './tables.ts'
+
+const purpose = 'import.file_name'
+/** Of an import whose key is lost, the file has no name until it is deleted. */
+export function openFileName(keys: Pick<Keys, 'field'>, {fileName}: Pick<ImportTable, 'fileName'>): string {
+  try {
+    return unseal(keys, purpose, fileName)
+  } catch {
+    return '–'
+  }
+}
+
+/** A new import before its file is read. */
+export async function newImport(
+  work: Work,
+  keys: Pick<Keys, 'field'>,
+  {id, fileName, fileId}: Pick<ImportTable, 'id' | 'fileName' | 'fileId'>,
+): Promise<ImportTable> {
+  return {
+    id,
+    fileName: seal(keys, purpose, fileName),
+    fileId,
+    accountId: work.actor.accountId,
+    accountName: work.actor.name,
+    unitId: await homeUnit(work),
+    state: 'reading',
+    jobId: null,
+    rowsRead: 0,
+    created: 0,
+    changed: 0,
+    unchanged: 0,
+    refused: 0,
+    warned: 0,
+    columnsChanged: 0,
+    columnsRefused: 0,
+    problems: null,
+    warnings: null,
+    touched: null,
+    sheets: null,
+    uploadedAt: work.now,
+    readAt: null,
+    appliedAt: null,
+    appliedByName: null,
+    reversedAt: null,
+    reversedByName: null,
+    expiresAt: await keptUntil(work),
+    version: 1,
+  }
+}
+
+/**
+ * The unit whose people the importer keeps, if it is only one. Others who keep that unit may see the import. The
+ * console has no unit, because it keeps them all.
+ */
+const homeUnit = async ({db, actor}: Pick<Work, 'actor'> & {db: Reader}): Promise<string | null> =>
+  actor.kind === 'account' && keptUnits(actor).length !== 1 ? null : (await officeOfSender(db, actor)).unitId
+
+/** A personnel workbook is read by a job. @throws Refusal forbidden */
+export async function officialsIntake({db, keys}: Parts, {actor, ability}: Caller): Promise<Intake> {
+  if (!canSome(ability, 'create', 'Official')) throw forbidden()
+  const unitId = await homeUnit({db, actor})
+  return {
+    office: await officeOfSender(db, actor),
+    from: {label: 'import.title', href: importsAddress},
+    keptWith: (subjectId) => ({subject: 'Import', subjectId, unitId}),
+    async later(work, {id, name: fileName, again}) {
+      if (again) return {location: await planImport(work, {id, version: null}, 'preview')}
+      const row = await newImport(work, keys, {id, fileName, fileId: id})
+      await insertImport(work.db, {...row, jobId: await planFor(work, 'preview', id)})
+      imports.tell(work, row, 'uploaded')
+      return {location: importAddress(id), said: {key: 'import.said.uploaded'}}
+    },
+  }
+}
+
+const planFor = (work: Work, verb: keyof typeof importJobs, importId: string): Promise<string> =>
+  planJob(work.db, {kind: importJobs[verb], payload: {importId}, accountId: work.actor.accountId})
+
+type Seen = {id: string; version: number | null}
+
+/** Locks the import, if it is as the person saw it, its state allows the verb, and no job is running for it. */
+async function heldFor(work: Work, {id, version}: Seen, verb: ImportVerb): Promise<ImportTable> {
+  const row = await imports.held(work, id, verb, null)
+  const job = row.jobId ? await jobProgress(work.db, row.jobId) : null
+  if (job?.state === 'waiting' || job?.state === 'running') throw conflict('import.problem.underWay')
+  if (version !== null && row.version !== version) throw conflict('import.problem.changedMeanwhile')
+  if (!mayIn(verb, row.state)) throw conflict(`import.problem.not.${verb}`)
+  return row
+}
+
+/** The events for what was requested. What was done is recorded later. */
+const asked = {preview: 'preview-requested', apply: 'application-requested', reverse: 'reversal-requested'} as const
+
+/** Plans the job to read the import again, apply it, or undo it. */
+export async function planImport(work: Work, seen: Seen, verb: keyof typeof asked): Promise<string> {
+  const row = await heldFor(work, seen, verb)
+  if (verb === 'preview' && row.fileId === null) throw conflict('import.problem.noFile')
+  const tooMany = verb === 'apply' ? await tooManyMoved(work, row.id) : null
+  if (tooMany) throw orderNeeded(tooMany)
+  const jobId = await planFor(work, verb, row.id)
+  const changes = {jobId, touched: null, ...(verb === 'preview' && {state: 'reading' as const})}
+  await imports.change(work, row, changes, asked[verb])
+  return importAddress(row.id)
+}
+
+const rowsAtOnce = 5000
+
+/** Deletes an import with its file and rows. What it changed in the register stays. */
+export async function removeImport(work: Work, seen: Seen): Promise<string> {
+  await disposeOf(work, await heldFor(work, seen, 'remove'), 'removed')
+  return importsAddress
+}
+
+export async function disposeOf(work: Work, row: ImportTable, verb: 'removed' | 'forgotten'): Promise<void> {
+  while ((await deleteRows(work.db, row.id, rowsAtOnce)) > 0);
+  if (row.fileId) await dropTable(work, row.fileId)
+  await imports.remove(work, row, verb)
+}

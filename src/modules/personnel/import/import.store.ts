@@ -1,0 +1,118 @@
+// The queries for imports and their rows.
+import {sql} from 'kysely'
+import {type Ability, insertMany, noun, type Reader, type Writer} from '#core'
+import {type ImportOutcome, importAddress, type TouchedRow} from './import.ts'
+import {type ColumnSet, moved} from './import-row.ts'
+import type {ImportRowTable, ImportTable} from './tables.ts'
+
+export const imports = noun('import', {
+  subject: 'Import',
+  event: 'personnel.import',
+  own: ['version'],
+  name: null,
+  page: {label: 'import.record', href: importAddress, confidential: true},
+  // the import is deleted with its file after some days
+  untold: 'all',
+})
+
+export const insertImport = (db: Writer, row: ImportTable) => db.insertInto('import').values(row).execute()
+
+/** The imports that the reader may read, newest first, beginning after the id `before`. */
+export const importsOf = (db: Reader, ability: Ability, before: string | null, limit: number): Promise<ImportTable[]> =>
+  imports
+    .all(db, ability)
+    .$if(before !== null, (query) => query.where('id', '<', before ?? ''))
+    .orderBy('id', 'desc')
+    .limit(sql.lit(limit))
+    .execute()
+
+export const expiredImports = (db: Reader, now: string, limit: number): Promise<ImportTable[]> =>
+  db.selectFrom('import').selectAll().where('expiresAt', '<=', now).orderBy('expiresAt').limit(sql.lit(limit)).execute()
+
+export const insertRows = (db: Writer, rows: ImportRowTable[]): Promise<void> => insertMany(db, 'importRow', rows)
+
+/** Deletes up to `atOnce` rows, beginning with the first. @returns how many were deleted */
+export async function deleteRows(db: Writer, importId: string, atOnce: number): Promise<number> {
+  const last = await db
+    .selectFrom('importRow')
+    .select('sheetRow')
+    .where('importId', '=', importId)
+    .orderBy('sheetRow')
+    .limit(sql.lit(atOnce))
+    .execute()
+  if (last.length === 0) return 0
+  await db
+    .deleteFrom('importRow')
+    .where('importId', '=', importId)
+    .where('sheetRow', '<=', last.at(-1)?.sheetRow ?? 0)
+    .execute()
+  return last.length
+}
+
+export type RowQuestion = {
+  outcomes: readonly ImportOutcome[]
+  /** Only rows concerning one of these columns; 0 for all rows. */
+  touched: ColumnSet
+  /** After this row of the sheet. */
+  after: number
+  limit: number
+}
+
+/**
+ * Rows of an import in the order of the sheet. For a single outcome, an index holds everything that the conditions
+ * need.
+ */
+export const rowsOf = (
+  db: Reader,
+  importId: string,
+  {outcomes, touched, after, limit}: RowQuestion,
+): Promise<ImportRowTable[]> =>
+  db
+    .selectFrom('importRow')
+    .selectAll()
+    .where('importId', '=', importId)
+    .where('sheetRow', '>', after)
+    .$if(outcomes.length > 0, (query) => query.where('outcome', 'in', outcomes as ImportOutcome[]))
+    .$if(touched !== 0, (query) => query.where(sql<boolean>`(columns_touched & ${sql.lit(touched)}) <> 0`))
+    .orderBy('sheetRow')
+    .limit(sql.lit(limit))
+    .execute()
+
+/** The number of rows that change what otherwise only orders change. */
+export async function movedRows(db: Reader, importId: string): Promise<number> {
+  const {rows} = await db
+    .selectFrom('importRow')
+    .select(({fn}) => fn.countAll<number>().as('rows'))
+    .where('importId', '=', importId)
+    .where('outcome', '=', 'changed')
+    .where(sql<boolean>`(columns_touched & ${sql.lit(moved)}) <> 0`)
+    .executeTakeFirstOrThrow()
+  return Number(rows)
+}
+
+/**
+ * Rows whose official has changed since the preview saw him (`grown` 0) or since the import was applied (1), in the
+ * order of the sheet. New officials have version 0 in a preview.
+ */
+export async function touchedSince(
+  db: Reader,
+  importId: string,
+  {outcomes, grown, limit}: {outcomes: ImportOutcome[]; grown: 0 | 1; limit: number},
+): Promise<TouchedRow[]> {
+  const rows = await db
+    .selectFrom('importRow')
+    .leftJoin('official', 'official.id', 'importRow.officialId')
+    .select(['importRow.sheetRow', 'importRow.officialId'])
+    .where('importRow.importId', '=', importId)
+    .where('importRow.outcome', 'in', outcomes)
+    .where((where) =>
+      where.or([
+        where('official.id', 'is', null),
+        where('official.version', '<>', sql<number>`import_row.official_version + ${sql.lit(grown)}`),
+      ]),
+    )
+    .orderBy('importRow.sheetRow')
+    .limit(sql.lit(limit))
+    .execute()
+  return rows.map(({sheetRow, officialId}) => ({row: sheetRow, officialId: officialId ?? ''}))
+}

@@ -1,0 +1,69 @@
+// Undoes what was done to many officials at one instant: removes those who were added, and restores those who were
+// changed.
+import {inBatches, insertMany, type Reader, type Writer} from '#core'
+import {newId} from '#lib'
+import type {Day} from '#thai'
+import {postingsInForce} from '../official/official-batch.store.ts'
+import {derivedAnew, type OfficialRow, type OfficialValues, valuesOf} from '../official/official-row.ts'
+import {overwriteRows} from '../official/official-write.store.ts'
+
+const datedTables = ['officialPosting', 'officialSalary', 'officialStatus'] as const
+type DatedTable = (typeof datedTables)[number]
+
+/** Removes officials with all their dated rows. @throws when something else in the database refers to one of them */
+export async function deleteOfficials(db: Writer, ids: string[]): Promise<void> {
+  await inBatches(ids, async (batch) => {
+    for (const table of datedTables) await db.deleteFrom(table).where('officialId', 'in', batch).execute()
+    await db.deleteFrom('official').where('id', 'in', batch).execute()
+  })
+}
+
+/** `retiresOn` is undefined if the change did not touch it. */
+export type Restored = {row: OfficialRow; values: OfficialValues; retiresOn: Day | null | undefined}
+
+/** Restores officials, whose rows are locked, to what they were before the instant. */
+export async function restoreOfficials(
+  db: Writer,
+  restored: Restored[],
+  {since, now}: {since: string; now: string},
+): Promise<void> {
+  const ids = restored.map(({row}) => row.id)
+  for (const table of datedTables) await inBatches(ids, (batch) => restoreDated(db, table, batch, since, now))
+  const postings = await postingsInForce(db, ids)
+  await overwriteRows(
+    db,
+    restored.map(({row, values, retiresOn}) => {
+      const derived = derivedAnew(row, values)
+      const next = {
+        ...row,
+        positionId: postings.get(row.id)?.[0]?.positionId ?? null,
+        ...valuesOf(values),
+        ...derived,
+        retiresOn: retiresOn === undefined ? row.retiresOn : retiresOn,
+        changedAt: now,
+        version: row.version + 1,
+      }
+      return {row, next}
+    }),
+  )
+}
+
+/** Supersedes the rows written then, and makes those they superseded valid again. */
+async function restoreDated(db: Writer, table: DatedTable, ids: string[], since: string, now: string): Promise<void> {
+  const silenced = await supersededAt(db, table, ids, since)
+  await db
+    .updateTable(table)
+    .set({supersededAt: now})
+    .where('officialId', 'in', ids)
+    .where('recordedAt', '=', since)
+    .where('supersededAt', 'is', null)
+    .execute()
+  await insertMany(
+    db,
+    table,
+    silenced.map((row) => ({...row, id: newId(), recordedAt: now, supersededAt: null})) as never[],
+  )
+}
+
+const supersededAt = (db: Reader, table: DatedTable, ids: string[], instant: string) =>
+  db.selectFrom(table).selectAll().where('officialId', 'in', ids).where('supersededAt', '=', instant).execute()

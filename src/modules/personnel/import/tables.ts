@@ -1,0 +1,56 @@
+import type {ImportOutcome, ImportState} from './import.ts'
+
+declare module '#core' {
+  interface Database {
+    import: ImportTable
+    importRow: ImportRowTable
+  }
+}
+
+/**
+ * An import. The file name is encrypted. `unitId` is the unit whose people the importer keeps, null if there are
+ * several. `columnsChanged` and `columnsRefused` are sets of columns. `problems` (of the headings), `warnings` (of
+ * the file) and `touched` are JSON.
+ */
+export type ImportTable = {
+  id: string
+  fileName: string
+  fileId: string | null
+  accountId: string | null
+  accountName: string
+  unitId: string | null
+  state: ImportState
+  jobId: string | null
+  rowsRead: number
+  created: number
+  changed: number
+  unchanged: number
+  refused: number
+  warned: number
+  columnsChanged: number
+  columnsRefused: number
+  problems: string | null
+  warnings: string | null
+  touched: string | null
+  /** The names of the sheets that were read, as JSON. */
+  sheets: string | null
+  uploadedAt: string
+  readAt: string | null
+  appliedAt: string | null
+  appliedByName: string | null
+  reversedAt: string | null
+  reversedByName: string | null
+  expiresAt: string
+  version: number
+}
+
+/** One row of the file. `officialVersion` is the version that the preview saw. `content` is encrypted. */
+export type ImportRowTable = {
+  importId: string
+  sheetRow: number
+  outcome: ImportOutcome
+  columnsTouched: number
+  officialId: string | null
+  officialVersion: number | null
+  content: Uint8Array
+}

@@ -1,0 +1,238 @@
+import {type Ability, canSome, type Slice} from '#core'
+import {later} from '#lib'
+import {plainDeadline} from '#services/calendar'
+import {exportJob} from '#services/exports'
+import {unlessCopiesHeld} from '#services/jobs'
+import {counting} from '#services/live-pages'
+import {registersAddress} from '#services/registers'
+import {abilities, exportOfficialsJob} from './abilities.ts'
+import {certificateAbilities} from './certificate/certificate.abilities.ts'
+import {certificateRecord} from './certificate/certificate.record.ts'
+import {entryRecords} from './entry/entry.record.ts'
+import {judgedOfficial} from './facts.ts'
+import {importAbilities} from './import/import.abilities.ts'
+import {imports} from './import/import.store.ts'
+import {importJobs} from './import/import.ts'
+import {comparisons, letters, liaisonAbilities, liaisonAddress, sectionsFor} from './liaison/liaison.ts'
+import {scopeOf} from './official/list/list.ts'
+import {ownAddress} from './official/official.ts'
+import {forgetCounts, writeShelves} from './official/search/index.ts'
+import {offeredOrders} from './order/draft/draft.offer.ts'
+import {judgedAppointment, judgedResignation} from './order/judged/judged.ts'
+import {orderAbilities} from './order/order.abilities.ts'
+import {orderRecords} from './order/order.record.ts'
+import {applyOrdersJob, orderMatter, ordersAddress} from './order/order.ts'
+import {requestRecord} from './owner/correction-request.record.ts'
+import {establishmentAddress} from './position/establishment.ts'
+import {positionAbilities} from './position/position.abilities.ts'
+import {positions} from './position/position.store.ts'
+import {positionsAddress} from './position/position.ts'
+import {positionImports} from './position/position-import.store.ts'
+import {applyPositionsJob} from './position/position-import.ts'
+import {records} from './records.ts'
+import {personnelRecords} from './records-begin.store.ts'
+import {scopes} from './scopes.ts'
+import {unitRecord} from './unit/unit.record.ts'
+
+export type {AppraisalResult} from './entry/appraisal-result.actions.ts'
+export type {Career} from './entry/career.store.ts'
+export {decorationClasses, decorationNames, serviceMedal} from './entry/decorations.ts'
+export type {ImportOptions} from './import/import-officials.ts'
+export type {ImportReport} from './import/import-report.ts'
+export {personnelTypeFact} from './official/judged/judged.ts'
+export {type PostHeld, postsHeldOn} from './official/moment/moment.post.store.ts'
+export {postedOn} from './official/moment/moment.store.ts'
+export {officialAddress, personnelTypes, postName} from './official/official.ts'
+export {officialOf} from './official/official-batch.store.ts'
+export {type Called, officialsCalled, type Relative, relativesOf} from './official/official-records.store.ts'
+export {readableNationalId} from './official/official-row.ts'
+export {leftService} from './official/official-status.ts'
+export {isFoundNow} from './official/search/index.ts'
+export {
+  type Break,
+  countedFrom,
+  directingRank,
+  type Leg,
+  legsBetween,
+  type Tenure,
+  tenureOf,
+} from './official/tenure/index.ts'
+export type {Discipline, DisciplinePlan} from './order/discipline/index.ts'
+export {draftToCite} from './order/draft/draft.offer.ts'
+export {rulesOfListedPosts} from './order/judged/judged.ts'
+export {type Leaving, leavingOf} from './order/leaving.store.ts'
+export {emptiesPost} from './order/order.ts'
+export {governorPower} from './position/governor-power.ts'
+export {administrations} from './position/position.ts'
+export {levelsOf, positionTypes} from './position/position-level.ts'
+export {type PostOnDay, postAllowed, postsFound, postsOnDay} from './position/post-holders.store.ts'
+export {agencyOf} from './unit/own-agency.store.ts'
+export {lockProvince, provinceOfUnit, unitNamed} from './unit/unit.store.ts'
+export {shippedUnits} from './unit/unit.ts'
+export {type DirectoryUnit, directoryFor, directoryOn} from './unit/unit-directory.ts'
+export {unitFilter} from './unit/unit-filter.ts'
+export {isGroup} from './unit/unit-kind.ts'
+export {type Successor, successorOf} from './unit/unit-successor.store.ts'
+export {unitsFor, unitWords} from './workbook/unit-words.ts'
+
+export const appointmentSubject = judgedAppointment.subject
+
+export const exportOfficials = later(async () => (await import('./official/list/list.export.ts')).exportOfficials)
+export const entryInWords = later(async () => (await import('./entry/entry-said.ts')).entryInWords)
+export const differenceInWords = later(async () => (await import('./liaison/difference.page.ts')).differenceInWords)
+export const careersFor = later(async () => (await import('./entry/career.store.ts')).careersFor)
+export const recordDecorations = later(async () => (await import('./entry/decoration.actions.ts')).recordDecorations)
+export const adoptNewKeys = later(async () => (await import('./official/lost-keys/index.ts')).adoptNewKeys)
+export const citeResolution = later(async () => (await import('./order/draft/draft.actions.ts')).citeResolution)
+export const payerOf = later(async () => (await import('./order/discipline/index.ts')).payerOf)
+export const planDiscipline = later(async () => (await import('./order/discipline/index.ts')).planDiscipline)
+export const unansweredAbsences = later(async () => (await import('./order/discipline/index.ts')).unansweredAbsences)
+export const orderDiscipline = later(async () => (await import('./order/discipline/index.ts')).orderDiscipline)
+
+export const importOfficials = later(async () => (await import('./import/import-officials.ts')).importOfficials)
+export const recordAppraisalResults = later(
+  async () => (await import('./entry/appraisal-result.actions.ts')).recordAppraisalResults,
+)
+export const recordTraining = later(async () => (await import('./entry/training-result.actions.ts')).recordTraining)
+export const readUnits = async (bytes: Uint8Array) => (await import('./unit/unit-table.ts')).readUnits(bytes)
+export const importUnits = later(async () => (await import('./unit/unit-seed.actions.ts')).importUnits)
+export const seedUnits = later(async () => (await import('./unit/unit-seed.actions.ts')).seedUnits)
+
+/** Whether the reader may see the officials of any unit. Those who may read only their own file need no list. */
+const reachesUnits = (ability: Ability): boolean => scopeOf(ability, 'read').units?.length !== 0
+
+const importJob = (verb: keyof typeof importJobs) =>
+  later(async () => (await import('./import/import.jobs.ts')).jobs[verb])
+
+export const personnel: Slice = {
+  name: 'personnel',
+  programs: {
+    area: 'personnel',
+    closed: /^\/personnel\/(imports|liaison|officials\/export|.*\/(revelation|annexes))/,
+    lists: async () => (await import('./described.ts')).lists,
+  },
+  abilities(define) {
+    abilities(define)
+    importAbilities(define)
+    positionAbilities(define)
+    orderAbilities(define)
+    certificateAbilities(define)
+    liaisonAbilities(define)
+  },
+  scopes,
+  pages: {under: ['personnel'], read: async () => (await import('./routes.ts')).routes},
+  records: {
+    ...records,
+    ...entryRecords,
+    ...orderRecords,
+    Certificate: certificateRecord,
+    CorrectionRequest: requestRecord,
+    ...imports.record,
+    ...positions.record,
+    ...positionImports.record,
+    ...comparisons.record,
+    ...letters.record,
+    Unit: unitRecord,
+  },
+  jobs: {
+    [importJobs.preview]: importJob('preview'),
+    [importJobs.apply]: importJob('apply'),
+    [importJobs.reverse]: importJob('reverse'),
+    [importJobs.forget]: unlessCopiesHeld(importJob('forget')),
+    [exportOfficialsJob]: exportJob(later(async () => (await import('./official/list/list.export.ts')).officialsSheet)),
+    'personnel.renew-keys': later(async () => (await import('./renew-keys.ts')).renewPersonnelKeys),
+    'personnel.take-effect': later(async () => (await import('./official/forthcoming/index.ts')).takeEffectNightly),
+    [applyPositionsJob]: later(async () => (await import('./position/position-import.actions.ts')).applyPositions),
+    [applyOrdersJob]: later(async () => (await import('./order/effect/effect.actions.ts')).applyOrders),
+  },
+  tables: {
+    officials: later(async () => (await import('./import/import.actions.ts')).officialsIntake),
+    positions: later(async () => (await import('./position/position-import.actions.ts')).positionsIntake),
+    annex: later(async () => (await import('./order/annex/annex.actions.ts')).annexIntake),
+    comparison: later(async () => (await import('./liaison/comparison.actions.ts')).exportIntake),
+    units: later(async () => (await import('./unit/unit-seed.actions.ts')).unitsIntake),
+  },
+  judged: [judgedOfficial, judgedAppointment, judgedResignation],
+  sends: async () => [(await import('./order/paper/paper.page.ts')).orderForm],
+  papers: {[orderMatter]: async () => (await import('./order/paper/paper.proposal.ts')).orderPaper},
+  live: {
+    structure: later(async () => (await import('./live/live.ts')).structure),
+    'hr-plan': later(async () => (await import('./live/live.ts')).hrPlan),
+    'hr-report': counting(
+      personnelRecords,
+      later(async () => (await import('./live/live.ts')).hrReport),
+    ),
+  },
+  search: {
+    hears: ['Position', 'Order', 'Certificate', 'CommissionLetter'],
+    sources: async () => (await import('./search.store.ts')).sources,
+  },
+  offers: {Order: offeredOrders},
+  calendar: {deadline: plainDeadline},
+  tiles: later(async () => (await import('./tiles.ts')).tiles),
+  tasks: later(async () => (await import('./liaison/my-work.ts')).letterTasks),
+  listeners: [
+    {listen: writeShelves},
+    {
+      hears: ['Official'],
+      listen: later(async () => (await import('./official/forthcoming/index.ts')).endDutiesOfChanged),
+    },
+    {hears: ['Official'], listen: forgetCounts},
+    {
+      hears: ['Official', 'OfficialEntry'],
+      listen: async () => (await import('./contract/contract.store.ts')).forgetContracts(),
+    },
+  ],
+  nav: [
+    {
+      label: 'personnel.nav.officials',
+      href: '/personnel/officials',
+      icon: 'people',
+      shows: (ability, actor) => reachesUnits(ability) || actor.kind !== 'account',
+    },
+    {
+      label: 'order.nav',
+      href: ordersAddress,
+      icon: 'file',
+      seldom: (ability) => !canSome(ability, 'draft', 'Order'),
+      shows: (ability) => canSome(ability, 'read', 'Order'),
+    },
+    {
+      label: 'personnel.nav.units',
+      href: '/personnel/units',
+      icon: 'building',
+      seldom: () => true,
+      shows: (ability) => reachesUnits(ability) || canSome(ability, 'import', 'Unit'),
+    },
+    {
+      label: 'personnel.nav.positions',
+      href: positionsAddress,
+      under: [establishmentAddress],
+      icon: 'sheet',
+      seldom: () => true,
+      shows: (ability) => canSome(ability, 'read', 'Position'),
+    },
+    {
+      label: 'liaison.title',
+      href: liaisonAddress,
+      icon: 'mail',
+      seldom: () => true,
+      shows: (ability) => sectionsFor(ability).length > 0,
+    },
+    // these settings are here and not with the registers, because the numbers belong to orders and certificates
+    {
+      label: 'register.nav',
+      href: registersAddress,
+      icon: 'clipboard',
+      seldom: () => true,
+      shows: (ability) => canSome(ability, 'read', 'Register'),
+    },
+    {
+      label: 'personnel.nav.own',
+      href: ownAddress,
+      icon: 'user',
+      seldom: () => true,
+      shows: (_ability, actor) => actor.officialId !== null,
+    },
+  ],
+}

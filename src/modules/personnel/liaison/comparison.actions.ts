@@ -1,0 +1,110 @@
+import {type Caller, can, canSome, insertMany, type Parts, type Work} from '#core'
+import {conflict, forbidden, type Keys, newId, seal} from '#lib'
+import {rowsNamed, type Table} from '#lib/tables'
+import {type About, dropTable, type Intake, type Taken} from '#services/imports'
+import {fullName} from '#thai'
+import {withEducation} from '../entry/education.ts'
+import {nationalIdIndex, type OfficialRow} from '../official/official-row.ts'
+import {leftService} from '../official/official-status.ts'
+import {allUnits} from '../unit/unit.store.ts'
+import {type Directory, directoryOn} from '../unit/unit-directory.ts'
+import {officeOfSender} from '../workbook/office.ts'
+import type {TableField} from '../workbook/officials-form.ts'
+import {unitsFor} from '../workbook/unit-words.ts'
+import {dropDifferences, isBegun, officialsKept} from './comparison.store.ts'
+import {comparedFields, differencesOf, exportForm, readTheirs, type Theirs} from './comparison.ts'
+import {comparisonAddress, comparisons, comparisonsAddress} from './liaison.ts'
+import type {Difference} from './tables.ts'
+
+export const sealedPerson = 'difference.person'
+
+/** An export becomes a comparison; no file is changed by it. @throws Refusal forbidden */
+export async function exportIntake(parts: Parts, {actor, ability}: Caller, about: About): Promise<Intake<TableField>> {
+  if (!canSome(ability, 'keep', 'Comparison')) throw forbidden()
+  const office = await officeOfSender(parts.db, actor)
+  const units = unitsFor(await allUnits(parts.db), (unitId) => can(ability, 'keep', 'Comparison', {unitId}))
+  const head = {unitId: office.unitId ?? '', system: about.system ?? '', covers: about.covers ?? ''}
+  return {
+    office,
+    from: {label: 'comparison.add', href: `${comparisonsAddress}/new`},
+    form: exportForm(units, parts.clock.today()),
+    async take(work, taken, table) {
+      await compare(work, parts.keys, head, taken, table)
+      return {location: comparisonAddress(taken.id), said: {key: 'comparison.said.made'}}
+    },
+  }
+}
+
+type Head = {unitId: string; system: string; covers: string}
+type Found = Pick<Difference, 'name' | 'about'> & Partial<Difference>
+
+const whoIs = (row: OfficialRow) => ({officialId: row.id, unitId: row.unitId, name: fullName(row)})
+const nameIn = ({values: {title = '', firstName = '', surname = ''}}: Theirs) =>
+  `${title}${firstName} ${surname}`.trim()
+
+async function compare(work: Work, keys: Keys, head: Head, {id, name, again}: Taken, table: Table<TableField>) {
+  const before = again ? await untouched(work, id) : null
+  const directory = await directoryOn(work.db)
+  const kept = await withEducation(work.db, await officialsKept(work.db, work.ability))
+  const byIndex = new Map(kept.map((row) => [row.nationalIdIndex, row]))
+  const read = table.rows.map(readTheirs).map((theirs) => ({
+    theirs,
+    ours: theirs.nationalId === null ? undefined : byIndex.get(nationalIdIndex(keys, theirs.nationalId)),
+  }))
+  const byRow = read.map(({theirs, ours}): Found[] => {
+    const {place, problems, values, nationalId} = theirs
+    const who = ours ? whoIs(ours) : {name: nameIn(theirs)}
+    const said = problems.map(({column, problem, hint}) => ({column, message: problem, hint}))
+    const unread: Found = {...who, about: 'unread', ours: rowsNamed([place], table.reading.sheets), state: 'unread'}
+    const found = said.length > 0 ? [{...unread, theirs: JSON.stringify(said)}] : []
+    if (!theirs.sound) return found
+    if (ours) return [...found, ...differencesOf(ours, values, directory).map((each) => ({...who, ...each}))]
+    if (values.status === leftService) return found
+    const personSealed = seal(keys, sealedPerson, JSON.stringify({...values, nationalId}))
+    const there = {theirs: values.positionTitle ?? null, unitId: values.unitId ?? head.unitId}
+    return [...found, {...who, ...there, about: 'onlyThere', personSealed}]
+  })
+  const here = onlyHere(kept, read, head.covers, directory)
+  const found = [...byRow.flat(), ...here.map((row) => ({...whoIs(row), about: 'onlyHere', ours: row.positionTitle}))]
+  const counted = {
+    people: read.length,
+    alike: byRow.filter((some, at) => some.length === 0 && read[at]?.ours).length,
+    compared: JSON.stringify(comparedFields.filter((field) => read.some(({theirs}) => field in theirs.values))),
+  }
+  if (before) await comparisons.change(work, before, counted, 'read-again')
+  else {
+    const {said} = await comparisons.insert(work, {...head, ...counted, fileName: name.slice(0, 240)}, id)
+    comparisons.tell(work, {id, ...head}, 'made', said)
+  }
+  const blank = {officialId: null, ours: null, theirs: null, personSealed: null, settledOn: null, settledByName: null}
+  const usual = {...blank, comparisonId: id, unitId: head.unitId, state: 'open' as const, name: '', about: ''}
+  await insertMany(
+    work.db,
+    'difference',
+    found.map((each, place) => ({...usual, ...each, id: newId(), place})),
+  )
+}
+
+/** Those in service whom the file should have, and has not. */
+function onlyHere(kept: OfficialRow[], read: {ours: OfficialRow | undefined}[], covers: string, units: Directory) {
+  const met = new Set(read.flatMap(({ours}) => ours ?? []))
+  const officeOf = ({unitId}: OfficialRow) => units.get(unitId)?.officeId
+  const [offices, kinds] = [new Set([...met].map(officeOf)), new Set([...met].map((row) => row.personnelType))]
+  const isCovered = (row: OfficialRow) =>
+    covers === 'all' || (offices.has(officeOf(row)) && kinds.has(row.personnelType))
+  return kept.filter((row) => !met.has(row) && row.status !== leftService && isCovered(row))
+}
+
+/** Empties a comparison of which nothing is decided. @throws Refusal not-found; conflict */
+async function untouched(work: Work, id: string) {
+  const row = await comparisons.held(work, id, 'keep', null)
+  if (await isBegun(work.db, id)) throw conflict('comparison.problem.begun')
+  await dropDifferences(work.db, id)
+  return row
+}
+
+/** For a file that was sent by mistake. */
+export async function removeComparison(work: Work, id: string): Promise<void> {
+  await comparisons.remove(work, await untouched(work, id))
+  await dropTable(work, id)
+}

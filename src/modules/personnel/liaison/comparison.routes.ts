@@ -1,0 +1,223 @@
+import {z} from 'zod'
+import {canSome, inWork, type Parts, type Translate} from '#core'
+import {notFound} from '#lib'
+import {readingPanel, receiveTable, sentOf, tableField} from '#services/imports'
+import {bangkokDay} from '#thai'
+import {
+  actionRoute,
+  type Ctx,
+  callerOf,
+  confirmButton,
+  type FieldDefinition,
+  formPage,
+  formRoute,
+  type Given,
+  listPage,
+  queryOf,
+  type Routes,
+  readTicks,
+  rowsBefore,
+  show,
+  tickPage,
+  ticksShown,
+  wordsFor,
+} from '#web'
+import {choice, readForm} from '#web/fields'
+import {confirmationFields} from '../official/unusual.ts'
+import {directoryFor} from '../unit/unit-directory.ts'
+import {removeComparison} from './comparison.actions.ts'
+import {countDifferences, differencesFor, openByComparison} from './comparison.store.ts'
+import {comparedFields, mostCompared} from './comparison.ts'
+import {decide, decision} from './difference.actions.ts'
+import {byWhom, differenceRow} from './difference.page.ts'
+import {
+  comparisonAddress,
+  comparisons,
+  comparisonsAddress,
+  coverings,
+  liaisonCrumb,
+  sectionPlace,
+  systems,
+} from './liaison.ts'
+
+const sending = z.object({system: choice(systems), covers: choice(coverings)})
+
+export function comparisonRoutes(router: Routes, parts: Parts): void {
+  router.get(comparisonsAddress, (ctx) => showList(ctx as Ctx, parts))
+  formRoute(router, {
+    path: `${comparisonsAddress}/new`,
+    show: async (ctx, given) => showSend(ctx, parts, given),
+    submit: (ctx) => {
+      const noFile = ctx.state.uploads.length > 0 ? [] : [{field: 'file', message: {key: 'table.problem.noFile'}}]
+      return receiveTable(allowed(ctx), parts, 'comparison', readForm(sending, ctx.state.body, noFile))
+    },
+  })
+  formRoute(router, {
+    path: `${comparisonsAddress}/:id`,
+    show: (ctx, given) => showOne(ctx, parts, given),
+    submit: async (ctx) => {
+      const {id} = await comparisonOf(ctx, parts)
+      const [given, {about}] = [readTicks(decision, ctx.state.body), askedOf(ctx)]
+      const count = await inWork(parts, callerOf(ctx), (work) => decide(work, parts.keys, id, about, given))
+      return {location: viewAddress(id, 'open', about), said: {key: `comparison.said.${given.right}`, values: {count}}}
+    },
+  })
+  actionRoute(router, `${comparisonsAddress}/:id/removal`, async (ctx) => {
+    await inWork(parts, callerOf(ctx), (work) => removeComparison(work, String(ctx.params.id)))
+    return {location: comparisonsAddress, said: {key: 'comparison.said.removed'}}
+  })
+}
+
+function allowed(ctx: Ctx): Ctx {
+  if (!canSome(ctx.state.caller.ability, 'keep', 'Comparison')) throw notFound()
+  return ctx
+}
+
+async function comparisonOf(ctx: Ctx, {db}: Parts) {
+  const row = await comparisons.one(db, ctx.state.caller.ability, String(ctx.params.id))
+  if (!row) throw notFound()
+  return row
+}
+
+async function showList(ctx: Ctx, parts: Parts): Promise<void> {
+  const [{ability}, t] = [allowed(ctx).state.caller, wordsFor(ctx)]
+  const rows = await comparisons.all(parts.db, ability).orderBy('id', 'desc').limit(200).execute()
+  const open = await openByComparison(parts.db, ability)
+  const place = {
+    ...sectionPlace(ability, comparisonsAddress, t),
+    lead: t('comparison.listLead'),
+    add: `${comparisonsAddress}/new`,
+    addLabel: t('comparison.add'),
+    empty: {why: t('comparison.none'), todo: t('comparison.addLead'), action: null},
+  }
+  const items = rows.map(({id, fileName, system, people, recordedAt, recordedByName}) => ({
+    ...{href: comparisonAddress(id), name: fileName, under: byWhom(recordedByName, bangkokDay(recordedAt), t)},
+    ...{system, people, open: open.get(id) ?? 0},
+  }))
+  const list = listPage(
+    place,
+    'comparison.field.fileName',
+    items,
+    [
+      {label: 'comparison.field.system', of: ({system}) => system},
+      {label: 'comparison.field.people', of: ({people}) => people.toLocaleString('en'), as: 'number'},
+      {label: 'comparison.state.open', of: ({open}) => open.toLocaleString('en'), as: 'number'},
+    ],
+    t,
+  )
+  show(ctx, parts, 'list', list)
+}
+
+const radios = (name: string, values: readonly string[], label: (value: string) => string): FieldDefinition => ({
+  name,
+  kind: 'radios',
+  label: `comparison.field.${name}`,
+  options: values.map((value) => ({value, label: label(value)})),
+})
+
+function showSend(ctx: Ctx, parts: Parts, given: Given): void {
+  const t = wordsFor(allowed(ctx))
+  const place = {
+    title: t('comparison.add'),
+    above: [liaisonCrumb(t)],
+    lead: t('comparison.addLead'),
+    verb: t('comparison.send'),
+    action: `${comparisonsAddress}/new`,
+    back: comparisonsAddress,
+  }
+  const fields = [
+    radios('system', systems, String),
+    radios('covers', coverings, (each) => t(`comparison.covers.${each}`)),
+    tableField('listed.file', mostCompared),
+  ]
+  show(ctx, parts, 'form', formPage(place, fields, given, t, {covers: 'named'}), given.status)
+}
+
+const states = ['open', 'corrected', 'toKey', 'keyed', 'unread'] as const
+const abouts = [...comparedFields, 'onlyHere', 'onlyThere']
+
+function askedOf(ctx: Ctx) {
+  const {view, about} = queryOf(ctx)
+  return {state: states.find((each) => each === view) ?? 'open', about: abouts.find((each) => each === about) ?? null}
+}
+
+const viewAddress = (id: string, state: string, about: string | null = null) =>
+  `${comparisonAddress(id)}?view=${state}${about ? `&about=${about}` : ''}`
+
+const decisionFields = (system: string, form: Given, t: Translate): FieldDefinition[] => [
+  radios('right', ['ours', 'theirs'], (each) => t(`comparison.right.${each}`, {system})),
+  {name: 'since', kind: 'date', label: 'comparison.field.since', help: 'comparison.sinceHelp', optional: true},
+  ...confirmationFields(form),
+]
+
+const unreadCallout = (id: string, t: Translate) => ({
+  tone: 'attention',
+  title: t('comparison.someUnread'),
+  text: null,
+  items: [{text: t('comparison.seeUnread'), href: viewAddress(id, 'unread')}],
+})
+
+async function showOne(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const {id, system, fileName, people, alike, compared, covers} = await comparisonOf(ctx, parts)
+  const [{ability, actor}, t, before] = [ctx.state.caller, wordsFor(ctx), rowsBefore(ctx)]
+  const {state, about} = askedOf(ctx)
+  const which = {comparisonId: id, state, ...(about && {about})}
+  const rows = await differencesFor(parts.db, ability, which)
+    .limit(ticksShown + 1)
+    .offset(before)
+    .execute()
+  const counts = await countDifferences(parts.db, ability, {comparisonId: id}, actor.officialId)
+  const among = (one: string, field: string | null) =>
+    counts.filter((each) => each.state === one && (field === null || each.about === field))
+  const tab = (label: string, one: string, field: string | null, current: boolean) => ({
+    label: t('liaison.counted', {label: t(label), count: among(one, field).reduce((sum, {count}) => sum + count, 0)}),
+    href: viewAddress(id, one, field),
+    current,
+  })
+  const ofStates = states.map((each) => tab(`comparison.state.${each}`, each, null, each === state))
+  const ofFields = [null, ...abouts.filter((each) => each === about || among(state, each).length > 0)].map((each) =>
+    tab(each ? `comparison.about.${each}` : 'comparison.allFields', state, each, each === about),
+  )
+  const isUntouched = counts.every((each) => each.state === 'open' || each.state === 'unread')
+  const fields = (JSON.parse(compared) as string[]).map((each) => t(`comparison.about.${each}`)).join(', ')
+  const isSettled = state !== 'open' && state !== 'unread'
+  const total = among(state, about).reduce((sum, {count, own}) => sum + count - own, 0)
+  const removal = {
+    action: `${comparisonAddress(id)}/removal`,
+    label: t('comparison.remove'),
+    what: t('comparison.removeWhat'),
+  }
+  const place = {
+    title: t('comparison.titleOf', {system, fileName}),
+    crumbs: [liaisonCrumb(t), {label: fileName, href: null}],
+    lead: t('comparison.lead', {
+      people,
+      alike,
+      fields: fields || t('layout.none'),
+      covers: t(`comparison.covers.${covers}`),
+    }),
+    address: viewAddress(id, state, about),
+    tabs: [
+      {label: t('comparison.field.state'), tabs: ofStates},
+      ...(ofFields.length > 1 ? [{label: t('comparison.field.about'), tabs: ofFields}] : []),
+    ],
+    heads: [
+      'name',
+      ...(state === 'unread' ? ['row', 'problem'] : ['about', 'ours', 'theirs']),
+      ...(isSettled ? ['by'] : []),
+    ].map((each) => `comparison.field.${each}`),
+    none: t('comparison.noRows'),
+    act: state === 'open' ? {verb: t('comparison.decide'), total, fields: decisionFields(system, given, t)} : null,
+    unread: state === 'open' && among('unread', null).length > 0 ? unreadCallout(id, t) : null,
+    reading: readingPanel(ctx, await sentOf(parts, id), isUntouched),
+    removal: isUntouched ? confirmButton({...removal, danger: true}, t) : null,
+  }
+  const words = {directory: await directoryFor(parts.db, ability), lang: ctx.state.lang, t}
+  const items = rows.map((row) => {
+    const {cells, ...who} = differenceRow(row, words)
+    const isOwn = row.officialId !== null && row.officialId === actor.officialId
+    const by = isSettled ? [byWhom(row.settledByName, row.settledOn, t)] : []
+    return {...who, ...(isOwn && {id: null, under: t('liaison.own')}), cells: [...cells, ...by]}
+  })
+  show(ctx, parts, 'personnel/liaison/comparison', tickPage(place, items, before, given, t), given.status)
+}

@@ -1,0 +1,99 @@
+import {type Ability, inBatches, type Reader, visible, type Work, type Writer} from '#core'
+import type {OfficialRow} from '../official/official-row.ts'
+import type {Difference} from './tables.ts'
+
+/** All whose files the reader keeps, in the order of their names. */
+export const officialsKept = (db: Reader, ability: Ability) =>
+  db
+    .selectFrom('official')
+    .selectAll()
+    .where(visible(ability, 'export', 'Official', 'official'))
+    .orderBy('sortKey')
+    .execute() as Promise<OfficialRow[]>
+
+export type Which = {comparisonId?: string; state: Difference['state']; about?: string}
+
+const seen = (db: Reader, ability: Ability) =>
+  db.selectFrom('difference').where(visible(ability, 'read', 'Comparison', 'difference'))
+
+/** Person by person. */
+export const differencesFor = (db: Reader, ability: Ability, which: Which) =>
+  seen(db, ability)
+    .selectAll()
+    .where((where) => where.and(which))
+    .orderBy('comparisonId')
+    .orderBy('place')
+
+/** `own` tells those about this official from the others. */
+export async function countDifferences(
+  db: Reader,
+  ability: Ability,
+  which: Partial<Which>,
+  officialId?: string | null,
+) {
+  const rows = await seen(db, ability)
+    .select(({fn, eb}) => [
+      'state',
+      'about',
+      fn.countAll().as('count'),
+      fn
+        .count(
+          eb
+            .case()
+            .when('officialId', '=', officialId ?? '')
+            .then(1)
+            .end(),
+        )
+        .as('own'),
+    ])
+    .where((where) => where.and(which))
+    .groupBy(['state', 'about'])
+    .execute()
+  return rows.map((row) => ({...row, count: Number(row.count), own: Number(row.own)}))
+}
+
+export async function openByComparison(db: Reader, ability: Ability): Promise<Map<string, number>> {
+  const rows = await seen(db, ability)
+    .select(({fn}) => ['comparisonId', fn.countAll().as('count')])
+    .where('state', '=', 'open')
+    .groupBy('comparisonId')
+    .execute()
+  return new Map(rows.map(({comparisonId, count}) => [comparisonId, Number(count)]))
+}
+
+export const isBegun = async (db: Reader, comparisonId: string): Promise<boolean> =>
+  (await db
+    .selectFrom('difference')
+    .select('id')
+    .where('comparisonId', '=', comparisonId)
+    .where('settledOn', 'is not', null)
+    .limit(1)
+    .executeTakeFirst()) !== undefined
+
+export const dropDifferences = (db: Writer, comparisonId: string) =>
+  db.deleteFrom('difference').where('comparisonId', '=', comparisonId).execute()
+
+/** @returns how many were still in the state in which they were read */
+export async function settle(work: Work, rows: Difference[], state: Difference['state']): Promise<number> {
+  let count = 0
+  await inBatches(rows, async (batch) => {
+    const done = await work.db
+      .updateTable('difference')
+      .set({state, settledOn: work.today, settledByName: work.actor.name, personSealed: null})
+      .where(
+        'id',
+        'in',
+        batch.map(({id}) => id),
+      )
+      .where('state', '=', batch[0]!.state)
+      .executeTakeFirst()
+    count += Number(done.numUpdatedRows)
+  })
+  return count
+}
+
+export async function systemsOf(db: Reader, ids: string[]): Promise<Map<string, string>> {
+  const rows =
+    ids.length > 0 ? await db.selectFrom('comparison').select(['id', 'system']).where('id', 'in', ids).execute() : []
+  return new Map(rows.map(({id, system}) => [id, system]))
+}

@@ -1,0 +1,124 @@
+// Holds the rows of an export of DPIS or SEIS against the register.
+
+import {textOf} from '#lib/sheets'
+import {type CellProblem, isNothing, type TableForm, type TableRow} from '#lib/tables'
+import {type Day, plainNumber, readNationalId, sameText} from '#thai'
+import type {OfficialRow} from '../official/official-row.ts'
+import {typeOfLevel} from '../position/position-level.ts'
+import type {Directory} from '../unit/unit-directory.ts'
+import {type ColumnField, headingOf} from '../workbook/columns.ts'
+import {everydayHeadings, officialsForm, type TableField} from '../workbook/officials-form.ts'
+import {mayHaveLevel} from '../workbook/position-words.ts'
+import {good, type ReadCell} from '../workbook/read-cell.ts'
+import {readFirstNameCell, readIdCell, readSurnameCell, readTitleCell} from '../workbook/read-person.ts'
+import {readLevelCell, readSalaryCell, readTypeCell} from '../workbook/read-position.ts'
+import {rowCells} from '../workbook/row-cells.ts'
+import type {Unit} from '../workbook/unit-lookup.ts'
+
+export const mostCompared = 10_000
+
+/** `positionLevel` stands for type and level together, as `วิชาการ ชำนาญการ`: neither can change alone. */
+export const comparedFields = [
+  'title',
+  'firstName',
+  'surname',
+  'birthDate',
+  'enteredOn',
+  'personnelType',
+  'positionNumber',
+  'positionTitle',
+  'positionLevel',
+  'positionSince',
+  'unitId',
+  'salary',
+  'education',
+  'status',
+] as const
+export type Compared = (typeof comparedFields)[number]
+
+export const isCompared = (about: string): about is Compared => comparedFields.some((field) => field === about)
+
+/** DPIS gives a status as a code, whose meaning is asked once. `สถานภาพ` is marriage there. */
+const coded = {perhaps: /^perstatus$/, also: everydayHeadings.status.filter((heading) => heading !== 'สถานภาพ')}
+
+/** The personnel table, of which only the national id is needed. */
+export function exportForm(units: readonly Unit[], today: Day): TableForm<TableField> {
+  const {columns, ...form} = officialsForm(units, today)
+  return {
+    ...form,
+    mostRows: mostCompared,
+    columns: columns
+      .filter(({field}) => field !== 'phone' && field !== 'email')
+      .map((column) => ({...column, needed: column.field === 'nationalId', ...(column.field === 'status' && coded)})),
+  }
+}
+
+/** Values as texts: days as `YYYY-MM-DD`, pay in satang, '' for none. */
+export type Values = Partial<Record<Compared, string>>
+
+/** `values` lacks what the file lacks or could not be read. A row that is not `sound` is compared with nobody. */
+export type Theirs = {place: number; nationalId: string | null; sound: boolean; values: Values; problems: CellProblem[]}
+
+export function readTheirs(row: TableRow<TableField>): Theirs {
+  const {cell, has, take, problems} = rowCells(row)
+  const of = (field: ColumnField, read: (text: string) => ReadCell<string | number | null> = good) => {
+    const value = has(field) ? take(field, isNothing(cell(field)) ? good('') : read(cell(field))) : undefined
+    return value === undefined ? undefined : String(value ?? '')
+  }
+  const title = of('title', (text) => readTitleCell(text, ''))
+  function level(): string | undefined {
+    if (!has('positionLevel') || !mayHaveLevel(cell('personnelType'))) return
+    const written = take('positionType', readTypeCell(cell('positionType')))
+    const read = take('positionLevel', readLevelCell(cell('positionLevel'), written ?? null))
+    return read
+      ? `${written ?? read.type ?? typeOfLevel(read.level) ?? ''} ${read.level}`
+      : read === null
+        ? ''
+        : undefined
+  }
+  const values: Values = Object.fromEntries(
+    Object.entries({
+      title,
+      firstName: of('firstName', (text) => readFirstNameCell(text, title || null)),
+      surname: of('surname', readSurnameCell),
+      birthDate: of('birthDate'),
+      enteredOn: of('enteredOn'),
+      personnelType: of('personnelType') || undefined,
+      positionNumber: of('positionNumber', (text) => good(plainNumber(text))),
+      positionTitle: of('positionTitle'),
+      positionLevel: level(),
+      positionSince: of('positionSince'),
+      unitId: cell('group') || of('unit') || undefined,
+      salary: of('salary', readSalaryCell),
+      education: of('education'),
+      status: of('status') || undefined,
+    }).filter(([, value]) => value !== undefined),
+  )
+  const id = readNationalId(cell('nationalId') || textOf(row.written.nationalId))
+  if (!id.ok && !row.alone) take('nationalId', readIdCell(cell('nationalId')))
+  const sound = id.ok && !row.alone && !problems.some(({column}) => column === headingOf('nationalId'))
+  return {place: row.place, nationalId: id.ok ? id.id : null, sound, values, problems}
+}
+
+export const oursOf = (row: OfficialRow, field: Compared): string =>
+  field === 'positionLevel'
+    ? row.positionLevel
+      ? `${row.positionType} ${row.positionLevel}`
+      : ''
+    : String(row[field] ?? '')
+
+/** A file that names an office says nothing against a group within it, and a bare ต้น nothing against a type. */
+export function agrees(field: Compared, ours: string, theirs: string, directory: Directory): boolean {
+  if (field === 'unitId') return ours === theirs || directory.get(ours)?.officeId === theirs
+  if (field === 'positionLevel' && theirs.startsWith(' ')) return ours.endsWith(theirs)
+  if (field === 'positionNumber') return plainNumber(ours) === theirs
+  // DPIS may have the level without the name of the degree
+  if (field === 'education' && ours.startsWith(`${theirs} `)) return true
+  return ours === theirs || sameText(ours, theirs)
+}
+
+export const differencesOf = (row: OfficialRow, values: Values, directory: Directory) =>
+  comparedFields.flatMap((about) => {
+    const [ours, theirs] = [oursOf(row, about), values[about]]
+    return theirs === undefined || agrees(about, ours, theirs, directory) ? [] : [{about, ours, theirs}]
+  })

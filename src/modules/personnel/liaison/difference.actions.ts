@@ -1,0 +1,156 @@
+// What becomes of a difference: the file is corrected as by its own form, or it is keyed there.
+
+import {z} from 'zod'
+import {translator, type Work} from '#core'
+import {conflict, invalid, invalidField, type Keys, notFound, type Problem, Refusal, unseal} from '#lib'
+import {type Day, formatBaht} from '#thai'
+import {type Ticks, tickedAmong} from '#web'
+import {choice, flag, optionalThaiDate} from '#web/fields'
+import {withEducation} from '../entry/education.ts'
+import {type Body, storedValues} from '../official/change/index.ts'
+import {correctOfficial, createOfficial} from '../official/official.actions.ts'
+import {officialOf} from '../official/official-batch.store.ts'
+import {datedKinds, fieldsOfKind, toldFields} from '../official/official-correction.ts'
+import {visibleOfficial, visibleOfficialHeld} from '../official/official-file.store.ts'
+import {atWork, leftService} from '../official/official-status.ts'
+import {confirmation} from '../official/unusual.ts'
+import {type Directory, directoryOn} from '../unit/unit-directory.ts'
+import {sealedPerson} from './comparison.actions.ts'
+import {differencesFor, settle, type Which} from './comparison.store.ts'
+import {agrees, isCompared, oursOf, type Values} from './comparison.ts'
+import {comparisons} from './liaison.ts'
+import type {Difference} from './tables.ts'
+
+export const decision = z.object({
+  right: choice(['ours', 'theirs']),
+  since: optionalThaiDate(),
+  [confirmation]: flag().optional(),
+})
+type Decision = z.output<typeof decision> & {ticks: Ticks}
+
+/** So many files are corrected at once. More are the work of an import. */
+export const mostCorrected = 200
+
+/**
+ * All or nothing, and nobody decides of himself. `since`: the day on which post, pay or status changed; without it the
+ * file was mistaken. @returns how many @throws Refusal not-found, conflict, invalid
+ */
+export async function decide(work: Work, keys: Keys, id: string, about: string | null, given: Decision) {
+  const comparison = await comparisons.held(work, id, 'keep', null)
+  const which: Which = {comparisonId: id, state: 'open', ...(about && {about})}
+  const open = await differencesFor(work.db, work.ability, which).execute()
+  const others = open.filter(({officialId}) => officialId === null || officialId !== work.actor.officialId)
+  const rows = tickedAmong(others, given.ticks)
+  if (given.right === 'theirs') await takeTheirs(work, keys, rows, given, comparison)
+  await move(work, rows, given.right === 'theirs' ? 'corrected' : 'toKey')
+  return rows.length
+}
+
+/** Ticks what was keyed there, or takes the tick back. @returns how many @throws Refusal conflict */
+export async function keyDifferences(work: Work, from: 'toKey' | 'keyed', ticks: Ticks): Promise<number> {
+  const rows = tickedAmong(await differencesFor(work.db, work.ability, {state: from}).execute(), ticks)
+  await move(work, rows, from === 'toKey' ? 'keyed' : 'toKey')
+  return rows.length
+}
+
+async function move(work: Work, rows: Difference[], state: Difference['state']): Promise<void> {
+  if ((await settle(work, rows, state)) !== rows.length) throw conflict('list.tickChanged')
+  for (const {comparisonId: id, unitId, name, about, state: was} of rows)
+    comparisons.tell(work, {id, unitId}, 'settled', {before: {state: was}, after: {name, about, state}})
+}
+
+type Source = {system: string; fileName: string}
+
+async function takeTheirs(work: Work, keys: Keys, rows: Difference[], decision: Decision, {system, fileName}: Source) {
+  const {since} = decision
+  const confirming = {[confirmation]: String(decision[confirmation])}
+  const people = [...Map.groupBy(rows, (row) => row.officialId ?? row.id).values()]
+  if (people.length > mostCorrected) throw invalidField('right', 'comparison.problem.tooMany', {most: mostCorrected})
+  if (since === null && rows.some(({about}) => about === 'onlyHere'))
+    throw invalidField('since', 'comparison.problem.leftOn')
+  const how = {
+    since,
+    confirming,
+    reason: translator('th')('comparison.reason', {system, fileName}),
+    units: await directoryOn(work.db),
+  }
+  const problems: Problem[] = []
+  let question: Problem | undefined
+  for (const some of people) {
+    const [first] = some as [Difference]
+    try {
+      await (first.about === 'onlyThere' ? add(work, keys, first, confirming) : correct(work, keys, some, how))
+    } catch (error) {
+      if (!(error instanceof Refusal)) throw error
+      problems.push(...problemsOf(first, error))
+      question ??= error.problems.find(({field}) => field === confirmation)
+    }
+  }
+  if (problems.length > 0) throw invalid(question ? [...problems, question] : problems)
+}
+
+/** What the form of the official would have said, under his name. */
+function problemsOf({name, about}: Difference, {problems, told}: Refusal): Problem[] {
+  const own = problems.filter(({field}) => field !== confirmation)
+  const all = (own.length > 0 ? own : [{field: '', message: told}]).map(({field, message}) => {
+    const isNamed = field === 'nationalId' || toldFields.some((each) => each === field)
+    const key = isNamed ? 'comparison.problem.ofField' : 'comparison.problem.ofPerson'
+    // there is no field here that could be filled in
+    const isLacking = ['form.required', 'form.choiceRequired'].includes(message.key) && isNamed
+    const problem = isLacking ? 'comparison.problem.notInFile' : message.key
+    return {field: '', message: {key, values: {...message.values, who: name, what: field, problem}}}
+  })
+  return about === 'onlyThere'
+    ? [...all, {field: '', message: {key: 'comparison.problem.addByHand', values: {name}}}]
+    : all
+}
+
+/** As the form of an official would send them. */
+function typed({positionLevel, salary, ...values}: Values): Body {
+  const [positionType = '', level = ''] = (positionLevel ?? '').split(' ')
+  return {
+    ...values,
+    ...(positionLevel !== undefined && {positionType, positionLevel: level}),
+    ...(salary !== undefined && {salary: salary && formatBaht(Number(salary))}),
+  }
+}
+
+async function add(work: Work, keys: Keys, {personSealed}: Difference, confirming: Body): Promise<void> {
+  const values = personIn(keys, personSealed ?? '')
+  const known = await officialOf(work.db, keys, values.nationalId)
+  if (known && (await visibleOfficial(work.db, work.ability, known.id))) return
+  await createOfficial(work, keys, {status: atWork, ...typed(values), ...confirming})
+}
+
+function personIn(keys: Keys, sealed: string): Values & {nationalId: string} {
+  try {
+    return JSON.parse(unseal(keys, sealedPerson, sealed))
+  } catch {
+    throw conflict('official.reveal.unreadable')
+  }
+}
+
+type How = {since: Day | null; confirming: Body; reason: string; units: Directory}
+
+async function correct(
+  work: Work,
+  keys: Keys,
+  some: Difference[],
+  {since, confirming, reason, units}: How,
+): Promise<void> {
+  const stored = await visibleOfficialHeld(work.db, work.ability, some[0]?.officialId ?? '')
+  if (!stored) throw notFound()
+  const [row = stored] = await withEducation(work.db, [stored])
+  const values: Values = {}
+  for (const {about, ours, theirs} of some) {
+    if (!isCompared(about)) Object.assign(values, row.status !== leftService && {status: leftService})
+    else if (agrees(about, oursOf(row, about), theirs ?? '', units)) continue
+    else if (oursOf(row, about) !== ours) throw conflict('comparison.problem.changedSince')
+    else values[about] = theirs ?? ''
+  }
+  if (Object.keys(values).length === 0) return
+  const body: Body = {...(storedValues(row, 'th') as Body), ...typed(values), version: String(row.version), reason}
+  for (const kind of datedKinds.filter((each) => fieldsOfKind[each].some((field) => field in values)))
+    Object.assign(body, {[`${kind}Manner`]: since ? 'change' : 'correction', [`${kind}Since`]: since ?? ''})
+  await correctOfficial(work, keys, row.id, {...body, ...confirming})
+}

@@ -1,0 +1,49 @@
+// A difference in words.
+import {type Reader, type Translate, translator} from '#core'
+import {type AtColumn, saidAt} from '#services/imports'
+import {formatBaht, formatDay, isDay, type Lang} from '#thai'
+import type {TickRow} from '#web'
+import {levelName, officialAddress} from '../official/official.ts'
+import {type Directory, directoryOn} from '../unit/unit-directory.ts'
+import type {Difference} from './tables.ts'
+
+export type Words = {directory: Directory; lang: Lang; t: Translate}
+
+export function valueWords(about: string, value: string | null, {directory, lang}: Words): string {
+  if (!value) return ''
+  if (about === 'salary') return formatBaht(Number(value))
+  if (about === 'unitId') return directory.get(value)?.label ?? ''
+  if (about === 'positionLevel') return levelName(...(value.split(' ') as [string, string])) ?? ''
+  return isDay(value) ? formatDay(value, lang, 'short') : value
+}
+
+export const byWhom = (name: string | null, day: string | null, t: Translate): string =>
+  name && day ? t('liaison.byWhom', {name, day}) : ''
+
+/** Its cells: what it is about, ours, theirs. Of a row that was not read: its number and why. */
+export function differenceRow(row: Difference, words: Words): TickRow {
+  const {id, name, officialId, about, ours, theirs} = row
+  const {directory, t} = words
+  const who = {
+    id,
+    name: name || t('comparison.nameless'),
+    href: officialId && officialAddress(officialId),
+    under: officialId === null && about === 'unread' ? null : (directory.get(row.unitId)?.label ?? null),
+  }
+  if (about === 'unread') {
+    const problems: AtColumn[] = JSON.parse(theirs ?? '[]')
+    return {...who, cells: [ours ?? '', problems.map((each) => saidAt(each, t)).join(' / ')]}
+  }
+  return {
+    ...who,
+    cells: [t(`comparison.about.${about}`), valueWords(about, ours, words), valueWords(about, theirs, words)],
+  }
+}
+
+/** As labels and values, in Thai. */
+export async function differenceInWords(db: Reader, row: Difference): Promise<string[][]> {
+  const t = translator('th')
+  const {cells} = differenceRow(row, {directory: await directoryOn(db), lang: 'th', t})
+  const names = row.about === 'unread' ? ['row', 'problem'] : ['about', 'ours', 'theirs']
+  return names.flatMap((name, at) => (cells[at] ? [[t(`comparison.field.${name}`), String(cells[at])]] : []))
+}

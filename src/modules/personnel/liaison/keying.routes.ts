@@ -1,0 +1,209 @@
+// The lists of what must be keyed into DPIS and SEIS: orders, the lines of one, and differences where ours is right.
+import {type Action, can, canSome, inWork, type Parts, type Subject, type Translate, type Work} from '#core'
+import {notFound} from '#lib'
+import {formatDay, fullName} from '#thai'
+import {
+  type Ctx,
+  callerOf,
+  formRoute,
+  type Given,
+  nothingElse,
+  queryOf,
+  type Routes,
+  readTicks,
+  rowsBefore,
+  show,
+  type Ticks,
+  tickPage,
+  ticksShown,
+  wordsFor,
+} from '#web'
+import {officialAddress} from '../official/official.ts'
+import type {OfficialRow} from '../official/official-row.ts'
+import {officialsByIds, orders} from '../order/order.store.ts'
+import {orderAddress, statusAfter, writtenOrder} from '../order/order.ts'
+import {newPost} from '../order/paper/paper.page.ts'
+import {renewalWords} from '../order/renewal/renewal.ts'
+import type {OrderLineTable} from '../order/tables.ts'
+import {directoryFor} from '../unit/unit-directory.ts'
+import {countDifferences, differencesFor, systemsOf} from './comparison.store.ts'
+import {isCompared, oursOf} from './comparison.ts'
+import {keyDifferences} from './difference.actions.ts'
+import {byWhom, differenceRow, type Words} from './difference.page.ts'
+import {keyingOf, keyLines, keyOrders} from './keying.actions.ts'
+import {ordersKeyed, ordersToKey} from './keying.store.ts'
+import {keyingAddress, keyingOfDifferences, keyingOfOrder, liaisonCrumb, sectionPlace} from './liaison.ts'
+
+const views = ['toKey', 'keyed'] as const
+const viewOf = (ctx: Ctx): (typeof views)[number] => (queryOf(ctx).view === 'keyed' ? 'keyed' : 'toKey')
+
+export function keyingRoutes(router: Routes, parts: Parts): void {
+  type Show = (ctx: Ctx, parts: Parts, given: Given) => Promise<void>
+  type Act = (work: Work, ticks: Ticks, ctx: Ctx) => Promise<number>
+  function list<S extends Subject>(path: string, [action, subject]: [Action<S>, S], page: Show, act: Act) {
+    function allowed(ctx: Ctx): Ctx {
+      if (!canSome(ctx.state.caller.ability, action, subject)) throw notFound()
+      return ctx
+    }
+    formRoute(router, {
+      path,
+      show: (ctx, given) => page(allowed(ctx), parts, given),
+      async submit(ctx) {
+        const {ticks} = readTicks(nothingElse, allowed(ctx).state.body)
+        const count = await inWork(parts, callerOf(ctx), (work) => act(work, ticks, ctx))
+        const location = `${path.replace(':id', String(ctx.params.id))}?view=${viewOf(ctx)}`
+        return {location, said: {key: `liaison.keying.said.${viewOf(ctx)}`, values: {count}}}
+      },
+    })
+  }
+  list(keyingAddress, ['draft', 'Order'], showOrders, keyOrders)
+  list(keyingOfOrder(':id'), ['draft', 'Order'], showLines, (work, ticks, ctx) =>
+    keyLines(work, String(ctx.params.id), viewOf(ctx), ticks),
+  )
+  list(keyingOfDifferences, ['keep', 'Comparison'], showDifferences, (work, ticks, ctx) =>
+    keyDifferences(work, viewOf(ctx), ticks),
+  )
+}
+
+function listPlace(ctx: Ctx, address: string, total: number, t: Translate) {
+  const view = viewOf(ctx)
+  const tabs = views.map((each) => ({
+    label: t(`comparison.state.${each}`),
+    href: `${address}?view=${each}`,
+    current: each === view,
+  }))
+  return {
+    address: `${address}?view=${view}`,
+    tabs: [{label: t('comparison.field.state'), tabs}],
+    none: t(`liaison.keying.none.${view}`),
+    act: {verb: t(`liaison.keying.verb.${view}`), total},
+  }
+}
+
+function inSection(ctx: Ctx, address: string, total: number, t: Translate) {
+  const {tabs, tabsLabel, ...section} = sectionPlace(ctx.state.caller.ability, address, t)
+  const place = listPlace(ctx, address, total, t)
+  return {...section, ...place, tabs: [{label: tabsLabel, tabs}, ...place.tabs]}
+}
+
+async function showOrders(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const [{ability}, t, before, view] = [ctx.state.caller, wordsFor(ctx), rowsBefore(ctx), viewOf(ctx)]
+  const open = view === 'toKey' ? await ordersToKey(parts.db, ability) : null
+  const rows =
+    open?.slice(before, before + ticksShown + 1) ??
+    (await ordersKeyed(parts.db, ability)
+      .limit(ticksShown + 1)
+      .offset(before)
+      .execute())
+  const place = {
+    ...inSection(ctx, keyingAddress, open?.length ?? 0, t),
+    lead: t('liaison.keying.ordersLead'),
+    heads: ['order.one', 'liaison.keying.kind', 'liaison.keying.effectiveOn'],
+  }
+  const items = rows.map((order) => ({
+    id: order.id,
+    name: order.subject,
+    href: `${keyingOfOrder(order.id)}?view=${view}`,
+    under: `${order.issuer} ${writtenOrder(order) ?? ''}`,
+    cells: [
+      t(`order.kind.${order.kind}`) + (order.state === 'cancelled' ? ` · ${t('order.state.cancelled')}` : ''),
+      formatDay(order.effectiveOn, ctx.state.lang, 'short'),
+    ],
+  }))
+  show(ctx, parts, 'ticks', tickPage(place, items, before, given, t), given.status)
+}
+
+const lineWords = (line: OrderLineTable, row: OfficialRow | undefined, seesPay: boolean, {directory, t}: Words) =>
+  [
+    newPost(line, row ?? {}),
+    line.toPositionNumber && t('order.changeOf.post', {number: line.toPositionNumber}),
+    directory.get(line.toUnitId ?? '')?.label,
+    line.toDepartment,
+    renewalWords(line, t),
+    line.toSalary !== null && (seesPay ? t('order.changeOf.salary', {salary: line.toSalary}) : t('order.hiddenSalary')),
+    line.untilOn && t('order.changeOf.until', {day: line.untilOn}),
+    statusAfter[line.action],
+  ]
+    .filter(Boolean)
+    .join(' · ')
+
+async function showLines(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const [{ability}, t, before, view] = [ctx.state.caller, wordsFor(ctx), rowsBefore(ctx), viewOf(ctx)]
+  const order = await orders.one(parts.db, ability, String(ctx.params.id))
+  if (!order || !can(ability, 'draft', 'Order', order)) throw notFound()
+  const all = (await keyingOf(parts.db, order))[view]
+  const rows = all.slice(before, before + ticksShown + 1)
+  const people = await officialsByIds(
+    parts.db,
+    rows.map(({officialId}) => officialId),
+  )
+  const words = {directory: await directoryFor(parts.db, ability), lang: ctx.state.lang, t}
+  const [number, {issuer, subject, effectiveOn}] = [writtenOrder(order) ?? '', order]
+  const place = {
+    ...listPlace(ctx, keyingOfOrder(order.id), all.length, t),
+    title: t('liaison.keying.title', {number}),
+    crumbs: [
+      {...liaisonCrumb(t), href: keyingAddress},
+      {label: subject, href: orderAddress(order.id)},
+      {label: t('comparison.state.toKey'), href: null},
+    ],
+    lead: t('liaison.keying.lead', {issuer, number, subject, effectiveOn, orderedOn: order.orderedOn ?? effectiveOn}),
+    heads: [
+      'comparison.field.name',
+      'liaison.keying.kind',
+      'liaison.keying.what',
+      ...(view === 'keyed' ? ['comparison.field.by'] : []),
+    ],
+  }
+  const items = rows.map(({id, officialId, line, tick}) => {
+    const row = people.get(officialId)
+    const isSeen = row !== undefined && can(ability, 'read', 'Official', row, 'salary')
+    const by = byWhom(tick?.keyedByName ?? null, tick?.keyedOn ?? null, t)
+    return {
+      id,
+      name: row ? fullName(row) : '',
+      href: isSeen ? officialAddress(officialId) : null,
+      under: tick?.stale ? t('liaison.keying.stale', {by}) : null,
+      cells: [
+        t(`order.kind.${line?.action ?? 'cancel'}`),
+        line ? lineWords(line, row, isSeen, words) : t('liaison.keying.takeOut'),
+        ...(view === 'keyed' ? [by] : []),
+      ],
+    }
+  })
+  show(ctx, parts, 'ticks', tickPage(place, items, before, given, t), given.status)
+}
+
+async function showDifferences(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const [{ability}, t, before, state] = [ctx.state.caller, wordsFor(ctx), rowsBefore(ctx), viewOf(ctx)]
+  const rows = await differencesFor(parts.db, ability, {state})
+    .limit(ticksShown + 1)
+    .offset(before)
+    .execute()
+  const total = (await countDifferences(parts.db, ability, {state})).reduce((sum, {count}) => sum + count, 0)
+  const people = await officialsByIds(
+    parts.db,
+    rows.flatMap(({officialId}) => officialId ?? []),
+  )
+  const systems = await systemsOf(
+    parts.db,
+    rows.map(({comparisonId}) => comparisonId),
+  )
+  const words = {directory: await directoryFor(parts.db, ability), lang: ctx.state.lang, t}
+  const place = {
+    ...inSection(ctx, keyingOfDifferences, total, t),
+    lead: t('liaison.keying.differencesLead'),
+    heads: ['name', 'about', 'ours', 'theirs', 'system', 'by'].map((each) => `comparison.field.${each}`),
+  }
+  const items = rows.map((row) => {
+    const file = people.get(row.officialId ?? '')
+    // what is keyed is what the file says now
+    const isNow = state === 'toKey' && file !== undefined && can(ability, 'export', 'Official', file)
+    const {cells, ...who} = differenceRow(
+      isNow && isCompared(row.about) ? {...row, ours: oursOf(file, row.about)} : row,
+      words,
+    )
+    return {...who, cells: [...cells, systems.get(row.comparisonId) ?? '', byWhom(row.settledByName, row.settledOn, t)]}
+  })
+  show(ctx, parts, 'ticks', tickPage(place, items, before, given, t), given.status)
+}

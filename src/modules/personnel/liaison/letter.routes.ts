@@ -1,0 +1,153 @@
+import {can, canSome, inWork, type Parts, type Translate, type Work} from '#core'
+import {notFound} from '#lib'
+import {acceptedFiles} from '#lib/file-kinds'
+import {filesFor, uploadsOf} from '#services/files'
+import {timelineFor} from '#services/history'
+import {type Day, formatDay} from '#thai'
+import {
+  type Ctx,
+  callerOf,
+  fieldsIn,
+  formPage,
+  formRoute,
+  type Given,
+  listPage,
+  type Routes,
+  show,
+  wordsFor,
+} from '#web'
+import {byWhom} from './difference.page.ts'
+import {answerLetter, keepLetter} from './letter.actions.ts'
+import {letterAddress, letters, lettersAddress, liaisonCrumb, sectionPlace} from './liaison.ts'
+import type {Letter} from './tables.ts'
+
+const field = fieldsIn('commissionLetter')
+const files = field('files', 'file', {optional: true, multiple: true, accept: acceptedFiles()})
+const ofLetter = [
+  field('number', 'text', {max: 100, width: 'medium', help: true}),
+  field('title', 'text', {max: 240}),
+  field('datedOn', 'date'),
+  field('dueOn', 'date', {optional: true, help: true}),
+  files,
+]
+const fields = {
+  new: ofLetter,
+  change: ofLetter,
+  answer: [
+    field('answeredOn', 'date'),
+    field('answerer', 'text', {max: 200}),
+    field('answer', 'textarea', {max: 2000, help: true}),
+    files,
+  ],
+}
+type Step = keyof typeof fields
+
+export function letterRoutes(router: Routes, parts: Parts): void {
+  router.get(lettersAddress, (ctx) => showList(ctx as Ctx, parts))
+  const form = (step: Step, act: (work: Work, ctx: Ctx) => Promise<string>) =>
+    formRoute(router, {
+      path: `${step === 'new' ? lettersAddress : letterAddress(':id')}/${step}`,
+      show: (ctx, given) => showForm(ctx, parts, step, given),
+      submit: async (ctx) => ({
+        location: await inWork(parts, callerOf(ctx), async (work) => letterAddress(await act(work, ctx))),
+        said: {key: 'commissionLetter.said'},
+        ...(step === 'new' && {created: true}),
+      }),
+    })
+  for (const step of ['new', 'change'] as const)
+    form(step, (work, {params, state}) => keepLetter(work, params.id ?? null, state.body, uploadsOf(state.uploads)))
+  form('answer', (work, {params, state}) => answerLetter(work, String(params.id), state.body, uploadsOf(state.uploads)))
+  router.get(letterAddress(':id'), (ctx) => showOne(ctx as Ctx, parts))
+}
+
+function stateOf({dueOn, answeredOn}: Letter, today: Day, t: Translate) {
+  const badge = (state: string, tone: string) => ({tone, label: t(`commissionLetter.stands.${state}`)})
+  if (answeredOn) return dueOn && answeredOn > dueOn ? badge('answeredLate', 'good') : badge('answered', 'good')
+  if (!dueOn) return badge('noted', 'neutral')
+  return dueOn < today ? badge('late', 'attention') : badge('waits', 'info')
+}
+
+async function letterOf(ctx: Ctx, {db}: Parts): Promise<Letter> {
+  const row = await letters.one(db, ctx.state.caller.ability, String(ctx.params.id))
+  if (!row) throw notFound()
+  return row
+}
+
+async function showList(ctx: Ctx, parts: Parts): Promise<void> {
+  const [{ability}, t] = [ctx.state.caller, wordsFor(ctx)]
+  if (!canSome(ability, 'read', 'CommissionLetter')) throw notFound()
+  const rows = await letters.all(parts.db, ability).orderBy('datedOn', 'desc').orderBy('id', 'desc').execute()
+  const waits = ({dueOn, answeredOn}: Letter) => (answeredOn === null && dueOn) || '9'
+  const place = {
+    ...sectionPlace(ability, lettersAddress, t),
+    lead: t('commissionLetter.listLead'),
+    add: canSome(ability, 'keep', 'CommissionLetter') ? `${lettersAddress}/new` : null,
+    addLabel: t('commissionLetter.step.new'),
+    empty: {why: t('commissionLetter.none'), todo: null, action: null},
+  }
+  const day = (on: Day | null) => on && formatDay(on, ctx.state.lang, 'short')
+  const items = rows
+    .sort((one, other) => waits(one).localeCompare(waits(other)))
+    .map((row) => ({...row, href: letterAddress(row.id), name: row.title, under: row.number}))
+  const list = listPage(
+    place,
+    'commissionLetter.field.title',
+    items,
+    [
+      {label: 'commissionLetter.field.datedOn', of: ({datedOn}) => day(datedOn), as: 'nowrap'},
+      {label: 'commissionLetter.field.dueOn', of: ({dueOn}) => day(dueOn), as: 'nowrap'},
+      {label: 'commissionLetter.field.answerer', of: ({answerer, answeredOn}) => byWhom(answerer, answeredOn, t)},
+      {label: 'comparison.field.state', of: (row) => stateOf(row, parts.clock.today(), t)},
+    ],
+    t,
+  )
+  show(ctx, parts, 'list', list)
+}
+
+const above = (t: Translate) => [liaisonCrumb(t), {label: t('commissionLetter.many'), href: lettersAddress}]
+
+async function showOne(ctx: Ctx, parts: Parts): Promise<void> {
+  const [row, t, {caller, lang}] = [await letterOf(ctx, parts), wordsFor(ctx), ctx.state]
+  const {events, all} = await timelineFor(parts, caller, 'CommissionLetter', row.id, lang)
+  const to = (step: Step) => ({label: t(`commissionLetter.step.${step}`), href: `${letterAddress(row.id)}/${step}`})
+  const fact = (name: 'number' | 'datedOn' | 'dueOn' | 'answeredOn' | 'answerer' | 'answer') => ({
+    label: t(`commissionLetter.field.${name}`),
+    value: name.endsWith('On') && row[name] ? formatDay(row[name], lang, 'long') : row[name],
+    href: null,
+    note: null,
+  })
+  const answered = row.answeredOn ? (['answeredOn', 'answerer', 'answer'] as const) : []
+  show(ctx, parts, 'personnel/liaison/letter', {
+    title: row.title,
+    crumbs: [...above(t), {label: row.number, href: null}],
+    state: stateOf(row, parts.clock.today(), t),
+    answer: {...to('answer'), ...(row.answeredOn && {label: t('commissionLetter.mendAnswer')})},
+    menu: can(caller.ability, 'keep', 'CommissionLetter', row) ? [{...to('change'), icon: 'pencil'}] : [],
+    facts: (['number', 'datedOn', 'dueOn', ...answered] as const).map(fact),
+    files: await filesFor(parts, 'CommissionLetter', row.id, t),
+    history: events,
+    allHistory: all,
+  })
+}
+
+async function showForm(ctx: Ctx, parts: Parts, step: Step, given: Given): Promise<void> {
+  const [{ability, actor}, t] = [ctx.state.caller, wordsFor(ctx)]
+  if (!canSome(ability, 'keep', 'CommissionLetter')) throw notFound()
+  const row = step === 'new' ? null : await letterOf(ctx, parts)
+  const back = row ? letterAddress(row.id) : lettersAddress
+  const place = {
+    title: t(`commissionLetter.step.${step}`),
+    above: above(t),
+    lead: row ? `${row.number} ${row.title}` : t('commissionLetter.lead'),
+    verb: t('commissionLetter.save'),
+    action: `${back}/${step}`,
+    back,
+    ...(row && {version: row.version}),
+  }
+  const day = (on: Day | null) => on && formatDay(on, 'th', 'numeric')
+  const values = row && {
+    ...{number: row.number, title: row.title, datedOn: day(row.datedOn), dueOn: day(row.dueOn), answer: row.answer},
+    ...{answeredOn: day(row.answeredOn ?? parts.clock.today()), answerer: row.answerer ?? actor.name},
+  }
+  show(ctx, parts, 'form', formPage(place, fields[step], given, t, values), given.status)
+}

@@ -1,0 +1,67 @@
+// Liaison with the ก.พ. office: its systems are compared with the register by file, and its letters are answered.
+import {type Ability, type Action, canSome, type DefineAbilities, noun, type Subject, type Translate} from '#core'
+import {registrars} from '../abilities.ts'
+import type {} from './tables.ts'
+
+export const liaisonAddress = '/personnel/liaison'
+export const comparisonsAddress = `${liaisonAddress}/comparisons`
+export const comparisonAddress = (id: string): string => `${comparisonsAddress}/${id}`
+export const keyingAddress = `${liaisonAddress}/keying`
+export const keyingOfOrder = (id: string): string => `${keyingAddress}/orders/${id}`
+export const keyingOfDifferences = `${keyingAddress}/differences`
+export const lettersAddress = `${liaisonAddress}/letters`
+export const letterAddress = (id: string): string => `${lettersAddress}/${id}`
+
+export const systems = ['DPIS', 'SEIS'] as const
+/** Who should be in a file: the staff of the offices and kinds that it names, or all whom its sender keeps. */
+export const coverings = ['named', 'all'] as const
+
+/** Whoever keeps files compares them. The letters come to the province's HR. */
+export const liaisonAbilities: DefineAbilities = ({allow, has, units, provinces}) => {
+  if (has(...registrars)) allow(['read', 'keep'], 'Comparison', {unitId: {$in: units(...registrars)}})
+  if (has('hr-head', 'hr-officer'))
+    allow(['read', 'keep'], 'CommissionLetter', {unitId: {$in: provinces('hr-head', 'hr-officer')}})
+  if (has('head-of-office')) allow('read', 'CommissionLetter', {unitId: {$in: provinces('head-of-office')}})
+}
+
+export const comparisons = noun('comparison', {
+  subject: 'Comparison',
+  event: 'personnel.comparison',
+  name: 'fileName',
+  lists: ['compared'],
+  page: {label: 'comparison.one', words: 'comparison', href: comparisonAddress},
+})
+
+export const letters = noun('commissionLetter', {
+  subject: 'CommissionLetter',
+  event: 'personnel.commissionLetter',
+  name: 'title',
+  page: {label: 'commissionLetter.one', words: 'commissionLetter', href: letterAddress},
+})
+
+const sections: {label: string; href: string; subject: Subject; action?: Action}[] = [
+  {label: 'comparison.many', href: comparisonsAddress, subject: 'Comparison'},
+  {label: 'liaison.keying.orders', href: keyingAddress, subject: 'Order', action: 'draft'},
+  {label: 'liaison.keying.differences', href: keyingOfDifferences, subject: 'Comparison'},
+  {label: 'commissionLetter.many', href: lettersAddress, subject: 'CommissionLetter'},
+]
+
+/** The courses of the ก.พ., with who went, are kept among all others of the year. */
+const courses = {label: 'liaison.courses', href: '/duties/development'}
+
+export const sectionsFor = (ability: Ability) =>
+  sections.filter(({action = 'read', subject}) => canSome(ability, action, subject))
+
+export const liaisonCrumb = (t: Translate) => ({label: t('liaison.title'), href: liaisonAddress})
+
+/** What the first pages of the sections share. */
+export const sectionPlace = (ability: Ability, address: string, t: Translate) => ({
+  title: t('liaison.title'),
+  crumbs: [{label: t('liaison.title'), href: null}],
+  tabsLabel: t('liaison.title'),
+  tabs: [...sectionsFor(ability), ...(canSome(ability, 'read', 'Course') ? [courses] : [])].map(({label, href}) => ({
+    label: t(label),
+    href,
+    current: href === address,
+  })),
+})

@@ -1,0 +1,33 @@
+import {type Caller, canSome, type Parts} from '#core'
+import type {Task, Tile} from '#services/tasks'
+import {countDifferences} from './comparison.store.ts'
+import {countOrdersToKey} from './keying.store.ts'
+import {keyingAddress, keyingOfDifferences, letterAddress, letters} from './liaison.ts'
+
+export async function keyingTiles({db}: Parts, {ability}: Caller): Promise<Tile[]> {
+  const [orders, differences] = await Promise.all([
+    canSome(ability, 'draft', 'Order') ? countOrdersToKey(db, ability) : 0,
+    canSome(ability, 'keep', 'Comparison') ? countDifferences(db, ability, {state: 'toKey'}) : [],
+  ])
+  const tiles: Tile[] = [
+    {label: {key: 'liaison.tile.orders'}, count: orders, href: keyingAddress, tone: 'due'},
+    {
+      label: {key: 'liaison.tile.differences'},
+      count: differences.reduce((sum, {count}) => sum + count, 0),
+      href: keyingOfDifferences,
+      tone: 'due',
+    },
+  ]
+  return tiles.filter(({count}) => count !== 0)
+}
+
+export async function letterTasks({db}: Parts, {ability}: Caller): Promise<Task[]> {
+  if (!canSome(ability, 'keep', 'CommissionLetter')) return []
+  const rows = await letters.all(db, ability).where('dueOn', 'is not', null).where('answeredOn', 'is', null).execute()
+  return rows.map(({id, number, title, dueOn}) => ({
+    label: {key: 'commissionLetter.task'},
+    about: {key: 'commissionLetter.taskAbout', values: {number, title}},
+    href: letterAddress(id),
+    dueOn,
+  }))
+}

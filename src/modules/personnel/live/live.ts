@@ -1,0 +1,143 @@
+// The province's structure, and the plan and report of its human resources, as live pages.
+import type {Block, LiveAsked, LivePage} from '#services/live-pages'
+import {type Day, fiscalYearEnd, fiscalYearStart, formatNumber} from '#thai'
+import {personnelTypes} from '../official/official.ts'
+import type {OrderAction} from '../order/order.ts'
+import {directoryOn} from '../unit/unit-directory.ts'
+import {isGroup} from '../unit/unit-kind.ts'
+import {movedBetween, postsOf, staffOn} from './live.store.ts'
+
+type Staff = Awaited<ReturnType<typeof staffOn>>
+
+const dayOf = ({fiscalYear, on}: LiveAsked): Day => (fiscalYearEnd(fiscalYear) < on ? fiscalYearEnd(fiscalYear) : on)
+
+const byType = (staff: Staff): string[] =>
+  [...personnelTypes.map((type) => staff.filter(({personnelType}) => personnelType === type).length), staff.length].map(
+    formatNumber,
+  )
+
+export const structure: LivePage = async (asked) => {
+  const {db, provinceId, on, t} = asked
+  const day = dayOf(asked)
+  const [directory, staff] = [await directoryOn(db, day), await staffOn(db, provinceId, day, on)]
+  const units = [...directory.values()].filter((unit) => unit.provinceId === provinceId)
+  const ofOffice = Map.groupBy(staff, ({unitId}) => directory.get(unitId)?.officeId)
+  const offices = units.filter((unit) => !isGroup(unit) && (unit.id !== provinceId || ofOffice.has(unit.id)))
+  if (offices.length === 0) return null
+  const above = (id: string | null) => directory.get(id ?? '')
+  const groups = units.filter((unit) => isGroup(unit) && above(unit.officeId)?.kind === 'provincial-office')
+  const under = (id: string | null) =>
+    id === provinceId ? t('yearTold.structure.governor') : (above(id)?.name ?? t('yearTold.structure.governor'))
+  const ofGroups: Block = {
+    heading: t('yearTold.structure.groups'),
+    table: {
+      head: [t('yearTold.structure.group'), t('yearTold.structure.under')],
+      rows: groups.map(({name, reportsToId}) => [name, under(reportsToId)]),
+    },
+  }
+  return [
+    {text: t('yearTold.structure.lead', {province: above(provinceId)?.name ?? '', day})},
+    ...(groups.length > 0 ? [ofGroups] : []),
+    {
+      heading: t('yearTold.structure.staff'),
+      table: {
+        head: [t('yearTold.structure.office'), ...personnelTypes, t('yearTold.sum')],
+        rows: [
+          ...offices.map(({id, name}) => [name, ...byType(ofOffice.get(id) ?? [])]),
+          [t('yearTold.sum'), ...byType(staff)],
+        ],
+      },
+    },
+  ]
+}
+
+/** The numbers are those in force, the office's own where it set some. */
+async function criteria(asked: LiveAsked): Promise<Block[]> {
+  const {parts, db, t} = asked
+  const ask = parts.slices.map(({lawNumbers}) => lawNumbers).find(Boolean)
+  if (!ask) throw new Error('no slice knows the law')
+  const blocks: Block[] = []
+  for (const [name, rule] of Object.entries({probation: 'probation-evaluated', appraisal: 'appraisal-weights'})) {
+    const {periods, instrument} = await ask({slices: parts.slices, db}, `civil-service/${rule}`)
+    const {parameters} = periods.findLast(({from}) => from <= dayOf(asked)) ?? periods[0] ?? {}
+    const text = t(`yearTold.plan.${name}Text`, {...(parameters as Record<string, number>), instrument})
+    blocks.push({heading: t(`yearTold.plan.${name}`), text})
+  }
+  return blocks
+}
+
+const yearsAhead = 5
+
+export const hrPlan: LivePage = async (asked) => {
+  const {db, provinceId, fiscalYear, on, t} = asked
+  const day = dayOf(asked)
+  const staff = await staffOn(db, provinceId, day, on)
+  if (staff.length === 0) return null
+  const posts = [...Map.groupBy(await postsOf(db, provinceId), ({kind}) => kind)].map(([kind, all]) => {
+    const held = all.filter((post) => Number(post.held) === 1).length
+    return [kind, ...[all.length, held, all.length - held].map(formatNumber)]
+  })
+  const ofPosts: Block = {
+    heading: t('yearTold.plan.posts', {day: on}),
+    table: {head: ['kind', 'all', 'held', 'vacant'].map((name) => t(`yearTold.plan.${name}`)), rows: posts.sort()},
+  }
+  const leaving = (year: number) => staff.filter(({retiresOn}) => retiresOn === fiscalYearStart(year + 1))
+  return [
+    ...(await criteria(asked)),
+    ...(posts.length > 0 ? [ofPosts] : []),
+    {
+      heading: t('yearTold.plan.retiring'),
+      text: t('yearTold.plan.ofStaff', {count: staff.length, day}),
+      table: {
+        head: [t('yearTold.plan.endOfYear'), ...personnelTypes, t('yearTold.sum')],
+        rows: Array.from({length: yearsAhead}, (_, ahead) => fiscalYear + ahead).map((year) => [
+          t('yearTold.plan.year', {year}),
+          ...byType(leaving(year)),
+        ]),
+      },
+    },
+  ]
+}
+
+/** What may count against somebody is not among them: a number as small as one would point at him. */
+const reported: OrderAction[] = [
+  'instate',
+  'probation-passed',
+  'relocate',
+  'transfer',
+  'promote',
+  'salary',
+  'second',
+  'renew',
+  'resign',
+  'retire',
+]
+
+export const hrReport: LivePage = async (asked) => {
+  const {db, provinceId, fiscalYear, on, t} = asked
+  const [from, day] = [fiscalYearStart(fiscalYear), dayOf(asked)]
+  const staff = from <= on ? await staffOn(db, provinceId, day, on) : []
+  if (staff.length === 0) return null
+  const moved = await movedBetween(db, provinceId, from, day)
+  const types = Map.groupBy(staff, ({positionType}) => positionType || t('yearTold.report.noType'))
+  return [
+    {
+      heading: t('yearTold.report.staff', {day}),
+      table: {
+        head: [t('yearTold.report.type'), ...personnelTypes, t('yearTold.sum')],
+        rows: [
+          ...[...types].map(([type, some]) => [type, ...byType(some)]).sort(),
+          [t('yearTold.sum'), ...byType(staff)],
+        ],
+      },
+    },
+    {
+      heading: t('yearTold.report.moved'),
+      text: t('yearTold.report.between', {from, day}),
+      table: {
+        head: [t('yearTold.report.action'), t('yearTold.report.people')],
+        rows: reported.map((action) => [t(`order.kind.${action}`), formatNumber(moved.get(action) ?? 0)]),
+      },
+    },
+  ]
+}

@@ -1,0 +1,165 @@
+// The pages to add an official and to correct a file. Whatever the reason for a refusal, the form keeps what was
+// typed.
+
+import {type Ability, can, type Translate, translator} from '#core'
+import {newId} from '#lib'
+import {formatBaht, formatDay, fullName, isDay, type Lang} from '#thai'
+import {type FieldDefinition, type FormValues, formModel, type Given} from '#web'
+import {type Asks, answering} from '../../asks.ts'
+import type {Directory} from '../../unit/unit-directory.ts'
+import {civilServant, officialAddress, officialsAddress} from '../official.ts'
+import {toldFields} from '../official-correction.ts'
+import type {OfficialRow} from '../official-row.ts'
+import {atWork} from '../official-status.ts'
+import {confirmationFields} from '../unusual.ts'
+import {correctionSections, newSections, type Section} from './form.page.ts'
+import {readOfficialForm} from './form.ts'
+
+export type FormContext = {ability: Ability; directory: Directory; lang: Lang; today: string}
+
+/** The open units within the person's reach, and the official's present one. */
+function unitChoices({ability, directory}: FormContext, stored: string | null) {
+  return [...directory.values()]
+    .filter(
+      ({id, closedOn}) => id === stored || (closedOn === null && can(ability, 'create', 'Official', {unitId: id})),
+    )
+    .map(({id, label}) => ({value: id, label}))
+}
+
+export function newOfficialPage(context: FormContext, given: Given) {
+  const t = translator(context.lang)
+  const title = t('official.new.title')
+  const units = unitChoices(context, null)
+  const only = units.length === 1 ? units[0]?.value : ''
+  const values = given.values ?? {personnelType: civilServant, status: atWork, unitId: only ?? ''}
+  return {
+    title,
+    crumbs: [
+      {label: t('official.many'), href: officialsAddress},
+      {label: title, href: null},
+    ],
+    lead: t('official.new.lead'),
+    action: officialsAddress,
+    back: officialsAddress,
+    submit: t('official.new.submit'),
+    refused: noticeOf(given, t),
+    difference: null,
+    ...formParts(newSections(units), values, given, {}, t),
+  }
+}
+
+export type Meanwhile = {who: string; at: string} | null
+
+export function correctionPage(
+  row: OfficialRow,
+  context: FormContext & {maskedId: string | null; meanwhile: Meanwhile; asks: Asks | null},
+  given: Given,
+) {
+  const {lang, maskedId, asks} = context
+  const t = translator(lang)
+  const title = t('official.correction.title')
+  const name = fullName(row)
+  const address = officialAddress(row.id)
+  const isConflict = given.refused !== null && given.values !== null
+  return {
+    title,
+    crumbs: [
+      {label: t('official.many'), href: officialsAddress},
+      {label: name, href: address},
+      {label: title, href: null},
+    ],
+    lead: [asks?.said, t('official.correction.lead', {name, id: maskedId ?? '-'})].filter(Boolean).join(' '),
+    action: asks ? answering(`${address}/correction`, asks.requestId) : `${address}/correction`,
+    back: address,
+    submit: t('official.correction.submit'),
+    refused: isConflict ? null : noticeOf(given, t),
+    difference: isConflict ? differenceOf(row, given, context, t) : null,
+    ...formParts(
+      correctionSections(unitChoices(context, row.unitId), t),
+      given.values ?? {...storedValues(row, lang), ...asks?.values},
+      given,
+      {version: isConflict ? row.version : versionOf(given, row)},
+      t,
+    ),
+  }
+}
+
+/**
+ * The version that the person saw. It is kept when the form is shown again for another reason, because otherwise a
+ * conflict would go unnoticed.
+ */
+const versionOf = ({values}: Given, row: OfficialRow): number => {
+  const seen = Number(values?.version ?? Number.NaN)
+  return Number.isInteger(seen) ? seen : row.version
+}
+
+function formParts(usual: Section[], values: FormValues, given: Given, version: {version?: number}, t: Translate) {
+  const {problems} = given
+  const confirming = confirmationFields(given)
+  const sections = confirming.length > 0 ? [...usual, {name: 'unusual', fields: confirming}] : usual
+  const fields = sections.flatMap((section) => [...section.fields, ...(section.manner ?? [])])
+  const form = formModel({fields, submission: newId(), ...version}, values, problems, t)
+  const modelsOf = (some: FieldDefinition[]) => some.map(({name}) => form.fields[name])
+  return {
+    form,
+    sections: sections.map(({name, fields, manner, folded}) => ({
+      name,
+      title: t(`official.section.${name}`),
+      hint: folded ? t('official.section.civilOnly') : null,
+      fields: modelsOf(fields),
+      manner: manner ? modelsOf(manner) : null,
+      folded: folded ?? false,
+      open: fields.some((field) => isFilled(values[field.name]) || problems.some((one) => one.field === field.name)),
+    })),
+  }
+}
+
+/** No evaluations count as an empty field. */
+const isFilled = (value: FormValues[string]): boolean =>
+  value !== undefined && value !== null && value !== '' && value !== '0'
+
+const noticeOf = ({refused}: Given, t: Translate) =>
+  refused ? {tone: 'attention', title: null, text: t(refused.key, refused.values), items: []} : null
+
+/** The row as values of the form. The national id is not shown. */
+export function storedValues(row: OfficialRow, lang: Lang): FormValues {
+  return Object.fromEntries(toldFields.map((field) => [field, shown(field, row, lang)]))
+}
+
+function shown(field: (typeof toldFields)[number], row: OfficialRow, lang: Lang): string {
+  const value = row[field]
+  if (value === null) return ''
+  if (field === 'salary') return formatBaht(Number(value))
+  if (field.startsWith('probationExtended')) return value === 1 ? 'yes' : ''
+  if (field === 'absenceExcused') return value === 1 ? 'yes' : 'no'
+  return typeof value === 'string' && isDay(value) ? formatDay(value, lang, 'numeric') : String(value)
+}
+
+/** The fields in which the typed values now differ from the register. */
+function differenceOf(row: OfficialRow, given: Given, context: FormContext & {meanwhile: Meanwhile}, t: Translate) {
+  const body = given.values ?? {}
+  const {lang, meanwhile} = context
+  const {values} = readOfficialForm(body, context.today, false)
+  const rows = toldFields
+    .filter((field) => field !== 'retiresOn' || body.retiresOn)
+    .filter((field) => values[field] !== row[field])
+    .map((field) => ({
+      label: t(`official.field.${field}`),
+      href: `#f-${field}`,
+      yours: inWords(field, String(body[field] ?? ''), context, t),
+      theirs: inWords(field, shown(field, row, lang), context, t),
+    }))
+  return {
+    title: t('official.form.changedMeanwhile'),
+    who: meanwhile ? t('official.difference.who', {name: meanwhile.who, at: meanwhile.at}) : null,
+    what: t(rows.length > 0 ? 'official.difference.what' : 'official.difference.same'),
+    rows,
+  }
+}
+
+function inWords(field: string, text: string, {directory}: FormContext, t: Translate): string | null {
+  if (field === 'unitId') return directory.get(text)?.label ?? (text || null)
+  if (field.startsWith('probationExtended')) return t(text === 'yes' ? 'layout.yes' : 'layout.no')
+  if (field === 'absenceExcused') return t(`official.excused.${text === 'yes' || text === 'no' ? text : 'unknown'}`)
+  return text || null
+}

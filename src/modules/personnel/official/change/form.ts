@@ -1,0 +1,168 @@
+// Reads the form of an official with the same rules as a row of the workbook. All problems are returned at once, each
+// at its field.
+import {z} from 'zod'
+import type {Message, Problem} from '#lib'
+import {cleanCell} from '#lib/tables'
+import type {Day} from '#thai'
+import {optionalChoice, optionalThaiDate, optionalWholeNumber, zodProblems} from '#web/fields'
+import {readCivilPosition} from '../../workbook/civil-position.ts'
+import type {ColumnField} from '../../workbook/columns.ts'
+import type {ReadCell} from '../../workbook/read-cell.ts'
+import {readIdCell} from '../../workbook/read-person.ts'
+import {readDays, readPerson, readRest} from '../../workbook/read-row.ts'
+import type {OfficialRead} from '../../workbook/reading.ts'
+import type {FieldCells} from '../../workbook/row-cells.ts'
+import {civilServant} from '../official.ts'
+import type {OfficialRow} from '../official-row.ts'
+
+/** The fields that the form has but the workbook does not. */
+type Circumstances = Pick<
+  OfficialRow,
+  | 'retiresOn'
+  | 'onProbationSince'
+  | 'probationEvaluations'
+  | 'probationExtended'
+  | 'probationExtendedAgain'
+  | 'absentSince'
+  | 'absenceExcused'
+  | 'disciplinaryCaseOpenedOn'
+>
+
+/** `nationalId` is null to keep the stored one, `retiresOn` to calculate it from the birth date. */
+export type FormRead = Omit<OfficialRead, 'nationalId'> & Circumstances & {nationalId: string | null}
+
+export type Body = Record<string, string | string[]>
+
+/** `values` are complete only if there are no problems. */
+export type FormReading = {values: FormRead; problems: Problem[]}
+
+const yesOrNo = ['yes', 'no'] as const
+/** Programs send true and false. */
+const answer = z.preprocess(
+  (given) => (given === 'true' ? 'yes' : given === 'false' ? 'no' : given),
+  optionalChoice(yesOrNo),
+)
+
+const circumstances = z.object({
+  retiresOn: optionalThaiDate(),
+  onProbationSince: optionalThaiDate(),
+  probationEvaluations: optionalWholeNumber(0, 20),
+  probationExtended: answer,
+  probationExtendedAgain: answer,
+  absentSince: optionalThaiDate(),
+  absenceExcused: answer,
+  disciplinaryCaseOpenedOn: optionalThaiDate(),
+})
+
+/** `isNew`: the national id is required. Otherwise an empty field keeps the stored one. */
+export function readOfficialForm(body: Body, today: Day, isNew: boolean): FormReading {
+  const cells = formCells(body)
+  const {cell, take} = cells
+  const keepsId = !isNew && cell('nationalId') === ''
+  const values = {
+    nationalId: keepsId ? null : take('nationalId', readIdCell(cell('nationalId'))),
+    ...readPerson(cells),
+    ...readDays(cells, today),
+    ...readCivilPosition(cells).fields,
+    unitId: typed(body, 'unitId'),
+    ...readRest(cells),
+  }
+  if (values.unitId === '') cells.problems.push({field: 'unitId', message: {key: 'form.choiceRequired'}})
+  const rest = readCircumstances(body, values, today)
+  return {values: {...values, ...rest.values} as FormRead, problems: [...cells.problems, ...rest.problems]}
+}
+
+const typed = (body: Body, field: string): string => {
+  const value = body[field]
+  return typeof value === 'string' ? value : ''
+}
+
+/** The hints that also make sense outside a spreadsheet. */
+const helpful = new Set(['workbook.choices', 'workbook.title.split', 'workbook.positionType.ofLevel'])
+
+function formCells(body: Body): FieldCells & {problems: Problem[]} {
+  const problems: Problem[] = []
+  return {
+    problems,
+    has: () => true,
+    cell: (field) => cleanCell(typed(body, field)),
+    take<Value>(field: ColumnField, read: ReadCell<Value>) {
+      if (read.ok) return read.value
+      problems.push({field, message: messageOf(read.problem, read.hint)})
+    },
+    // no warning: for other kinds of staff, fields that only civil servants have are dropped, as the form says there
+    warn() {},
+  }
+}
+
+function messageOf(problem: Message, hint: Message | null): Message {
+  if (problem.key === 'workbook.cell.missing') return {key: 'form.required'}
+  if (!hint || !helpful.has(hint.key)) return problem
+  return {
+    key: 'official.form.withHint',
+    values: {...problem.values, ...hint.values, problem: problem.key, hint: hint.key},
+  }
+}
+
+type Known = {[Field in 'personnelType' | 'birthDate' | 'enteredOn']: OfficialRead[Field] | undefined}
+
+/** Probation, absence and similar fields apply only to civil servants, and are dropped for others. */
+function readCircumstances(body: Body, known: Known, today: Day): {values: Circumstances; problems: Problem[]} {
+  const read = circumstances.safeParse({...body})
+  if (!read.success) return {values: none, problems: zodProblems(read.error)}
+  const {probationEvaluations, probationExtended, probationExtendedAgain, absenceExcused, ...days} = read.data
+  if (known.personnelType !== civilServant) {
+    const values = {...none, retiresOn: days.retiresOn}
+    return {values, problems: dayProblems(values, known, today)}
+  }
+  const values = {
+    ...days,
+    probationEvaluations: probationEvaluations ?? 0,
+    probationExtended: probationExtended === 'yes' ? 1 : 0,
+    probationExtendedAgain: probationExtendedAgain === 'yes' ? 1 : 0,
+    absenceExcused: absenceExcused === null ? null : Number(absenceExcused === 'yes'),
+  }
+  return {values, problems: dayProblems(values, known, today)}
+}
+
+const none: Circumstances = {
+  retiresOn: null,
+  onProbationSince: null,
+  probationEvaluations: 0,
+  probationExtended: 0,
+  probationExtendedAgain: 0,
+  absentSince: null,
+  absenceExcused: null,
+  disciplinaryCaseOpenedOn: null,
+}
+
+/** None of these days may be before the entry into service or in the future. */
+function dayProblems(values: Circumstances, {birthDate, enteredOn}: Known, today: Day): Problem[] {
+  const problems: Problem[] = []
+  const notBefore = (field: DayField, earliest: Day | undefined, key: string) => {
+    const day = values[field]
+    if (day !== null && earliest !== undefined && day < earliest)
+      problems.push({field, message: {key, values: {day: earliest}}})
+  }
+  notBefore('retiresOn', birthDate, 'official.form.beforeBirth')
+  for (const field of ['onProbationSince', 'absentSince', 'disciplinaryCaseOpenedOn'] as const)
+    notBefore(field, enteredOn, 'official.form.beforeEntry')
+  for (const field of ['absentSince', 'disciplinaryCaseOpenedOn'] as const)
+    if ((values[field] ?? '') > today) problems.push({field, message: {key: 'official.form.notYet'}})
+  if (values.probationExtendedAgain > values.probationExtended)
+    problems.push({field: 'probationExtendedAgain', message: {key: 'official.form.notExtended'}})
+  return problems
+}
+
+type DayField = 'retiresOn' | 'onProbationSince' | 'absentSince' | 'disciplinaryCaseOpenedOn'
+
+/** The values that the form has besides those of the workbook, without the retirement day, which is calculated. */
+export const circumstancesOf = (values: FormRead): Omit<Circumstances, 'retiresOn'> => ({
+  onProbationSince: values.onProbationSince,
+  probationEvaluations: values.probationEvaluations,
+  probationExtended: values.probationExtended,
+  probationExtendedAgain: values.probationExtendedAgain,
+  absentSince: values.absentSince,
+  absenceExcused: values.absenceExcused,
+  disciplinaryCaseOpenedOn: values.disciplinaryCaseOpenedOn,
+})

@@ -1,0 +1,117 @@
+// Works out what a form changes in an official's file: the dated rows, today's row, and what the trail records.
+import type {Problem} from '#lib'
+import {type Day, plainNumber, sameText} from '#thai'
+import {datedKinds, fieldsChanged, fieldsOfKind} from '../official-correction.ts'
+import type {DatedKind, DatedRows} from '../official-file.store.ts'
+import {derivedAnew, derivedOf, type OfficialRow, type OfficialValues, postingFields} from '../official-row.ts'
+import type {FormRead} from './form.ts'
+import {type Asked, type askedSchema, planStep, type Step} from './step.ts'
+
+export type AskedOfKinds = Record<DatedKind, Asked>
+
+export const askedOfKinds = (asked: ReturnType<typeof askedSchema.parse>): AskedOfKinds => ({
+  posting: {manner: asked.postingManner, since: asked.postingSince},
+  salary: {manner: asked.salaryManner, since: asked.salarySince},
+  status: {manner: asked.statusManner, since: asked.statusSince},
+})
+
+export type Correction = {
+  /** Today's row with its new values. Only the caller, who has the keys, can change the national id. */
+  row: OfficialRow
+  /** The new dated rows, each with all values of its day. */
+  steps: {kind: DatedKind; step: Step; values: OfficialValues}[]
+  before: Record<string, unknown>
+  after: Record<string, unknown>
+}
+
+type Sent = {
+  row: OfficialRow
+  rows: DatedRows
+  values: FormRead
+  asked: AskedOfKinds
+  today: Day
+}
+
+/**
+ * Plans the whole change, or returns everything that is wrong with it. `unread` are fields that could not be read;
+ * nothing that depends on them is checked.
+ */
+export function planCorrection(
+  sent: Sent,
+  unread: ReadonlySet<string> = new Set(),
+): {problems: Problem[]} | Correction {
+  const problems: Problem[] = []
+  const steps: Correction['steps'] = []
+  const linked = linkDays({...sent, values: withPostAsStored(sent)})
+  const {row, rows, today, asked, values: wanted} = linked
+  for (const kind of datedKinds) {
+    const holding = rows[kind].filter(({supersededAt}) => supersededAt === null)
+    const isChanged = fieldsOfKind[kind].some((field) => wanted[field] !== row[field])
+    const enteredOn = unread.has('enteredOn') ? row.enteredOn : wanted.enteredOn
+    if (fieldsOfKind[kind].some((field) => unread.has(field))) continue
+    const plan = planStep({kind, rows: holding, asked: asked[kind], isChanged, today, enteredOn})
+    if ('problem' in plan) problems.push(plan.problem)
+    else if (plan.step) steps.push({kind, step: plan.step, values: wanted})
+  }
+  const later = steps.filter(({step}) => step.pending === 1).map(({kind}) => kind)
+  if (later.includes('posting') && wanted.personnelType !== row.personnelType)
+    problems.push({field: 'postingSince', message: {key: 'official.file.typeNow'}})
+  if (problems.length > 0 || unread.size > 0) return {problems}
+  return {row: rowOfToday(row, wanted, later), steps, ...toldOf(linked, steps)}
+}
+
+/**
+ * The post is held from the day on which the posting counts. If the two days were the same and only one is corrected,
+ * the other follows.
+ */
+function linkDays(sent: Sent): Sent {
+  const {row, values, asked, rows} = sent
+  const {manner, since} = asked.posting
+  const keepsDay = values.positionSince === row.positionSince
+  const isMoved = postingFields.some((field) => values[field] !== row[field])
+  if (manner === 'change')
+    return keepsDay && isMoved && since !== null ? {...sent, values: {...values, positionSince: since}} : sent
+  const current = rows.posting.find((each) => each.supersededAt === null && each.pending === 0)
+  if (manner === null || row.positionSince === null || current?.validFrom !== row.positionSince) return sent
+  if (keepsDay && since !== null) return {...sent, values: {...values, positionSince: since}}
+  if (keepsDay || since !== null || (values.positionSince ?? '') > sent.today) return sent
+  return {...sent, asked: {...asked, posting: {manner, since: values.positionSince}}}
+}
+
+/** A change that counts from a future day leaves today's row as it is. */
+function rowOfToday(row: OfficialRow, wanted: FormRead, later: DatedKind[]): OfficialRow {
+  const kept = later.flatMap((kind) => fieldsOfKind[kind].map((field) => [field, row[field]]))
+  const {nationalId: _, ...values} = wanted
+  const next: OfficialRow = {...row, ...values, ...Object.fromEntries(kept)}
+  return {...next, ...derivedAnew(row, next), retiresOn: retirementOf(row, wanted, next)}
+}
+
+/**
+ * The retirement day as typed. If it was not touched, it follows a changed birth date; if it was cleared, it is
+ * calculated again.
+ */
+function retirementOf(row: OfficialRow, {retiresOn}: FormRead, next: OfficialRow): Day | null {
+  if (retiresOn === null) return derivedOf(next).retiresOn
+  return retiresOn === row.retiresOn ? derivedAnew(row, next).retiresOn : retiresOn
+}
+
+/** The changed fields with their old and new values, and the day from which they count where that is recorded. */
+function toldOf({row, rows, asked, values}: Sent, steps: Correction['steps']) {
+  const {before, after} = fieldsChanged(row, rowOfToday(row, values, []))
+  for (const {kind, step} of steps) {
+    const current = rows[kind].find((each) => each.supersededAt === null && each.pending === 0)
+    const isChange = asked[kind].manner === 'change'
+    if (!isChange && step.validFrom === current?.validFrom) continue
+    if (!isChange) before[`${kind}Since`] = current?.validFrom ?? null
+    after[`${kind}Since`] = step.validFrom
+  }
+  return {before, after}
+}
+
+/** The same post in other writing is no new posting. */
+function withPostAsStored({row, values}: Sent): FormRead {
+  const isSame =
+    sameText(values.positionTitle, row.positionTitle) &&
+    (values.positionNumber ?? '') === plainNumber(row.positionNumber ?? '')
+  return isSame ? {...values, positionTitle: row.positionTitle, positionNumber: row.positionNumber} : values
+}

@@ -1,0 +1,90 @@
+// Plans the next dated row of a posting, pay or status, or the correction of the last one.
+import {z} from 'zod'
+import type {Message, Problem} from '#lib'
+import {addYears, type Day} from '#thai'
+import {optionalChoice, optionalThaiDate} from '#web/fields'
+import type {Dated} from '../../tables.ts'
+import type {DatedKind} from '../official-file.store.ts'
+
+/** A change happened on a day; a correction replaces what was never true. */
+export const manners = ['change', 'correction'] as const
+export type Manner = (typeof manners)[number]
+
+/** How the new values of one kind are meant, and from which day they count. */
+export type Asked = {manner: Manner | null; since: Day | null}
+
+const manner = optionalChoice(manners)
+const since = optionalThaiDate()
+
+export const askedSchema = z.object({
+  postingManner: manner,
+  postingSince: since,
+  salaryManner: manner,
+  salarySince: since,
+  statusManner: manner,
+  statusSince: since,
+})
+
+/** A dated row to write. `validFrom` is null if the first day is not known; `supersedes` are the rows it replaces. */
+export type Step = {validFrom: Day | null; pending: 0 | 1; supersedes: string[]}
+
+export type StepContext = {
+  kind: DatedKind
+  /** The valid rows, latest first, including those that begin in the future. */
+  rows: readonly Dated[]
+  asked: Asked
+  isChanged: boolean
+  today: Day
+  enteredOn: Day
+}
+
+/** How many years ahead an order may be recorded. */
+const yearsAhead = 1
+
+/** The row to write; null for none. A `problem` belongs to the form's field for the manner or the day. */
+export function planStep(context: StepContext): {step: Step | null} | {problem: Problem} {
+  const {asked, isChanged, rows} = context
+  const current = rows.find(({pending}) => pending === 0)
+  if (!current) throw new Error('an official without a row that holds')
+  if (!isChanged) return planUnchanged(context, current)
+  if (asked.manner === null) return refused(context, 'Manner', 'official.file.mannerMissing')
+  return asked.manner === 'change' ? planChange(context, current) : planCorrection(context, current)
+}
+
+/** The values are the same, so only their first day can be corrected. */
+function planUnchanged(context: StepContext, current: Dated) {
+  const {since, manner} = context.asked
+  if (since === null || since === current.validFrom) return {step: null}
+  if (manner === 'correction') return planCorrection(context, current)
+  return refused(context, 'Since', 'official.file.nothingSince')
+}
+
+/** Dated rows are written in order, so a change counts from the day of the latest one or later. */
+function planChange(context: StepContext, current: Dated) {
+  const {asked, today, rows, enteredOn} = context
+  const {since} = asked
+  if (since === null) return refused(context, 'Since', 'official.file.sinceMissing')
+  if (since > addYears(today, yearsAhead)) return refused(context, 'Since', 'official.file.sinceAhead', {day: since})
+  if (since < enteredOn) return refused(context, 'Since', 'official.file.sinceBeforeEntry', {day: enteredOn})
+  if (current.validFrom !== null && since < current.validFrom)
+    return refused(context, 'Since', 'official.file.sinceBeforeLast', {day: current.validFrom})
+  const supersedes = rows.filter(({validFrom}) => validFrom === since).map(({id}) => id)
+  return {step: {validFrom: since, pending: since > today ? 1 : 0, supersedes} satisfies Step}
+}
+
+/** Replaces the valid row. Its first day stays, or is corrected if that keeps the rows in order. */
+function planCorrection(context: StepContext, current: Dated) {
+  const {asked, rows, today, enteredOn} = context
+  const moved = asked.since === current.validFrom ? null : asked.since
+  const earlier = rows.find((row) => row.pending === 0 && row !== current)?.validFrom ?? null
+  if (moved !== null && moved > today) return refused(context, 'Since', 'official.file.sinceNotYet')
+  if (moved !== null && moved < enteredOn)
+    return refused(context, 'Since', 'official.file.sinceBeforeEntry', {day: enteredOn})
+  if (moved !== null && earlier !== null && moved <= earlier)
+    return refused(context, 'Since', 'official.file.sinceBeforeEarlier', {day: earlier})
+  return {step: {validFrom: moved ?? current.validFrom, pending: 0, supersedes: [current.id]} satisfies Step}
+}
+
+const refused = ({kind}: StepContext, part: 'Manner' | 'Since', key: string, values?: Message['values']) => ({
+  problem: {field: `${kind}${part}`, message: values ? {key, values} : {key}} satisfies Problem,
+})

@@ -1,0 +1,44 @@
+// Documents in an official's file: scans of orders and of his record, stored encrypted.
+
+import type {Parts, Work} from '#core'
+import {invalidField, notFound} from '#lib'
+import {filesOfRecord, removeFile, storeFile} from '#services/files'
+import type {Upload} from '#web'
+import {requireCorrect} from '../official.actions.ts'
+import {visibleOfficialHeld} from '../official-file.store.ts'
+import {documentSubject} from './read-file.ts'
+
+const kinds = ['pdf', 'jpg', 'png'] as const
+
+/** @throws Refusal not-found, forbidden; invalid when the file is missing, too large or of another kind */
+export async function attachDocument(work: Work, {keys}: Pick<Parts, 'keys'>, id: string, uploads: Upload[]) {
+  const row = await correctable(work, id)
+  const upload = uploads.find(({field}) => field === 'document')
+  if (!upload) throw invalidField('document', 'official.document.missing')
+  const {name, bytes} = upload
+  await storeFile(work, {
+    name,
+    bytes,
+    subject: documentSubject,
+    subjectId: row.id,
+    unitId: row.unitId,
+    kinds,
+    sealWith: keys,
+    field: 'document',
+  })
+}
+
+/** Deletes a document for good. @throws Refusal not-found, forbidden */
+export async function removeDocument(work: Work, id: string, fileId: string): Promise<void> {
+  const row = await correctable(work, id)
+  const files = await filesOfRecord(work.db, documentSubject, row.id)
+  if (!files.some((file) => file.id === fileId)) throw notFound()
+  await removeFile(work, fileId)
+}
+
+async function correctable(work: Work, id: string) {
+  const row = await visibleOfficialHeld(work.db, work.ability, id)
+  if (!row) throw notFound()
+  requireCorrect(work, row)
+  return row
+}

@@ -1,0 +1,42 @@
+// The documents in an official's file, and the form to add one.
+
+import type {Translate} from '#core'
+import {newId} from '#lib'
+import {acceptedFiles} from '#lib/file-kinds'
+import {confirmButton, type FieldDefinition, formModel, type Given} from '#web'
+import {officialAddress} from '../official.ts'
+import type {OfficialFile} from './read-file.ts'
+
+const paper: FieldDefinition = {
+  name: 'document',
+  kind: 'file',
+  label: 'official.document.file',
+  help: 'official.document.help',
+  accept: acceptedFiles(['pdf', 'jpg', 'png']),
+}
+
+export function documentsOf({row, documents}: OfficialFile, keeps: boolean, given: Given | undefined, t: Translate) {
+  if (!documents) return null
+  const action = `${officialAddress(row.id)}/documents`
+  return {
+    files: documents.map((file) => ({
+      ...file,
+      removal: keeps ? removalOf(`${action}/${file.id}/removal`, file.name, t) : null,
+    })),
+    action,
+    form: keeps ? formModel({fields: [paper], submission: newId()}, {}, given?.problems ?? [], t) : null,
+    open: given !== undefined,
+  }
+}
+
+const removalOf = (action: string, name: string, t: Translate) =>
+  confirmButton(
+    {
+      action,
+      label: t('official.document.remove'),
+      what: t('official.document.removeWhat', {name}),
+      follows: [t('official.document.removeFollows')],
+      danger: true,
+    },
+    t,
+  )

@@ -1,0 +1,211 @@
+import {type Caller, can, type Translate, translator} from '#core'
+import {type Day, formatBaht, fullName, type Lang} from '#thai'
+import {confirmButton, type Given} from '#web'
+import {mayKeep, mayRead} from '../../entry/entry.actions.ts'
+import {entriesOn, type Moment} from '../../entry/entry.ts'
+import {entryCards, entryMenu} from '../../entry/entry-cards.page.ts'
+import type {EntryKind} from '../../entry/entry-kind.ts'
+import {salaryCeiling} from '../../position/position-level.ts'
+import {addressOf} from '../../position/position-list.ts'
+import {mayPrintRecord} from '../../record/official-record.ts'
+import {unitsAddress} from '../../unit/unit.ts'
+import {datedThen, fieldsThen, type OfficialThen, officialThen} from '../moment/moment.file.ts'
+import {type MomentAsked, momentFields, momentPage} from '../moment/moment.page.ts'
+import {levelName, officialAddress, officialsAddress, postName} from '../official.ts'
+import {toldFields} from '../official-correction.ts'
+import type {StatusRow} from '../official-file.store.ts'
+import {atWork, leftService} from '../official-status.ts'
+import {datedTablesOf} from './dated.page.ts'
+import {daysOf, type Fact, followedUp} from './days.page.ts'
+import {documentsOf} from './documents.page.ts'
+import type {OfficialFile, OfficialSaid} from './read-file.ts'
+import {storyOf, timelineOf} from './timeline.page.ts'
+
+export type FileReader = {caller: Caller; lang: Lang; today: Day}
+
+type May = (field: string) => boolean
+
+/** What the page shows besides the file: the national id once it is revealed, or an upload that was refused. */
+export type Shown = {revealed?: string; upload?: Given}
+
+/** `GET /personnel/officials/:id`. It never holds a value that this reader may not see. */
+export function officialPage(file: OfficialFile, reader: FileReader, asked: MomentAsked, shown: Shown = {}) {
+  return {...sharedOf(file, file, null, reader, asked), ...presentOf(file, reader, shown)}
+}
+
+/** The same page as of a past day, with only what is known of that day and no actions. */
+export function officialPageThen(file: OfficialSaid, moment: Moment, reader: FileReader, asked: MomentAsked) {
+  const then = officialThen(file, moment, reader.today)
+  const at = {...file, row: then, rows: datedThen(file.rows, moment)}
+  return {...sharedOf(file, at, moment, reader, asked), ...pastOf(then, at.rows.status, file.may, reader.lang)}
+}
+
+/** `at` is the file that is shown, of today or of a past moment. Permissions always follow from today's. */
+function sharedOf(
+  file: OfficialSaid,
+  at: OfficialSaid,
+  then: Moment | null,
+  {caller, lang, today}: FileReader,
+  asked: MomentAsked,
+) {
+  const t = translator(lang)
+  const {row, may} = at
+  const name = fullName(row)
+  const address = officialAddress(row.id)
+  const words = {t, lang}
+  const moment = then ?? {asOf: today, knownOn: null}
+  const cards = {
+    row: file.row,
+    entries: file.entries,
+    moment,
+    past: then !== null,
+    mayKeep: (kind: EntryKind) => mayKeep(caller.ability, kind, file.row),
+    mayRead: (kind: EntryKind) => mayRead(caller.ability, kind, file.row),
+  }
+  const story = timelineOf(storyOf(at, may, {moment: then, today}, t), words)
+  return {
+    title: name,
+    crumbs: [
+      {label: t('official.many'), href: officialsAddress},
+      {label: name, href: null},
+    ],
+    id: row.id,
+    href: address,
+    moment: momentPage(asked, {action: address, back: address}, t),
+    state: row.status ? stateOf(row.status) : null,
+    lead: [postName(row), at.directory.get(row.unitId)?.label].filter(Boolean).join(' · '),
+    printed: t('official.file.printed', {today}),
+    post: postFacts(at, may, words.t),
+    entries: entryCards(cards, words),
+    entryMenu: entryMenu(cards, words),
+    print: mayPrintRecord(may) ? addressOf(`${address}/record`, momentFields(then)) : null,
+    timeline: story.slice(0, openYears),
+    earlier: story.length > openYears ? {years: story.slice(openYears)} : null,
+  }
+}
+
+/** The latest years are open; earlier ones are folded away. */
+const openYears = 3
+
+/** What only today's page has: the actions, and values without dates. */
+function presentOf(file: OfficialFile, {caller, lang, today}: FileReader, {revealed, upload}: Shown) {
+  const {row, may} = file
+  const t = translator(lang)
+  const {ability} = caller
+  const allowed = {
+    correct: can(ability, 'correct', 'Official', row),
+    reveal: file.maskedId !== null && can(ability, 'reveal', 'Official', row),
+  }
+  const address = officialAddress(row.id)
+  return {
+    values: valuesOfToday(file, may),
+    notices: noticesOf(file, may, today, t),
+    person: personFacts(file, may, t),
+    followUp: followedUp(row, may, {lang, t}),
+    identity: may('nationalId') ? {masked: file.maskedId, revealed: revealed ?? null} : null,
+    reveal: allowed.reveal && revealed === undefined ? revealOf(address, t) : null,
+    days: daysOf(row, file.rows.status, may, {lang, t, today}),
+    dated: datedTablesOf(file, {t, lang, may, keeps: allowed.correct}),
+    owner: row.id === caller.actor.officialId ? `${address}/owner` : null,
+    history: {events: file.history.events, all: file.history.all},
+    panels: file.panels,
+    documents: documentsOf(file, allowed.correct, upload, t),
+    correction: allowed.correct ? `${address}/correction` : null,
+    can: allowed,
+  }
+}
+
+function pastOf(then: OfficialThen, statuses: readonly StatusRow[], may: May, lang: Lang) {
+  const t = translator(lang)
+  const notice = then.known === 'yes' ? [] : [t(`entry.moment.${then.known}`)]
+  return {
+    values: valuesThen(then, may),
+    notices: notice.map((text) => ({tone: 'info', title: null, text, items: []})),
+    person: [],
+    followUp: [],
+    identity: null,
+    reveal: null,
+    days: daysOf({...then, retiresOn: null}, statuses, may, {lang, t, today: then.asOf}),
+    dated: [],
+    owner: null,
+    history: null,
+    panels: [],
+    documents: null,
+    correction: null,
+    can: {correct: false, reveal: false},
+  }
+}
+
+/** The fields that the reader may see, by name, for programs: days in ISO format, pay in satang. */
+function valuesOfToday({row, maskedId}: OfficialFile, may: May): Record<string, unknown> {
+  const told = toldFields.filter(may).map((field) => [field, row[field]])
+  return {...Object.fromEntries(told), ...(may('nationalId') ? {nationalId: maskedId} : {}), version: row.version}
+}
+
+function valuesThen(then: OfficialThen, may: May): Record<string, unknown> {
+  const values: Record<string, unknown> = {}
+  for (const field of toldThen) if (may(field)) values[field] = then[field] === '' ? null : then[field]
+  return values
+}
+
+const toldThen = toldFields.filter((field) => fieldsThen.has(field))
+
+function stateOf(status: string) {
+  if (status === atWork) return {label: status, tone: 'good'}
+  return {label: status, tone: status === leftService ? 'neutral' : 'attention'}
+}
+
+const fact = (t: Translate, field: string, value: string | null, note: string | null = null): Fact => ({
+  label: t(`official.field.${field}`),
+  value,
+  href: null,
+  note,
+})
+
+function postFacts({row, directory}: OfficialSaid, may: May, t: Translate): Fact[] {
+  const salary = row.salary === null ? null : `${formatBaht(row.salary)} ${t('form.moneyUnit')}`
+  const level = [fact(t, 'positionType', row.positionType), fact(t, 'positionLevel', row.positionLevel)]
+  return [
+    fact(t, 'personnelType', row.personnelType),
+    fact(t, 'positionTitle', row.positionTitle),
+    ...(row.positionType === null && row.positionLevel === null ? [] : level),
+    fact(t, 'positionNumber', row.positionNumber),
+    {
+      ...fact(t, 'unitId', directory.get(row.unitId)?.label ?? null),
+      href: row.unitId ? `${unitsAddress}/${row.unitId}` : null,
+    },
+    ...(may('salary') ? [fact(t, 'salary', salary)] : []),
+  ]
+}
+
+const personFacts = ({row}: OfficialFile, may: May, t: Translate): Fact[] =>
+  (['education', 'phone', 'email'] as const).filter(may).map((field) => fact(t, field, row[field]))
+
+/** Remarks for whoever keeps the register. None of them prevents anything. */
+function noticesOf({row, postShared, entries}: OfficialFile, may: May, today: Day, t: Translate) {
+  const {positionType, positionLevel, salary} = row
+  const texts: string[] = []
+  if (postShared) texts.push(t('official.notice.postShared', {number: row.positionNumber ?? ''}))
+  const ceiling = positionType && positionLevel ? salaryCeiling(positionType, positionLevel, today) : null
+  if (may('salary') && salary !== null && ceiling !== null && salary > ceiling)
+    texts.push(
+      t('official.notice.aboveCeiling', {salary, ceiling, level: levelName(positionType, positionLevel) ?? ''}),
+    )
+  const steps = entries.filter(({kind}) => kind === 'wage')
+  const wage = entriesOn(steps, {shape: 'succession'}, {asOf: today, knownOn: null})[0]?.entry.details.wageAmount
+  if (may('salary') && row.personnelType === 'ลูกจ้างประจำ' && wage && salary !== null && wage !== salary)
+    texts.push(t('official.notice.otherWage', {wage, salary}))
+  return texts.map((text) => ({tone: 'attention', title: null, text, items: []}))
+}
+
+const revealOf = (address: string, t: Translate) =>
+  confirmButton(
+    {
+      action: `${address}/revelation`,
+      label: t('official.reveal.label'),
+      what: t('official.reveal.what'),
+      follows: [t('official.reveal.follows')],
+      submit: t('official.reveal.submit'),
+    },
+    t,
+  )

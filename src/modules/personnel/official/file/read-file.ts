@@ -1,0 +1,111 @@
+// Loads everything that the page of an official's file shows, as far as this reader may see it.
+
+import {type Caller, can, canOn, type Parts, translator} from '#core'
+import {filesFor} from '#services/files'
+import {timelineFor} from '#services/history'
+import {type Day, type Lang, maskNationalId} from '#thai'
+import {type Panel, panelsOf} from '#web'
+import {documentsField} from '../../abilities.ts'
+import type {CertificateRow} from '../../certificate/certificate.store.ts'
+import {certificatesKnown, certificatesPanel} from '../../certificate/official-certificates.ts'
+import {educationOf} from '../../entry/education.ts'
+import {entriesOf} from '../../entry/entry.store.ts'
+import {type Entry, entriesOn} from '../../entry/entry.ts'
+import {entryKinds} from '../../entry/entry-kind.ts'
+import {actingPanel} from '../../order/acting/acting.panel.ts'
+import {type OrderKnown, ordersKnown, ordersPanel} from '../../order/list/list.official.ts'
+import {ownRequests} from '../../owner/own-requests.ts'
+import {officialPost} from '../../position/official-post.ts'
+import {isPostShared} from '../../position/shared-post.store.ts'
+import {type Directory, directoryFor} from '../../unit/unit-directory.ts'
+import {type DatedRows, fileRowsOf} from '../official-file.store.ts'
+import {type OfficialRow, readableNationalId} from '../official-row.ts'
+
+/** What is dated in an official's file. The page of a past day shows nothing else. */
+export type OfficialSaid = {
+  row: OfficialRow
+  /** Whether the reader may see a field of this official. */
+  may(field: string): boolean
+  rows: DatedRows
+  /** The entries of the kinds this reader may see, except the narrow ones. */
+  entries: Entry[]
+  /** The orders about him that this reader may know of. */
+  orders: OrderKnown[]
+  /** The certificates issued to him, if the reader may read them. */
+  certificates: CertificateRow[]
+  directory: Directory
+}
+
+export type OfficialFile = OfficialSaid & {
+  history: Awaited<ReturnType<typeof timelineFor>>
+  /** Null if the reader may not read the documents. */
+  documents: Awaited<ReturnType<typeof filesFor>> | null
+  panels: Panel[]
+  /** Whether somebody else in service holds a post with this number. Checked only for those who keep the register. */
+  postShared: boolean
+  maskedId: string | null
+}
+
+/** The subject of documents in an official's file; their `subjectId` is the official's id. */
+export const documentSubject = 'OfficialDocument'
+
+/** For a past day, without what began later. */
+export async function readOfficialSaid(
+  {db}: Parts,
+  {ability}: Caller,
+  row: OfficialRow,
+  asOf?: Day,
+): Promise<OfficialSaid> {
+  const may = canOn(ability, 'read', 'Official', row)
+  const kinds = entryKinds.filter(({narrow, reads}) => !narrow && may(reads)).map(({name}) => name)
+  const {rows, papers} = await fileRowsOf(db, row.id, asOf)
+  return {
+    row,
+    may,
+    rows,
+    entries: await entriesOf(db, row.id, kinds, asOf),
+    orders: papers.has('order') ? await ordersKnown(db, ability, row) : [],
+    certificates: papers.has('certificate') ? await certificatesKnown(db, ability, row) : [],
+    directory: await directoryFor(db, ability),
+  }
+}
+
+export async function readOfficialFile(
+  parts: Parts,
+  caller: Caller,
+  row: OfficialRow,
+  lang: Lang,
+): Promise<OfficialFile> {
+  const {ability} = caller
+  const keeps = can(ability, 'correct', 'Official', row)
+  const said = await readOfficialSaid(parts, caller, row)
+  const {may} = said
+  const unitName = (id: string) => said.directory.get(id)?.label ?? ''
+  const degrees = entriesOn(
+    said.entries.filter(({kind}) => kind === 'education'),
+    {shape: 'point'},
+    {asOf: parts.clock.today(), knownOn: null},
+  )
+  return {
+    ...said,
+    row: {...row, education: educationOf(row.education, degrees.map(({entry}) => entry).reverse())},
+    history: await timelineFor(parts, caller, 'Official', row.id, lang),
+    documents: may(documentsField) ? await filesFor(parts, documentSubject, row.id, translator(lang)) : null,
+    panels: [
+      ...(await ownRequests(parts, caller, row.id, lang)),
+      ...(await officialPost(parts, caller, row, lang)),
+      ...(await actingPanel(parts, caller, {officialId: row.id}, unitName, lang)),
+      ...ordersPanel(said.orders, translator(lang)),
+      ...certificatesPanel(said.certificates, caller, row, lang),
+      ...(await panelsOf(parts, caller, {subject: 'Official', id: row.id}, lang)),
+    ],
+    postShared: keeps && (await isPostShared(parts.db, row)),
+    maskedId: may('nationalId') ? maskedIdOf(parts, row) : null,
+  }
+}
+
+/** Null if the id cannot be decrypted. */
+export function maskedIdOf({keys}: Pick<Parts, 'keys'>, row: OfficialRow): string | null {
+  const nationalId = readableNationalId(keys, row)
+  return nationalId === null ? null : maskNationalId(nationalId)
+}

@@ -1,0 +1,147 @@
+// The timeline of a file: what happened to an official by year, newest first. Corrected entries are shown less
+// prominently.
+
+import type {Translate} from '#core'
+import {buddhistOffset, type Day, formatBaht, type Lang, yearOf} from '#thai'
+import {certificatesTold} from '../../certificate/official-certificates.ts'
+import {type Entry, isKnown, type Moment} from '../../entry/entry.ts'
+import {entryKinds} from '../../entry/entry-kind.ts'
+import {entrySaid} from '../../entry/entry-words.ts'
+import {ordersBeside, ordersByRow} from '../../order/list/list.official.ts'
+import type {Dated} from '../../tables.ts'
+import type {Directory} from '../../unit/unit-directory.ts'
+import {postName} from '../official.ts'
+import type {DatedRows, PostingRow} from '../official-file.store.ts'
+import type {OfficialSaid} from './read-file.ts'
+
+/** One event. `on` is null if the day is not known. `quiet`: the event was corrected later, and is struck through. */
+export type Told = {on: Day | null; what: string; note: string | null; quiet: string | null}
+
+type Story = {
+  enteredOn: Day | null
+  rows: DatedRows
+  entries: readonly Entry[]
+  directory: Directory
+  may(field: string): boolean
+  moment: Moment | null
+  today: Day
+  /** The order behind each row, by the id of the row. */
+  restsOn: ReadonlyMap<string, string>
+  /** Events without a dated row, such as certificates and some orders. */
+  more: readonly Told[]
+}
+
+type Words = {t: Translate; lang: Lang}
+
+/** The events by year, newest first; those without a day come last. `year` is in the reader's calendar. */
+export function timelineOf(story: Story, words: Words): {year: string; items: Told[]}[] {
+  const told = [...ofService(story, words), ...ofEntries(story, words), ...story.more]
+  told.sort((a, b) => compare(b.on ?? '', a.on ?? '') || Number(a.quiet !== null) - Number(b.quiet !== null))
+  const years = Map.groupBy(told, ({on}) => (on === null ? null : yearOf(on)))
+  return [...years].map(([year, items]) => ({year: yearWords(year, words), items}))
+}
+
+const compare = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0)
+
+const yearWords = (year: number | null, {t, lang}: Words): string =>
+  year === null
+    ? t('entry.timeline.noDay')
+    : t('entry.timeline.year', {year: lang === 'th' ? year + buddhistOffset : year})
+
+function ofService({enteredOn, rows, may, moment, directory, restsOn}: Story, {t}: Words): Told[] {
+  const told: Told[] = []
+  if (enteredOn !== null && (moment === null || enteredOn <= moment.asOf))
+    told.push({on: enteredOn, what: t('entry.timeline.entered'), note: null, quiet: null})
+  for (const row of rows.posting) {
+    const {what, note} = postWords(row, {directory, restsOn}, t)
+    told.push({on: row.validFrom, what, note: noted(note, row, t), quiet: quietOf(row, t)})
+  }
+  if (may('salary'))
+    for (const row of rows.salary.filter(({salary}) => salary !== null))
+      told.push({
+        on: row.validFrom,
+        what: t('entry.timeline.salary', {amount: formatBaht(row.salary ?? 0)}),
+        note: noted(restsOn.get(row.id), row, t),
+        quiet: quietOf(row, t),
+      })
+  for (const row of rows.status)
+    told.push({
+      on: row.validFrom,
+      what: t('entry.timeline.status', {status: row.status}),
+      note: noted(restsOn.get(row.id), row, t),
+      quiet: quietOf(row, t),
+    })
+  // a value that never had a day and was never corrected is no event
+  return told.filter(({on, quiet}) => on !== null || quiet !== null)
+}
+
+function postWords(row: PostingRow, {directory, restsOn}: Pick<Story, 'directory' | 'restsOn'>, t: Translate) {
+  const post = postName(row)
+  const number = row.positionNumber ? t('official.dated.number', {number: row.positionNumber}) : null
+  const what = post === '' ? t('entry.timeline.placed') : t('entry.timeline.posted', {post})
+  return {
+    what,
+    note: [directory.get(row.unitId)?.label, number, restsOn.get(row.id)].filter(Boolean).join(' · ') || null,
+  }
+}
+
+const quietOf = ({supersededAt}: Dated, t: Translate): string | null =>
+  supersededAt === null ? null : t('official.dated.supersededAt', {at: supersededAt})
+
+/** The note, which also says whether the change is still to come. */
+const noted = (note: string | null | undefined, {supersededAt, pending}: Dated, t: Translate): string | null =>
+  [supersededAt === null && pending === 1 ? t('official.dated.forthcoming') : null, note].filter(Boolean).join(' · ') ||
+  null
+
+/** Events from the entries of the file. For a past moment, later corrections are left out. */
+function ofEntries({entries, moment, restsOn}: Story, words: Words): Told[] {
+  const {t} = words
+  return entryKinds.flatMap((kind) =>
+    entries
+      .filter((entry) => entry.kind === kind.name)
+      .map((entry): Told => {
+        const {what, beside, days} = entrySaid(kind, entry, words)
+        return {
+          on: entry.validFrom,
+          what: t('entry.timeline.entry', {kind: t(`entry.kind.${kind.name}.one`), what}),
+          note:
+            [entry.validTo === null ? null : days, beside, restsOn.get(entry.entryId)].filter(Boolean).join(' · ') ||
+            null,
+          quiet: moment === null && entry.supersededAt !== null ? goneWords(entry, t) : null,
+        }
+      }),
+  )
+}
+
+const goneWords = ({removed, supersededAt}: Entry, t: Translate): string =>
+  t(removed === 1 ? 'entry.timeline.removed' : 'official.dated.supersededAt', {at: supersededAt ?? ''})
+
+/**
+ * Collects what the timeline is made of: dated rows, entries, the orders behind them, and events without a row. For a
+ * past moment it includes only what was known then, without later corrections.
+ */
+export function storyOf(
+  at: OfficialSaid,
+  may: (field: string) => boolean,
+  {moment, today}: {moment: Moment | null; today: Day},
+  t: Translate,
+): Parameters<typeof timelineOf>[0] {
+  const {rows, directory, orders, certificates} = at
+  const entries = moment
+    ? at.entries.filter((entry) => isKnown(entry, moment.knownOn) && (entry.validFrom ?? '') <= moment.asOf)
+    : at.entries
+  const enteredOn = may('enteredOn') ? at.row.enteredOn : null
+  const told = [...rows.posting, ...(may('salary') ? rows.salary : []), ...rows.status]
+  const wrote = (id: string) => told.some((row) => row.id === id) || entries.some(({entryId}) => entryId === id)
+  return {
+    enteredOn,
+    rows,
+    entries,
+    directory,
+    may,
+    moment,
+    today,
+    restsOn: ordersByRow(orders, t),
+    more: [...ordersBeside(orders, wrote, {moment, t}), ...certificatesTold(certificates, moment, t)],
+  }
+}

@@ -1,0 +1,94 @@
+// Whoever leaves service, is suspended or goes to another office loses what he had because of his duty, from that day.
+import {inBatches, type Reader, type Recorded, type Work} from '#core'
+import {endSessionsOf, endWithDuty} from '#services/accounts'
+import {endOfOfficials} from '#services/mandates'
+import type {Day} from '#thai'
+import {datedRowsOf} from '../official-file.store.ts'
+import {leftService, suspended} from '../official-status.ts'
+
+const withoutDuty: readonly string[] = [leftService, suspended]
+
+/** Events after which an official may have another status or unit. A merger moves whole units with their people. */
+const moving = /^personnel\.official\.(corrected|imported|import-reversed|ordered|took-effect)$/
+
+export async function endDutiesOfChanged(work: Work, officials: readonly Recorded[]): Promise<void> {
+  const changed = officials.filter(({type}) => moving.test(type))
+  if (changed.length > 0) await endDuties(work, [...new Set(changed.map(({subjectId}) => subjectId))])
+}
+
+/** Ends the roles and mandates of those among these officials who lost the duty for which they had them. */
+export async function endDuties(work: Work, officialIds: readonly string[]): Promise<void> {
+  const holders = await holdersAmong(work.db, officialIds)
+  const gone = holders.filter(({status}) => withoutDuty.includes(status))
+  if (gone.length > 0)
+    await endOfOfficials(
+      work,
+      gone.map(({officialId}) => officialId),
+      work.today,
+    )
+  for (const {accountId, status} of gone) {
+    await endWithDuty(work, accountId, {before: null, reason: status})
+    await endSessionsOf(work.db, accountId)
+  }
+  for (const {accountId, officialId} of holders.filter(({status}) => !withoutDuty.includes(status))) {
+    const before = await movedOn(work.db, officialId)
+    if (before === null) continue
+    await endOfOfficials(work, [officialId], work.today, before)
+    await endWithDuty(work, accountId, {before, reason: 'ย้ายสังกัด'})
+  }
+  await work.flush()
+}
+
+/** The officials who hold a role: for those whose duty ended before the program ended roles with it. */
+export async function officialsWithRole(db: Reader): Promise<string[]> {
+  const rows = await db
+    .selectFrom('account')
+    .innerJoin('roleGrant', 'roleGrant.accountId', 'account.id')
+    .select('account.officialId')
+    .distinct()
+    .where('account.officialId', 'is not', null)
+    .where('account.closedAt', 'is', null)
+    .where('roleGrant.revokedAt', 'is', null)
+    .execute()
+  return rows.flatMap(({officialId}) => officialId ?? [])
+}
+
+type Holder = {accountId: string; officialId: string; status: string}
+
+/** The officials with an open account. */
+async function holdersAmong(db: Reader, officialIds: readonly string[]): Promise<Holder[]> {
+  const found: Holder[] = []
+  await inBatches([...officialIds], async (batch) => {
+    const rows = await db
+      .selectFrom('account')
+      .innerJoin('official', 'official.id', 'account.officialId')
+      .select(['account.id as accountId', 'official.id as officialId', 'official.status'])
+      .where('account.closedAt', 'is', null)
+      .where('official.id', 'in', batch)
+      .execute()
+    found.push(...rows)
+  })
+  return found
+}
+
+/** The day on which an official last came from another office; null if he never did, as far as his file tells. */
+async function movedOn(db: Reader, officialId: string): Promise<Day | null> {
+  const {posting} = await datedRowsOf(db, officialId)
+  const begun = posting
+    .filter(({pending, supersededAt}) => pending === 0 && supersededAt === null)
+    .sort((a, b) => ((a.validFrom ?? '') < (b.validFrom ?? '') ? 1 : -1))
+  for (const [at, {unitId, validFrom}] of begun.entries()) {
+    const before = begun[at + 1]?.unitId
+    if (before === undefined || validFrom === null) return null
+    if (before !== unitId && !(await isWithin(db, unitId, before)) && !(await isWithin(db, before, unitId)))
+      return validFrom
+  }
+  return null
+}
+
+/** Whether a unit belongs to another one, directly or through units between them. */
+async function isWithin(db: Reader, unitId: string, above: string): Promise<boolean> {
+  const unit = await db.selectFrom('unit').select('parentId').where('id', '=', unitId).executeTakeFirst()
+  if (!unit?.parentId) return false
+  return unit.parentId === above || isWithin(db, unit.parentId, above)
+}

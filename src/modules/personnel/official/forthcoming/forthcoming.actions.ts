@@ -1,0 +1,88 @@
+// Changes recorded for a future day: they take effect when the day has come, or are withdrawn before.
+
+import {inWork, type Work} from '#core'
+import {conflict, notFound} from '#lib'
+import type {JobRunner} from '#services/jobs'
+import type {Dated} from '../../tables.ts'
+import {happened, requireCorrect} from '../official.actions.ts'
+import {officialsHeld} from '../official-batch.store.ts'
+import {datedKinds, fieldsChanged, fieldsOfKind} from '../official-correction.ts'
+import {
+  beginDated,
+  type DatedKind,
+  type DatedRows,
+  datedRowsOf,
+  officialsWithDue,
+  supersedeDated,
+  updateOfficial,
+  visibleOfficialHeld,
+} from '../official-file.store.ts'
+import {derivedAnew, type OfficialRow} from '../official-row.ts'
+import {endDuties, officialsWithRole} from './duty.actions.ts'
+
+/** Applies all changes of an official whose day has come. */
+export async function takeEffect(work: Work, officialId: string): Promise<void> {
+  const row = (await officialsHeld(work.db, [officialId])).get(officialId)
+  if (!row) return
+  const rows = await datedRowsOf(work.db, officialId)
+  const isDue = ({pending, validFrom, supersededAt}: Dated) =>
+    pending === 1 && supersededAt === null && validFrom !== null && validFrom <= work.today
+  const due = datedKinds.map((kind) => ({kind, ids: rows[kind].filter(isDue).map(({id}) => id)}))
+  if (due.every(({ids}) => ids.length === 0)) return
+  for (const {kind, ids} of due) await beginDated(work.db, kind, ids)
+  const next = rowOn(row, rows, work)
+  if (!(await updateOfficial(work.db, row, next))) throw conflict('refusal.changed')
+  work.record({...happened('took-effect', next), ...fieldsChanged(row, next)})
+}
+
+/** The official's row with the values that his dated rows have today. */
+function rowOn(row: OfficialRow, rows: DatedRows, {today, now}: Pick<Work, 'today' | 'now'>): OfficialRow {
+  const values = datedKinds.flatMap((kind) => {
+    const holds = rows[kind].find(
+      ({supersededAt, validFrom}) => supersededAt === null && (validFrom === null || validFrom <= today),
+    )
+    return holds ? columnsOfKind(kind).map((column) => [column, (holds as Record<string, unknown>)[column]]) : []
+  })
+  const next: OfficialRow = {...row, ...Object.fromEntries(values)}
+  return {...next, ...derivedAnew(row, next), changedAt: now}
+}
+
+/** The fields of a kind of dated row. A posting also has the id of the numbered post. */
+const columnsOfKind = (kind: DatedKind): string[] =>
+  kind === 'posting' ? [...fieldsOfKind.posting, 'positionId'] : [...fieldsOfKind[kind]]
+
+/**
+ * Withdraws a change recorded for a future day.
+ * @throws Refusal not-found, forbidden; conflict when it has taken effect
+ */
+export async function withdraw(work: Work, officialId: string, rowId: string): Promise<void> {
+  const row = await visibleOfficialHeld(work.db, work.ability, officialId)
+  if (!row) throw notFound()
+  requireCorrect(work, row)
+  const rows = await datedRowsOf(work.db, officialId)
+  for (const kind of datedKinds) {
+    const found = rows[kind].find(({id}) => id === rowId)
+    if (!found) continue
+    if (found.pending === 0 || found.supersededAt !== null) throw conflict('official.dated.tooLate')
+    await supersedeDated(work.db, kind, [rowId], work.now)
+    if (!(await updateOfficial(work.db, row, {...row, changedAt: work.now}))) throw conflict('refusal.changed')
+    const before = fieldsOfKind[kind].map((field) => [field, (found as Record<string, unknown>)[field]])
+    work.record({
+      ...happened('withdrawn', row),
+      before: {...Object.fromEntries(before), [`${kind}Since`]: found.validFrom},
+    })
+    return
+  }
+  throw notFound()
+}
+
+/** Changes each official separately, so that one who cannot be changed now does not hold up the others. */
+export const takeEffectNightly: JobRunner = async (parts, {caller, signal}) => {
+  const due = await officialsWithDue(parts.db, parts.clock.today())
+  for (const [done, id] of due.entries()) {
+    if (signal.aborted) return done < due.length ? null : {officials: due.length}
+    await inWork(parts, caller, (work) => takeEffect(work, id))
+  }
+  await inWork(parts, caller, async (work) => endDuties(work, await officialsWithRole(work.db)))
+  return {officials: due.length}
+}

@@ -1,0 +1,152 @@
+import type {Fact, Subject, Term} from '#core/rules'
+import type {Day} from '#thai'
+import {positionLevels, positionTypes} from '../../position/position-level.ts'
+import {retirementDay} from '../../retirement/retirement.ts'
+import type {CircumstancePastTable, OfficialTable} from '../../tables.ts'
+import {personnelTypes} from '../official.ts'
+
+/** The fact that every subject of the civil-service rules declares. If it is missing, the person is a civil servant. */
+export const personnelTypeFact: Fact = {
+  type: 'text',
+  values: personnelTypes,
+  absent: 'ข้าราชการ',
+  label: {th: 'ประเภทบุคลากร', en: 'kind of staff'},
+}
+
+export const positionTypeFact: Fact = {
+  type: 'text',
+  values: positionTypes,
+  none: true,
+  label: {th: 'ประเภทตำแหน่ง', en: 'position type'},
+}
+
+export const positionLevelFact: Fact = {
+  type: 'text',
+  values: positionLevels,
+  none: true,
+  label: {th: 'ระดับตำแหน่ง', en: 'position level'},
+}
+
+const retirementDayTerm: Term = {
+  gives: 'date',
+  params: {birthDate: {from: 'fact', type: 'date'}, age: {from: 'parameter', type: 'int'}},
+  compute: ({birthDate, age}) => retirementDay(birthDate as Day, age as number),
+}
+
+/** The evaluations that are needed after one extension. */
+const oneMore: Term = {
+  gives: 'int',
+  params: {than: {from: 'parameter', type: 'int'}},
+  words: {th: '{{than}} บวกอีกหนึ่งครั้ง', en: 'one more than {{than}}'},
+  compute: ({than}) => (than as number) + 1,
+}
+
+export const official: Subject = {
+  name: 'official',
+  label: {th: 'บุคลากร', en: 'official'},
+  facts: {
+    nationalId: {type: 'text', confidential: true, label: {th: 'เลขประจำตัวประชาชน', en: 'national id'}},
+    birthDate: {type: 'date', label: {th: 'วันเกิด', en: 'date of birth'}},
+    retiresOn: {type: 'date', plan: true, label: {th: 'วันพ้นจากราชการ', en: 'retirement day'}},
+    positionType: positionTypeFact,
+    positionLevel: positionLevelFact,
+    personnelType: personnelTypeFact,
+    onProbationSince: {type: 'date', label: {th: 'วันเริ่มทดลองปฏิบัติหน้าที่ราชการ', en: 'first day of probation'}},
+    probationEvaluations: {
+      type: 'int',
+      label: {th: 'จำนวนครั้งที่ประเมินผลการทดลองปฏิบัติหน้าที่ราชการ', en: 'probation evaluations made'},
+    },
+    probationExtended: {
+      type: 'flag',
+      label: {th: 'การขยายเวลาทดลองปฏิบัติหน้าที่ราชการ', en: 'probation extended'},
+    },
+    probationExtendedAgain: {
+      type: 'flag',
+      absent: false,
+      label: {th: 'การขยายเวลาทดลองปฏิบัติหน้าที่ราชการครั้งที่สอง', en: 'probation extended a second time'},
+    },
+    absentSince: {type: 'date', label: {th: 'วันแรกที่ขาดราชการ', en: 'first day of absence'}},
+    absenceExcused: {type: 'flag', label: {th: 'เหตุอันสมควรของการขาดราชการ', en: 'absence excused'}},
+    disciplinaryCaseOpenedOn: {
+      type: 'date',
+      label: {
+        th: 'วันเริ่มดำเนินการทางวินัยในเรื่องการขาดราชการ',
+        en: 'day the disciplinary case about the absence was opened',
+      },
+    },
+  },
+  terms: {retirementDay: retirementDayTerm, oneMore},
+}
+
+/**
+ * Probation and absence have no dated rows. What they were on a past day follows from the former values that each change
+ * has kept.
+ */
+export const circumstanceFields = [
+  'onProbationSince',
+  'probationEvaluations',
+  'probationExtended',
+  'probationExtendedAgain',
+  'absentSince',
+  'absenceExcused',
+  'disciplinaryCaseOpenedOn',
+] as const satisfies readonly (keyof OfficialTable)[]
+
+export type Circumstances = Pick<OfficialTable, (typeof circumstanceFields)[number]>
+export type PastCircumstances = Circumstances & Pick<CircumstancePastTable, 'untilDay'>
+
+/** Null means that the number, or the answer, is not known for that day. */
+export type CircumstancesThen = Omit<Circumstances, 'probationEvaluations' | 'probationExtended'> & {
+  probationEvaluations: number | null
+  probationExtended: number | null
+}
+
+export const circumstancesHeld = (row: Circumstances): Circumstances => ({
+  onProbationSince: row.onProbationSince,
+  probationEvaluations: row.probationEvaluations,
+  probationExtended: row.probationExtended,
+  probationExtendedAgain: row.probationExtendedAgain,
+  absentSince: row.absentSince,
+  absenceExcused: row.absenceExcused,
+  disciplinaryCaseOpenedOn: row.disciplinaryCaseOpenedOn,
+})
+
+/**
+ * `past` must be in order of day. A start that was recorded later counts from its own day, with what was learnt
+ * since.
+ */
+export function circumstancesOn(past: readonly PastCircumstances[], today: Circumstances, day: Day): CircumstancesThen {
+  const states: Circumstances[] = [...past.filter(({untilDay}) => untilDay > day), today]
+  const absence = spellOn(states, 'absentSince', day)
+  const probation = spellOn(states, 'onProbationSince', day)
+  const asRecorded = probation?.first === states[0]
+  const counted = asRecorded ? states[0] : probation?.last
+  return {
+    absentSince: absence?.last.absentSince ?? null,
+    absenceExcused: absence?.last.absenceExcused ?? null,
+    disciplinaryCaseOpenedOn: absence?.last.disciplinaryCaseOpenedOn ?? null,
+    onProbationSince: probation?.last.onProbationSince ?? null,
+    probationEvaluations: knownThen(counted?.probationEvaluations ?? 0, asRecorded),
+    probationExtended: knownThen(counted?.probationExtended ?? 0, asRecorded),
+    probationExtendedAgain: asRecorded ? (counted?.probationExtendedAgain ?? 0) : 0,
+  }
+}
+
+/**
+ * If there were none later, there were none then. Otherwise nobody knows how many there were on a day before they
+ * were recorded.
+ */
+const knownThen = (later: number, asRecorded: boolean): number | null => (asRecorded || later === 0 ? later : null)
+
+/**
+ * The first and the last state that describe what had begun by this day and had not ended. The last is the most
+ * accurate.
+ */
+function spellOn(states: readonly Circumstances[], since: 'absentSince' | 'onProbationSince', day: Day) {
+  const begun = states.findIndex((state) => state[since] !== null && state[since] <= day)
+  if (begun < 0) return null
+  const end = states.findIndex((state, at) => at > begun && state[since] === null)
+  const first = states[begun]
+  const last = states.at(end < 0 ? -1 : end - 1)
+  return first && last && (last[since] ?? '') <= day ? {first, last} : null
+}

@@ -1,0 +1,93 @@
+// Loads officials in name order for an export, with what was true of them on a day.
+
+import {type Ability, can, type Reader} from '#core'
+import type {Day} from '#thai'
+import {withEducation} from '../../entry/education.ts'
+import {nameEntriesOf} from '../../entry/entry.store.ts'
+import type {Moment} from '../../entry/entry.ts'
+import {nameOn} from '../../entry/name-borne.ts'
+import {holdingOn, standingOn} from '../moment/moment.store.ts'
+import {type OfficialRow, type OfficialValues, valuesOf} from '../official-row.ts'
+import {
+  listOfficials,
+  listOfficialsOn,
+  type OfficialListQuestion,
+  type Place,
+  type ThenQuestion,
+} from '../search/index.ts'
+
+/** Small enough that other requests get their turn between two batches. */
+const atOnce = 500
+
+/** Which officials to export: the same as in a list. */
+export type Chosen = Pick<OfficialListQuestion, 'units' | 'own' | 'only' | 'text' | 'wide' | 'shelves'>
+
+/** The next chosen officials that the ability may export, in name order. Pass `last` back to go on. */
+export async function exportedOfficials(
+  db: Reader,
+  ability: Ability,
+  chosen: Chosen,
+  from: Place | null,
+): Promise<{rows: OfficialRow[]; last: Place | null}> {
+  const listed = await listOfficials(db, {...chosen, from, back: false, limit: atOnce})
+  const last = listed.at(-1) ?? null
+  if (!last) return {rows: [], last}
+  const ids = listed.map(({id}) => id)
+  const found = await db.selectFrom('official').selectAll().where('id', 'in', ids).execute()
+  // checked row by row, because a condition on units would lead the database to a slow plan next to so many ids
+  const allowed = found.filter((row) => can(ability, 'export', 'Official', row))
+  const byId = new Map((await withEducation(db, allowed)).map((row) => [row.id, row as OfficialRow]))
+  return {rows: ids.flatMap((id) => byId.get(id) ?? []), last}
+}
+
+/** The next officials at a past moment, with what was true then. An empty unit id means that the unit is not known. */
+export async function exportedOn(
+  db: Reader,
+  ability: Ability,
+  chosen: Omit<ThenQuestion, 'from' | 'back' | 'limit'>,
+  moment: Moment,
+  from: Place | null,
+): Promise<{officials: {row: OfficialRow; values: OfficialValues}[]; last: Place | null}> {
+  const listed = await listOfficialsOn(db, {...chosen, from, back: false, limit: atOnce}, moment)
+  const last = listed.at(-1) ?? null
+  if (!last) return {officials: [], last}
+  const ids = listed.map(({id}) => id)
+  const found = await db.selectFrom('official').selectAll().where('id', 'in', ids).execute()
+  const salaries = await holdingOn(db, 'officialSalary', ids, moment.asOf, moment.knownOn)
+  const postings = await holdingOn(db, 'officialPosting', ids, moment.asOf, moment.knownOn)
+  const names = await nameEntriesOf(db, ids)
+  const byId = new Map((found as OfficialRow[]).map((row) => [row.id, row]))
+  const officials = listed.flatMap(
+    ({id, positionNumber, positionTitle, positionType, positionLevel, unitId, status}) => {
+      const row = byId.get(id)
+      if (!row || !can(ability, 'export', 'Official', row)) return []
+      const {title, firstName, surname} = nameOn(names.get(id) ?? [], moment, row)
+      const positionSince = (postings.get(id)?.positionSince ?? null) as Day | null
+      const salary = (salaries.get(id)?.salary ?? null) as number | null
+      const post = {positionNumber, positionTitle, positionType, positionLevel, positionSince, unitId: unitId ?? ''}
+      const undated = {education: null, phone: null, email: null}
+      return [
+        {
+          row,
+          values: {...valuesOf(row), ...undated, ...post, title, firstName, surname, salary, status} as OfficialValues,
+        },
+      ]
+    },
+  )
+  return {officials, last}
+}
+
+/** The officials who had entered service by a day, with their posting, pay and status on that day. */
+export async function valuesOn(
+  db: Reader,
+  officials: readonly OfficialRow[],
+  day: Day,
+): Promise<{row: OfficialRow; values: OfficialValues}[]> {
+  const standing = await standingOn(db, officials, day)
+  const ids = standing.map(({id}) => id)
+  const salaries = await holdingOn(db, 'officialSalary', ids, day)
+  return standing.map((row) => {
+    const {salary} = {salary: null, ...salaries.get(row.id)}
+    return {row, values: valuesOf({...row, salary} as OfficialValues)}
+  })
+}

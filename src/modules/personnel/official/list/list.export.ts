@@ -1,0 +1,158 @@
+// Exports the register as a personnel workbook. Importing it again without changes changes nothing.
+import {type Ability, type Caller, canSome, type Parts, translator} from '#core'
+import {forbidden} from '#lib'
+import type {WrittenCell} from '#lib/sheets'
+import {type Sheet, type SheetOf, takeSheet} from '#services/exports'
+import {type Day, formatDay, type Lang, readNationalId} from '#thai'
+import type {Moment} from '../../entry/entry.ts'
+import {importDirectory} from '../../import/import-directory.ts'
+import type {UnitNames} from '../../import/import-row.ts'
+import {type Directory, directoryFor} from '../../unit/unit-directory.ts'
+import {type ColumnField, columns, headingOf} from '../../workbook/columns.ts'
+import {readMoment} from '../moment/moment.page.ts'
+import {nationalIdIndex, type OfficialValues, readableNationalId} from '../official-row.ts'
+import {officialByIndex, type Place} from '../search/index.ts'
+import {type Chosen, exportedOfficials, exportedOn, valuesOn} from './export.store.ts'
+import {countToExport, questionOn, wayTo} from './list.read.ts'
+import {type Filter, narrow, type Query, readFilter, scopeOf, unitsWithin} from './list.ts'
+
+export const exportForms = ['xlsx', 'csv'] as const
+
+/** `query` holds the filters of the list, as in its address; without it everybody is exported. */
+type Asked = {asOf: Day; query?: Query; lang?: Lang; moment?: Moment | null}
+
+/**
+ * The officials that the caller may export, in name order, as of a day. The trail records how many.
+ * @throws Refusal forbidden
+ */
+export async function exportOfficials(parts: Parts, caller: Caller, asked: Asked) {
+  const taken = await takeSheet(parts, caller, await officialsOf(parts, caller, asked), {form: 'xlsx'})
+  return taken as NonNullable<typeof taken>
+}
+
+/** The same as a file, as of today or of the moment that the list shows. */
+export const officialsSheet: SheetOf = async (parts, caller, asked) => {
+  const {moment} = readMoment(asked.query, parts.clock.today())
+  return officialsOf(parts, caller, {...asked, asOf: moment?.asOf ?? parts.clock.today(), moment})
+}
+
+async function officialsOf(
+  parts: Parts,
+  caller: Caller,
+  {asOf, query = {}, lang = 'th', moment = null}: Asked,
+): Promise<Sheet> {
+  const {ability} = caller
+  if (!canSome(ability, 'export', 'Official')) throw forbidden()
+  const filter = readFilter(query)
+  const directory = await directoryFor(parts.db, ability)
+  const t = translator(lang)
+  return {
+    name: `${t('personnel.official.list.title')} ${formatDay(asOf, lang, 'short')}`,
+    sheet: 'บุคลากร',
+    headings: columns.map(({field}) => headingOf(field)),
+    rows: moment ? rowsThen(parts, caller, filter, directory, moment) : rowsOf(parts, caller, filter, directory, asOf),
+    count: filter.text === '' && moment === null ? await countToExport(parts.db, ability, {filter, directory}) : null,
+    told: exportedBy(ability, filter.unit, directory, {
+      day: asOf,
+      ...(moment?.knownOn ? {knownOn: moment.knownOn} : {}),
+      ...filter.only,
+    }),
+  }
+}
+
+/**
+ * The event for an exported list of officials. It belongs to the unit that was asked for, or else to the highest one
+ * in reach.
+ */
+export function exportedBy(
+  ability: Ability,
+  unit: string,
+  directory: Directory,
+  asked: Record<string, unknown> = {},
+): Sheet['told'] {
+  const unitId = unitOf(ability, unit, directory)
+  return (count) => ({
+    type: 'personnel.official.exported',
+    subject: 'Unit',
+    subjectId: unitId,
+    unitId,
+    after: {rows: count, ...asked},
+  })
+}
+
+async function* rowsOf(parts: Parts, caller: Caller, filter: Filter, directory: Directory, asOf: Day) {
+  const chosen = await chosenBy(parts, caller.ability, filter, directory)
+  const {namesOf} = await importDirectory(parts.db, caller.ability)
+  for await (const some of officialsOn(parts, caller, chosen, asOf))
+    for (const {row, values} of some) yield rowOf(readableNationalId(parts.keys, row) ?? '', values, namesOf)
+}
+
+/** The officials at a past moment, as the list shows them. */
+async function* rowsThen(parts: Parts, caller: Caller, filter: Filter, directory: Directory, moment: Moment) {
+  const {ability} = caller
+  const chosen = await questionOn(parts.db, scopeOf(ability, 'export'), filter, directory)
+  const {namesOf} = await importDirectory(parts.db, ability)
+  for (let from: Place | null = null; ; ) {
+    const {officials, last} = await exportedOn(parts.db, ability, chosen, moment, from)
+    if (!last) return
+    from = last
+    for (const {row, values} of officials) yield rowOf(readableNationalId(parts.keys, row) ?? '', values, namesOf)
+  }
+}
+
+/** What the list shows for the same filter, limited to those who may be exported. */
+async function chosenBy({db, keys}: Parts, ability: Ability, filter: Filter, directory: Directory): Promise<Chosen> {
+  const scope = scopeOf(ability, 'export')
+  const narrowed = narrow(scope, filter, directory)
+  const id = readNationalId(filter.text)
+  const holder = id.ok ? await officialByIndex(db, nationalIdIndex(keys, id.id)) : undefined
+  if (!holder) return {...narrowed, ...(await wayTo(db, scope, filter, narrowed))}
+  const within = filter.unit === '' ? null : unitsWithin(directory, filter.unit)
+  return {units: [], own: {id: holder.id, within}, only: filter.only, text: '', wide: false}
+}
+
+function unitOf(ability: Ability, unit: string, directory: Directory): string {
+  if (directory.has(unit)) return unit
+  const {units} = scopeOf(ability, 'export')
+  const reached = units === null ? null : new Set(units)
+  return [...directory.keys()].find((id) => reached?.has(id) ?? true) ?? ''
+}
+
+/** Everybody who had entered service by this day, with what was true then. */
+async function* officialsOn({db, clock}: Parts, {ability}: Caller, chosen: Chosen, day: Day) {
+  const isToday = day === clock.today()
+  for (let from: Place | null = null; ; ) {
+    const {rows, last} = await exportedOfficials(db, ability, chosen, from)
+    if (!last) return
+    from = last
+    if (isToday) yield rows.map((row) => ({row, values: row as OfficialValues}))
+    else yield await valuesOn(db, rows, day)
+  }
+}
+
+function rowOf(nationalId: string, official: OfficialValues, namesOf: UnitNames): WrittenCell[] {
+  const unit = namesOf(official.unitId)
+  const day = (value: Day | null): WrittenCell => (value === null ? null : {date: value})
+  const cells: Record<ColumnField, WrittenCell> = {
+    nationalId,
+    title: official.title,
+    firstName: official.firstName,
+    surname: official.surname,
+    birthDate: day(official.birthDate),
+    enteredOn: day(official.enteredOn),
+    personnelType: official.personnelType,
+    positionNumber: official.positionNumber,
+    positionTitle: official.positionTitle,
+    positionType: official.positionType,
+    positionLevel: official.positionLevel,
+    unit: unit?.office ?? null,
+    group: unit?.group ?? null,
+    salary: official.salary === null ? null : official.salary / 100,
+    positionSince: day(official.positionSince),
+    education: official.education,
+    phone: official.phone,
+    email: official.email,
+    status: official.status,
+  }
+  return columns.map(({field}) => cells[field])
+}

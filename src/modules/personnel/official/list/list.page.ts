@@ -1,0 +1,170 @@
+import type {Translate} from '#core'
+import {keptFor} from '#lib'
+import type {Moment} from '../../entry/entry.ts'
+import {importsAddress} from '../../import/import.ts'
+import type {Directory} from '../../unit/unit-directory.ts'
+import {type MomentAsked, momentFields, momentPage} from '../moment/moment.page.ts'
+import {levelName, officialsAddress} from '../official.ts'
+import {atWork} from '../official-status.ts'
+import type {Kind, OfficialListRow} from '../search/index.ts'
+import type {OfficialsRead} from './list.read.ts'
+import {cursorOf, type Filter, filterNames, pageSize} from './list.ts'
+
+/** One official in a list. It never has more than the `basic` fields. */
+export const itemOf = (row: OfficialsRead['rows'][number], directory: Directory, then = '') => ({
+  id: row.id,
+  href: `${officialsAddress}/${row.id}${then}`,
+  name: row.name,
+  position: row.positionTitle,
+  level: levelName(row.positionType, row.positionLevel),
+  positionNumber: row.positionNumber,
+  unitId: row.unitId,
+  unit: directory.get(row.unitId ?? '')?.label ?? '',
+  personnelType: row.personnelType,
+  status: row.status,
+  absence: row.status === atWork ? '' : (row.status ?? ''),
+})
+
+const kinds = Object.keys(filterNames) as Kind[]
+
+/** The filter as fields of an address, without those in `without`. */
+export function fieldsOf({text, unit, only}: Filter, without: string[] = []): [string, string][] {
+  const all: [string, string][] = [
+    ['q', text],
+    ['unit', unit],
+    ...kinds.map((kind): [string, string] => [filterNames[kind], only[kind] ?? '']),
+  ]
+  return all.filter(([name, value]) => value !== '' && !without.includes(name))
+}
+
+export const addressOf = (path: string, fields: [string, string][]): string =>
+  fields.length === 0 ? path : `${path}?${new URLSearchParams(fields)}`
+
+/** What a page shows of its filter. It is the same for everybody with the same filter. */
+type Frame = {
+  query: string
+  search: {q: string; keep: {name: string; value: string}[]}
+  filters: {href: string; count: number}
+  chips: {label: string; href: string}[]
+  clear: string
+}
+
+const keptFrame = keptFor<Directory, Frame>(500)
+
+const frameOf = (filter: Filter, directory: Directory): Frame =>
+  filter.text === ''
+    ? keptFrame(directory, filter.key, () => makeFrame(filter, directory))
+    : makeFrame(filter, directory)
+
+function makeFrame(filter: Filter, directory: Directory): Frame {
+  const fields = fieldsOf(filter)
+  const narrowed = fieldsOf(filter, ['q'])
+  return {
+    query: String(new URLSearchParams(fields)),
+    search: {q: filter.text, keep: narrowed.map(([name, value]) => ({name, value}))},
+    filters: {href: addressOf(`${officialsAddress}/filters`, fields), count: narrowed.length},
+    chips: narrowed.map(([name, value]) => ({
+      label: name === 'unit' ? (directory.get(value)?.label ?? value) : value,
+      href: addressOf(officialsAddress, fieldsOf(filter, [name])),
+    })),
+    clear: addressOf(officialsAddress, filter.text === '' ? [] : [['q', filter.text]]),
+  }
+}
+
+/** The same for a past moment: all links keep the day. */
+function frameThen(filter: Filter, directory: Directory, moment: Moment): Frame {
+  const {query, search, filters, chips, clear} = makeFrame(filter, directory)
+  const day = momentFields(moment)
+  const added = String(new URLSearchParams(day))
+  const to = (href: string) => `${href}${href.includes('?') ? '&' : '?'}${added}`
+  return {
+    query: query === '' ? added : `${query}&${added}`,
+    search: {...search, keep: [...search.keep, ...day.map(([name, value]) => ({name, value}))]},
+    filters: {...filters, href: to(filters.href)},
+    chips: chips.map(({label, href}) => ({label, href: to(href)})),
+    clear: to(clear),
+  }
+}
+
+/** `exported`: how many of the listed officials may be exported. */
+type Can = {create: boolean; exported: number}
+
+export function officialsPage(read: OfficialsRead & {asked: MomentAsked}, can: Can, t: Translate) {
+  const {rows, filter, directory, total, earlier, later, asked} = read
+  const {moment} = asked
+  const {query, search, filters, chips, clear} = moment
+    ? frameThen(filter, directory, moment)
+    : frameOf(filter, directory)
+  const then = moment ? `?${new URLSearchParams(momentFields(moment))}` : ''
+  const first = rows[0]
+  const last = rows.at(-1)
+  const title = t('personnel.official.list.title')
+  return {
+    title,
+    crumbs: [{label: title, href: null}],
+    sentence: sentenceOf(read, t),
+    search,
+    filters,
+    chips,
+    clear,
+    moment: momentPage(
+      asked,
+      {
+        action: officialsAddress,
+        back: addressOf(officialsAddress, fieldsOf(filter)),
+        keep: fieldsOf(filter).map(([name, value]) => ({name, value})),
+      },
+      t,
+    ),
+    items: rows.map((row) => itemOf(row, directory, then)),
+    previous: earlier && first ? placeOn(query, 'before', first) : null,
+    next: later && last ? placeOn(query, 'after', last) : null,
+    total: total ?? (earlier || later ? null : rows.length),
+    pages: earlier || later,
+    export: can.exported > 0 ? exportOf(query, filter.text === '' && moment === null ? can.exported : null, t) : null,
+    can: {create: can.create},
+    empty: rows.length > 0 ? null : emptyOf(filter, can, t),
+  }
+}
+
+const placeOn = (query: string, direction: 'before' | 'after', row: Pick<OfficialListRow, 'sortKey' | 'id'>): string =>
+  `${officialsAddress}?${query}${query === '' ? '' : '&'}${direction}=${cursorOf(row)}`
+
+/** `count` is null during a search by text, because the number is known only when all rows are read. */
+const exportOf = (query: string, count: number | null, t: Translate) =>
+  (['xlsx', 'csv'] as const).map((form) => ({
+    href: `${officialsAddress}/export.${form}${query === '' ? '' : `?${query}`}`,
+    label:
+      count === null ? t(`personnel.official.export.${form}`) : t(`personnel.official.export.${form}Count`, {count}),
+  }))
+
+/** What the list shows, in one sentence: who, how many, where, and in which order. */
+function sentenceOf(
+  {rows, filter, directory, total, earlier, later, asked}: OfficialsRead & {asked: MomentAsked},
+  t: Translate,
+) {
+  const who = filter.only.personnelType ?? t('personnel.official.list.everybody')
+  const where = filter.unit === '' ? t('personnel.official.list.yourUnits') : (directory.get(filter.unit)?.label ?? '')
+  const count = total ?? (earlier || later ? null : rows.length)
+  if (asked.moment && count === null) return t('entry.moment.sentence', {who, where})
+  if (filter.text !== '')
+    return count === null
+      ? t('personnel.official.list.manyFound', {who, where, text: filter.text, count: pageSize})
+      : t('personnel.official.list.found', {who, where, text: filter.text, count})
+  return t('personnel.official.list.sentence', {who, where, count: count ?? 0})
+}
+
+function emptyOf(filter: Filter, can: Can, t: Translate) {
+  const narrowed = fieldsOf(filter).length > 0
+  if (narrowed)
+    return {
+      why: t('personnel.official.list.noneFound'),
+      todo: t('personnel.official.list.searchOtherwise'),
+      action: {label: t('list.clear'), href: officialsAddress},
+    }
+  return {
+    why: t('personnel.official.list.noneYet'),
+    todo: can.create ? t('personnel.official.list.addFirst') : null,
+    action: can.create ? {label: t('import.nav'), href: importsAddress} : null,
+  }
+}

@@ -1,0 +1,65 @@
+// The way on when the key file is lost for good: the register stays, and a workbook gives the national ids back.
+
+import {adoptKeys, type Caller, canSome, inWork, type Parts} from '#core'
+import {forbidden} from '#lib'
+import {answersOf} from '#services/imports'
+import {importDirectory} from '../../import/import-directory.ts'
+import {officeOfSender} from '../../workbook/office.ts'
+import {readOfficialsFile} from '../../workbook/read-officials-file.ts'
+import {nationalIdIndex, readableNationalId, sealNationalId} from '../official-row.ts'
+import {expireImports, identities, storeNationalId} from './lost-keys.store.ts'
+
+type Person = {firstName: string; surname: string; birthDate: string | null}
+const whoIs = ({firstName, surname, birthDate}: Person) => `${firstName} ${surname} ${birthDate}`
+
+/**
+ * Takes the installation over to its present keys. National ids that can no longer be read are taken from a workbook,
+ * where exactly one person there has the same name and birthday.
+ * @returns how many were given back, and how many are still missing
+ */
+export async function adoptNewKeys(
+  parts: Parts,
+  caller: Caller,
+  workbook: Uint8Array | null,
+): Promise<{given: number; missing: number}> {
+  const {db, keys, clock} = parts
+  if (!canSome(caller.ability, 'create', 'Official')) throw forbidden()
+  const {units} = await importDirectory(db, caller.ability)
+  const answers = await answersOf(db, await officeOfSender(db, caller.actor))
+  const {rows} = workbook ? await readOfficialsFile(workbook, {units, answers, today: clock.today()}) : {rows: []}
+  const known = Map.groupBy(rows, ({official}) => whoIs(official))
+  return inWork(parts, caller, async (work) => {
+    await adoptKeys(work.db, keys)
+    await expireImports(work.db, work.now)
+    const told = {given: 0, missing: 0}
+    for (const row of await identities(work.db)) {
+      if (readableNationalId(keys, row) !== null) continue
+      const [found, ...others] = known.get(whoIs(row)) ?? []
+      if (!found || others.length > 0) {
+        told.missing++
+        continue
+      }
+      const {nationalId} = found.official
+      const sealed = {
+        nationalIdSealed: sealNationalId(keys, nationalId),
+        nationalIdIndex: nationalIdIndex(keys, nationalId),
+      }
+      await storeNationalId(work.db, row.id, sealed)
+      work.record({
+        type: 'personnel.official.id-given-back',
+        subject: 'Official',
+        subjectId: row.id,
+        unitId: row.unitId,
+      })
+      told.given++
+    }
+    work.record({
+      type: 'backup.key.renewed',
+      subject: 'Backup',
+      subjectId: caller.requestId ?? 'keys',
+      unitId: null,
+      after: told,
+    })
+    return told
+  })
+}

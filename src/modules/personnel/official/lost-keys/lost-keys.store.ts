@@ -1,0 +1,14 @@
+import type {Reader, Writer} from '#core'
+import type {OfficialTable} from '../../tables.ts'
+
+export const identities = (db: Reader) =>
+  db.selectFrom('official').select(['id', 'unitId', 'firstName', 'surname', 'birthDate', 'nationalIdSealed']).execute()
+
+export const storeNationalId = (
+  db: Writer,
+  id: string,
+  sealed: Pick<OfficialTable, 'nationalIdSealed' | 'nationalIdIndex'>,
+) => db.updateTable('official').set(sealed).where('id', '=', id).execute()
+
+/** Their files and rows cannot be opened any more; the next night deletes them. */
+export const expireImports = (db: Writer, now: string) => db.updateTable('import').set({expiresAt: now}).execute()

@@ -1,0 +1,83 @@
+// A file as of a past moment. It shows only dated values and those that never change, because the others are known
+// only for today.
+import type {Day} from '#thai'
+import {type Entry, endOfDay, type Moment, isKnown as wasKnown} from '../../entry/entry.ts'
+import {nameShown} from '../../entry/name-borne.ts'
+import type {Dated, PostingColumns} from '../../tables.ts'
+import type {DatedRows} from '../official-file.store.ts'
+import type {OfficialRow} from '../official-row.ts'
+
+/** What was true of an official at a moment. An empty unit or status is not known. */
+export type OfficialThen = OfficialRow & {known: 'yes' | 'not-entered' | 'not-recorded'; asOf: Day}
+
+const noPost: PostingColumns = {
+  positionId: null,
+  positionNumber: null,
+  positionTitle: null,
+  positionType: null,
+  positionLevel: null,
+  positionSince: null,
+  unitId: '',
+}
+
+/** The fields that are known for a past moment: those in dated rows, and those that never change. */
+export const fieldsThen = new Set<string>([
+  'title',
+  'firstName',
+  'surname',
+  'birthDate',
+  'enteredOn',
+  'personnelType',
+  ...Object.keys(noPost),
+  'salary',
+  'status',
+])
+
+/** The rows that were known at a moment and had begun by then. */
+const rowsThen = <Row extends Dated>(rows: readonly Row[], {asOf, knownOn}: Moment): Row[] =>
+  rows
+    .filter((row) => wasKnown(row, knownOn) && (row.validFrom === null || row.validFrom <= asOf))
+    .map((row) => (row.supersededAt === null && row.pending === 0 ? row : {...row, supersededAt: null, pending: 0}))
+
+export function datedThen(rows: DatedRows, moment: Moment): DatedRows {
+  return {
+    posting: rowsThen(rows.posting, moment),
+    salary: rowsThen(rows.salary, moment),
+    status: rowsThen(rows.status, moment),
+  }
+}
+
+export function officialThen(
+  {row, rows, entries}: {row: OfficialRow; rows: DatedRows; entries: readonly Entry[]},
+  moment: Moment,
+  today: Day,
+): OfficialThen {
+  const then = datedThen(rows, moment)
+  const known = knownAt(row, moment)
+  const isKnown = known === 'yes'
+  const {positionNumber, positionTitle, positionType, positionLevel, positionSince, unitId} =
+    (isKnown && then.posting[0]) || noPost
+  const {title, firstName, surname} = nameShown(
+    entries.filter(({kind}) => kind === 'name'),
+    moment,
+    today,
+    row,
+  )
+  const posted = {positionNumber, positionTitle, positionType, positionLevel, positionSince, unitId}
+  return {
+    ...row,
+    ...(posted as Pick<OfficialRow, keyof PostingColumns>),
+    title,
+    firstName,
+    surname,
+    salary: isKnown ? (then.salary[0]?.salary ?? null) : null,
+    status: (isKnown ? (then.status[0]?.status ?? '') : '') as OfficialRow['status'],
+    known,
+    asOf: moment.asOf,
+  }
+}
+
+function knownAt({createdAt, enteredOn}: OfficialRow, {asOf, knownOn}: Moment): OfficialThen['known'] {
+  if (knownOn !== null && createdAt >= endOfDay(knownOn)) return 'not-recorded'
+  return enteredOn > asOf ? 'not-entered' : 'yes'
+}

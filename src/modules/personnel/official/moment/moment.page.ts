@@ -1,0 +1,63 @@
+// The page as of a past day: reads the day, and shows the small form to choose it and the banner above the page.
+import type {Translate} from '#core'
+import {type Day, isDay, readThaiDate} from '#thai'
+import type {Moment} from '../../entry/entry.ts'
+
+type Field = {typed: string; day: Day | null; problem: {key: string; values?: Record<string, string | number>} | null}
+
+/** `moment` is null for today, with today's knowledge. */
+export type MomentAsked = {asOf: Field; knownOn: Field; moment: Moment | null}
+
+/**
+ * Reads `asOf` and `knownOn` from an address, as Thai dates or ISO days. A day that cannot be read is reported and
+ * ignored.
+ */
+export function readMoment(query: Record<string, string | undefined>, today: Day): MomentAsked {
+  const asOf = readField(query.asOf)
+  const knownOn = readField(query.knownOn)
+  const known = knownOn.day !== null && knownOn.day < today ? knownOn.day : null
+  const isToday = (asOf.day ?? today) === today && known === null
+  return {asOf, knownOn, moment: isToday ? null : {asOf: asOf.day ?? today, knownOn: known}}
+}
+
+function readField(text: string | undefined): Field {
+  const typed = (text ?? '').trim().slice(0, 60)
+  if (typed === '') return {typed, day: null, problem: null}
+  if (isDay(typed)) return {typed, day: typed, problem: null}
+  const read = readThaiDate(typed)
+  return read.ok ? {typed, day: read.day, problem: null} : {typed, day: null, problem: read.problem}
+}
+
+export const momentFields = (moment: Moment | null): [string, string][] =>
+  moment === null
+    ? []
+    : [['asOf', moment.asOf], ...(moment.knownOn === null ? [] : [['knownOn', moment.knownOn] as [string, string]])]
+
+/** `keep`: other fields of the address. `back`: the same page as of today. */
+export function momentPage(
+  {asOf, knownOn, moment}: MomentAsked,
+  {action, back, keep = []}: {action: string; back: string; keep?: {name: string; value: string}[]},
+  t: Translate,
+) {
+  const field = ({typed, problem}: Field) => ({
+    value: typed,
+    problem: problem === null ? null : t(problem.key, problem.values),
+  })
+  return {
+    day: moment?.asOf ?? null,
+    knownOn: moment?.knownOn ?? null,
+    form: {
+      action,
+      keep,
+      asOf: field(asOf),
+      knownOn: field(knownOn),
+      open: asOf.problem !== null || knownOn.problem !== null,
+    },
+    banner: moment === null ? null : {text: bannerOf(moment, t), back},
+    // the form with the problem is at the end of a long page
+    unread: [asOf, knownOn].filter(({problem}) => problem !== null).map(({typed}) => t('entry.moment.unread', {typed})),
+  }
+}
+
+const bannerOf = ({asOf, knownOn}: Moment, t: Translate): string =>
+  knownOn === null ? t('entry.moment.asOf', {day: asOf}) : t('entry.moment.knownOn', {day: asOf, known: knownOn})

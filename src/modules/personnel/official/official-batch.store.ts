@@ -1,0 +1,203 @@
+// Reads, adds and changes many officials with their dated rows. Each statement covers all of them.
+import {allDone, batchRows, inBatches, insertMany, lockRow, type Reader, type Writer} from '#core'
+import {type Keys, newId} from '#lib'
+import {type Day, fullName} from '#thai'
+import {positionsNamed} from '../position/position-link.store.ts'
+import {namesPostAnew} from '../position/position-link.ts'
+import type {Dated, PostingColumns} from '../tables.ts'
+import {
+  derivedAnew,
+  nationalIdIndex,
+  type OfficialRow,
+  type OfficialValues,
+  postingFields,
+  postingOf,
+  valuesOf,
+} from './official-row.ts'
+import {insertRows, overwriteRows} from './official-write.store.ts'
+
+/** The officials with these national ids, given by their index values. `held` locks them for the transaction. */
+export async function officialsByIndex(db: Reader, indexes: string[], held = false): Promise<Map<string, OfficialRow>> {
+  const found = new Map<string, OfficialRow>()
+  await inBatches(indexes, async (batch) => {
+    const query = db.selectFrom('official').selectAll().where('nationalIdIndex', 'in', batch)
+    const rows = await (held ? lockRow(db, query) : query).execute()
+    for (const row of rows) found.set(row.nationalIdIndex, row as OfficialRow)
+  })
+  return found
+}
+
+/** The officials with these ids, locked for the transaction. */
+export async function officialsHeld(db: Writer, ids: string[]): Promise<Map<string, OfficialRow>> {
+  const found = new Map<string, OfficialRow>()
+  await inBatches(ids, async (batch) => {
+    const rows = await lockRow(db, db.selectFrom('official').selectAll().where('id', 'in', batch)).execute()
+    for (const row of rows) found.set(row.id, row as OfficialRow)
+  })
+  return found
+}
+
+type Times = {now: string; today: Day}
+
+/**
+ * Adds officials with their dated rows, which begin on the day known or else have no first day, and puts them into
+ * the posts they name.
+ */
+export async function insertOfficials(db: Writer, given: OfficialRow[], times: Times): Promise<void> {
+  const postNamed = await positionsNamed(db, given)
+  const rows = given.map((row) => ({...row, positionId: postNamed(row)}))
+  await inBatches(rows, (batch) => insertBatch(db, batch, times), batchRows)
+}
+
+const insertBatch = (db: Writer, rows: OfficialRow[], times: Times): Promise<void> =>
+  allDone([
+    insertRows(db, rows),
+    insertMany(
+      db,
+      'officialPosting',
+      rows.map((row) => ({...dated(row.id, begun(row, times), times), ...postingOf(row, row.positionId)})),
+    ),
+    insertMany(
+      db,
+      'officialSalary',
+      rows.map((row) => ({...dated(row.id, null, times), salary: row.salary})),
+    ),
+    insertMany(
+      db,
+      'officialStatus',
+      rows.map((row) => ({...dated(row.id, null, times), status: row.status})),
+    ),
+  ])
+
+/** The day on which the official's posting began; null if that day is unknown or still to come. */
+const begun = ({positionSince}: OfficialValues, {today}: Times): Day | null =>
+  positionSince !== null && positionSince <= today ? positionSince : null
+
+const dated = (officialId: string, validFrom: Day | null, {now}: Times): Dated => ({
+  id: newId(),
+  officialId,
+  validFrom,
+  pending: 0,
+  recordedAt: now,
+  supersededAt: null,
+})
+
+/** An official's present row and his new values. Without `positionId`, the post is found by its number. */
+export type OfficialChange = {row: OfficialRow; values: OfficialValues; positionId?: string | null}
+
+/**
+ * Changes officials whose rows are locked. A posting counts from `positionSince` if that is known; pay and status
+ * count from today. Dated rows for the same days are superseded.
+ * @returns the rows as they are now
+ */
+export async function changeOfficials(db: Writer, changes: OfficialChange[], times: Times): Promise<OfficialRow[]> {
+  const named = ({row, values}: OfficialChange) => ({...values, positionId: row.positionId})
+  const isAnew = ({row, values}: OfficialChange) => namesPostAnew(row, values)
+  const postNamed = await positionsNamed(db, changes.filter(isAnew).map(named))
+  const postOf = (change: OfficialChange): string | null => {
+    if (change.positionId !== undefined) return change.positionId
+    return isAnew(change) ? postNamed(named(change)) : change.row.positionId
+  }
+  const changed = changes.map((change) => {
+    const derived = derivedAnew(change.row, change.values)
+    const values = {...change.row, ...valuesOf(change.values), ...derived, positionId: postOf(change)}
+    return {row: change.row, next: {...values, changedAt: times.now, version: change.row.version + 1}}
+  })
+  await overwriteRows(db, changed)
+  await changePostings(db, changes, postOf, times)
+  const paid = changes.filter(({row, values}) => row.salary !== values.salary)
+  await supersedeFrom(db, 'officialSalary', paid, times)
+  await insertMany(
+    db,
+    'officialSalary',
+    paid.map(({row, values}) => ({...dated(row.id, times.today, times), salary: values.salary})),
+  )
+  const stated = changes.filter(({row, values}) => row.status !== values.status)
+  await supersedeFrom(db, 'officialStatus', stated, times)
+  await insertMany(
+    db,
+    'officialStatus',
+    stated.map(({row, values}) => ({...dated(row.id, times.today, times), status: values.status})),
+  )
+  return changed.map(({next}) => next)
+}
+
+type DatedTable = 'officialPosting' | 'officialSalary' | 'officialStatus'
+
+/** Supersedes the dated rows that begin today or later with new ones. */
+async function supersedeFrom(db: Writer, table: DatedTable, changes: OfficialChange[], {now, today}: Times) {
+  const ids = changes.map(({row}) => row.id)
+  await inBatches(ids, (batch) =>
+    db
+      .updateTable(table)
+      .set({supersededAt: now})
+      .where('officialId', 'in', batch)
+      .where('supersededAt', 'is', null)
+      .where('pending', '=', 0)
+      .where('validFrom', '>=', today)
+      .execute(),
+  )
+}
+
+async function changePostings(
+  db: Writer,
+  changes: OfficialChange[],
+  postOf: (change: OfficialChange) => string | null,
+  times: Times,
+): Promise<void> {
+  const isMove = (change: OfficialChange): boolean =>
+    postOf(change) !== change.row.positionId ||
+    postingFields.some((field) => change.row[field] !== change.values[field])
+  const moved = changes.filter((change) => isMove(change) || change.row.positionSince !== change.values.positionSince)
+  if (moved.length === 0) return
+  const inForce = await postingsInForce(
+    db,
+    moved.map(({row}) => row.id),
+  )
+  const superseded: string[] = []
+  const added: (Dated & PostingColumns)[] = []
+  for (const change of moved) {
+    const {row, values} = change
+    const known = inForce.get(row.id) ?? []
+    const moves = isMove(change)
+    const from = begun(values, times) ?? (moves ? times.today : (known[0]?.validFrom ?? null))
+    // a corrected first day replaces the posting itself; a move replaces only the rows for the days it covers
+    const replaced = known.filter(
+      ({validFrom}, at) => (!moves && at === 0) || (validFrom !== null && from !== null && validFrom >= from),
+    )
+    superseded.push(...replaced.map(({id}) => id))
+    added.push({...dated(row.id, from, times), ...postingOf(values, postOf(change))})
+  }
+  await inBatches(superseded, (batch) =>
+    db.updateTable('officialPosting').set({supersededAt: times.now}).where('id', 'in', batch).execute(),
+  )
+  await insertMany(db, 'officialPosting', added)
+}
+
+/** The valid postings by official, latest first. Those that begin in the future are left out. */
+export async function postingsInForce(db: Reader, ids: string[]) {
+  const rows: {id: string; officialId: string; validFrom: Day | null; positionId: string | null}[] = []
+  await inBatches(ids, async (batch) => {
+    const found = await db
+      .selectFrom('officialPosting')
+      .select(['id', 'officialId', 'validFrom', 'positionId'])
+      .where('officialId', 'in', batch)
+      .where('supersededAt', 'is', null)
+      .where('pending', '=', 0)
+      .orderBy('validFrom', 'desc')
+      .orderBy('id', 'desc')
+      .execute()
+    rows.push(...found)
+  })
+  return Map.groupBy(rows, ({officialId}) => officialId)
+}
+
+/** The official with this national id, with his full name; null if there is none. */
+export async function officialOf(
+  db: Reader,
+  keys: Keys,
+  nationalId: string,
+): Promise<{id: string; name: string} | null> {
+  const [found] = (await officialsByIndex(db, [nationalIdIndex(keys, nationalId)])).values()
+  return found ? {id: found.id, name: fullName(found)} : null
+}

@@ -1,0 +1,134 @@
+// One official with all his dated rows.
+import {type Ability, askPlainly, can, lockRow, type Reader, type Writer} from '#core'
+import {type Day, endOfTime} from '#thai'
+import type {Dated, PostingColumns} from '../tables.ts'
+import type {OfficialRow} from './official-row.ts'
+import {noteShelved} from './search/index.ts'
+
+const oneOfficial = (db: Reader, id: string) => db.selectFrom('official').selectAll().where('id', '=', id)
+
+const ifVisible = (ability: Ability, row: OfficialRow | undefined): OfficialRow | undefined =>
+  row && can(ability, 'read', 'Official', row) ? row : undefined
+
+/** One official, if the reader may read him. One who does not exist gives the same answer. */
+export const visibleOfficial = async (db: Reader, ability: Ability, id: string): Promise<OfficialRow | undefined> =>
+  ifVisible(ability, (await oneOfficial(db, id).executeTakeFirst()) as OfficialRow | undefined)
+
+/** The same, locked for the rest of the transaction. */
+export const visibleOfficialHeld = async (db: Writer, ability: Ability, id: string): Promise<OfficialRow | undefined> =>
+  ifVisible(ability, (await lockRow(db, oneOfficial(db, id)).executeTakeFirst()) as OfficialRow | undefined)
+
+export const datedTables = {posting: 'officialPosting', salary: 'officialSalary', status: 'officialStatus'} as const
+export type DatedKind = keyof typeof datedTables
+
+export type PostingRow = Dated & PostingColumns
+export type SalaryRow = Dated & {salary: number | null}
+export type StatusRow = Dated & {status: string}
+export type DatedRows = {posting: PostingRow[]; salary: SalaryRow[]; status: StatusRow[]}
+
+const dated = 'id, valid_from as validFrom, pending, recorded_at as recordedAt, superseded_at as supersededAt'
+const post = `position_id as positionId, position_number as positionNumber, position_title as positionTitle,
+  position_type as positionType, position_level as positionLevel, position_since as positionSince, unit_id as unitId`
+const nulls = (count: number) => Array(count).fill('null').join(', ')
+const begun = `official_id = ? and coalesce(valid_from, '') <= ?`
+
+/** One statement for all of it, because asking a server takes longer than finding a few rows. */
+const fileRows = `select 'posting' as kind, ${dated}, ${post}, null as salary, null as status
+    from official_posting where ${begun}
+  union all select 'salary', ${dated}, ${nulls(7)}, salary, null from official_salary where ${begun}
+  union all select 'status', ${dated}, ${nulls(7)}, null, status from official_status where ${begun}
+  union all select 'order', ${nulls(14)} from (select id from personnel_order_line where official_id = ? limit 1) as one
+  union all select 'certificate', ${nulls(14)} from (select id from certificate where official_id = ? limit 1) as one
+  order by validFrom desc, id desc`
+
+type FileRow =
+  | ({kind: 'posting'} & PostingRow)
+  | ({kind: 'salary'} & SalaryRow)
+  | ({kind: 'status'} & StatusRow)
+  | {kind: 'order'}
+  | {kind: 'certificate'}
+
+/** `papers`: the kinds of papers there are about him, whoever may read them. */
+export type FileRows = {rows: DatedRows; papers: Set<'order' | 'certificate'>}
+
+/** The dated rows of an official that begin by a day, latest first, including those that were superseded. */
+export async function fileRowsOf(db: Reader, officialId: string, until: Day = endOfTime): Promise<FileRows> {
+  const rows: DatedRows = {posting: [], salary: [], status: []}
+  const papers: FileRows['papers'] = new Set()
+  const of = [officialId, until]
+  for (const row of await askPlainly<FileRow>(db, fileRows, [...of, ...of, ...of, officialId, officialId])) {
+    if (row.kind === 'order' || row.kind === 'certificate') {
+      papers.add(row.kind)
+      continue
+    }
+    const {id, validFrom, pending, recordedAt, supersededAt} = row
+    const common = {id, officialId, validFrom, pending, recordedAt, supersededAt}
+    if (row.kind === 'salary') rows.salary.push({...common, salary: row.salary})
+    else if (row.kind === 'status') rows.status.push({...common, status: row.status})
+    else {
+      const {positionId, positionNumber, positionTitle, positionType, positionLevel, positionSince, unitId} = row
+      const posted = {positionId, positionNumber, positionTitle, positionType, positionLevel, positionSince, unitId}
+      rows.posting.push({...common, ...posted})
+    }
+  }
+  return {rows, papers}
+}
+
+/** All dated rows of an official. */
+export const datedRowsOf = async (db: Reader, officialId: string): Promise<DatedRows> =>
+  (await fileRowsOf(db, officialId)).rows
+
+/** Officials with a recorded change whose day has come, in order of id. */
+export async function officialsWithDue(db: Reader, today: Day): Promise<string[]> {
+  const found = new Set<string>()
+  for (const table of Object.values(datedTables)) {
+    const rows = await db
+      .selectFrom(table)
+      .select('officialId')
+      .where('pending', '=', 1)
+      .where('validFrom', '<=', today)
+      .where('supersededAt', 'is', null)
+      .execute()
+    for (const {officialId} of rows) found.add(officialId)
+  }
+  return [...found].sort()
+}
+
+/** @returns whether the row still had the version it was read with */
+export async function updateOfficial(db: Writer, row: OfficialRow, changed: OfficialRow): Promise<boolean> {
+  const {id, version} = row
+  const {id: _, version: __, ...columns} = changed
+  const {numUpdatedRows} = await db
+    .updateTable('official')
+    .set({...columns, version: version + 1})
+    .where('id', '=', id)
+    .where('version', '=', version)
+    .executeTakeFirst()
+  await noteShelved(db, [changed], [row])
+  return numUpdatedRows > 0n
+}
+
+/** Writes a step of a dated table: supersedes rows that are no longer valid, and inserts the one that replaces them. */
+export async function insertDated<K extends DatedKind>(
+  db: Writer,
+  kind: K,
+  row: DatedRows[K][number],
+  supersedes: string[],
+): Promise<void> {
+  await supersedeDated(db, kind, supersedes, row.recordedAt)
+  await db
+    .insertInto(datedTables[kind])
+    .values(row as never)
+    .execute()
+}
+
+export async function supersedeDated(db: Writer, kind: DatedKind, ids: string[], now: string): Promise<void> {
+  if (ids.length === 0) return
+  await db.updateTable(datedTables[kind]).set({supersededAt: now}).where('id', 'in', ids).execute()
+}
+
+/** Marks rows whose day has come as valid. */
+export async function beginDated(db: Writer, kind: DatedKind, ids: string[]): Promise<void> {
+  if (ids.length === 0) return
+  await db.updateTable(datedTables[kind]).set({pending: 0}).where('id', 'in', ids).execute()
+}

@@ -1,0 +1,134 @@
+// Officials for the trail, for files and for other slices: which of them a reader may see, and their names.
+import {sql} from 'kysely'
+import {type Ability, inBatches, type Reader, visible} from '#core'
+import {cleanText, type Day, fullName, writingsOf} from '#thai'
+import type {OfficialTable} from '../tables.ts'
+import {fileSubject} from './official.ts'
+
+/** The ids of the officials of whom this ability may read anything, or one field. */
+export const visibleOfficialIds = (db: Reader, ability: Ability, field?: string) =>
+  db
+    .selectFrom('official')
+    .select('official.id')
+    .where(visible(ability, 'read', 'Official', 'official', field))
+
+type Named = Pick<OfficialTable, 'id' | 'title' | 'firstName' | 'surname'>
+
+export async function officialRows(db: Reader, ids: string[]): Promise<Map<string, Named>> {
+  const rows = new Map<string, Named>()
+  await inBatches(ids, async (batch) => {
+    const found = await db
+      .selectFrom('official')
+      .select(['id', 'title', 'firstName', 'surname'])
+      .where('id', 'in', batch)
+      .execute()
+    for (const person of found) rows.set(person.id, person)
+  })
+  return rows
+}
+
+export const officialNames = async (db: Reader, ids: string[]): Promise<Map<string, string>> =>
+  new Map([...(await officialRows(db, ids))].map(([id, person]) => [id, fullName(person)]))
+
+/** Those of these officials that the reader may read, by id. */
+export async function visibleOfficials(db: Reader, ability: Ability, ids: string[]): Promise<Map<string, Named>> {
+  if (ids.length === 0) return new Map()
+  const rows = await db
+    .selectFrom('official')
+    .select(['id', 'title', 'firstName', 'surname'])
+    .where('id', 'in', ids)
+    .where(visible(ability, 'read', 'Official', 'official'))
+    .execute()
+  return new Map(rows.map((row) => [row.id, row]))
+}
+
+/** The officials that an ability may correct, in name order, with the ministry of their unit. */
+export const officialsToKeep = (db: Reader, ability: Ability) =>
+  db
+    .selectFrom('official')
+    .innerJoin('unit', 'unit.id', 'official.unitId')
+    .select(['official.id', 'official.unitId', 'official.enteredOn', 'official.personnelType', 'unit.ministry'])
+    .where(visible(ability, 'correct', 'Official', 'official'))
+    .orderBy('sortKey')
+    .orderBy('official.id')
+    .execute()
+
+/** Whether the trail has recorded since an instant that somebody looked at a file. */
+export async function isViewNoted(db: Reader, officialId: string, accountId: string, since: string): Promise<boolean> {
+  const found = await db
+    .selectFrom('event')
+    .select('id')
+    .where('subject', '=', fileSubject)
+    .where('subjectId', '=', officialId)
+    .where('accountId', '=', accountId)
+    .where('at', '>=', since)
+    .limit(sql.lit(1))
+    .executeTakeFirst()
+  return found !== undefined
+}
+
+export type Called = {id: string; name: string; positionNumber: string | null; positionTitle: string | null}
+
+const untitled = ({firstName, surname}: {firstName: string; surname: string}) => `${firstName} ${surname}`
+
+/** Everything that could be the surname: the text after the first space, after the second, and so on. */
+const surnamesIn = (name: string) =>
+  name
+    .split(' ')
+    .slice(1)
+    .map((_word, at, words) => words.slice(at).join(' '))
+
+/** The officials of a province with each of these names, with or without the title. */
+export async function officialsCalled(
+  db: Reader,
+  provinceId: string,
+  names: readonly string[],
+): Promise<Map<string, Called[]>> {
+  const surnames = [...new Set(names.flatMap((name) => surnamesIn(cleanText(name))).flatMap(writingsOf))]
+  if (surnames.length === 0) return new Map()
+  const rows = await db
+    .selectFrom('official')
+    .innerJoin('unit', 'unit.id', 'official.unitId')
+    .select(['official.id', 'official.title', 'official.firstName', 'official.surname'])
+    .select(['official.positionNumber', 'official.positionTitle'])
+    .where('official.surname', 'in', surnames)
+    .where('unit.provinceId', '=', provinceId)
+    .orderBy('official.id')
+    .execute()
+  const bears = (row: (typeof rows)[number], name: string) =>
+    [fullName(row), untitled(row)].map(cleanText).includes(name)
+  return new Map(
+    names.map((name) => [
+      name,
+      rows
+        .filter((row) => bears(row, cleanText(name)))
+        .map(({positionNumber, positionTitle, ...row}) => ({
+          id: row.id,
+          name: fullName(row),
+          positionNumber,
+          positionTitle,
+        })),
+    ]),
+  )
+}
+
+export type Relative = {officialId: string; kinship: string; name: string}
+
+/** The relatives named in these officials' files, as of a day. */
+export async function relativesOf(db: Reader, officialIds: readonly string[], day: Day): Promise<Relative[]> {
+  if (officialIds.length === 0) return []
+  const rows = await db
+    .selectFrom('officialEntry')
+    .select(['officialId', 'details', 'validTo'])
+    .where('officialId', 'in', officialIds)
+    .where('kind', '=', 'family')
+    .where('supersededAt', 'is', null)
+    .where('removed', '=', 0)
+    .execute()
+  return rows
+    .filter(({validTo}) => validTo === null || validTo >= day)
+    .map(({officialId, details}) => {
+      const {kinship, relative} = JSON.parse(details) as {kinship?: string; relative?: string}
+      return {officialId, kinship: kinship ?? '', name: relative ?? ''}
+    })
+}

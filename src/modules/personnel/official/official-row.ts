@@ -1,0 +1,136 @@
+// Makes the row of an official from his values: what is stored encrypted, and what is calculated from the rest.
+
+import {blindIndex, type Keys, seal, unseal} from '#lib'
+import {nationalIdPurpose as purpose, searchText, sortKey, ungrouped} from '#thai'
+import {retirementAge, retirementDay} from '../retirement/retirement.ts'
+import type {OfficialTable, PostingColumns} from '../tables.ts'
+import type {OfficialRead} from '../workbook/reading.ts'
+import {shelfOf} from './search/index.ts'
+
+/** What the register holds of an official besides the national id. Salary in satang a month. */
+export type OfficialValues = Omit<OfficialRead, 'nationalId'>
+
+/** A row whose status, type and level come from the fixed lists, as in every row of the register. */
+export type OfficialRow = OfficialTable & OfficialValues
+
+/** A keyed hash by which a national id can be found, but not read. */
+export const nationalIdIndex = (keys: Pick<Keys, 'index'>, nationalId: string): string =>
+  blindIndex(keys, purpose, nationalId)
+
+export const sealNationalId = (keys: Pick<Keys, 'field'>, nationalId: string): string => seal(keys, purpose, nationalId)
+
+export const openNationalId = (keys: Pick<Keys, 'field'>, sealed: string): string => unseal(keys, purpose, sealed)
+
+/** The national id; null if its key is lost, as after a restore without keys. */
+export function readableNationalId(
+  keys: Pick<Keys, 'field'>,
+  {nationalIdSealed}: Pick<OfficialTable, 'nationalIdSealed'>,
+): string | null {
+  try {
+    return openNationalId(keys, nationalIdSealed)
+  } catch {
+    return null
+  }
+}
+
+/** The length of text that the index covers. */
+const longestSearched = 255
+
+type Derived = Pick<OfficialTable, 'sortKey' | 'searchText' | 'shelf' | 'retiresOn'>
+
+/** The calculated columns. Staff of every kind retire by the rule for civil servants (RT-01). */
+export function derivedOf(official: OfficialValues, formerNames: string | null = null): Derived {
+  const {firstName, surname, positionTitle, positionNumber, birthDate} = official
+  // the surname on both sides, so that the name is found in either order
+  const sought = searchText(surname, firstName, surname, positionTitle ?? '', ungrouped(positionNumber ?? ''))
+  // searched texts have no spaces, so what follows one is found only by those who may know former names
+  const former = formerNames ? ` ${searchText(formerNames)}` : ''
+  const key = sortKey(firstName, surname)
+  return {
+    sortKey: key,
+    searchText: (sought + former).slice(0, longestSearched),
+    shelf: shelfOf(key),
+    retiresOn: retirementDay(birthDate, retirementAge),
+  }
+}
+
+const derivedFrom = ['firstName', 'surname', 'positionTitle', 'positionNumber', 'birthDate'] as const
+
+/** The same for an official who exists. A corrected retirement day stays until the birth date changes. */
+export function derivedAnew(row: OfficialRow, values: OfficialValues): Derived {
+  if (derivedFrom.every((field) => row[field] === values[field])) {
+    const {sortKey, searchText, shelf, retiresOn} = row
+    return {sortKey, searchText, shelf, retiresOn}
+  }
+  const derived = derivedOf(values, row.formerNames)
+  return row.birthDate === values.birthDate ? {...derived, retiresOn: row.retiresOn} : derived
+}
+
+/** The row of a new official. `index` is that of his national id, if it is known already. */
+export function newRow(
+  keys: Pick<Keys, 'field' | 'index'>,
+  id: string,
+  official: OfficialRead,
+  now: string,
+  index = nationalIdIndex(keys, official.nationalId),
+): OfficialRow {
+  return {
+    id,
+    nationalIdSealed: sealNationalId(keys, official.nationalId),
+    nationalIdIndex: index,
+    ...valuesOf(official),
+    ...derivedOf(official),
+    formerNames: null,
+    positionId: null,
+    onProbationSince: null,
+    probationEvaluations: 0,
+    probationExtended: 0,
+    probationExtendedAgain: 0,
+    absentSince: null,
+    absenceExcused: null,
+    disciplinaryCaseOpenedOn: null,
+    createdAt: now,
+    changedAt: now,
+    version: 1,
+  }
+}
+
+/** Only the values of a row, always in the same order. */
+export const valuesOf = (row: OfficialValues): OfficialValues => ({
+  title: row.title,
+  firstName: row.firstName,
+  surname: row.surname,
+  birthDate: row.birthDate,
+  enteredOn: row.enteredOn,
+  personnelType: row.personnelType,
+  positionNumber: row.positionNumber,
+  positionTitle: row.positionTitle,
+  positionType: row.positionType,
+  positionLevel: row.positionLevel,
+  positionSince: row.positionSince,
+  unitId: row.unitId,
+  salary: row.salary,
+  education: row.education,
+  phone: row.phone,
+  email: row.email,
+  status: row.status,
+})
+
+export const postingFields = [
+  'positionNumber',
+  'positionTitle',
+  'positionType',
+  'positionLevel',
+  'unitId',
+] as const satisfies readonly (keyof OfficialValues & keyof PostingColumns)[]
+
+/** The posting of an official, which counts from `positionSince`, with the id of the numbered post. */
+export const postingOf = (official: OfficialValues, positionId: string | null): PostingColumns => ({
+  positionId,
+  positionNumber: official.positionNumber,
+  positionTitle: official.positionTitle,
+  positionType: official.positionType,
+  positionLevel: official.positionLevel,
+  positionSince: official.positionSince,
+  unitId: official.unitId,
+})

@@ -1,0 +1,55 @@
+// An official is anybody who serves in the provincial administration, of any kind of staff.
+import {cleanText} from '#thai'
+
+export const officialsAddress = '/personnel/officials'
+/** Leads to one's own file. */
+export const ownAddress = `${officialsAddress}/own`
+/** The address of an official's file. */
+export const officialAddress = (id: string): string => `${officialsAddress}/${id}`
+
+/** The name of a level. ต้น and สูง exist in two types, so they need the type before them. */
+export function levelName(type: string | null, level: string | null): string | null {
+  if (level === null) return type
+  return level === 'ต้น' || level === 'สูง' ? `${type ?? ''}ระดับ${level}` : level
+}
+
+type Post = {positionTitle?: string | null; positionType?: string | null; positionLevel?: string | null}
+
+/** Titles that name an office held, not a line of work. */
+const leading = /^(หัวหน้า|ผู้อำนวยการ)/
+
+/** A post as offices write it: a line of work and its level are one word, `เจ้าพนักงานธุรการชำนาญงาน`. */
+export function postName({positionTitle: title, positionType = null, positionLevel = null}: Post): string {
+  const level = levelName(positionType, positionLevel)
+  if (!title || !level || (positionLevel !== null && title.endsWith(level))) return title || level || ''
+  return level === positionLevel && !leading.test(title) ? title + level : `${title} ${level}`
+}
+
+export const personnelTypes = ['ข้าราชการ', 'ลูกจ้างประจำ', 'พนักงานราชการ'] as const
+export type PersonnelType = (typeof personnelTypes)[number]
+
+/** The kind of everybody for whom none is given. Only this kind is subject to the civil-service rules. */
+export const civilServant: PersonnelType = 'ข้าราชการ'
+
+const aliases = new Map(
+  Object.entries<PersonnelType>({
+    ขรก: 'ข้าราชการ',
+    พรก: 'พนักงานราชการ',
+    พนงราชการ: 'พนักงานราชการ',
+    ลจประจำ: 'ลูกจ้างประจำ',
+    ลจป: 'ลูกจ้างประจำ',
+    ข้าราชการพลเรือน: 'ข้าราชการ',
+    ข้าราชการพลเรือนสามัญ: 'ข้าราชการ',
+    พนักงานราชการทั่วไป: 'พนักงานราชการ',
+  }),
+)
+
+/** Reads a kind of staff by any of its usual names; null for an unknown word. An empty text means a civil servant. */
+export function readPersonnelType(text: string): PersonnelType | null {
+  const word = cleanText(text).replace(/\s/g, '')
+  if (word === '') return civilServant
+  return personnelTypes.find((type) => type === word) ?? aliases.get(word.replaceAll('.', '')) ?? null
+}
+
+/** The subject for events of somebody looking at an official's file, kept apart from those that change it. */
+export const fileSubject = 'OfficialFile'

@@ -1,0 +1,62 @@
+// Officials for the search of the whole program, from their own shelves.
+import {type SqlBool, sql} from 'kysely'
+import {type Ability, amongFew, canSome, type Reader, visible} from '#core'
+import {leadingOf, type Question, type Source} from '#services/search'
+import {readTitle, splitTitle} from '#thai'
+import {scopeOf} from './list/list.ts'
+import {officialAddress} from './official.ts'
+import {columns, isFoundNow, lotsOf, shelvesForAll} from './search/index.ts'
+
+/** The people of so few units are looked at directly. */
+const fewUnits = 3
+
+/** Titles are stored apart from the names. */
+function withoutTitles(words: string[]): string[] {
+  const names = words.filter((word) => !readTitle(word).ok).map((word) => splitTitle(word)?.rest ?? word)
+  return names.length > 0 ? names.sort((a, b) => b.length - a.length) : words
+}
+
+async function officialsFound(db: Reader, ability: Ability, {after, limit, ...question}: Question) {
+  const words = withoutTitles(question.words)
+  const from = after ? {id: after.slice(0, 26), sortKey: after.slice(26)} : null
+  const knowsFormer = visible(ability, 'read', 'Official', 'official', 'formerNames')
+  const has = (word: string) =>
+    sql<SqlBool>`instr(official.search_text, ${word}) > 0 and (${isFoundNow(word)} or ${knowsFormer})`
+  const query = db
+    .selectFrom('official')
+    .select([
+      'official.id',
+      'official.sortKey',
+      'official.positionTitle',
+      sql<string>`${sql.raw(columns.name)}`.as('name'),
+    ])
+    .select(sql<string>`(select name from unit where unit.id = official.unit_id)`.as('unit'))
+    .where(amongFew(sql`${sql.join(words.map(has), sql` and `)}`))
+    .$if(from !== null, (all) => all.where(amongFew(sql`(sort_key, id) > (${from?.sortKey}, ${from?.id})`)))
+    .orderBy('official.sortKey')
+    .orderBy('official.id')
+    .limit(limit)
+  const readable = visible(ability, 'read', 'Official', 'official')
+  const {units} = scopeOf(ability, 'read')
+  if (units && units.length <= fewUnits) return query.where(readable).execute()
+  const found = []
+  for (const lot of lotsOf(await shelvesForAll(db, leadingOf(words)), {from, back: false})) {
+    const on = sql<SqlBool>`official.shelf in (${sql.raw(lot.join())})`
+    found.push(...(await query.where(on).where(amongFew(readable)).execute()))
+    if (found.length >= limit) break
+  }
+  return found.slice(0, limit)
+}
+
+export const people: Source = {
+  kind: 'people',
+  may: (ability) => canSome(ability, 'read', 'Official'),
+  find: async (db, ability, question) =>
+    (await officialsFound(db, ability, question)).map(({id, name, sortKey, positionTitle, unit}) => ({
+      href: officialAddress(id),
+      title: name,
+      under: [positionTitle, unit].filter(Boolean).join(' · '),
+      day: null,
+      place: id + sortKey,
+    })),
+}

@@ -1,0 +1,70 @@
+// Counts officials by unit and kind. All counts are read from an index at once, kept for a moment, and added up in
+// memory.
+import type {Reader} from '#core'
+import {keptCounts} from '#lib'
+import type {Kind} from './list.store.ts'
+
+export type Cell = {[kind in Kind]: string | null} & {unitId: string; officials: number}
+
+/** The counts by unit, the sums worked out so far by question, and the cells of single officials looked up so far. */
+export type Counts = {
+  byUnit: ReadonlyMap<string, Cell[]>
+  total: number
+  sums: Map<string, number>
+  single: Map<string, Promise<Cell | null>>
+}
+
+const {kept, forget} = keptCounts()
+
+/** Call this after changing officials, so that the next question counts again. */
+export const forgetCounts = forget
+
+const columns = ['unitId', 'personnelType', 'positionType', 'positionLevel', 'status'] as const
+
+export const countsOf = kept(async (db: Reader): Promise<Counts> => {
+  const cells: Cell[] = await db
+    .selectFrom('official')
+    .select(columns)
+    .select(({fn}) => fn.countAll<number>().as('officials'))
+    .groupBy(columns)
+    .execute()
+  const byUnit = new Map<string, Cell[]>()
+  let total = 0
+  for (const cell of cells) {
+    total += cell.officials
+    const list = byUnit.get(cell.unitId)
+    if (list) list.push(cell)
+    else byUnit.set(cell.unitId, [cell])
+  }
+  return {byUnit, total, sums: new Map(), single: new Map()}
+})
+
+/** The cell that an official is counted in, as old as the counts at most. */
+export function cellOf(db: Reader, counts: Counts, id: string): Promise<Cell | null> {
+  const known = counts.single.get(id)
+  if (known) return known
+  const found = db.selectFrom('official').select(columns).where('id', '=', id).executeTakeFirst()
+  const cell = found.then((row) => (row ? {...row, officials: 1} : null))
+  counts.single.set(id, cell)
+  return cell
+}
+
+/** The number of officials of these kinds in these units (null: all units). `key` identifies the question. */
+export function sumOf(
+  counts: Counts,
+  key: string,
+  units: Iterable<string> | null,
+  only: Partial<Record<Kind, string>>,
+): number {
+  const known = counts.sums.get(key)
+  if (known !== undefined) return known
+  let sum = 0
+  for (const unit of units ?? counts.byUnit.keys())
+    for (const cell of counts.byUnit.get(unit) ?? []) if (isOf(cell, only)) sum += cell.officials
+  if (counts.sums.size > 10_000) counts.sums.clear()
+  counts.sums.set(key, sum)
+  return sum
+}
+
+export const isOf = (cell: Cell, only: Partial<Record<Kind, string>>): boolean =>
+  (Object.keys(only) as Kind[]).every((kind) => cell[kind] === only[kind])

@@ -1,0 +1,198 @@
+// The list of officials is the most visited page. Its statements are written by hand, one for each form of the
+// question, so that every page costs one walk along an index in name order, however far down the list it is.
+import {type SqlBool, sql} from 'kysely'
+import {askTexts, byIndex, isServer, keptTextsQuery, type Reader, type Shelves, textsQuery} from '#core'
+import {lotsOf} from './shelf.ts'
+
+export type Place = {sortKey: string; id: string}
+
+export type OfficialListRow = {
+  id: string
+  name: string
+  personnelType: string
+  positionNumber: string | null
+  positionTitle: string | null
+  positionType: string | null
+  positionLevel: string | null
+  status: string
+  unitId: string
+  sortKey: string
+}
+
+/** The columns that a list can be filtered by. They are all in the indexes that lists use. */
+export const kinds = ['personnelType', 'positionType', 'positionLevel', 'status'] as const
+export type Kind = (typeof kinds)[number]
+
+export type OfficialListQuestion = {
+  /** The units whose people are shown; null for all units. */
+  units: readonly string[] | null
+  /**
+   * The reader himself, who is added unless one of the units is his. With `within`, only if he belongs to one of
+   * those.
+   */
+  own: {id: string; within: readonly string[] | null} | null
+  only: Partial<Record<Kind, string>>
+  /** A part of a name, position title or position number, as a search key; '' for no search. */
+  text: string
+  /** Whether the search leaves out former names. */
+  nowOnly?: boolean
+  /** The only shelves where this text can be found (see `shelf.ts`); null to look through everybody. */
+  shelves?: Shelves | null
+  /** The place to go on from, in either direction; null for the beginning. */
+  from: Place | null
+  back: boolean
+  limit: number
+  /**
+   * Whether to walk the index of all names instead of that of each unit, which is faster if most officials are shown.
+   */
+  wide: boolean
+}
+
+/**
+ * What a list shows of each official: his present row, or rows of a past day joined to it. Each `?` takes the value
+ * at its place.
+ */
+export type View<R> = {
+  name: string
+  columns: {readonly [name in keyof R & string]: string}
+  kinds: Record<Kind, string>
+  joins: Written
+  /**
+   * A further condition. `leads`: it concerns the joined rows and leaves few officials, so it comes before any other
+   * index.
+   */
+  where: Written & {leads: boolean}
+}
+
+type Written = {text: string; values: readonly unknown[]}
+type Conditions = Pick<View<Place>, 'kinds' | 'where'>
+
+const nothing = {text: '', values: []}
+
+/** The columns of today's row. */
+export const columns = {
+  id: 'official.id',
+  name: "concat(official.title, official.first_name, ' ', official.surname)",
+  personnelType: 'official.personnel_type',
+  positionNumber: 'official.position_number',
+  positionTitle: 'official.position_title',
+  positionType: 'official.position_type',
+  positionLevel: 'official.position_level',
+  status: 'official.status',
+  unitId: 'official.unit_id',
+  sortKey: 'official.sort_key',
+} as const satisfies Record<keyof OfficialListRow, string>
+
+const ofToday: View<OfficialListRow> = {
+  name: 'officials',
+  columns,
+  kinds: columns,
+  joins: nothing,
+  where: {...nothing, leads: false},
+}
+
+/** A page of rows in name order, plus one more if there is a next page. Going back, in reverse order. */
+export const listOfficials = (db: Reader, question: OfficialListQuestion): Promise<OfficialListRow[]> =>
+  listAs(db, question, ofToday)
+
+/** The same with the columns of a view. */
+export async function listAs<R extends Place>(db: Reader, question: OfficialListQuestion, view: View<R>): Promise<R[]> {
+  if (question.units?.length === 0 && question.own === null) return []
+  const {shelves} = question
+  if (!shelves) return ask(db, question, view)
+  const found: R[] = []
+  for (const some of lotsOf(shelves, question)) {
+    found.push(...(await ask(db, {...question, shelves: some}, view)))
+    if (found.length >= question.limit) return found.slice(0, question.limit)
+  }
+  return found
+}
+
+function ask<R extends Place>(db: Reader, question: OfficialListQuestion, view: View<R>): Promise<R[]> {
+  const {wide, units, own, text, shelves, from, back, limit} = question
+  const only = kinds.filter((kind) => question.only[kind] !== undefined)
+  const walks = walksOf(question)
+  // MariaDB builds a union completely, and shelves are in no order. So only keys are collected first, and whole rows
+  // are read for those shown.
+  const isGathered = Boolean(shelves) || (walks.length > 1 && isServer(db))
+  const joinsEarly = !isGathered || view.where.leads || only.length > 0
+  const shape = `${view.name}|${view.where.text}|${isServer(db)}|${wide}|${units?.length}|${own ? (own.within?.length ?? 'any') : ''}|${only}|${text !== '' && (question.nowOnly ? 'now' : 'ever')}|${shelves?.length}|${from !== null}|${back}|${limit}`
+  const query = keptTextsQuery(shape, () => {
+    const direction = back ? ' desc' : ''
+    const order = `order by sortKey${direction}, id${direction} limit ${limit}`
+    const joined = joinsEarly ? view.joins.text : ''
+    const walked = walks.map(({index, where}) => {
+      const all = [...where(), ...conditionsOf(question, only, view)]
+      return `official${index && !view.where.leads ? byIndex(db, index) : ''}${joined}${all.length > 0 ? ` where ${all.join(' and ')}` : ''}`
+    })
+    const keys = walked.map((walk) => `select official.id as id, official.sort_key as sortKey from ${walk} ${order}`)
+    const gathered = keys.length > 1 ? `${keys.map((each) => `(${each})`).join(' union all ')} ${order}` : keys[0]
+    return textsQuery<R>(db, {columns: view.columns, order: ['sortKey', 'id']}, (selected) =>
+      isGathered
+        ? `select ${selected} from (${gathered}) as shown join official on official.id = shown.id${view.joins.text}
+          order by shown.sortKey${direction}, shown.id${direction} limit ${limit}`
+        : `${walked.map((walk) => `select ${selected} from ${walk}`).join(' union all ')} ${order}`,
+    )
+  })
+  const shared = sharedValues(question, only, view)
+  const values = walks.flatMap((walk) => [...(joinsEarly ? view.joins.values : []), ...walk.values, ...shared])
+  return askTexts(db, query, isGathered ? [...values, ...view.joins.values] : values)
+}
+
+/** One walk along an index. `where` is called only when the statement is built, once for each form of question. */
+type Walk = {index: string | null; where: () => string[]; values: Iterable<unknown>}
+
+const byName = 'official_by_name'
+
+function walksOf({units, own, shelves, wide}: OfficialListQuestion): Walk[] {
+  const one = own ? ownWalk(own, units ?? []) : null
+  if (shelves) {
+    const on = `official.shelf in (${marks(shelves)})`
+    const reach = `official.unit_id in (${marks(units ?? [])})`
+    const index = 'official_by_shelf'
+    if (units === null) return [{index, where: () => [on], values: shelves}]
+    if (!one) return [{index, where: () => [on, reach], values: [...shelves, ...units]}]
+    const either = () => [on, `(${units.length > 0 ? `${reach} or ` : ''}${one.where().join(' and ')})`]
+    return [{index, where: either, values: [...shelves, ...units, ...one.values]}]
+  }
+  if (units === null) return [{index: byName, where: () => [], values: []}]
+  const all = {index: byName, where: () => [`official.unit_id in (${marks(units)})`], values: units}
+  const each = (unit: string) => ({index: 'official_by_unit', where: () => ['official.unit_id = ?'], values: [unit]})
+  return [...(wide && units.length > 0 ? [all] : units.map(each)), ...(one ? [one] : [])]
+}
+
+function ownWalk({id, within}: NonNullable<OfficialListQuestion['own']>, units: readonly string[]): Walk {
+  const where = (more: string[]) => () => ['official.id = ?', ...more]
+  if (within) return {index: null, where: where([`official.unit_id in (${marks(within)})`]), values: [id, ...within]}
+  const elsewhere = units.length > 0 ? [`official.unit_id not in (${marks(units)})`] : []
+  return {index: null, where: where(elsewhere), values: [id, ...units]}
+}
+
+const marks = ({length}: {length: number}): string => Array(length).fill('?').join(', ')
+
+/** Former names are stored after a space, so a current name is found before it. */
+const beforeFormer = "between 1 and instr(concat(official.search_text, ' '), ' ')"
+
+/** Officials whose present name, position title or position number contains the text. */
+export const isFoundNow = (text: string) => sql<SqlBool>`instr(official.search_text, ${text}) ${sql.raw(beforeFormer)}`
+
+const conditionsOf = ({text, nowOnly, from, back}: OfficialListQuestion, only: Kind[], view: Conditions): string[] => {
+  const beyond = back ? '<' : '>'
+  return [
+    ...(view.where.text === '' ? [] : [view.where.text]),
+    ...only.map((kind) => `${view.kinds[kind]} = ?`),
+    ...(text === '' ? [] : [`instr(official.search_text, ?) ${nowOnly ? beforeFormer : '> 0'}`]),
+    ...(from ? [`official.sort_key ${beyond}= ? and (official.sort_key ${beyond} ? or official.id ${beyond} ?)`] : []),
+  ]
+}
+
+function sharedValues({only: chosen, text, from}: OfficialListQuestion, only: Kind[], {where}: Conditions): unknown[] {
+  const values = [...where.values, ...only.map((kind) => chosen[kind])]
+  if (text !== '') values.push(text)
+  if (from) values.push(from.sortKey, from.sortKey, from.id)
+  return values
+}
+
+/** The official with a national id, by its index value. */
+export const officialByIndex = (db: Reader, index: string) =>
+  db.selectFrom('official').select(['id', 'unitId']).where('nationalIdIndex', '=', index).executeTakeFirst()

@@ -1,0 +1,50 @@
+// Service is the sum of its periods: the time between leaving and coming back does not count.
+import {addDays, addMonths, type Day, dayOf, daysBetween, monthOf, yearOf} from '#thai'
+import {leftService} from '../official-status.ts'
+
+/** A time out of service. `from` is null if the file does not say when it began, `backOn` while it lasts. */
+export type Break = {from: Day | null; backOn: Day | null}
+
+type Status = {validFrom: Day | null; status: string}
+
+/** The breaks after the entry into service, earliest first. `statuses` must be valid rows, also earliest first. */
+export function breaksOf(enteredOn: Day, statuses: readonly Status[]): Break[] {
+  const breaks: Break[] = []
+  for (const {validFrom, status} of statuses) {
+    const open = breaks.find(({backOn}) => backOn === null)
+    if (status === leftService && !open) breaks.push({from: validFrom, backOn: null})
+    else if (status !== leftService && open) open.backOn = validFrom ?? enteredOn
+  }
+  return breaks.filter(({from, backOn}) => backOn === null || (backOn > enteredOn && backOn !== from))
+}
+
+/** The same from the rows of a file, which come latest first and include corrected and future ones. */
+export const breaksInFile = (
+  enteredOn: Day,
+  rows: readonly (Status & {supersededAt: string | null; pending: number})[],
+) => breaksOf(enteredOn, rows.filter(({supersededAt, pending}) => supersededAt === null && pending === 0).reverse())
+
+/** The break of somebody who has left and not come back. */
+export const lastingBreak = (breaks: readonly Break[]): Break | undefined => breaks.find(({backOn}) => backOn === null)
+
+export const breaksSince = (since: Day, breaks: readonly Break[]): Break[] =>
+  breaks.filter(({backOn}) => backOn === null || backOn > since)
+
+/**
+ * The day from which an unbroken time would be as long as the time served since a day. A period whose end is not known
+ * counts as nothing. A break that still lasts is left to the caller.
+ */
+export function countedFrom(since: Day, breaks: readonly Break[]): Day {
+  let start = since
+  for (const {from, backOn} of breaksSince(since, breaks)) {
+    if (backOn === null) break
+    const leftOn = from === null || from < start ? start : from
+    // whole months first, so that leap days do not move an anniversary
+    const months = monthsBetween(leftOn, backOn)
+    start = addDays(addMonths(start, months), daysBetween(addMonths(leftOn, months), backOn))
+  }
+  return start
+}
+
+export const monthsBetween = (from: Day, to: Day): number =>
+  (yearOf(to) - yearOf(from)) * 12 + monthOf(to) - monthOf(from) - (dayOf(to) < dayOf(from) ? 1 : 0)

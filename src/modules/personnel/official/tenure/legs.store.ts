@@ -1,0 +1,120 @@
+// Where officials worked between two days, and whether they were at work. Used to count working time by unit.
+import type {Reader} from '#core'
+import {addDays, type Day} from '#thai'
+import {atWork, leftService} from '../official-status.ts'
+
+/** A period, including both days, in which none of this changed. `works` is false during study leave and suspension. */
+export type Leg = {
+  from: Day
+  to: Day
+  unitId: string
+  positionType: string | null
+  positionLevel: string | null
+  works: boolean
+}
+
+export type Which = {personnelType: string | null; unitIds: readonly string[]; directing: boolean}
+
+/** The holders of posts of these types direct their unit. */
+const directingTypes = ['บริหาร', 'อำนวยการ']
+const working = [atWork, 'ช่วยราชการ']
+
+/**
+ * The periods of everybody of a kind of staff who works in these units today. With `directing`, those of everybody
+ * who ever held a directing post there. Takes two queries, however many officials there are. Days out of service are
+ * left out.
+ */
+export async function legsBetween(db: Reader, which: Which, from: Day, to: Day): Promise<Map<string, Leg[]>> {
+  if (which.unitIds.length === 0) return new Map()
+  const postings = await postingsOf(db, which, to)
+  const statuses = Map.groupBy(await statusesOf(db, which, to), ({officialId}) => officialId)
+  const legs = new Map<string, Leg[]>()
+  for (const [officialId, own] of Map.groupBy(postings, (row) => row.officialId)) {
+    const entered = own[0]?.enteredOn ?? from
+    const found = legsOf(own, statuses.get(officialId) ?? [], entered > from ? entered : from, to)
+    if (found.length > 0) legs.set(officialId, found)
+  }
+  return legs
+}
+
+type Posted = {validFrom: Day | null; unitId: string; positionType: string | null; positionLevel: string | null}
+type Stood = {validFrom: Day | null; status: string}
+
+/** A row applies until the next one begins. Both lists must be in order of day. */
+export function legsOf(postings: readonly Posted[], statuses: readonly Stood[], from: Day, to: Day): Leg[] {
+  const begins = [from, ...[...postings, ...statuses].flatMap(({validFrom}) => validFrom ?? [])]
+    .filter((day) => day >= from && day <= to)
+    .sort()
+  const days = [...new Set(begins)]
+  const holding = <Row extends {validFrom: Day | null}>(rows: readonly Row[], day: Day) =>
+    rows.findLast(({validFrom}) => validFrom === null || validFrom <= day)
+  return days.flatMap((day, at): Leg[] => {
+    // before his first row, an official counts as being in the post that it names
+    const posting = holding(postings, day) ?? postings[0]
+    const status = holding(statuses, day)?.status ?? atWork
+    if (!posting || status === leftService) return []
+    const {unitId, positionType, positionLevel} = posting
+    const next = days[at + 1]
+    return [
+      {
+        from: day,
+        to: next === undefined ? to : addDays(next, -1),
+        unitId,
+        positionType,
+        positionLevel,
+        works: working.includes(status),
+      },
+    ]
+  })
+}
+
+const postingsOf = (db: Reader, {personnelType, unitIds, directing}: Which, to: Day) =>
+  db
+    .selectFrom('officialPosting')
+    .innerJoin('official', 'official.id', 'officialPosting.officialId')
+    .select(['officialPosting.officialId', 'officialPosting.validFrom', 'officialPosting.unitId'])
+    .select(['officialPosting.positionType', 'officialPosting.positionLevel', 'official.enteredOn'])
+    .where('officialPosting.supersededAt', 'is', null)
+    .where('officialPosting.pending', '=', 0)
+    .where((where) =>
+      where.or([where('officialPosting.validFrom', 'is', null), where('officialPosting.validFrom', '<=', to)]),
+    )
+    .$if(personnelType !== null, (query) => query.where('official.personnelType', '=', personnelType ?? ''))
+    .$if(directing, (query) => query.where('officialPosting.officialId', 'in', directors(db, unitIds)))
+    .$if(!directing, (query) =>
+      query.where('official.unitId', 'in', unitIds).where('official.status', '<>', leftService),
+    )
+    .orderBy('officialPosting.validFrom')
+    .orderBy('officialPosting.id')
+    .execute()
+
+const directors = (db: Reader, unitIds: readonly string[]) =>
+  db
+    .selectFrom('officialPosting as directing')
+    .select('directing.officialId')
+    .where('directing.unitId', 'in', unitIds)
+    .where('directing.positionType', 'in', directingTypes)
+    .where('directing.supersededAt', 'is', null)
+
+const statusesOf = (db: Reader, {personnelType, unitIds, directing}: Which, to: Day) =>
+  db
+    .selectFrom('officialStatus')
+    .innerJoin('official', 'official.id', 'officialStatus.officialId')
+    .select(['officialStatus.officialId', 'officialStatus.validFrom', 'officialStatus.status'])
+    .where('officialStatus.supersededAt', 'is', null)
+    .where('officialStatus.pending', '=', 0)
+    .where((where) =>
+      where.or([where('officialStatus.validFrom', 'is', null), where('officialStatus.validFrom', '<=', to)]),
+    )
+    .$if(personnelType !== null, (query) => query.where('official.personnelType', '=', personnelType ?? ''))
+    .$if(directing, (query) => query.where('officialStatus.officialId', 'in', directors(db, unitIds)))
+    .$if(!directing, (query) => query.where('official.unitId', 'in', unitIds))
+    .orderBy('officialStatus.validFrom')
+    .orderBy('officialStatus.id')
+    .execute()
+
+/** Ranks the holders of posts that direct a unit: the highest number directs it. 0 for all other posts. */
+export const directingRank = ({positionType, positionLevel}: Pick<Leg, 'positionType' | 'positionLevel'>): number =>
+  directingTypes.includes(positionType ?? '')
+    ? (positionType === 'บริหาร' ? 2 : 0) + (positionLevel === 'สูง' ? 2 : 1)
+    : 0

@@ -1,0 +1,36 @@
+import {offices, type Translate} from '#core'
+import type {FieldDefinition, Given, Option} from '#web'
+import {type LineAsked, lineFormPage} from '../line/line.page.ts'
+import type {OrderTable} from '../tables.ts'
+
+/** The form for who acts, for which office, with which power and until when. */
+export function actingForm(
+  order: OrderTable,
+  {matters, ...asked}: LineAsked & {matters: readonly Option[]},
+  given: Given,
+  t: Translate,
+) {
+  const {units} = asked
+  const mandate = (
+    name: string,
+    kind: FieldDefinition['kind'],
+    more: Partial<FieldDefinition> = {},
+  ): FieldDefinition => ({
+    name,
+    kind,
+    label: `mandate.${name}`,
+    help: `mandate.${name}Help`,
+    ...more,
+  })
+  const officeOptions = offices.toReversed().map((value) => ({value, label: t(`decision.office.${value}`)}))
+  const fields: FieldDefinition[] = [
+    mandate('office', 'radios', {options: officeOptions}),
+    {name: 'toUnitId', kind: 'select', label: 'order.acting.toUnitId', help: 'mandate.unitHelp', options: units},
+    mandate('position', 'text', {max: 200}),
+    {name: 'untilOn', kind: 'date', label: 'order.acting.untilOn', help: 'order.acting.untilHelp', optional: true},
+    mandate('matters', 'checkboxes', {optional: true, options: matters}),
+    mandate('limit', 'money', {optional: true}),
+    mandate('agencies', 'checkboxes', {optional: true, options: units}),
+  ]
+  return lineFormPage(order, asked, {title: t('order.line.title'), lead: t('order.line.lead'), fields}, given, t)
+}

@@ -1,0 +1,64 @@
+// The panel on the page of a unit or an official: who decides in place of a unit's head, today, soon and before.
+import {type Caller, can, canSome, type Parts, type Translate, translator} from '#core'
+import {
+  lastDayOf,
+  type MandateRow,
+  type MandateState,
+  mandateAddress,
+  mandateState,
+  mandatesOf,
+} from '#services/mandates'
+import type {Lang} from '#thai'
+import type {Panel} from '#web'
+import {secretOrders} from '../list/list.store.ts'
+
+type Of = {unitId: string} | {officialId: string}
+
+/**
+ * Everybody in the office is told who acts for whom, so all of them may see it here. A secret order appears only to
+ * those who may read its power or who keep the orders.
+ */
+export async function actingPanel(
+  {db, clock}: Pick<Parts, 'db' | 'clock'>,
+  {ability, actor}: Pick<Caller, 'ability' | 'actor'>,
+  of: Of,
+  unitName: (id: string) => string,
+  lang: Lang,
+): Promise<Panel[]> {
+  const rows = await mandatesOf(db, of)
+  const ids = rows.flatMap(({orderId}) => orderId ?? [])
+  const secret = ids.length > 0 ? await secretOrders(db, ids) : new Set<string>()
+  const keeps = canSome(ability, 'draft', 'Order')
+  const belongs = actor.officialId !== null
+  const known = rows
+    .map((row) => ({row, readable: can(ability, 'read', 'Mandate', row), state: mandateState(row, clock.today())}))
+    .filter(({row, readable}) => readable || keeps || (belongs && !secret.has(row.orderId ?? '')))
+    // a power that nobody confirmed never took effect
+    .filter(({row, state}) => state !== 'waiting' && (row.awaitsSecond === 0 || row.confirmedAt !== null))
+  const t = translator(lang)
+  const items = known.map((each) => itemOf(each, of, unitName, t))
+  const within = (...states: MandateState[]) => items.filter(({state}) => states.includes(state))
+  const [now, coming, before] = [within('in-force'), within('coming'), within('over', 'ended')]
+  if ('officialId' in of && items.length === 0) return []
+  const title = t(`order.standIn.${'unitId' in of ? 'ofUnit' : 'ofOfficial'}`)
+  const none = now.length === 0 ? t(`order.standIn.${'unitId' in of ? 'nobody' : 'noneNow'}`) : null
+  const past = before.length > 0 ? {label: t('order.standIn.before', {count: before.length}), items: before} : null
+  return [{view: 'personnel/order/_acting', model: {title, none, now, coming, before: past}}]
+}
+
+type Known = {row: MandateRow; readable: boolean; state: MandateState}
+
+function itemOf({row, readable, state}: Known, of: Of, unitName: (id: string) => string, t: Translate) {
+  const to = lastDayOf(row)
+  const office = t(`decision.office.${row.office}`)
+  const capacity = t(`decision.capacity.${row.kind}`)
+  return {
+    state,
+    name:
+      'unitId' in of ? row.accountOwner : `${capacity}${t('order.standIn.of', {office, unit: unitName(row.unitId)})}`,
+    href: readable ? mandateAddress(row.id) : null,
+    note: 'unitId' in of ? [row.position, capacity, office].join(' ') : row.position,
+    period:
+      to === null ? t('order.standIn.since', {from: row.fromDay}) : t('order.standIn.period', {from: row.fromDay, to}),
+  }
+}

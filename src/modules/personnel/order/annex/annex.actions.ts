@@ -1,0 +1,167 @@
+// Adds many people to a draft from a workbook. The workbook is read and checked again each time somebody looks at it,
+// because the register may have changed meanwhile.
+
+import {type Caller, can, type Parts, type Reader, type Work} from '#core'
+import {conflict, forbidden, type Keys, notFound} from '#lib'
+import {rowsNamed, type Table} from '#lib/tables'
+import {type About, type Intake, markOf} from '#services/imports'
+import {allUnits} from '../../unit/unit.store.ts'
+import type {RowProblem} from '../../workbook/listed.ts'
+import {officeOfSender} from '../../workbook/office.ts'
+import {unitsFor} from '../../workbook/unit-words.ts'
+import {problemsOfLines} from '../effect/effect.ts'
+import {actionOfLines, lastPlace, problemsOfGiven, rowsOfLines, type Sight} from '../line/line.actions.ts'
+import type {GivenLine} from '../line/line.ts'
+import {type LineWarning, lineWarnings} from '../line/line.warnings.ts'
+import {draftOf} from '../order.actions.ts'
+import {actionSaid, insertLines, linesOf, officialsByIds, orders} from '../order.store.ts'
+import {undoes} from '../order.ts'
+import type {OrderLineTable, OrderTable} from '../tables.ts'
+import {
+  type AnnexRow,
+  annexColumns,
+  annexesAddress,
+  annexHeadings,
+  atCell,
+  atOrderCell,
+  nameIn,
+  type ReadField,
+  readAnnexRow,
+} from './annex.ts'
+import {annexForm} from './annex-form.ts'
+import {annexPeople} from './people.store.ts'
+
+export const annexSubject = 'OrderAnnex'
+
+/** `present`: rows that are in the draft already, exactly as written. Each `row` is a place. */
+export type CheckedAnnex = {
+  accepted: TakenRow[]
+  present: TakenRow[]
+  refused: {row: number; name: string; problems: RowProblem[]}[]
+}
+export type TakenRow = {row: number; name: string; line: OrderLineTable; warning: LineWarning | undefined}
+
+/** Checks each row like a line that is added by hand, and like an order before it is proposed. */
+export async function checkAnnex(
+  sight: Sight,
+  keys: Pick<Keys, 'index'>,
+  order: OrderTable,
+  {rows, reading: {sheets}}: Table<ReadField>,
+): Promise<CheckedAnnex> {
+  const {db, ability} = sight
+  const action = await actionOfLines(db, order)
+  const personNamed = await annexPeople(db, ability, keys, rows)
+  const checked: CheckedAnnex = {accepted: [], present: [], refused: []}
+  const refuse = (row: AnnexRow, problems: RowProblem[]) =>
+    checked.refused.push({row: row.place, name: nameIn(row), problems})
+  const read: {row: AnnexRow; given: GivenLine}[] = []
+  const seen = new Map<string, number>()
+  for (const row of rows) {
+    const {given, problems = []} = readAnnexRow(action, row, personNamed)
+    const before = given && seen.get(given.officialId)
+    if (!given) refuse(row, problems)
+    else if (before !== undefined) refuse(row, [twice(rowsNamed([before], sheets))])
+    else {
+      seen.set(given.officialId, row.place)
+      read.push({row, given})
+    }
+  }
+  const lines = await linesOf(db, order.id)
+  const inDraft = new Map(lines.map((line) => [line.officialId, line]))
+  const given = read.map((each) => each.given)
+  const ids = [...lines, ...given].map(({officialId}) => officialId)
+  const officials = await officialsByIds(db, [...new Set(ids)])
+  const problems = await problemsOfGiven(sight, lines, given, officials)
+  const wanted = (await rowsOfLines(db, order, lastPlace(lines), given, officials)).map((line, at) => ({
+    line,
+    row: read[at]?.row as AnnexRow,
+    problems: problems[at]?.map(atCell) ?? [],
+  }))
+  const isPresent = ({line}: {line: OrderLineTable}) => saysTheSame(line, inDraft.get(line.officialId))
+  const fitting = wanted.filter((each) => each.problems.length === 0).map(({line}) => line)
+  // the lines of a correction are checked on the day it takes effect
+  const found = undoes(order.kind) ? [] : await problemsOfLines(db, order, [...lines, ...fitting], officials)
+  const standing = new Map(found.map((each) => [each.lineId, each.problems.map(atOrderCell)]))
+  const warnings = new Map((await lineWarnings(db, order, [...lines, ...fitting])).map((each) => [each.id, each]))
+  for (const each of wanted) {
+    const {row, line} = each
+    const wrong = [...each.problems, ...(standing.get(line.id) ?? [])]
+    const taken = {row: row.place, name: nameIn(row), line, warning: warnings.get(line.id)}
+    if (isPresent(each)) checked.present.push(taken)
+    else if (wrong.length > 0) refuse(row, wrong)
+    else checked.accepted.push(taken)
+  }
+  checked.refused.sort((a, b) => a.row - b.row)
+  return checked
+}
+
+const twice = (row: string): RowProblem => ({
+  column: annexHeadings.name,
+  problem: {key: 'annex.problem.twice', values: {row}},
+  todo: {key: 'annex.todo.twice'},
+})
+
+const ownOfLine = new Set<string>(['id', 'backId', 'place'])
+
+const saysTheSame = (line: OrderLineTable, other: OrderLineTable | undefined): boolean =>
+  other !== undefined &&
+  Object.entries(line).every(([name, value]) => ownOfLine.has(name) || value === other[name as keyof OrderLineTable])
+
+/** @throws Refusal conflict when this kind of order takes no list */
+export async function columnsOf(db: Reader, order: OrderTable) {
+  const action = await actionSaid(db, order)
+  const columns = action && annexColumns(action)
+  if (!columns) throw conflict('annex.problem.oneByOne')
+  return columns
+}
+
+export async function formOf(db: Reader, order: OrderTable) {
+  const units = unitsFor(await allUnits(db), () => true)
+  return annexForm(await columnsOf(db, order), units)
+}
+
+/** An annex is kept with its draft. @throws Refusal not-found, forbidden; conflict when it is no longer a draft */
+export async function annexIntake(
+  {db}: Parts,
+  {actor, ability}: Caller,
+  {orderId = ''}: About,
+): Promise<Intake<ReadField>> {
+  const order = await orders.one(db, ability, orderId)
+  if (!order) throw notFound()
+  if (!can(ability, 'draft', 'Order', order)) throw forbidden()
+  if (order.state !== 'draft') throw conflict('order.problem.notADraft')
+  return {
+    office: await officeOfSender(db, actor),
+    from: {label: 'annex.title', href: annexesAddress(orderId)},
+    keptWith: () => ({subject: annexSubject, subjectId: orderId, unitId: order.unitId}),
+    form: await formOf(db, order),
+    async take(work, {id}) {
+      await draftOf(work, orderId)
+      return {location: `${annexesAddress(orderId)}/${id}`, said: {key: 'annex.said.read'}}
+    },
+  }
+}
+
+/** It follows from what was read, because an answer that a colleague gives for another file changes that too. */
+export function versionOf({rows}: Table<ReadField>): number {
+  const read = rows.filter(({problems}) => problems.length === 0).map(({values}) => values)
+  return 1 + (Number.parseInt(markOf(JSON.stringify(read)).slice(0, 12), 16) % 1_000_000)
+}
+
+/**
+ * Adds the rows without problems to the draft.
+ * @returns how many there were
+ * @throws Refusal conflict when the order is no longer a draft, or when no row is free of problems
+ */
+export async function takeAnnex(work: Work, keys: Keys, orderId: string, table: Table<ReadField>): Promise<number> {
+  const order = await draftOf(work, orderId)
+  const {accepted} = await checkAnnex(work, keys, order, table)
+  if (accepted.length === 0) throw conflict('annex.problem.nothing')
+  const last = lastPlace(await linesOf(work.db, orderId))
+  await insertLines(
+    work.db,
+    accepted.map(({line}, at) => ({...line, place: last + at + 1})),
+  )
+  orders.tell(work, order, 'lines-added', {after: {lines: accepted.length}})
+  return accepted.length
+}

@@ -1,0 +1,129 @@
+import type {Translate} from '#core'
+import {rowAt} from '#lib/tables'
+import type {ShownFile} from '#services/files'
+import type {readingPanel} from '#services/imports'
+import {confirmButton, type Given} from '#web'
+import {postName} from '../../official/official.ts'
+import type {Directory} from '../../unit/unit-directory.ts'
+import {problemsSaid, rowsShown, sendListPage, unansweredSaid} from '../../workbook/listed.page.ts'
+import type {Columns} from '../../workbook/listed.ts'
+import {warningText} from '../line/line.warnings.ts'
+import {orderAddress} from '../order.ts'
+import {above} from '../order-form.page.ts'
+import {renewalWords} from '../renewal/renewal.ts'
+import type {OrderTable} from '../tables.ts'
+import type {CheckedAnnex, TakenRow} from './annex.actions.ts'
+import {type AnnexField, annexesAddress} from './annex.ts'
+
+/** The page to send the workbook of an annex, with a list of those sent before. */
+export function sendAnnexPage(
+  order: OrderTable,
+  {columns, files}: {columns: Columns<AnnexField>; files: readonly ShownFile[]},
+  given: Given,
+  t: Translate,
+) {
+  const action = annexesAddress(order.id)
+  const place = {
+    title: t('annex.title'),
+    above: above(t, order),
+    lead: t('annex.lead'),
+    action,
+    back: orderAddress(order.id),
+  }
+  const sent = files.map((file) => ({...file, href: `${action}/${file.id}`})).reverse()
+  return {...sendListPage(place, columns, (field) => t(`annex.column.${field}`), given, t), sent}
+}
+
+type Seen = {
+  file: Pick<ShownFile, 'id' | 'name'>
+  annex: CheckedAnnex
+  directory: Directory
+  reading: ReturnType<typeof readingPanel>
+  sheets: readonly string[]
+  version: number
+}
+
+/** What each row would do. Rows with problems come first, because somebody has to correct them. */
+export function annexPage(
+  order: OrderTable,
+  {file, annex, directory, reading, sheets, version}: Seen,
+  query: Record<string, string>,
+  t: Translate,
+) {
+  const address = `${annexesAddress(order.id)}/${file.id}`
+  const {refused, accepted, present} = annex
+  const warned = accepted.filter(({warning}) => warning)
+  const views = {refused, accepted, ...(warned.length > 0 && {warned}), ...(present.length > 0 && {present})} as Record<
+    'refused' | 'warned' | 'accepted' | 'present',
+    (TakenRow | CheckedAnnex['refused'][number])[]
+  >
+  const {view, shown, ...paged} = rowsShown(views, address, query, (each, count) => t(`annex.view.${each}`, {count}))
+  const [count, wrong] = [accepted.length, refused.length]
+  return {
+    title: file.name,
+    crumbs: [
+      ...above(t, order),
+      {label: t('annex.title'), href: annexesAddress(order.id)},
+      {label: file.name, href: null},
+    ],
+    sentence: t('annex.sentence', {accepted: count, refused: wrong}),
+    warned:
+      warned.length > 0
+        ? {
+            tone: 'attention',
+            title: t('annex.hasWarned'),
+            text: null,
+            items: [{text: t('annex.view.warned', {count: warned.length}), href: `${address}?view=warned`}],
+          }
+        : null,
+    reading,
+    apply:
+      count > 0
+        ? confirmButton(
+            {
+              action: `${address}/application`,
+              label: t('annex.apply', {count}),
+              what: t('annex.applyWhat', {count, subject: order.subject}),
+              follows: [
+                ...(warned.length > 0 ? [t('annex.applyWarned', {count: warned.length})] : []),
+                t('annex.applyDraft'),
+                ...(wrong > 0 ? [t('annex.applyLeaves', {count: wrong})] : []),
+                ...unansweredSaid(reading, t),
+              ],
+              version,
+            },
+            t,
+          )
+        : null,
+    refusedFile: wrong > 0 ? `${address}/refused.xlsx` : null,
+    back: orderAddress(order.id),
+    ...paged,
+    wrong: view === 'refused',
+    items: shown.map((each) => ({
+      sheet: null,
+      ...rowAt(each.row, sheets),
+      name: each.name,
+      says: 'line' in each ? saidBy(each, directory, t) : null,
+      warning: 'line' in each && each.warning ? warningText(each.warning, t) : null,
+      problems: 'problems' in each ? problemsSaid(each.problems, t) : [],
+    })),
+    none: t(`annex.none.${view}`),
+  }
+}
+
+/** What the line changes for the official, in one sentence. */
+const saidBy = ({line}: TakenRow, directory: Directory, t: Translate): string =>
+  [
+    postName({
+      positionTitle: line.toPositionTitle,
+      positionType: line.toPositionType,
+      positionLevel: line.toPositionLevel,
+    }),
+    line.toPositionNumber === null ? null : t('order.changeOf.post', {number: line.toPositionNumber}),
+    directory.get(line.toUnitId ?? '')?.label,
+    renewalWords(line, t),
+    line.toSalary === null ? null : t('order.changeOf.salary', {salary: line.toSalary}),
+    line.untilOn === null ? null : t('order.changeOf.until', {day: line.untilOn}),
+  ]
+    .filter(Boolean)
+    .join(' · ') || t(`order.kind.${line.action}`)

@@ -1,0 +1,115 @@
+// The annex of an order (บัญชีแนบท้าย) as a workbook: one row per official, with what changes for him.
+
+import type {Message, Problem} from '#lib'
+import {cleanCell, type TableRow} from '#lib/tables'
+import {zodProblems} from '#web/fields'
+import {type PositionType, readPositionLevel, typeOfLevel} from '../../position/position-level.ts'
+import {type Columns, type RowProblem, rowProblems} from '../../workbook/listed.ts'
+import {type GivenLine, newLine} from '../line/line.ts'
+import {type OrderAction, orderAddress} from '../order.ts'
+import {lineOfRenewal, renewalLine} from '../renewal/renewal.ts'
+
+export const annexesAddress = (orderId: string): string => `${orderAddress(orderId)}/annexes`
+
+export const annexHeadings = {
+  nationalId: 'เลขประจำตัวประชาชน',
+  name: 'ชื่อและนามสกุล',
+  toUnitId: 'หน่วยงานใหม่',
+  toPositionTitle: 'ตำแหน่งใหม่',
+  toPositionNumber: 'เลขที่ตำแหน่งใหม่',
+  toPositionType: 'ประเภทตำแหน่งใหม่',
+  toPositionLevel: 'ระดับใหม่',
+  toSalary: 'เงินเดือนใหม่',
+  toDepartment: 'กรมที่รับโอน',
+  toRegisterKeeper: 'ผู้เก็บทะเบียนประวัติใหม่',
+  toPayer: 'ผู้เบิกจ่ายเงินเดือนใหม่',
+  untilOn: 'ถึงวันที่',
+  contractNumber: 'เลขที่สัญญาใหม่',
+  consent: 'หนังสือยินยอม',
+} as const
+export type AnnexField = keyof typeof annexHeadings
+
+const posted: AnnexField[] = [
+  'toUnitId',
+  'toPositionTitle',
+  'toPositionNumber',
+  'toPositionType',
+  'toPositionLevel',
+  'toSalary',
+  'consent',
+]
+
+/**
+ * The columns for each action, and which of them are required. Acting orders have none: their lines are added one by
+ * one.
+ */
+const fieldsOf: Partial<Record<OrderAction, {says: AnnexField[]; needs: AnnexField[]}>> = {
+  instate: {says: posted, needs: []},
+  relocate: {says: posted, needs: []},
+  transfer: {says: [...posted, 'toDepartment', 'toRegisterKeeper', 'toPayer'], needs: []},
+  promote: {says: posted, needs: ['toPositionLevel']},
+  'probation-passed': {says: [], needs: []},
+  'probation-failed': {says: [], needs: []},
+  second: {says: ['toUnitId', 'toPositionTitle', 'untilOn', 'consent'], needs: ['untilOn']},
+  salary: {says: ['toSalary'], needs: ['toSalary']},
+  resign: {says: [], needs: []},
+  retire: {says: [], needs: []},
+  'end-contract': {says: [], needs: []},
+  renew: {says: ['untilOn', 'contractNumber'], needs: ['untilOn']},
+}
+
+/** The columns of an annex; null when this kind of order takes no list. */
+export function annexColumns(action: OrderAction): Columns<AnnexField> | null {
+  const fields = fieldsOf[action]
+  if (!fields) return null
+  const headings = (['nationalId', 'name', ...fields.says] as const).map((field) => [field, annexHeadings[field]])
+  return {headings: Object.fromEntries(headings), required: ['name', ...fields.needs]}
+}
+
+/** With the columns that offices have and the example has not. */
+export type ReadField = AnnexField | 'surname' | 'toPlace'
+export type AnnexRow = TableRow<ReadField>
+export type PersonNamed = (nationalId: string, name: string) => {id: string} | RowProblem
+
+export const nameIn = ({values: {name, surname}}: AnnexRow): string => [name, surname].filter(Boolean).join(' ')
+
+/** Reads a row as a line of the order, or returns everything that is wrong with it. */
+export function readAnnexRow(action: OrderAction, row: AnnexRow, personNamed: PersonNamed) {
+  const {values, written} = row
+  const found: RowProblem[] = []
+  const person = personNamed(values.nationalId ?? '', nameIn(row))
+  if ('problem' in person && !row.problems.some(({column}) => column === annexHeadings.nationalId)) found.push(person)
+  const given = {...values, officialId: 'id' in person ? person.id : 'x'}
+  // here a dash says that there is none, which is more than an empty cell does
+  if (cleanCell(written.consent) === '-') given.consent = 'no'
+  if (values.toPositionLevel) {
+    const read = readPositionLevel(values.toPositionLevel, (values.toPositionType || null) as PositionType | null)
+    if (read.ok) given.toPositionLevel = read.level
+    else found.push({column: annexHeadings.toPositionLevel, problem: read.problem, todo: read.hint})
+    if (read.ok && !typeOfLevel(read.level)) given.toPositionType ||= read.type ?? ''
+  }
+  const read = action === 'renew' ? renewalLine.transform(lineOfRenewal).safeParse(given) : newLine.safeParse(given)
+  const problems = rowProblems(row, [...found, ...(read.success ? [] : zodProblems(read.error).map(atCell))])
+  return problems.length === 0 && read.success ? {given: read.data as GivenLine} : {problems}
+}
+
+/** Turns a problem with a field of the form into one with the cell of that field. */
+export const atCell = ({field, message}: Problem): RowProblem => ({
+  column: annexHeadings[field === 'officialId' ? 'name' : (field as AnnexField)] ?? annexHeadings.name,
+  problem: message,
+  todo: null,
+})
+
+/** The cell that each problem of an order's checks is about. All other problems are shown at the official. */
+const cellOf: readonly [RegExp, AnnexField][] = [
+  [/salary/i, 'toSalary'],
+  [/until|endsBefore|contractRuns|farAhead/, 'untilOn'],
+  [/placeMissing/, 'toUnitId'],
+  [/problem\.level/, 'toPositionLevel'],
+  [/problem\.post/, 'toPositionNumber'],
+]
+
+export const atOrderCell = (message: Message): RowProblem => {
+  const [, field = 'name'] = cellOf.find(([pattern]) => pattern.test(message.key)) ?? []
+  return atCell({field, message})
+}

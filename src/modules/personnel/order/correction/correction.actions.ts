@@ -1,0 +1,158 @@
+// Corrects what was recorded from a paper and is in force already: its heading, or one of its lines.
+
+import {differs, type Parts, type Work} from '#core'
+import {conflict, forbidden, invalid, invalidField, notFound} from '#lib'
+import {planJob} from '#services/jobs'
+import {citeAnew} from '#services/mandates'
+import {citedAs} from '../acting/acting.actions.ts'
+import {renumber, storedHead} from '../draft/draft.actions.ts'
+import type {OrderHeading} from '../draft/draft.ts'
+import {assertFits, lastPlace, problemsOfGiven, rowsOfLines} from '../line/line.actions.ts'
+import type {GivenLine} from '../line/line.ts'
+import {assertPlausible} from '../line/line.warnings.ts'
+import {isAboutOneself} from '../order.actions.ts'
+import {linesOf, markLines, officialsByIds, orderById, orderLines, orders} from '../order.store.ts'
+import {applyOrdersJob, givesPower, undoes, writtenOrder} from '../order.ts'
+import {restingOnRenewals} from '../renewal/renewal.actions.ts'
+import {renewalOf} from '../renewal/renewal.ts'
+import {sealScans} from '../secret-scans.ts'
+import type {OrderLineTable, OrderTable} from '../tables.ts'
+import {isCorrectable, type Reasoned} from './correction.ts'
+import {type Redo, redo} from './redo.actions.ts'
+
+async function correctable(work: Work, id: string, version: number): Promise<OrderTable> {
+  const order = await orders.held(work, id, 'draft', null)
+  if (!isCorrectable(order)) throw conflict('order.problem.notCorrectable')
+  if (order.version !== version) throw conflict('order.problem.changedMeanwhile')
+  return order
+}
+
+const unchanged = () => invalidField('', 'official.form.nothingChanged')
+
+/**
+ * Another day of effect moves what the order did in every file; if that day has not come, the order waits for it again.
+ * @throws Refusal not-found, forbidden, conflict, invalid
+ */
+export async function correctHeading(work: Work, parts: Parts, id: string, given: OrderHeading & Reasoned) {
+  const {version, reason, ...heading} = given
+  const order = await correctable(work, id, version)
+  if (heading.orderedOn && heading.orderedOn > work.today) throw invalidField('orderedOn', 'order.problem.notYet')
+  const said = {...heading, ...storedHead(order.kind, heading), correctsOrderId: order.correctsOrderId}
+  if (!differs(order, said)) throw unchanged()
+  const waits = heading.effectiveOn > work.today
+  const changes = {...said, heldUp: null, ...(waits && {state: 'in-force' as const, appliedAt: null})}
+  const next = {...order, ...changes}
+  await assertMovable(work, order, next)
+  if (order.issuer !== next.issuer || writtenOrder(order) !== writtenOrder(next))
+    await renumber(work, parts, order, next)
+  await orders.change(work, order, changes, 'heading-changed', {reason})
+  if (heading.secret) await sealScans(work, parts.keys, order)
+  await citeAnew(work, id, citedAs(next))
+  if (waits) await markLines(work.db, id, null)
+  const lines = await linesConcerned(work, order, next)
+  await follow(
+    work,
+    {order: next, wasApplied: order.state === 'applied', wrong: lines, right: lines, reason},
+    () => 'effectiveOn',
+  )
+}
+
+/** What an order has undone does not come back: neither the other order, nor the power that it gave. */
+async function assertMovable({db, actor}: Work, order: OrderTable, next: OrderTable): Promise<void> {
+  if (!undoes(order.kind) || order.effectiveOn === next.effectiveOn) return
+  if (await isAboutOneself(db, actor, order)) throw invalidField('effectiveOn', 'order.problem.oneself')
+  const original = await orderById(db, order.correctsOrderId ?? '')
+  if (order.state !== next.state || (original && givesPower(original.kind)))
+    throw invalidField('effectiveOn', 'order.problem.hasUndone')
+}
+
+/** All for another day; for another number, the current contracts that were named after it. */
+async function linesConcerned({db}: Work, order: OrderTable, next: OrderTable): Promise<OrderLineTable[]> {
+  const lines = await linesOf(db, order.id)
+  if (order.effectiveOn !== next.effectiveOn) return lines
+  if (writtenOrder(order) === writtenOrder(next)) return []
+  const past = new Set(await restingOnRenewals(db, lines))
+  return lines.filter((line) => line.action === 'renew' && !renewalOf(line)?.contractNumber && !past.has(line))
+}
+
+/**
+ * Puts a line right. Without `lineId` it was left out; without `given` it is not on the paper.
+ * @throws Refusal not-found, forbidden, conflict, invalid
+ */
+export async function correctLine(
+  work: Work,
+  id: string,
+  lineId: string | null,
+  given: GivenLine | null,
+  {version, reason}: Reasoned,
+): Promise<void> {
+  const order = await correctable(work, id, version)
+  const lines = await linesOf(work.db, id)
+  const line = lines.find((each) => each.id === lineId)
+  if (lineId !== null && !line) throw notFound()
+  if (line && line.officialId === work.actor.officialId) throw forbidden('order.problem.oneself')
+  const row = given && (await rowOf(work, order, lines, line, given))
+  const more = {unitId: order.unitId, reason}
+  if (line && row) {
+    if (!differs(line, row)) throw unchanged()
+    await orderLines.change(work, line, row, 'line-changed', {...more, after: {officialId: line.officialId}})
+  } else if (line) await orderLines.remove(work, line, 'line-removed', more)
+  else if (row) await orderLines.add(work, row, 'line-added', more, row.id)
+  await orders.update(work, order, {heldUp: null})
+  const [wrong, right] = [line ? [line] : [], row ? [row] : []]
+  await follow(work, {order, wasApplied: order.state === 'applied', wrong, right, reason}, fieldOfLine)
+}
+
+async function rowOf(
+  work: Work,
+  order: OrderTable,
+  lines: OrderLineTable[],
+  line: OrderLineTable | undefined,
+  given: GivenLine,
+) {
+  const officials = await officialsByIds(work.db, [given.officialId])
+  assertFits(
+    await problemsOfGiven(
+      work,
+      lines.filter((each) => each !== line),
+      [given],
+      officials,
+    ),
+  )
+  const [row] = await rowsOfLines(work.db, order, lastPlace(lines), [given], officials)
+  if (row) await assertPlausible(work.db, order, row, given.confirmed)
+  if (!row || !line) return row && {...row, appliedAt: order.appliedAt}
+  // the last two are answered on the form for what the law needs to know
+  const {id, backId, place, heldBefore, appliedAt, administration, lowerLevel} = line
+  return {...row, id, backId, place, heldBefore, appliedAt, administration, lowerLevel}
+}
+
+const fields: readonly [RegExp, string][] = [
+  [/salary/, 'toSalary'],
+  [/until|endsBefore|farAhead/, 'untilOn'],
+  [/placeMissing/, 'toUnitId'],
+  [/problem\.level/, 'toPositionLevel'],
+  [/problem\.post/, 'toPositionNumber'],
+  [/open\.department/, 'toDepartment'],
+  [/open\.registerKeeper/, 'toRegisterKeeper'],
+  [/open\.payer/, 'toPayer'],
+]
+const fieldOfLine = (key: string): string => fields.find(([pattern]) => pattern.test(key))?.[1] ?? ''
+
+const mostSaid = 20
+
+/** Lets the files follow. An order that was held up is tried again. */
+async function follow(work: Work, given: Redo, fieldOf: (key: string) => string): Promise<void> {
+  const {order, wrong} = given
+  if (wrong.some(({officialId}) => officialId === work.actor.officialId))
+    throw invalidField(fieldOf(''), 'order.problem.oneself')
+  const found = (await redo(work, given)).flatMap(({place, problems}) =>
+    problems.map(({key, values}) => ({
+      field: fieldOf(key),
+      message: {key: 'order.correction.atLine', values: {...values, place, problem: key}},
+    })),
+  )
+  if (found.length > 0) throw invalid(found.slice(0, mostSaid))
+  if (order.state === 'in-force' && order.effectiveOn <= work.today)
+    await planJob(work.db, {kind: applyOrdersJob, slot: applyOrdersJob})
+}

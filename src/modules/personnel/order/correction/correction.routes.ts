@@ -1,0 +1,94 @@
+// The forms of a draft once more, with a reason, for a recorded order that is in force.
+
+import type {Parts} from '#core'
+import {conflict, type Problem} from '#lib'
+import {fullName} from '#thai'
+import {type Ctx, type Done, formPage, formRoute, type Given, type Routes, show, wordsFor} from '#web'
+import {readForm, zodProblems} from '#web/fields'
+import {headingForm} from '../draft/draft.page.ts'
+import {headingOf} from '../draft/draft.ts'
+import {lineSeen, readLine, showLine, written} from '../line/line.routes.ts'
+import {drafted} from '../order.routes.ts'
+import {officialsByIds} from '../order.store.ts'
+import {orderAddress} from '../order.ts'
+import {above} from '../order-form.page.ts'
+import type {OrderLineTable, OrderTable} from '../tables.ts'
+import {correctHeading, correctLine} from './correction.actions.ts'
+import {correctionAddress, isCorrectable, reasoned, reasonField} from './correction.ts'
+
+const one = correctionAddress(':id')
+
+export function orderCorrectionRoutes(router: Routes, parts: Parts): void {
+  formRoute(router, {
+    path: one,
+    show: async (ctx, given) =>
+      show(ctx, parts, 'form', headingForm(await seen(ctx, parts), [], given, wordsFor(ctx)), given.status),
+    submit: (ctx) => submitHeading(ctx, parts),
+  })
+  formRoute(router, {
+    path: `${one}/lines/new`,
+    action: `${one}/lines`,
+    show: (ctx, given) => showLine(ctx, parts, given, null, seen),
+    submit: (ctx) => submitLine(ctx, parts, null),
+  })
+  formRoute(router, {
+    path: `${one}/lines/:line/change`,
+    show: async (ctx, given) => showLine(ctx, parts, given, await lineSeen(ctx, parts), seen),
+    submit: async (ctx) => submitLine(ctx, parts, await lineSeen(ctx, parts)),
+  })
+  formRoute(router, {
+    path: `${one}/lines/:line/removal`,
+    show: (ctx, given) => showRemoval(ctx, parts, given),
+    async submit(ctx) {
+      const {id} = await seen(ctx, parts)
+      const line = await lineSeen(ctx, parts)
+      return written(ctx, parts, 'lineRemoved', line, (work) =>
+        correctLine(work, id, line.id, null, readForm(reasoned, ctx.state.body)),
+      )
+    },
+  })
+}
+
+async function seen(ctx: Ctx, parts: Parts): Promise<OrderTable> {
+  const order = await drafted(ctx, parts)
+  if (!isCorrectable(order)) throw conflict('order.problem.notCorrectable')
+  return order
+}
+
+/** A missing reason is said together with the other mistakes. */
+function reasonProblems({state}: Ctx): Problem[] {
+  const {error} = reasoned.safeParse({...state.body})
+  return error ? zodProblems(error) : []
+}
+
+async function submitHeading(ctx: Ctx, parts: Parts): Promise<Done> {
+  const {id, kind, origin, correctsOrderId} = await seen(ctx, parts)
+  const body = {...ctx.state.body, correctsOrderId: correctsOrderId ?? ''}
+  const given = {...readForm(headingOf(kind, origin), body, reasonProblems(ctx)), ...readForm(reasoned, body)}
+  return written(ctx, parts, 'headingChanged', null, (work) => correctHeading(work, parts, id, given))
+}
+
+async function submitLine(ctx: Ctx, parts: Parts, line: OrderLineTable | null): Promise<Done> {
+  const order = await seen(ctx, parts)
+  return written(ctx, parts, line ? 'lineChanged' : 'lineAdded', line, async (work) => {
+    const given = await readLine(work, parts, {order, line}, ctx.state.body, reasonProblems(ctx))
+    await correctLine(work, order.id, line?.id ?? null, given, readForm(reasoned, ctx.state.body))
+  })
+}
+
+async function showRemoval(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const order = await seen(ctx, parts)
+  const {id, officialId} = await lineSeen(ctx, parts)
+  const official = (await officialsByIds(parts.db, [officialId])).get(officialId)
+  const t = wordsFor(ctx)
+  const place = {
+    title: t('order.line.removeWhat', {name: official ? fullName(official) : ''}),
+    lead: t('order.correction.removalLead'),
+    verb: t('order.line.remove'),
+    above: above(t, order),
+    action: `${correctionAddress(order.id)}/lines/${id}/removal`,
+    back: orderAddress(order.id),
+    version: order.version,
+  }
+  show(ctx, parts, 'form', formPage({...place, grave: true}, [reasonField], given, t), given.status)
+}

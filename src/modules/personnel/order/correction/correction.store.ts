@@ -1,0 +1,22 @@
+import {inBatches, type Reader, type Writer} from '#core'
+import {newId} from '#lib'
+import {datedTables} from '../../official/official-file.store.ts'
+import type {OrderLineTable} from '../tables.ts'
+
+/** Rows that were taken back stay in the file under other ids, so that their lines can write anew under their own. */
+export async function freeIds(db: Writer, lines: readonly OrderLineTable[]): Promise<void> {
+  await inBatches(
+    lines.flatMap(({id, backId}) => [id, backId]),
+    async (batch) => {
+      for (const table of [...Object.values(datedTables), 'officialCircumstancePast', 'officialEntry'] as const)
+        for (const {id} of await db.selectFrom(table).select('id').where('id', 'in', batch).execute())
+          await db.updateTable(table).set({id: newId()}).where('id', '=', id).execute()
+    },
+  )
+}
+
+/** Whether an order that will undo this one has been issued. */
+export async function isBeingUndone(db: Reader, orderId: string): Promise<boolean> {
+  const undoing = db.selectFrom('personnelOrder').select('id').where('state', '=', 'in-force')
+  return (await undoing.where('correctsOrderId', '=', orderId).executeTakeFirst()) !== undefined
+}

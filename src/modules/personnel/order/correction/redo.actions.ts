@@ -1,0 +1,118 @@
+// Takes back what mistyped lines did and does what the right ones say, within one transaction.
+
+import type {Work} from '#core'
+import {conflict, type Message} from '#lib'
+import {endByLines} from '#services/mandates'
+import {addDays} from '#thai'
+import {takeEffect} from '../../official/forthcoming/index.ts'
+import {holdingOn} from '../../official/moment/moment.store.ts'
+import {happened} from '../../official/official.actions.ts'
+import {officialsHeld} from '../../official/official-batch.store.ts'
+import {fieldsChanged} from '../../official/official-correction.ts'
+import {datedTables} from '../../official/official-file.store.ts'
+import {leftService} from '../../official/official-status.ts'
+import {overwriteRows} from '../../official/official-write.store.ts'
+import {givePowerOf} from '../acting/acting.actions.ts'
+import {carryOut} from '../effect/effect.actions.ts'
+import {problemsBefore, problemsOfLines} from '../effect/effect.ts'
+import {restingOn, takeBack} from '../effect/effect.undo.actions.ts'
+import {backOn, givesPower, type LineProblem} from '../order.ts'
+import type {OrderLineTable, OrderTable} from '../tables.ts'
+import {transferQuestions} from '../transfer/transfer.store.ts'
+import {freeIds, isBeingUndone} from './correction.store.ts'
+
+type Lines = readonly OrderLineTable[]
+
+/** `order` and `right` are stored already. */
+export type Redo = {order: OrderTable; wasApplied: boolean; wrong: Lines; right: Lines; reason: string}
+
+const peopleOf = (lines: Lines): string[] => [...new Set(lines.map(({officialId}) => officialId))]
+
+/** @returns what stands in the way; if anything does, the caller must refuse, so that nothing is written */
+export async function redo(work: Work, given: Redo): Promise<LineProblem[]> {
+  const {order, wasApplied, wrong, right, reason} = given
+  const ids = peopleOf([...wrong, ...right])
+  const before = await officialsHeld(work.db, ids)
+  if (wasApplied) {
+    // a later post takes over what its order leaves open, but a later salary is given in full
+    const resting = await restingOn(
+      work.db,
+      wrong.map((line) => ({...line, toSalary: null})),
+    )
+    if (resting.length > 0) return resting
+    await takeBack(work, wrong, reason)
+    await freeIds(work.db, wrong)
+  }
+  const problems = await problemsOfRight(work, order, right)
+  if (problems.length > 0) return problems
+  await redoPower(work, given)
+  if (order.state === 'applied') await writeAnew(work, order, right)
+  await tell(work, given, before)
+  for (const line of right) if (backOn(line) !== null) await takeEffect(work, line.officialId)
+  return []
+}
+
+async function problemsOfRight(work: Work, order: OrderTable, right: Lines): Promise<LineProblem[]> {
+  const found =
+    order.state === 'applied' ? await problemsThen(work, order, right) : await problemsBefore(work.db, order)
+  const byLine = new Map(found.map(({lineId, problems}) => [lineId, problems]))
+  const questions = await transferQuestions(work.db, order, right)
+  return right
+    .map(({id, place, officialId}) => ({
+      lineId: id,
+      place,
+      officialId,
+      problems: [...(byLine.get(id) ?? []), ...(questions.get(id) ?? [])],
+    }))
+    .filter(({problems}) => problems.length > 0)
+}
+
+/** That somebody got a rise or left service after the day of the order does not stand in its way. */
+async function problemsThen({db}: Work, order: OrderTable, lines: Lines): Promise<LineProblem[]> {
+  const on = order.effectiveOn
+  const paid = await holdingOn(db, datedTables.salary, peopleOf(lines), on)
+  const served = await holdingOn(db, datedTables.status, peopleOf(lines), addDays(on, -1))
+  const asThen = (id: string, problem: Message): Message[] => {
+    if (problem.key === 'order.problem.later.salary')
+      return paid.get(id)?.validFrom === on ? [{...problem, values: {day: on}}] : []
+    return problem.key === 'order.problem.leftService' && served.get(id)?.status !== leftService ? [] : [problem]
+  }
+  return (await problemsOfLines(db, order, lines)).map((line) => ({
+    ...line,
+    problems: line.problems.flatMap((problem) => asThen(line.officialId, problem)),
+  }))
+}
+
+/** Today's salary stays that of the latest order. */
+async function writeAnew(work: Work, order: OrderTable, lines: Lines): Promise<void> {
+  const changes = await carryOut(work, order, lines, await officialsHeld(work.db, peopleOf(lines)))
+  const paid = await holdingOn(work.db, datedTables.salary, peopleOf(lines), work.today)
+  const overtaken = changes.filter(({line}) => line.toSalary !== null && paid.get(line.officialId)?.id !== line.id)
+  await overwriteRows(
+    work.db,
+    overtaken.map(({row, next}) => ({row: next, next: {...next, salary: row.salary}})),
+  )
+}
+
+/** What was signed until today remains valid. The corrected power waits for a second person, as the first one did. */
+async function redoPower(work: Work, {order, wrong, right}: Redo): Promise<void> {
+  if (![...wrong, ...right].some(({action}) => givesPower(action))) return
+  if (await isBeingUndone(work.db, order.id)) throw conflict('order.problem.beingUndone')
+  await endByLines(work, order.id, peopleOf(wrong))
+  await givePowerOf(work, order, right)
+}
+
+/** One event for each file. Mistyped pay is told here, because not every reader of the order may see it. */
+async function tell(work: Work, {order, wrong, right, reason}: Redo, files: Awaited<ReturnType<typeof officialsHeld>>) {
+  const [was, is] = [wrong, right].map((lines) => new Map(lines.map((line) => [line.officialId, line.toSalary])))
+  for (const [id, next] of await officialsHeld(work.db, [...files.keys()])) {
+    const {before, after} = fieldsChanged(files.get(id) ?? next, next)
+    const [typed, meant] = [was?.get(id) ?? null, is?.get(id) ?? null]
+    work.record({
+      ...happened('corrected', next),
+      before: {...(typed !== meant && {salary: typed}), ...before},
+      after: {...(typed !== meant && {salary: meant}), ...after, orderId: order.id, effectiveOn: order.effectiveOn},
+      reason,
+    })
+  }
+}

@@ -1,0 +1,113 @@
+// Works out what an order of discipline does to a file, and what prevents it.
+import type {Reader} from '#core'
+import {newId} from '#lib'
+import {numberKey} from '#thai'
+import {entriesOfKind} from '../../entry/entry.store.ts'
+import {holdingOn} from '../../official/moment/moment.store.ts'
+import type {OfficialRow} from '../../official/official-row.ts'
+import {leftService, suspended} from '../../official/official-status.ts'
+import {filledFromPosts, postProblems, withPosts} from '../line/line.posts.store.ts'
+import {openLine, storedLine} from '../line/line.ts'
+import {latestDays, lineById, officialsByIds} from '../order.store.ts'
+import {type DisciplineAction, kindsWritten, statusAfter} from '../order.ts'
+import type {OrderLineTable} from '../tables.ts'
+import type {Discipline, DisciplinePlan} from './discipline.ts'
+
+async function standingOf(db: Reader, row: OfficialRow, {orderedOn, earlier}: Discipline) {
+  const status = (await holdingOn(db, 'officialStatus', [row.id], '9999-12-31')).get(row.id)
+  const line = status && (await lineById(db, String(status.id)))
+  const isOut = row.status === leftService
+  const isOwn = earlier.includes(line?.orderId ?? '')
+  const hasLeft = (isOut && !isOwn) || (row.retiresOn !== null && row.retiresOn <= orderedOn)
+  return {isOut, hasLeft, isAway: isOut || row.status === suspended}
+}
+
+type Standing = Awaited<ReturnType<typeof standingOf>>
+
+function actionOf({kind, becomes, positionNumber}: Discipline, row: OfficialRow, standing: Standing): DisciplineAction {
+  const {isOut, hasLeft, isAway} = standing
+  if (becomes === 'suspended') return 'suspend'
+  if (becomes === 'removed') return 'remove-pending'
+  if (becomes === 'back' && isAway && !hasLeft)
+    return positionNumber && numberKey(positionNumber) !== numberKey(row.positionNumber ?? '')
+      ? 'reinstate'
+      : 'bring-back'
+  // whoever reached the age of retirement while he was suspended does not stay so
+  if (!isOut && (becomes === 'out' || (becomes === 'back' && isAway))) return 'put-out'
+  return kind === 'punish' ? 'punish' : 'annul-penalty'
+}
+
+/** The line of the order with its plan. Whether the caller may is asked before. */
+export async function planned(db: Reader, given: Discipline) {
+  const {officialId, orderedOn, salaryBy = 0, cut} = given
+  const people = await officialsByIds(db, [officialId])
+  const row = people.get(officialId) as OfficialRow
+  const standing = await standingOf(db, row, given)
+  const action = actionOf(given, row, standing)
+  const paid = (await holdingOn(db, 'officialSalary', [officialId], orderedOn)).get(officialId)
+  const salary = paid ? (paid.salary as number | null) : row.salary
+  const said = {
+    ...openLine(officialId),
+    toSalary: salaryBy !== 0 && salary !== null ? salary + salaryBy : null,
+    toPositionNumber: action === 'reinstate' ? (given.positionNumber ?? null) : null,
+  }
+  const ids = {id: newId(), backId: newId(), orderId: newId(), place: 1, toPositionId: null}
+  const details = cut ? JSON.stringify({cut}) : null
+  const bare: OrderLineTable = {...ids, action, ...storedLine(said), details, heldBefore: null, appliedAt: null}
+  const [line = bare] = await filledFromPosts(db, await withPosts(db, [bare], people))
+  // a change of pay alone begins no earlier than the salary that it changes
+  const since = line.toSalary !== null && !statusAfter[action] ? String(paid?.validFrom ?? row.enteredOn) : ''
+  const effectiveOn = since > given.effectiveOn ? since : given.effectiveOn
+  const plan: DisciplinePlan = {
+    action,
+    effectiveOn,
+    salary,
+    positionNumber: line.toPositionNumber ?? row.positionNumber,
+    hasLeft: standing.hasLeft,
+    returns: action === 'bring-back' || action === 'reinstate',
+    problems: [],
+  }
+  return {row, line, plan: {...plan, problems: await problemsOf(db, row, line, plan, standing)}}
+}
+
+export const planDiscipline = async (db: Reader, given: Discipline): Promise<DisciplinePlan> =>
+  (await planned(db, given)).plan
+
+/** Unlike other orders it may begin on the day of the row before it: a dismissal on the first day of a suspension. */
+async function problemsOf(db: Reader, row: OfficialRow, line: OrderLineTable, plan: DisciplinePlan, now: Standing) {
+  const {action, effectiveOn, positionNumber, returns} = plan
+  const problems: DisciplinePlan['problems'] = []
+  const add = (about: 'day' | 'file', key: string, values = {}) =>
+    problems.push({about, message: {key: `order.problem.${key}`, values}})
+  if ((action === 'suspend' || action === 'remove-pending') && (now.isAway || now.hasLeft))
+    add('file', 'notAtWork', {status: now.hasLeft ? leftService : row.status})
+  const kinds = kindsWritten(line)
+  if (kinds.length > 0 && effectiveOn < row.enteredOn) add('day', 'beforeEntry', {day: row.enteredOn})
+  const latest = (await latestDays(db, [row.id], kinds)).get(row.id) ?? {}
+  for (const kind of kinds) if ((latest[kind] ?? '') > effectiveOn) add('day', `later.${kind}`, {day: latest[kind]})
+  if (!returns || !(now.isOut || action === 'reinstate') || positionNumber === null) return problems
+  const toPost: OrderLineTable = {...line, action: 'reinstate', toPositionNumber: positionNumber}
+  const found = await postProblems(db, {id: line.orderId, effectiveOn}, [toPost], new Map([[row.id, row]]))
+  if (found.get(line.id)?.length)
+    problems.push({about: 'post', message: {key: 'order.problem.postGone', values: {number: positionNumber}}})
+  return problems
+}
+
+/** Who pays his salary, as his file says or else his post; null where neither does. */
+export async function payerOf(db: Reader, officialId: string, day: string): Promise<string | null> {
+  const entries = (await entriesOfKind(db, [officialId], 'belonging')).get(officialId)
+  const own = entries?.findLast(({validFrom}) => (validFrom ?? '') <= day)?.details.payer
+  const post = db
+    .selectFrom('position')
+    .innerJoin('official', 'official.positionId', 'position.id')
+    .select('position.payer')
+  return own ? String(own) : ((await post.where('official.id', '=', officialId).executeTakeFirst())?.payer ?? null)
+}
+
+/** Those of these officials in service whose file has an absence without cause, and no case about it. */
+export async function unansweredAbsences(db: Reader, ids: readonly string[]): Promise<string[]> {
+  const rows = [...(await officialsByIds(db, [...ids])).values()]
+  return rows
+    .filter((row) => row.status !== leftService && row.absentSince !== null && row.absenceExcused !== 1)
+    .flatMap(({id, disciplinaryCaseOpenedOn}) => (disciplinaryCaseOpenedOn === null ? [id] : []))
+}

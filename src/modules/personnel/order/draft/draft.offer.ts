@@ -1,0 +1,74 @@
+// An order that a committee must agree to before it is issued.
+import {type Ability, canSome, type Reader, translator, visible} from '#core'
+import type {OfferKind} from '#services/agenda-offers'
+import {formatDay, fullName} from '#thai'
+import {countLines} from '../order.store.ts'
+import type {OrderTable} from '../tables.ts'
+
+/** Official papers are in Thai for every reader. */
+const words = translator('th')
+
+/**
+ * The text for the committee says what the order does and how many people it is about. Their names go into the list
+ * of people concerned.
+ */
+export const offeredOrders: OfferKind = {
+  label: 'order.offered',
+  may: (ability) => canSome(ability, 'draft', 'Order'),
+  async offers({db}, ability, which) {
+    const orders = await ordersToOffer(db, ability, which)
+    const counts = await countLines(
+      db,
+      orders.map(({id}) => id),
+    )
+    return orders.map(({id, unitId, kind, subject, effectiveOn, secret}) => {
+      const does = words(`order.kind.${kind}`)
+      const from = `มีผลตั้งแต่วันที่ ${formatDay(effectiveOn, 'th', 'long')}`
+      return {
+        id,
+        unitId,
+        title: `ร่างคำสั่ง เรื่อง ${subject}`,
+        background: `คำสั่ง${does} จำนวน ${counts.get(id) ?? 0} ราย ${from}`,
+        proposal: `เห็นชอบให้ออกคำสั่ง${does}ตามที่เสนอ`,
+        secret: secret === 1,
+      }
+    })
+  },
+  concerned: peopleInOrder,
+  sharesFiles: true,
+}
+
+/** Orders that are not issued yet, latest first. */
+function ordersToOffer(db: Reader, ability: Ability, which: {ids: string[]} | {most: number}): Promise<OrderTable[]> {
+  const query = db
+    .selectFrom('personnelOrder')
+    .selectAll()
+    .where(visible(ability, 'draft', 'Order', 'personnelOrder'))
+    .where('state', 'in', ['draft', 'proposed', 'approved'])
+    .where('origin', '=', 'own')
+    .orderBy('id', 'desc')
+  return 'ids' in which ? query.where('id', 'in', ['', ...which.ids]).execute() : query.limit(which.most).execute()
+}
+
+/** The people in an order, each once, in the order of its lines. */
+async function peopleInOrder(db: Reader, orderId: string): Promise<{officialId: string; name: string}[]> {
+  const rows = await db
+    .selectFrom('personnelOrderLine')
+    .innerJoin('official', 'official.id', 'personnelOrderLine.officialId')
+    .select(['official.id', 'official.title', 'official.firstName', 'official.surname'])
+    .where('personnelOrderLine.orderId', '=', orderId)
+    .orderBy('personnelOrderLine.place')
+    .execute()
+  return [...new Map(rows.map((row) => [row.id, {officialId: row.id, name: fullName(row)}])).values()]
+}
+
+/** A draft of the province's own order, if the reader may change it. Only there can a resolution still be cited. */
+export const draftToCite = (db: Reader, ability: Ability, id: string): Promise<OrderTable | undefined> =>
+  db
+    .selectFrom('personnelOrder')
+    .selectAll()
+    .where('id', '=', id)
+    .where('state', '=', 'draft')
+    .where('origin', '=', 'own')
+    .where(visible(ability, 'draft', 'Order', 'personnelOrder'))
+    .executeTakeFirst()

@@ -1,0 +1,177 @@
+// An order takes effect in one transaction, together with the mark that it did. If the program dies halfway, the next
+// attempt applies the order once.
+import {insertMany, inWork, type Work} from '#core'
+import {Refusal} from '#lib'
+import type {JobRunner} from '#services/jobs'
+import {endOfOfficials} from '#services/mandates'
+import {keepCircumstances} from '../../official/judged/judged.past.store.ts'
+import {happened} from '../../official/official.actions.ts'
+import {officialsHeld} from '../../official/official-batch.store.ts'
+import {fieldsChanged} from '../../official/official-correction.ts'
+import {type DatedKind, datedTables} from '../../official/official-file.store.ts'
+import {derivedAnew, type OfficialRow, postingOf, valuesOf} from '../../official/official-row.ts'
+import {overwriteRows} from '../../official/official-write.store.ts'
+import type {Dated} from '../../tables.ts'
+import {withPosts} from '../line/line.posts.store.ts'
+import {dueOrders, linesOf, markLines, orderById, orderLines, orders} from '../order.store.ts'
+import {backOn, kindsWritten, type LineProblem, leaves, undoes} from '../order.ts'
+import {renewContracts} from '../renewal/renewal.actions.ts'
+import type {OrderLineTable, OrderTable} from '../tables.ts'
+import {writeTransfers} from '../transfer/transfer.actions.ts'
+import {transfersOf} from '../transfer/transfer.store.ts'
+import type {Transfer} from '../transfer/transfer.ts'
+import {problemsOfLines, valuesAfter} from './effect.ts'
+import {undoOrder} from './effect.undo.actions.ts'
+
+/** Applies each order separately, so that one with problems does not hold up the others. */
+export const applyOrders: JobRunner = async (parts, {caller, signal}) => {
+  let applied = 0
+  for (const {id} of await dueOrders(parts.db, parts.clock.today())) {
+    if (signal.aborted) return null
+    try {
+      await inWork(parts, caller, (work) => applyOrder(work, id))
+      applied += 1
+    } catch (error) {
+      if (!(error instanceof HeldUp)) throw error
+      await inWork(parts, caller, (work) => holdUp(work, id, error.lines))
+    }
+  }
+  return {applied}
+}
+
+/**
+ * Applies an issued order whose day has come; does nothing when that is done already.
+ * @throws HeldUp with the problems that stand in the way
+ */
+export async function applyOrder(work: Work, id: string): Promise<void> {
+  const order = await orders.locked(work, id, null)
+  if (order.state !== 'in-force' || order.effectiveOn > work.today) return
+  const original = undoes(order.kind) ? await orderById(work.db, order.correctsOrderId ?? '') : undefined
+  const standing = original ? await undoOrder(work, original, order) : []
+  if (standing.length > 0) throw new HeldUp(standing)
+  const named = await linesOf(work.db, order.id)
+  const officials = await officialsHeld(
+    work.db,
+    named.map(({officialId}) => officialId),
+  )
+  const problems = await problemsOfLines(work.db, order, named, officials)
+  if (problems.length > 0) throw new HeldUp(problems)
+  for (const {row, next} of await carryOut(work, order, named, officials)) work.record(changeOf(order, row, next))
+  await markLines(work.db, order.id, work.now)
+  const after = {effectiveOn: order.effectiveOn, lines: named.length}
+  await orders.change(work, order, {state: 'applied', appliedAt: work.now, heldUp: null}, 'applied', {after})
+}
+
+/** Writes what lines without problems do. @returns each file before and after, for the caller to tell */
+export async function carryOut(
+  work: Work,
+  order: OrderTable,
+  named: readonly OrderLineTable[],
+  officials: ReadonlyMap<string, OfficialRow>,
+) {
+  const lines = await withPosts(work.db, named, officials, {final: true})
+  const changes = await write(work, order, lines, officials)
+  const leaving = lines.filter(({action}) => leaves(action)).map(({officialId}) => officialId)
+  await endOfOfficials(work, leaving, order.effectiveOn)
+  if (lines.some(({action}) => action === 'renew')) await renewContracts(work, order, lines, officials)
+  return changes
+}
+
+/** Thrown when an order cannot be applied on its day. Nothing of it is written. */
+export class HeldUp extends Refusal {
+  readonly lines: LineProblem[]
+
+  constructor(lines: LineProblem[]) {
+    super('conflict', {key: 'order.problem.heldUp'})
+    this.lines = lines
+  }
+}
+
+/** Stores with the order why it could not be applied, for HR to correct it. It is tried again every night. */
+export async function holdUp(work: Work, id: string, problems: LineProblem[]): Promise<void> {
+  const order = await orders.locked(work, id, null)
+  const said = JSON.stringify(problems)
+  if (order.state !== 'in-force' || order.heldUp === said) return
+  await orders.change(work, order, {heldUp: said}, 'held-up')
+}
+
+async function write(work: Work, order: OrderTable, lines: OrderLineTable[], held: ReadonlyMap<string, OfficialRow>) {
+  const transfers = await transfersOf(work.db, order, lines)
+  const changes = lines.flatMap((line) => {
+    const row = held.get(line.officialId)
+    return row ? [{line, row, next: rowAfter(work, order, line, row, transfers.get(line.id))}] : []
+  })
+  for (const kind of Object.keys(datedTables) as DatedKind[]) {
+    const said = changes.filter(({line}) => kindsWritten(line).includes(kind))
+    await insertMany(
+      work.db,
+      datedTables[kind],
+      said.map(({line, next}) => ({
+        ...datedRow(work, line.id, line.officialId, order.effectiveOn, 0),
+        ...valuesOfKind(kind, next),
+      })),
+    )
+    const ending = said.filter(({line}) => backOn(line) !== null)
+    await insertMany(
+      work.db,
+      datedTables[kind],
+      ending.map(({line, row}) => ({
+        ...datedRow(work, line.backId, line.officialId, backOn(line) ?? '', 1),
+        ...valuesOfKind(kind, row),
+      })),
+    )
+  }
+  await overwriteRows(work.db, changes)
+  for (const {line, row, next} of changes)
+    if (line.action === 'probation-passed') {
+      await orderLines.update(work, line, {heldBefore: JSON.stringify({onProbationSince: row.onProbationSince})})
+      await keepCircumstances(work.db, row, next, {id: line.id, untilDay: order.effectiveOn, now: work.now})
+    }
+  await writeTransfers(work, order, changes, transfers)
+  return changes
+}
+
+/** The values that a dated row of this kind holds. */
+const valuesOfKind = (kind: DatedKind, row: OfficialRow): object => {
+  if (kind === 'posting') return postingOf(row, row.positionId)
+  return kind === 'salary' ? {salary: row.salary} : {status: row.status}
+}
+
+const datedRow = (work: Work, id: string, officialId: string, validFrom: string, pending: number): Dated => ({
+  id,
+  officialId,
+  validFrom,
+  pending,
+  recordedAt: work.now,
+  supersededAt: null,
+})
+
+function rowAfter(
+  work: Work,
+  {effectiveOn}: OrderTable,
+  line: OrderLineTable,
+  row: OfficialRow,
+  transfer?: Transfer,
+): OfficialRow {
+  const values = valuesAfter(
+    line,
+    transfer?.leavesPost ? {...row, positionId: null, positionNumber: null} : row,
+    effectiveOn,
+  )
+  return {
+    ...row,
+    ...valuesOf(values),
+    positionId: values.positionId,
+    ...derivedAnew(row, values),
+    onProbationSince: line.action === 'probation-passed' ? null : row.onProbationSince,
+    changedAt: work.now,
+    version: row.version + 1,
+  }
+}
+
+/** The event for an official whom an order changed. */
+export function changeOf(order: OrderTable, row: OfficialRow, next: OfficialRow) {
+  const {before, after} = fieldsChanged(row, next)
+  const {id: orderId, effectiveOn} = order
+  return {...happened('ordered', next), before, after: {...after, orderId, effectiveOn}}
+}

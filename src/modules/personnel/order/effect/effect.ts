@@ -1,0 +1,150 @@
+// What an order changes in the files of its people, and everything that prevents it, line by line. It is asked before an
+// order is proposed, issued and applied.
+
+import type {Reader} from '#core'
+import type {Message} from '#lib'
+import type {Day} from '#thai'
+import {civilServant} from '../../official/official.ts'
+import type {OfficialRow, OfficialValues} from '../../official/official-row.ts'
+import {leftService} from '../../official/official-status.ts'
+import {levelBelongsTo} from '../../position/position-level.ts'
+import {actingProblems} from '../acting/acting.actions.ts'
+import {postProblems} from '../line/line.posts.store.ts'
+import {valuesGiven} from '../line-values.ts'
+import {type LatestDays, latestDays, linesOf, officialsByIds, orderById} from '../order.store.ts'
+import {givesPower, kindsWritten, type LineProblem, type OrderAction, undoes} from '../order.ts'
+import {renewalProblems} from '../renewal/renewal.actions.ts'
+import type {OrderLineTable, OrderTable} from '../tables.ts'
+import {transferQuestions} from '../transfer/transfer.store.ts'
+import {restingOn} from './effect.undo.actions.ts'
+
+type Values = OfficialValues & {positionId: string | null}
+
+/** The values of the official from the day of the order on. What the line leaves open stays as it is. */
+export function valuesAfter(line: OrderLineTable, row: OfficialRow, on: Day): Values {
+  const given = valuesGiven(line, on)
+  const isNamed = given.positionNumber !== undefined
+  const fillsPost = given.positionSince !== undefined
+  const positionId = fillsPost ? (line.toPositionId ?? (isNamed ? null : row.positionId)) : row.positionId
+  return {...row, ...given, positionId}
+}
+
+/**
+ * What prevents lines of one sort: only those whom a line concerns are asked about it. The problems are by line, and take
+ * a fixed number of queries, however many lines there are.
+ */
+type Ask = {
+  concerns(line: OrderLineTable): boolean
+  problems(
+    db: Reader,
+    order: OrderTable,
+    lines: readonly OrderLineTable[],
+    people: ReadonlyMap<string, OfficialRow>,
+  ): Promise<Map<string, Message[]>>
+}
+
+const acting: Ask = {concerns: ({action}) => givesPower(action), problems: actingProblems}
+
+const asks: readonly Ask[] = [
+  acting,
+  {concerns: ({toPositionNumber}) => toPositionNumber !== null, problems: postProblems},
+  {concerns: ({action}) => action === 'renew', problems: renewalProblems},
+]
+
+/**
+ * The problems of lines, which may not be in the order yet; none when they can be carried out today. Pass `officials` if
+ * they are loaded already.
+ */
+export async function problemsOfLines(
+  db: Reader,
+  order: OrderTable,
+  lines: readonly OrderLineTable[],
+  officials?: ReadonlyMap<string, OfficialRow>,
+): Promise<LineProblem[]> {
+  const ids = lines.map(({officialId}) => officialId)
+  const people = officials ?? (await officialsByIds(db, ids))
+  const latest = await latestDays(db, ids, [...new Set(lines.flatMap(kindsWritten))])
+  const on = order.effectiveOn
+  const found = [
+    new Map(
+      lines.map((line) => [
+        line.id,
+        problemsOf(line, {row: people.get(line.officialId), latest: latest.get(line.officialId) ?? {}, on}),
+      ]),
+    ),
+  ]
+  for (const {concerns, problems} of asks)
+    if (lines.some(concerns)) found.push(await problems(db, order, lines, people))
+  return byLine(lines, found)
+}
+
+const byLine = (lines: readonly OrderLineTable[], found: readonly ReadonlyMap<string, Message[]>[]): LineProblem[] =>
+  lines.flatMap(({id: lineId, place, officialId}) => {
+    const problems = found.flatMap((each) => each.get(lineId) ?? [])
+    return problems.length > 0 ? [{lineId, place, officialId, problems}] : []
+  })
+
+/**
+ * What prevents an order from being issued. For an order that undoes another, these are later changes that depend on
+ * that one, and problems of the power that a correction gives, because that begins by itself. The other lines of a
+ * correction would conflict with the order that is corrected, which stands until its day.
+ */
+export async function problemsBefore(db: Reader, order: OrderTable): Promise<LineProblem[]> {
+  const lines = await linesOf(db, order.id)
+  // only a draft is asked: its lines can still be answered, also those that came from a workbook
+  const open = order.state === 'draft' ? byLine(lines, [await transferQuestions(db, order, lines)]) : []
+  return [...(await obstaclesOf(db, order, lines)), ...open]
+}
+
+async function obstaclesOf(db: Reader, order: OrderTable, lines: OrderLineTable[]): Promise<LineProblem[]> {
+  if (!undoes(order.kind)) return problemsOfLines(db, order, lines)
+  const original = await orderById(db, order.correctsOrderId ?? '')
+  const resting = original?.state === 'applied' ? await restingOn(db, await linesOf(db, original.id)) : []
+  if (!lines.some(acting.concerns)) return resting
+  const people = await officialsByIds(
+    db,
+    lines.map(({officialId}) => officialId),
+  )
+  return [...resting, ...byLine(lines, [await acting.problems(db, order, lines, people)])]
+}
+
+type Standing = {row: OfficialRow | undefined; latest: LatestDays; on: Day}
+
+/** What prevents a line from taking effect, worded so that HR knows what to do. */
+export function problemsOf(line: OrderLineTable, {row, latest, on}: Standing): Message[] {
+  if (!row) return [{key: 'order.problem.unknownOfficial'}]
+  const problems: Message[] = []
+  const add = (key: string, values?: Message['values']) =>
+    problems.push(values ? {key: `order.problem.${key}`, values} : {key: `order.problem.${key}`})
+  if (on < row.enteredOn) add('beforeEntry', {day: row.enteredOn})
+  if (row.status === leftService && line.action !== 'instate') add('leftService')
+  // officials who retire get their last increase on the day they leave
+  const isLastPay = line.action === 'salary' && row.retiresOn === on
+  if (row.retiresOn !== null && row.retiresOn <= on && line.action !== 'retire' && !isLastPay)
+    add('retired', {day: row.retiresOn})
+  if (line.untilOn !== null && line.untilOn < on) add('endsBeforeItBegins', {day: on})
+  if (line.action === 'second' && line.untilOn === null) add('untilMissing')
+  if (line.action === 'salary' && line.toSalary === null) add('salaryMissing')
+  if (movesSomebody.has(line.action) && line.toUnitId === null && line.toPositionTitle === null) add('placeMissing')
+  if (line.action === 'promote' && line.toPositionLevel === null) add('levelMissing')
+  problems.push(...levelProblems(line, row))
+  for (const kind of kindsWritten(line)) {
+    const last = latest[kind] ?? null
+    if (last !== null && last >= on) add(`later.${kind}`, {day: last})
+  }
+  return problems
+}
+
+/** A line may give only the type or only the level, which must then fit the other one in the file. */
+export function levelProblems(line: OrderLineTable, row: OfficialRow): Message[] {
+  // the day has no bearing on type and level
+  const values = valuesGiven(line, row.enteredOn)
+  if (!values.positionType && !values.positionLevel) return []
+  if (row.personnelType !== civilServant)
+    return [{key: 'order.problem.levelOfEmployee', values: {kind: row.personnelType}}]
+  const {positionType: type, positionLevel: level} = {...row, ...values}
+  if (!type || !level || levelBelongsTo(level, type)) return []
+  return [{key: 'order.problem.levelOfOtherType', values: {level, type}}]
+}
+
+const movesSomebody = new Set<OrderAction>(['instate', 'relocate', 'transfer', 'second'])

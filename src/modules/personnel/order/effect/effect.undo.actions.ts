@@ -1,0 +1,156 @@
+// Undoes an order: its dated rows are no longer valid, and the files show again what was true before. That is possible
+// while no later change rests on it.
+
+import {inBatches, type Reader, type Work, type Writer} from '#core'
+import {keyAnew} from '../../liaison/keying.store.ts'
+import {supersedeCircumstances} from '../../official/judged/judged.past.store.ts'
+import {holdingOn} from '../../official/moment/moment.store.ts'
+import {happened} from '../../official/official.actions.ts'
+import {officialsHeld} from '../../official/official-batch.store.ts'
+import {fieldsChanged} from '../../official/official-correction.ts'
+import {type DatedKind, datedTables} from '../../official/official-file.store.ts'
+import {derivedAnew, type OfficialRow} from '../../official/official-row.ts'
+import {overwriteRows} from '../../official/official-write.store.ts'
+import {linesOf, orders} from '../order.store.ts'
+import {backOn, kindsWritten, type LineProblem, writtenOrder} from '../order.ts'
+import {restingOnRenewals, undoRenewals} from '../renewal/renewal.actions.ts'
+import type {OrderLineTable, OrderTable} from '../tables.ts'
+import {undoTransfers} from '../transfer/transfer.actions.ts'
+
+const kinds = Object.keys(datedTables) as DatedKind[]
+
+/** @returns the later changes that depend on the order; if there are any, nothing is written */
+export async function undoOrder(work: Work, {id}: OrderTable, by: OrderTable): Promise<LineProblem[]> {
+  const order = await orders.locked(work, id, null)
+  const lines = await linesOf(work.db, id)
+  if (order.state === 'applied') {
+    const problems = await restingOn(work.db, lines)
+    if (problems.length > 0) return problems
+    for (const {row, next} of await takeBack(work, lines, by.subject)) {
+      const {before, after} = fieldsChanged(row, next)
+      work.record({...happened('order-undone', next), before, after: {...after, orderId: order.id}})
+    }
+  }
+  await orders.change(work, order, {state: 'cancelled'}, by.kind === 'correct' ? 'corrected' : 'cancelled')
+  return []
+}
+
+/** Takes back what these lines wrote. @returns each file before and after, for the caller to tell */
+export async function takeBack(work: Work, lines: readonly OrderLineTable[], reason: string) {
+  const ids = lines.map(({officialId}) => officialId)
+  const held = await officialsHeld(work.db, ids)
+  await keyAnew(
+    work.db,
+    lines.map(({id}) => id),
+  )
+  await undoRenewals(work, lines, reason, held)
+  await undoTransfers(work, lines, reason, held)
+  const passed = lines.filter(({action}) => action === 'probation-passed').map(({id}) => id)
+  await supersedeCircumstances(work.db, passed, work.now)
+  for (const kind of kinds) {
+    const own = lines.filter((line) => kindsWritten(line).includes(kind))
+    const rows = own.flatMap((line) => (backOn(line) === null ? [line.id] : [line.id, line.backId]))
+    await supersedeRows(work.db, kind, rows, work.now)
+  }
+  const holding = new Map<DatedKind, Awaited<ReturnType<typeof holdingOn>>>()
+  for (const kind of kinds) holding.set(kind, await holdingOn(work.db, datedTables[kind], ids, work.today))
+  const changes = lines.flatMap((line) => {
+    const row = held.get(line.officialId)
+    return row ? [{row, next: rowBefore(work, line, row, holding)}] : []
+  })
+  await overwriteRows(work.db, changes)
+  return changes
+}
+
+const restored = {
+  posting: [
+    'positionId',
+    'positionNumber',
+    'positionTitle',
+    'positionType',
+    'positionLevel',
+    'positionSince',
+    'unitId',
+  ],
+  salary: ['salary'],
+  status: ['status'],
+} as const satisfies Record<DatedKind, readonly (keyof OfficialRow)[]>
+
+function rowBefore(
+  work: Work,
+  line: OrderLineTable,
+  row: OfficialRow,
+  holding: ReadonlyMap<DatedKind, Awaited<ReturnType<typeof holdingOn>>>,
+): OfficialRow {
+  const values = kindsWritten(line).flatMap((kind) => {
+    const holds = holding.get(kind)?.get(row.id)
+    return holds ? restored[kind].map((field) => [field, holds[field] ?? null]) : []
+  })
+  const before = line.heldBefore === null ? {} : (JSON.parse(line.heldBefore) as Partial<OfficialRow>)
+  const next: OfficialRow = {...row, ...Object.fromEntries(values), ...before}
+  return {...next, ...derivedAnew(row, next), changedAt: work.now, version: row.version + 1}
+}
+
+/** Lines whose dated rows are no longer the latest of their kind, with the later order if there is one. */
+export async function restingOn(db: Reader, lines: readonly OrderLineTable[]): Promise<LineProblem[]> {
+  const found = new Map<string, {line: OrderLineTable; laterRow: string}>()
+  for (const kind of kinds) {
+    const own = lines.filter((line) => kindsWritten(line).includes(kind))
+    const ids = own.map(({officialId}) => officialId)
+    const latest = await latestRows(db, kind, ids)
+    for (const line of own) {
+      const laterRow = latest.get(line.officialId) ?? ''
+      if (laterRow !== line.id && laterRow !== line.backId) found.set(line.id, {line, laterRow})
+    }
+  }
+  for (const line of await restingOnRenewals(db, lines)) found.set(line.id, {line, laterRow: ''})
+  const resting = [...found.values()]
+  const orders = await ordersOfRows(db, [...new Set(resting.map(({line}) => line.officialId))])
+  return resting.map(({line: {id, place, officialId}, laterRow}) => {
+    const order = orders.get(laterRow)
+    const problem = order ? {key: 'order.problem.restsOnOrder', values: {order}} : {key: 'order.problem.restsOn'}
+    return {lineId: id, place, officialId, problems: [problem]}
+  })
+}
+
+/** The id of the latest valid row of a kind, by official. */
+async function latestRows(db: Reader, kind: DatedKind, ids: string[]): Promise<Map<string, string>> {
+  const found = new Map<string, string>()
+  await inBatches(ids, async (batch) => {
+    const rows = await db
+      .selectFrom(datedTables[kind])
+      .select(['officialId', 'id'])
+      .where('officialId', 'in', batch)
+      .where('supersededAt', 'is', null)
+      .orderBy('validFrom')
+      .orderBy('id')
+      .execute()
+    for (const {officialId, id} of rows) found.set(officialId, id)
+  })
+  return found
+}
+
+/** Dated rows that an order wrote and that another one takes back. */
+export const supersedeRows = (db: Writer, kind: DatedKind, ids: string[], now: string) =>
+  inBatches(ids, (batch) =>
+    db.updateTable(datedTables[kind]).set({supersededAt: now}).where('id', 'in', batch).execute(),
+  )
+
+/**
+ * The applied orders behind the dated rows of these officials, by the id of the row: number and year, or the subject.
+ */
+async function ordersOfRows(db: Reader, officialIds: string[]): Promise<Map<string, string>> {
+  const found = new Map<string, string>()
+  await inBatches(officialIds, async (batch) => {
+    const rows = await db
+      .selectFrom('personnelOrderLine as line')
+      .innerJoin('personnelOrder as order', 'order.id', 'line.orderId')
+      .select(['line.id', 'line.backId', 'order.number', 'order.numberYear', 'order.subject'])
+      .where('line.officialId', 'in', batch)
+      .where('order.state', '=', 'applied')
+      .execute()
+    for (const {id, backId, number, numberYear, subject} of rows)
+      for (const row of [id, backId]) found.set(row, writtenOrder({number, numberYear}) ?? subject)
+  })
+  return found
+}

@@ -1,0 +1,43 @@
+import {differs, type More, type Work} from '#core'
+import {conflict, forbidden, invalidField, notFound} from '#lib'
+import {lineById, orderLines, orders} from '../order.store.ts'
+import {binding} from '../order.ts'
+import type {OrderLineTable, OrderTable} from '../tables.ts'
+import type {LineFacts} from './facts.ts'
+
+/**
+ * Records the facts that the law needs about an official in an order, before or after the order is issued. What the
+ * order does is not changed.
+ * @throws Refusal not-found, forbidden; conflict when the order no longer binds anybody or was changed meanwhile;
+ * invalid for a day in the future
+ */
+export async function recordLineFacts(work: Work, lineId: string, given: LineFacts): Promise<void> {
+  const {line, order} = await lineHeld(work, lineId)
+  if (!binding.includes(order.state)) throw conflict('order.problem.bindsNobody')
+  if (order.version !== given.version) throw conflict('order.problem.changedMeanwhile')
+  if ((given.submittedOn ?? '') > work.today) throw invalidField('submittedOn', 'order.problem.notYet')
+  const {orderedBy, delegationCited, version: _, ...facts} = given
+  const [ofLine, ofOrder] = [stored(facts), stored({orderedBy, delegationCited})]
+  if (!differs(line, ofLine) && !differs(order, ofOrder)) return
+  const {before, after}: More = differs(line, ofLine) ? await orderLines.update(work, line, ofLine) : {}
+  await orders.change(work, order, ofOrder, 'facts-recorded', {before, after: {officialId: line.officialId, ...after}})
+}
+
+async function lineHeld(work: Work, lineId: string): Promise<{line: OrderLineTable; order: OrderTable}> {
+  const line = await lineById(work.db, lineId)
+  if (!line || !(await orders.one(work.db, work.ability, line.orderId))) throw notFound()
+  const order = await orders.locked(work, line.orderId, null)
+  work.require('correct', 'OrderLine', order)
+  if (line.officialId === work.actor.officialId) throw forbidden('order.problem.oneself')
+  return {line, order}
+}
+
+type Said = Record<string, string | number | boolean | null | undefined>
+
+/** The answers as they are stored. Questions that were not asked are left out. */
+const stored = (said: Said): Record<string, string | number | null> =>
+  Object.fromEntries(
+    Object.entries(said).flatMap(([field, value]) =>
+      value === undefined ? [] : [[field, typeof value === 'boolean' ? Number(value) : value]],
+    ),
+  )

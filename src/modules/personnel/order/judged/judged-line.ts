@@ -1,0 +1,83 @@
+// The facts that rules of law read from a line of an order: from the line itself, its order, and what was true
+// before.
+import type {Facts} from '#core/rules'
+import {levelRank, type PositionLevel, type PositionType} from '../../position/position-level.ts'
+import type {OrderLineTable, OrderTable} from '../tables.ts'
+
+/** What the file says about the day before the order takes effect; null where it is unknown. */
+export type Before = {positionType: string | null; positionLevel: string | null; hadLeft: boolean}
+
+export type JudgedLine = Pick<
+  OrderLineTable,
+  | 'action'
+  | 'toPositionType'
+  | 'toPositionLevel'
+  | 'consent'
+  | 'lowerLevel'
+  | 'submittedOn'
+  | 'heldDays'
+  | 'politicalOrElection'
+> &
+  Pick<OrderTable, 'orderedBy' | 'orderedOn' | 'delegationCited' | 'effectiveOn'> & {
+    personnelType: string
+    before: Before
+    /** The administration that the new post belongs to, from the line or the register of posts. */
+    administration: string | null
+  }
+
+/** Leaves out unknown facts, so that a rule that needs them stays undecided. */
+const known = (facts: Facts): Facts =>
+  Object.fromEntries(Object.entries(facts).filter(([, value]) => value !== undefined && value !== null))
+
+const answered = (stored: number | null): boolean | null => (stored === null ? null : stored === 1)
+
+export function appointmentFactsOf(line: JudgedLine): Facts {
+  const {action, before, personnelType, orderedBy, delegationCited, consent, administration} = line
+  const positionType = line.toPositionType ?? before.positionType
+  const staysInType = positionType === before.positionType
+  const positionLevel = line.toPositionLevel ?? (staysInType ? before.positionLevel : null)
+  return {
+    ...known({
+      personnelType,
+      orderedBy,
+      action: action === 'instate' && before.hadLeft ? 'reinstate' : action,
+      delegationCited: answered(delegationCited),
+      positionType,
+      positionLevel,
+      consentOnFile: answered(consent),
+      provincialService: administration === null ? null : administration === 'provincial',
+      ...ranksOf(line, positionType, positionLevel),
+    }),
+    orderedOn: line.orderedOn,
+  }
+}
+
+type Ranks = {fromLevelRank: number | null; toLevelRank: number | null}
+
+/**
+ * Levels can be ranked only within one type of position, because the law gives no order between types. There HR says
+ * which level is lower, and the ranks 2 and 1 stand for the answer. Somebody who enters service had no level before,
+ * which is rank 0.
+ */
+function ranksOf({action, before, lowerLevel}: JudgedLine, type: string | null, level: string | null): Ranks {
+  const toLevelRank = rankOf(type, level)
+  if (action === 'instate' && !before.hadLeft) return {fromLevelRank: 0, toLevelRank: toLevelRank ?? 0}
+  if (lowerLevel !== null) return {fromLevelRank: 1 + lowerLevel, toLevelRank: 1}
+  if (type !== before.positionType) return {fromLevelRank: null, toLevelRank: null}
+  return {fromLevelRank: rankOf(before.positionType, before.positionLevel), toLevelRank}
+}
+
+function rankOf(type: string | null, level: string | null): number | null {
+  if (type === null || level === null) return null
+  const rank = levelRank(type as PositionType, level as PositionLevel)
+  return rank < 0 ? null : rank + 1
+}
+
+export const resignationFactsOf = ({
+  personnelType,
+  effectiveOn,
+  submittedOn,
+  heldDays,
+  politicalOrElection,
+}: JudgedLine): Facts =>
+  known({personnelType, effectiveOn, submittedOn, heldDays, politicalOrElection: answered(politicalOrElection)})

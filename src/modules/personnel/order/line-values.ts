@@ -1,0 +1,23 @@
+import type {Day} from '#thai'
+import type {OfficialValues} from '../official/official-row.ts'
+import {kindsOfAction, statusAfter} from './order.ts'
+import type {OrderLineTable} from './tables.ts'
+
+/** The values that a line itself gives. What it leaves open is not among them. */
+export function valuesGiven(line: OrderLineTable, on: Day): Partial<OfficialValues> {
+  const {action, toUnitId, toSalary} = line
+  const isPosting = kindsOfAction[action].includes('posting')
+  // somebody who is seconded keeps his post, but works at another unit
+  const keepsPost = !isPosting || action === 'second'
+  const given = {
+    status: statusAfter[action] ?? null,
+    salary: action === 'second' ? null : toSalary,
+    unitId: isPosting ? toUnitId : null,
+    positionNumber: keepsPost ? null : line.toPositionNumber,
+    positionTitle: keepsPost ? null : line.toPositionTitle,
+    positionType: keepsPost ? null : line.toPositionType,
+    positionLevel: keepsPost ? null : line.toPositionLevel,
+    positionSince: keepsPost ? null : on,
+  }
+  return Object.fromEntries(Object.entries(given).filter(([, value]) => value !== null))
+}

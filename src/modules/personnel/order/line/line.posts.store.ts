@@ -1,0 +1,216 @@
+// Finds the numbered posts that lines of an order name, and checks whether they can be filled on its day.
+import {inBatches, type Reader} from '#core'
+import type {Message} from '#lib'
+import {type Day, numberKey} from '#thai'
+import type {OfficialRow} from '../../official/official-row.ts'
+import {leftService} from '../../official/official-status.ts'
+import {holdingsOfPositions} from '../../position/position.store.ts'
+import {candidatesFor, postMeant} from '../../position/position-link.store.ts'
+import {numberWritings} from '../../position/position-link.ts'
+import {officialsByIds} from '../order.store.ts'
+import {emptiesPost, kindsOfAction} from '../order.ts'
+import type {OrderLineTable, OrderTable} from '../tables.ts'
+
+/**
+ * Adds to each line the post it names. Looked up again each time, because the post may have been created since. Unless
+ * one post of the department has the number and the title, only the number is kept. Somebody who is seconded keeps his
+ * own post. `final`: the lines are no longer filled in from their posts, so one without a title leaves him his own.
+ * `isNew`: a move that names nothing but a number may mean the only post that has it, whose unit the draft then shows.
+ */
+export async function withPosts(
+  db: Reader,
+  lines: readonly OrderLineTable[],
+  rows: ReadonlyMap<string, OfficialRow>,
+  {final = false, isNew = false} = {},
+): Promise<OrderLineTable[]> {
+  const named = (line: OrderLineTable) => {
+    const row = rows.get(line.officialId)
+    if (!row || line.toPositionNumber === null || !fillsPost(line)) return null
+    const {personnelType, unitId} = row
+    return {
+      personnelType,
+      positionNumber: line.toPositionNumber,
+      positionTitle: line.toPositionTitle ?? (final ? row.positionTitle : null),
+      positionId: line.toUnitId === null ? row.positionId : null,
+      unitId: line.toUnitId ?? unitId,
+    }
+  }
+  const asked = lines.flatMap((line) => named(line) ?? [])
+  if (asked.length === 0) return [...lines]
+  const candidatesOf = await candidatesFor(db, asked)
+  return lines.map((line) => {
+    const one = named(line)
+    if (one === null) return line
+    const {own, others} = candidatesOf(one)
+    const isOpen =
+      isNew &&
+      own.length === 0 &&
+      ['relocate', 'transfer'].includes(line.action) &&
+      !line.toUnitId &&
+      !line.toPositionTitle
+    const post = postMeant({own: isOpen ? others : own, others}, one.positionTitle)
+    return {...line, toPositionId: post?.id ?? line.toPositionId}
+  })
+}
+
+const fillsPost = ({action}: OrderLineTable): boolean =>
+  action !== 'second' && kindsOfAction[action].includes('posting')
+
+/** Fills in the unit, title and type of the post where a line leaves them open. */
+export async function filledFromPosts(db: Reader, lines: readonly OrderLineTable[]): Promise<OrderLineTable[]> {
+  const posts = await postsOf(db, lines)
+  return lines.map((line) => {
+    const post = posts.get(line.toPositionId ?? '')
+    if (!post) return line
+    return {
+      ...line,
+      toUnitId: line.toUnitId ?? post.unitId,
+      toPositionTitle: line.toPositionTitle ?? post.title,
+      toPositionType: line.toPositionType ?? post.positionType,
+    }
+  })
+}
+
+/**
+ * What prevents lines from filling the posts they name: another line or another order fills the post on that day, or it
+ * cannot be filled.
+ */
+export async function postProblems(
+  db: Reader,
+  order: Pick<OrderTable, 'id' | 'effectiveOn'>,
+  named: readonly OrderLineTable[],
+  people: ReadonlyMap<string, OfficialRow>,
+): Promise<Map<string, Message[]>> {
+  // another title does not make a held or frozen number free
+  const untitled = (await withPosts(db, named, people)).map((line) => ({...line, toPositionTitle: null}))
+  const lines = await withPosts(db, untitled, people)
+  const repeated = repeatedIn(lines)
+  const held = await unfilled(db, lines, order.effectiveOn)
+  const numbers = [...new Set(lines.flatMap(({toPositionNumber}) => toPositionNumber ?? []).flatMap(numberWritings))]
+  const given = await postsGivenOn(db, order.id, numbers, order.effectiveOn)
+  return new Map(
+    lines.map((line) => {
+      const number = line.toPositionNumber
+      const other = number === null ? undefined : given.get(postKey(line))
+      const taken =
+        other === undefined ? [] : [{key: 'order.problem.postGiven', values: {number: number ?? '', order: other}}]
+      return [line.id, [...(repeated.get(line.id) ?? []), ...(held.get(line.id) ?? []), ...taken]]
+    }),
+  )
+}
+
+/**
+ * The problems by line: its post is abolished, frozen, or still held by somebody who does not leave before that day,
+ * whether by this order, by another one in force, or by retiring. Takes four queries, however many lines there are,
+ * and none if no line names a post.
+ */
+async function unfilled(db: Reader, lines: readonly OrderLineTable[], on: Day): Promise<Map<string, Message[]>> {
+  const posts = await postsOf(db, lines)
+  const found = new Map<string, Message[]>()
+  if (posts.size === 0) return found
+  const holdings = await holdingsOfPositions(db, [...posts.keys()])
+  const holders = [...new Set([...holdings.values()].flat().map(({officialId}) => officialId))]
+  const leaving = new Set(lines.filter(emptiesPost).map(({officialId}) => officialId))
+  for (const id of await leavingOn(db, holders, on)) leaving.add(id)
+  for (const [id, {retiresOn, status}] of await officialsByIds(db, holders))
+    if (status === leftService || (retiresOn !== null && retiresOn <= on)) leaving.add(id)
+  for (const {id, officialId, toPositionId} of lines) {
+    const post = posts.get(toPositionId ?? '')
+    if (!post) continue
+    const isHeld = holdings
+      .get(post.id)
+      ?.some((each) => each.officialId !== officialId && !leaving.has(each.officialId) && (!each.to || each.to > on))
+    const why = post.abolishedOn !== null ? 'Abolished' : post.frozen === 1 ? 'Frozen' : isHeld ? 'Held' : null
+    if (why !== null) found.set(id, [{key: `order.problem.post${why}`, values: {number: post.number}}])
+  }
+  return found
+}
+
+/** Problems with posts that two lines of the same order name. */
+function repeatedIn(lines: readonly OrderLineTable[]): Map<string, Message[]> {
+  const found = new Map<string, Message[]>()
+  const posts = Map.groupBy(
+    lines.filter(({toPositionNumber}) => toPositionNumber !== null),
+    postKey,
+  )
+  for (const [, [, ...others]] of posts)
+    for (const {id, toPositionNumber} of others)
+      found.set(id, [{key: 'order.problem.postTwice', values: {number: toPositionNumber ?? ''}}])
+  return found
+}
+
+/** Identifies a post: by its id if that is known, otherwise by its number and unit. */
+const postKey = ({
+  toPositionId,
+  toPositionNumber,
+  toUnitId,
+}: Pick<OrderLineTable, 'toPositionId' | 'toPositionNumber' | 'toUnitId'>): string =>
+  toPositionId ?? `${numberKey(toPositionNumber ?? '')} ${toUnitId}`
+
+type Post = {
+  id: string
+  number: string
+  unitId: string
+  title: string
+  positionType: string | null
+  frozen: number
+  abolishedOn: string | null
+}
+
+/** The posts that these lines name, by id. */
+async function postsOf(db: Reader, lines: readonly OrderLineTable[]): Promise<Map<string, Post>> {
+  const found = new Map<string, Post>()
+  await inBatches([...new Set(lines.flatMap(({toPositionId}) => toPositionId ?? []))], async (batch) => {
+    const rows = await db
+      .selectFrom('position')
+      .select(['id', 'number', 'unitId', 'title', 'positionType', 'frozen', 'abolishedOn'])
+      .where('id', 'in', batch)
+      .execute()
+    for (const row of rows) found.set(row.id, row)
+  })
+  return found
+}
+
+/** Those of these officials who leave their posts by an order in force, on this day or before. */
+async function leavingOn(db: Reader, officialIds: string[], on: Day): Promise<string[]> {
+  const found: string[] = []
+  await inBatches(officialIds, async (batch) => {
+    const rows = await db
+      .selectFrom('personnelOrderLine')
+      .innerJoin('personnelOrder', 'personnelOrder.id', 'personnelOrderLine.orderId')
+      .select(['personnelOrderLine.officialId', 'personnelOrderLine.action'])
+      .where('personnelOrderLine.officialId', 'in', batch)
+      .where('personnelOrder.state', '=', 'in-force')
+      .where('personnelOrder.effectiveOn', '<=', on)
+      .execute()
+    for (const row of rows) if (emptiesPost(row)) found.push(row.officialId)
+  })
+  return found
+}
+
+/**
+ * The posts that other orders, issued or under way, fill on a day. Maps `postKey` to the number or subject of the
+ * order.
+ */
+async function postsGivenOn(db: Reader, orderId: string, numbers: string[], on: Day) {
+  const found = new Map<string, string>()
+  await inBatches(numbers, async (batch) => {
+    const rows = await db
+      .selectFrom('personnelOrderLine')
+      .innerJoin('personnelOrder', 'personnelOrder.id', 'personnelOrderLine.orderId')
+      .select([
+        'personnelOrderLine.toPositionId',
+        'personnelOrderLine.toPositionNumber',
+        'personnelOrderLine.toUnitId',
+        'personnelOrder.number',
+        'personnelOrder.subject',
+      ])
+      .where('personnelOrderLine.toPositionNumber', 'in', batch)
+      .where('personnelOrder.effectiveOn', '=', on)
+      .where('personnelOrder.id', '<>', orderId)
+      .where('personnelOrder.state', 'in', ['proposed', 'approved', 'in-force', 'applied'])
+      .execute()
+    for (const row of rows) found.set(postKey(row), row.number ?? row.subject)
+  })
+  return found
+}

@@ -1,0 +1,118 @@
+// The pages to find officials for a draft, add them, and change or remove their lines.
+
+import {inWork, type Parts, type Work} from '#core'
+import {notFound, type Problem} from '#lib'
+import {paperKinds} from '#services/approvals'
+import {fullName} from '#thai'
+import {actionRoute, type Ctx, callerOf, type Done, formRoute, type Given, type Routes, show, wordsFor} from '#web'
+import {readForm} from '#web/fields'
+import {isConfirmed} from '../../official/unusual.ts'
+import {actingForm} from '../acting/acting.page.ts'
+import {actingLine, actsAs} from '../acting/acting.ts'
+import {draftSeen, orderOf} from '../order.routes.ts'
+import {actionSaid, lineOf, officialsByIds} from '../order.store.ts'
+import {linesShown, orderAddress, ordersAddress} from '../order.ts'
+import {renewalForm} from '../renewal/renewal.page.ts'
+import {lineOfRenewal, renewalLine} from '../renewal/renewal.ts'
+import type {OrderLineTable, OrderTable} from '../tables.ts'
+import {addLine, changeLine, removeLine, withinOffice} from './line.actions.ts'
+import {lineForm} from './line.page.ts'
+import {readFound} from './line.store.ts'
+import {type GivenLine, idAsked, newLine} from './line.ts'
+
+const lines = `${ordersAddress}/:id/lines`
+
+export function orderLineRoutes(router: Routes, parts: Parts): void {
+  formRoute(router, {
+    path: `${lines}/new`,
+    action: lines,
+    show: (ctx, given) => showLine(ctx, parts, given, null),
+    submit: (ctx) => submitLine(ctx, parts, 'lineAdded', null),
+  })
+  formRoute(router, {
+    path: `${lines}/:line/change`,
+    show: async (ctx, given) => showLine(ctx, parts, given, await lineSeen(ctx, parts)),
+    submit: async (ctx) => submitLine(ctx, parts, 'lineChanged', await lineSeen(ctx, parts)),
+  })
+  actionRoute(router, `${lines}/:line/removal`, async (ctx) => {
+    const line = await lineSeen(ctx, parts)
+    return written(ctx, parts, 'lineRemoved', line, (work) => removeLine(work, line.orderId, line.id))
+  })
+}
+
+export async function lineSeen(ctx: Ctx, parts: Parts): Promise<OrderLineTable> {
+  const {id} = await orderOf(ctx, parts)
+  const line = await lineOf(parts.db, id, String(ctx.params.line))
+  if (!line) throw notFound()
+  return line
+}
+
+/** `seen`: reads the order, and refuses if it is not in the state for this form. */
+export async function showLine(
+  ctx: Ctx,
+  parts: Parts,
+  given: Given,
+  row: OrderLineTable | null,
+  seen = draftSeen,
+): Promise<void> {
+  const order = await seen(ctx, parts)
+  const asked = ctx.query.q ?? ctx.state.body.q
+  const q = typeof asked === 'string' ? asked.trim().slice(0, 100) : ''
+  const named = idAsked(ctx.query.official ?? ctx.state.body.officialId)
+  const official = row ? (await officialsByIds(parts.db, [row.officialId])).get(row.officialId) : undefined
+  const found = {
+    ...(await readFound(parts, ctx.state.caller.ability, q, named)),
+    line: row && {row, name: official ? fullName(official) : ''},
+  }
+  const t = wordsFor(ctx)
+  const matters = [...(await paperKinds(parts.slices))].map(([value, {label}]) => ({value, label: t(label)}))
+  const does = await actionSaid(parts.db, order)
+  const form = actsAs(does ?? '')
+    ? actingForm(order, {...found, matters}, given, t)
+    : does === 'renew'
+      ? renewalForm(order, found, given, t)
+      : lineForm(order, does, found, given, t)
+  show(ctx, parts, 'personnel/order/line', form, given.status)
+}
+
+/** Each kind of order has its own form. The official of a line cannot be changed. `more`: as for `readForm`. */
+export async function readLine(
+  work: Work,
+  parts: Parts,
+  {order, line}: {order: OrderTable; line: OrderLineTable | null},
+  sent: Ctx['state']['body'],
+  more: Problem[] = [],
+): Promise<GivenLine> {
+  const does = (await actionSaid(work.db, order)) ?? ''
+  const body = line ? {...sent, officialId: line.officialId} : sent
+  if (actsAs(does)) {
+    const matters = [...(await paperKinds(parts.slices)).keys()]
+    return withinOffice(work, parts, readForm(actingLine(matters), body, more))
+  }
+  if (does === 'renew') return lineOfRenewal(readForm(renewalLine, body, more))
+  return {...readForm(newLine, body, more), confirmed: isConfirmed(body)}
+}
+
+async function submitLine(ctx: Ctx, parts: Parts, said: string, line: OrderLineTable | null): Promise<Done> {
+  const order = await orderOf(ctx, parts)
+  return written(ctx, parts, said, line, async (work) => {
+    const given = await readLine(work, parts, {order, line}, ctx.state.body)
+    return line ? changeLine(work, order.id, line.id, given) : addLine(work, order.id, given)
+  })
+}
+
+/** Leads back to the part of a long list where the line is. */
+export async function written(
+  ctx: Ctx,
+  parts: Parts,
+  said: string,
+  line: OrderLineTable | null,
+  act: (work: Work) => Promise<void>,
+): Promise<Done> {
+  const address = orderAddress(String(ctx.params.id))
+  const location = await inWork(parts, callerOf(ctx), async (work) => {
+    await act(work)
+    return line && line.place > linesShown ? `${address}?after=${line.place - 1}` : address
+  })
+  return {location, said: {key: `order.said.${said}`}}
+}

@@ -1,0 +1,85 @@
+// What is unusual in the lines of an order, for whoever types, proposes or signs it.
+
+import type {Reader, Translate} from '#core'
+import {invalid, type Message} from '#lib'
+import type {OfficialRow} from '../../official/official-row.ts'
+import {askBack, unusualValues} from '../../official/unusual.ts'
+import {departmentsOf} from '../../position/department.ts'
+import {holdersIn, seatOf} from '../../position/shared-post.store.ts'
+import {allUnits} from '../../unit/unit.store.ts'
+import {levelProblems} from '../effect/effect.ts'
+import {valuesGiven} from '../line-values.ts'
+import {officialsByIds} from '../order.store.ts'
+import {emptiesPost, undoes} from '../order.ts'
+import {onEveOf} from '../paper/paper.page.ts'
+import type {OrderLineTable, OrderTable} from '../tables.ts'
+
+/** A line with its official's values on the day before the order, and from its day on. */
+type Change = {line: OrderLineTable; before: OfficialRow; after: OfficialRow}
+
+async function changesOf(db: Reader, order: OrderTable, lines: readonly OrderLineTable[]): Promise<Change[]> {
+  const people = await officialsByIds(
+    db,
+    lines.map(({officialId}) => officialId),
+  )
+  const {postings, salaries} = await onEveOf(db, lines, order)
+  return lines.flatMap((line) => {
+    const row = people.get(line.officialId)
+    if (!row) return []
+    const before = {...row, ...postings.get(row.id), ...salaries.get(row.id), id: row.id}
+    return [{line, before, after: {...before, ...valuesGiven(line, order.effectiveOn)}}]
+  })
+}
+
+/**
+ * Checks a line that was typed into a form.
+ * @throws Refusal invalid for a level that the official cannot have, and for unusual values that were not confirmed
+ */
+export async function assertPlausible(db: Reader, order: OrderTable, line: OrderLineTable, confirmed = false) {
+  for (const {before, after} of await changesOf(db, order, [line])) {
+    const unusual = (confirmed ? [] : unusualValues(before, after, order.effectiveOn)).map(({field, message}) => ({
+      field: field === 'salary' ? 'toSalary' : 'toPositionTitle',
+      message,
+    }))
+    const impossible = levelProblems(line, before).map((message) => ({field: 'toPositionLevel', message}))
+    const problems = [...impossible, ...askBack(unusual)]
+    if (problems.length > 0) throw invalid(problems)
+  }
+}
+
+export type LineWarning = Pick<OrderLineTable, 'id' | 'place' | 'officialId'> & {messages: Message[]}
+
+export const warningText = ({messages}: LineWarning, t: Translate): string =>
+  messages.map(({key, values}) => t(key, values)).join(' · ')
+
+/** Another commander's penalty lowers pay on purpose. It is recorded as a change of salary, so its subject tells. */
+const penalty = /ลงโทษ|(ตัด|ลด)เงินเดือน/
+
+/** The lines with something unusual. It includes what forms do not ask back, because it is often right. */
+export async function lineWarnings(db: Reader, order: OrderTable, lines: readonly OrderLineTable[]) {
+  const changes = await changesOf(db, order, lines)
+  const sharing = await sharingNumbers(db, changes)
+  const mayPayLess = undoes(order.kind) || penalty.test(order.subject)
+  return changes.flatMap(({line, before, after}): LineWarning[] => {
+    const messages = unusualValues(before, after, order.effectiveOn).map(({message}) => message)
+    if (!mayPayLess && (after.salary ?? 0) < (before.salary ?? 0)) messages.push({key: 'order.paysLess'})
+    if (sharing.has(line))
+      messages.push({key: 'official.notice.postShared', values: {number: after.positionNumber ?? ''}})
+    return messages.length > 0 ? [{id: line.id, place: line.place, officialId: line.officialId, messages}] : []
+  })
+}
+
+/** The lines that give a number which somebody else keeps. For posts in the register, `postProblems` refuses that. */
+async function sharingNumbers(db: Reader, changes: readonly Change[]): Promise<Set<OrderLineTable>> {
+  const numbered = changes.filter(
+    ({line, before, after}) => line.toPositionId === null && after.positionNumber !== before.positionNumber,
+  )
+  if (numbered.length === 0) return new Set()
+  const departments = departmentsOf(await allUnits(db))
+  const wanted = new Set(numbered.map(({after}) => departments.get(after.unitId)))
+  const unitIds = [...departments.keys()].filter((id) => wanted.has(departments.get(id)))
+  const leaving = new Set(changes.filter(({line}) => emptiesPost(line)).map(({before}) => before.nationalIdIndex))
+  const staying = (await holdersIn(db, unitIds)).filter(({nationalIdIndex}) => !leaving.has(nationalIdIndex))
+  const seats = new Set(staying.map((holder) => seatOf(holder, departments)))
+  return new Set(numbered.filter(({after}) => seats.has(seatOf(after, departments))).map(({line}) => line))
+}

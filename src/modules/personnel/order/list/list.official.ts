@@ -1,0 +1,80 @@
+// The orders about an official, shown in his file to those who may read about his service.
+import {type Ability, can, type Reader, type Translate} from '#core'
+import type {Panel} from '#web'
+import {endOfDay, type Moment} from '../../entry/entry.ts'
+import type {OfficialRow} from '../../official/official-row.ts'
+import {orderAddress, stateBadge, writtenOrder} from '../order.ts'
+import {type IssuedOrder, issuedOrdersOf} from './list.store.ts'
+
+/** An order that the reader may know of. `readable`: he may also open it. */
+export type OrderKnown = {order: IssuedOrder; readable: boolean}
+
+/** Latest first. A secret order is included only if the reader may read the order itself. */
+export async function ordersKnown(db: Reader, ability: Ability, row: OfficialRow): Promise<OrderKnown[]> {
+  if (!can(ability, 'read', 'Official', row, 'enteredOn')) return []
+  return (await issuedOrdersOf(db, row.id))
+    .map((order) => ({order, readable: can(ability, 'read', 'Order', order)}))
+    .filter(({order, readable}) => readable || order.secret === 0)
+}
+
+const nameOf = (order: IssuedOrder, t: Translate): string =>
+  [t(`order.kind.${order.kind}`), writtenOrder(order)].filter(Boolean).join(' ')
+
+export function ordersPanel(orders: readonly OrderKnown[], t: Translate): Panel[] {
+  const items = orders.map(({order, readable}) => ({
+    id: order.id,
+    href: readable ? orderAddress(order.id) : null,
+    label: nameOf(order, t),
+    effectiveOn: order.effectiveOn,
+    issuer: order.issuer,
+    badge: stateBadge(order.state, t),
+  }))
+  return items.length === 0 ? [] : [{view: 'personnel/order/_of-official', model: modelOf(items, t)}]
+}
+
+const shownAtOnce = 6
+
+/** Shows the latest orders, with the others folded away. */
+const modelOf = <Item>(items: Item[], t: Translate) => {
+  const more = items.slice(shownAtOnce)
+  const folded = more.length === 0 ? null : {label: t('order.panelMore', {count: more.length}), items: more}
+  return {items: items.slice(0, shownAtOnce), folded}
+}
+
+/** The order behind each dated row or entry, by the id of the row. */
+const byRow = (orders: readonly OrderKnown[], say: (order: IssuedOrder) => string): Map<string, string> =>
+  new Map(orders.flatMap(({order}) => [order.lineId, order.backId].map((id) => [id, say(order)] as const)))
+
+export const ordersByRow = (orders: readonly OrderKnown[], t: Translate) =>
+  byRow(orders, (order) => t('order.restsOn', {order: nameOf(order, t), issuer: order.issuer}))
+
+/** The same with the number alone, or with the subject if there is no number. */
+export const numbersByRow = (orders: readonly OrderKnown[]) =>
+  byRow(
+    orders.filter(({order}) => order.state === 'applied'),
+    (order) => writtenOrder(order) ?? order.subject,
+  )
+
+/**
+ * Orders that wrote no row in his file, such as an order to act for somebody. For an earlier moment: those applied by
+ * then.
+ */
+export const ordersBeside = (
+  orders: readonly OrderKnown[],
+  wrote: (id: string) => boolean,
+  {moment, t}: {moment: Moment | null; t: Translate},
+) =>
+  orders
+    .filter(({order}) => !wrote(order.lineId) && !wrote(order.backId))
+    .filter(({order}) => moment === null || wasApplied(order, moment))
+    .map(({order}) => ({
+      on: order.effectiveOn,
+      what: t('order.told', {order: nameOf(order, t)}),
+      note: [...(order.state === 'in-force' ? [t('order.state.in-force')] : []), order.subject, order.issuer].join(
+        ' · ',
+      ),
+      quiet: order.state === 'cancelled' ? t('order.state.cancelled') : null,
+    }))
+
+const wasApplied = ({state, appliedAt, effectiveOn}: IssuedOrder, {asOf, knownOn}: Moment): boolean =>
+  state === 'applied' && effectiveOn <= asOf && (knownOn === null || (appliedAt ?? '') < endOfDay(knownOn))

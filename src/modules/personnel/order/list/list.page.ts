@@ -1,0 +1,112 @@
+import {type Caller, canSome, type Translate} from '#core'
+import {filtersPage} from '#web'
+import {addressOf, cursorOf} from '../../position/position-list.ts'
+import {orderAddress, ordersAddress, stateBadge, writtenOrder} from '../order.ts'
+import type {OrderTable} from '../tables.ts'
+import {type Choice, choiceNames, choices, fieldsOf, type OrderFilter, orderings, pageSize} from './list.ts'
+
+type Read = {
+  rows: OrderTable[]
+  counts: ReadonlyMap<string, number>
+  filter: OrderFilter
+  /** The name of the official whose orders are asked for. */
+  official: string | null
+  total: number
+  onFirst: boolean
+}
+
+export function ordersPage({rows, counts, filter, official, total, onFirst}: Read, {ability}: Caller, t: Translate) {
+  const page = rows.slice(0, pageSize)
+  const last = page.at(-1)
+  const title = t('order.title')
+  const drafts = canSome(ability, 'draft', 'Order')
+  const fields = fieldsOf(filter)
+  const next =
+    rows.length > pageSize && last
+      ? addressOf(ordersAddress, [...fields, ['after', cursorOf({key: last.effectiveOn, id: last.id})]])
+      : null
+  const chips = chipsOf(filter, official, t)
+  const narrowed = chips.length > 0 || filter.text !== ''
+  return {
+    title,
+    crumbs: [{label: title, href: null}],
+    lead: t('order.list.sentence', {count: total}),
+    add: drafts ? `${ordersAddress}/new` : null,
+    record: drafts ? `${ordersAddress}/recorded/new` : null,
+    search: {
+      action: ordersAddress,
+      q: filter.text,
+      label: t('order.search'),
+      placeholder: t('order.search'),
+      keep: fieldsOf(filter, 'q').map(([name, value]) => ({name, value})),
+    },
+    filters: {href: addressOf(`${ordersAddress}/filters`, fields), count: chips.length},
+    chips,
+    clear: ordersAddress,
+    tabs: orderings.map((ordering) => ({
+      label: t(`order.list.by.${ordering}`),
+      href: addressOf(ordersAddress, fieldsOf({...filter, ordering})),
+      current: ordering === filter.ordering,
+    })),
+    items: page.map((row) => ({
+      id: row.id,
+      href: orderAddress(row.id),
+      number: writtenOrder(row),
+      subject: row.subject,
+      kind: t(`order.kind.${row.kind}`),
+      issuer: row.issuer,
+      effectiveOn: row.effectiveOn,
+      people: counts.get(row.id) ?? 0,
+      badge: stateBadge(row.state, t),
+    })),
+    next,
+    total,
+    pager: {more: next !== null || !onFirst, first: onFirst ? null : addressOf(ordersAddress, fields), next},
+    export: total > 0 ? {href: addressOf(`${ordersAddress}/export.xlsx`, fields), count: total} : null,
+    empty: {
+      why: t(narrowed ? 'order.none' : 'order.list.empty'),
+      todo: drafts && !narrowed ? t('order.noneTodo') : null,
+      action: narrowed ? {label: t('list.clear'), href: ordersAddress} : null,
+    },
+  }
+}
+
+const named = (name: Choice, value: string, t: Translate): string => t(`order.${name}.${value}`)
+
+function chipsOf(filter: OrderFilter, official: string | null, t: Translate) {
+  const chip = (name: string, label: string) => ({label, href: addressOf(ordersAddress, fieldsOf(filter, name))})
+  return [
+    ...choiceNames.flatMap((name) => {
+      const value = filter.only[name]
+      return value ? [chip(name, named(name, value, t))] : []
+    }),
+    ...(filter.year === null ? [] : [chip('year', t('order.list.year', {year: String(filter.year)}))]),
+    ...(filter.officialId === null ? [] : [chip('official', official ?? t('order.official'))]),
+  ]
+}
+
+export function orderFiltersPage(filter: OrderFilter, years: number[], fetched: boolean, t: Translate) {
+  const fields = fieldsOf(filter)
+  const place = {
+    list: t('order.title'),
+    action: ordersAddress,
+    back: addressOf(ordersAddress, fields),
+    chosen: Object.fromEntries(fields),
+    count: chipsOf(filter, null, t).length,
+    keep: fields
+      .filter(([name]) => name === 'q' || name === 'order' || name === 'official')
+      .map(([name, value]) => ({name, value})),
+    fetched,
+  }
+  const options = (name: Choice) => choices[name].map((value) => ({value, label: named(name, value, t)}))
+  return filtersPage(
+    place,
+    [
+      {name: 'kind', label: 'order.kindTitle', options: options('kind')},
+      {name: 'state', label: 'order.stateTitle', options: options('state')},
+      {name: 'year', label: 'order.numberYear', options: years.map((year) => ({value: `${year}`, label: `${year}`}))},
+      {name: 'origin', label: 'order.originTitle', options: options('origin')},
+    ],
+    t,
+  )
+}

@@ -1,0 +1,63 @@
+import {canSome, type Parts} from '#core'
+import {forbidden} from '#lib'
+import {takeSheet} from '#services/exports'
+import {fullName} from '#thai'
+import {type Ctx, isFetched, queryOf, type Routes, show, wordsFor} from '#web'
+import {officialsNamed} from '../../position/position.store.ts'
+import {readPlace} from '../../position/position-list.ts'
+import {directoryFor} from '../../unit/unit-directory.ts'
+import {countLines} from '../order.store.ts'
+import {ordersAddress} from '../order.ts'
+import {orderFiltersPage, ordersPage} from './list.page.ts'
+import {countOrders, listOrders, yearsOfOrders} from './list.store.ts'
+import {pageSize, readOrderFilter} from './list.ts'
+import {ordersSheet} from './workbook.ts'
+
+/** The list of orders, its filters, and its export. */
+export function orderListRoutes(router: Routes, parts: Parts): void {
+  router.get(ordersAddress, (ctx) => showOrders(ctx as Ctx, parts))
+  router.get(`${ordersAddress}/filters`, (ctx) => showFilters(ctx as Ctx, parts))
+  router.get(`${ordersAddress}/export.xlsx`, (ctx) => sendWorkbook(ctx as Ctx, parts))
+}
+
+function readerOf(ctx: Ctx) {
+  const {ability} = ctx.state.caller
+  if (!canSome(ability, 'read', 'Order')) throw forbidden()
+  return ability
+}
+
+async function showOrders(ctx: Ctx, parts: Parts): Promise<void> {
+  const ability = readerOf(ctx)
+  const {db} = parts
+  const query = queryOf(ctx)
+  const filter = readOrderFilter(query)
+  const from = readPlace(query.after)
+  const rows = await listOrders(db, ability, filter, {from, limit: pageSize + 1})
+  const ids = rows.map(({id}) => id)
+  const {officialId} = filter
+  const official = officialId === null ? undefined : (await officialsNamed(db, ability, [officialId])).get(officialId)
+  const read = {
+    rows,
+    counts: await countLines(db, ids),
+    filter,
+    official: official ? fullName(official) : null,
+    total: await countOrders(db, ability, filter),
+    onFirst: from === null,
+  }
+  show(ctx, parts, 'personnel/order/index', ordersPage(read, ctx.state.caller, wordsFor(ctx)))
+}
+
+async function showFilters(ctx: Ctx, parts: Parts): Promise<void> {
+  const years = await yearsOfOrders(parts.db, readerOf(ctx))
+  const filter = readOrderFilter(queryOf(ctx))
+  show(ctx, parts, 'filters', orderFiltersPage(filter, years, isFetched(ctx), wordsFor(ctx)))
+}
+
+async function sendWorkbook(ctx: Ctx, parts: Parts): Promise<void> {
+  const ability = readerOf(ctx)
+  const [unitId = ''] = (await directoryFor(parts.db, ability)).keys()
+  const sheet = ordersSheet(parts, ability, readOrderFilter(queryOf(ctx)), unitId, wordsFor(ctx))
+  const taken = await takeSheet(parts, ctx.state.caller, sheet, {form: 'xlsx'})
+  ctx.attachment(`${sheet.name}.xlsx`)
+  ctx.body = Buffer.from(taken?.bytes ?? [])
+}

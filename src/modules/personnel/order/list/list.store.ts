@@ -1,0 +1,166 @@
+import {type Expression, type ExpressionBuilder, type SqlBool, sql} from 'kysely'
+import {type Ability, contains, type Database, inBatches, matches, type Reader, visible} from '#core'
+import {plainNumber, searchText} from '#thai'
+import type {Place} from '../../position/position-list.ts'
+import type {OrderAction, OrderState} from '../order.ts'
+import type {OrderTable} from '../tables.ts'
+import type {OrderFilter} from './list.ts'
+
+/** The orders that a reader may read and that match the filter. */
+function asked(db: Reader, ability: Ability, {text, year, officialId, only}: OrderFilter) {
+  let query = db.selectFrom('personnelOrder').where(visible(ability, 'read', 'Order', 'personnelOrder'))
+  const {kind, state, origin} = only
+  if (kind) query = query.where('kind', '=', kind as OrderTable['kind'])
+  if (state) query = query.where('state', '=', state as OrderTable['state'])
+  if (origin) query = query.where('origin', '=', origin as OrderTable['origin'])
+  if (year !== null) query = query.where('numberYear', '=', year)
+  if (officialId !== null)
+    query = query.where('id', 'in', (where) =>
+      where.selectFrom('personnelOrderLine').select('orderId').where('officialId', '=', officialId),
+    )
+  if (text === '') return query
+  // text without letters is an order number, not the number of a post, by which people could be found too
+  const person = /\p{L}/u.test(text) ? searchText(text) : ''
+  return query.where((where) => {
+    const found: Expression<SqlBool>[] = [matches(where.ref('subject'), text), ...numberSaid(text, where)]
+    if (person !== '')
+      found.push(
+        where(
+          'id',
+          'in',
+          where
+            .selectFrom('personnelOrderLine')
+            .select('orderId')
+            .where('officialId', 'in', (line) =>
+              line
+                .selectFrom('official')
+                .select('official.id')
+                .where(({ref}) => contains(ref('official.searchText'), person)),
+            ),
+        ),
+      )
+    return where.or(found)
+  })
+}
+
+/** Matches a part of the number, or number and year as in `12/2570`. */
+function numberSaid(text: string, where: ExpressionBuilder<Database, 'personnelOrder'>): Expression<SqlBool>[] {
+  const written = plainNumber(text)
+  const [, number, year] = /^(.+)\/(\d{4})$/.exec(written) ?? []
+  if (number === undefined) return [matches(where.ref('number'), written)]
+  return [where.and([where('number', 'in', [number.trim(), written]), where('numberYear', '=', Number(year))])]
+}
+
+/** Newest first, at most `limit` after a place. */
+export function listOrders(
+  db: Reader,
+  ability: Ability,
+  filter: OrderFilter,
+  {from, limit}: {from: Place | null; limit: number},
+): Promise<OrderTable[]> {
+  const query = asked(db, ability, filter).selectAll().orderBy('id', 'desc').limit(sql.lit(limit))
+  if (filter.ordering === 'recorded')
+    return query.$if(from !== null, (all) => all.where('id', '<', from?.id ?? '')).execute()
+  return query
+    .clearOrderBy()
+    .orderBy('effectiveOn', 'desc')
+    .orderBy('id', 'desc')
+    .$if(from !== null, (all) =>
+      all
+        .where('effectiveOn', '<=', from?.key ?? '')
+        .where((where) => where.or([where('effectiveOn', '<', from?.key ?? ''), where('id', '<', from?.id ?? '')])),
+    )
+    .execute()
+}
+
+export async function countOrders(db: Reader, ability: Ability, filter: OrderFilter): Promise<number> {
+  const {count} = await asked(db, ability, filter)
+    .select(({fn}) => fn.countAll<number>().as('count'))
+    .executeTakeFirstOrThrow()
+  return Number(count)
+}
+
+/** The years in the numbers of the orders that a reader may read, latest first. */
+export async function yearsOfOrders(db: Reader, ability: Ability): Promise<number[]> {
+  const rows = await db
+    .selectFrom('personnelOrder')
+    .select('numberYear')
+    .distinct()
+    .where(visible(ability, 'read', 'Order', 'personnelOrder'))
+    .where('numberYear', 'is not', null)
+    .orderBy('numberYear', 'desc')
+    .execute()
+  return rows.flatMap(({numberYear}) => numberYear ?? [])
+}
+
+export type UnderWay = ReadonlyMap<string, {orderId: string; state: OrderState}>
+
+/** Unfinished orders with one of these actions that the reader may read, by the official they are about. */
+export async function ordersUnderWay(
+  db: Reader,
+  ability: Ability,
+  officialIds: string[],
+  actions: readonly OrderAction[],
+): Promise<UnderWay> {
+  const found = new Map<string, {orderId: string; state: OrderState}>()
+  await inBatches(officialIds, async (batch) => {
+    const rows = await db
+      .selectFrom('personnelOrderLine')
+      .innerJoin('personnelOrder', 'personnelOrder.id', 'personnelOrderLine.orderId')
+      .select(['personnelOrderLine.officialId', 'personnelOrder.id as orderId', 'personnelOrder.state'])
+      .where('personnelOrderLine.officialId', 'in', batch)
+      .where('personnelOrderLine.action', 'in', actions)
+      .where('personnelOrder.state', 'in', ['draft', 'proposed', 'approved', 'in-force'])
+      .where(visible(ability, 'read', 'Order', 'personnelOrder'))
+      .orderBy('personnelOrder.id')
+      .execute()
+    for (const {officialId, ...order} of rows) found.set(officialId, order)
+  })
+  return found
+}
+
+/** The issued orders about an official, latest effective day first. */
+export const issuedOrdersOf = (db: Reader, officialId: string) =>
+  db
+    .selectFrom('personnelOrderLine')
+    .innerJoin('personnelOrder', 'personnelOrder.id', 'personnelOrderLine.orderId')
+    .selectAll('personnelOrder')
+    .select(['personnelOrderLine.id as lineId', 'personnelOrderLine.backId'])
+    .where('personnelOrderLine.officialId', '=', officialId)
+    .where('personnelOrder.issued', '=', 1)
+    .orderBy('personnelOrder.effectiveOn', 'desc')
+    .orderBy('personnelOrder.id', 'desc')
+    .execute()
+
+export type IssuedOrder = Awaited<ReturnType<typeof issuedOrdersOf>>[number]
+
+/** What applied orders did with these officials, latest effective day first. */
+export async function appliedLinesOf(db: Reader, officialIds: string[]) {
+  const lines = db
+    .selectFrom('personnelOrderLine')
+    .innerJoin('personnelOrder', 'personnelOrder.id', 'personnelOrderLine.orderId')
+    .selectAll('personnelOrderLine')
+    .select([
+      'personnelOrder.number',
+      'personnelOrder.numberYear',
+      'personnelOrder.effectiveOn',
+      'personnelOrder.secret',
+    ])
+    .where('personnelOrder.state', '=', 'applied')
+    .orderBy('personnelOrder.effectiveOn', 'desc')
+    .orderBy('personnelOrder.id', 'desc')
+  return await lines.where('personnelOrderLine.officialId', 'in', officialIds).execute()
+}
+
+export type AppliedLine = Awaited<ReturnType<typeof appliedLinesOf>>[number]
+
+/** The ids of those orders that are secret. */
+export const secretOrders = async (db: Reader, ids: string[]): Promise<Set<string>> => {
+  const rows = await db
+    .selectFrom('personnelOrder')
+    .select('id')
+    .where('secret', '=', 1)
+    .where('id', 'in', ids)
+    .execute()
+  return new Set(rows.map(({id}) => id))
+}

@@ -1,0 +1,71 @@
+// The list of orders as a workbook, with the same rows in the same order as on the page.
+import type {Ability, Parts, Translate} from '#core'
+import type {WrittenCell} from '#lib/sheets'
+import type {Sheet} from '#services/exports'
+import type {Place} from '../../position/position-list.ts'
+import {countLines} from '../order.store.ts'
+import {writtenOrder} from '../order.ts'
+import type {OrderTable} from '../tables.ts'
+import {listOrders} from './list.store.ts'
+import type {OrderFilter} from './list.ts'
+
+const stretch = 500
+
+const columns = [
+  'number',
+  'subject',
+  'kindTitle',
+  'issuer',
+  'originTitle',
+  'orderedOn',
+  'signedByName',
+  'signedByPost',
+  'effectiveOn',
+  'people',
+  'stateTitle',
+] as const
+
+/** `unitId` is the province under which the export is recorded in the trail. */
+export function ordersSheet({db}: Parts, ability: Ability, filter: OrderFilter, unitId: string, t: Translate): Sheet {
+  async function* rows(): AsyncGenerator<WrittenCell[], undefined> {
+    for (let from: Place | null = null; ; ) {
+      const some: OrderTable[] = await listOrders(db, ability, filter, {from, limit: stretch})
+      const counts = await countLines(
+        db,
+        some.map(({id}) => id),
+      )
+      for (const row of some) yield cellsOf(row, counts.get(row.id) ?? 0, t)
+      const last = some.at(-1)
+      if (!last || some.length < stretch) return
+      from = {id: last.id, key: last.effectiveOn}
+    }
+  }
+  return {
+    name: t('order.title'),
+    sheet: t('order.nav'),
+    headings: columns.map((column) => t(`order.${column}`)),
+    rows: rows(),
+    count: null,
+    told: (count) => ({
+      type: 'personnel.order.exported',
+      subject: 'Unit',
+      subjectId: unitId,
+      unitId,
+      after: {rows: count},
+    }),
+  }
+}
+
+const cellsOf = (row: OrderTable, people: number, t: Translate): WrittenCell[] => [
+  writtenOrder(row),
+  row.subject,
+  t(`order.kind.${row.kind}`),
+  row.issuer,
+  t(`order.origin.${row.origin}`),
+  row.orderedOn === null ? null : {date: row.orderedOn},
+  row.signedByName,
+  row.signedByPost,
+  {date: row.effectiveOn},
+  people,
+  t(`order.state.${row.state}`),
+]

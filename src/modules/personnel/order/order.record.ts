@@ -1,0 +1,22 @@
+import {canSome, type RecordKind} from '#core'
+import {readableLineIds} from './judged/judged.store.ts'
+import {draftableOrderIds, orders} from './order.store.ts'
+import {lineAddress, orderAddress} from './order.ts'
+
+export const orderRecords: Record<string, RecordKind> = {
+  ...orders.record,
+  /** A line of an order, as the results of rules name it. Its events are recorded with the order. */
+  OrderLine: {
+    label: 'order.oneLine',
+    readable: (db, ability) => (canSome(ability, 'read', 'OrderLine') ? readableLineIds(db, ability) : null),
+    href: lineAddress,
+  },
+  /** The workbooks sent for the annex of an order. Those who make orders may read them. */
+  OrderAnnex: {
+    label: 'annex.name',
+    readable: (db, ability) => (canSome(ability, 'draft', 'Order') ? draftableOrderIds(db, ability) : null),
+    href: orderAddress,
+    names: orders.names,
+    confidential: true,
+  },
+}

@@ -1,0 +1,217 @@
+import {type Ability, contains, inBatches, insertMany, noun, type Reader, visible, type Writer, withEvents} from '#core'
+import type {Day} from '#thai'
+import {type DatedKind, datedTables} from '../official/official-file.store.ts'
+import type {OfficialRow} from '../official/official-row.ts'
+import {disciplineKinds, type OrderAction, orderAddress, undoes, writtenOrder} from './order.ts'
+import type {OrderLineTable, OrderTable} from './tables.ts'
+
+/** Whoever may read an order may also read its events and scans. */
+export const orders = noun('personnelOrder', {
+  subject: 'Order',
+  event: 'personnel.order',
+  name: async (db, ids) => {
+    const rows = await db
+      .selectFrom('personnelOrder')
+      .select(['id', 'number', 'numberYear', 'subject'])
+      .where('id', 'in', ids)
+      .execute()
+    return new Map(rows.map((row) => [row.id, writtenOrder(row) ?? row.subject]))
+  },
+  page: {
+    label: 'order.one',
+    table: 'personnel_order',
+    href: orderAddress,
+    isSecret: async ({db}, id): Promise<boolean> => (await orderById(db, id))?.secret === 1,
+  },
+  as: {
+    kind: 'orderKind',
+    subject: 'orderSubject',
+    signedByName: 'signedBy',
+    signedByPost: 'position',
+    correctsOrderId: 'orderId',
+  },
+  // the event's type, time and actor; the page says why an order is held up, and how it cites a resolution
+  untold: ['origin', 'issued', 'state', 'heldUp', 'appliedAt', 'recordedBy', 'resolutionId'],
+})
+
+export const orderLines = withEvents('personnelOrderLine', {
+  subject: 'Order',
+  of: 'orderId',
+  event: 'personnel.order',
+  own: [],
+  as: {
+    toUnitId: 'unitId',
+    toPositionNumber: 'positionNumber',
+    toPositionTitle: 'positionTitle',
+    toPositionType: 'positionType',
+    toPositionLevel: 'positionLevel',
+    toDepartment: 'department',
+    toRegisterKeeper: 'registerKeeper',
+    toPayer: 'payer',
+    untilOn: 'toDay',
+  },
+  // not every reader of an order may see what its people are paid; the power or contract that a line gives has events
+  untold: ['backId', 'place', 'action', 'toPositionId', 'toSalary', 'details', 'heldBefore', 'appliedAt'],
+})
+
+/** The ids of the orders that somebody with this ability may draft. */
+export const draftableOrderIds = (db: Reader, ability: Ability) =>
+  db
+    .selectFrom('personnelOrder')
+    .select('personnelOrder.id')
+    .where(visible(ability, 'draft', 'Order', 'personnelOrder'))
+
+export const orderById = (db: Reader, id: string): Promise<OrderTable | undefined> =>
+  db.selectFrom('personnelOrder').selectAll().where('id', '=', id).executeTakeFirst()
+
+const approvingStep = (db: Reader, decisionId: string) =>
+  db
+    .selectFrom('decisionStep')
+    .select(['signature', 'signedOn'])
+    .where('decisionId', '=', decisionId)
+    .where('outcome', '=', 'approve')
+    .orderBy('round', 'desc')
+    .orderBy('place', 'desc')
+    .executeTakeFirst()
+
+/** The lines under the signature that approved a paper, the name in brackets first. Empty if nobody approved it. */
+export const approvingSignature = async (db: Reader, decisionId: string): Promise<string[]> =>
+  JSON.parse((await approvingStep(db, decisionId))?.signature ?? '[]') as string[]
+
+/** The day on which a paper was approved; null if nobody approved it. */
+export const approvalDay = async (db: Reader, decisionId: string | null): Promise<Day | null> =>
+  (decisionId === null ? undefined : await approvingStep(db, decisionId))?.signedOn ?? null
+
+/** The orders that another order may correct or cancel, newest first. */
+export const ordersToCorrect = (db: Reader, ability: Ability, limit: number): Promise<OrderTable[]> =>
+  db
+    .selectFrom('personnelOrder')
+    .selectAll()
+    .where(visible(ability, 'draft', 'Order', 'personnelOrder'))
+    .where('state', 'in', ['in-force', 'applied'])
+    .where('kind', 'not in', ['correct', 'cancel', ...disciplineKinds])
+    .orderBy('id', 'desc')
+    .limit(limit)
+    .execute()
+
+/** The province for which somebody with this ability makes orders; null if there is none. */
+export async function orderProvince(db: Reader, ability: Ability): Promise<{id: string; name: string} | null> {
+  const provinces = db
+    .selectFrom('unit')
+    .select(['id as unitId', 'name'])
+    .where('parentId', 'is', null)
+    .as('personnelOrder')
+  const found = await db
+    .selectFrom(provinces)
+    .select(['personnelOrder.unitId as id', 'personnelOrder.name'])
+    .where(visible(ability, 'draft', 'Order', 'personnelOrder'))
+    .orderBy('personnelOrder.unitId')
+    .executeTakeFirst()
+  return found ?? null
+}
+
+/** Issued orders whose day has come, earliest first. */
+export const dueOrders = (db: Reader, today: Day): Promise<OrderTable[]> =>
+  db
+    .selectFrom('personnelOrder')
+    .selectAll()
+    .where('state', '=', 'in-force')
+    .where('effectiveOn', '<=', today)
+    .orderBy('effectiveOn')
+    .orderBy('id')
+    .execute()
+
+/** The first day of the latest row of each kind; null if that row has no first day. */
+export type LatestDays = Partial<Record<DatedKind, Day | null>>
+
+/** The latest first day of each kind of dated row for these officials, including days in the future. */
+export async function latestDays(db: Reader, ids: string[], kinds: readonly DatedKind[]) {
+  const found = new Map<string, LatestDays>()
+  for (const kind of kinds)
+    await inBatches(ids, async (batch) => {
+      const rows = await db
+        .selectFrom(datedTables[kind])
+        .select(({fn}) => ['officialId', fn.max('validFrom').as('last')])
+        .where('officialId', 'in', batch)
+        .where('supersededAt', 'is', null)
+        .groupBy('officialId')
+        .execute()
+      for (const {officialId, last} of rows)
+        found.set(officialId, {...found.get(officialId), [kind]: last as Day | null})
+    })
+  return found
+}
+
+/** Officials by id, whoever asks. The page must check what the reader may see. */
+export async function officialsByIds(db: Reader, ids: string[]): Promise<Map<string, OfficialRow>> {
+  const found = new Map<string, OfficialRow>()
+  await inBatches(ids, async (batch) => {
+    for (const row of await db.selectFrom('official').selectAll().where('id', 'in', batch).execute())
+      found.set(row.id, row as OfficialRow)
+  })
+  return found
+}
+
+export const insertLines = (db: Writer, rows: OrderLineTable[]): Promise<void> =>
+  insertMany(db, 'personnelOrderLine', rows)
+
+export const linesOf = (db: Reader, orderId: string): Promise<OrderLineTable[]> =>
+  db.selectFrom('personnelOrderLine').selectAll().where('orderId', '=', orderId).orderBy('place').execute()
+
+export const lineOf = (db: Reader, orderId: string, id: string): Promise<OrderLineTable | undefined> =>
+  db.selectFrom('personnelOrderLine').selectAll().where('orderId', '=', orderId).where('id', '=', id).executeTakeFirst()
+
+/** Whether one of these orders has a line about an official. */
+export async function anyNames(db: Reader, orderIds: string[], officialId: string): Promise<boolean> {
+  const line = await db
+    .selectFrom('personnelOrderLine')
+    .select('id')
+    .where('orderId', 'in', orderIds)
+    .where('officialId', '=', officialId)
+    .limit(1)
+    .executeTakeFirst()
+  return line !== undefined
+}
+
+export type LinesAsked = {text: string; after: number; limit: number}
+
+/** The lines after a place whose official matches the text. */
+export const linesAfter = (db: Reader, orderId: string, {text, after, limit}: LinesAsked): Promise<OrderLineTable[]> =>
+  db
+    .selectFrom('personnelOrderLine')
+    .selectAll('personnelOrderLine')
+    .where('orderId', '=', orderId)
+    .where('place', '>', after)
+    .$if(text !== '', (query) =>
+      query
+        .innerJoin('official', 'official.id', 'personnelOrderLine.officialId')
+        .where(({ref}) => contains(ref('official.searchText'), text)),
+    )
+    .orderBy('place')
+    .limit(limit)
+    .execute()
+
+export const markLines = (db: Writer, orderId: string, appliedAt: string | null) =>
+  db.updateTable('personnelOrderLine').set({appliedAt}).where('orderId', '=', orderId).execute()
+
+/** What the lines of an order do; null for an order that only cancels another. */
+export async function actionSaid(db: Reader, {kind, correctsOrderId}: OrderTable): Promise<OrderAction | null> {
+  if (!undoes(kind)) return kind
+  const original = kind === 'correct' ? await orderById(db, correctsOrderId ?? '') : undefined
+  return original && !undoes(original.kind) ? original.kind : null
+}
+
+/** How many people are in each of these orders. */
+export async function countLines(db: Reader, orderIds: string[]): Promise<Map<string, number>> {
+  if (orderIds.length === 0) return new Map()
+  const rows = await db
+    .selectFrom('personnelOrderLine')
+    .select(({fn}) => ['orderId', fn.countAll<number>().as('count')])
+    .where('orderId', 'in', orderIds)
+    .groupBy('orderId')
+    .execute()
+  return new Map(rows.map(({orderId, count}) => [orderId, Number(count)]))
+}
+
+export const lineById = (db: Reader, id: string): Promise<OrderLineTable | undefined> =>
+  db.selectFrom('personnelOrderLine').selectAll().where('id', '=', id).executeTakeFirst()

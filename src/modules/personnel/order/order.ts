@@ -1,0 +1,177 @@
+// An order (คำสั่ง) changes an official's post, pay or service.
+import {z} from 'zod'
+import type {Translate} from '#core'
+import type {Message} from '#lib'
+import {writtenNumber} from '#services/registers'
+import {addDays, type Day} from '#thai'
+import {choice, optionalNumberText, optionalText, requiredText, thaiDate} from '#web/fields'
+import type {DatedKind} from '../official/official-file.store.ts'
+import {atWork, leftService, type OfficialStatus, suspended} from '../official/official-status.ts'
+
+export const orderMatter = 'personnel-order'
+
+/** The kind of the job that applies orders whose day has come. */
+export const applyOrdersJob = 'personnel.apply-orders'
+
+export const ordersAddress = '/personnel/orders'
+export const orderAddress = (id: string): string => `${ordersAddress}/${id}`
+/** The address of a line, which leads to its order. `/facts` is the form for what the law needs to know. */
+export const lineAddress = (id: string): string => `${ordersAddress}/lines/${id}`
+/** Begins an order from another list, such as that of contracts: its kind is chosen, and its first official is named. */
+export const startAddress = (kind: OrderKind, officialId: string): string =>
+  `${ordersAddress}/new?${new URLSearchParams({kind, official: officialId})}`
+
+/** So many lines the page of an order shows at once. */
+export const linesShown = 50
+
+/** What a line does with an official. */
+export const orderActions = [
+  'instate',
+  'relocate',
+  'transfer',
+  'promote',
+  'probation-passed',
+  'probation-failed',
+  'second',
+  'salary',
+  'resign',
+  'retire',
+  'end-contract',
+  'renew',
+  'act-in',
+  'act-for',
+  'delegate',
+] as const
+
+/** Orders of discipline, which no form makes: see `discipline/`. */
+export const disciplineKinds = ['punish', 'annul-penalty', 'suspend', 'remove-pending', 'bring-back'] as const
+export type DisciplineKind = (typeof disciplineKinds)[number]
+/** `reinstate`: he comes back to another post. */
+export type DisciplineAction = DisciplineKind | 'put-out' | 'reinstate'
+
+export const isDiscipline = (kind: string): boolean => disciplineKinds.some((each) => each === kind)
+
+export type OrderAction = (typeof orderActions)[number] | DisciplineAction
+
+export const orderKinds = [...orderActions, 'correct', 'cancel'] as const
+export type OrderKind = (typeof orderKinds)[number] | DisciplineAction
+
+/** Whether this kind of order undoes another one. */
+export const undoes = (kind: OrderKind): kind is 'correct' | 'cancel' => kind === 'correct' || kind === 'cancel'
+
+/** Whether this kind lets somebody act for another. */
+export const givesPower = (kind: OrderKind): boolean => kind === 'act-in' || kind === 'act-for' || kind === 'delegate'
+
+/** What the rules of law judge: appointments and resignations. */
+export const appoints: readonly OrderAction[] = ['instate', 'relocate', 'transfer', 'promote']
+export const resigns: readonly OrderAction[] = ['resign']
+
+/** The kinds of dated rows that each action writes. */
+export const kindsOfAction: Readonly<Record<OrderAction, readonly DatedKind[]>> = {
+  instate: ['posting', 'status', 'salary'],
+  relocate: ['posting', 'salary'],
+  transfer: ['posting', 'salary'],
+  promote: ['posting', 'salary'],
+  'probation-passed': [],
+  'probation-failed': ['status'],
+  second: ['posting', 'status'],
+  salary: ['salary'],
+  resign: ['status'],
+  retire: ['status'],
+  'end-contract': ['status'],
+  renew: [],
+  'act-in': [],
+  'act-for': [],
+  delegate: [],
+  punish: ['salary'],
+  'annul-penalty': ['salary'],
+  suspend: ['status'],
+  'remove-pending': ['status'],
+  'put-out': ['status', 'salary'],
+  'bring-back': ['status', 'salary'],
+  reinstate: ['posting', 'status', 'salary'],
+}
+
+/** The status that an action gives. */
+export const statusAfter: Partial<Record<OrderAction, OfficialStatus>> = {
+  instate: atWork,
+  second: 'ช่วยราชการ',
+  'probation-failed': leftService,
+  resign: leftService,
+  retire: leftService,
+  'end-contract': leftService,
+  suspend: suspended,
+  'remove-pending': leftService,
+  'put-out': leftService,
+  'bring-back': atWork,
+  reinstate: atWork,
+}
+
+/** The kinds of dated rows that a line writes. It writes one for pay only when it gives a salary. */
+export const kindsWritten = ({action, toSalary}: {action: OrderAction; toSalary: number | null}): DatedKind[] =>
+  kindsOfAction[action].filter((kind) => kind !== 'salary' || toSalary !== null)
+
+/** Whether this action ends an official's service. */
+export const leaves = (action: OrderAction): boolean => statusAfter[action] === leftService
+
+/** Whether the official gives up his present post. Somebody who is seconded keeps it. */
+export const emptiesPost = ({action}: {action: OrderAction}): boolean =>
+  leaves(action) || (action !== 'second' && kindsOfAction[action].includes('posting'))
+
+/** The day on which the values from before apply again; null if the change has no end. */
+export const backOn = ({action, untilOn}: {action: OrderAction; untilOn: Day | null}): Day | null =>
+  action === 'second' && untilOn !== null ? addDays(untilOn, 1) : null
+
+/** `own`: made, decided and numbered by the province. `recorded`: copied from the paper of a ministry or department. */
+export const orderOrigins = ['own', 'recorded'] as const
+export type OrderOrigin = (typeof orderOrigins)[number]
+
+/** The states, each with the tone in which it is shown. */
+const tones = {
+  draft: 'neutral',
+  proposed: 'attention',
+  approved: 'attention',
+  rejected: 'neutral',
+  /** Issued, but not applied yet. */
+  'in-force': 'info',
+  applied: 'good',
+  /** Undone by another order. */
+  cancelled: 'neutral',
+  /** Given up as a draft. */
+  discarded: 'neutral',
+} as const
+export type OrderState = keyof typeof tones
+export const orderStates = Object.keys(tones) as OrderState[]
+
+/**
+ * The states in which an order is judged. Drafts are included, so that problems show before they are proposed. An
+ * order that was discarded, rejected or cancelled binds nobody.
+ */
+export const binding: readonly OrderState[] = ['draft', 'proposed', 'approved', 'in-force', 'applied']
+
+export const stateBadge = (state: OrderState, t: Translate) => ({tone: tones[state], label: t(`order.state.${state}`)})
+
+/** Whose power an order uses, whoever signs it. */
+export const orderPowers = ['governor', 'department', 'ministry', 'other'] as const
+
+/** The number and year of an order; null before it has them. */
+export const writtenOrder = (order: {number: string | null; numberYear: number | null}): string | null =>
+  order.number === null ? null : writtenNumber({number: order.number, year: order.numberYear ?? 0})
+
+/** What prevents an order, at the line that is concerned. */
+export type LineProblem = {lineId: string; place: number; officialId: string; problems: Message[]}
+
+/** The version that a person saw: every step is refused when somebody else has changed the order since. */
+export const version = z.coerce.number().int().catch(0)
+export const orderStep = z.object({version})
+
+export const issue = z.object({
+  version,
+  manner: choice(['next', 'reserved', 'back-filled']),
+  number: optionalNumberText(6),
+  reason: optionalText(1000),
+  orderedOn: thaiDate(),
+  signedByName: requiredText(200),
+  signedByPost: requiredText(200),
+})
+export type Issue = z.output<typeof issue>

@@ -1,0 +1,53 @@
+// Finds the order behind a value in an official's file, so that neither a workbook nor a form writes over it.
+import type {Reader} from '#core'
+import type {Problem} from '#lib'
+import type {Correction} from '../official/change/index.ts'
+import {fieldsOfKind} from '../official/official-correction.ts'
+import type {DatedRows} from '../official/official-file.store.ts'
+import type {OfficialRow, OfficialValues} from '../official/official-row.ts'
+import {valuesGiven} from './line-values.ts'
+import {type AppliedLine, appliedLinesOf} from './list/list.store.ts'
+import {writtenOrder} from './order.ts'
+
+type ValueChange = {field: keyof OfficialValues; before: unknown; after: unknown}
+
+/**
+ * The order that gave the present value, if nobody has changed it since. `lines` are the latest first. A secondment
+ * that has ended gave back the value from before, so it only forbids a return to what it said.
+ */
+export function orderBehind({field, before, after}: ValueChange, lines: readonly AppliedLine[]): AppliedLine | null {
+  for (const line of lines) {
+    const given = valuesGiven(line, line.effectiveOn)[field]
+    if (given === undefined) continue
+    if (given === before) return line
+    if (line.action !== 'second') return null
+    if (given === after) return line
+  }
+  return null
+}
+
+/** What a correction would replace of the dated rows that orders wrote. A change from a later day replaces nothing. */
+export async function orderedProblems(db: Reader, row: OfficialRow, rows: DatedRows, steps: Correction['steps']) {
+  const replacing = steps.filter(({step}) => step.supersedes.length > 0)
+  const lines = replacing.length > 0 ? await appliedLinesOf(db, [row.id]) : []
+  return replacing
+    .flatMap(({kind, step, values}) => {
+      const replaced = rows[kind].find(({id}) => step.supersedes.includes(id))
+      return fieldsOfKind[kind].flatMap((field): Problem[] => {
+        const order = orderBehind({field, before: row[field], after: values[field]}, lines)
+        if (!order || order.effectiveOn !== replaced?.validFrom) return []
+        const isChanged = values[field] !== row[field]
+        if (!isChanged && step.validFrom === order.effectiveOn) return []
+        // whoever keeps the file may not be allowed to know of a secret order
+        const number = order.secret === 1 ? null : writtenOrder(order)
+        const key = `official.file.${number === null ? 'orderedSecret' : 'ordered'}`
+        return [
+          {
+            field: isChanged ? field : `${kind}Since`,
+            message: {key, values: {number: number ?? '', day: order.effectiveOn}},
+          },
+        ]
+      })
+    })
+    .filter(({field}, at, all) => all.findIndex((other) => other.field === field) === at)
+}

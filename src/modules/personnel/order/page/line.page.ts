@@ -1,0 +1,93 @@
+// One line on the page of an order: what was, what it changes, and what the reader may do with it.
+
+import {type Caller, can, type Translate} from '#core'
+import {fullName, type Lang} from '#thai'
+import {confirmButton} from '#web'
+import {officialAddress, postName} from '../../official/official.ts'
+import type {OfficialRow} from '../../official/official-row.ts'
+import type {PostingColumns} from '../../tables.ts'
+import type {Directory} from '../../unit/unit-directory.ts'
+import {powerWords} from '../acting/acting.ts'
+import {correctionAddress, isCorrectable} from '../correction/correction.ts'
+import {payWords} from '../discipline/index.ts'
+import {type LineWarning, warningText} from '../line/line.warnings.ts'
+import {orderAddress, undoes} from '../order.ts'
+import {type Eve, newPost} from '../paper/paper.page.ts'
+import {renewalWords} from '../renewal/renewal.ts'
+import type {OrderLineTable, OrderTable} from '../tables.ts'
+import {type Belonging, belongingWords} from '../transfer/transfer.ts'
+
+export type LinesRead = {
+  order: OrderTable
+  eve: Eve
+  directory: Directory
+  warnings: LineWarning[]
+  /** By line, for those who go to another department. */
+  belongings: ReadonlyMap<string, Belonging>
+}
+
+export const seesPayOf = (ability: Caller['ability'], row: OfficialRow): boolean =>
+  can(ability, 'read', 'Official', row, 'salary')
+
+/** `may`: the reader may change or remove the line, if the state of the order allows it. */
+type Reading = {ability: Caller['ability']; may: boolean; lang: Lang; t: Translate}
+
+export function lineItem(line: OrderLineTable, row: OfficialRow | undefined, read: LinesRead, reading: Reading) {
+  const {directory, order, warnings, eve} = read
+  const {ability, t} = reading
+  const name = row ? fullName(row) : ''
+  const mayFile = row !== undefined && can(ability, 'read', 'Official', row)
+  const seesPay = row !== undefined && seesPayOf(ability, row)
+  const unit = (id: string | null) => (id === null ? null : (directory.get(id)?.label ?? null))
+  const pay =
+    line.toSalary === null
+      ? null
+      : seesPay
+        ? t('order.changeOf.salary', {salary: line.toSalary})
+        : t('order.hiddenSalary')
+  const posting = (eve.postings.get(line.officialId) ?? {}) as Partial<PostingColumns>
+  const before = undoes(order.kind) ? [] : [postName(posting), unit(posting.unitId ?? null)]
+  const salary = eve.salaries.get(line.officialId)?.salary ?? null
+  const payBefore = before.length > 0 && line.toSalary !== null && seesPay ? salary : null
+  const warning = seesPay ? warnings.find(({id}) => id === line.id) : undefined
+  return {
+    id: line.id,
+    place: line.place,
+    name,
+    href: mayFile ? officialAddress(line.officialId) : null,
+    action: t(`order.kind.${line.action === 'annul-penalty' ? order.kind : line.action}`),
+    before: [
+      before.filter(Boolean).join(' '),
+      payBefore === null ? null : t('order.changeOf.salary', {salary: payBefore}),
+    ]
+      .filter(Boolean)
+      .join(' · '),
+    after: [
+      newPost(line, row ?? {}),
+      line.toPositionNumber === null ? null : t('order.changeOf.post', {number: line.toPositionNumber}),
+      powerWords(line, unit(line.toUnitId) ?? '', t) ?? unit(line.toUnitId),
+      ...belongingWords(read.belongings.get(line.id), t),
+      renewalWords(line, t),
+      pay,
+      seesPay ? payWords(line, t) : null,
+      line.untilOn === null ? null : t('order.changeOf.until', {day: line.untilOn}),
+    ]
+      .filter(Boolean)
+      .join(' · '),
+    warning: warning ? warningText(warning, t) : null,
+    ...waysOf(order, line, name, reading),
+  }
+}
+
+function waysOf(order: OrderTable, {id}: OrderLineTable, name: string, {may, t}: Reading) {
+  const inDraft = may && order.state === 'draft'
+  const at = `${inDraft ? orderAddress(order.id) : correctionAddress(order.id)}/lines/${id}`
+  const [change, removal] = [`${at}/change`, `${at}/removal`]
+  return {
+    change: inDraft ? change : null,
+    removal: inDraft
+      ? confirmButton({action: removal, label: t('order.line.remove'), what: t('order.line.removeWhat', {name})}, t)
+      : null,
+    correction: may && isCorrectable(order) ? {change, removal} : null,
+  }
+}

@@ -1,0 +1,190 @@
+import {type Caller, type Translate, translator} from '#core'
+import {decisionAddress} from '#services/approvals'
+import type {TimelineEvent} from '#services/history'
+import {formatDay, fullName, type Lang} from '#thai'
+import {confirmButton, type Panel} from '#web'
+import type {OfficialRow} from '../../official/official-row.ts'
+import {annexesAddress} from '../annex/annex.ts'
+import {correctionAddress, isCorrectable} from '../correction/correction.ts'
+import {mayDraft} from '../order.actions.ts'
+import {
+  isDiscipline,
+  type LineProblem,
+  linesShown,
+  orderAddress,
+  ordersAddress,
+  stateBadge,
+  writtenOrder,
+} from '../order.ts'
+import type {OrderLineTable, OrderTable} from '../tables.ts'
+import {type LinesRead, lineItem, seesPayOf} from './line.page.ts'
+
+export const problemsShown = 20
+
+export type OrderRead = LinesRead & {
+  /** Which lines to show: those with this part of a name, after this place. */
+  asked: {q: string; after: number}
+  /** One line more than the page shows tells that there is another page. */
+  lines: OrderLineTable[]
+  count: number
+  people: ReadonlyMap<string, OfficialRow>
+  /** Whether people can be added from a workbook. */
+  listed: boolean
+  /** Whether the order changes the reader's own file; then he may not discard the draft. */
+  aboutReader: boolean
+  problems: LineProblem[]
+  original: OrderTable | undefined
+  files: object[]
+  panels: Panel[]
+  history: {events: TimelineEvent[]; all: string | null}
+}
+
+export function orderPage(read: OrderRead, {ability, actor}: Caller, lang: Lang) {
+  const {order, lines, people, files, panels, history, original} = read
+  const t = translator(lang)
+  const address = orderAddress(order.id)
+  const drafts = mayDraft(ability, order.unitId)
+  const isDraft = drafts && order.state === 'draft'
+  const number = writtenOrder(order)
+  const title = number ? `${order.subject} (${number})` : order.subject
+  return {
+    title,
+    crumbs: [
+      {label: t('order.title'), href: ordersAddress},
+      {label: title, href: null},
+    ],
+    badge: stateBadge(order.state, t),
+    lead: `${t(`order.kind.${order.kind}`)} · ${order.issuer}`,
+    addLine: isDraft && order.kind !== 'cancel' ? `${address}/lines/new` : null,
+    addMany: isDraft && read.listed ? annexesAddress(order.id) : null,
+    propose: isDraft && order.origin === 'own' ? `${address}/proposal` : null,
+    issue: drafts && order.state === 'approved' ? `${address}/issue` : null,
+    enforce:
+      isDraft && order.origin === 'recorded'
+        ? confirmButton(
+            {
+              action: `${address}/enforcement`,
+              label: t('order.enforce.title'),
+              what: t('order.enforce.what'),
+              follows: read.warnings.length > 0 ? [t('order.warnings', {count: read.warnings.length})] : [],
+              version: order.version,
+            },
+            t,
+          )
+        : null,
+    print: order.origin === 'own' && !isDiscipline(order.kind) ? `${address}/print` : null,
+    menu: drafts ? menuOf(read, t) : [],
+    notice: noticeOf(read, t),
+    payNotice: payNoticeOf(read, ability, t),
+    facts: factsOf(order, original, lang, t),
+    ...linesPage(read, t),
+    lines: lines.slice(0, linesShown).map((line) => {
+      const may = drafts && line.officialId !== actor.officialId
+      return lineItem(line, people.get(line.officialId), read, {ability, may, lang, t})
+    }),
+    files,
+    scan: drafts && !isDiscipline(order.kind) ? `${address}/scans/new` : null,
+    panels,
+    history: history.events,
+    allHistory: history.all,
+  }
+}
+
+function menuOf({order, aboutReader}: OrderRead, t: Translate) {
+  const [address, correction] = [orderAddress(order.id), correctionAddress(order.id)]
+  const item = (label: string, href: string, icon: string) => ({label: t(`order.${label}`), href, icon})
+  if (isCorrectable(order))
+    return [
+      item('correction.title', correction, 'pencil'),
+      ...(order.kind === 'cancel' ? [] : [item('correction.add', `${correction}/lines/new`, 'plus')]),
+    ]
+  if (order.state !== 'draft') return []
+  return [
+    item('heading.title', `${address}/heading`, 'pencil'),
+    ...(aboutReader ? [] : [item('discard.title', `${address}/discard`, 'trash')]),
+  ]
+}
+
+/** The number of lines, the search by name, and the links to other pages of the list. */
+function linesPage({order, asked: {q, after}, lines, count}: OrderRead, t: Translate) {
+  const address = orderAddress(order.id)
+  const at = (more: Record<string, string>) => {
+    const given = Object.entries({q, ...more}).filter(([, value]) => value !== '')
+    return given.length === 0 ? address : `${address}?${new URLSearchParams(given)}`
+  }
+  const next = lines.length > linesShown ? at({after: String(lines[linesShown - 1]?.place)}) : null
+  const label = t('order.line.find')
+  return {
+    total: count,
+    next,
+    pager: {more: next !== null || after > 0, first: after > 0 ? at({}) : null, next},
+    search: count > linesShown || q !== '' ? {action: address, q, label, placeholder: label, keep: []} : null,
+    noLines: t(q === '' ? 'order.noLines' : 'order.line.notFound'),
+  }
+}
+
+/** The problems to solve before a draft can go on, or why an issued order could not take effect. */
+function noticeOf({order, problems, people}: OrderRead, t: Translate) {
+  if (isDiscipline(order.kind))
+    return {tone: 'info', title: t('order.secret'), text: t('order.ofDiscipline'), items: []}
+  if (problems.length === 0) return null
+  const more = problems.length - problemsShown
+  const lineAt = (id: string) => (order.state === 'draft' ? `${orderAddress(order.id)}/lines/${id}/change` : null)
+  return {
+    tone: 'attention',
+    title: t(order.state === 'in-force' ? 'order.heldUp' : 'order.checks'),
+    text: more > 0 ? t('order.checksMore', {shown: problemsShown, count: problems.length}) : null,
+    items: problems.slice(0, problemsShown).flatMap((line) =>
+      line.problems.map(({key, values}) => {
+        const row = people.get(line.officialId)
+        return {
+          text: t('order.atLine', {place: line.place, name: row ? fullName(row) : '', problem: t(key, values)}),
+          href: lineAt(line.lineId),
+        }
+      }),
+    ),
+  }
+}
+
+/** Names the lines with warnings on other pages of the list. Those on this page have a warning at their line. */
+function payNoticeOf({order, lines, warnings, people}: OrderRead, ability: Caller['ability'], t: Translate) {
+  const here = new Set(lines.slice(0, linesShown).map(({id}) => id))
+  const items = warnings.flatMap(({id, place, officialId}) => {
+    const row = people.get(officialId)
+    if (here.has(id) || !row || !seesPayOf(ability, row)) return []
+    return [
+      {text: t('order.place', {place, name: fullName(row)}), href: `${orderAddress(order.id)}?after=${place - 1}`},
+    ]
+  })
+  if (items.length === 0) return null
+  return {
+    tone: 'attention',
+    title: t('order.warningsElsewhere', {count: items.length}),
+    text: null,
+    items: items.slice(0, problemsShown),
+  }
+}
+
+function factsOf(order: OrderTable, original: OrderTable | undefined, lang: Lang, t: Translate) {
+  const fact = (label: string, value: string | null, href: string | null = null) => ({
+    label: t(`order.${label}`),
+    value,
+    href,
+    note: null,
+  })
+  const day = (of: string | null) => (of === null ? null : formatDay(of, lang, 'long'))
+  return [
+    fact('originTitle', t(`order.origin.${order.origin}`)),
+    fact('number', writtenOrder(order)),
+    fact('orderedOn', day(order.orderedOn)),
+    fact('signedByName', [order.signedByName, order.signedByPost].filter(Boolean).join(' ') || null),
+    fact('effectiveOn', day(order.effectiveOn)),
+    ...(order.cites === null ? [] : [fact('cites', order.cites)]),
+    ...(order.resolutionCited === null ? [] : [fact('resolutionCited', order.resolutionCited)]),
+    ...(original
+      ? [fact('correctsOrderId', writtenOrder(original) ?? original.subject, orderAddress(original.id))]
+      : []),
+    ...(order.decisionId ? [fact('decision', t('order.decision'), decisionAddress(order.decisionId))] : []),
+    fact('by', order.recordedByName),
+  ]
+}

@@ -1,0 +1,67 @@
+import {type Caller, type Parts, type Reader, translator} from '#core'
+import {filesFor} from '#services/files'
+import {timelineFor} from '#services/history'
+import {type Lang, searchText} from '#thai'
+import {panelsOf} from '#web'
+import {directoryFor} from '../../unit/unit-directory.ts'
+import {annexColumns} from '../annex/annex.ts'
+import {problemsBefore} from '../effect/effect.ts'
+import {lineWarnings} from '../line/line.warnings.ts'
+import {isAboutOneself} from '../order.actions.ts'
+import {actionSaid, countLines, linesAfter, linesOf, officialsByIds, orders} from '../order.store.ts'
+import {type LineProblem, linesShown, type OrderState} from '../order.ts'
+import {onEveOf} from '../paper/paper.page.ts'
+import type {OrderTable} from '../tables.ts'
+import {belongingsAfter} from '../transfer/transfer.store.ts'
+import {type OrderRead, orderPage, problemsShown} from './order.page.ts'
+
+/** Until an order has changed the files, a mistake in it can still be stopped. */
+const warnedStates: readonly OrderState[] = ['draft', 'proposed', 'approved', 'in-force']
+
+/** The page of an order, with some of its lines. */
+export async function orderShown(
+  parts: Parts,
+  caller: Caller,
+  order: OrderTable,
+  {q = '', after = ''}: Record<string, string | undefined>,
+  lang: Lang,
+) {
+  const {db} = parts
+  const {ability} = caller
+  const asked = {q: q.trim().slice(0, 100), after: /^\d{1,9}$/.test(after) ? Number(after) : 0}
+  const lines = await linesAfter(db, order.id, {...asked, text: searchText(asked.q), limit: linesShown + 1})
+  const problems = await problemsNow(parts, order)
+  const warnings = warnedStates.includes(order.state) ? await lineWarnings(db, order, await linesOf(db, order.id)) : []
+  const named = [...lines, ...problems.slice(0, problemsShown), ...warnings].map(({officialId}) => officialId)
+  const read: OrderRead = {
+    order,
+    asked,
+    lines,
+    count: (await countLines(db, [order.id])).get(order.id) ?? 0,
+    people: await officialsByIds(db, [...new Set(named)]),
+    eve: await onEveOf(db, lines, order),
+    belongings: await belongingsAfter(db, order, lines),
+    listed: await isListed(db, order),
+    directory: await directoryFor(db, ability),
+    aboutReader: await isAboutOneself(db, caller.actor, order),
+    problems,
+    warnings,
+    original: order.correctsOrderId === null ? undefined : await orders.one(db, ability, order.correctsOrderId),
+    files: await filesFor(parts, 'Order', order.id, translator(lang)),
+    panels: await panelsOf(parts, caller, {subject: 'Order', id: order.id}, lang),
+    history: await timelineFor(parts, caller, 'Order', order.id, lang),
+  }
+  return orderPage(read, caller, lang)
+}
+
+/** Whether people can be added to this order from a workbook. */
+async function isListed(db: Reader, order: OrderTable): Promise<boolean> {
+  const action = await actionSaid(db, order)
+  return action !== null && annexColumns(action) !== null
+}
+
+/** The problems of a draft as of today, or those that held up an issued order on its day. */
+async function problemsNow({db}: Parts, order: OrderTable): Promise<LineProblem[]> {
+  if (order.state === 'draft') return problemsBefore(db, order)
+  return order.heldUp === null ? [] : (JSON.parse(order.heldUp) as LineProblem[])
+}

@@ -1,0 +1,195 @@
+// The printed order of the province (คำสั่ง). Several people are listed in an annex (บัญชีแนบท้าย).
+import {type Caller, can, type Reader, translator} from '#core'
+import {type Drawn, type Named, type PaperForm, unkeptIn, withheld} from '#services/documents'
+import {addDays, type Day, formatBaht, formatDay, fullName} from '#thai'
+import {namesBorneOn} from '../../official/moment/moment.names.ts'
+import {holdingOn} from '../../official/moment/moment.store.ts'
+import {postName} from '../../official/official.ts'
+import type {PostingColumns} from '../../tables.ts'
+import {unitLetterheads} from '../../unit/unit-directory.ts'
+import {powerWords} from '../acting/acting.ts'
+import {linesOf, officialsByIds, orderById} from '../order.store.ts'
+import {kindsOfAction, orderAddress, orderKinds, writtenOrder} from '../order.ts'
+import {renewalWords} from '../renewal/renewal.ts'
+import type {OrderLineTable, OrderTable} from '../tables.ts'
+
+/** Official papers are in Thai for every reader. */
+const words = translator('th')
+const dots = '................'
+
+type UnitOf = (id: string | null) => string
+
+const baht = (satang: unknown, officialId: string): string =>
+  typeof satang === 'number' ? withheld(officialId, formatBaht(satang)) : ''
+
+/** Whose pay a reader may see in an order: what is withheld from the others is named by the official's id. */
+export async function paysSeen(db: Reader, {id}: OrderTable, {ability}: Caller): Promise<(what: string) => boolean> {
+  const lines = await linesOf(db, id)
+  const people = await officialsByIds(
+    db,
+    lines.map(({officialId}) => officialId),
+  )
+  return (what) => {
+    const row = people.get(what)
+    return row !== undefined && can(ability, 'read', 'Official', row, 'salary')
+  }
+}
+
+function oldPlace(posting: Partial<PostingColumns>, unitOf: UnitOf) {
+  const {positionNumber = null, unitId = null} = posting
+  return {
+    post: postName(posting),
+    number: positionNumber ?? '',
+    unit: unitOf(unitId),
+  }
+}
+
+function newPlace(line: OrderLineTable, posting: Partial<PostingColumns>, unitOf: UnitOf) {
+  const {toUnitId, untilOn, details} = line
+  const unit = unitOf(toUnitId)
+  const power = details === null ? null : powerWords(line, unit, words)
+  const contract = details === null ? null : renewalWords(line, words)
+  return {
+    post: joined(newPost(line, posting), power),
+    number: line.toPositionNumber ?? '',
+    unit: power === null ? unit : '',
+    more: joined(contract, untilOn === null ? null : `ถึงวันที่ ${formatDay(untilOn, 'th', 'long')}`),
+  }
+}
+
+export type Eve = Awaited<ReturnType<typeof onEveOf>>
+
+/** The posting and salary of everybody in an order on the day before it takes effect, by the official's id. */
+export async function onEveOf(db: Reader, lines: readonly OrderLineTable[], {effectiveOn}: OrderTable) {
+  const ids = lines.map(({officialId}) => officialId)
+  const eve = addDays(effectiveOn, -1)
+  return {
+    postings: await holdingOn(db, 'officialPosting', ids, eve),
+    salaries: await holdingOn(db, 'officialSalary', ids, eve),
+  }
+}
+
+type Post = Partial<Pick<PostingColumns, 'positionTitle' | 'positionType' | 'positionLevel'>>
+
+export const joined = (...parts: (string | null | undefined)[]): string => parts.filter(Boolean).join(' ')
+
+/** The new post. If the order leaves its level open, the official keeps the one he has. */
+export function newPost(line: OrderLineTable, {positionType = null, positionLevel = null}: Post): string {
+  const {action, toPositionTitle, toPositionType, toPositionLevel} = line
+  const isNamed = toPositionTitle !== null || toPositionType !== null
+  const keepsLevel = isNamed && toPositionLevel === null && (toPositionType ?? positionType) === positionType
+  return keepsLevel && action !== 'second' && kindsOfAction[action].includes('posting')
+    ? postName({positionTitle: toPositionTitle, positionType, positionLevel})
+    : postName({positionTitle: toPositionTitle, positionType: toPositionType, positionLevel: toPositionLevel})
+}
+
+export const orderForm: PaperForm = {
+  name: 'order',
+  view: 'personnel/order/print',
+  async draw(_, db, id, on) {
+    const order = await orderById(db, id)
+    return order ? drawOrder(db, order, on) : null
+  },
+  unkept: unkeptIn('order', 'personnelOrder', 'orderedOn', {origin: 'own', kind: orderKinds}),
+}
+
+const namesNow = async (db: Reader, ids: string[]): Promise<Map<string, string>> =>
+  new Map([...(await officialsByIds(db, ids))].map(([id, person]) => [id, fullName(person)]))
+
+async function drawOrder(db: Reader, order: OrderTable, on?: Day): Promise<Drawn> {
+  const lines = await linesOf(db, order.id)
+  const ids = lines.map(({officialId}) => officialId)
+  const people = on === undefined ? await namesNow(db, ids) : await namesBorneOn(db, ids, on)
+  const {postings, salaries} = await onEveOf(db, lines, order)
+  const unitIds = new Set([
+    ...lines.flatMap(({toUnitId}) => toUnitId ?? []),
+    ...[...postings.values()].map(({unitId}) => String(unitId)),
+  ])
+  const units = await unitLetterheads(db, [...unitIds], on)
+  const unitOf: UnitOf = (id) => (id === null ? '' : (units.get(id) ?? ''))
+  const items = lines.map((line) => {
+    const {officialId} = line
+    const posting = (postings.get(officialId) ?? {}) as Partial<PostingColumns>
+    return {
+      place: String(line.place),
+      name: people.get(officialId) ?? '',
+      old: oldPlace(posting, unitOf),
+      oldPay: baht(salaries.get(officialId)?.salary, officialId),
+      next: newPlace(line, posting, unitOf),
+      nextPay: baht(line.toSalary, officialId),
+    }
+  })
+  const original = order.correctsOrderId === null ? undefined : await orderById(db, order.correctsOrderId)
+  const named = (kind: string, names: Map<string, string>): Named[] =>
+    [...names].map(([id, name]) => ({kind, id, name}))
+  return {model: paperOf(order, items, original), named: [...named('Official', people), ...named('Unit', units)]}
+}
+
+type Item = {
+  place: string
+  name: string
+  old: {post: string; number: string; unit: string}
+  oldPay: string
+  next: {post: string; number: string; unit: string; more: string}
+  nextPay: string
+}
+
+function paperOf(order: OrderTable, items: Item[], original: OrderTable | undefined) {
+  const {issuer, number, numberYear, subject, effectiveOn, orderedOn, cites, resolutionCited} = order
+  const grounds = [
+    ...(cites === null ? [] : [`อาศัยอำนาจตาม ${cites}`]),
+    ...(resolutionCited === null ? [] : [`${cites === null ? 'ตาม' : 'และ'}${resolutionCited}`]),
+  ]
+  const kind = words(`order.kind.${order.kind}`)
+  const [only] = items
+  const written = `ที่ ${number ?? dots} / ${numberYear ?? dots}`
+  const undone = original ? `คำสั่ง${original.issuer} ที่ ${writtenOrder(original)} เรื่อง ${original.subject}` : ''
+  const said =
+    items.length > 1
+      ? `${kind}บุคลากร จำนวน ${items.length} ราย ดังบัญชีรายละเอียดแนบท้ายคำสั่งนี้`
+      : only
+        ? sentenceOf(only, kind)
+        : kind
+  return {
+    title: joined('คำสั่ง', issuer, 'เรื่อง', subject),
+    crumbs: [],
+    back: orderAddress(order.id),
+    head: `คำสั่ง${issuer}`,
+    written,
+    subject: `เรื่อง ${subject}`,
+    opening: joined(
+      ...grounds,
+      `${grounds.length === 0 ? issuer : 'จึง'}มีคำสั่ง${undone === '' ? `ให้${said}` : `${order.kind === 'cancel' ? 'ยกเลิก' : 'แก้ไข'} ${undone}`}`,
+    ),
+    also: undone !== '' && items.length > 0 ? `โดยให้${said}` : null,
+    from: `ทั้งนี้ ตั้งแต่วันที่ ${formatDay(effectiveOn, 'th', 'long')} เป็นต้นไป`,
+    ordered: `สั่ง ณ วันที่ ${orderedOn === null ? dots : formatDay(orderedOn, 'th', 'long')}`,
+    signer: order.signedByName ?? '                                              ',
+    post: order.signedByPost ?? `ผู้ว่าราชการ${issuer}`,
+    annex: items.length > 1 ? {title: `บัญชีรายละเอียดแนบท้ายคำสั่ง${issuer} ${written}`, items: items.map(rowOf)} : null,
+  }
+}
+
+const numbered = (number: string): string => (number === '' ? '' : `ตำแหน่งเลขที่ ${number}`)
+const paid = (pay: string): string => (pay === '' ? '' : `เงินเดือน ${pay} บาท`)
+
+const sentenceOf = ({name, old, next, nextPay}: Item, kind: string): string => {
+  const place = (of: Omit<Item['old'], 'more'>) => joined(of.post, numbered(of.number), of.unit)
+  // whoever enters service may be in the register already, in the post that the order gives him
+  const goes = place(next) !== '' && place(next) !== place(old)
+  return joined(
+    kind,
+    name,
+    old.post === '' ? null : `ตำแหน่ง ${place(old)}`,
+    goes ? `ไปดำรงตำแหน่งหรือปฏิบัติหน้าที่ ${place(next)}` : null,
+    paid(nextPay) === '' ? null : `ได้รับ${paid(nextPay)}`,
+    next.more,
+  )
+}
+
+const rowOf = ({place, name, old, oldPay, next, nextPay}: Item) => ({
+  place,
+  name,
+  was: joined(old.post, numbered(old.number), old.unit, paid(oldPay)),
+  becomes: joined(next.post, numbered(next.number), next.unit, paid(nextPay), next.more),
+})

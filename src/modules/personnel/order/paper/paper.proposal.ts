@@ -1,0 +1,125 @@
+// The paper on which an order is decided, with the list of its people.
+
+import {type Reader, type Translate, translator} from '#core'
+import {cell, figure, heading, namesSaid, type Paper, type PaperKind, lines as paragraphs} from '#services/approvals'
+import {formatBaht, formatDay} from '#thai'
+import {postName} from '../../official/official.ts'
+import {officialNames} from '../../official/official-records.store.ts'
+import type {PostingColumns} from '../../tables.ts'
+import {unitLetterheads} from '../../unit/unit-directory.ts'
+import {powerWords} from '../acting/acting.ts'
+import {lineWarnings, warningText} from '../line/line.warnings.ts'
+import {orderEnded} from '../order.actions.ts'
+import {linesOf, orderById} from '../order.store.ts'
+import {orderAddress} from '../order.ts'
+import {renewalWords} from '../renewal/renewal.ts'
+import type {OrderLineTable} from '../tables.ts'
+import {joined, newPost, onEveOf} from './paper.page.ts'
+
+export const orderPaper: PaperKind = {
+  label: 'order.one',
+  subject: 'Order',
+  isSecret: async (db, id) => (await orderById(db, id))?.secret === 1,
+  routes: [
+    {id: 'governor', label: 'order.route.governor', steps: [{office: 'governor', kind: 'decision'}]},
+    {
+      id: 'head-of-office',
+      label: 'order.route.head',
+      steps: [
+        {office: 'head-of-office', kind: 'opinion'},
+        {office: 'governor', kind: 'decision'},
+      ],
+    },
+  ],
+  href: orderAddress,
+  draw: drawOrder,
+  doubt: warningsBeside,
+  ended: orderEnded,
+}
+
+/** Official papers are in Thai for every reader. */
+const words = translator('th')
+
+/** Those who only pass the paper on read this too, so it has no amounts and nothing of a secret order. */
+async function warningsBeside(db: Reader, id: string, t: Translate): Promise<string | undefined> {
+  const order = await orderById(db, id)
+  const warnings = order?.secret === 0 ? await lineWarnings(db, order, await linesOf(db, id)) : []
+  return warnings.length > 0 ? t('order.warnings', {count: warnings.length}) : undefined
+}
+
+async function drawOrder(db: Reader, id: string, frozen?: Paper['names']): Promise<Paper | null> {
+  const order = await orderById(db, id)
+  if (!order) return null
+  const lines = await linesOf(db, id)
+  const ids = lines.map(({officialId}) => officialId)
+  const people = await officialNames(db, ids)
+  const {postings, salaries} = await onEveOf(db, lines, order)
+  const oldOf = ({officialId}: OrderLineTable) => (postings.get(officialId) ?? {}) as Partial<PostingColumns>
+  const unitIds = [order.unitId, ...lines.flatMap((line) => [line.toUnitId ?? [], oldOf(line).unitId ?? []].flat())]
+  const units = await unitLetterheads(db, [...new Set(unitIds)])
+  const {say, said} = namesSaid(frozen)
+  const unitOf = (unitId: string | null) => (unitId === null ? '' : say(unitId, units.get(unitId) ?? ''))
+  const nameOf = (officialId: string) => say(officialId, people.get(officialId) ?? '')
+  const warningsNow = (await lineWarnings(db, order, lines)).map((each) =>
+    words('order.atLine', {place: each.place, name: nameOf(each.officialId), problem: warningText(each, words)}),
+  )
+  // Warnings are frozen like names, because they also depend on other people's files. A paper from before papers had
+  // warnings and old salaries is drawn without them and can still be signed, unless there is something to warn of.
+  const warnings = paragraphs(say('warnings', warningsNow.join('\n')))
+  const showsOldPay = frozen === undefined || 'warnings' in frozen
+  const oldPay = ({officialId, toSalary}: OrderLineTable) =>
+    showsOldPay && toSalary !== null ? oldPayWords(salaries.get(officialId)?.salary) : ''
+  const kind = words(`order.kind.${order.kind}`)
+  const grounds = [
+    ...(order.cites === null ? [] : [{label: 'อาศัยอำนาจตาม', value: order.cites}]),
+    ...(order.resolutionCited === null ? [] : [{label: 'ตาม', value: order.resolutionCited}]),
+  ]
+  return {
+    unitId: order.unitId,
+    unitName: unitOf(order.unitId),
+    title: `ขออนุมัติออกคำสั่ง ${order.subject}`,
+    amount: null,
+    document: {
+      opening: `ขออนุมัติออกคำสั่ง${kind} เรื่อง ${order.subject} มีผลตั้งแต่วันที่ ${formatDay(order.effectiveOn, 'th', 'long')}`,
+      blocks: [
+        ...(grounds.length === 0 ? [] : [{kind: 'facts' as const, rows: grounds}]),
+        ...(warnings.length === 0 ? [] : [heading(words('order.warningsHeading')), ...warnings]),
+        {
+          kind: 'table',
+          head: [figure('ที่'), cell('ชื่อ'), cell('เดิม'), cell('ใหม่')],
+          rows: lines.map((line) => [
+            figure(String(line.place)),
+            cell(nameOf(line.officialId)),
+            cell(joined(placeWords(oldOf(line), unitOf(oldOf(line).unitId ?? null)), oldPay(line))),
+            cell(changeWords(line, oldOf(line), unitOf(line.toUnitId))),
+          ]),
+        },
+      ],
+      closing: 'จึงเรียนมาเพื่อโปรดพิจารณาอนุมัติ',
+    },
+    names: said,
+  }
+}
+
+const numbered = (number: string | null | undefined): string => (number ? `ตำแหน่งเลขที่ ${number}` : '')
+
+/** Where somebody is on the day before the order. */
+const placeWords = (old: Partial<PostingColumns>, unit: string): string =>
+  joined(postName(old), numbered(old.positionNumber), unit)
+
+const oldPayWords = (salary: unknown): string =>
+  typeof salary === 'number' ? `เงินเดือน ${formatBaht(salary)} บาท` : 'ทะเบียนไม่มีเงินเดือนเดิม'
+
+/** What a line changes, as the text of one cell. */
+function changeWords(line: OrderLineTable, old: Partial<PostingColumns>, unit: string): string {
+  const {toPositionNumber, toSalary, untilOn} = line
+  return joined(
+    words(`order.kind.${line.action}`),
+    newPost(line, old),
+    numbered(toPositionNumber),
+    powerWords(line, unit, words) ?? unit,
+    renewalWords(line, words),
+    toSalary === null ? '' : `เงินเดือน ${formatBaht(toSalary)} บาท`,
+    untilOn === null ? '' : `ถึงวันที่ ${formatDay(untilOn, 'th', 'long')}`,
+  )
+}

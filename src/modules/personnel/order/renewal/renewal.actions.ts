@@ -1,0 +1,92 @@
+// Checks renewals against the current contracts, and writes the new contracts when the order takes effect.
+import type {Reader, Work} from '#core'
+import type {Message} from '#lib'
+import {contractsOf, insertOrdered, supersedeEntry} from '../../entry/entry.store.ts'
+import {addedRow} from '../../entry/entry-batch.actions.ts'
+import {entryEvent, fieldsOfEntry} from '../../entry/entry-event.ts'
+import type {OfficialRow} from '../../official/official-row.ts'
+import {writtenOrder} from '../order.ts'
+import type {OrderLineTable, OrderTable} from '../tables.ts'
+import {obstacleOf, renewalOf} from './renewal.ts'
+
+const kind = 'contract'
+const isRenewal = ({action}: OrderLineTable): boolean => action === 'renew'
+
+/** The problems by line. Takes one query, however many lines there are, and none if nothing is renewed. */
+export async function renewalProblems(
+  db: Reader,
+  order: OrderTable,
+  lines: readonly OrderLineTable[],
+  people: ReadonlyMap<string, OfficialRow>,
+): Promise<Map<string, Message[]>> {
+  const renewals = lines.filter(isRenewal)
+  const contracts = await contractsOf(
+    db,
+    renewals.map(({officialId}) => officialId),
+  )
+  return new Map(
+    renewals.flatMap((line): [string, Message[]][] => {
+      const row = people.get(line.officialId)
+      return row ? [[line.id, obstacleOf(line, row, contracts.get(row.id) ?? [], order.effectiveOn)]] : []
+    }),
+  )
+}
+
+/**
+ * Writes the contracts of an order. Each has the id of its line, and keeps the pay group and insurance of the one
+ * before.
+ */
+export async function renewContracts(
+  work: Work,
+  order: OrderTable,
+  lines: readonly OrderLineTable[],
+  people: ReadonlyMap<string, OfficialRow>,
+): Promise<void> {
+  const renewals = lines.filter(isRenewal)
+  const contracts = await contractsOf(
+    work.db,
+    renewals.map(({officialId}) => officialId),
+  )
+  const rows = renewals.map((line) => {
+    const before = contracts.get(line.officialId)?.at(-1)?.details ?? {payGroup: null, insured: null}
+    const contractNumber = renewalOf(line)?.contractNumber ?? writtenOrder(order)
+    return {line, details: {...before, contractNumber}}
+  })
+  await insertOrdered(
+    work.db,
+    rows.map(({line: {id, officialId, untilOn: validTo}, details}) =>
+      addedRow(work, id, {officialId, kind, validFrom: order.effectiveOn, validTo, details}),
+    ),
+  )
+  for (const {line, details} of rows) {
+    const said = {kind, validFrom: order.effectiveOn, validTo: line.untilOn, details}
+    work.record({
+      ...entryEvent('recorded', {entryId: line.id, kind}, people.get(line.officialId)?.unitId ?? null),
+      after: {...fieldsOfEntry(said), orderId: order.id},
+    })
+  }
+}
+
+/** The contracts written by an order that is undone are no longer valid. */
+export async function undoRenewals(
+  work: Work,
+  lines: readonly OrderLineTable[],
+  reason: string,
+  people: ReadonlyMap<string, OfficialRow>,
+): Promise<void> {
+  for (const {id, officialId} of lines.filter(isRenewal)) {
+    await supersedeEntry(work.db, id, {at: work.now, name: work.actor.name, removed: {reason}})
+    const unitId = people.get(officialId)?.unitId ?? null
+    work.record({...entryEvent('removed', {entryId: id, kind}, unitId), reason})
+  }
+}
+
+/** The renewals whose contract was corrected or followed by another one since. */
+export async function restingOnRenewals(db: Reader, lines: readonly OrderLineTable[]): Promise<OrderLineTable[]> {
+  const renewals = lines.filter(isRenewal)
+  const contracts = await contractsOf(
+    db,
+    renewals.map(({officialId}) => officialId),
+  )
+  return renewals.filter(({id, officialId}) => contracts.get(officialId)?.at(-1)?.id !== id)
+}

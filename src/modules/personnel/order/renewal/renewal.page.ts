@@ -1,0 +1,20 @@
+import type {Translate} from '#core'
+import type {FieldDefinition, Given} from '#web'
+import {type LineAsked, lineFormPage} from '../line/line.page.ts'
+import type {OrderTable} from '../tables.ts'
+
+/** Whose contract is renewed and until when. */
+export function renewalForm(order: OrderTable, asked: LineAsked, given: Given, t: Translate) {
+  const fields: FieldDefinition[] = [
+    {name: 'untilOn', kind: 'date', label: 'order.renewal.untilOn'},
+    {
+      name: 'contractNumber',
+      kind: 'text',
+      label: 'order.renewal.contractNumber',
+      help: 'order.renewal.contractNumberHelp',
+      optional: true,
+      max: 60,
+    },
+  ]
+  return lineFormPage(order, asked, {title: t('order.renewal.title'), lead: t('order.renewal.lead'), fields}, given, t)
+}

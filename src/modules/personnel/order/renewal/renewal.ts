@@ -1,0 +1,58 @@
+// Orders that renew the contract of a government employee (พนักงานราชการ): the new contract begins after the present
+// one.
+
+import {z} from 'zod'
+import type {Translate} from '#core'
+import type {Message} from '#lib'
+import {addYears, type Day} from '#thai'
+import {optionalText, requiredText, thaiDate} from '#web/fields'
+import type {Entry} from '../../entry/entry.ts'
+import {yearsAhead} from '../../entry/entry-form.ts'
+import type {OfficialRow} from '../../official/official-row.ts'
+import {type NewLine, openLine} from '../line/line.ts'
+import type {OrderLineTable} from '../tables.ts'
+
+/** The kind of staff that has contracts. */
+export const contracted = 'พนักงานราชการ'
+
+/** What a renewal needs besides the official and the last day. */
+export type Renewal = {contractNumber: string | null}
+
+export const renewalLine = z.object({
+  officialId: requiredText(26),
+  contractNumber: optionalText(60),
+  untilOn: thaiDate(),
+})
+export type RenewalLine = z.output<typeof renewalLine>
+
+/** Turns it into a line like those of other orders, with the contract in its details. */
+export const lineOfRenewal = ({officialId, untilOn, contractNumber}: RenewalLine): NewLine & {details: Renewal} => ({
+  ...openLine(officialId),
+  untilOn,
+  details: {contractNumber},
+})
+
+export const renewalOf = ({action, details}: Pick<OrderLineTable, 'action' | 'details'>): Renewal | null =>
+  action !== 'renew' || details === null ? null : (JSON.parse(details) as Renewal)
+
+/** The number of the new contract in words; null if the line renews none. */
+export function renewalWords(line: Pick<OrderLineTable, 'action' | 'details'>, t: Translate): string | null {
+  const number = renewalOf(line)?.contractNumber ?? null
+  return number === null ? null : t('order.renewal.contract', {number})
+}
+
+/** What prevents a renewal. `contracts` are the valid contracts of the official. */
+export function obstacleOf(
+  {untilOn}: Pick<OrderLineTable, 'untilOn'>,
+  {personnelType}: Pick<OfficialRow, 'personnelType'>,
+  contracts: readonly Pick<Entry, 'validFrom' | 'validTo'>[],
+  on: Day,
+): Message[] {
+  if (personnelType !== contracted) return [{key: 'order.problem.notContracted'}]
+  if (untilOn === null) return [{key: 'order.problem.untilMissing'}]
+  if (untilOn > addYears(on, yearsAhead)) return [{key: 'entry.problem.farAhead', values: {day: untilOn}}]
+  const clash = contracts.find(({validFrom, validTo}) => (validFrom ?? '') <= untilOn && (validTo ?? '9') >= on)
+  return clash
+    ? [{key: 'order.problem.contractRuns', values: {from: clash.validFrom ?? '', to: clash.validTo ?? ''}}]
+    : []
+}

@@ -1,0 +1,120 @@
+import {inBatches, type Reader} from '#core'
+import type {Message} from '#lib'
+import {entriesOfKind} from '../../entry/entry.store.ts'
+import {directoryOn} from '../../unit/unit-directory.ts'
+import {withPosts} from '../line/line.posts.store.ts'
+import {linesOf, officialsByIds} from '../order.store.ts'
+import {appoints} from '../order.ts'
+import type {OrderLineTable, OrderTable} from '../tables.ts'
+import {type Belonging, type Transfer, transferOf} from './transfer.ts'
+
+type Lines = readonly OrderLineTable[]
+
+const appointing = (lines: Lines) => lines.filter(({action}) => appoints.includes(action))
+const belongingsOf = (db: Reader, lines: Lines) =>
+  entriesOfKind(
+    db,
+    lines.map(({officialId}) => officialId),
+    'belonging',
+  )
+
+/** Where lines that have not taken effect would make their officials belong, by line. */
+export async function transfersOf(db: Reader, order: OrderTable, all: Lines): Promise<Map<string, Transfer>> {
+  const found = new Map<string, Transfer>()
+  const people = await officialsByIds(
+    db,
+    appointing(all).map(({officialId}) => officialId),
+  )
+  if (people.size === 0) return found
+  const lines = await withPosts(db, appointing(all), people)
+  const entries = await belongingsOf(db, lines)
+  const undone = new Set((order.correctsOrderId ? await linesOf(db, order.correctsOrderId) : []).map(({id}) => id))
+  const posts = await postsById(
+    db,
+    lines.flatMap((line) => [line.toPositionId ?? '', people.get(line.officialId)?.positionId ?? '']),
+  )
+  const {ministryOf, postsAround} = await officesOf(db, lines)
+  for (const line of lines) {
+    const row = people.get(line.officialId)
+    const own = entries
+      .get(line.officialId)
+      ?.findLast(({entryId, validFrom}) => !undone.has(entryId) && (validFrom ?? '') <= order.effectiveOn)
+    // what HR has entered for that very day stands
+    if (!row || own?.validFrom === order.effectiveOn) continue
+    const named = posts.get(line.toPositionId)
+    const transfer = transferOf(line, {
+      was: belongingIn(own?.details, posts.get(row.positionId)),
+      posts: named ? [named] : postsAround(line.toUnitId),
+      ministries: {from: ministryOf(row.unitId), to: ministryOf(line.toUnitId ?? row.unitId)},
+    })
+    if (transfer) found.set(line.id, transfer)
+  }
+  return found
+}
+
+const columns = ['ministry', 'department', 'administration', 'registerKeeper', 'payer'] as const
+
+/** What the official's own file says takes precedence over what his post says. */
+const belongingIn = (own?: Record<string, unknown>, post?: Belonging) =>
+  Object.fromEntries(columns.map((name) => [name, own?.[name] ?? post?.[name] ?? null])) as Belonging
+
+async function postsById(db: Reader, ids: string[]) {
+  const found = new Map<string | null, Belonging>()
+  await inBatches([...new Set(ids)], async (batch) => {
+    for (const row of await db
+      .selectFrom('position')
+      .select(['id', ...columns])
+      .where('id', 'in', batch)
+      .execute())
+      found.set(row.id, row)
+  })
+  return found
+}
+
+/** Units do not know their department, but the posts of their office do. */
+async function officesOf(db: Reader, lines: Lines) {
+  const units = await directoryOn(db)
+  const officeOf = (unitId: string | null) => units.get(unitId ?? '')?.officeId
+  const offices = new Set(lines.map(({toUnitId}) => officeOf(toUnitId)))
+  const posts: (Belonging & {unitId: string})[] = []
+  await inBatches(
+    [...units.keys()].filter((id) => offices.has(officeOf(id))),
+    async (batch) => {
+      const open = db.selectFrom('position').where('unitId', 'in', batch).where('abolishedOn', 'is', null)
+      posts.push(
+        ...(await open
+          .select(['unitId', ...columns])
+          .distinct()
+          .execute()),
+      )
+    },
+  )
+  const byOffice = Map.groupBy(posts, ({unitId}) => officeOf(unitId))
+  return {
+    ministryOf: (unitId: string) => units.get(unitId)?.ministry ?? null,
+    postsAround: (unitId: string | null) => byOffice.get(officeOf(unitId)) ?? [],
+  }
+}
+
+/** What HR has to say before a transfer goes on, by line. */
+export async function transferQuestions(db: Reader, order: OrderTable, lines: Lines): Promise<Map<string, Message[]>> {
+  const transfers = await transfersOf(
+    db,
+    order,
+    lines.filter(({action}) => action === 'transfer'),
+  )
+  return new Map([...transfers].map(([id, {open}]) => [id, open.map((name) => ({key: `order.problem.open.${name}`}))]))
+}
+
+/** The valid entries that these lines wrote; each has the id of its line as `entryId`. */
+export async function belongingsWritten(db: Reader, lines: Lines) {
+  const entries = await belongingsOf(db, appointing(lines))
+  return lines.flatMap(({id, officialId}) => entries.get(officialId)?.find(({entryId}) => entryId === id) ?? [])
+}
+
+/** What the lines wrote or will write, by line. */
+export async function belongingsAfter(db: Reader, order: OrderTable, lines: Lines): Promise<Map<string, Belonging>> {
+  return order.appliedAt === null
+    ? new Map([...(await transfersOf(db, order, lines))].map(([id, {to}]) => [id, to]))
+    : new Map((await belongingsWritten(db, lines)).map(({entryId, details}) => [entryId, belongingIn(details)]))
+}

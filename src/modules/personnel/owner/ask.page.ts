@@ -1,0 +1,110 @@
+// The pages on which an official says what in his file is wrong. They have the same fields as HR's own forms.
+
+import type {Translate} from '#core'
+import {acceptedFiles} from '#lib/file-kinds'
+import {type FieldDefinition, formPage, type Given} from '#web'
+import {entryFields, storedValues as storedEntry} from '../entry/entry.page.ts'
+import {type Entry, entriesOn} from '../entry/entry.ts'
+import {paperKinds} from '../entry/entry-files.ts'
+import {type EntryKind, entryKind, entryKinds} from '../entry/entry-kind.ts'
+import {daysOf, type Words, whatOf} from '../entry/entry-words.ts'
+import {correctionSections, storedValues} from '../official/change/index.ts'
+import {officialAddress} from '../official/official.ts'
+import type {OfficialRow} from '../official/official-row.ts'
+import {askableFields} from './correction-request.ts'
+
+export const aboutWords = (about: string, t: Translate): string =>
+  about === 'file' ? t('entry.owner.aboutFile') : t(`entry.kind.${about}.title`)
+
+const base = (row: OfficialRow) => `${officialAddress(row.id)}/correction-requests`
+
+const above = (row: OfficialRow, t: Translate) => [
+  {label: t('entry.owner.title'), href: `${officialAddress(row.id)}/owner`},
+]
+
+/** `GET /personnel/officials/:id/correction-requests/new`: asks which part of the file is wrong. */
+export function askPage(row: OfficialRow, entries: readonly Entry[], today: string, words: Words) {
+  const {t} = words
+  const title = t('entry.owner.ask')
+  const kinds = entryKinds.filter((kind) => !kind.narrow && (kind.of === undefined || kind.of === row.personnelType))
+  return {
+    title,
+    crumbs: [...above(row, t), {label: title, href: null}],
+    lead: t('entry.owner.askWhich'),
+    file: {label: t('entry.owner.aboutFile'), href: `${base(row)}/file`},
+    parts: kinds.map((kind) => ({
+      title: t(`entry.kind.${kind.name}.title`),
+      items: entriesOn(ofKind(entries, kind), kind, {asOf: today, knownOn: null}, true).map(({entry}) => ({
+        what: whatOf(kind, entry, words),
+        days: daysOf(entry, words),
+        href: `${base(row)}/${kind.name}/${entry.entryId}`,
+      })),
+      missing: `${base(row)}/${kind.name}`,
+    })),
+  }
+}
+
+const ofKind = (entries: readonly Entry[], {name}: EntryKind) => entries.filter(({kind}) => kind === name)
+
+/** The first values of the form: the entry, or the other fields of the file, as they are now. */
+export function stoodOf(row: OfficialRow, about: string, entry: Entry | null, words: Words): Record<string, string> {
+  const kind = entryKind(about)
+  if (kind) return entry ? storedEntry(kind, entry, words) : {}
+  return storedValues(row, words.lang) as Record<string, string>
+}
+
+const request: FieldDefinition = {
+  name: 'request',
+  kind: 'textarea',
+  label: 'entry.owner.request',
+  help: 'entry.owner.requestHelp',
+  max: 4000,
+}
+
+const evidence: FieldDefinition = {
+  name: 'document',
+  kind: 'file',
+  label: 'entry.document',
+  help: 'official.document.help',
+  accept: acceptedFiles([...paperKinds]),
+  optional: true,
+}
+
+const fileFields = (t: Translate): FieldDefinition[] =>
+  correctionSections([], t)
+    .flatMap(({fields}) => fields)
+    .filter(({name}) => (askableFields as readonly string[]).includes(name))
+
+type Asking = {row: OfficialRow; about: string; entry: Entry | null; given: Given}
+
+export function askForm({row, about, entry, given}: Asking, words: Words) {
+  const {t} = words
+  const kind = entryKind(about)
+  const address = `${base(row)}/${about}${entry ? `/${entry.entryId}` : ''}`
+  const lead = about === 'file' ? 'askFileLead' : entry ? 'askEntryLead' : 'askMissingLead'
+  return formPage(
+    {
+      title: kind ? t(`entry.kind.${kind.name}.title`) : t('entry.owner.aboutFile'),
+      above: [...above(row, t), {label: t('entry.owner.ask'), href: `${base(row)}/new`}],
+      lead: t(`entry.owner.${lead}`),
+      verb: t('entry.owner.askSubmit'),
+      action: address,
+      back: `${base(row)}/new`,
+    },
+    [...(kind ? entryFields(kind, t) : fileFields(t)), request, evidence],
+    given,
+    t,
+    stoodOf(row, about, entry, words),
+  )
+}
+
+export const labelOf = (about: string, field: string, t: Translate): string =>
+  about === 'file'
+    ? t(`official.field.${field}`)
+    : t(/^valid(From|To)$/.test(field) ? `entry.${field}.${about}` : `entry.field.${about}.${field}`)
+
+/** A value for people to read: for a choice, its label. */
+export function valueWords(about: string, field: string, value: string, t: Translate): string {
+  const isChoice = entryKind(about)?.fields.some(({name, values}) => name === field && values?.includes(value))
+  return isChoice ? t(`entry.value.${field}.${value}`) : value
+}

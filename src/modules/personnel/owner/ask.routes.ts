@@ -1,0 +1,75 @@
+import {can, inWork, type Parts} from '#core'
+import {forbidden, idPattern, notFound} from '#lib'
+import {type Ctx, callerOf, formRoute, type Given, type Routes, show, wordsFor} from '#web'
+import {withEducation} from '../entry/education.ts'
+import {entriesOf, entryHolding} from '../entry/entry.store.ts'
+import {entryKind, entryKinds} from '../entry/entry-kind.ts'
+import {officialAddress} from '../official/official.ts'
+import {visibleOfficial} from '../official/official-file.store.ts'
+import type {OfficialRow} from '../official/official-row.ts'
+import {askForm, askPage, stoodOf} from './ask.page.ts'
+import {abouts} from './correction-request.ts'
+import {askCorrection} from './owner.actions.ts'
+
+const base = '/personnel/officials/:id/correction-requests'
+
+/** The pages on which an official asks for a correction of his file. */
+export function askRoutes(router: Routes, parts: Parts): void {
+  router.get(`${base}/new`, (ctx) => showParts(ctx as Ctx, parts))
+  for (const path of [`${base}/:about`, `${base}/:about/:entry`])
+    formRoute(router, {
+      path,
+      show: (ctx, given) => showForm(ctx, parts, given),
+      submit: async (ctx) => {
+        const {row, about, entry} = await askedAbout(ctx, parts)
+        const stood = stoodOf(row, about, entry, wordsOf(ctx))
+        const sent = {body: ctx.state.body, uploads: ctx.state.uploads, keys: parts.keys}
+        const location = await inWork(parts, callerOf(ctx), async (work) => {
+          await askCorrection(work, row.id, {about, entryId: entry?.entryId ?? null, stood}, sent)
+          return `${officialAddress(row.id)}/owner`
+        })
+        return {location, said: {key: 'entry.owner.saidAsked'}, created: true}
+      },
+    })
+}
+
+const wordsOf = (ctx: Ctx) => ({t: wordsFor(ctx), lang: ctx.state.lang})
+
+/** The file at this address, for its owner alone. @throws Refusal not-found */
+export async function ownFile(ctx: Ctx, parts: Parts): Promise<OfficialRow> {
+  const {id = ''} = ctx.params
+  const {ability} = ctx.state.caller
+  const row = idPattern.test(id) ? await visibleOfficial(parts.db, ability, id) : undefined
+  if (!row) throw notFound()
+  if (!can(ability, 'certify', 'Official', row) || row.id !== ctx.state.caller.actor.officialId) throw forbidden()
+  return row
+}
+
+/** The part of the file and the entry that the address names. */
+async function askedAbout(ctx: Ctx, parts: Parts) {
+  const stored = await ownFile(ctx, parts)
+  const [row = stored] = await withEducation(parts.db, [stored])
+  const about = abouts.find((each) => each === ctx.params.about)
+  if (!about) throw notFound()
+  const asked = ctx.params.entry
+  if (asked === undefined) {
+    const kind = entryKind(about)
+    if (kind?.of && kind.of !== row.personnelType) throw notFound()
+    return {row, about, entry: null}
+  }
+  const entry = await entryHolding(parts.db, row.id, about, asked)
+  if (!entry) throw notFound()
+  return {row, about, entry}
+}
+
+async function showParts(ctx: Ctx, parts: Parts): Promise<void> {
+  const row = await ownFile(ctx, parts)
+  const kinds = entryKinds.filter(({narrow}) => !narrow).map(({name}) => name)
+  const entries = await entriesOf(parts.db, row.id, kinds)
+  show(ctx, parts, 'personnel/owner/ask', askPage(row, entries, parts.clock.today(), wordsOf(ctx)))
+}
+
+async function showForm(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const asking = await askedAbout(ctx, parts)
+  show(ctx, parts, 'form', askForm({...asking, given}, wordsOf(ctx)), given.status)
+}

@@ -1,0 +1,29 @@
+// Finds the request that a form of HR answers. It is named in the address of the form.
+
+import type {Parts} from '#core'
+import {idPattern} from '#lib'
+import {type Ctx, queryOf, wordsFor} from '#web'
+import type {Asks} from '../asks.ts'
+import {wantedOf} from './correction-request.ts'
+import {requestShown} from './owner.store.ts'
+
+/** Null if the form answers no request, or none that is still waiting. */
+export async function asksOf(ctx: Ctx, {db}: Pick<Parts, 'db'>, officialId: string): Promise<Asks | null> {
+  const {request: id = ''} = queryOf(ctx)
+  const request = idPattern.test(id) ? await requestShown(db, ctx.state.caller.ability, id) : undefined
+  if (request?.officialId !== officialId || request.state !== 'waiting') return null
+  const t = wordsFor(ctx)
+  const said = [t('entry.owner.asks', {request: request.request}), request.asked && t('entry.owner.filledIn')]
+  return {
+    requestId: id,
+    values: {...wantedOf(request.asked), reason: t('entry.owner.reason')},
+    said: said.filter(Boolean).join(' '),
+  }
+}
+
+/** The answer for the official when the form is saved: the reason that HR gave, or that the correction was made. */
+export function answerOf(ctx: Ctx): {requestId: string | undefined; answer: string} {
+  const {reason} = ctx.state.body
+  const said = typeof reason === 'string' ? reason.trim() : ''
+  return {requestId: queryOf(ctx).request, answer: said || wordsFor(ctx)('entry.owner.done')}
+}

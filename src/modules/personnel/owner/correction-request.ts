@@ -1,0 +1,66 @@
+// A request for a correction: which part of his file an official means, and the values he says are right.
+
+import {arabicDigits, cleanLines, samePhone} from '#thai'
+import type {FormValues} from '#web'
+import {answering} from '../asks.ts'
+import {entriesAddress} from '../entry/entry.ts'
+import {entryKinds} from '../entry/entry-kind.ts'
+import {officialAddress} from '../official/official.ts'
+
+/**
+ * The parts of a file: the kinds of entries, and `file` for the rest. Confidential kinds have no fields here, so they
+ * can only be described in words.
+ */
+export const abouts = ['file', ...entryKinds.filter(({narrow}) => !narrow).map(({name}) => name)] as const
+
+/**
+ * The fields outside the entries that an official knows best himself. Post, pay and status are changed by orders, so
+ * requests about them are written in words.
+ */
+export const askableFields = [
+  'title',
+  'firstName',
+  'surname',
+  'birthDate',
+  'enteredOn',
+  'education',
+  'phone',
+  'email',
+] as const
+
+/** For each field, the present and the wanted value, as typed. */
+export type Asked = Record<string, {was: string; wanted: string}>
+
+const textOf = (value: FormValues[string]): string => (typeof value === 'string' ? cleanLines(value) : '')
+
+/** The fields in which the typed values differ from the present ones. */
+export function askedOf(fields: readonly string[], stood: FormValues, typed: FormValues): Asked | null {
+  const differing = fields.flatMap((field) => {
+    const [was, wanted] = [textOf(stood[field]), textOf(typed[field])]
+    const isSame = field === 'phone' ? samePhone(was, wanted) : arabicDigits(was) === arabicDigits(wanted)
+    return isSame || typed[field] === undefined ? [] : [[field, {was, wanted}] as const]
+  })
+  return differing.length === 0 ? null : Object.fromEntries(differing)
+}
+
+export const readAsked = (asked: string | null): Asked => (asked === null ? {} : (JSON.parse(asked) as Asked))
+
+/** The wanted values, with which HR's form is filled in. */
+export const wantedOf = (asked: string | null): Record<string, string> =>
+  Object.fromEntries(Object.entries(readAsked(asked)).map(([field, {wanted}]) => [field, wanted]))
+
+export const requestsAddress = '/personnel/correction-requests'
+
+type Place = {id: string; officialId: string; about: string; entryId: string | null}
+
+/** The address of the form in which HR makes the correction. Saving that form answers the request. */
+export function correctionPlace({id, officialId, about, entryId}: Place, verb = 'correction'): string {
+  const form =
+    about === 'file'
+      ? `${officialAddress(officialId)}/correction`
+      : `${entriesAddress(officialId, {name: about})}/${entryId === null ? 'new' : `${entryId}/${verb}`}`
+  return answering(form, id)
+}
+
+/** For this many days, an answer is shown as news. */
+export const newsDays = 30

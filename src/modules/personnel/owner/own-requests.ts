@@ -1,0 +1,29 @@
+// The part of an official's own file that shows the answers to his requests.
+
+import {type Caller, type Parts, translator} from '#core'
+import type {Lang} from '#thai'
+import type {Panel} from '#web'
+import {officialAddress} from '../official/official.ts'
+import {aboutWords} from './ask.page.ts'
+import {stateBadge} from './owner.page.ts'
+import {requestsShown} from './owner.store.ts'
+
+const shown = 3
+
+export async function ownRequests(
+  {db}: Pick<Parts, 'db'>,
+  {ability, actor}: Pick<Caller, 'ability' | 'actor'>,
+  officialId: string,
+  lang: Lang,
+): Promise<Panel[]> {
+  if (actor.officialId !== officialId) return []
+  const t = translator(lang)
+  const rows = await requestsShown(db, ability, officialId, shown)
+  const items = rows.map((row) => ({
+    about: aboutWords(row.about, t),
+    state: stateBadge(row.state, t),
+    answer: row.answer,
+  }))
+  const href = `${officialAddress(officialId)}/owner`
+  return items.length === 0 ? [] : [{view: 'personnel/owner/_own', model: {items, href}}]
+}

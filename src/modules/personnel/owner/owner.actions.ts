@@ -1,0 +1,136 @@
+import {z} from 'zod'
+import {can, type Work} from '#core'
+import {conflict, forbidden, idPattern, type Keys, notFound, type Problem, Refusal} from '#lib'
+import {storeFile} from '#services/files'
+import type {FormValues, Upload} from '#web'
+import {choice, readForm, requiredText} from '#web/fields'
+import {paperKinds} from '../entry/entry-files.ts'
+import {type Body, readEntry} from '../entry/entry-form.ts'
+import {type EntryKind, entryKind} from '../entry/entry-kind.ts'
+import {readOfficialForm} from '../official/change/index.ts'
+import {visibleOfficialHeld} from '../official/official-file.store.ts'
+import type {OfficialRow} from '../official/official-row.ts'
+import {askableFields, askedOf} from './correction-request.ts'
+import {certifications, correctionRequests, type RequestRow, requestShown} from './owner.store.ts'
+
+/** The official confirms that the data he supplied is right today. @throws Refusal not-found, forbidden */
+export async function certifyFile(work: Work, officialId: string): Promise<void> {
+  const row = await visibleOfficialHeld(work.db, work.ability, officialId)
+  if (!row) throw notFound()
+  work.require('certify', 'Official', row)
+  const said = {certifiedOn: work.today, certifiedAt: work.now, certifiedByName: work.actor.name}
+  await certifications.add(work, {officialId, ...said}, 'certified', {unitId: row.unitId})
+}
+
+const asking = z.object({request: requiredText(4000)})
+
+/** The part of the file, and the values that its form had when it was first shown. */
+export type AskedAbout = {about: string; entryId: string | null; stood: FormValues}
+
+type Sent = {body: Body; uploads: readonly Upload[]; keys: Keys}
+
+/**
+ * The official asks for a correction and attaches his evidence.
+ * @returns the request's id
+ * @throws Refusal not-found, forbidden, invalid
+ */
+export async function askCorrection(
+  work: Work,
+  officialId: string,
+  {about, entryId, stood}: AskedAbout,
+  {body, uploads, keys}: Sent,
+): Promise<string> {
+  const row = await visibleOfficialHeld(work.db, work.ability, officialId)
+  if (!row) throw notFound()
+  work.require('ask', 'Official', row)
+  const kind = entryKind(about)
+  const {request} = readForm(
+    asking,
+    body,
+    kind ? entryProblems(kind, row, body, work) : fileProblems(stood, body, work),
+  )
+  const fields = kind ? [...kind.fields.map(({name}) => name), 'validFrom', 'validTo'] : askableFields
+  const asked = askedOf(fields, stood, body)
+  const {unitId} = row
+  const id = await correctionRequests.add(
+    work,
+    {
+      officialId,
+      about,
+      entryId,
+      request,
+      asked: asked && JSON.stringify(asked),
+      state: 'waiting',
+      askedAt: work.now,
+      askedByName: work.actor.name,
+    },
+    'asked',
+    {unitId},
+  )
+  const subject = {subject: 'CorrectionRequest', subjectId: id, unitId}
+  for (const {name, bytes} of uploads.filter(({field}) => field === 'document'))
+    await storeFile(work, {...subject, name, bytes, kinds: paperKinds, sealWith: keys, field: 'document'})
+  return id
+}
+
+/** The problems that HR's own form would find with an entry. */
+function entryProblems(kind: EntryKind, {birthDate}: OfficialRow, body: Body, {today}: Work): Problem[] {
+  try {
+    readEntry(kind, body, {birthDate, today})
+    return []
+  } catch (error) {
+    if (error instanceof Refusal) return error.problems
+    throw error
+  }
+}
+
+/** The same for the other fields of the file, if they were changed. */
+function fileProblems(stood: FormValues, body: Body, {today}: Work): Problem[] {
+  const typed = Object.fromEntries(askableFields.flatMap((field) => (field in body ? [[field, body[field]]] : [])))
+  const {problems} = readOfficialForm({...(stood as Body), ...(typed as Body)}, today, false)
+  return problems.filter(({field}) => field in typed)
+}
+
+const answeringForm = z.object({
+  outcome: choice(['accepted', 'refused'] as const),
+  answer: requiredText(4000),
+  version: z.coerce.number('official.form.versionMissing').int(),
+})
+
+/**
+ * HR refuses a request with a reason, or says how it was solved in another way.
+ * @throws Refusal not-found, forbidden, conflict
+ */
+export async function answerCorrection(work: Work, id: string, body: Body): Promise<void> {
+  const request = await requestShown(work.db, work.ability, id)
+  if (!request) throw notFound()
+  if (request.officialId === work.actor.officialId) throw forbidden('official.file.ownFile')
+  work.require('answer', 'CorrectionRequest', {id: request.officialId, unitId: request.unitId})
+  const {outcome, answer, version} = readForm(answeringForm, body)
+  if (!(await settle(work, {...request, version}, outcome, answer))) throw conflict('official.form.changedMeanwhile')
+}
+
+/**
+ * Answers a request by the correction that was just made. If somebody has answered it meanwhile, the correction
+ * stays.
+ * @returns whether it answered the request
+ */
+export async function answerByCorrection(
+  work: Work,
+  officialId: string,
+  {requestId, answer}: {requestId: string | undefined; answer: string},
+): Promise<boolean> {
+  const request = idPattern.test(requestId ?? '') && (await requestShown(work.db, work.ability, requestId ?? ''))
+  if (!request || request.officialId !== officialId) return false
+  const isTheirs = can(work.ability, 'answer', 'CorrectionRequest', {id: officialId, unitId: request.unitId})
+  return isTheirs && settle(work, request, 'accepted', answer)
+}
+
+async function settle(work: Work, request: RequestRow, state: 'accepted' | 'refused', answer: string) {
+  const row = await correctionRequests.locked(work, request.id, null)
+  if (row.state !== 'waiting' || row.version !== request.version) return false
+  const answered = {state, answer, answeredAt: work.now, answeredByName: work.actor.name}
+  const {unitId, about} = request
+  await correctionRequests.change(work, row, answered, state, {unitId, after: {requestAbout: about}})
+  return true
+}

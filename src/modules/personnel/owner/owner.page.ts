@@ -1,0 +1,129 @@
+import type {Translate} from '#core'
+import type {ShownFile} from '#services/files'
+import {fullName} from '#thai'
+import {confirmButton, formPage, type Given, type Panel} from '#web'
+import {officialAddress} from '../official/official.ts'
+import type {OfficialRow} from '../official/official-row.ts'
+import {aboutWords, labelOf, valueWords} from './ask.page.ts'
+import {correctionPlace, readAsked, requestsAddress} from './correction-request.ts'
+import type {RequestRow} from './owner.store.ts'
+import type {CertificationTable} from './tables.ts'
+
+const tones = {waiting: 'attention', accepted: 'good', refused: 'neutral'} as const
+
+export const stateBadge = (state: string, t: Translate) => ({
+  label: t(`entry.owner.state.${state}`),
+  tone: tones[state as keyof typeof tones],
+})
+
+type Around = {
+  files: readonly ShownFile[]
+  /** Whether the reader may answer it. */
+  answers: boolean
+  /** Whether the entry that it is about no longer exists. */
+  gone: boolean
+}
+
+export const requestItem = (row: RequestRow, {files, answers, gone}: Around, t: Translate) => ({
+  id: row.id,
+  name: fullName(row),
+  official: officialAddress(row.officialId),
+  about: aboutWords(row.about, t),
+  request: row.request,
+  asked: Object.entries(readAsked(row.asked)).map(([field, {was, wanted}]) => ({
+    label: labelOf(row.about, field, t),
+    was: was === '' ? null : valueWords(row.about, field, was, t),
+    wanted: wanted === '' ? t('layout.none') : valueWords(row.about, field, wanted, t),
+  })),
+  askedAt: row.askedAt,
+  state: stateBadge(row.state, t),
+  answer: row.answer,
+  answered:
+    row.answeredAt === null ? null : t('entry.owner.answered', {at: row.answeredAt, name: row.answeredByName ?? ''}),
+  files,
+  ways: answers && row.state === 'waiting' ? waysOf(row, gone, t) : null,
+})
+
+/** The ways to answer: make the correction in a form that is filled in already, or reply in words. */
+function waysOf(row: RequestRow, gone: boolean, t: Translate) {
+  const isEntry = row.entryId !== null
+  return {
+    correction: gone ? null : correctionPlace(row),
+    removal: isEntry && !gone ? {label: t('entry.remove'), href: correctionPlace(row, 'removal')} : null,
+    answer: `${requestsAddress}/${row.id}/answer`,
+  }
+}
+
+type Items = ReturnType<typeof requestItem>[]
+type Owner = {
+  row: OfficialRow
+  certified: CertificationTable | undefined
+  changes: number
+  looks: {at: string; what: string; who: string}[]
+  requests: Items
+  panels: Panel[]
+}
+
+/** `GET /personnel/officials/:id/owner`: only for the official himself. */
+export function ownerPage({row, certified, changes, looks, requests, panels}: Owner, t: Translate) {
+  const address = officialAddress(row.id)
+  const title = t('entry.owner.title')
+  return {
+    title,
+    crumbs: [
+      {label: fullName(row), href: address},
+      {label: title, href: null},
+    ],
+    certified: certified
+      ? t('entry.owner.certified', {day: certified.certifiedOn, count: changes})
+      : t('entry.owner.notCertified'),
+    certify: confirmButton(
+      {
+        action: `${address}/certification`,
+        label: t('entry.owner.certify'),
+        what: t('entry.owner.certifyWhat'),
+        follows: [t('entry.owner.certifyFollows')],
+      },
+      t,
+    ),
+    ask: `${address}/correction-requests/new`,
+    looks,
+    requests,
+    panels,
+  }
+}
+
+/** The requests that HR has to answer. */
+export const requestsPage = (items: Items, t: Translate) => ({
+  title: t('entry.owner.inbox'),
+  crumbs: [{label: t('entry.owner.inbox'), href: null}],
+  lead: t('entry.owner.inboxLead'),
+  items,
+  next: null,
+  total: items.length,
+  empty: {why: t('entry.owner.noRequests'), todo: null, action: null},
+})
+
+export const answerForm = (row: RequestRow, given: Given, t: Translate) =>
+  formPage(
+    {
+      title: t('entry.owner.answerTitle', {name: fullName(row)}),
+      above: [{label: t('entry.owner.inbox'), href: requestsAddress}],
+      lead: `${aboutWords(row.about, t)}${t('layout.colon')}${row.request}`,
+      verb: t('entry.owner.answerSubmit'),
+      action: `${requestsAddress}/${row.id}/answer`,
+      back: requestsAddress,
+      version: row.version,
+    },
+    [
+      {
+        name: 'outcome',
+        kind: 'radios',
+        label: 'entry.owner.outcome',
+        options: (['accepted', 'refused'] as const).map((value) => ({value, label: t(`entry.owner.verb.${value}`)})),
+      },
+      {name: 'answer', kind: 'textarea', label: 'entry.owner.answer', help: 'entry.owner.answerHelp', max: 4000},
+    ],
+    given,
+    t,
+  )

@@ -1,0 +1,114 @@
+// What the owner of a file has said about it, and who looked at it.
+import {sql} from 'kysely'
+import {type Ability, type Reader, visible, withEvents} from '#core'
+import type {CertificationTable} from './tables.ts'
+
+export const certifications = withEvents('officialCertification', {
+  subject: 'Official',
+  of: 'officialId',
+  event: 'personnel.official',
+  own: [],
+  // the event's time and actor
+  untold: ['certifiedOn', 'certifiedAt', 'certifiedByName'],
+})
+
+export const correctionRequests = withEvents('correctionRequest', {
+  subject: 'CorrectionRequest',
+  event: 'personnel.correction-request',
+  own: ['version'],
+  as: {about: 'requestAbout'},
+  // the event's type, time and actor; the values he wants stand in the form that answers him
+  untold: ['entryId', 'asked', 'state', 'askedAt', 'askedByName', 'answeredAt', 'answeredByName'],
+})
+
+export const lastCertification = (db: Reader, officialId: string): Promise<CertificationTable | undefined> =>
+  db
+    .selectFrom('officialCertification')
+    .selectAll()
+    .where('officialId', '=', officialId)
+    .orderBy('certifiedAt', 'desc')
+    .limit(sql.lit(1))
+    .executeTakeFirst()
+
+/** The number of changes to a file after an instant, counted by events. */
+export async function changesSince(db: Reader, officialId: string, at: string): Promise<number> {
+  const {count} = await db
+    .selectFrom('event')
+    .select(({fn}) => fn.countAll<number>().as('count'))
+    .where('subject', '=', 'Official')
+    .where('subjectId', '=', officialId)
+    .where('at', '>', at)
+    .where('type', 'in', changing)
+    .executeTakeFirstOrThrow()
+  const entries = await db
+    .selectFrom('officialEntry')
+    .select(({fn}) => fn.countAll<number>().as('count'))
+    .where('officialId', '=', officialId)
+    .where((where) =>
+      where.or([where('recordedAt', '>', at), where.and([where('removed', '=', 1), where('supersededAt', '>', at)])]),
+    )
+    .executeTakeFirstOrThrow()
+  return Number(count) + Number(entries.count)
+}
+
+const changing = ['corrected', 'imported', 'import-reversed', 'moved', 'took-effect', 'withdrawn'].map(
+  (verb) => `personnel.official.${verb}`,
+)
+
+const looking = [
+  'personnel.official.revealed',
+  'personnel.official.viewed',
+  'personnel.family.viewed',
+  'files.file.downloaded',
+]
+
+/**
+ * The latest times that others looked at a file: at its confidential parts and documents, or by exporting the units
+ * it belongs to.
+ */
+export const looksAt = (db: Reader, officialId: string, unitIds: readonly string[], own: string | null, most: number) =>
+  db
+    .selectFrom('event')
+    .select(['id', 'at', 'type', 'accountId'])
+    .where((where) =>
+      where.or([
+        where.and([
+          where('subject', 'in', ['Official', 'OfficialDocument', 'OfficialFile']),
+          where('subjectId', '=', officialId),
+          where('type', 'in', looking),
+        ]),
+        where.and([
+          where('subject', '=', 'Unit'),
+          where('subjectId', 'in', unitIds),
+          where('type', '=', 'personnel.official.exported'),
+        ]),
+      ]),
+    )
+    .$if(own !== null, (query) =>
+      query.where((where) => where.or([where('accountId', 'is', null), where('accountId', '<>', own ?? '')])),
+    )
+    .orderBy('id', 'desc')
+    .limit(sql.lit(most))
+    .execute()
+
+const requests = (db: Reader, ability: Ability) =>
+  db
+    .selectFrom('correctionRequest')
+    .innerJoin('official', 'official.id', 'correctionRequest.officialId')
+    .selectAll('correctionRequest')
+    .select(['title', 'firstName', 'surname', 'unitId'])
+    .where(visible(ability, 'read', 'CorrectionRequest', 'official'))
+
+export type RequestRow = Awaited<ReturnType<typeof requestsShown>>[number]
+
+/** The newest requests that a reader may see, waiting ones first. With `officialId`, only those of one official. */
+export const requestsShown = (db: Reader, ability: Ability, officialId: string | null, most: number) =>
+  requests(db, ability)
+    .$if(officialId !== null, (query) => query.where('officialId', '=', officialId ?? ''))
+    .orderBy('state', 'desc')
+    .orderBy('correctionRequest.id', 'desc')
+    .limit(sql.lit(most))
+    .execute()
+
+export const requestShown = (db: Reader, ability: Ability, id: string): Promise<RequestRow | undefined> =>
+  requests(db, ability).where('correctionRequest.id', '=', id).executeTakeFirst()

@@ -1,0 +1,50 @@
+// Works out who held a post and when, from the dated postings and statuses of officials.
+import type {Day} from '#thai'
+import {leftService} from '../official/official-status.ts'
+
+/** `from` is null if the first day is not known. `to` is the first day after the posting, null if it continues. */
+export type Holding = {officialId: string; positionId: string; from: Day | null; to: Day | null}
+
+type Said = {validFrom: Day | null; id: string}
+export type PostingSaid = Said & {positionId: string | null}
+export type StatusSaid = Said & {status: string}
+
+const byDay = (a: Said, b: Said): number =>
+  (a.validFrom ?? '').localeCompare(b.validFrom ?? '') || (a.id < b.id ? -1 : 1)
+
+/** The latest row that had begun by a day. */
+const holdingOn = <S extends Said>(said: readonly S[], day: Day): S | undefined =>
+  said.findLast(({validFrom}) => validFrom === null || validFrom <= day)
+
+/** The posts that one official held, in order. Takes valid rows only, including those that begin in the future. */
+export function holdingsOf(
+  officialId: string,
+  postings: readonly PostingSaid[],
+  statuses: readonly StatusSaid[],
+): Holding[] {
+  const posted = [...postings].sort(byDay)
+  const stated = [...statuses].sort(byDay)
+  const days = [...new Set([...posted, ...stated].map(({validFrom}) => validFrom ?? ''))].sort()
+  const found: Holding[] = []
+  for (const day of days) {
+    const left = holdingOn(stated, day)?.status === leftService
+    const positionId = left ? null : (holdingOn(posted, day)?.positionId ?? null)
+    const last = found.at(-1)
+    if (last?.to === null) {
+      if (last.positionId === positionId) continue
+      last.to = day
+    }
+    if (positionId !== null) found.push({officialId, positionId, from: day === '' ? null : day, to: null})
+  }
+  return found
+}
+
+export const holds = ({from, to}: Holding, day: Day): boolean =>
+  (from === null || from <= day) && (to === null || to > day)
+
+/** The day on which a post became vacant; null if it is occupied or no holder is known. */
+export function vacantSince(holdings: readonly Holding[], today: Day): Day | null {
+  if (holdings.some((each) => holds(each, today))) return null
+  const ended = holdings.flatMap(({to}) => (to !== null && to <= today ? [to] : []))
+  return ended.sort().at(-1) ?? null
+}

@@ -1,0 +1,129 @@
+import {type Caller, can, canSome, inWork, isDuplicate, type Parts, type Work} from '#core'
+import {conflict, forbidden} from '#lib'
+import type {Intake, Taken} from '#services/imports'
+import {type JobRunner, jobProgress, planJob} from '#services/jobs'
+import {allUnits} from '../unit/unit.store.ts'
+import {directoryFor} from '../unit/unit-directory.ts'
+import {officeOfSender} from '../workbook/office.ts'
+import {unitsFor} from '../workbook/unit-words.ts'
+import {addPositions} from './position.actions.ts'
+import {positionRow} from './position.ts'
+import {positionImports, usedNumbers} from './position-import.store.ts'
+import {
+  applyPositionsJob,
+  type CheckedPosts,
+  checkPositionRows,
+  type ImportContext,
+  type PostField,
+  positionImportAddress,
+  positionImportsAddress,
+  postKey,
+  type ReadPost,
+} from './position-import.ts'
+import {positionsForm} from './position-import-form.ts'
+import type {PositionImportTable} from './tables.ts'
+
+/** A table of posts becomes a preview for its sender. @throws Refusal forbidden */
+export async function positionsIntake({db, clock}: Parts, {actor, ability}: Caller): Promise<Intake<PostField>> {
+  if (!canSome(ability, 'keep', 'Position')) throw forbidden()
+  const units = unitsFor(await allUnits(db), (unitId) => can(ability, 'keep', 'Position', {unitId}))
+  const directory = await directoryFor(db, ability)
+  return {
+    office: await officeOfSender(db, actor),
+    from: {label: 'positionImport.title', href: positionImportsAddress},
+    form: positionsForm(units, clock.today()),
+    async take(work, taken, table) {
+      const numbers = table.rows.map(({values}) => values.number ?? '')
+      const used = await usedNumbers(work.db, numbers)
+      const context: ImportContext = {
+        isUsed: (post) => used.has(postKey(post)),
+        unitName: (id) => directory.get(id)?.label ?? '',
+      }
+      await keepPreview(work, taken, checkPositionRows(table, context, work.today))
+      return {location: positionImportAddress(taken.id), said: {key: 'positionImport.said.read'}}
+    },
+  }
+}
+
+async function keepPreview(work: Work, {id, name, again}: Taken, checked: CheckedPosts): Promise<void> {
+  const read = {accepted: checked.accepted.length, refused: checked.refused.length, content: JSON.stringify(checked)}
+  if (again) {
+    const row = await previewedImport(work, id)
+    const job = row.jobId ? await jobProgress(work.db, row.jobId) : null
+    if (job?.state === 'waiting' || job?.state === 'running') throw conflict('positionImport.problem.underWay')
+    return positionImports.change(work, row, {...read, jobId: null}, 'read-again')
+  }
+  const {accountId, name: accountName} = work.actor
+  const row = {...read, fileName: name.slice(0, 255), accountId, accountName, uploadedAt: work.now}
+  await positionImports.insert(work, {...row, state: 'previewed'}, id)
+  positionImports.tell(work, {id}, 'uploaded', {after: positionImports.fieldsOf(row)})
+}
+
+/**
+ * Plans the job to add the rows without problems.
+ * @throws Refusal not-found; conflict when it was applied, has changed since `version`, or there are no such rows
+ */
+export async function planPositions(work: Work, id: string, version: number | null): Promise<string> {
+  const row = await previewedImport(work, id)
+  if (version !== null && version !== row.version) throw conflict(row.jobId ? 'refusal.changed' : 'listed.readAgain')
+  if (row.accepted === 0) throw conflict('positionImport.problem.nothing')
+  const jobId = await planJob(work.db, {
+    kind: applyPositionsJob,
+    payload: {importId: id},
+    accountId: work.actor.accountId,
+    slot: `${applyPositionsJob} ${id}`,
+  })
+  await positionImports.change(work, row, {jobId}, 'application-requested')
+  return positionImportAddress(id)
+}
+
+async function previewedImport(work: Work, id: string): Promise<PositionImportTable> {
+  const row = await positionImports.held(work, id, 'read', null)
+  if (row.state !== 'previewed') throw conflict('positionImport.problem.applied')
+  return row
+}
+
+const atOnce = 250
+
+/**
+ * Adds all rows without problems or none, and only once.
+ * @throws Refusal conflict when a unit or number is no longer as the preview saw it
+ */
+export const applyPositions: JobRunner = async (parts, run) => {
+  try {
+    return await inWork(parts, run.caller, async (work) => {
+      const row = await previewedImport(work, String(run.payload.importId))
+      const {accepted} = JSON.parse(row.content) as CheckedPosts
+      const open = new Set((await allUnits(work.db)).filter(({closedOn}) => closedOn === null).map(({id}) => id))
+      const numbers = accepted.map(({post}) => post.number)
+      const used = await usedNumbers(work.db, numbers)
+      const mayAdd = ({post, post: {unitId}}: ReadPost) =>
+        !used.has(postKey(post)) && open.has(unitId) && can(work.ability, 'keep', 'Position', {unitId})
+      if (!accepted.every(mayAdd)) throw conflict('positionImport.problem.changed')
+      for (let done = 0; done < accepted.length; done += atOnce) {
+        await addPosts(work, accepted.slice(done, done + atOnce))
+        run.progress((done + atOnce) / accepted.length)
+      }
+      const applied = {state: 'applied', appliedAt: work.now} as const
+      await positionImports.change(work, row, applied, 'applied', {after: {accepted: row.accepted}})
+      const result = {
+        location: positionImportAddress(row.id),
+        said: {key: 'positionImport.said.applied', values: {count: row.accepted}},
+      }
+      await run.conclude(work, result)
+      return result
+    })
+  } catch (error) {
+    if (isDuplicate(error)) throw conflict('positionImport.problem.changed')
+    throw error
+  }
+}
+
+/** Adds posts by their first day, because the first state of a post begins on that day. */
+export async function addPosts(work: Work, posts: readonly Pick<ReadPost, 'post'>[]): Promise<void> {
+  const byDay = Map.groupBy(posts, ({post}) => post.since)
+  for (const [since, some] of byDay) {
+    const rows = some.map(({post: {since: _, ...post}}) => positionRow(post, work.now))
+    await addPositions(work, rows, since)
+  }
+}

@@ -1,0 +1,116 @@
+import type {Translate} from '#core'
+import type {Message} from '#lib'
+import {rowAt} from '#lib/tables'
+import type {readingPanel} from '#services/imports'
+import type {JobProgress} from '#services/jobs'
+import {confirmButton, type Given} from '#web'
+import {problemsSaid, rowsShown, sendListPage, unansweredSaid} from '../workbook/listed.page.ts'
+import {levelsName, positionsAddress} from './position.ts'
+import {
+  type CheckedPosts,
+  columns,
+  positionImportAddress,
+  positionImportsAddress,
+  type ReadPost,
+  type RefusedPost,
+} from './position-import.ts'
+import type {PositionImportTable} from './tables.ts'
+
+const above = (t: Translate) => ({label: t('position.many'), href: positionsAddress})
+
+/** The form to send a workbook, with a guide to its columns. */
+export function sendPositionsPage(given: Given, t: Translate) {
+  const place = {
+    title: t('positionImport.title'),
+    above: [above(t)],
+    lead: t('positionImport.lead'),
+    action: positionImportsAddress,
+    back: positionsAddress,
+  }
+  return sendListPage(place, columns, (field) => t(`positionImport.column.${field}`), given, t)
+}
+
+type Seen = {
+  row: PositionImportTable
+  job: JobProgress | null
+  underWay: boolean
+  reading: ReturnType<typeof readingPanel>
+  query: {view?: string; after?: string}
+  t: Translate
+}
+
+/** A preview. Rows with problems come first, because somebody has to correct them. */
+export function positionImportPage({row, job, underWay, reading, query, t}: Seen) {
+  const content = JSON.parse(row.content) as CheckedPosts
+  const address = positionImportAddress(row.id)
+  const say = ({key, values}: Message) => t(key, values)
+  const views: Record<'refused' | 'accepted', (ReadPost | RefusedPost)[]> = {
+    refused: content.refused,
+    accepted: content.accepted,
+  }
+  const {view, shown, ...paged} = rowsShown(views, address, query, (each, count) =>
+    t(`positionImport.view.${each}`, {count}),
+  )
+  const mayApply = row.state === 'previewed' && !underWay && row.accepted > 0
+  return {
+    title: row.fileName,
+    crumbs: [
+      above(t),
+      {label: t('positionImport.title'), href: positionImportsAddress},
+      {label: row.fileName, href: null},
+    ],
+    id: row.id,
+    href: address,
+    state: {tone: row.state === 'applied' ? 'good' : 'info', label: t(`positionImport.state.${row.state}`)},
+    sentence: t(`positionImport.sentence.${row.state}`, {accepted: row.accepted, refused: row.refused}),
+    underWay,
+    reading,
+    progress:
+      underWay && job ? {id: 'progress', label: t('positionImport.adding'), percent: job.percent, note: null} : null,
+    failed: job?.state === 'failed' && job.error ? say(job.error) : null,
+    apply: mayApply
+      ? confirmButton(
+          {
+            action: `${address}/application`,
+            label: t('positionImport.apply', {count: row.accepted}),
+            what: t('positionImport.applyWhat', {count: row.accepted}),
+            version: row.version,
+            follows: [
+              t('positionImport.applyLinks'),
+              ...(row.refused > 0 ? [t('positionImport.applyLeaves', {count: row.refused})] : []),
+              ...unansweredSaid(reading, t),
+            ],
+          },
+          t,
+        )
+      : null,
+    sendAgain: row.state === 'previewed' && row.refused > 0 ? positionImportsAddress : null,
+    toList: row.state === 'applied' ? positionsAddress : null,
+    ...paged,
+    wrong: view === 'refused',
+    items: shown.map((each) =>
+      'post' in each
+        ? {
+            sheet: null,
+            ...rowAt(each.row, content.sheets ?? []),
+            number: each.post.number,
+            title: each.post.title,
+            kind: each.post.kind,
+            rank: [each.post.positionType, levelsName(each.post)].filter(Boolean).join(' '),
+            unit: each.unit,
+            problems: [],
+          }
+        : {
+            sheet: null,
+            ...rowAt(each.row, content.sheets ?? []),
+            number: each.number,
+            title: each.title,
+            kind: null,
+            rank: '',
+            unit: '',
+            problems: problemsSaid(each.problems, t),
+          },
+    ),
+    none: t(`positionImport.none.${view}`),
+  }
+}

@@ -1,0 +1,19 @@
+import {noun, type Reader} from '#core'
+import {positionImportAddress, postKey} from './position-import.ts'
+import {postsNumbered} from './position-link.store.ts'
+
+/** Whoever sent a workbook of posts may read its events. */
+export const positionImports = noun('positionImport', {
+  subject: 'PositionImport',
+  event: 'personnel.position-import',
+  own: ['version'],
+  name: 'fileName',
+  page: {label: 'positionImport.record', href: positionImportAddress},
+  as: {fileName: 'file'},
+  // the event's type, time and actor; each post that is added has an event of its own
+  untold: ['accountId', 'accountName', 'state', 'jobId', 'content', 'uploadedAt', 'appliedAt'],
+})
+
+/** The numbers that are in use already, by kind, department and number, also for posts that the reader may not see. */
+export const usedNumbers = async (db: Reader, numbers: readonly string[]): Promise<Set<string>> =>
+  new Set((await postsNumbered(db, numbers)).map(postKey))

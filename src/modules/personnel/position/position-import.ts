@@ -1,0 +1,113 @@
+// Reads posts from a workbook: each row is a post to add, or has all its problems with what to do about them.
+
+import type {Message, Problem} from '#lib'
+import {cleanCell, rowsNamed, type Table, type TableRow} from '#lib/tables'
+import {type Day, numberKey} from '#thai'
+import {zodProblems} from '#web/fields'
+import {type Columns, type RowProblem, rowProblems} from '../workbook/listed.ts'
+import {newPosition, type PositionInput, positionsAddress} from './position.ts'
+import {positionTypes, readPositionLevel, typeOfLevel} from './position-level.ts'
+
+export const positionImportsAddress = `${positionsAddress}/imports`
+export const positionImportAddress = (id: string): string => `${positionImportsAddress}/${id}`
+export const applyPositionsJob = 'personnel.apply-positions'
+
+export const importColumns = {
+  kind: 'ประเภทบุคลากร',
+  number: 'เลขที่ตำแหน่ง',
+  title: 'ชื่อตำแหน่ง',
+  positionType: 'ประเภทตำแหน่ง',
+  levelLow: 'ระดับต่ำสุด',
+  levelHigh: 'ระดับสูงสุด',
+  unitId: 'หน่วยงาน',
+  ministry: 'กระทรวง',
+  department: 'กรม',
+  administration: 'ราชการส่วน',
+  registerKeeper: 'ผู้เก็บทะเบียนประวัติ',
+  payer: 'ผู้เบิกจ่ายเงินเดือน',
+  since: 'มีผลตั้งแต่',
+} as const
+export type ImportField = keyof typeof importColumns
+export type PostField = ImportField | 'group'
+export const importFields = Object.keys(importColumns) as ImportField[]
+export const columns: Columns<ImportField> = {
+  headings: importColumns,
+  required: ['kind', 'number', 'title', 'unitId', 'ministry', 'department'],
+}
+
+export type NewPost = PositionInput & {since: Day | null}
+export type ReadPost = {row: number; post: NewPost; unit: string}
+export type RefusedPost = {row: number; number: string; title: string; problems: RowProblem[]}
+
+/** What a preview keeps. Each `row` is a place; older previews name no sheets. */
+export type CheckedPosts = {accepted: ReadPost[]; refused: RefusedPost[]; sheets?: string[]}
+
+/** What is needed besides the file: the names of units, and the numbers in use. */
+export type ImportContext = {
+  unitName(id: string): string
+  isUsed(post: Pick<PositionInput, 'kind' | 'department' | 'number'>): boolean
+}
+
+export const postKey = ({kind, department, number}: {kind: string; department: string; number: string}): string =>
+  [kind, department, numberKey(number)].join('\n')
+
+/** A row as the form of a post would send it. Where no type is given, its level may tell. */
+function givenIn({values}: TableRow<PostField>) {
+  const given = {...values, unitId: values.group || values.unitId}
+  for (const field of ['levelLow', 'levelHigh'] as const) {
+    const type = positionTypes.find((each) => each === given.positionType) ?? null
+    const read = readPositionLevel(values[field] ?? '', type)
+    if (!read.ok) continue
+    given[field] = read.level
+    given.positionType ||= read.type ?? typeOfLevel(read.level) ?? ''
+  }
+  return given
+}
+
+/** Separates posts to add from rows with problems. If two rows have the same number, the second is wrong. */
+export function checkPositionRows(
+  {rows, reading: {sheets}}: Table<PostField>,
+  context: ImportContext,
+  today: Day,
+): CheckedPosts {
+  const accepted: ReadPost[] = []
+  const refused: RefusedPost[] = []
+  const seen = new Map<string, number>()
+  for (const each of rows) {
+    const {place: row, written} = each
+    const read = newPosition.safeParse(givenIn(each))
+    const problems = rowProblems(each, read.success || each.alone ? [] : zodProblems(read.error).map(told))
+    const {since} = read.success ? read.data : {since: null}
+    if (since !== null && since > today)
+      problems.push(told({field: 'since', message: {key: 'position.problem.dayAhead', values: {today}}}))
+    if (read.success) {
+      const key = postKey(read.data)
+      const before = seen.get(key)
+      if (before !== undefined) problems.push(inNumber('twice', {row: rowsNamed([before], sheets)}))
+      else if (context.isUsed(read.data)) problems.push(inNumber('used', {number: read.data.number}))
+      else seen.set(key, row)
+    }
+    if (read.success && problems.length === 0)
+      accepted.push({row, post: read.data, unit: context.unitName(read.data.unitId)})
+    else refused.push({row, number: cleanCell(written.number), title: cleanCell(written.title), problems})
+  }
+  return {accepted, refused, sheets}
+}
+
+const inNumber = (why: 'twice' | 'used', values: Message['values']): RowProblem => ({
+  column: importColumns.number,
+  problem: {key: `positionImport.problem.${why}`, values},
+  todo: {key: `positionImport.todo.${why}`},
+})
+
+const told = ({field, message}: Problem): RowProblem => ({
+  column: importColumns[field as ImportField] ?? '',
+  problem: message,
+  todo: {key: `positionImport.todo.${todoOf(field, message.key)}`},
+})
+
+function todoOf(field: string, key: string): string {
+  if (key === 'form.required') return 'fill'
+  if (['positionType', 'levelLow', 'levelHigh', 'since', 'kind', 'administration'].includes(field)) return field
+  return 'correct'
+}

@@ -1,0 +1,122 @@
+// Position types and levels of the civil service. They are stored as the Thai words; codes can only be typed.
+
+import type {Message} from '#lib'
+import table from '#rules/parameters/salary-ceilings.json' with {type: 'json'}
+import {arabicDigits, cleanText, type Day} from '#thai'
+
+/** Civil Service Act 2551, s.45. */
+export const positionTypes = ['บริหาร', 'อำนวยการ', 'วิชาการ', 'ทั่วไป'] as const
+export type PositionType = (typeof positionTypes)[number]
+
+/** Civil Service Act 2551, s.46: the levels of each type, lowest first. */
+export const levelsOf = {
+  บริหาร: ['ต้น', 'สูง'],
+  อำนวยการ: ['ต้น', 'สูง'],
+  วิชาการ: ['ปฏิบัติการ', 'ชำนาญการ', 'ชำนาญการพิเศษ', 'เชี่ยวชาญ', 'ทรงคุณวุฒิ'],
+  ทั่วไป: ['ปฏิบัติงาน', 'ชำนาญงาน', 'อาวุโส', 'ทักษะพิเศษ'],
+} as const satisfies Record<PositionType, readonly string[]>
+export type PositionLevel = (typeof levelsOf)[PositionType][number]
+
+/** Each level once, although ต้น and สูง belong to two types. */
+export const positionLevels: readonly PositionLevel[] = [...new Set(positionTypes.flatMap((type) => levelsOf[type]))]
+
+/** Codes that mean the same in every system (PS-03). */
+const codedTypes: Readonly<Record<string, PositionType>> = {O: 'ทั่วไป', K: 'วิชาการ'}
+
+/** The abbreviations of everyday writing, without their dots. */
+const abbreviated = new Map(
+  Object.entries({ปง: 'O1', ชง: 'O2', อว: 'O3', ทษ: 'O4', ปก: 'K1', ชก: 'K2', ชพ: 'K3', ชกพ: 'K3', ชช: 'K4', ทว: 'K5'}),
+)
+
+const typeAndLevel = new RegExp(`^(${positionTypes.join('|')})[/,-]?(?:ระดับ)?(.+)$`)
+
+/**
+ * M means อำนวยการ in one system and บริหาร in another, and D and S are just as unclear. Only their number is certain
+ * (PS-03).
+ */
+const ambiguousCode = /^[MSD]([12])?$/
+
+/** The rank of a level in its type, from 0 for the lowest; -1 if the type does not have the level. */
+export const levelRank = (type: PositionType, level: PositionLevel): number =>
+  (levelsOf[type] as readonly PositionLevel[]).indexOf(level)
+
+/** Whether this type has this level. */
+export const levelBelongsTo = (level: PositionLevel, type: PositionType): boolean => levelRank(type, level) >= 0
+
+/** The only type that has this level; null for ต้น and สูง. */
+export function typeOfLevel(level: PositionLevel): PositionType | null {
+  const types = positionTypes.filter((type) => levelBelongsTo(level, type))
+  return types.length === 1 ? types[0]! : null
+}
+
+type Refused = {ok: false; problem: Message; hint: Message}
+type ReadType = {ok: true; type: PositionType} | Refused
+/** `type` is null where the level alone is written out. */
+type ReadLevel = {ok: true; level: PositionLevel; type: PositionType | null} | Refused
+
+/** Reads a position type such as `วิชาการ` or `ประเภทวิชาการ`; the text must not be empty. */
+export function readPositionType(text: string): ReadType {
+  const word = wordOf(text)
+  const type = positionTypes.find((each) => each === word)
+  if (type) return {ok: true, type}
+  return ambiguity(word) ?? refused('positionType.unknown', {value: cleanText(text)}, positionTypes)
+}
+
+/**
+ * Reads a level such as `ชำนาญการ`, `ชก.`, `อำนวยการระดับต้น` or `k 2`. The text must not be empty. `type` is that of
+ * the same row, if known.
+ */
+export function readPositionLevel(text: string, type: PositionType | null): ReadLevel {
+  const word = wordOf(text)
+  const ambiguous = ambiguity(word)
+  if (ambiguous) return ambiguous
+  const [, named, rest = word] = typeAndLevel.exec(word) ?? []
+  const [, letter = '', place = ''] = /^([OK])(\d)$/.exec(abbreviated.get(rest.replaceAll('.', '')) ?? rest) ?? []
+  const coded = codedTypes[letter] ?? (named as PositionType | undefined) ?? null
+  const levels: readonly PositionLevel[] = coded ? levelsOf[coded] : positionLevels
+  const level = place ? levels[Number(place) - 1] : levels.find((each) => each === rest)
+  if (!level) return unknownLevel(cleanText(text), type)
+  const belongs = type === null || (levelBelongsTo(level, type) && (coded === null || coded === type))
+  if (belongs) return {ok: true, level, type: coded}
+  return refused('positionLevel.otherType', {level, type}, levelsOf[type])
+}
+
+/** The word without `ประเภท` or `ระดับ` before it and without spaces. Codes are in capitals, digits are Arabic. */
+const wordOf = (text: string): string =>
+  arabicDigits(cleanText(text))
+    .replace(/\s/g, '')
+    .replace(/^(?:ประเภท|ระดับ)+/, '')
+    .toUpperCase()
+
+function ambiguity(word: string): Refused | null {
+  const found = ambiguousCode.exec(word)
+  if (!found) return null
+  const levels = found[1] ? [levelsOf.อำนวยการ[Number(found[1]) - 1]!] : levelsOf.อำนวยการ
+  const choices = levels.flatMap((level) => [`อำนวยการ ${level}`, `บริหาร ${level}`])
+  return refused('positionLevel.ambiguous', {code: word}, choices)
+}
+
+const unknownLevel = (value: string, type: PositionType | null): Refused =>
+  type
+    ? refused('positionLevel.unknownInType', {value, type}, levelsOf[type])
+    : refused('positionLevel.unknown', {value}, positionLevels)
+
+const refused = (reason: string, values: Message['values'], choices: readonly string[]): Refused => ({
+  ok: false,
+  problem: {key: `workbook.${reason}`, values},
+  hint: {key: 'workbook.choices', values: {choices: choices.join(', ')}},
+})
+
+type Version = {from: Day; to: Day | null; baht: Partial<Record<PositionType, Partial<Record<PositionLevel, number>>>>}
+
+const versions: readonly Version[] = table.versions
+
+/**
+ * The highest salary of a level on a day, in satang (SL-06); null if no table was in force or it does not have the
+ * level.
+ */
+export function salaryCeiling(type: PositionType, level: PositionLevel, day: Day): number | null {
+  const version = versions.find(({from, to}) => from <= day && (to === null || day <= to))
+  const baht = version?.baht[type]?.[level]
+  return baht === undefined ? null : baht * 100
+}

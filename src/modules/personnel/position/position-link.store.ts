@@ -1,0 +1,88 @@
+// Finds the numbered posts that the position numbers of many officials mean.
+import {sql} from 'kysely'
+import {inBatches, type Reader} from '#core'
+import {numberKey} from '#thai'
+import {allUnits} from '../unit/unit.store.ts'
+import {departmentsOf} from './department.ts'
+import {numberOrder} from './position.ts'
+import {kindAndNumber, type Named, titlesFit} from './position-link.ts'
+import type {PositionTable} from './tables.ts'
+
+const columns = ['id', 'kind', 'number', 'title', 'unitId', 'ministry', 'department', 'abolishedOn'] as const
+const seconded = 'ช่วยราชการ'
+
+export type NumberedPost = Pick<PositionTable, (typeof columns)[number]>
+
+/** The posts with one kind and number, abolished ones too: those of the official's department, and the others. */
+export type Candidates = {own: NumberedPost[]; others: NumberedPost[]}
+
+/** The posts with these numbers in any writing, whoever may see them. */
+export async function postsNumbered(db: Reader, numbers: readonly string[]): Promise<NumberedPost[]> {
+  if (numbers.length === 0 || !(await db.selectFrom('position').select('id').limit(sql.lit(1)).executeTakeFirst()))
+    return []
+  const keys = new Set(numbers.map(numberKey))
+  // the sort key is the same for other digits and for zeros in front, but not for '.0'
+  const written = new Set([...numbers, ...keys, ...[...keys].map((key) => `${key}.0`)])
+  const posts: NumberedPost[] = []
+  await inBatches([...new Set([...written].map(numberOrder))], async (batch) => {
+    posts.push(...(await db.selectFrom('position').select(columns).where('numberKey', 'in', batch).execute()))
+  })
+  return posts.filter(({number}) => keys.has(numberKey(number)))
+}
+
+/**
+ * A post is of an official's department if its unit is. Failing such a post, one of his ministry counts if the register
+ * has posts of its department in his office too, or if he is seconded and has its title.
+ */
+export async function candidatesFor(db: Reader, named: readonly Named[]): Promise<(one: Named) => Candidates> {
+  const posts = await postsNumbered(
+    db,
+    named.flatMap(({positionNumber}) => positionNumber ?? []),
+  )
+  if (posts.length === 0) return () => ({own: [], others: []})
+  const byNumber = Map.groupBy(posts, ({kind, number}) => kindAndNumber({personnelType: kind, positionNumber: number}))
+  const units = await allUnits(db)
+  const departments = departmentsOf(units)
+  const ministries = new Map(units.map(({id, ministry}) => [id, ministry]))
+  const same = (one: Named) => byNumber.get(kindAndNumber(one)) ?? []
+  const near = (one: Named) =>
+    same(one).filter(({id, unitId}) => id === one.positionId || departments.get(unitId) === departments.get(one.unitId))
+  const farther = (one: Named) =>
+    near(one).length > 0 ? [] : same(one).filter(({ministry}) => ministry === ministries.get(one.unitId))
+  const seats = await seatsOf(db, named.flatMap(farther), departments)
+  return (one) => {
+    const isHis = ({department, title}: NumberedPost) =>
+      seats.has(`${department}\n${departments.get(one.unitId)}`) ||
+      (one.status === seconded && titlesFit(title, one.positionTitle))
+    const own = [...near(one), ...farther(one).filter(isHis)]
+    return {own, others: same(one).filter((post) => !own.includes(post))}
+  }
+}
+
+/** Where the departments of these posts have posts: pairs of a department's name and a key of `departments`. */
+async function seatsOf(db: Reader, posts: readonly NumberedPost[], departments: ReadonlyMap<string, string>) {
+  const seats = new Set<string>()
+  await inBatches([...new Set(posts.map(({department}) => department))], async (batch) => {
+    const rows = await db
+      .selectFrom('position')
+      .select(['department', 'unitId'])
+      .distinct()
+      .where('department', 'in', batch)
+      .where('abolishedOn', 'is', null)
+      .execute()
+    for (const {department, unitId} of rows) seats.add(`${department}\n${departments.get(unitId)}`)
+  })
+  return seats
+}
+
+/** The one post of his department with this title. Null if none or several could be meant: it never guesses. */
+export function postMeant({own}: Candidates, title: string | null): NumberedPost | null {
+  const [post = null, other] = own.filter((each) => each.abolishedOn === null && titlesFit(each.title, title))
+  return other ? null : post
+}
+
+/** Finds the id of the post for each of these. */
+export async function positionsNamed(db: Reader, named: readonly Named[]): Promise<(one: Named) => string | null> {
+  const candidates = await candidatesFor(db, named)
+  return (one) => postMeant(candidates(one), one.positionTitle)?.id ?? null
+}

@@ -1,0 +1,196 @@
+import {sql} from 'kysely'
+import {type Ability, inBatches, insertMany, noun, type Reader, visible, type Writer} from '#core'
+import {newId} from '#lib'
+import type {Day} from '#thai'
+import {leftService} from '../official/official-status.ts'
+import {type Holding, holdingsOf, type PostingSaid, type StatusSaid} from './occupancy.ts'
+import {columnsOf, positionAddress} from './position.ts'
+import {positionsNamed} from './position-link.store.ts'
+import {type Named, numberWritings} from './position-link.ts'
+import type {PositionStateTable, PositionTable} from './tables.ts'
+
+/** Whoever may read a post may read its events. */
+export const positions = noun('position', {
+  subject: 'Position',
+  event: 'personnel.position',
+  own: ['version'],
+  name: async (db, ids) => {
+    const rows = await db.selectFrom('position').select(['id', 'number', 'title']).where('id', 'in', ids).execute()
+    return new Map(rows.map(({id, number, title}) => [id, `${number} ${title}`]))
+  },
+  page: {label: 'position.record', table: 'position', href: positionAddress},
+  as: {kind: 'personnelType', number: 'positionNumber', title: 'positionTitle', unitId: 'unitId'},
+  untold: ['numberKey', 'sortKey', 'searchText', 'changedAt'],
+})
+
+const states = (db: Reader, positionId: string) =>
+  db
+    .selectFrom('positionState')
+    .selectAll()
+    .where('positionId', '=', positionId)
+    .where('supersededAt', 'is', null)
+    .orderBy('validFrom', 'desc')
+    .orderBy('id', 'desc')
+
+/** The states of a post, newest first, without corrected ones. */
+export const statesOf = (db: Reader, positionId: string): Promise<PositionStateTable[]> =>
+  states(db, positionId).execute()
+
+export const latestState = (db: Reader, positionId: string): Promise<PositionStateTable> =>
+  states(db, positionId).limit(sql.lit(1)).executeTakeFirstOrThrow()
+
+type Recorded = {from: Day | null; reason: string | null; now: string; by: string}
+
+type Post = Omit<PositionTable, 'version'>
+
+const stateRow = (row: Post, {from, reason, now, by}: Recorded): PositionStateTable => ({
+  id: newId(),
+  positionId: row.id,
+  validFrom: from,
+  ...columnsOf(row),
+  abolished: row.abolishedOn === null ? 0 : 1,
+  reason,
+  recordedAt: now,
+  recordedByName: by,
+  supersededAt: null,
+})
+
+/** Writes the first state of new posts, and links the officials whose postings already have the number. */
+export async function beginPositions(db: Writer, rows: readonly Post[], recorded: Recorded): Promise<void> {
+  await insertMany(
+    db,
+    'positionState',
+    rows.map((row) => stateRow(row, recorded)),
+  )
+  await linkHolders(
+    db,
+    rows.map(({number}) => number),
+  )
+}
+
+/** Adds a state that counts from a day. It supersedes `replaces`. */
+export async function insertState(db: Writer, row: Post, recorded: Recorded & {replaces: string | null}) {
+  const {replaces, now} = recorded
+  if (replaces) await db.updateTable('positionState').set({supersededAt: now}).where('id', '=', replaces).execute()
+  await db.insertInto('positionState').values(stateRow(row, recorded)).execute()
+}
+
+/**
+ * Links officials to posts that are new in the register, if their posting names one. The postings stay otherwise
+ * unchanged.
+ */
+export async function linkHolders(db: Writer, numbers: string[]): Promise<void> {
+  const officials: (Named & {id: string})[] = []
+  await inBatches([...new Set(numbers.flatMap(numberWritings))], async (batch) => {
+    const found = await db
+      .selectFrom('official')
+      .select(['id', 'personnelType', 'positionNumber', 'positionTitle', 'unitId', 'status'])
+      .where('positionNumber', 'in', batch)
+      .where('positionId', 'is', null)
+      .execute()
+    officials.push(...found)
+  })
+  const postOf = await positionsNamed(db, officials)
+  for (const official of officials) await link(db, official, postOf)
+}
+
+/** The numbers of posts and of officials that were stored with a comma. */
+export async function numbersWithCommas(db: Reader): Promise<string[]> {
+  const posts = await db.selectFrom('position').select('number').where('number', 'like', '%,%').execute()
+  const holders = await db
+    .selectFrom('official')
+    .select('positionNumber as number')
+    .where('positionNumber', 'like', '%,%')
+    .execute()
+  return [...posts, ...holders].flatMap(({number}) => number ?? [])
+}
+
+/** His earlier postings are linked as far as they name the same post. */
+async function link(db: Writer, official: Named & {id: string}, postOf: (one: Named) => string | null): Promise<void> {
+  const positionId = postOf(official)
+  if (positionId === null) return
+  await db.updateTable('official').set({positionId}).where('id', '=', official.id).execute()
+  const postings = await db
+    .selectFrom('officialPosting')
+    .select(['id', 'positionNumber', 'positionTitle', 'unitId'])
+    .where('officialId', '=', official.id)
+    .where('positionId', 'is', null)
+    .execute()
+  const ids = postings.filter((posting) => postOf({...official, ...posting}) === positionId).map(({id}) => id)
+  if (ids.length > 0) await db.updateTable('officialPosting').set({positionId}).where('id', 'in', ids).execute()
+}
+
+/** The past, present and future holders of each of these posts, earliest first. */
+export async function holdingsOfPositions(db: Reader, ids: string[]): Promise<Map<string, Holding[]>> {
+  const wanted = new Set(ids)
+  const officials = new Set<string>()
+  await inBatches(ids, async (batch) => {
+    const rows = await db.selectFrom('officialPosting').select('officialId').where('positionId', 'in', batch).execute()
+    for (const {officialId} of rows) officials.add(officialId)
+  })
+  const found: Holding[] = []
+  await inBatches([...officials], async (batch) => {
+    const postings = await db
+      .selectFrom('officialPosting')
+      .select(['id', 'officialId', 'validFrom', 'positionId'])
+      .where('officialId', 'in', batch)
+      .where('supersededAt', 'is', null)
+      .execute()
+    const statuses = await db
+      .selectFrom('officialStatus')
+      .select(['id', 'officialId', 'validFrom', 'status'])
+      .where('officialId', 'in', batch)
+      .where('supersededAt', 'is', null)
+      .execute()
+    const posted: Map<string, PostingSaid[]> = Map.groupBy(postings, ({officialId}) => officialId)
+    const stated: Map<string, StatusSaid[]> = Map.groupBy(statuses, ({officialId}) => officialId)
+    for (const id of batch) found.push(...holdingsOf(id, posted.get(id) ?? [], stated.get(id) ?? []))
+  })
+  const ofWanted = found.filter(({positionId}) => wanted.has(positionId))
+  return Map.groupBy(
+    ofWanted.sort((a, b) => (a.from ?? '').localeCompare(b.from ?? '')),
+    ({positionId}) => positionId,
+  )
+}
+
+/** The present holders of these posts. The parts of the name are null if the reader may not see the official. */
+export async function holdersOf(db: Reader, ability: Ability, ids: string[]) {
+  const rows: {id: string; positionId: string | null; unitId: string}[] = []
+  await inBatches(ids, async (batch) => {
+    const found = await db
+      .selectFrom('official')
+      .select(['id', 'positionId', 'unitId'])
+      .where('positionId', 'in', batch)
+      .where('status', '<>', leftService)
+      .orderBy('sortKey')
+      .execute()
+    rows.push(...found)
+  })
+  const named = await officialsNamed(
+    db,
+    ability,
+    rows.map(({id}) => id),
+  )
+  return Map.groupBy(
+    rows.map((row) => ({...row, official: named.get(row.id) ?? null})),
+    ({positionId}) => positionId ?? '',
+  )
+}
+
+/** Those of these officials that the reader may read, with their names. */
+export async function officialsNamed(db: Reader, ability: Ability, ids: string[]) {
+  const found = new Map<
+    string,
+    {id: string; title: string; firstName: string; surname: string; positionLevel: string | null}
+  >()
+  await inBatches(ids, async (batch) => {
+    const rows = await db
+      .selectFrom('official')
+      .select(['id', 'title', 'firstName', 'surname', 'positionLevel'])
+      .where('id', 'in', batch)
+      .where(visible(ability, 'read', 'Official', 'official'))
+      .execute()
+    for (const row of rows) found.set(row.id, row)
+  })
+  return found
+}

@@ -1,0 +1,46 @@
+// Checks whether the numbered post of a posting can be filled: it must not be abolished, frozen or occupied.
+import {lockRow, type Work, type Writer} from '#core'
+import type {Problem} from '#lib'
+import {type Day, fullName} from '#thai'
+import {type Holding, holds} from './occupancy.ts'
+import {holdingsOfPositions, officialsNamed} from './position.store.ts'
+import {candidatesFor, postMeant} from './position-link.store.ts'
+import type {Named} from './position-link.ts'
+
+type Filling = {named: Named; officialId: string | null; since: Day | null}
+
+/**
+ * The problems, at the field `positionNumber`. None if no post of the department has the number, because the register
+ * of posts may be incomplete. Another title does not make a held or frozen number free.
+ */
+export async function postProblems(work: Work, {named, officialId, since}: Filling): Promise<Problem[]> {
+  if (named.positionNumber === null) return []
+  const found = (await candidatesFor(work.db, [named]))(named)
+  const id = (postMeant(found, named.positionTitle) ?? postMeant(found, null))?.id
+  // with several posts of this number, it is unclear which one is meant
+  if (id === undefined) return found.own.length === 1 ? [problem('abolished')] : []
+  const post = await held(work.db, id)
+  if (post.frozen === 1) return [problem('frozen')]
+  const holdings = (await holdingsOfPositions(work.db, [id])).get(id) ?? []
+  const others = holdings.filter((each) => each.officialId !== officialId && meets(each, since, work.today))
+  const [other] = others
+  if (!other) return []
+  const official = (await officialsNamed(work.db, work.ability, [other.officialId])).get(other.officialId)
+  return [official ? problem('heldByNamed', {name: fullName(official)}) : problem('heldBy')]
+}
+
+const problem = (why: string, values?: Record<string, string>): Problem => ({
+  field: 'positionNumber',
+  message: {key: `position.problem.${why}`, ...(values ? {values} : {})},
+})
+
+/**
+ * Whether somebody else's posting is in the way. A posting has no end, so everybody who holds the post on its first
+ * day or later is. Without a first day, only the present holder is.
+ */
+const meets = (each: Holding, since: Day | null, today: Day): boolean =>
+  since === null ? holds(each, today) : each.to === null || each.to > since
+
+/** Locks the post, so that two people cannot fill it at the same time. */
+const held = (db: Writer, id: string) =>
+  lockRow(db, db.selectFrom('position').select(['id', 'frozen']).where('id', '=', id)).executeTakeFirstOrThrow()

@@ -1,0 +1,45 @@
+// Finds officials who have the same post number in one department, whether or not the post is in the register.
+import {sql} from 'kysely'
+import type {Reader} from '#core'
+import {leftService} from '../official/official-status.ts'
+import {allUnits} from '../unit/unit.store.ts'
+import {departmentsOf} from './department.ts'
+import {kindAndNumber, numberWritings} from './position-link.ts'
+
+/** `unitId` is that of his post if he is linked to one, since he may work elsewhere. */
+export type Holder = {personnelType: string; positionNumber: string | null; positionId: string | null; unitId: string}
+
+/** The same for holders of one number, kind of staff and department. */
+export const seatOf = (holder: Holder, departments: ReadonlyMap<string, string>): string =>
+  `${departments.get(holder.unitId)} ${kindAndNumber(holder)}`
+
+/** Two with one seat share a post, unless the register gives each his own. */
+export const share = (one: Pick<Holder, 'positionId'>, other: Pick<Holder, 'positionId'>): boolean =>
+  one.positionId === null || other.positionId === null || one.positionId === other.positionId
+
+const homeUnit = sql<string>`coalesce(${sql.ref('position.unitId')}, ${sql.ref('official.unitId')})`
+
+const holders = (db: Reader) =>
+  db
+    .selectFrom('official')
+    .leftJoin('position', 'position.id', 'official.positionId')
+    .select(['nationalIdIndex', 'personnelType', 'positionNumber', 'positionId', homeUnit.as('unitId')])
+    .where('status', '<>', leftService)
+
+/** Everybody in service who has a number of these units. */
+export const holdersIn = (db: Reader, unitIds: string[]) =>
+  holders(db).where('positionNumber', 'is not', null).where(homeUnit, 'in', unitIds).execute()
+
+export async function isPostShared(
+  db: Reader,
+  official: {positionNumber: string | null; nationalIdIndex: string},
+): Promise<boolean> {
+  if (official.positionNumber === null) return false
+  const all = await holders(db).where('positionNumber', 'in', numberWritings(official.positionNumber)).execute()
+  const own = all.find(({nationalIdIndex}) => nationalIdIndex === official.nationalIdIndex)
+  if (!own || all.length === 1) return false
+  const departments = departmentsOf(await allUnits(db))
+  return all.some(
+    (other) => other !== own && seatOf(other, departments) === seatOf(own, departments) && share(own, other),
+  )
+}

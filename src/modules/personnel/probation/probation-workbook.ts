@@ -1,0 +1,47 @@
+// The probation calendar as a workbook, limited to what the reader may export.
+
+import type {Caller} from '#core'
+import type {Sheet} from '#services/exports'
+import {exportedBy} from '../official/list/list.export.ts'
+import {itemOf, type Probation, type Reading, standingWords} from './probation.page.ts'
+
+export function probationSheet(rows: readonly Probation[], {ability}: Caller, reading: Reading): Sheet {
+  const {filter, directory, today, t} = reading
+  const of = (name: string) => t(`personnel.official.${name}`)
+  const head = (name: string) => t(`personnel.probation.head.${name}`)
+  return {
+    name: t('personnel.probation.many'),
+    sheet: t('personnel.probation.many'),
+    headings: [
+      of('name'),
+      of('position'),
+      of('unit'),
+      head('since'),
+      head('made'),
+      head('extended'),
+      head('first'),
+      head('last'),
+      head('standing'),
+      head('order'),
+    ],
+    rows: (async function* () {
+      for (const row of rows) {
+        const {name, position, unit, since, extended, first, last, order} = itemOf(row, reading)
+        yield [
+          name,
+          position,
+          unit,
+          since && {date: since},
+          row.probationEvaluations,
+          t(extended ? 'layout.yes' : 'layout.no'),
+          {date: first.dueOn},
+          {date: last.dueOn},
+          standingWords(row, today, t),
+          order?.label ?? null,
+        ]
+      }
+    })(),
+    count: rows.length,
+    told: exportedBy(ability, filter.unit, directory),
+  }
+}

@@ -1,0 +1,51 @@
+import {type SqlBool, sql} from 'kysely'
+import {type Ability, amongFew, type Reader, visible} from '#core'
+import {civilServant} from '../official/official.ts'
+import {leftService} from '../official/official-status.ts'
+
+/**
+ * `units` is null for all units. `may` selects the officials whom the reader may read, or only those he may also
+ * export.
+ */
+export type ProbationQuestion = {units: readonly string[] | null; may: 'read' | 'export'}
+
+export type ProbationRow = Awaited<ReturnType<typeof onProbation>>[number]
+
+/** Civil servants on probation whom the reader may know of. */
+const serving = (db: Reader, ability: Ability) =>
+  db
+    .selectFrom('official')
+    .where('onProbationSince', 'is not', null)
+    .where('personnelType', '=', civilServant)
+    .where('status', '<>', leftService)
+    .where(amongFew(visible(ability, 'read', 'Official', 'official', 'onProbationSince')))
+
+/** How many began on the same day and have come equally far. */
+export const probationCounts = (db: Reader, ability: Ability) =>
+  serving(db, ability)
+    .select(['onProbationSince', 'probationEvaluations', 'probationExtended', 'probationExtendedAgain'])
+    .select(({fn}) => fn.countAll<number>().as('count'))
+    .groupBy(['onProbationSince', 'probationEvaluations', 'probationExtended', 'probationExtendedAgain'])
+    .execute()
+
+/** All of them, in no order. There are few, however large the register is. */
+export function onProbation(db: Reader, ability: Ability, {units, may}: ProbationQuestion) {
+  let query = serving(db, ability).select([
+    'id',
+    'title',
+    'firstName',
+    'surname',
+    'sortKey',
+    'positionTitle',
+    'positionType',
+    'positionLevel',
+    'unitId',
+    'onProbationSince',
+    'probationEvaluations',
+    'probationExtended',
+    'probationExtendedAgain',
+  ])
+  if (may === 'export') query = query.where(visible(ability, 'export', 'Official', 'official'))
+  if (units) query = query.where(units.length > 0 ? sql<SqlBool>`unit_id in (${sql.join(units)})` : sql<SqlBool>`0 = 1`)
+  return query.execute()
+}

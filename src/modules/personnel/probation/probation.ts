@@ -1,0 +1,75 @@
+// Civil servants on probation (ทดลองปฏิบัติหน้าที่ราชการ): when each evaluation is due, and who is waiting for the
+// order with the result.
+
+import type {Parts} from '#core'
+import type {LawNumbers} from '#core/rules'
+import {readSetting} from '#services/settings'
+import {addMonths, type Day} from '#thai'
+import type {Query} from '../official/list/list.ts'
+import {officialsAddress} from '../official/official.ts'
+
+export const probationsAddress = `${officialsAddress}/probations`
+
+/** `all`: everybody on probation. `evaluated`: only the order with the result is missing. */
+export const probationTabs = ['all', 'overdue', 'coming', 'evaluated'] as const
+export type ProbationTab = (typeof probationTabs)[number]
+
+export type ProbationFilter = {tab: ProbationTab; unit: string}
+
+export const readProbationFilter = (query: Query): ProbationFilter => ({
+  tab: probationTabs.find((tab) => tab === query.tab) ?? 'all',
+  unit: (query.unit ?? '').slice(0, 26),
+})
+
+export const fieldsOf = ({tab, unit}: ProbationFilter, without = ''): [string, string][] =>
+  Object.entries({tab: tab === 'all' ? '' : tab, unit}).filter(([name, value]) => value !== '' && name !== without)
+
+/** The basis of the due days: the rule for all evaluations, and the office's own setting for the first one. */
+export type ProbationLaw = {firstMonths: number; all: LawNumbers}
+
+export async function probationLaw(parts: Parts): Promise<ProbationLaw> {
+  const ask = parts.slices.map(({lawNumbers}) => lawNumbers).find(Boolean)
+  if (!ask) throw new Error('no slice knows the law')
+  return {
+    firstMonths: await readSetting(parts.db, 'probation.firstMonths', parts.clock.today()),
+    all: await ask(parts, 'civil-service/probation-evaluated'),
+  }
+}
+
+/** A number of the law as it was on the first day of probation, which decides. */
+function numberOn({periods}: LawNumbers, name: string, day: Day): number {
+  const period = periods.findLast(({from}) => from <= day) ?? periods[0]
+  return Number(period?.parameters[name])
+}
+
+export type OnProbation = {
+  onProbationSince: string | null
+  probationEvaluations: number
+  probationExtended: number
+  probationExtendedAgain: number
+}
+
+/** `next` is the day by which the next evaluation is due; null if none is missing. */
+export type Evaluations = {
+  first: {dueOn: Day; done: boolean}
+  last: {dueOn: Day; done: boolean}
+  next: Day | null
+}
+
+export function evaluationsOf({onProbationSince, ...row}: OnProbation, {firstMonths, all}: ProbationLaw): Evaluations {
+  const since = onProbationSince ?? ''
+  const extensions = row.probationExtended + row.probationExtendedAgain
+  // the probation itself and each extension end with an evaluation
+  const stages = ['months', 'monthsExtended', 'monthsInAll'].slice(0, extensions + 1).map((months, before) => ({
+    dueOn: addMonths(since, numberOn(all, months, since)),
+    done: row.probationEvaluations >= numberOn(all, 'evaluations', since) + before,
+  }))
+  const first = {dueOn: addMonths(since, firstMonths), done: row.probationEvaluations > 0}
+  return {first, last: stages.at(-1) ?? first, next: [first, ...stages].find(({done}) => !done)?.dueOn ?? null}
+}
+
+/** The state of a probation on a day. An evaluation on the last day is still in time. */
+export function standingOf({next}: Pick<Evaluations, 'next'>, today: Day): Exclude<ProbationTab, 'all'> {
+  if (next === null) return 'evaluated'
+  return next < today ? 'overdue' : 'coming'
+}

@@ -1,0 +1,53 @@
+// Whoever may read an official may read his events, but only the fields that he may see on the official's page.
+import {can, canSome, type RecordKind} from '#core'
+import {documentsField} from './abilities.ts'
+import {officialsNamedSince} from './official/moment/moment.names.ts'
+import {fileSubject, officialAddress} from './official/official.ts'
+import {officialNames, visibleOfficialIds} from './official/official-records.store.ts'
+
+/** Fields of events that stand for a field of the official with another name. */
+const tellOf: Readonly<Record<string, string>> = {
+  postingSince: 'positionSince',
+  salarySince: 'salary',
+  statusSince: 'status',
+}
+
+const official: RecordKind = {
+  label: 'official.record',
+  readable: (db, ability, field) =>
+    canSome(ability, 'read', 'Official') ? visibleOfficialIds(db, ability, field) : null,
+  href: officialAddress,
+  fields:
+    (ability, {subjectId, unitId}) =>
+    (field) =>
+      can(ability, 'read', 'Official', {id: subjectId, unitId}, tellOf[field] ?? field),
+  names: officialNames,
+  namedSince: officialsNamedSince,
+}
+
+/**
+ * Documents in a file may show anything in it, so only those who may read the whole file may open them, and each time
+ * is recorded.
+ */
+const documents: RecordKind = {
+  label: 'official.document.record',
+  readable: (db, ability) =>
+    canSome(ability, 'read', 'Official') ? visibleOfficialIds(db, ability, documentsField) : null,
+  href: officialAddress,
+  names: officialNames,
+  confidential: true,
+}
+
+/** The record of who looked at a file. Its owner may read it, and those who may read the whole file. */
+const file: RecordKind = {
+  label: 'official.file.record',
+  readable: documents.readable,
+  href: officialAddress,
+  names: officialNames,
+}
+
+export const records: Record<string, RecordKind> = {
+  Official: {...official, table: 'official'},
+  OfficialDocument: documents,
+  [fileSubject]: file,
+}

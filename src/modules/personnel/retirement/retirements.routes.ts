@@ -1,0 +1,125 @@
+import {canSome, type Parts, translator} from '#core'
+import {notFound} from '#lib'
+import {signersOf} from '#services/approvals'
+import {showDocument} from '#services/documents'
+import {takeSheet} from '#services/exports'
+import {type Ctx, filtersPage, isFetched, queryOf, type Routes, show, wordsFor} from '#web'
+import {readPlace} from '../day-place.ts'
+import {pageSize, unitsWithin} from '../official/list/list.ts'
+import {addressOf} from '../position/position-list.ts'
+import {directoryFor, unitTaken} from '../unit/unit-directory.ts'
+import {fieldsOf, readRetirementFilter, retirementsAddress, spanOf, yearsFrom} from './retirement-filter.ts'
+import {noticeAddress, retirementNotice} from './retirement-notice.page.ts'
+import {retirementSheet} from './retirement-workbook.ts'
+import {retirementFilters, retirementsPage, retirementsPaper} from './retirements.page.ts'
+import {countOrdered, countRetirements, ordersToLeave, retirementCounts, retirements} from './retirements.store.ts'
+
+/** The people who leave service in the next ten years, as a page, a print page and a workbook. */
+export function retirementRoutes(router: Routes, parts: Parts): void {
+  router.get(retirementsAddress, async (ctx) => {
+    const read = await readList(ctx as Ctx, parts, pageSize)
+    const ordered = await readOrdered(ctx as Ctx, parts, read)
+    show(ctx as Ctx, parts, 'personnel/official/retirements', retirementsPage(read, ordered, wordsFor(ctx as Ctx)))
+  })
+  router.get(`${retirementsAddress}/print`, async (ctx) => {
+    const read = await readList(ctx as Ctx, parts, onPaper)
+    const paper = retirementsPaper(read, translator('th'))
+    await showDocument(ctx as Ctx, parts, 'personnel/official/retirements-print', paper)
+  })
+  router.get(noticeAddress, (ctx) => printNotice(ctx as Ctx, parts))
+  router.get(`${retirementsAddress}/filters`, (ctx) => showFilters(ctx as Ctx, parts))
+  router.get(`${retirementsAddress}/export.xlsx`, (ctx) => sendWorkbook(ctx as Ctx, parts))
+}
+
+/** The print page holds at most this many names; longer lists need the workbook. */
+const onPaper = 2000
+
+async function askedOf(ctx: Ctx, parts: Parts) {
+  const {ability} = ctx.state.caller
+  if (!canSome(ability, 'read', 'Official')) throw notFound()
+  const today = parts.clock.today()
+  const years = yearsFrom(today)
+  const filter = readRetirementFilter(queryOf(ctx), years)
+  const directory = await directoryFor(parts.db, ability)
+  const units = filter.unit === '' ? null : unitsWithin(directory, filter.unit)
+  const asked = {span: spanOf(filter.from, filter.to), units, only: filter.only}
+  return {ability, today, years, filter, directory, asked}
+}
+
+async function readList(ctx: Ctx, parts: Parts, limit: number) {
+  const {ability, today, years, filter, directory, asked} = await askedOf(ctx, parts)
+  const {db} = parts
+  const reading = {...asked, may: 'read' as const}
+  const after = readPlace(queryOf(ctx).after ?? '')
+  const found = await retirements(db, ability, reading, {after, limit: limit + 1})
+  const ahead = {...reading, span: spanOf(years[0] ?? 0, years.at(-1) ?? 0)}
+  return {
+    reading,
+    rows: found.slice(0, limit),
+    later: found.length > limit,
+    count: await countRetirements(db, ability, reading),
+    counted: await retirementCounts(db, ability, ahead, filter.by),
+    exports: canSome(ability, 'export', 'Official'),
+    announces: canSome(ability, 'correct', 'Official'),
+    filter,
+    years,
+    directory,
+    today,
+  }
+}
+
+/** Null for readers who read no orders. */
+async function readOrdered(ctx: Ctx, {db}: Parts, {rows, reading}: Awaited<ReturnType<typeof readList>>) {
+  const {ability} = ctx.state.caller
+  if (!canSome(ability, 'read', 'Order')) return null
+  return {
+    orders: await ordersToLeave(
+      db,
+      ability,
+      rows.map(({id}) => id),
+    ),
+    count: await countOrdered(db, ability, reading),
+  }
+}
+
+/** The notice must name everybody who leaves at the end of the year. */
+const inNotice = 20_000
+
+/** Only for those who keep the register. A year in which nobody leaves has no notice. */
+async function printNotice(ctx: Ctx, parts: Parts): Promise<void> {
+  const {ability, years, filter, directory, asked} = await askedOf(ctx, parts)
+  if (!canSome(ability, 'correct', 'Official')) throw notFound()
+  const year = years.find((each) => String(each) === queryOf(ctx).year) ?? filter.from
+  const reading = {...asked, span: spanOf(year), may: 'read' as const}
+  const rows = await retirements(parts.db, ability, reading, {after: null, limit: inNotice})
+  const unitId = [...directory.values()].find(({parentId}) => parentId === null)?.id ?? ''
+  const [signer] = await signersOf(parts, parts.db, {offices: ['governor'], unitId, matter: 'retirement-notice'})
+  const notice = retirementNotice({year, rows, directory, signature: signer?.lines ?? []})
+  await showDocument(ctx, parts, 'personnel/official/retirement-notice', notice)
+}
+
+async function showFilters(ctx: Ctx, parts: Parts): Promise<void> {
+  const {years, filter, directory} = await askedOf(ctx, parts)
+  const t = wordsFor(ctx)
+  const fields = fieldsOf(filter, years, ['by'])
+  const place = {
+    list: t('personnel.retirement.many'),
+    action: retirementsAddress,
+    back: addressOf(retirementsAddress, fieldsOf(filter, years)),
+    chosen: Object.fromEntries(fields),
+    count: fields.length,
+    keep: [{name: 'by', value: filter.by}],
+    fetched: isFetched(ctx),
+  }
+  show(ctx, parts, 'filters', filtersPage(place, retirementFilters(directory, years, t), t))
+}
+
+async function sendWorkbook(ctx: Ctx, parts: Parts): Promise<void> {
+  const {ability, filter, directory, asked} = await askedOf(ctx, parts)
+  if (!canSome(ability, 'export', 'Official')) throw notFound()
+  const unitId = unitTaken(directory, filter.unit)
+  const sheet = retirementSheet(parts, ctx.state.caller, asked, {directory, unitId, t: wordsFor(ctx)})
+  const taken = await takeSheet(parts, ctx.state.caller, sheet, {form: 'xlsx'})
+  ctx.attachment(`${sheet.name}.xlsx`)
+  ctx.body = Buffer.from(taken?.bytes ?? [])
+}

@@ -1,0 +1,138 @@
+import {type RawBuilder, sql} from 'kysely'
+import {type Ability, amongFew, type Reader, visible} from '#core'
+import type {Day} from '#thai'
+import type {DayPlace} from '../day-place.ts'
+import {leftService} from '../official/official-status.ts'
+import {binding, leaves, orderActions} from '../order/order.ts'
+import type {Breakdown, Choice, Span} from './retirement-filter.ts'
+
+/**
+ * `units` is null for all units. `may` selects the officials whom the reader may read, or only those he may also
+ * export.
+ */
+export type RetirementQuestion = {
+  span: Span
+  units: readonly string[] | null
+  only: Partial<Record<Choice, string>>
+  may: 'read' | 'export'
+}
+
+const columnOf = {kind: 'personnelType', type: 'positionType', level: 'positionLevel'} as const
+
+/** People in service who leave within a span, if the reader may know the day. */
+function leaving(db: Reader, ability: Ability, {span, units, only, may}: RetirementQuestion) {
+  let query = db
+    .selectFrom('official')
+    .where('retiresOn', '>=', span.from)
+    .where('retiresOn', '<', span.until)
+    .where('status', '<>', leftService)
+    .where(amongFew(visible(ability, 'read', 'Official', 'official', 'retiresOn')))
+  if (may === 'export') query = query.where(visible(ability, 'export', 'Official', 'official'))
+  if (units) query = units.length > 0 ? query.where('unitId', 'in', units) : query.where(sql<boolean>`0 = 1`)
+  for (const [name, value] of Object.entries(only)) query = query.where(columnOf[name as Choice], '=', value)
+  return query
+}
+
+export async function countRetirements(db: Reader, ability: Ability, asked: RetirementQuestion): Promise<number> {
+  const {count} = await leaving(db, ability, asked)
+    .select(({fn}) => fn.countAll<number>().as('count'))
+    .executeTakeFirstOrThrow()
+  return Number(count)
+}
+
+const thingOf: Record<Breakdown, RawBuilder<string | null>> = {
+  kind: sql`personnel_type`,
+  rank: sql`case when position_type is null then null else concat(position_type, ' ', coalesce(position_level, '')) end`,
+  unit: sql`unit_id`,
+}
+
+/** The number of people who leave on each day, broken down. A null `thing` means not known. */
+export async function retirementCounts(
+  db: Reader,
+  ability: Ability,
+  asked: RetirementQuestion,
+  by: Breakdown,
+): Promise<{retiresOn: Day; thing: string | null; count: number}[]> {
+  const rows = await leaving(db, ability, asked)
+    .select(({fn}) => ['retiresOn', thingOf[by].as('thing'), fn.countAll<number>().as('count')])
+    .groupBy(['retiresOn', thingOf[by]])
+    .execute()
+  return rows.map(({retiresOn, thing, count}) => ({retiresOn: retiresOn ?? '', thing, count: Number(count)}))
+}
+
+export type Retirement = Awaited<ReturnType<typeof retirements>>[number]
+
+/** In order of leaving, then of name; at most `limit` after a place. */
+export const retirements = (
+  db: Reader,
+  ability: Ability,
+  asked: RetirementQuestion,
+  {after, limit}: {after: DayPlace | null; limit: number},
+) =>
+  leaving(db, ability, asked)
+    .select([
+      'id',
+      'title',
+      'firstName',
+      'surname',
+      'positionNumber',
+      'positionTitle',
+      'positionType',
+      'positionLevel',
+      'unitId',
+      'personnelType',
+      'retiresOn',
+      'sortKey',
+    ])
+    .$if(after !== null, (query) =>
+      query.where((where) =>
+        where.or([
+          where('retiresOn', '>', after?.day ?? ''),
+          where.and([where('retiresOn', '=', after?.day ?? ''), where('sortKey', '>', after?.sortKey ?? '')]),
+          where.and([
+            where('retiresOn', '=', after?.day ?? ''),
+            where('sortKey', '=', after?.sortKey ?? ''),
+            where('id', '>', after?.id ?? ''),
+          ]),
+        ]),
+      ),
+    )
+    .orderBy('retiresOn')
+    .orderBy('sortKey')
+    .orderBy('id')
+    .limit(sql.lit(limit))
+    .execute()
+
+/** The lines by which people will leave, in orders that the reader may read, drafts included. */
+const linesToLeave = (db: Reader, ability: Ability) =>
+  db
+    .selectFrom('personnelOrderLine as line')
+    .innerJoin('personnelOrder', 'personnelOrder.id', 'line.orderId')
+    .where('line.action', 'in', orderActions.filter(leaves))
+    // whoever serves after such an order took effect has come back
+    .where(
+      'personnelOrder.state',
+      'in',
+      binding.filter((state) => state !== 'applied'),
+    )
+    .where(visible(ability, 'read', 'Order', 'personnelOrder'))
+
+/** The order by which each of these officials will leave; an issued one rather than a draft. */
+export async function ordersToLeave(db: Reader, ability: Ability, officialIds: string[]) {
+  const rows = await linesToLeave(db, ability)
+    .select(['line.officialId', 'personnelOrder.id', 'number', 'numberYear', 'state'])
+    .where('line.officialId', 'in', ['', ...officialIds])
+    .orderBy('issued')
+    .orderBy('personnelOrder.id')
+    .execute()
+  return new Map(rows.map((row) => [row.officialId, row]))
+}
+
+/** How many of those who leave are in such an order. */
+export async function countOrdered(db: Reader, ability: Ability, asked: RetirementQuestion): Promise<number> {
+  const {count} = await leaving(db, ability, asked)
+    .select(({fn}) => fn.countAll<number>().as('count'))
+    .where('official.id', 'in', linesToLeave(db, ability).select('line.officialId'))
+    .executeTakeFirstOrThrow()
+  return Number(count)
+}

@@ -1,0 +1,49 @@
+import type {DefinePages} from '#web'
+import {certificateRoutes} from './certificate/certificate.routes.ts'
+import {contractRoutes} from './contract/contract.routes.ts'
+import {entryRoutes} from './entry/entry.routes.ts'
+import {importRoutes} from './import/import.routes.ts'
+import {liaisonRoutes} from './liaison/liaison.routes.ts'
+import {officialFileRoutes} from './official/file/index.ts'
+import {officialRoutes} from './official/list/list.routes.ts'
+import {annexRoutes} from './order/annex/annex.routes.ts'
+import {orderCorrectionRoutes} from './order/correction/correction.routes.ts'
+import {draftRoutes} from './order/draft/draft.routes.ts'
+import {factsRoutes} from './order/facts/facts.routes.ts'
+import {orderLineRoutes} from './order/line/line.routes.ts'
+import {orderListRoutes} from './order/list/list.routes.ts'
+import {orderRoutes} from './order/order.routes.ts'
+import {ownerRoutes} from './owner/owner.routes.ts'
+import {establishmentRoutes} from './position/establishment.routes.ts'
+import {positionRoutes} from './position/position.routes.ts'
+import {positionImportRoutes} from './position/position-import.routes.ts'
+import {probationRoutes} from './probation/probation.routes.ts'
+import {recordRoutes} from './record/official-record.routes.ts'
+import {retirementRoutes} from './retirement/retirements.routes.ts'
+import {unitRoutes} from './unit/unit.routes.ts'
+
+/** All pages of this slice. The first route that matches an address is used. */
+export const routes: DefinePages = (router, parts) => {
+  officialRoutes(router, parts)
+  retirementRoutes(router, parts)
+  contractRoutes(router, parts)
+  probationRoutes(router, parts)
+  importRoutes(router, parts)
+  entryRoutes(router, parts)
+  ownerRoutes(router, parts)
+  certificateRoutes(router, parts)
+  positionImportRoutes(router, parts)
+  positionRoutes(router, parts)
+  establishmentRoutes(router, parts)
+  officialFileRoutes(router, parts)
+  recordRoutes(router, parts)
+  unitRoutes(router, parts)
+  orderListRoutes(router, parts)
+  orderLineRoutes(router, parts)
+  annexRoutes(router, parts)
+  draftRoutes(router, parts)
+  orderCorrectionRoutes(router, parts)
+  orderRoutes(router, parts)
+  factsRoutes(router, parts)
+  liaisonRoutes(router, parts)
+}

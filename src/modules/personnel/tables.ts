@@ -1,0 +1,155 @@
+import type {TrigramTable} from '#core'
+
+declare module '#core' {
+  interface Database {
+    unit: UnitTable
+    unitState: UnitStateTable
+    official: OfficialTable
+    officialPosting: Dated & PostingColumns
+    officialSalary: Dated & {salary: number | null}
+    officialStatus: Dated & {status: string}
+    officialEntry: EntryTable
+    officialCircumstancePast: CircumstancePastTable
+    officialTrigram: TrigramTable
+  }
+}
+
+/** The unit as of today; its history is in `unit_state`. `reportsToId` is the parent unless another unit is given. */
+export type UnitTable = {
+  id: string
+  name: string
+  abbreviation: string | null
+  parentId: string | null
+  reportsToId: string | null
+  provinceId: string
+  ministry: string
+  kind: string
+  openedOn: string | null
+  closedOn: string | null
+  version: number
+}
+
+/** The state of a unit from a day on (null: the first day is not known) until the next one. */
+export type UnitStateTable = {
+  id: string
+  unitId: string
+  validFrom: string | null
+  name: string
+  abbreviation: string | null
+  parentId: string | null
+  reportsToId: string | null
+  ministry: string
+  kind: string
+  closed: number
+  mergedIntoId: string | null
+  recordedAt: string
+  supersededAt: string | null
+}
+
+/**
+ * The official as of today. The row is written in the same transaction as the dated rows it is made from. Salary in
+ * satang a month.
+ */
+export type OfficialTable = {
+  id: string
+  nationalIdSealed: string
+  nationalIdIndex: string
+  title: string
+  firstName: string
+  surname: string
+  sortKey: string
+  searchText: string
+  /** The shelf for the search; see `official/search/shelf.ts`. */
+  shelf: number
+  /** Former names, in the form used by the search. */
+  formerNames: string | null
+  birthDate: string
+  enteredOn: string
+  personnelType: string
+  positionId: string | null
+  positionNumber: string | null
+  positionTitle: string | null
+  positionType: string | null
+  positionLevel: string | null
+  positionSince: string | null
+  unitId: string
+  salary: number | null
+  education: string | null
+  phone: string | null
+  email: string | null
+  status: string
+  retiresOn: string | null
+  onProbationSince: string | null
+  probationEvaluations: number
+  probationExtended: number
+  probationExtendedAgain: number
+  absentSince: string | null
+  absenceExcused: number | null
+  disciplinaryCaseOpenedOn: string | null
+  createdAt: string
+  changedAt: string
+  version: number
+}
+
+/**
+ * Former values of probation, absence and its disciplinary case, with the day until which they applied. The present
+ * ones are in the official's own row.
+ */
+export type CircumstancePastTable = Pick<
+  OfficialTable,
+  | 'onProbationSince'
+  | 'probationEvaluations'
+  | 'probationExtended'
+  | 'probationExtendedAgain'
+  | 'absentSince'
+  | 'absenceExcused'
+  | 'disciplinaryCaseOpenedOn'
+> & {id: string; officialId: string; untilDay: string; recordedAt: string; supersededAt: string | null}
+
+/**
+ * A dated row, true from `validFrom` on (null: the first day is not known). A corrected row is kept as superseded.
+ * `pending` is 1 until its day has come and the official's own row has its values.
+ */
+export type Dated = {
+  id: string
+  officialId: string
+  validFrom: string | null
+  pending: number
+  recordedAt: string
+  supersededAt: string | null
+}
+
+/** `positionId` is the numbered post, if the register of posts has it. The unit is the one where the official works. */
+export type PostingColumns = {
+  positionId: string | null
+  positionNumber: string | null
+  positionTitle: string | null
+  positionType: string | null
+  positionLevel: string | null
+  positionSince: string | null
+  unitId: string
+}
+
+/**
+ * One version of an entry (see `entry/entry-kind.ts`). Corrections keep the `entryId`, and each is a new row with the
+ * next `version`. `details` is JSON with the fields of its kind; amounts are in satang.
+ */
+export type EntryTable = {
+  id: string
+  entryId: string
+  officialId: string
+  kind: string
+  validFrom: string | null
+  /** The last day on which it is true. */
+  validTo: string | null
+  details: string
+  deed: string
+  /** The reason for a correction, an end or a removal. */
+  reason: string | null
+  recordedAt: string
+  recordedByName: string
+  supersededAt: string | null
+  supersededByName: string | null
+  removed: number
+  version: number
+}

@@ -1,0 +1,71 @@
+// The names and trees of all units, kept in memory because lists of officials show them in every row.
+import type {Ability, Reader} from '#core'
+import {type Day, inThaiOrder} from '#thai'
+import {allUnits, unitsOn} from './unit.store.ts'
+import type {Unit} from './unit.ts'
+import {isGroup, unitKinds} from './unit-kind.ts'
+
+/**
+ * `label` is the name, with the office after it for a group. `officeId` is the office that a group belongs to; for
+ * other units, the unit itself.
+ */
+export type DirectoryUnit = Unit & {label: string; officeId: string}
+
+/** Units by id, in tree order: each comes before those that belong to it, and siblings are in Thai order. */
+export type Directory = ReadonlyMap<string, DirectoryUnit>
+
+type Kept = {directory: Directory; met: WeakSet<Ability>}
+
+const kept = new WeakMap<object, Kept>()
+
+/**
+ * The directory, read again for each new ability object. A change of units renews all abilities (`renewAbilities`),
+ * also in other programs on the same database, so an unknown ability means that the units may have changed.
+ */
+export async function directoryFor(db: Reader, ability: Ability): Promise<Directory> {
+  const known = kept.get(db)
+  if (known?.met.has(ability)) return known.directory
+  const directory = directoryOf(await allUnits(db))
+  const met = kept.get(db)?.met ?? new WeakSet()
+  met.add(ability)
+  kept.set(db, {directory, met})
+  return directory
+}
+
+/** The unit under which the trail records an exported list: the one asked for, or else the first. */
+export const unitTaken = (directory: Directory, asked: string): string =>
+  directory.has(asked) ? asked : ([...directory.keys()][0] ?? '')
+
+/** All units as they are now, or were on a day. */
+export const directoryOn = async (db: Reader, on?: Day): Promise<Directory> =>
+  directoryOf(on === undefined ? await allUnits(db) : await unitsOn(db, on))
+
+/** The name of each unit as its letters have it at the top, or had it on a day. */
+export async function unitLetterheads(db: Reader, ids: string[], on?: Day): Promise<Map<string, string>> {
+  const directory = await directoryOn(db, on)
+  return new Map(ids.map((id) => [id, directory.get(id)?.label ?? '']))
+}
+
+/** The office that a group belongs to; for other units, the unit itself. */
+export const officeOfUnit = async (db: Reader, id: string): Promise<string> =>
+  directoryOf(await allUnits(db)).get(id)?.officeId ?? id
+
+const kindOrder: readonly string[] = unitKinds
+
+/** Sorts siblings as an office lists them: its own groups last, the others by kind, then by name. */
+export const inOfficeOrder = <U extends Pick<Unit, 'kind' | 'name'>>(units: readonly U[]): U[] =>
+  [...units].sort((a, b) => kindOrder.indexOf(a.kind) - kindOrder.indexOf(b.kind) || inThaiOrder(a.name, b.name))
+
+export function directoryOf(units: readonly Unit[]): Directory {
+  const children = Map.groupBy(units, (unit) => unit.parentId)
+  const directory = new Map<string, DirectoryUnit>()
+  const add = (unit: Unit, above: DirectoryUnit | null) => {
+    const within = isGroup(unit) && above ? above : null
+    const office = within ? (directory.get(within.officeId) ?? within) : null
+    const entry = {...unit, label: office ? `${unit.name} ${office.name}` : unit.name, officeId: office?.id ?? unit.id}
+    directory.set(unit.id, entry)
+    for (const child of inOfficeOrder(children.get(unit.id) ?? [])) if (!directory.has(child.id)) add(child, entry)
+  }
+  for (const root of inOfficeOrder(children.get(null) ?? [])) add(root, null)
+  return directory
+}

@@ -1,0 +1,52 @@
+import {readFile} from 'node:fs/promises'
+import {canSome, type Parts} from '#core'
+import {forbidden, newId} from '#lib'
+import {receiveTable, tableField} from '#services/imports'
+import {type Ctx, formModel, formRoute, type Given, type Routes, show, wordsFor} from '#web'
+import {shippedUnits, unitsAddress} from './unit.ts'
+import {unitKinds} from './unit-kind.ts'
+import {unitsForm} from './unit-table-form.ts'
+
+/** Imports the units of a province from a table, the first step of an installation. */
+export function unitImportRoutes(router: Routes, parts: Parts): void {
+  router.get(`${unitsAddress}/import/example.csv`, (ctx) => sendExample(ctx as Ctx))
+  formRoute(router, {
+    path: `${unitsAddress}/import`,
+    show: async (ctx, given) => {
+      if (!canSome(ctx.state.caller.ability, 'import', 'Unit')) throw forbidden()
+      show(ctx, parts, 'personnel/unit/import', importPage(ctx, given), given.status)
+    },
+    submit: (ctx) => receiveTable(ctx, parts, 'units'),
+  })
+}
+
+/** Begins with the byte order mark by which Excel recognises UTF-8. */
+async function sendExample(ctx: Ctx): Promise<void> {
+  if (!canSome(ctx.state.caller.ability, 'import', 'Unit')) throw forbidden()
+  ctx.attachment('units.csv')
+  ctx.body = `\uFEFF${await readFile(shippedUnits, 'utf8')}`
+}
+
+function importPage(ctx: Ctx, given: Given) {
+  const t = wordsFor(ctx)
+  const title = t('personnel.unit.import.title')
+  const fields = [tableField('personnel.unit.import.file', unitsForm.mostRows)]
+  return {
+    title,
+    crumbs: [
+      {label: t('personnel.unit.many'), href: unitsAddress},
+      {label: title, href: null},
+    ],
+    action: `${unitsAddress}/import`,
+    back: unitsAddress,
+    example: `${unitsAddress}/import/example.csv`,
+    submit: t('personnel.unit.import.submit'),
+    columns: unitsForm.columns.map(({field: name, heading}) => ({
+      heading,
+      name,
+      means: t(`personnel.unit.import.column.${name}`),
+    })),
+    kinds: unitKinds.map((kind) => ({kind, means: t(`personnel.unit.kinds.${kind}`)})),
+    form: formModel({fields, submission: newId()}, {}, given.problems, t),
+  }
+}

@@ -1,0 +1,133 @@
+import {type Caller, canSome, inWork, type Parts, type Translate, type Work} from '#core'
+import {forbidden, invalid, newId, type Problem} from '#lib'
+import type {Answers, Table} from '#lib/tables'
+import {renewAbilities} from '#services/accounts'
+import {answeredBy, answersOf, type Intake, refuseUnread, remember, tableIn, toldQuestions} from '#services/imports'
+import {unitLookup} from '../workbook/unit-lookup.ts'
+import {allUnits, insertUnits, unitRows} from './unit.store.ts'
+import {placeProblems, type Unit, unitsAddress} from './unit.ts'
+import {unlessAbbreviationTaken} from './unit-change.actions.ts'
+import {bare, registered, type UnitLine, unitLines} from './unit-table.ts'
+import {type UnitField, unitsForm} from './unit-table-form.ts'
+
+export type Seeded = {added: number; known: number}
+
+/** A table of units has no preview: it is taken whole or not at all. @throws Refusal forbidden */
+export async function unitsIntake(_parts: Parts, {ability}: Caller): Promise<Intake<UnitField>> {
+  if (!canSome(ability, 'import', 'Unit')) throw forbidden()
+  return {
+    // the first table comes before any province, so the answers are those of the installation
+    office: {area: 'personnel', unitId: null},
+    from: {label: 'personnel.unit.import.title', href: `${unitsAddress}/import`},
+    form: unitsForm,
+    atOnce: true,
+    take: async (work, _, table) => ({
+      location: unitsAddress,
+      said: {key: 'personnel.unit.said.imported', values: await seedTable(work, table)},
+    }),
+  }
+}
+
+/** The same for the command line. Nothing is added while a question is open. */
+export async function importUnits(
+  parts: Parts,
+  caller: Caller,
+  file: {bytes: Uint8Array; answers: Answers},
+  t: Translate,
+) {
+  const {office} = await unitsIntake(parts, caller)
+  const table = await tableIn(parts, file.bytes, unitsForm, {...(await answersOf(parts.db, office)), ...file.answers})
+  const answered = answeredBy(file.answers, table.reading)
+  const questions = toldQuestions(table.reading, t)
+  const warnings = table.reading.remarks.map(({problem}) => ({problem: t(problem.key, problem.values)}))
+  if (questions.length > 0) return {added: 0, known: 0, questions, warnings}
+  refuseUnread(table)
+  return inWork(parts, caller, async (work) => {
+    await remember(work, office, answered)
+    return {...(await seedTable(work, table)), questions, warnings}
+  })
+}
+
+const seedTable = async (work: Work, table: Table<UnitField>): Promise<Seeded> =>
+  seedUnits(work, unitLines(table, await allUnits(work.db)))
+
+/**
+ * Opens the units of a table (see `unitLines`) that do not exist yet, without a first day. Existing units stay as
+ * they are, so importing the same table again changes nothing.
+ * @throws Refusal forbidden; invalid with all problems
+ */
+export async function seedUnits(work: Work, lines: readonly UnitLine[]): Promise<Seeded> {
+  work.require('import', 'Unit', {})
+  const known = await allUnits(work.db)
+  const {added, problems} = planUnits(known, lines)
+  if (problems.length > 0) throw invalid(problems)
+  if (added.length === 0) return {added: 0, known: lines.length}
+  await unlessAbbreviationTaken(insertUnits(work.db, added, work.now))
+  await renewAbilities(work)
+  for (const unit of added) unitRows.tell(work, unit, 'opened', {unitId: unit.id, after: unitRows.fieldsOf(unit)})
+  return {added: added.length, known: lines.length - added.length}
+}
+
+/** Matches each line to an existing unit by its parent and any writing of its name: a name is unique under its parent. */
+function planUnits(known: readonly Unit[], lines: readonly UnitLine[]) {
+  const byPlace = new Map(known.map((unit) => [`${unit.parentId} ${bare(unit.name)}`, unit]))
+  // names that other lines refer to are unique in the table
+  const named = new Map<string, Unit>()
+  const lookup = unitLookup(known.filter(({closedOn}) => closedOn === null))
+  const inRegister = registered(known)
+  const unitCalled = (name: string) => named.get(bare(name)) ?? inRegister(name)[0]
+  const added: {line: UnitLine; unit: Unit}[] = []
+  for (const line of lines) {
+    const parent = line.parent === null ? null : (unitCalled(line.parent) ?? null)
+    const called = lookup.named(line.name).find(({parentId, kind}) => parentId === parent?.id && kind === line.kind)
+    const found = byPlace.get(`${parent?.id ?? null} ${bare(line.name)}`) ?? known.find(({id}) => id === called?.id)
+    const unit = found ?? newUnit(line, parent)
+    named.set(bare(line.name), unit)
+    if (!found) added.push({line, unit})
+  }
+  for (const {line, unit} of added)
+    if (line.reportsTo !== null) unit.reportsToId = unitCalled(line.reportsTo)?.id ?? unit.reportsToId
+  const units = added.map(({unit}) => unit)
+  return {added: units, problems: problemsOf(known, units)}
+}
+
+function newUnit({name, abbreviation, ministry, kind}: UnitLine, parent: Unit | null): Unit {
+  const id = newId()
+  return {
+    id,
+    name,
+    abbreviation,
+    parentId: parent?.id ?? null,
+    reportsToId: parent?.id ?? null,
+    provinceId: parent?.provinceId ?? id,
+    ministry,
+    kind,
+    openedOn: null,
+    closedOn: null,
+    version: 1,
+  }
+}
+
+/** Checks that every unit except a province has a valid place in a tree. */
+function problemsOf(known: readonly Unit[], added: readonly Unit[]): Problem[] {
+  const all = [...known, ...added]
+  const taken = new Map(known.flatMap(({abbreviation, id}) => (abbreviation ? [[bare(abbreviation), id]] : [])))
+  return added.flatMap((unit) => {
+    const {name, abbreviation} = unit
+    const wrong = (reason: string): Problem => ({
+      field: '',
+      message: {key: `personnel.unit.import.${reason}`, values: {name, abbreviation: abbreviation ?? ''}},
+    })
+    if ((unit.parentId === null) !== (unit.kind === 'province')) return [wrong('rootIsProvince')]
+    if (abbreviation && taken.has(bare(abbreviation))) return [wrong('abbreviationTaken')]
+    if (unit.parentId === null) return []
+    const here = placeProblems(
+      all.filter((each) => each.id !== unit.id),
+      unit,
+      unit,
+    )
+    return here.some(({message}) => message.key === 'personnel.unit.auditReportsToGovernor')
+      ? [wrong('auditReportsToGovernor')]
+      : here.map(() => wrong('placeUnknown'))
+  })
+}

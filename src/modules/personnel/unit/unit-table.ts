@@ -1,0 +1,157 @@
+// Reads the units of a province from a table, with the unit that each belongs to and the one it reports to.
+import {type Message, type Problem, Refusal} from '#lib'
+import {limits} from '#lib/sheets'
+import {csvSheets} from '#lib/sheets/parse'
+import {cleanCell, readTable, rowsNamed, type Table, type TableRow} from '#lib/tables'
+import {arabicDigits, cleanText} from '#thai'
+import type {Unit} from './unit.ts'
+import {type UnitKind, unitKinds} from './unit-kind.ts'
+import {type UnitField, unitsForm} from './unit-table-form.ts'
+
+/**
+ * A line of the table. `parent` and `reportsTo` are names of units in the table or else in the register. Without a
+ * `parent` the unit is at the top; without `reportsTo` it reports to its parent.
+ */
+export type UnitLine = {
+  name: string
+  abbreviation: string | null
+  parent: string | null
+  reportsTo: string | null
+  ministry: string
+  kind: UnitKind
+}
+
+type Line = UnitLine & {row: number}
+type Told = {row: number; reason: string; values?: Message['values']; other?: number}
+
+/**
+ * The units, sorted so that each comes after those it names.
+ * @throws Refusal invalid with all problems, each with the number of its row as `field`: a unit or abbreviation that
+ * appears twice, an unknown or ambiguous parent, or a circle
+ */
+export function unitLines({rows, reading: {sheets}}: Table<UnitField>, known: readonly Unit[]): UnitLine[] {
+  const lines = rows.map(lineOf)
+  const problems = [...rows.flatMap((row) => [...wrongCells(row)]), ...repeated(lines), ...unknownUnits(lines, known)]
+  if (problems.length > 0) throw refusal(problems, sheets)
+  return inOrder(lines, sheets).map(({row: _, ...line}) => line)
+}
+
+/** A whole province from a CSV file that leaves nothing to ask, such as the shipped one. It holds no days. */
+export const readUnits = (bytes: Uint8Array): UnitLine[] =>
+  unitLines(readTable(csvSheets(bytes, limits), unitsForm, {today: '2000-01-01'}), [])
+
+const lineOf = ({place, values}: TableRow<UnitField>): Line => ({
+  row: place,
+  name: values.name ?? '',
+  abbreviation: values.abbreviation || null,
+  parent: values.parent || null,
+  reportsTo: values.reports_to || null,
+  ministry: values.ministry ?? '',
+  kind: values.kind as UnitKind,
+})
+
+const longest = 255
+
+function* wrongCells({place: row, values, written, problems}: TableRow<UnitField>): Generator<Told> {
+  for (const {field, heading: column} of unitsForm.columns) {
+    const text = values[field] ?? ''
+    const value = cleanCell(written[field])
+    if (field === 'kind' && text === '') yield {row, reason: 'kind', values: {kind: value, kinds: unitKinds.join(', ')}}
+    else if (problems.some((each) => each.column === column)) yield {row, reason: 'cell', values: {column, value}}
+    else if (text.length > longest) yield {row, reason: 'tooLong', values: {column, longest}}
+    else if (text === '' && (field === 'name' || field === 'ministry')) yield {row, reason: `${field}Missing`}
+  }
+}
+
+const identity = ({name, parent}: Line): string => `${bare(name)} < ${bare(parent ?? '')}`
+
+/** A name as it is compared. */
+export const bare = (text: string): string => arabicDigits(cleanText(text)).replace(/\s/g, '')
+
+/** Finds the units of the register that have a name or abbreviation; closed ones only where no open one has. */
+export function registered(known: readonly Unit[]): (name: string) => Unit[] {
+  const names = Map.groupBy(known, ({name}) => bare(name))
+  const abbreviations = Map.groupBy(known, ({abbreviation}) => bare(abbreviation ?? ''))
+  return (name) => {
+    const all = names.get(bare(name)) ?? abbreviations.get(bare(name)) ?? []
+    const open = all.filter(({closedOn}) => closedOn === null)
+    return open.length > 0 ? open : all
+  }
+}
+
+/** Finds repeated lines. Units may share a name if their parents differ, but abbreviations must be unique. */
+function repeated(lines: readonly Line[]): Told[] {
+  const problems: Told[] = []
+  const names = new Map<string, number>()
+  const abbreviations = new Map<string, number>()
+  for (const line of lines) {
+    const {row, name, abbreviation} = line
+    const before = names.get(identity(line))
+    if (before !== undefined && name !== '') problems.push({row, reason: 'nameTwice', values: {name}, other: before})
+    names.set(identity(line), row)
+    if (abbreviation === null) continue
+    const other = abbreviations.get(bare(abbreviation))
+    if (other !== undefined) problems.push({row, reason: 'abbreviationTwice', values: {abbreviation}, other})
+    abbreviations.set(bare(abbreviation), row)
+  }
+  return problems
+}
+
+/** The lines by name. A parent must match exactly one. */
+function byName(lines: readonly Line[]): Map<string, Line[]> {
+  return Map.groupBy(lines, ({name}) => bare(name))
+}
+
+function unknownUnits(lines: readonly Line[], known: readonly Unit[]): Told[] {
+  const inRegister = registered(known)
+  const named = byName(lines)
+  return lines.flatMap(({row, parent, reportsTo}) =>
+    [parent, reportsTo].flatMap((name): Told[] => {
+      if (name === null) return []
+      const count = (named.get(bare(name)) ?? inRegister(name)).length
+      if (count === 1) return []
+      return [{row, reason: count === 0 ? 'parentUnknown' : 'parentSeveral', values: {name}}]
+    }),
+  )
+}
+
+/** Sorts parents before their children. @throws Refusal when units form a circle in either of the two trees */
+function inOrder(lines: readonly Line[], sheets: readonly string[]): Line[] {
+  const named = byName(lines)
+  const line = (name: string | null) => (name === null ? null : (named.get(bare(name))?.[0] ?? null))
+  const parentOf = ({parent}: Line) => line(parent)
+  const superiorOf = ({parent, reportsTo}: Line) => line(reportsTo ?? parent)
+  const circular = lines.filter(
+    (each) => isCircular(each, parentOf, lines.length) || isCircular(each, superiorOf, lines.length),
+  )
+  if (circular.length > 0)
+    throw refusal(
+      circular.map(({row, name}) => ({row, reason: 'circle', values: {name}})),
+      sheets,
+    )
+  const depth = (each: Line): number => {
+    const parent = parentOf(each)
+    return parent ? depth(parent) + 1 : 0
+  }
+  return lines.toSorted((one, other) => depth(one) - depth(other))
+}
+
+function isCircular(line: Line, above: (line: Line) => Line | null, most: number): boolean {
+  let current = above(line)
+  for (let step = 0; current && step < most; step += 1) {
+    if (current === line) return true
+    current = above(current)
+  }
+  return false
+}
+
+function refusal(told: readonly Told[], sheets: readonly string[]): Refusal {
+  const problems: Problem[] = told.map(({row, reason, values, other = row}) => ({
+    field: rowsNamed([row], sheets),
+    message: {
+      key: `workbook.units.${reason}`,
+      values: {...values, line: rowsNamed([row], sheets), row: rowsNamed([other], sheets)},
+    },
+  }))
+  return new Refusal('invalid', {key: 'workbook.units.refused', values: {count: problems.length}}, problems)
+}

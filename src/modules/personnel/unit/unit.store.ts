@@ -1,0 +1,198 @@
+import {sql} from 'kysely'
+import {type Ability, inBatches, lockRow, type Reader, visible, type Writer, withEvents} from '#core'
+import {newId} from '#lib'
+import type {Day} from '#thai'
+import type {UnitStateTable} from '../tables.ts'
+import type {Unit, UnitState} from './unit.ts'
+
+/** All units as of today, including closed ones. */
+export const allUnits = (db: Reader): Promise<Unit[]> => db.selectFrom('unit').selectAll().orderBy('id').execute()
+
+/** One unit, if the reader may read it. One that does not exist gives the same answer. */
+export const visibleUnit = (db: Reader, ability: Ability, id: string): Promise<Unit | undefined> =>
+  db
+    .selectFrom('unit')
+    .selectAll()
+    .where('id', '=', id)
+    .where(visible(ability, 'read', 'Unit', 'unit'))
+    .executeTakeFirst()
+
+/** Those of these units that the reader may read, by id. */
+export async function visibleUnits(db: Reader, ability: Ability, ids: string[]): Promise<Map<string, Unit>> {
+  const found = new Map<string, Unit>()
+  await inBatches(ids, async (batch) => {
+    const rows = await db
+      .selectFrom('unit')
+      .selectAll()
+      .where('id', 'in', batch)
+      .where(visible(ability, 'read', 'Unit', 'unit'))
+      .execute()
+    for (const row of rows) found.set(row.id, row)
+  })
+  return found
+}
+
+/** Locks the trees of a province, so that only one transaction changes them at a time. */
+export async function lockProvince(db: Writer, provinceId: string): Promise<void> {
+  await lockRow(db, db.selectFrom('unit').select('id').where('id', '=', provinceId)).execute()
+}
+
+/** The states on a day, one for each unit that existed then. */
+async function statesOn(db: Reader, day: Day): Promise<(UnitState & {unitId: string})[]> {
+  const rows = await db
+    .selectFrom('unitState')
+    .selectAll()
+    .where('supersededAt', 'is', null)
+    .where((where) => where.or([where('validFrom', 'is', null), where('validFrom', '<=', day)]))
+    .orderBy('validFrom')
+    .orderBy('id')
+    .execute()
+  const latest = new Map<string, UnitStateTable>()
+  for (const row of rows) latest.set(row.unitId, row)
+  return [...latest.values()]
+}
+
+/** The units that were open on a day, as they were then. */
+export async function unitsOn(db: Reader, day: Day): Promise<Unit[]> {
+  const today = new Map((await allUnits(db)).map((unit) => [unit.id, unit]))
+  const states = await statesOn(db, day)
+  return states.flatMap(({unitId, closed, mergedIntoId: _, ...state}) => {
+    const unit = today.get(unitId)
+    if (!unit || closed === 1) return []
+    const {name, abbreviation, parentId, reportsToId, ministry, kind} = state
+    return [{...unit, name, abbreviation, parentId, reportsToId, ministry, kind, closedOn: null}]
+  })
+}
+
+/** The states of a unit, newest first, without corrected ones. */
+export const statesOf = (db: Reader, unitId: string): Promise<UnitStateTable[]> =>
+  db
+    .selectFrom('unitState')
+    .selectAll()
+    .where('unitId', '=', unitId)
+    .where('supersededAt', 'is', null)
+    .orderBy('validFrom', 'desc')
+    .orderBy('id', 'desc')
+    .execute()
+
+/** Since when units have had their present names, for those that had another. */
+export async function unitsNamedSince(db: Reader, ids: string[], today: Day): Promise<Map<string, Day>> {
+  const since = new Map<string, Day>()
+  for (const id of ids) {
+    const states = (await statesOf(db, id)).filter(({validFrom}) => (validFrom ?? '') <= today)
+    const before = states.findIndex(({name}) => name !== states[0]?.name)
+    const day = states[before - 1]?.validFrom
+    if (day) since.set(id, day)
+  }
+  return since
+}
+
+/** The present state. */
+export const latestState = (db: Reader, unitId: string): Promise<UnitStateTable> =>
+  db
+    .selectFrom('unitState')
+    .selectAll()
+    .where('unitId', '=', unitId)
+    .where('supersededAt', 'is', null)
+    .orderBy('validFrom', 'desc')
+    .orderBy('id', 'desc')
+    .limit(sql.lit(1))
+    .executeTakeFirstOrThrow()
+
+export const unitRows = withEvents('unit', {
+  subject: 'Unit',
+  event: 'personnel.unit',
+  own: ['version'],
+  as: {kind: 'unitKind'},
+  untold: ['openedOn'],
+})
+
+/** Adds units with their first state. Each must come after the one it belongs to. */
+export async function insertUnits(db: Writer, units: Unit[], now: string): Promise<void> {
+  // a unit may report to one that is added only after it, so at first it reports to its parent
+  const rows = units.map((unit) => ({...unit, reportsToId: unit.parentId}))
+  await inBatches(rows, (batch) => db.insertInto('unit').values(batch).execute(), 200)
+  for (const {id, parentId, reportsToId} of units)
+    if (reportsToId !== parentId) await db.updateTable('unit').set({reportsToId}).where('id', '=', id).execute()
+  const states = units.map((unit) => stateRow(unit.id, stateOf(unit), unit.openedOn, now))
+  await inBatches(states, (batch) => db.insertInto('unitState').values(batch).execute(), 200)
+}
+
+/** Adds a state that counts from a day. It supersedes one that began on the same day, or the one it corrects. */
+export async function insertState(
+  db: Writer,
+  unitId: string,
+  {state, from, replaces, now}: {state: UnitState; from: Day | null; replaces: string | null; now: string},
+): Promise<void> {
+  if (replaces) await db.updateTable('unitState').set({supersededAt: now}).where('id', '=', replaces).execute()
+  await db
+    .insertInto('unitState')
+    .values(stateRow(unitId, state, from, now))
+    .execute()
+}
+
+export const stateOf = ({name, abbreviation, parentId, reportsToId, ministry, kind}: Unit): UnitState => ({
+  name,
+  abbreviation,
+  parentId,
+  reportsToId,
+  ministry,
+  kind,
+  closed: 0,
+  mergedIntoId: null,
+})
+
+const stateRow = (unitId: string, state: UnitState, validFrom: Day | null, now: string): UnitStateTable => ({
+  id: newId(),
+  unitId,
+  validFrom,
+  ...state,
+  recordedAt: now,
+  supersededAt: null,
+})
+
+/** The number of people in service who belong to the unit itself or will move there. */
+export async function peopleIn(db: Reader, unitId: string, left: string): Promise<number> {
+  const rows = await db
+    .selectFrom('official')
+    .select('id')
+    .where('unitId', '=', unitId)
+    .where('status', '<>', left)
+    .union(
+      db
+        .selectFrom('officialPosting')
+        .select('officialId as id')
+        .where('unitId', '=', unitId)
+        .where('pending', '=', 1)
+        .where('supersededAt', 'is', null),
+    )
+    .execute()
+  return rows.length
+}
+
+/** The open unit with this name or abbreviation; null if there is none or more than one. */
+export async function unitNamed(db: Reader, typed: string): Promise<Unit | null> {
+  const found = await db
+    .selectFrom('unit')
+    .selectAll()
+    .where('closedOn', 'is', null)
+    .where((where) => where.or([where('name', '=', typed.trim()), where('abbreviation', '=', typed.trim())]))
+    .limit(2)
+    .execute()
+  return found.length === 1 ? (found[0] ?? null) : null
+}
+
+export const unitIds = (db: Reader, ability: Ability) =>
+  db
+    .selectFrom('unit')
+    .select('unit.id')
+    .where(visible(ability, 'read', 'Unit', 'unit'))
+
+export async function unitNames(db: Reader, ids: string[]): Promise<Map<string, string>> {
+  if (ids.length === 0) return new Map()
+  const rows = await db.selectFrom('unit').select(['id', 'name']).where('id', 'in', ids).execute()
+  return new Map(rows.map(({id, name}) => [id, name]))
+}
+
+export const provinceOfUnit = async (db: Reader, unitId: string): Promise<string> =>
+  (await db.selectFrom('unit').select('provinceId').where('id', '=', unitId).executeTakeFirstOrThrow()).provinceId

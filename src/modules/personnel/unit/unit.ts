@@ -1,0 +1,119 @@
+// A unit is an office, group or district of the province. It has a place in each of two trees.
+import {z} from 'zod'
+import type {Message, Problem} from '#lib'
+import type {Day} from '#thai'
+import {choice, optionalText, optionalThaiDate, requiredText, thaiDate} from '#web/fields'
+import type {UnitStateTable, UnitTable} from '../tables.ts'
+import {unitKinds} from './unit-kind.ts'
+
+export const unitsAddress = '/personnel/units'
+
+export type Unit = UnitTable
+
+/**
+ * `belongs-to`: the unit that it is part of. `reports-to`: the unit that it is responsible to, which decides the
+ * scope of roles.
+ */
+export const trees = ['belongs-to', 'reports-to'] as const
+export type Tree = (typeof trees)[number]
+
+type Link = 'parentId' | 'reportsToId'
+export const linkOf = {'belongs-to': 'parentId', 'reports-to': 'reportsToId'} as const satisfies Record<Tree, Link>
+
+type Linked = Pick<Unit, 'id' | 'parentId' | 'reportsToId'>
+
+/** The ids of a unit and of all units below it in one tree. */
+export function subtreeOf(units: readonly Linked[], id: string, tree: Tree): Set<string> {
+  const below = new Map<string, string[]>()
+  for (const unit of units) {
+    const above = unit[linkOf[tree]]
+    if (above !== null) below.set(above, [...(below.get(above) ?? []), unit.id])
+  }
+  const found = new Set([id])
+  for (const each of found) for (const child of below.get(each) ?? []) found.add(child)
+  return found
+}
+
+/** The values of a unit that have a history. */
+export type UnitState = Pick<
+  UnitStateTable,
+  'name' | 'abbreviation' | 'parentId' | 'reportsToId' | 'ministry' | 'kind' | 'closed' | 'mergedIntoId'
+>
+
+const naming = {name: requiredText(255), abbreviation: optionalText(255), ministry: requiredText(255)}
+const placing = {parentId: requiredText(26), reportsToId: optionalText(26)}
+const version = z.coerce.number('form.unreadable').int()
+
+/** Provinces cannot be opened by hand, because they come with their table of units. */
+export const kindsToOpen = unitKinds.filter((kind) => kind !== 'province')
+
+export const newUnit = z.object({...naming, ...placing, kind: choice(kindsToOpen), since: thaiDate()})
+export const unitPlacing = z.object({...placing, since: thaiDate(), version})
+export const unitMerger = z.object({intoId: requiredText(26), since: thaiDate(), version})
+export const unitClosure = z.object({since: thaiDate(), version})
+
+/** `change`: the unit has a new name from a day on. `correction`: the old name was a mistake. */
+export const unitNaming = z
+  .object({...naming, manner: choice(['change', 'correction']), since: optionalThaiDate(), version})
+  .refine(({manner, since}) => manner !== 'change' || since !== null, {
+    path: ['since'],
+    message: 'form.required',
+    when: () => true,
+  })
+
+export type NewUnit = z.output<typeof newUnit>
+export type UnitNaming = z.output<typeof unitNaming>
+export type UnitPlacing = z.output<typeof unitPlacing>
+type Place = Pick<UnitState, 'parentId' | 'reportsToId'>
+
+/**
+ * A change may not begin in the future or before the latest one, because a unit's history is written in order.
+ * `latest` is the first day of the present state, null if that is not known.
+ */
+export function dayProblem(since: Day, latest: Day | null, today: Day): Problem | null {
+  if (since > today) return problem('since', 'personnel.unit.dayAhead', {today})
+  if (latest !== null && since < latest) return problem('since', 'personnel.unit.dayBeforeLast', {latest})
+  return null
+}
+
+/**
+ * Checks the place of a unit: it must be in the same province, under an open unit, and without a circle. The internal
+ * audit unit of a province reports to the governor alone (Cabinet resolution of 17 August 2519, letter สร 0201/ว 78;
+ * IA-20).
+ */
+export function placeProblems(
+  units: readonly Unit[],
+  unit: Pick<Unit, 'id' | 'kind' | 'provinceId'>,
+  {parentId, reportsToId}: Place,
+): Problem[] {
+  const problems: Problem[] = []
+  for (const [field, tree, above] of [
+    ['parentId', 'belongs-to', parentId],
+    ['reportsToId', 'reports-to', reportsToId],
+  ] as const) {
+    const found = units.find((each) => each.id === above)
+    if (!found || found.closedOn !== null || found.provinceId !== unit.provinceId)
+      problems.push(problem(field, 'form.choiceUnknown'))
+    else if (subtreeOf(units, unit.id, tree).has(found.id))
+      problems.push(problem(field, `personnel.unit.circle.${tree}`))
+  }
+  const reports = units.find((each) => each.id === reportsToId)
+  if (unit.kind === 'audit-unit' && reports && reports.kind !== 'province')
+    problems.push(problem('reportsToId', 'personnel.unit.auditReportsToGovernor'))
+  return problems
+}
+
+/** Names must be unique under the same parent. Groups of different offices may share a name. */
+export const nameTaken = (units: readonly Unit[], unit: Pick<Unit, 'id' | 'name' | 'parentId'>): boolean =>
+  units.some(
+    (each) =>
+      each.id !== unit.id && each.closedOn === null && each.name === unit.name && each.parentId === unit.parentId,
+  )
+
+const problem = (field: string, key: string, values?: Message['values']): Problem => ({
+  field,
+  message: values ? {key, values} : {key},
+})
+
+/** The units that come with the program: those of the office it was made for, which serve others as an example. */
+export const shippedUnits = new URL('./units-mukdahan.csv', import.meta.url)

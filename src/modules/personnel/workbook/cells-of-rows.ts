@@ -1,0 +1,12 @@
+// Reads the texts of some rows of a workbook again, for rows that are refused.
+import {inWorker} from '#lib/sheets'
+import type {PlainTable} from '#lib/tables'
+import type {ReadingOptions} from './read-officials.ts'
+
+export type CellsTask = ReadingOptions & {bytes: Uint8Array; rows: readonly number[]}
+
+const worker = new URL('./cells-of-rows.worker.ts', import.meta.url)
+
+/** @throws Refusal like the first reading */
+export const cellsOfRows = (task: CellsTask): Promise<PlainTable> =>
+  inWorker<CellsTask, never, PlainTable>(worker, task)

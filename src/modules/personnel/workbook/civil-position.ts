@@ -1,0 +1,89 @@
+// Reads the five cells of a position, which depend on one another. Civil servants must have all of them; others have
+// no type or level.
+
+import {type CellProblem, isNothing} from '#lib/tables'
+import {plainNumber} from '#thai'
+import {civilServant, type PersonnelType} from '../official/official.ts'
+import {type PositionLevel, type PositionType, typeOfLevel} from '../position/position-level.ts'
+import {headingOf} from './columns.ts'
+import {bad, message, readOptionalText} from './read-cell.ts'
+import {missing} from './read-person.ts'
+import {readLevelCell, readPersonnelTypeCell, readTypeCell, unfilledLevel, unfilledType} from './read-position.ts'
+import type {RowRead} from './reading.ts'
+import type {FieldCells} from './row-cells.ts'
+
+const civilFields = ['positionNumber', 'positionTitle', 'positionType', 'positionLevel'] as const
+type CivilField = (typeof civilFields)[number]
+
+/** Undefined means that the cell was refused. */
+type PositionRead = {
+  personnelType: PersonnelType | undefined
+  positionNumber: string | null | undefined
+  positionTitle: string | null | undefined
+  positionType: PositionType | null | undefined
+  positionLevel: PositionLevel | null | undefined
+}
+
+export type CivilPosition = {
+  fields: PositionRead
+  unfilled: CivilField[]
+  /** Whether the type was taken from the level, because the file has no column for it. */
+  typeFromLevel: boolean
+}
+
+/** Reads the position. An empty cell is refused only if the file itself says that the person is a civil servant. */
+export function readCivilPosition(row: FieldCells): CivilPosition {
+  const {cell, take, has} = row
+  const personnelType = take('personnelType', readPersonnelTypeCell(cell('personnelType')))
+  const positionNumber = take('positionNumber', readOptionalText(plainNumber(cell('positionNumber'))))
+  const positionTitle = take('positionTitle', readOptionalText(cell('positionTitle')))
+  const known = {personnelType, positionNumber, positionTitle}
+  if (personnelType !== undefined && personnelType !== civilServant) {
+    warnIgnored(row, personnelType)
+    return {fields: {...known, positionType: null, positionLevel: null}, unfilled: [], typeFromLevel: false}
+  }
+  const written = take('positionType', readTypeCell(cell('positionType')))
+  const level = take('positionLevel', readLevelCell(cell('positionLevel'), written ?? null))
+  const positionLevel = level === null ? null : level?.level
+  const coded = level?.type ?? (has('positionType') || !positionLevel ? null : typeOfLevel(positionLevel))
+  const fields = {...known, positionType: written === null ? coded : written, positionLevel}
+  const unfilled = personnelType === undefined ? [] : refuseUnfilled(row, fields)
+  return {fields, unfilled, typeFromLevel: coded !== null && !has('positionType')}
+}
+
+function warnIgnored({cell, warn}: FieldCells, type: PersonnelType): void {
+  for (const field of ['positionType', 'positionLevel'] as const) {
+    if (isNothing(cell(field))) continue
+    warn(field, message('position.ignored', {column: headingOf(field), type}))
+  }
+}
+
+/** Refuses empty cells in columns that the file has. The other fields are checked later against the stored official. */
+function refuseUnfilled({take, has}: FieldCells, fields: PositionRead): CivilField[] {
+  const empty = civilFields.filter((field) => fields[field] === null)
+  const isCertain = has('personnelType')
+  return empty.filter((field) => {
+    if (!isCertain || !has(field)) return true
+    take(field, whyUnfilled(field, fields.positionType ?? null, fields.positionLevel ?? null))
+    return false
+  })
+}
+
+function whyUnfilled(field: CivilField, type: PositionType | null, level: PositionLevel | null) {
+  if (field === 'positionType') return unfilledType(level)
+  if (field === 'positionLevel') return unfilledLevel(type)
+  return bad(missing(field), message(`${field}.write`))
+}
+
+/**
+ * The problems of a row with `unfilled` fields, if the official turns out to be a civil servant for whom they are not
+ * stored either.
+ */
+export function unfilledProblem({row, official, unfilled}: RowRead): CellProblem[] {
+  return civilFields
+    .filter((field) => unfilled.includes(field))
+    .map((field) => {
+      const {problem, hint} = whyUnfilled(field, official.positionType, official.positionLevel)
+      return {row, column: headingOf(field), value: '', problem, hint}
+    })
+}

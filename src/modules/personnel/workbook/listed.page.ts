@@ -1,0 +1,75 @@
+// The two pages for a list in a workbook: the form to send it, and the preview of its rows.
+
+import type {Translate} from '#core'
+import {newId} from '#lib'
+import {tableField} from '#services/imports'
+import {type Crumb, formModel, type Given} from '#web'
+import {type Columns, mostRows, type RowProblem} from './listed.ts'
+
+type SendPlace = {title: string; above: Crumb[]; lead: string; action: string; back: string}
+
+/** The form to send a list, with a guide to its columns: `means` says how to fill in each one. */
+export function sendListPage<F extends string>(
+  {above, ...place}: SendPlace,
+  {headings, required}: Columns<F>,
+  means: (field: F) => string,
+  given: Given,
+  t: Translate,
+) {
+  const fields = Object.keys(headings) as F[]
+  return {
+    ...place,
+    crumbs: [...above, {label: place.title, href: null}],
+    example: `${place.action}/example.xlsx`,
+    columns: fields.map((field) => ({
+      heading: headings[field],
+      need: t(required.includes(field) ? 'listed.needed' : 'listed.optional'),
+      means: means(field),
+    })),
+    form: formModel({fields: [tableField('listed.file', mostRows)], submission: newId()}, {}, given.problems, t),
+  }
+}
+
+const shownRows = 50
+
+type Asked = {view?: string; after?: string}
+
+/** One page of a tab of the rows, by their places. Without a tab in the address, it is the first one that has rows. */
+export function rowsShown<V extends string, R extends {row: number}>(
+  views: Readonly<Record<V, readonly R[]>>,
+  address: string,
+  query: Asked,
+  label: (view: V, count: number) => string,
+) {
+  const names = Object.keys(views) as V[]
+  const view = names.find((name) => name === query.view) ?? names.find((name) => views[name].length > 0) ?? names[0]
+  const rows = view ? views[view] : []
+  const after = Number(query.after) || 0
+  const rest = rows.filter(({row}) => row > after)
+  const shown = rest.slice(0, shownRows)
+  const at = (more: Record<string, string>) => `${address}?${new URLSearchParams({view: view ?? '', ...more})}`
+  const next = rest.length > shownRows ? at({after: String(shown.at(-1)?.row)}) : null
+  return {
+    view,
+    shown,
+    next,
+    total: rows.length,
+    pager: {more: next !== null || after > 0, first: after > 0 ? at({}) : null, next},
+    tabs: names.map((name) => ({
+      label: label(name, views[name].length),
+      href: at({view: name}),
+      current: name === view,
+    })),
+  }
+}
+
+export const problemsSaid = (problems: readonly RowProblem[], t: Translate) =>
+  problems.map(({column, problem, todo}) => ({
+    column,
+    problem: t(problem.key, problem.values),
+    todo: todo && t(todo.key, todo.values),
+  }))
+
+/** What a button that applies a list says of the questions that are still open. */
+export const unansweredSaid = (reading: {questions: readonly unknown[]} | null, t: Translate): string[] =>
+  reading?.questions.length ? [t('import.apply.unanswered', {count: reading.questions.length})] : []

@@ -1,0 +1,17 @@
+// What lists of posts and annexes of orders have in common.
+import type {Message} from '#lib'
+import type {TableRow} from '#lib/tables'
+
+export const mostRows = 20_000
+
+/** `column` is the heading of the cell. `todo` says what to do, if the problem itself does not. */
+export type RowProblem = {column: string; problem: Message; todo: Message | null}
+
+/** The columns of an example file: the headings by field, in order, and the fields whose heading is required. */
+export type Columns<F extends string> = {headings: Readonly<Record<F, string>>; required: readonly F[]}
+
+/** One problem for each cell, the first: a cell that could not be read is not called empty as well. */
+export const rowProblems = ({problems}: TableRow, others: readonly RowProblem[]): RowProblem[] =>
+  [...problems.map(({column, problem, hint}) => ({column, problem, todo: hint})), ...others].filter(
+    ({column}, at, all) => all.findIndex((each) => each.column === column) === at,
+  )

@@ -1,0 +1,44 @@
+// Takes apart a title, names and a national id that stand in one cell.
+import {cleanText, splitTitle} from '#thai'
+
+const id = /\(?([\d๐-๙](?:[ \-‐-―−]?[\d๐-๙]){11,12})\)?/
+
+export function nameAndId(text: string): {name: string; nationalId?: string} {
+  const clean = cleanText(text)
+  const nationalId = id.exec(clean)?.[1]
+  return nationalId
+    ? {name: cleanText(clean.replace(id, '').replace(/^[ /,]+|[ /,]+$/g, '')), nationalId}
+    : {name: clean}
+}
+
+/** Titles of a profession, which the register does not keep. They are set apart so that the refusal names them. */
+const otherTitle = /^(นายแพทย์|นายสัตวแพทย์|แพทย์หญิง|(?:[ก-ฮ]{1,4}\. ?)+) ?(?=[ก-ไ])/
+
+/** `own` is the title in a cell of its own: a name that only begins like another one stays whole. */
+export function titleAndName(name: string, own: string | undefined): {title?: string; rest: string} {
+  const [taken = '', other] = otherTitle.exec(name) ?? []
+  const split = other?.startsWith('นาย') ? null : splitTitle(name)
+  if (own) return {rest: split && name.endsWith(` ${split.rest}`) ? split.title + split.rest : name}
+  return split ?? (other ? {title: other.trim(), rest: name.slice(taken.length)} : {rest: name})
+}
+
+const beginsPost = /^(?:นัก|เจ้าพนักงาน|เจ้าหน้าที่|นายช่าง|พนักงาน|นิติกร|พยาบาล|เภสัชกร|หัวหน้า|ผู้อำนวยการ)/
+
+/** The first word is the first name. A surname may have several, such as `ณ อยุธยา`; it ends at a note or a post. */
+export function nameParts(text: string, title: string | undefined) {
+  const {name, ...id} = nameAndId(text)
+  const {rest, ...titled} = titleAndName(name, title)
+  const [firstName = '', ...words] = rest.replace(/(?<=\S)[(*]/, ' $&').split(' ')
+  const lines = text
+    .split(/[\r\n]+/)
+    .slice(1)
+    .map(cleanText)
+  const beginsLine = (at: number) =>
+    ![words[at - 1], words[at]].includes('ณ') && lines.some((line) => line.split(' ')[0] === words[at])
+  const end = words.findIndex((word, at) => at > 0 && (/^[(*/]/.test(word) || beginsPost.test(word) || beginsLine(at)))
+  const after = end < 0 ? '' : words.splice(end).join(' ').replace(/^\/ ?/, '')
+  const more = after === '' ? {} : beginsPost.test(after) ? {positionTitle: after} : {besideName: after}
+  return {...id, ...titled, firstName, ...(words.length > 0 && {surname: words.join(' ')}), ...more}
+}
+
+export const isWholeName = (text: string): boolean => splitTitle(text)?.rest.includes(' ') ?? false

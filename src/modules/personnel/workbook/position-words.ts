@@ -1,0 +1,85 @@
+// Kinds of staff, types and levels of posts, and statuses as the words of a table.
+import {keptFor} from '#lib'
+import {isNothing, nearestFirst, type Unknown, unbroken, type Words, wordKey} from '#lib/tables'
+import {cleanText} from '#thai'
+import {levelName, personnelTypes, readPersonnelType} from '../official/official.ts'
+import {officialStatuses} from '../official/official-status.ts'
+import {levelsOf, type PositionType, positionTypes, readPositionLevel} from '../position/position-level.ts'
+import {message, type ReadCell} from './read-cell.ts'
+import {readPersonnelTypeCell, readStatusCell, readTypeCell} from './read-position.ts'
+
+const choicesOf = (words: readonly string[]) => words.map((word) => ({value: word, label: word}))
+
+function oneOf(name: string, words: readonly string[], read: (text: string) => ReadCell<string | null>): Words {
+  const all = choicesOf(words)
+  return {
+    name,
+    all,
+    read(text) {
+      const word = read(text)
+      return word.ok ? (word.value ?? '') : {...word, choices: () => nearestFirst(text, all)}
+    },
+    inLine: (line) => [line.replace(/^[\d๐-๙.) ]*(?:ตำแหน่ง)?| ?\(.*\)$/g, '')].filter((text) => text && read(text).ok),
+  }
+}
+
+export const statusWords = oneOf('status', officialStatuses, readStatusCell)
+export const typeWords = oneOf('positionType', positionTypes, readTypeCell)
+
+const kinds = oneOf('personnelType', personnelTypes, readPersonnelTypeCell)
+const notKept = /^\d*(?:พนักงานกระทรวงสาธารณสุข|พกส|ลูกจ้างชั่วคราว|(?:พนักงาน|ลูก)?จ้างเหมา)/
+
+export const kindWords: Words = {
+  ...kinds,
+  // a list of civil servants often holds the others too
+  inTitle: (title) =>
+    /ข้าราชการ|ชั่วคราว|จ้างเหมา/.test(title) ? [] : personnelTypes.filter((kind) => title.includes(kind)),
+  read: (value, within): string | Unknown =>
+    notKept.test(wordKey(value))
+      ? {problem: message('personnelType.notKept', {value}), hint: message('personnelType.nothingToDo'), alone: true}
+      : kinds.read(value, within),
+  inLine: (line) => (notKept.test(wordKey(line)) ? [line] : (kinds.inLine?.(line) ?? [])),
+}
+
+const levels = positionTypes.flatMap((type) =>
+  levelsOf[type].map((level) => ({type, value: type + level, label: levelName(type, level) ?? level})),
+)
+
+/** Its values are texts for `readPositionLevel`, which also finds a level that does not belong to the row's type. */
+export const levelWords: Words = {
+  name: 'level',
+  all: levels.map(({value, label}) => ({value, label})),
+  read(text, within) {
+    const type = (within || null) as PositionType | null
+    const read = readPositionLevel(text, type)
+    if (read.ok || readPositionLevel(text, null).ok) return text
+    const own = levels.filter((level) => type === null || level.type === type)
+    return {...read, choices: () => nearestFirst(text, own), ...(type && {scope: type})}
+  },
+}
+
+const written = [...levelsOf.วิชาการ, ...levelsOf.ทั่วไป].join('|')
+const levelAtEnd = new RegExp(
+  `^(.{4,}?)(?<!ห้อง|ศูนย์|ฝ่าย|หน่วย|ผู้)(?:[ /,–-]*\\(?(?:ระดับ ?)?(${written})|(?:[ /,–-]+\\(?|\\()((?:[ปช][กงพช]|อว)\\.?|[KO]\\d|(?:ประเภท)?(?:อำนวยการ|บริหาร) ?(?:ระดับ)?(?:ต้น|สูง)))\\)?( \\([^()]*\\))?$`,
+)
+
+const keptTitles = keptFor<RegExp, {title: string; level: string} | null>(500)
+
+/** `เจ้าพนักงานธุรการชำนาญงาน` as orders write it, taken apart; null where no level ends the title. */
+export const titleAndLevel = (text: string) =>
+  keptTitles(levelAtEnd, text, () => {
+    const [, title, word, short, aside = ''] = levelAtEnd.exec(cleanText(unbroken(text))) ?? []
+    return title ? {title: title + aside, level: word ?? short ?? ''} : null
+  })
+
+/** The same, unless the level's `own` cell says otherwise: then the title stays whole. */
+export function levelOffTitle(text: string, own = '') {
+  const parts = titleAndLevel(text)
+  if (!parts || isNothing(own)) return parts
+  const [one, other] = [readPositionLevel(parts.level, null), readPositionLevel(own, null)]
+  return one.ok && other.ok && one.level === other.level ? parts : null
+}
+
+/** Only civil servants have levels. A kind that is not known yet may turn out to be theirs. */
+export const mayHaveLevel = (kind: string | undefined): boolean =>
+  (readPersonnelType(kind ?? '') ?? 'ข้าราชการ') === 'ข้าราชการ'

@@ -1,0 +1,60 @@
+// Reads a personnel workbook. Each row gives an official, or is refused with a helpful reason.
+import {type Sheet, textOf} from '#lib/sheets'
+import {type Answers, readTable, type TableRow} from '#lib/tables'
+import type {Day} from '#thai'
+import {officialsForm, type TableField} from './officials-form.ts'
+import {rowReader} from './read-row.ts'
+import type {RefusedRow, RowRead, WorkbookReading} from './reading.ts'
+import type {Unit} from './unit-lookup.ts'
+
+export type ReadingOptions = {
+  units: readonly Unit[]
+  /** Today, for ages, future days and the salary table in force. */
+  today: Day
+  answers?: Answers
+}
+
+/** Receives the rows one by one, in the order of the sheet. */
+export type RowTaker = {good(row: RowRead): void; refused(row: RefusedRow): void}
+
+/** A reading without its rows. */
+export type ReadingFrame = Pick<WorkbookReading, 'read' | 'warnings' | 'table'>
+
+export const officialsTable = (sheets: readonly Sheet[], options: ReadingOptions) =>
+  readTable(sheets, officialsForm(options.units, options.today), options)
+
+/** Reads all rows. It needs no database and changes nothing. */
+export function readOfficials(sheets: readonly Sheet[], options: ReadingOptions): WorkbookReading {
+  const rows: RowRead[] = []
+  const refused: RefusedRow[] = []
+  const frame = readEachOfficial(sheets, options, {good: (row) => rows.push(row), refused: (row) => refused.push(row)})
+  return wholeReading(frame, rows, refused)
+}
+
+/** Puts a frame and its rows together. The problems of the headings come before those of the rows. */
+export const wholeReading = (frame: ReadingFrame, rows: RowRead[], refused: RefusedRow[]): WorkbookReading => ({
+  ...frame,
+  rows,
+  refused,
+  problems: [...frame.table.problems, ...refused.flatMap(({problems}) => problems)],
+})
+
+/** Like `readOfficials`, but passes on each row as soon as it is read. */
+export function readEachOfficial(sheets: readonly Sheet[], options: ReadingOptions, taker: RowTaker): ReadingFrame {
+  const {reading, rows} = officialsTable(sheets, options)
+  const frame: ReadingFrame = {read: rows.length, warnings: [], table: reading}
+  const readRow = rowReader(options)
+  for (const row of rows) {
+    const {read, problems, warnings} = readRow(row)
+    if (read) {
+      taker.good(read)
+      frame.warnings.push(...warnings)
+    } else taker.refused({row: row.place, ...personIn(row), problems})
+  }
+  return frame
+}
+
+const personIn = ({written: {title, firstName, surname, nationalId}}: TableRow<TableField>) => ({
+  name: `${textOf(title)}${textOf(firstName)} ${textOf(surname)}`.trim(),
+  nationalId: textOf(nationalId),
+})

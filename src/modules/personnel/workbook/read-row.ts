@@ -1,0 +1,111 @@
+// Reads one row of the workbook: an official, or everything that is wrong with it.
+
+import type {CellProblem, Remark, TableRow} from '#lib/tables'
+import {type Day, readPhone} from '#thai'
+import {unusualValues} from '../official/unusual.ts'
+import {isGroup} from '../unit/unit-kind.ts'
+import {readCivilPosition} from './civil-position.ts'
+import {type ColumnField, columns} from './columns.ts'
+import {bad, good, message, readOptionalText} from './read-cell.ts'
+import {readEmailCell} from './read-contact.ts'
+import {checkBirth, checkEntry, readDayCell, readOptionalDayCell} from './read-days.ts'
+import {missing, readFirstNameCell, readIdCell, readSurnameCell, readTitleCell} from './read-person.ts'
+import {readSalaryCell, readStatusCell} from './read-position.ts'
+import type {OfficialField, OfficialRead, RowRead} from './reading.ts'
+import {type FieldCells, rowCells} from './row-cells.ts'
+import type {Unit} from './unit-lookup.ts'
+
+/** `read` is null if a cell was refused. */
+export type RowOutcome = {read: RowRead | null; problems: CellProblem[]; warnings: Remark[]}
+
+const placeOfColumn = ({column}: CellProblem) => columns.findIndex(({heading}) => heading === column)
+
+/** Gives a reader that finds all bad cells of a row. */
+export function rowReader({units, today}: {units: readonly Unit[]; today: Day}) {
+  const groups = new Set(units.filter(isGroup).map(({id}) => id))
+  const presentIn = presentFields()
+  return (row: TableRow<ColumnField | 'besideName'>): RowOutcome => {
+    const cells = rowCells(row)
+    const {cell, take, has, problems, warnings} = cells
+    if (row.alone) return {read: null, problems, warnings}
+    const position = readCivilPosition(cells)
+    const unit = cell('unit') ? good(cell('group') || cell('unit')) : bad(missing('unit'), message('unit.write'))
+    const {title, firstName, surname} = readPerson(cells)
+    const {birthDate, enteredOn} = readDays(cells, today)
+    const {personnelType, positionNumber, positionTitle, positionType, positionLevel} = position.fields
+    const {salary, positionSince, education, phone, email, status} = readRest(cells)
+    // written out, because 100,000 objects that are spread together take more time and memory
+    const official = {
+      nationalId: take('nationalId', cell('nationalId') ? good(cell('nationalId')) : readIdCell('')),
+      title,
+      firstName,
+      surname,
+      birthDate,
+      enteredOn,
+      personnelType,
+      positionNumber,
+      positionTitle,
+      positionType,
+      positionLevel,
+      unitId: take('unit', unit),
+      salary,
+      positionSince,
+      education,
+      phone,
+      email,
+      status,
+    }
+    problems.sort((one, other) => placeOfColumn(one) - placeOfColumn(other))
+    if (!isWhole(official, problems)) return {read: null, problems, warnings}
+    for (const unusual of unusualValues(null, official, today)) cells.warn(unusual.field, unusual.message)
+    if (row.written.besideName) cells.warn('surname', message('surname.beside', {text: String(row.written.besideName)}))
+    const present = presentIn((field) => has(field) || (field === 'positionType' && position.typeFromLevel))
+    const groupOpen = !has('group') && !groups.has(official.unitId)
+    return {read: {row: row.place, official, present, groupOpen, unfilled: position.unfilled}, problems, warnings}
+  }
+}
+
+/** The fields that a row gives. Thousands of rows share one list. */
+function presentFields(): (has: (field: ColumnField) => boolean) => OfficialField[] {
+  const lists = new Map<number, OfficialField[]>()
+  return (has) => {
+    const set = columns.reduce((bits, {field}) => bits * 2 + Number(has(field)), 0)
+    const list =
+      lists.get(set) ??
+      columns.flatMap(({field}) => (field === 'group' || !has(field) ? [] : field === 'unit' ? 'unitId' : field))
+    lists.set(set, list)
+    return list
+  }
+}
+
+/** Every bad cell has added a problem, so without problems all fields are there. */
+const isWhole = (
+  official: {[Field in OfficialField]: OfficialRead[Field] | undefined},
+  problems: readonly CellProblem[],
+): official is OfficialRead => problems.length === 0
+
+/** Reads the title and the names, each of which may depend on the others. */
+export function readPerson({cell, take}: FieldCells) {
+  const title = take('title', readTitleCell(cell('title'), cell('firstName')))
+  const firstName = take('firstName', readFirstNameCell(cell('firstName'), title ?? null))
+  return {title, firstName, surname: take('surname', readSurnameCell(cell('surname')))}
+}
+
+/** Reads the days of birth and entry, which must fit together. */
+export function readDays({cell, take}: FieldCells, today: Day) {
+  const born = take('birthDate', readDayCell(cell('birthDate'), 'birthDate'))
+  const birthDate = born === undefined ? undefined : take('birthDate', checkBirth(born, today))
+  const entered = take('enteredOn', readDayCell(cell('enteredOn'), 'enteredOn'))
+  const enteredOn = entered === undefined ? undefined : take('enteredOn', checkEntry(entered, birthDate ?? null, today))
+  return {birthDate, enteredOn}
+}
+
+/** Reads the cells that depend on no other. */
+export const readRest = ({cell, take}: FieldCells) => ({
+  salary: take('salary', readSalaryCell(cell('salary'))),
+  positionSince: take('positionSince', readOptionalDayCell(cell('positionSince'), 'positionSince')),
+  education: take('education', readOptionalText(cell('education'))),
+  phone: take('phone', readOptionalText(readPhone(cell('phone')))),
+  email: take('email', readEmailCell(cell('email'))),
+  status: take('status', readStatusCell(cell('status'))),
+})

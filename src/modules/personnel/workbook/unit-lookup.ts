@@ -1,0 +1,86 @@
+// Finds the units that a text names. It knows how offices are called every day, but guesses nothing.
+import {wordKey} from '#lib/tables'
+import {cleanText} from '#thai'
+import {isGroup} from '../unit/unit-kind.ts'
+
+/** `parentId` is the unit that it belongs to. `barred`: why the sender of a table may not use it. */
+export type Unit = {
+  id: string
+  name: string
+  abbreviation: string | null
+  parentId: string | null
+  kind: string
+  barred?: 'closed' | 'outOfReach'
+}
+
+/** Everyday forms of the words with which names begin. */
+const everyday: readonly [RegExp, string][] = [
+  [/สนง\.?/g, 'สำนักงาน'],
+  [/(?<=^|[ .]|สำนักงาน\S*|ปกครอง)จ\./g, 'จังหวัด'],
+  [/อ\./g, 'อำเภอ'],
+  [/ที่ว่าการ ?(?=อำเภอ)/g, 'ที่ทำการปกครอง'],
+  [/^กง\./, 'กลุ่มงาน'],
+]
+
+export const spelledOut = (text: string): string =>
+  wordKey(everyday.reduce((word, [short, whole]) => word.replace(short, whole), cleanText(text)))
+
+export type UnitLookup = ReturnType<typeof unitLookup>
+
+export function unitLookup(units: readonly Unit[]) {
+  const byId = new Map(units.map((unit) => [unit.id, unit]))
+  function above(unit: Unit): Unit[] {
+    const found: Unit[] = []
+    for (let it = byId.get(unit.parentId ?? ''); it && !found.includes(it); it = byId.get(it.parentId ?? ''))
+      found.push(it)
+    return found
+  }
+  const officeOf = (unit: Unit): Unit => [unit, ...above(unit)].find((each) => !isGroup(each)) ?? unit
+  const provinceOf = (unit: Unit) =>
+    above(unit)
+      .at(-1)
+      ?.name.replace(/^จังหวัด/, '') ?? ''
+  const index = (keysOf: (unit: Unit) => string[]) => {
+    const keyed = units.flatMap((unit) => [...new Set(keysOf(unit))].filter(Boolean).map((key) => ({key, unit})))
+    return new Map([...Map.groupBy(keyed, ({key}) => key)].map(([key, some]) => [key, some.map(({unit}) => unit)]))
+  }
+  const exact = index(({name, abbreviation}) => [wordKey(name), spelledOut(name), wordKey(abbreviation ?? '')])
+  const called = index((unit) => (isGroup(unit) ? groupKeys(unit, officeOf(unit)) : officeKeys(unit, provinceOf(unit))))
+  const stems = index((unit) => (isGroup(unit) || unit.parentId === null ? [] : [stemOf(unit)]))
+  const offices = index((unit) => (isGroup(unit) || unit.parentId === null ? [] : [spelledOut(unit.name)]))
+  const find = (text: string) =>
+    [exact, called].map((it) => it.get(wordKey(text)) ?? it.get(spelledOut(text))).find(Boolean)
+  return {
+    byId,
+    above,
+    officeOf,
+    /** All units that are called so. Its department or ministry may follow a name. */
+    named: (text: string): readonly Unit[] => find(text) ?? find(text.replace(/ \(?(?:สังกัด|กระทรวง|กรม).*$/, '')) ?? [],
+    /** The offices whose abbreviation is this one with the province's after it. */
+    abbreviated: (text: string): readonly Unit[] => stems.get(wordKey(text)) ?? [],
+    /** The offices whose whole names stand in a sentence. */
+    mentioned(text: string): Unit[] {
+      const sentence = spelledOut(text)
+      const keys = [...offices.keys()].filter((key) => sentence.includes(key))
+      const longest = keys.filter((key) => !keys.some((other) => other !== key && other.includes(key)))
+      return longest.flatMap((key) => offices.get(key) ?? [])
+    },
+  }
+}
+
+const stemOf = ({abbreviation}: Unit): string => wordKey(abbreviation?.replace(/\.[^.]+\.?$/, '') ?? '')
+
+/** Without its province, without the word for office, or both. */
+function officeKeys(unit: Unit, province: string): string[] {
+  const name = spelledOut(unit.name)
+  const whole = province !== '' && name.endsWith(`จังหวัด${province}`) ? [name, name.slice(0, -province.length)] : [name]
+  const short = whole.map((each) => each.replace(/^(?:สำนักงาน|ที่ทำการ)(?!จังหวัด)/, ''))
+  return [...whole, ...short, `${name}จังหวัด${province}`, stemOf(unit) && stemOf(unit) + province]
+}
+
+/** Beside its office, or with another word for group. */
+function groupKeys({name}: Unit, office: Unit): string[] {
+  const [own, its] = [spelledOut(name), spelledOut(office.name)]
+  const bare = own.replace(/^กลุ่ม(?:งาน)?/, '')
+  return [own + its, its + own, ...(bare === own ? [] : [`กลุ่ม${bare}`, `กลุ่มงาน${bare}`])]
+}

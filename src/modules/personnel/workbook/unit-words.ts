@@ -1,0 +1,107 @@
+// Offices and their groups as the words of a table. Their values are the ids of units.
+import {nearestNames, type Unknown, type Words} from '#lib/tables'
+import {isGroup} from '../unit/unit-kind.ts'
+import {message} from './read-cell.ts'
+import {spelledOut, type Unit, unitLookup} from './unit-lookup.ts'
+
+/** All units, marked where the sender of a table may not use them. */
+export const unitsFor = (
+  units: Iterable<Omit<Unit, 'barred'> & {closedOn: string | null}>,
+  mayUse: (unitId: string) => boolean,
+): Unit[] =>
+  Array.from(units, ({id, name, abbreviation, parentId, kind, closedOn}) => ({
+    ...{id, name, abbreviation, parentId, kind},
+    ...(closedOn !== null ? {barred: 'closed' as const} : !mayUse(id) && {barred: 'outOfReach' as const}),
+  }))
+
+/** A column with more unknown names than this holds something else, and comparing them would take minutes. */
+const mostCompared = 1000
+
+/** Without its number and the count of its people: `1. สังกัด: สำนักงานคลังจังหวัด (4 คน)`. */
+const bareLine = (text: string) =>
+  text
+    .replace(/^[\d๐-๙.)( ]+/, '')
+    .replace(/^(?:สังกัด ?:?|(?:หน่วยงาน|ส่วนราชการ)(?: ?:| )) ?/, '')
+    .replace(/ ?\(?(?:จำนวน|รวม)? ?[\d๐-๙,]+ ?(?:คน|ราย|อัตรา)?\)?$| ?\(ต่อ\)$/, '')
+
+/** `unit` takes an office, or a group that only one office has; `group` one within the row's unit. */
+export function unitWords(units: readonly Unit[]): {unit: Words; group: Words} {
+  const lookup = unitLookup(units)
+  const usable = units.filter(({barred}) => !barred)
+  const choiceOf = (unit: Unit) => ({
+    value: unit.id,
+    label: isGroup(unit) ? `${unit.name} ${lookup.officeOf(unit).name}` : unit.name,
+  })
+  const officesOf = (some: readonly Unit[]) => some.map((unit) => lookup.above(unit)[0]?.name ?? unit.name).join(', ')
+  let compared = 0
+
+  function asked(text: string, among: readonly Unit[]): Pick<Unknown, 'hint' | 'choices'> {
+    const alike =
+      ++compared > mostCompared ? [] : nearestNames(spelledOut(text), [...new Set(among.map(({name}) => name))])
+    const abbreviated = lookup.abbreviated(text).filter((unit) => among.includes(unit))
+    const names = [...new Set([...abbreviated.map(({name}) => name), ...alike])]
+    const near = names.flatMap((name) => among.filter((unit) => unit.name === name))
+    return {
+      hint: names.length === 0 ? message('unit.noneAlike') : message('unit.nearest', {names: names.join(', ')}),
+      choices: () => [...new Set([...near, ...among])].map(choiceOf),
+    }
+  }
+
+  function barredOf(named: readonly Unit[], unit: string): Unknown {
+    const why = named.some(({barred}) => barred === 'outOfReach') ? 'outOfReach' : 'closed'
+    return {problem: {key: `listed.unit.${why}`, values: {unit}}, hint: {key: `listed.unitTodo.${why}`}}
+  }
+
+  function readUnit(value: string): string | Unknown {
+    const named = lookup.named(value)
+    const open = named.filter(({barred}) => !barred)
+    if (open.length === 1) return open[0]!.id
+    if (named.length === 0) return {problem: message('unit.unknown', {value}), ...asked(value, usable)}
+    if (open.length === 0) return barredOf(named, value)
+    return {problem: message('unit.several', {value, offices: officesOf(open)}), hint: message('unit.chooseOffice')}
+  }
+
+  function readGroup(value: string, unitId: string | null): string | Unknown {
+    const named = lookup.named(value).filter(isGroup)
+    const within = lookup.byId.get(unitId ?? '')
+    // where the office is not known, its group is not judged
+    if (!within) return ''
+    if (value === 'ไม่มี' || lookup.named(value).includes(within)) return within.id
+    const isWithin = (unit: Unit) => isGroup(unit) && lookup.above(unit).includes(within)
+    const own = (named.length > 0 ? named : lookup.named(`กลุ่ม${value}`)).filter(isWithin)
+    const open = own.filter(({barred}) => !barred)
+    if (open.length === 1) return open[0]!.id
+    const values = {value, office: within.name}
+    if (open.length > 1) return {problem: message('group.several', values), hint: message('group.useAbbreviation')}
+    if (own.length > 0) return barredOf(own, value)
+    const question = {...asked(value, usable.filter(isWithin)), scope: within.name}
+    if (named.length === 0) return {problem: message('group.unknown', values), ...question}
+    const problem = message('group.elsewhere', {...values, offices: officesOf(named)})
+    return {...question, problem, hint: message('group.checkBoth')}
+  }
+
+  function officesIn(line: string): string[] {
+    // who made a table, or who gets it, is not whose it is
+    const text = bareLine(
+      line.replace(/(?:โดย|เรียน|เสนอ(?:ต่อ)?|(?<!ขน)ส่ง(?:ให้|ถึง|ที่)?)[ :]*(?=สำนัก|สน[งจ]|ที่ทำการ|กลุ่ม).*/, ''),
+    )
+    const isOffice = (unit: Unit) => !isGroup(unit) && unit.parentId !== null
+    const byWord = () => text.split(' ').flatMap((word) => lookup.named(word))
+    const ways = [lookup.named(text), lookup.abbreviated(text), lookup.mentioned(text), byWord()]
+    const found = ways.map((some) => some.filter(isOffice)).find((some) => some.length > 0) ?? []
+    // every province has an office of that short name
+    const isOurs = (unit: Unit) => usable.some((each) => lookup.above(each).at(-1) === lookup.above(unit).at(-1))
+    return [...new Set((found.some(isOurs) ? found.filter(isOurs) : found).map(({name}) => name))]
+  }
+
+  const isGroupLine = (text: string) => /^(?:กลุ่ม|ฝ่าย)/.test(text) || lookup.named(text).some(isGroup)
+  return {
+    unit: {name: 'unit', all: usable.map(choiceOf), read: readUnit, inLine: officesIn},
+    group: {
+      name: 'group',
+      all: usable.filter(isGroup).map(choiceOf),
+      read: readGroup,
+      inLine: (line) => [bareLine(line)].filter(isGroupLine),
+    },
+  }
+}

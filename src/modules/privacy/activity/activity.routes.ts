@@ -1,0 +1,139 @@
+import {canSome, inWork, type Parts, type Translate, translator} from '#core'
+import {forbidden, notFound} from '#lib'
+import {showDocument} from '#services/documents'
+import {timelineFor} from '#services/history'
+import {
+  type Ctx,
+  callerOf,
+  fieldsIn,
+  formPage,
+  formRoute,
+  type Given,
+  optionsOf,
+  type Routes,
+  show,
+  wordsFor,
+} from '#web'
+import {copiedColumns} from '../copy/copy.words.ts'
+import {ownProvince} from '../law.ts'
+import {paperOf, paperView} from '../paper.ts'
+import {type CardFor, privacyCrumb} from '../privacy.ts'
+import {keepActivity} from './activity.actions.ts'
+import {activitiesAddress, activityAddress, activityRows, activitySubject} from './activity.store.ts'
+import {type Activity, activitiesOf, bases, factsOf, recordBlocks} from './activity.ts'
+
+const field = fieldsIn('processing')
+const keeps = (ctx: Ctx) => canSome(ctx.state.caller.ability, 'keep', activitySubject)
+const above = (t: Translate) => [privacyCrumb(t), {label: t('processing.many'), href: activitiesAddress}]
+const allOf = async ({db}: Parts, t: Translate) => activitiesOf(await activityRows(db, await ownProvince(db)), t)
+
+function badgeOf({row}: Activity, t: Translate) {
+  if (!row) return {tone: 'attention', label: t('processing.open')}
+  return row.ended
+    ? {tone: 'neutral', label: t('processing.field.ended')}
+    : {tone: 'good', label: t('processing.whole')}
+}
+
+export const activityCard: CardFor = async (parts, _caller, lang) => {
+  const t = translator(lang)
+  const all = (await allOf(parts, t)).filter(({row}) => !row?.ended)
+  const lead = t('processing.card', {all: all.length, open: all.filter(({row}) => !row).length})
+  return {title: t('processing.many'), lead, href: activitiesAddress, items: []}
+}
+
+export function activityRoutes(router: Routes, parts: Parts): void {
+  router.get(activitiesAddress, (ctx) => showList(ctx as Ctx, parts))
+  router.get(`${activitiesAddress}/print`, (ctx) => showPaper(ctx as Ctx, parts))
+  for (const path of [`${activitiesAddress}/new`, `${activityAddress(':key')}/edit`])
+    formRoute(router, {
+      path,
+      show: (ctx, given) => showForm(ctx, parts, given),
+      async submit(ctx) {
+        const key = ctx.params.key ?? null
+        const location = await inWork(parts, callerOf(ctx), async (work) =>
+          activityAddress(await keepActivity(work, key, ctx.state.body)),
+        )
+        return {location, said: {key: 'privacy.saved'}, ...(key === null && {created: true})}
+      },
+    })
+  router.get(activityAddress(':key'), (ctx) => showOne(ctx as Ctx, parts))
+}
+
+async function opened(ctx: Ctx, parts: Parts): Promise<Activity> {
+  const found = (await allOf(parts, wordsFor(ctx))).find(({key, row}) =>
+    [key, row?.id].includes(String(ctx.params.key)),
+  )
+  if (!found) throw notFound()
+  return found
+}
+
+async function showList(ctx: Ctx, parts: Parts): Promise<void> {
+  const t = wordsFor(ctx)
+  const rows = (await allOf(parts, t)).map((it) => ({
+    href: activityAddress(it.key),
+    name: it.name,
+    whom: it.whom,
+    where: t(it.isOwn ? 'processing.inside' : 'processing.outside'),
+    badge: badgeOf(it, t),
+  }))
+  show(ctx, parts, 'privacy/activities', {
+    title: t('processing.many'),
+    crumbs: [privacyCrumb(t), {label: t('processing.many'), href: null}],
+    add: keeps(ctx) ? `${activitiesAddress}/new` : null,
+    print: `${activitiesAddress}/print`,
+    rows,
+  })
+}
+
+async function showOne(ctx: Ctx, parts: Parts): Promise<void> {
+  const [it, t, {caller, lang}] = [await opened(ctx, parts), wordsFor(ctx), ctx.state]
+  show(ctx, parts, 'privacy/record', {
+    title: it.name,
+    crumbs: [...above(t), {label: it.name, href: null}],
+    badge: badgeOf(it, t),
+    callout: null,
+    ways: keeps(ctx) ? [{label: t('processing.edit'), href: `${activityAddress(it.key)}/edit`, next: !it.row}] : [],
+    cards: [
+      {title: t('processing.one'), facts: factsOf(it, t)},
+      {title: t('processing.columns'), facts: await copiedColumns(parts, it.key, lang)},
+    ].filter(({facts}) => facts.length > 0),
+    files: null,
+    panels: [],
+    history: it.row ? (await timelineFor(parts, caller, activitySubject, it.row.id, lang)).events : [],
+  })
+}
+
+async function showForm(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  if (!keeps(ctx)) throw forbidden()
+  const [it, t] = [ctx.params.key === undefined ? null : await opened(ctx, parts), wordsFor(ctx)]
+  const long = (name: string, max: number, more = {}) => field(name, 'textarea', {max, rows: 3, help: true, ...more})
+  const fields = [
+    ...(it?.isOwn ? [] : [field('name', 'text', {max: 240}), long('whom', 1000), long('held', 2000)]),
+    long('purpose', 2000),
+    field('basis', 'radios', {options: optionsOf(bases, 'processing.basis', t)}),
+    long('law', 1000, {optional: true}),
+    long('recipients', 2000),
+    long('keeping', 1000),
+    long('safeguards', 2000, {optional: true}),
+    ...(it && !it.isOwn ? [field('ended', 'checkbox', {optional: true})] : []),
+  ]
+  const back = it ? activityAddress(it.key) : activitiesAddress
+  const place = {
+    title: it?.name ?? t('processing.add'),
+    above: above(t),
+    lead: it?.isOwn ? t('processing.ownLead', {whom: it.whom, held: it.held}) : t('processing.outsideLead'),
+    verb: t('privacy.save'),
+    action: `${back}/${it ? 'edit' : 'new'}`,
+    back,
+    version: it?.row?.version ?? 0,
+  }
+  const {version: _, ended, ...typed} = it?.row ?? {version: 0, ended: 0}
+  show(ctx, parts, 'form', formPage(place, fields, given, t, {...typed, ended: ended ? 'yes' : null}), given.status)
+}
+
+async function showPaper(ctx: Ctx, parts: Parts): Promise<void> {
+  const t = translator('th')
+  const blocks = recordBlocks(await allOf(parts, t), t)
+  const sheet = {title: t('processing.many'), on: parts.clock.today(), back: activitiesAddress, blocks}
+  await showDocument(ctx, parts, paperView, (await paperOf(parts, parts.db, await ownProvince(parts.db), sheet)).model)
+}

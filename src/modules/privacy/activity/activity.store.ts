@@ -1,0 +1,33 @@
+import {noun, type Reader} from '#core'
+import {privacyAddress} from '../privacy.ts'
+
+declare module '#core' {
+  interface Permissions {
+    ProcessingActivity: 'read' | 'keep'
+  }
+}
+
+export const activitySubject = 'ProcessingActivity'
+export const activitiesAddress = `${privacyAddress}/activities`
+export const activityAddress = (key: string): string => `${activitiesAddress}/${key}`
+
+/** The record itself is for all whose data it is about; its history is for those who answer for it. */
+export const activities = noun('processingActivity', {
+  subject: activitySubject,
+  event: 'privacy.processing',
+  name: 'name',
+  untold: ['code'],
+  say: {ended: Boolean},
+  page: {
+    label: 'processing.one',
+    words: 'processing',
+    href: activityAddress,
+    abilities({allow, provinces}) {
+      allow(['read', 'keep'], activitySubject, {unitId: {$in: provinces('privacy-officer')}})
+      allow('read', activitySubject, {unitId: {$in: provinces('governor', 'head-of-office')}})
+    },
+  },
+})
+
+export const activityRows = (db: Reader, unitId: string) =>
+  db.selectFrom('processingActivity').selectAll().where('unitId', '=', unitId).orderBy('id').execute()

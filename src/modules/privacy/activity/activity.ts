@@ -1,0 +1,94 @@
+// The record of processing (section 39 of the Act): Mukda's own activities as people completed them, and those outside it.
+import {z} from 'zod'
+import type {Translate} from '#core'
+import type {Block} from '#services/live-pages'
+import {choice, flag, optionalText, requiredText} from '#web/fields'
+import type {Recorded} from '../privacy.ts'
+import {ownCodes} from './activity.tables.ts'
+
+export const bases = ['public-task', 'legal-duty', 'contract', 'consent', 'other'] as const
+
+export type ActivityTable = Recorded & {
+  /** Of one of Mukda's own, which says itself whose data it holds, and which. */
+  code: string | null
+  name: string
+  whom: string | null
+  held: string | null
+  purpose: string
+  basis: (typeof bases)[number]
+  law: string | null
+  recipients: string
+  keeping: string
+  safeguards: string | null
+  ended: number
+}
+
+declare module '#core' {
+  interface Database {
+    processingActivity: ActivityTable
+  }
+}
+
+export const ownInput = z.object({
+  purpose: requiredText(2000),
+  basis: choice(bases),
+  law: optionalText(1000),
+  recipients: requiredText(2000),
+  keeping: requiredText(1000),
+  safeguards: optionalText(2000),
+})
+
+export const outsideInput = z.object({
+  name: requiredText(240),
+  whom: requiredText(1000),
+  held: requiredText(2000),
+  ...ownInput.shape,
+  ended: flag().transform(Number),
+})
+
+/** `key`: the code of one of Mukda's own, else the id. `row` is undefined until somebody has completed it. */
+export type Activity = {
+  key: string
+  isOwn: boolean
+  name: string
+  whom: string
+  held: string
+  row: ActivityTable | undefined
+}
+
+export const activitiesOf = (rows: readonly ActivityTable[], t: Translate): Activity[] => [
+  ...ownCodes.map((code) => {
+    const said = (part: string) => t(`processing.own.${code}.${part}`)
+    const row = rows.find((each) => each.code === code)
+    return {key: code, isOwn: true, name: said('name'), whom: said('whom'), held: said('held'), row}
+  }),
+  ...rows
+    .filter(({code}) => code === null)
+    .map((row) => ({key: row.id, isOwn: false, name: row.name, whom: row.whom ?? '', held: row.held ?? '', row})),
+]
+
+export function factsOf({isOwn, whom, held, row}: Activity, t: Translate): {label: string; value: string | null}[] {
+  const values = {
+    whom,
+    held,
+    purpose: row?.purpose,
+    basis: row && [t(`processing.basis.${row.basis}`), row.law].filter(Boolean).join(' '),
+    recipients: row?.recipients,
+    keeping: row?.keeping,
+    safeguards: [isOwn && t('processing.ownSafeguards'), row?.safeguards].filter(Boolean).join(' '),
+  }
+  return Object.entries(values).map(([name, value]) => ({label: t(`processing.field.${name}`), value: value || null}))
+}
+
+export const recordBlocks = (activities: readonly Activity[], t: Translate): Block[] => [
+  {text: t('processing.rights')},
+  ...activities
+    .filter(({row}) => !row?.ended)
+    .map((activity, at) => ({
+      heading: `${at + 1}. ${activity.name}`,
+      table: {
+        head: [t('privacy.what'), t('privacy.said')],
+        rows: factsOf(activity, t).map(({label, value}) => [label, value ?? t('processing.open')]),
+      },
+    })),
+]

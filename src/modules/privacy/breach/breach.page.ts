@@ -1,0 +1,120 @@
+import {type Ability, can, canSome, type Parts, type Translate, translator} from '#core'
+import {codeOf} from '#lib'
+import {addDays, bangkokDay, type Day, formatDay, formatInstant, type Lang} from '#thai'
+import {lawOf} from '../law.ts'
+import {type CardFor, privacyCrumb} from '../privacy.ts'
+import {stepNames, steps} from './breach.steps.ts'
+import {breaches} from './breach.store.ts'
+import {
+  type BreachTable,
+  breachAddress,
+  breachesAddress,
+  breachSubject,
+  owed,
+  partsMissing,
+  partsUnwritten,
+} from './breach.ts'
+
+const isLate = ({dueAt}: BreachTable, {clock}: Parts) => bangkokDay(dueAt) < clock.today() || dueAt < clock.now()
+
+export function breachBadge(row: BreachTable, parts: Parts, t: Translate) {
+  const [next] = owed(row)
+  if (next === 'notice' && isLate(row, parts)) return {tone: 'danger', label: t('privacy.late')}
+  if (next) return {tone: 'attention', label: t(`dataBreach.owed.${next}`)}
+  return row.notifiedAt
+    ? {tone: 'good', label: t('dataBreach.done')}
+    : {tone: 'neutral', label: t('dataBreach.noNotice')}
+}
+
+export const breachCrumbs = (t: Translate) => [privacyCrumb(t), {label: t('dataBreach.many'), href: breachesAddress}]
+
+export const breachCard: CardFor = async (parts, {ability}, lang) => {
+  if (!canSome(ability, 'know', breachSubject)) return null
+  const t = translator(lang)
+  const rows = await breaches.all(parts.db, ability).orderBy('knownAt').execute()
+  const items = rows
+    .filter((row) => owed(row).length > 0)
+    .map((row) => {
+      const {tone, label} = breachBadge(row, parts, t)
+      return {label: row.title, note: label, href: breachAddress(row.id), tone}
+    })
+  return {
+    title: t('dataBreach.many'),
+    lead: t('dataBreach.card', {all: rows.length, open: items.length}),
+    href: breachesAddress,
+    items,
+  }
+}
+
+async function calloutOf(row: BreachTable, parts: Parts, t: Translate) {
+  const [open, knownOn] = [owed(row), bangkokDay(row.knownAt)]
+  if (open.length === 0) return null
+  const late = open.includes('notice') && isLate(row, parts)
+  const lastDay = addDays(knownOn, (await lawOf(parts, parts.db))('lateDays', knownOn))
+  const lacksOnlyNumber = row.nature !== null && row.persons === null
+  const missing = partsMissing(row).map((part) =>
+    t(`dataBreach.field.${part === 'nature' && lacksOnlyNumber ? 'persons' : part}`),
+  )
+  const lacking = partsUnwritten(row).length === 0 ? 'written' : row.notifiedAt ? 'lacked' : 'lacks'
+  const texts = [
+    open.includes('notice') && t(late ? 'dataBreach.wasDue' : 'dataBreach.due', {at: row.dueAt, day: lastDay}),
+    missing.length > 0 && t(`dataBreach.${lacking}`, {parts: missing.join(', ')}),
+    open.includes('telling') && t('dataBreach.toTell'),
+  ]
+  return {
+    tone: late ? 'danger' : 'attention',
+    title: null,
+    text: null,
+    items: texts.flatMap((text) => (text ? {text, href: null} : [])),
+  }
+}
+
+export async function breachPage(parts: Parts, row: BreachTable, ability: Ability, lang: Lang) {
+  const [t, address] = [translator(lang), breachAddress(row.id)]
+  const at = (instant: string | null) => instant && formatInstant(instant, lang)
+  const day = (on: Day | null) => on && formatDay(on, lang, 'long')
+  const card = (title: string, values: Record<string, string | null>) => ({
+    title: t(`dataBreach.part.${title}`),
+    facts: Object.entries(values)
+      .filter(([, value]) => value !== null || title === 'notice')
+      .map(([name, value]) => ({label: t(`dataBreach.field.${name}`), value})),
+  })
+  const {riskReason, nature, contact, effects, measures, letter, lateReason, toldHow, remedy} = row
+  const kinds = (JSON.parse(row.kinds) as string[]).map((kind) => t(`dataBreach.kinds.${kind}`)).join(', ')
+  // a supplement says nothing new until what was lacking is written
+  const next: string[] = owed(row).map((it) => (it === 'supplement' && partsUnwritten(row).length > 0 ? 'facts' : it))
+  const paper = (name: string, label: string) => ({
+    label: t(`dataBreach.paper.${label}`),
+    href: `${address}/papers/${name}`,
+    next: false,
+  })
+  return {
+    title: row.title,
+    crumbs: [...breachCrumbs(t), {label: row.title, href: null}],
+    badge: breachBadge(row, parts, t),
+    callout: await calloutOf(row, parts, t),
+    ways: [
+      ...stepNames
+        .filter((name) => steps[name].offered(row) && can(ability, steps[name].action, breachSubject, row))
+        .map((name) => ({
+          label: t(`dataBreach.step.${name}.title`),
+          href: `${address}/${name}`,
+          next: next.includes(name),
+        })),
+      ...(row.risk === 'none' ? [] : [paper('notice', row.notifiedAt ? 'notice' : 'draft')]),
+      ...(row.toldOn ? [paper('telling', 'telling')] : []),
+    ],
+    cards: [
+      card('what', {
+        knownAt: at(row.knownAt),
+        kinds,
+        risk: t(`dataBreach.risk.${row.risk}`),
+        riskReason,
+        code: codeOf(row.id),
+      }),
+      card('notice', {nature, persons: row.persons?.toLocaleString('en') ?? null, contact, effects, measures}),
+      card('sent', {notifiedAt: at(row.notifiedAt), lastSentOn: day(row.lastSentOn), letter, lateReason}),
+      card('told', {toldOn: day(row.toldOn), toldHow, remedy}),
+    ].filter(({facts}) => facts.length > 0),
+  }
+}

@@ -1,0 +1,153 @@
+import {type Action, canSome, inWork, type Parts, type Translate} from '#core'
+import {codeOf, conflict, forbidden, notFound} from '#lib'
+import {showDestroyed} from '#services/disposal'
+import {showIssued} from '#services/documents'
+import {filesFor, uploadsOf} from '#services/files'
+import {timelineFor} from '#services/history'
+import {formatDay, formatInstant} from '#thai'
+import {
+  type Ctx,
+  callerOf,
+  changing,
+  formPage,
+  formRoute,
+  type Given,
+  listPage,
+  panelsOf,
+  type Routes,
+  show,
+  wordsFor,
+} from '#web'
+import {opening} from '../opening.ts'
+import {privacyCrumb} from '../privacy.ts'
+import {recordBreach, takeStep} from './breach.actions.ts'
+import {breachBadge, breachCrumbs, breachPage} from './breach.page.ts'
+import {noticePaper, tellingPaper} from './breach.papers.ts'
+import {factFields, type StepName, stepNames, steps} from './breach.steps.ts'
+import {breaches} from './breach.store.ts'
+import {breachAddress, breachesAddress, breachSubject} from './breach.ts'
+
+const one = breachAddress(':id')
+
+const openedOrRest = opening(breaches, breachSubject)
+
+/** A breach that is destroyed has neither steps nor papers. */
+async function opened(ctx: Ctx, parts: Parts, action?: Action<'DataBreach'>) {
+  const row = await openedOrRest(ctx, parts, action)
+  if (row.destroyedOn) throw notFound()
+  return row
+}
+
+function stepOf(ctx: Ctx): StepName {
+  const name = stepNames.find((each) => each === ctx.params.step)
+  if (!name) throw notFound()
+  return name
+}
+
+const placeOf = (name: string, back: string, t: Translate) => ({
+  title: t(`dataBreach.step.${name}.title`),
+  lead: t(`dataBreach.step.${name}.lead`),
+  verb: t('privacy.save'),
+  above: breachCrumbs(t),
+  action: `${back}/${name}`,
+  back,
+})
+
+export function breachRoutes(router: Routes, parts: Parts): void {
+  router.get(breachesAddress, (ctx) => showList(ctx as Ctx, parts))
+  formRoute(router, {
+    path: `${breachesAddress}/new`,
+    async show(ctx, given) {
+      if (!canSome(ctx.state.caller.ability, 'keep', breachSubject)) throw forbidden()
+      const t = wordsFor(ctx)
+      const values = {knownOn: formatDay(parts.clock.today(), 'th', 'numeric'), risk: 'some'}
+      show(
+        ctx,
+        parts,
+        'form',
+        formPage(placeOf('new', breachesAddress, t), factFields(null, t), given, t, values),
+        given.status,
+      )
+    },
+    async submit(ctx) {
+      const location = await inWork(parts, callerOf(ctx), async (work) =>
+        breachAddress(await recordBreach(work, parts, ctx.state.body)),
+      )
+      return {location, said: {key: 'privacy.saved'}, created: true}
+    },
+  })
+  router.get(one, (ctx) => showBreach(ctx as Ctx, parts))
+  for (const [name, paper] of Object.entries({notice: noticePaper, telling: tellingPaper}))
+    router.get(`${one}/papers/${name}`, async (ctx) =>
+      showIssued(ctx as Ctx, parts, paper, (await opened(ctx as Ctx, parts)).id),
+    )
+  formRoute(router, {
+    path: `${one}/:step`,
+    show: (ctx, given) => showStep(ctx, parts, given),
+    submit: (ctx) =>
+      changing(opened, breachAddress)(ctx, parts, 'privacy.saved', (work, id) =>
+        takeStep(work, parts, id, stepOf(ctx), {body: ctx.state.body, uploads: uploadsOf(ctx.state.uploads)}),
+      ),
+  })
+}
+
+async function showStep(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const [name, t] = [stepOf(ctx), wordsFor(ctx)]
+  const {action, offered, fields, values} = steps[name]
+  const row = await opened(ctx, parts, action)
+  if (!offered(row) && given.values === null) throw conflict('dataBreach.problem.notNow')
+  const back = breachAddress(row.id)
+  const above = [...breachCrumbs(t), {label: row.title, href: back}]
+  const place = {...placeOf(name, back, t), above, ...(action === 'keep' && {version: row.version})}
+  show(ctx, parts, 'form', formPage(place, fields(row, t), given, t, values(row, parts.clock.today())), given.status)
+}
+
+async function showList(ctx: Ctx, parts: Parts): Promise<void> {
+  const [{caller, lang}, t] = [ctx.state, wordsFor(ctx)]
+  if (!canSome(caller.ability, 'know', breachSubject)) throw notFound()
+  const rows = await breaches.all(parts.db, caller.ability).orderBy('knownAt', 'desc').execute()
+  const items = rows.map((row) => ({
+    href: breachAddress(row.id),
+    name: row.title,
+    known: formatInstant(row.knownAt, lang),
+    risk: t(`dataBreach.risk.${row.risk}`),
+    badge: breachBadge(row, parts, t),
+  }))
+  const place = {
+    title: t('dataBreach.many'),
+    crumbs: [privacyCrumb(t), {label: t('dataBreach.many'), href: null}],
+    lead: t('dataBreach.lead'),
+    add: canSome(caller.ability, 'keep', breachSubject) ? `${breachesAddress}/new` : null,
+    addLabel: t('dataBreach.step.new.title'),
+    empty: {why: t('dataBreach.none'), todo: null, action: null},
+  }
+  const page = listPage(
+    place,
+    'dataBreach.field.title',
+    items,
+    [
+      {label: 'dataBreach.field.knownAt', of: (it) => it.known, as: 'nowrap'},
+      {label: 'dataBreach.field.risk', of: (it) => it.risk},
+      {label: 'privacy.state', of: (it) => it.badge},
+    ],
+    t,
+  )
+  show(ctx, parts, 'list', page)
+}
+
+async function showBreach(ctx: Ctx, parts: Parts): Promise<void> {
+  const [row, {caller, lang}] = [await openedOrRest(ctx, parts), ctx.state]
+  const {id, destroyedOn} = row
+  if (destroyedOn) {
+    const t = wordsFor(ctx)
+    const title = `${t('dataBreach.one')} ${codeOf(id)}`
+    return showDestroyed(ctx, parts, {subject: breachSubject, id, title, above: breachCrumbs(t), destroyedOn})
+  }
+  const [page, files, panels, history] = await Promise.all([
+    breachPage(parts, row, caller.ability, lang),
+    filesFor(parts, breachSubject, row.id, wordsFor(ctx)),
+    panelsOf(parts, caller, {subject: breachSubject, id: row.id}, lang),
+    timelineFor(parts, caller, breachSubject, row.id, lang),
+  ])
+  show(ctx, parts, 'privacy/record', {...page, files, panels, history: history.events})
+}

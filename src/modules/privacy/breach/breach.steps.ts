@@ -1,0 +1,225 @@
+// What is done about a breach. A step is one form: when it is offered, what it asks, and what it does.
+import {z} from 'zod'
+import type {Parts, Translate, Work} from '#core'
+import {invalidField} from '#lib'
+import {acceptedFiles} from '#lib/file-kinds'
+import {mediaTypes} from '#lib/sheets'
+import {keepIssued} from '#services/documents'
+import {attachAll, storeFile} from '#services/files'
+import {bangkokDay, bangkokMinute, type Day, formatDay, formatInstant, readClockTime} from '#thai'
+import {type FieldDefinition, type FormValues, fieldsIn, optionsOf, type State, type Upload} from '#web'
+import {
+  alsoBetween,
+  choice,
+  choices,
+  optionalText,
+  optionalWholeNumber,
+  problemAt,
+  readForm,
+  requiredText,
+  thaiDate,
+} from '#web/fields'
+import {lawOf} from '../law.ts'
+import {noticePaper, tellingPaper} from './breach.papers.ts'
+import {breaches} from './breach.store.ts'
+import {
+  type BreachTable,
+  breachKinds,
+  breachSubject,
+  hasPassed,
+  hoursLater,
+  noticeParts,
+  partsUnwritten,
+  risks,
+} from './breach.ts'
+import {extractOf} from './extract.ts'
+
+export type Sent = {body: State['body']; uploads: readonly Upload[]}
+
+type Step = {
+  /** Evidence is added by all who know of the breach, and changes nothing in it. */
+  action: 'keep' | 'know'
+  offered(row: BreachTable): boolean
+  fields(row: BreachTable, t: Translate): FieldDefinition[]
+  values(row: BreachTable, today: Day): FormValues
+  take(work: Work, parts: Parts, row: BreachTable, sent: Sent): Promise<unknown>
+}
+
+const field = fieldsIn('dataBreach')
+const typed = (day: Day) => formatDay(day, 'th', 'numeric')
+const long = (name: string, optional = true) => field(name, 'textarea', {max: 4000, rows: 3, optional, help: true})
+const moment = (name: string) => [
+  field(`${name}On`, 'date'),
+  field(`${name}Time`, 'text', {width: 'short', help: true}),
+]
+const letter = field('letter', 'text', {max: 120, optional: true})
+
+const time = requiredText(20)
+  .transform((text) => readClockTime(text) ?? '')
+  .refine((read) => read !== '', 'dataBreach.problem.time')
+
+const instantOf = (day: Day, at: string): string => new Date(`${day}T${at}:00+07:00`).toISOString()
+
+/** A day from `first` until today. */
+const dayFrom = (first: Day, {today}: Work) =>
+  thaiDate().superRefine((day, context) => {
+    if (day > today) context.addIssue({code: 'custom', message: 'privacy.ahead'})
+    else if (day < first) context.addIssue({code: 'custom', message: 'privacy.notBefore', params: {day: first}})
+  })
+
+/** Once the notice has gone, the moment from which its hours ran stays as it is. */
+export const factFields = (row: BreachTable | null, t: Translate): FieldDefinition[] => [
+  field('title', 'text', {max: 240, help: true}),
+  ...(row?.notifiedAt ? [] : moment('known')),
+  field('kinds', 'checkboxes', {options: optionsOf(breachKinds, 'dataBreach.kinds', t)}),
+  field('risk', 'radios', {options: optionsOf(risks, 'dataBreach.risk', t), help: true}),
+  long('riskReason'),
+  long('nature'),
+  field('persons', 'number', {optional: true, width: 'short'}),
+  ...noticeParts.slice(1).map((part) => long(part)),
+  ...(row && !row.notifiedAt ? [long('lateReason')] : []),
+]
+
+const knownOf = ({knownAt}: BreachTable) => ({
+  knownOn: typed(bangkokDay(knownAt)),
+  knownTime: bangkokMinute(knownAt).slice(11),
+})
+
+export async function readFacts(work: Work, parts: Parts, row: BreachTable | null, body: State['body']) {
+  const words = optionalText(4000)
+  const shape = z.object({
+    title: requiredText(240),
+    knownOn: dayFrom('', work),
+    knownTime: time,
+    kinds: choices(breachKinds).refine((some) => some.length > 0, 'form.choiceRequired'),
+    risk: choice(risks),
+    riskReason: words,
+    nature: words,
+    persons: optionalWholeNumber(0, 100_000_000),
+    contact: words,
+    effects: words,
+    measures: words,
+    lateReason: words,
+  })
+  const schema = alsoBetween(shape, ({knownOn, knownTime, risk, riskReason}) => [
+    ...(knownOn && knownTime && !hasPassed(instantOf(knownOn, knownTime), work)
+      ? [problemAt('knownTime', 'privacy.ahead')]
+      : []),
+    ...(risk === 'none' && riskReason === null ? [problemAt('riskReason', 'dataBreach.problem.noRisk')] : []),
+    ...(risk === 'none' && row?.notifiedAt ? [problemAt('risk', 'dataBreach.problem.notified')] : []),
+  ])
+  const {knownOn, knownTime, kinds, ...given} = readForm(schema, {
+    ...body,
+    ...(row?.notifiedAt && {...knownOf(row), lateReason: row.lateReason ?? ''}),
+  })
+  const knownAt = instantOf(knownOn, knownTime)
+  const dueAt = hoursLater(knownAt, (await lawOf(parts, work.db))('noticeHours', knownOn))
+  return {...given, knownAt, dueAt, kinds: JSON.stringify([...new Set(kinds)])}
+}
+
+const facts: Step = {
+  action: 'keep',
+  offered: () => true,
+  fields: factFields,
+  values: ({version: _, persons, kinds, ...row}) => ({
+    ...row,
+    ...knownOf(row as BreachTable),
+    persons: persons?.toString(),
+    kinds: JSON.parse(kinds),
+  }),
+  take: async (work, parts, row, {body}) => breaches.change(work, row, await readFacts(work, parts, row, body)),
+}
+
+/** A notice in time matters more than a whole one: what it lacks is sent after it. */
+async function send(work: Work, parts: Parts, row: BreachTable, on: Day, changes: Partial<BreachTable>) {
+  const sent = {...changes, lastSentOn: on, partsMissing: JSON.stringify(partsUnwritten(row))}
+  await breaches.change(work, row, sent, row.notifiedAt ? 'supplemented' : 'notified')
+  await keepIssued(work, parts, noticePaper, row.id, {on, reason: row.notifiedAt && 'แจ้งข้อมูลเพิ่มเติม'})
+}
+
+const notice: Step = {
+  action: 'keep',
+  offered: ({risk, notifiedAt}) => risk !== 'none' && notifiedAt === null,
+  fields: () => [...moment('notified'), letter, long('lateReason')],
+  values: ({lateReason}, today) => ({notifiedOn: typed(today), lateReason}),
+  take(work, parts, row, {body}) {
+    const shape = z.object({
+      notifiedOn: dayFrom(bangkokDay(row.knownAt), work),
+      notifiedTime: time,
+      letter: optionalText(120),
+      lateReason: optionalText(4000),
+    })
+    const schema = alsoBetween(shape, ({notifiedOn, notifiedTime, lateReason}) => {
+      if (!notifiedOn || !notifiedTime) return []
+      const at = instantOf(notifiedOn, notifiedTime)
+      if (!hasPassed(at, work)) return [problemAt('notifiedTime', 'privacy.ahead')]
+      if (at < row.knownAt) return [problemAt('notifiedTime', 'dataBreach.problem.early')]
+      const due = {due: formatInstant(row.dueAt, 'th')}
+      return at > row.dueAt && lateReason === null ? [problemAt('lateReason', 'dataBreach.problem.late', due)] : []
+    })
+    const {notifiedOn, notifiedTime, ...given} = readForm(schema, body)
+    return send(work, parts, row, notifiedOn, {...given, notifiedAt: instantOf(notifiedOn, notifiedTime)})
+  },
+}
+
+const supplement: Step = {
+  action: 'keep',
+  offered: ({notifiedAt}) => notifiedAt !== null,
+  fields: () => [field('lastSentOn', 'date'), letter],
+  values: (_row, today) => ({lastSentOn: typed(today)}),
+  take(work, parts, row, {body}) {
+    const given = readForm(z.object({lastSentOn: dayFrom(row.lastSentOn ?? '', work), letter: optionalText(120)}), body)
+    return send(work, parts, row, given.lastSentOn, given)
+  },
+}
+
+const telling: Step = {
+  action: 'keep',
+  offered: ({toldOn}) => toldOn === null,
+  fields: () => [field('toldOn', 'date'), field('toldHow', 'text', {max: 240, help: true}), long('remedy', false)],
+  values: (_row, today) => ({toldOn: typed(today)}),
+  async take(work, parts, row, {body}) {
+    const toldOn = dayFrom(bangkokDay(row.knownAt), work)
+    const given = readForm(z.object({toldOn, toldHow: requiredText(240), remedy: requiredText(4000)}), body)
+    await breaches.change(work, row, given, 'told')
+    await keepIssued(work, parts, tellingPaper, row.id, {on: given.toldOn})
+  },
+}
+
+const ownerOf = ({id, unitId}: BreachTable, {keys}: Parts) => ({
+  subject: breachSubject,
+  subjectId: id,
+  unitId,
+  sealWith: keys,
+})
+
+const extract: Step = {
+  action: 'know',
+  offered: () => true,
+  fields: () => [field('from', 'date'), field('to', 'date')],
+  values: ({knownAt}, today) => ({from: typed(bangkokDay(knownAt)), to: typed(today)}),
+  async take(work, parts, row, {body}) {
+    const schema = alsoBetween(z.object({from: dayFrom('', work), to: dayFrom('', work)}), ({from, to}) =>
+      from && to && to < from ? [problemAt('to', 'privacy.notBefore', {day: from})] : [],
+    )
+    const {from, to} = readForm(schema, body)
+    const bytes = await extractOf({...parts, db: work.db}, work, from, to)
+    const name = `ประวัติการใช้งาน ${formatDay(from, 'th', 'short')} ถึง ${formatDay(to, 'th', 'short')}.xlsx`
+    await storeFile(work, {...ownerOf(row, parts), name, bytes, mediaType: mediaTypes.xlsx})
+  },
+}
+
+const attach: Step = {
+  action: 'know',
+  offered: () => true,
+  fields: () => [field('files', 'file', {multiple: true, accept: acceptedFiles()})],
+  values: () => ({}),
+  take(work, parts, row, {uploads}) {
+    if (uploads.length === 0) throw invalidField('files', 'dataBreach.problem.noFile')
+    return attachAll(work, uploads, ownerOf(row, parts))
+  },
+}
+
+export const steps = {notice, supplement, telling, facts, extract, attach}
+export type StepName = keyof typeof steps
+export const stepNames = Object.keys(steps) as StepName[]

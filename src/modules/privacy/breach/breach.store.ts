@@ -1,0 +1,36 @@
+import {noun, type Reader} from '#core'
+import {breachAddress, breachSubject} from './breach.ts'
+
+declare module '#core' {
+  interface Permissions {
+    DataBreach: 'read' | 'know' | 'keep'
+  }
+}
+
+/** The officer reads little of the trail himself, so those who do may know of a breach and attach their part of it. */
+export const breaches = noun('dataBreach', {
+  subject: breachSubject,
+  event: 'privacy.dataBreach',
+  seenBy: 'know',
+  name: 'title',
+  lists: ['kinds'],
+  untold: ['partsMissing'],
+  page: {
+    label: 'dataBreach.one',
+    words: 'dataBreach',
+    href: breachAddress,
+    confidential: true,
+    abilities({allow, has, provinces}) {
+      allow(['know', 'read', 'keep'], breachSubject, {unitId: {$in: provinces('privacy-officer', 'head-of-office')}})
+      allow(['know', 'read'], breachSubject, {unitId: {$in: provinces('governor')}})
+      allow('know', breachSubject, {unitId: {$in: provinces('hr-head')}})
+      // an extract of the trail has to show them who looked at the officials that they may read
+      if (has('privacy-officer', 'head-of-office'))
+        allow('read', 'Reading', {subject: {$in: [breachSubject, 'Unit', 'Official', 'OfficialEntry']}})
+      if (has('administrator')) allow('know', breachSubject)
+    },
+  },
+})
+
+export const breachById = (db: Reader, id: string) =>
+  db.selectFrom('dataBreach').selectAll().where('id', '=', id).executeTakeFirst()

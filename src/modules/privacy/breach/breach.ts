@@ -1,0 +1,66 @@
+// A breach of personal data: its hours from the moment the office knew, the notice, and telling those concerned.
+import {bangkokDay, type Day} from '#thai'
+import {privacyAddress, type Recorded} from '../privacy.ts'
+
+export const breachKinds = ['confidentiality', 'integrity', 'availability'] as const
+export const risks = ['some', 'high', 'none'] as const
+export const noticeParts = ['nature', 'contact', 'effects', 'measures'] as const
+
+export type BreachTable = Recorded & {
+  title: string
+  knownAt: string
+  dueAt: string
+  /** JSON. */
+  kinds: string
+  risk: (typeof risks)[number]
+  riskReason: string | null
+  nature: string | null
+  persons: number | null
+  contact: string | null
+  effects: string | null
+  measures: string | null
+  /** Of the first notice, which decides whether it was in time. */
+  notifiedAt: string | null
+  lastSentOn: Day | null
+  letter: string | null
+  lateReason: string | null
+  /** JSON: what the latest notice lacked. */
+  partsMissing: string | null
+  toldOn: Day | null
+  toldHow: string | null
+  remedy: string | null
+  destroyedOn: Day | null
+}
+
+declare module '#core' {
+  interface Database {
+    dataBreach: BreachTable
+  }
+}
+
+export const breachSubject = 'DataBreach'
+export const breachesAddress = `${privacyAddress}/breaches`
+export const breachAddress = (id: string): string => `${breachesAddress}/${id}`
+
+export const hourMs = 3_600_000
+export const hoursLater = (instant: string, hours: number): string =>
+  new Date(Date.parse(instant) + hours * hourMs).toISOString()
+
+/** The parts that a notice sent now would lack. The first one says how many are concerned, too. */
+export const partsUnwritten = (row: BreachTable): string[] =>
+  noticeParts.filter((part) => row[part] === null || (part === 'nature' && row.persons === null))
+
+export const partsMissing = (row: BreachTable): string[] =>
+  row.partsMissing === null ? partsUnwritten(row) : JSON.parse(row.partsMissing)
+
+/** What the office still owes. */
+export function owed(row: BreachTable): ('notice' | 'supplement' | 'telling')[] {
+  if (row.risk === 'none') return []
+  const notice =
+    row.notifiedAt === null ? (['notice'] as const) : partsMissing(row).length > 0 ? (['supplement'] as const) : []
+  return [...notice, ...(row.risk === 'high' && row.toldOn === null ? (['telling'] as const) : [])]
+}
+
+/** The day decides first, since a clock may be set to another day than its instants. */
+export const hasPassed = (instant: string, {now, today}: {now: string; today: Day}): boolean =>
+  bangkokDay(instant) < today || (bangkokDay(instant) === today && (bangkokDay(now) !== today || instant <= now))

@@ -1,0 +1,69 @@
+// Of a breach that is destroyed, its kinds, risk, number of persons and days stay, so that the figures of its year do.
+
+import {type Ability, type Reader, translator} from '#core'
+import {codeOf} from '#lib'
+import {forgetResults} from '#modules/compliance'
+import {type Disposable, wipe} from '#services/disposal'
+import {bangkokDay} from '#thai'
+import {judgedBreach} from '../judged.store.ts'
+import {breaches} from './breach.store.ts'
+import {type BreachTable, breachSubject, owed} from './breach.ts'
+
+const emptied = {
+  riskReason: null,
+  nature: null,
+  contact: null,
+  effects: null,
+  measures: null,
+  letter: null,
+  lateReason: null,
+  toldHow: null,
+  remedy: null,
+}
+
+const written = ['title', ...(Object.keys(emptied) as (keyof typeof emptied)[])] as const
+
+const there = (db: Reader, ability: Ability) => breaches.all(db, ability).where('destroyedOn', 'is', null)
+
+/** Nobody closes a breach: it ended on the last day on which something was sent, written or attached. */
+async function lastDayOf(db: Reader, {id, knownAt, lastSentOn, toldOn}: BreachTable) {
+  const last = async (table: 'event' | 'file', column: 'at' | 'storedAt') => {
+    const row = await db
+      .selectFrom(table as 'event')
+      .select(({fn}) => fn.max(column as 'at').as('at'))
+      .where('subject', '=', breachSubject)
+      .where('subjectId', '=', id)
+      .$if(table === 'event', (events) => events.where('type', 'like', 'privacy.dataBreach.%'))
+      .executeTakeFirst()
+    return row?.at ?? knownAt
+  }
+  const days = [knownAt, await last('event', 'at'), await last('file', 'storedAt')].map(bangkokDay)
+  return [...days, lastSentOn ?? '', toldOn ?? ''].reduce((one, other) => (other > one ? other : one))
+}
+
+export const disposableBreaches: Disposable = {
+  subject: breachSubject,
+  async ended(db, ability, until, id) {
+    const rows = await there(db, ability)
+      .$if(id !== undefined, (query) => query.where('id', '=', id ?? ''))
+      .orderBy('id')
+      .execute()
+    const ended = []
+    for (const row of rows.filter((each) => owed(each).length === 0))
+      ended.push({id: row.id, reference: codeOf(row.id), endedOn: await lastDayOf(db, row)})
+    return ended.filter(({endedOn}) => endedOn <= until).sort((a, b) => a.endedOn.localeCompare(b.endedOn))
+  },
+  numbered: async (db, ability, code) =>
+    (await there(db, ability).execute()).find(({id}) => codeOf(id) === code.toUpperCase())?.id,
+  async contents({db}, ids) {
+    const rows = await db.selectFrom('dataBreach').selectAll().where('id', 'in', ids).execute()
+    return rows.map((row) => ({id: row.id, ids: [row.id], words: written.map((name) => row[name])}))
+  },
+  lock: (work, id) => breaches.locked(work, id, null),
+  async destroy(work, id) {
+    await wipe(work, {[breachSubject]: [id]})
+    await forgetResults(work.db, judgedBreach.subject.name, [id])
+    const left = {title: translator('th')('disposal.placeholder'), destroyedOn: work.today}
+    await breaches.update(work, await breaches.locked(work, id, null), {...emptied, ...left})
+  },
+}

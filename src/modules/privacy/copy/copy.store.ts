@@ -1,0 +1,111 @@
+// Finds the rows that are about one person, by the columns of the tables as they are in the database.
+import {type Expression, sql} from 'kysely'
+import {type Ability, anyTable, type Parts, type Reader, tablesOf} from '#core'
+import {readableOf, recordKinds} from '#services/history'
+import {type Gate, placeOfTable} from '../activity/activity.tables.ts'
+
+export type Row = Record<string, unknown>
+
+/** `his`: what he may read without any role. `bearer`: of whoever takes the copy for him; null for himself. */
+export type Person = {officialId: string; accountIds: string[]; his: Ability; bearer: Ability | null}
+
+const camel = (name: string) => name.replace(/_(\w)/g, (_, letter: string) => letter.toUpperCase())
+
+/** The tables whose rows may stand in a copy; a table comes before those named after it. */
+export async function copiedTables(db: Reader) {
+  return (await tablesOf(db)).flatMap((line) => {
+    const [name = '', ...columns] = line.split(' ')
+    const place = placeOfTable(name)
+    const isCopied = place?.copied === 'himself' || typeof place?.copied === 'object'
+    return place && isCopied ? [{...place, table: camel(name), columns: columns.map(camel)}] : []
+  })
+}
+
+export type CopiedTable = Awaited<ReturnType<typeof copiedTables>>[number]
+
+export const accountsOf = async (db: Reader, officialId: string): Promise<string[]> =>
+  (await db.selectFrom('account').select('id').where('officialId', '=', officialId).execute()).map(({id}) => id)
+
+/** Nobody reads orders without a role. His own line of an open order that has taken effect is his to know. */
+const openLines = (db: Reader) =>
+  db
+    .selectFrom('personnelOrderLine')
+    .innerJoin('personnelOrder', 'personnelOrder.id', 'personnelOrderLine.orderId')
+    .select('personnelOrderLine.id')
+    .where('personnelOrder.secret', '=', 0)
+    .where('personnelOrder.issued', '=', 1)
+    .where('personnelOrderLine.appliedAt', 'is not', null)
+
+/** That the column names a record which he may read, and the bearer too. */
+function passes(parts: Parts, column: string, {subjects, isHis}: Omit<Gate, 'by'>, {his, bearer}: Person) {
+  const all = subjects.map((subject) => {
+    const readable = (ability: Ability) => readableOf(parts.db, ability, recordKinds(parts).get(subject))
+    const own = isHis ? [] : [subject === 'OrderLine' ? openLines(parts.db) : readable(his)]
+    const among = [...own, ...(bearer ? [readable(bearer)] : [])]
+    return sql.join(
+      [sql`1 = 1`, ...among.map((ids) => (ids ? sql`${sql.ref(column)} in ${ids}` : sql`1 = 0`))],
+      sql` and `,
+    )
+  })
+  return sql<boolean>`(${sql.join(all, sql` or `)})`
+}
+
+/** The column that says whose a row is, with his values for it. */
+function ownerOf({table, columns}: CopiedTable, {officialId, accountIds}: Person): [string, string[]] | null {
+  if (table === 'official') return ['id', [officialId]]
+  if (columns.includes('officialId')) return ['officialId', [officialId]]
+  return columns.includes('accountId') ? ['accountId', accountIds] : null
+}
+
+async function rowsIn(parts: Parts, it: CopiedTable, among: [string, string[]][], gate?: Expression<boolean>) {
+  if (among.every(([, ids]) => ids.length === 0)) return []
+  const rows: Row[] = await anyTable(parts.db)
+    .selectFrom(it.table as 'any')
+    .selectAll()
+    .where((where) => where.or(among.map(([column, ids]) => where(column, 'in', ids))))
+    .where(gate ?? sql<boolean>`1 = 1`)
+    .$if(it.columns.includes('id'), (all) => all.orderBy('id'))
+    .execute()
+  // what was put right may have been another's, and what is not in force yet he has not been told
+  return rows.filter((row) => !row.supersededAt && !row.removed && !row.pending)
+}
+
+const byId = (row: Row) => [String(row.id), row] as const
+
+/** The parts of several forms or plans stand in one table, so each says of which round or year it is. */
+const periodOf = ({roundId, fiscalYear}: Row = {}): Row => (roundId ? {roundId} : fiscalYear ? {fiscalYear} : {})
+
+/** His own rows, and the rows that name nobody and belong to one of those. */
+export async function rowsAbout(parts: Parts, person: Person): Promise<(CopiedTable & {rows: Row[]})[]> {
+  const tables = await copiedTables(parts.db)
+  const found = new Map<CopiedTable, Row[]>()
+  for (const it of tables) {
+    const [owner, {copied}] = [ownerOf(it, person), it]
+    if (!owner) continue
+    if (typeof copied === 'object') {
+      const column = `${it.table}.${it.columns.includes(copied.by) ? copied.by : 'id'}`
+      found.set(it, await rowsIn(parts, it, [owner], passes(parts, column, copied, person)))
+    } else if (!person.bearer) found.set(it, await rowsIn(parts, it, [owner]))
+  }
+  for (const it of tables.filter((each) => ownerOf(each, person) === null)) {
+    const parents = new Map([...found].flatMap(([{code}, rows]) => (code === it.code ? rows : [])).map(byId))
+    const links = it.columns.filter((column) => column.endsWith('Id'))
+    const among = links.map((column): [string, string[]] => [column, [...parents.keys()]])
+    const parentOf = (row: Row) => links.map((column) => parents.get(String(row[column]))).find(Boolean)
+    const rows = (await rowsIn(parts, it, among)).map((row) => ({...periodOf(parentOf(row)), ...row}))
+    found.set(it, rows)
+  }
+  return tables.flatMap((it) => (found.get(it)?.length ? [{...it, rows: found.get(it) ?? []}] : []))
+}
+
+/** The files of those rows that he, and the bearer, may open. */
+export async function filesAbout(parts: Parts, person: Person, rows: readonly Row[]) {
+  const ids = [...new Set(rows.map(({id, entryId}) => String(entryId ?? id)).concat(rows.map(({id}) => String(id))))]
+  const ofRows = parts.db.selectFrom('file').where('subjectId', 'in', ['', ...ids])
+  const found = []
+  for (const {subject} of await ofRows.select('subject').distinct().orderBy('subject').execute()) {
+    const open = passes(parts, 'file.subjectId', {subjects: [subject]}, person)
+    found.push(...(await ofRows.selectAll().where('subject', '=', subject).where(open).orderBy('id').execute()))
+  }
+  return found
+}

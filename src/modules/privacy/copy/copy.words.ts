@@ -1,0 +1,153 @@
+// Puts a person's rows into words, without what only the program needs, what opens his account, and who else is named.
+
+import {type Parts, readAreas, translator} from '#core'
+import {once} from '#lib'
+import {differenceInWords, entryInWords, readableNationalId} from '#modules/personnel'
+import {fieldLabel, type RecordNames, recordKinds, sayValue, subjectOfField} from '#services/history'
+import type {Lang} from '#thai'
+import {type CopiedTable, copiedTables, type Row} from './copy.store.ts'
+
+/** What a row is about, beside him. */
+const named: Record<string, string> = {
+  unitId: 'Unit',
+  toUnitId: 'Unit',
+  agencyId: 'Unit',
+  committeeId: 'Committee',
+  courseId: 'Course',
+  roundId: 'AppraisalRound',
+  orderId: 'Order',
+  engagementId: 'Engagement',
+}
+
+const ofProgram =
+  /^(id|version|shelf|pending|removed|supersededAt|said|asked|details|heldBefore|agencies|framework|certifiedAt|awaitsSecond|scopeKind|assigned|place|scale|deed|reference|namesakes)$/
+const keysAndOthers =
+  /(Id|Hash|Index|Key|Version|Sealed|searchText|By|ByName|Office|Witness)$|^(receiver|maker|giver|party|superiorName)/
+/** The day of a case would tell of a docket, and so might HR's reasons about a decoration. */
+const ofDockets = ['disciplinaryCaseOpenedOn', 'ground', 'whyDropped']
+
+const isTold = (column: string): boolean =>
+  column in named ||
+  column === 'nationalIdSealed' ||
+  !(ofProgram.test(column) || keysAndOthers.test(column) || ofDockets.includes(column))
+
+const areas = once(() => readAreas('th'))
+const wordsAt = (key: string): unknown =>
+  key.split('.').reduce<unknown>((words, name) => (words as Record<string, unknown> | undefined)?.[name], areas())
+const isMessage = (key: string) => typeof wordsAt(key) === 'string'
+const has = (group: string, name: string) => isMessage(`held.${group}.${name}`)
+
+const subjectOf = ({table}: CopiedTable) => table.charAt(0).toUpperCase() + table.slice(1)
+
+/** The words that the pages of a table's records have, where it has such. */
+const kindOf = (parts: Parts, it: CopiedTable) => ({
+  words: recordKinds(parts).get(wordedAs[it.table] ?? subjectOf(it))?.words ?? it.table,
+})
+
+const wordedAs: Record<string, string> = {planActivity: 'IndividualPlan', difference: 'Comparison'}
+
+export function tableName(parts: Parts, it: CopiedTable, lang: Lang): string {
+  const label = has('table', it.table) ? `held.table.${it.table}` : recordKinds(parts).get(subjectOf(it))?.label
+  return translator(lang)(label ?? `processing.own.${it.code}.name`)
+}
+
+function columnName(parts: Parts, it: CopiedTable, column: string, lang: Lang): string {
+  const [t, kind] = [translator(lang), kindOf(parts, it)]
+  if (has(it.table, column)) return t(`held.${it.table}.${column}`)
+  const ofPages = fieldLabel(subjectOf(it), column, t, kind)
+  const isShared = ofPages === fieldLabel('', column, t)
+  return isShared && has('field', column) ? t(`held.field.${column}`) : (ofPages ?? column)
+}
+
+/** For the record of processing: what the tables of an activity hold of a person. */
+export async function copiedColumns(parts: Parts, code: string, lang: Lang) {
+  const tables = (await copiedTables(parts.db)).filter((it) => it.code === code && has('table', it.table))
+  return tables.map((it) => ({
+    label: tableName(parts, it, lang),
+    value: it.columns.flatMap((column) => (isTold(column) ? columnName(parts, it, column, lang) : [])).join(', '),
+  }))
+}
+
+/** The names of the units, committees, rounds and orders of these rows. */
+export async function namesFor(parts: Parts, rows: readonly Row[]): Promise<RecordNames> {
+  const names = new Map<string, string>()
+  for (const [column, subject] of Object.entries(named)) {
+    const ids = [...new Set(rows.flatMap((row) => (row[column] ? String(row[column]) : [])))]
+    const found = ids.length > 0 ? await recordKinds(parts).get(subject)?.names?.(parts.db, ids, 'th') : null
+    for (const [id, name] of found ?? []) names.set(id, name)
+  }
+  return (_subject, id) => names.get(id) ?? null
+}
+
+/** Where the words for a column's codes are, if the trail knows it under another name. */
+const codes: Record<string, string> = {
+  'appraisal.state': 'appraisal.state',
+  'appraisalItem.kind': 'appraisal.part',
+  'appraisalReview.step': 'trail.value.reviewStep',
+  'appraisalShare.state': 'appraisal.share.state',
+  'auditorDuty.kind': 'trail.value.dutyKind',
+  'auditorLeave.kind': 'trail.value.leaveKind',
+  'committeeMember.capacity': 'committee.capacity',
+  'correctionRequest.about': 'trail.value.requestAbout',
+  'correctionRequest.state': 'entry.owner.state',
+  'gift.state': 'held.state',
+  'impairment.kind': 'held.impairmentKind',
+  'mandate.kind': 'trail.value.mandateKind',
+  'personnelOrderLine.action': 'order.kind',
+  'postChange.state': 'held.state',
+}
+
+const hundredths = /^(score|weight|.+Score|.+Weight)$/
+const flags = /^(absenceExcused|probationExtended(Again)?|onProbation|onPaper|agrees|ofGovernor|forAll|waived)$/
+
+function saidOf(parts: Parts, it: CopiedTable, row: Row, column: string, names: RecordNames): string | null {
+  const [value, t] = [row[column], translator('th')]
+  if (value === null || value === '' || value === '[]') return null
+  if (column === 'nationalIdSealed') return readableNationalId(parts.keys, {nationalIdSealed: String(value)})
+  if (column in named) return names(subjectOfField(column) ?? '', String(value))
+  if (typeof value === 'number' && hundredths.test(column)) return String(value / 100)
+  if (flags.test(column)) return t(value ? 'layout.yes' : 'layout.no')
+  const list = listIn(value)
+  if (Array.isArray(list) && typeof list[0] === 'object')
+    return list
+      .map((part) =>
+        Object.keys(part)
+          .flatMap((name) => saidOf(parts, it, part, name, names) ?? [])
+          .join(' '),
+      )
+      .join(', ')
+  const words = codes[`${it.table}.${column}`]
+  if (words && isMessage(`${words}.${value}`)) return t(`${words}.${value}`)
+  const said = sayValue(column === 'value' ? 'amount' : column, list, 'th', names, kindOf(parts, it))
+  return said ?? null
+}
+
+function listIn(value: unknown): unknown {
+  try {
+    return typeof value === 'string' && /^\[["{]/.test(value) ? JSON.parse(value) : value
+  } catch {
+    return value
+  }
+}
+
+/** The columns that only their own slice can put into words, and those words. */
+async function saidBySlice({db}: Parts, {table}: CopiedTable, row: Row): Promise<[string[], string[][]]> {
+  if (table === 'officialEntry') return [['kind'], await entryInWords(String(row.kind), String(row.details))]
+  if (table !== 'difference') return [[], []]
+  return [['name', 'about', 'ours', 'theirs'], await differenceInWords(db, row as never)]
+}
+
+/** Labels and values of one row. */
+export async function rowInWords(parts: Parts, it: CopiedTable, row: Row, names: RecordNames): Promise<string[][]> {
+  const first = Object.keys(wordsAt('held.field') ?? {})
+  const place = (column: string) => (first.indexOf(column) + 1 || first.length + 1) + (column.endsWith('At') ? 1000 : 0)
+  const [done, said] = await saidBySlice(parts, it, row)
+  const columns = Object.keys(row).filter((column) => isTold(column) && !done.includes(column))
+  const facts = columns
+    .sort((one, other) => place(one) - place(other))
+    .flatMap((column) => {
+      const value = saidOf(parts, it, row, column, names)
+      return value === null ? [] : [[columnName(parts, it, column, 'th'), value]]
+    })
+  return [...said, ...facts]
+}

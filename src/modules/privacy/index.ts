@@ -1,0 +1,54 @@
+// Personal data: what is kept and why, for how long, requests of those concerned, and breaches.
+
+import {canSome, type Slice} from '#core'
+import {later} from '#lib'
+import {plainDeadline} from '#services/calendar'
+import {counting} from '#services/live-pages'
+import {activities} from './activity/activity.store.ts'
+import {breaches} from './breach/breach.store.ts'
+import {breachSubject} from './breach/breach.ts'
+import {judgedBreach, judgedRequest} from './judged.store.ts'
+import {privacyAddress} from './privacy.ts'
+import {privacyRecords} from './records-begin.store.ts'
+import {requests} from './request/request.store.ts'
+import {ownWays} from './request/request.ts'
+
+export {retention} from './retention/index.ts'
+export {traffic} from './traffic/index.ts'
+export {noteRequests} from './traffic/recorder.ts'
+
+export const privacy: Slice = {
+  name: 'privacy',
+  programs: {area: 'duties', closed: /^\/duties\/privacy/},
+  nav: [
+    {
+      label: 'privacy.title',
+      href: privacyAddress,
+      icon: 'lock',
+      seldom: (ability) => !canSome(ability, 'keep', 'ProcessingActivity'),
+      shows: (ability) => canSome(ability, 'know', breachSubject),
+    },
+  ],
+  pages: {under: ['duties'], read: async () => (await import('./routes.ts')).routes},
+  records: {...activities.record, ...requests.record, ...breaches.record},
+  judged: [judgedRequest, judgedBreach],
+  calendar: {deadline: plainDeadline},
+  tasks: later(async () => (await import('./my-work.ts')).privacyTasks),
+  panels: async (_parts, {actor}, {subject, id}) =>
+    subject === 'Official' && id === actor.officialId ? [{view: 'privacy/_own', model: ownWays(id)}] : [],
+  disposes: {
+    'data-request': async () => (await import('./request/disposable.store.ts')).disposableRequests,
+    'data-breach': async () => (await import('./breach/disposable.store.ts')).disposableBreaches,
+  },
+  live: {
+    'processing-record': later(async () => (await import('./live.store.ts')).processingRecord),
+    'privacy-report': counting(
+      privacyRecords,
+      later(async () => (await import('./live.store.ts')).privacyReport),
+    ),
+  },
+  async sends() {
+    const {noticePaper, tellingPaper} = await import('./breach/breach.papers.ts')
+    return [(await import('./request/request.paper.ts')).answerPaper, noticePaper, tellingPaper]
+  },
+}

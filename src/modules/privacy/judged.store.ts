@@ -1,0 +1,117 @@
+// Requests and breaches as facts for the rules.
+
+import {anyTable, type Reader, type RowOf} from '#core'
+import type {JudgedSubject, Subject, Term} from '#core/rules'
+import {codeOf} from '#lib'
+import {bangkokDay} from '#thai'
+import {breachAddress, breachSubject, hourMs, hoursLater, noticeParts, partsMissing} from './breach/breach.ts'
+import {requestAddress, requestSubject} from './request/request.ts'
+
+function rowsOf<T extends 'dataRequest' | 'dataBreach'>(
+  db: Reader,
+  table: T,
+  which: Parameters<JudgedSubject['facts']>[1],
+) {
+  const all = anyTable(db)
+    .selectFrom(table as 'any')
+    .selectAll()
+    // without its reasons for a delay, a breach that is destroyed would be judged wrongly
+    .$if(table === 'dataBreach', (rows) => rows.where('destroyedOn', 'is', null))
+    .orderBy('id')
+  const some =
+    'ids' in which
+      ? all.where('id', 'in', ['', ...which.ids])
+      : all.where('id', '>', which.after ?? '').limit(which.limit)
+  return some.execute() as unknown as Promise<RowOf<T>[]>
+}
+
+const label = (th: string, en: string) => ({label: {th, en}})
+
+export const judgedRequest: JudgedSubject = {
+  subject: {
+    name: 'access-request',
+    ...label('คำขอของเจ้าของข้อมูลส่วนบุคคล', 'request of a data subject'),
+    facts: {
+      receivedOn: {type: 'date', ...label('วันที่ได้รับคำขอ', 'day received')},
+      answeredOn: {type: 'date', ...label('วันที่ตอบคำขอ', 'day answered')},
+    },
+  },
+  record: requestSubject,
+  keeper: 'privacy-officer',
+  facts: async ({db}, which) =>
+    (await rowsOf(db, 'dataRequest', which)).map(({id, unitId, receivedOn, answeredOn}) => ({
+      id,
+      unitId,
+      label: `คำขอของเจ้าของข้อมูล ${codeOf(id)}`,
+      facts: {receivedOn, answeredOn},
+    })),
+  mend: requestAddress,
+}
+
+const instant = {from: 'fact', type: 'instant'} as const
+
+const terms: Record<string, Term> = {
+  hoursBetween: {
+    gives: 'number',
+    params: {from: instant, to: instant},
+    words: {th: 'จำนวนชั่วโมงจาก{{from}}ถึง{{to}}', en: 'hours from {{from}} to {{to}}'},
+    compute: ({from, to}) => (Date.parse(String(to)) - Date.parse(String(from))) / hourMs,
+  },
+  dayOf: {
+    gives: 'date',
+    params: {at: instant},
+    words: {th: 'วันของ{{at}}', en: 'the day of {{at}}'},
+    compute: ({at}) => bangkokDay(String(at)),
+  },
+  dayAfterHours: {
+    gives: 'date',
+    params: {than: instant, hours: {from: 'parameter', type: 'int'}},
+    words: {
+      th: 'วันที่ครบ {{hours}} ชั่วโมงนับแต่{{than}}',
+      en: 'the day on which {{hours}} hours have passed since {{than}}',
+    },
+    compute: ({than, hours}) => bangkokDay(hoursLater(String(than), Number(hours))),
+  },
+}
+
+const breach: Subject = {
+  name: 'data-breach',
+  ...label('เหตุการละเมิดข้อมูลส่วนบุคคล', 'breach of personal data'),
+  facts: {
+    knownAt: {type: 'instant', ...label('เวลาที่ทราบเหตุ', 'the moment it was known')},
+    riskToPersons: {type: 'flag', ...label('มีความเสี่ยงต่อสิทธิและเสรีภาพของบุคคล', 'a risk to persons')},
+    highRisk: {type: 'flag', ...label('มีความเสี่ยงสูง', 'a high risk')},
+    notifiedAt: {type: 'instant', ...label('เวลาที่แจ้งเหตุ', 'the moment of the notice')},
+    lateReasonGiven: {type: 'flag', ...label('ชี้แจงเหตุที่แจ้งล่าช้า', 'reasons for the delay given')},
+    partsMissing: {
+      type: 'list',
+      values: noticeParts,
+      valueKeys: Object.fromEntries(noticeParts.map((part) => [part, `dataBreach.field.${part}`])),
+      ...label('สาระสำคัญที่หนังสือแจ้งเหตุยังขาด', 'parts that the notice lacks'),
+    },
+    subjectsToldOn: {type: 'date', ...label('วันที่แจ้งเจ้าของข้อมูล', 'day the persons were told')},
+  },
+  terms,
+}
+
+export const judgedBreach: JudgedSubject = {
+  subject: breach,
+  record: breachSubject,
+  keeper: 'privacy-officer',
+  facts: async ({db}, which) =>
+    (await rowsOf(db, 'dataBreach', which)).map((row) => ({
+      id: row.id,
+      unitId: row.unitId,
+      label: row.title,
+      facts: {
+        knownAt: row.knownAt,
+        riskToPersons: row.risk !== 'none',
+        highRisk: row.risk === 'high',
+        notifiedAt: row.notifiedAt,
+        lateReasonGiven: row.lateReason !== null,
+        partsMissing: partsMissing(row),
+        subjectsToldOn: row.toldOn,
+      },
+    })),
+  mend: breachAddress,
+}

@@ -1,0 +1,78 @@
+// The record of processing, and a year of requests and breaches in numbers.
+import type {LivePage} from '#services/live-pages'
+import {addDays, bangkokDay, type Day, fiscalYearStart} from '#thai'
+import {activityRows} from './activity/activity.store.ts'
+import {activitiesOf, recordBlocks} from './activity/activity.ts'
+import {lawOf} from './law.ts'
+import {correctionsBetween} from './request/request.store.ts'
+import {requestKinds} from './request/request.ts'
+
+export const processingRecord: LivePage = async ({db, provinceId, t}) => {
+  const rows = await activityRows(db, provinceId)
+  return rows.length === 0 ? null : recordBlocks(activitiesOf(rows, t), t)
+}
+
+const midnight = (day: Day) => new Date(`${day}T00:00:00+07:00`).toISOString()
+const counted = <Row>(rows: readonly Row[], ...tests: ((row: Row) => unknown)[]) =>
+  [rows, ...tests.map((test) => rows.filter(test))].map(({length}) => length.toLocaleString('en'))
+
+export const privacyReport: LivePage = async ({parts, db, provinceId, fiscalYear, on, t}) => {
+  const [from, until] = [fiscalYearStart(fiscalYear), fiscalYearStart(fiscalYear + 1)]
+  if (on < from) return null
+  const [law, requests, corrections, breaches] = await Promise.all([
+    lawOf(parts, db),
+    db
+      .selectFrom('dataRequest')
+      .select(['kind', 'state', 'dueOn', 'answeredOn'])
+      .where('unitId', '=', provinceId)
+      .where('receivedOn', '>=', from)
+      .where('receivedOn', '<', until)
+      .execute(),
+    correctionsBetween(db, provinceId, midnight(from), midnight(until)),
+    db
+      .selectFrom('dataBreach')
+      .select(['risk', 'notifiedAt', 'dueAt', 'toldOn'])
+      .where('unitId', '=', provinceId)
+      .where('knownAt', '>=', midnight(from))
+      .where('knownAt', '<', midnight(until))
+      .execute(),
+  ])
+  const all = [
+    ...requests,
+    ...corrections.map(({state, askedAt, answeredAt}) => ({
+      kind: 'correct',
+      state,
+      dueOn: addDays(bangkokDay(askedAt), law('answerDays', bangkokDay(askedAt))),
+      answeredOn: answeredAt && bangkokDay(answeredAt),
+    })),
+  ]
+  const byKind = requestKinds.map((kind) => [
+    t(`dataRequest.kind.${kind}`),
+    ...counted(
+      all.filter((row) => row.kind === kind),
+      ({state}) => state !== 'waiting' && state !== 'refused',
+      ({state}) => state === 'refused',
+      ({state}) => state === 'waiting',
+      ({answeredOn, dueOn}) => (answeredOn ?? on) > dueOn,
+    ),
+  ])
+  const ofBreaches = counted(
+    breaches,
+    ({risk}) => risk === 'none',
+    ({notifiedAt, dueAt}) => notifiedAt && notifiedAt <= dueAt,
+    ({notifiedAt, dueAt}) => notifiedAt && notifiedAt > dueAt,
+    ({risk, notifiedAt}) => risk !== 'none' && !notifiedAt,
+    ({toldOn}) => toldOn,
+  )
+  const head = (...names: string[]) => names.map((name) => t(`privacy.report.${name}`))
+  return [
+    {
+      heading: t('dataRequest.many'),
+      table: {head: head('kind', 'all', 'granted', 'refused', 'waiting', 'late'), rows: byKind},
+    },
+    {
+      heading: t('dataBreach.many'),
+      table: {head: head('all', 'noRisk', 'inTime', 'afterTime', 'notYet', 'told'), rows: [ofBreaches]},
+    },
+  ]
+}

@@ -1,0 +1,37 @@
+// What waits for somebody of requests and breaches.
+import {type Caller, can, canSome, type Parts} from '#core'
+import type {Task} from '#services/tasks'
+import {bangkokDay} from '#thai'
+import {breaches} from './breach/breach.store.ts'
+import {breachAddress, breachSubject, owed} from './breach/breach.ts'
+import {requestsUnderWay} from './request/request.store.ts'
+import {hasCopy, requestAddress, requestSubject} from './request/request.ts'
+
+export async function privacyTasks({db, clock}: Parts, {ability}: Caller): Promise<Task[]> {
+  const [asked, breached] = await Promise.all([
+    canSome(ability, 'know', requestSubject) ? requestsUnderWay(db, ability) : [],
+    canSome(ability, 'keep', breachSubject) ? breaches.all(db, ability).where('risk', '<>', 'none').execute() : [],
+  ])
+  return [
+    ...asked.flatMap((row) => {
+      const action = row.state === 'waiting' ? 'answer' : hasCopy(row, clock.today()) && 'copy'
+      if (!action || !can(ability, action, requestSubject, row)) return []
+      const about = {key: 'privacy.about', values: {name: row.applicant}}
+      return {
+        label: {key: `dataRequest.task.${action}`},
+        about,
+        href: requestAddress(row.id),
+        dueOn: action === 'answer' ? row.dueOn : null,
+        cameOn: row.answeredOn ?? row.receivedOn,
+      }
+    }),
+    ...breached.flatMap((row) =>
+      owed(row).map((what) => ({
+        label: {key: `dataBreach.task.${what}`, values: {at: row.dueAt}},
+        about: {key: 'privacy.about', values: {name: row.title}},
+        href: breachAddress(row.id),
+        dueOn: bangkokDay(row.dueAt),
+      })),
+    ),
+  ]
+}

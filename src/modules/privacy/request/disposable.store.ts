@@ -1,0 +1,39 @@
+// Of a request that is destroyed, its kind, days and outcome stay.
+
+import {type Ability, type Reader, translator} from '#core'
+import {codeOf} from '#lib'
+import {type Disposable, wipe} from '#services/disposal'
+import {requests} from './request.store.ts'
+import {requestSubject} from './request.ts'
+
+const there = (db: Reader, ability: Ability) => requests.all(db, ability).where('destroyedOn', 'is', null)
+
+export const disposableRequests: Disposable = {
+  subject: requestSubject,
+  async ended(db, ability, until, id) {
+    const rows = await there(db, ability)
+      .where('answeredOn', '<=', until)
+      .$if(id !== undefined, (query) => query.where('id', '=', id ?? ''))
+      .orderBy('answeredOn')
+      .orderBy('id')
+      .execute()
+    return rows.map((row) => ({id: row.id, reference: codeOf(row.id), endedOn: row.answeredOn ?? until}))
+  },
+  numbered: async (db, ability, code) =>
+    (await there(db, ability).execute()).find(({id}) => codeOf(id) === code.toUpperCase())?.id,
+  async contents({db}, ids) {
+    const rows = await db.selectFrom('dataRequest').selectAll().where('id', 'in', ids).execute()
+    return rows.map(({id, applicant, contact, words, answer}) => ({
+      id,
+      ids: [id],
+      words: [applicant, contact, words, answer],
+    }))
+  },
+  lock: (work, id) => requests.locked(work, id, null),
+  async destroy(work, id) {
+    await wipe(work, {[requestSubject]: [id]})
+    const emptied = {officialId: null, contact: null, words: null, identifiedBy: null, answer: null, letter: null}
+    const left = {applicant: translator('th')('disposal.placeholder'), destroyedOn: work.today}
+    await requests.update(work, await requests.locked(work, id, null), {...emptied, ...left})
+  },
+}

@@ -1,0 +1,134 @@
+import {z} from 'zod'
+import type {Given, Parts, Work} from '#core'
+import {conflict, forbidden} from '#lib'
+import {officialsCalled} from '#modules/personnel'
+import {keepIssued} from '#services/documents'
+import {attachAll} from '#services/files'
+import {addDays, type Day, fullName, numberKey} from '#thai'
+import type {State, Upload} from '#web'
+import {
+  alsoBetween,
+  choice,
+  optionalNumberText,
+  optionalText,
+  problemAt,
+  readForm,
+  requiredText,
+  thaiDate,
+} from '#web/fields'
+import {lawOf, ownProvince} from '../law.ts'
+import {answerPaper} from './request.paper.ts'
+import {lockOfficial, requests, requestsUnderWay} from './request.store.ts'
+import {hasCopy, requestKinds, requestSubject} from './request.ts'
+
+type Body = State['body']
+
+const dueFrom = async ({db}: Work, parts: Parts, receivedOn: Day) =>
+  addDays(receivedOn, (await lawOf(parts, db))('answerDays', receivedOn))
+
+const receive = async (work: Work, parts: Parts, given: Omit<Given<'dataRequest'>, 'dueOn' | 'state'>) =>
+  requests.add(work, null, {...given, dueOn: await dueFrom(work, parts, given.receivedOn), state: 'waiting'})
+
+const notAhead =
+  ({today}: Work) =>
+  ({receivedOn = ''}: {receivedOn?: Day}) =>
+    receivedOn > today ? [problemAt('receivedOn', 'privacy.ahead')] : []
+
+/** An official asks for his own data. @throws Refusal forbidden; conflict: he is waiting for an answer already */
+export async function askToSee(work: Work, parts: Parts, body: Body): Promise<string> {
+  const {officialId} = work.actor
+  if (officialId === null) throw forbidden()
+  const {words} = readForm(z.object({words: optionalText(4000)}), body)
+  const applicant = fullName(await lockOfficial(work.db, officialId))
+  const his = (await requestsUnderWay(work.db, work.ability)).filter((row) => row.officialId === officialId)
+  if (his.some(({kind, state}) => kind === 'see' && state === 'waiting')) throw conflict('dataRequest.problem.waiting')
+  const asked = {kind: 'see', channel: 'page', officialId, applicant, words, receivedOn: work.today} as const
+  return receive(work, parts, {...asked, unitId: await ownProvince(work.db)})
+}
+
+export const applicants = ['official', 'public'] as const
+
+const sender = z.object({from: choice(applicants), applicant: requiredText(240), postNumber: optionalNumberText(60)})
+const letter = sender.extend({
+  kind: choice(requestKinds),
+  contact: requiredText(500),
+  identifiedBy: requiredText(240),
+  words: requiredText(4000),
+  receivedOn: thaiDate(),
+})
+
+async function officialMeant(work: Work, unitId: string, body: Body) {
+  const given = sender.safeParse({...body}).data
+  if (given?.from !== 'official') return {officialId: null, problems: []}
+  const {applicant, postNumber} = given
+  const called = (await officialsCalled(work.db, unitId, [applicant])).get(applicant) ?? []
+  const [one, other] = called.filter(
+    ({positionNumber}) => postNumber === null || numberKey(positionNumber ?? '') === numberKey(postNumber),
+  )
+  if (one && !other) return {officialId: one.id, problems: []}
+  const problem = one
+    ? problemAt('postNumber', 'dataRequest.problem.namesakes')
+    : problemAt('applicant', 'dataRequest.problem.nobody')
+  return {officialId: null, problems: [problem]}
+}
+
+/** Records a request that came by letter. @throws Refusal forbidden, invalid */
+export async function recordRequest(work: Work, parts: Parts, body: Body, uploads: readonly Upload[] = []) {
+  const unitId = await ownProvince(work.db)
+  work.require('record', requestSubject, {unitId})
+  const {officialId, problems} = await officialMeant(work, unitId, body)
+  const {from: _, postNumber: __, ...given} = readForm(alsoBetween(letter, notAhead(work)), body, problems)
+  const id = await receive(work, parts, {...given, unitId, officialId, channel: 'letter'})
+  await attachAll(work, uploads, {subject: requestSubject, subjectId: id, unitId, sealWith: parts.keys})
+  return id
+}
+
+const receipt = z.object({receivedOn: thaiDate(), reason: requiredText(500)})
+
+/** Puts right the day of a letter that still waits. @throws Refusal not-found, forbidden, conflict, invalid */
+export async function correctReceipt(work: Work, parts: Parts, id: string, body: Body): Promise<void> {
+  const row = await requests.held(work, id, 'redate', null)
+  if (row.state !== 'waiting') throw conflict('dataRequest.problem.answered')
+  const {receivedOn, reason} = readForm(alsoBetween(receipt, notAhead(work)), body)
+  const days = {receivedOn, dueOn: await dueFrom(work, parts, receivedOn)}
+  await requests.change(work, row, days, 'redated', {after: {reason}})
+}
+
+export const outcomes = ['granted', 'refused'] as const
+
+const answering = z.object({
+  state: choice(outcomes),
+  answer: optionalText(8000),
+  answeredOn: thaiDate(),
+  letter: optionalText(120),
+})
+
+/** Only a copy that Mukda makes needs no words. @throws Refusal not-found, forbidden, conflict, invalid */
+export async function answerRequest(work: Work, parts: Parts, id: string, body: Body, uploads: readonly Upload[] = []) {
+  const row = await requests.held(work, id, 'answer', null)
+  if (row.state !== 'waiting') throw conflict('dataRequest.problem.answered')
+  const schema = alsoBetween(answering, ({state, answer, answeredOn = work.today}) => [
+    ...(state && answer === null && (state === 'refused' || row.kind === 'correct' || !row.officialId)
+      ? [problemAt('answer', `dataRequest.problem.${state}`)]
+      : []),
+    ...(answeredOn > work.today ? [problemAt('answeredOn', 'privacy.ahead')] : []),
+    ...(answeredOn < row.receivedOn ? [problemAt('answeredOn', 'privacy.notBefore', {day: row.receivedOn})] : []),
+  ])
+  const given = readForm(schema, body)
+  await requests.change(work, row, given, 'answered')
+  await attachAll(work, uploads, {subject: requestSubject, subjectId: id, unitId: row.unitId, sealWith: parts.keys})
+  await keepIssued(work, parts, answerPaper, id, {on: given.answeredOn})
+}
+
+/** The trail keeps each time that a copy is taken, and a bearer stands among those who read the file. @throws Refusal not-found, forbidden, conflict */
+export async function noteCopy(work: Work, id: string) {
+  const row = await requests.held(work, id, 'copy', null)
+  if (row.officialId === null || !hasCopy(row, work.today)) throw conflict('dataRequest.problem.noCopy')
+  if (row.copiedOn) requests.tell(work, row, 'exported')
+  else await requests.change(work, row, {copiedOn: work.today}, 'exported')
+  if (work.actor.officialId !== row.officialId) {
+    const {unitId} = await lockOfficial(work.db, row.officialId)
+    work.record({type: 'personnel.official.viewed', subject: 'OfficialFile', subjectId: row.officialId, unitId})
+  }
+  return {...row, officialId: row.officialId}
+}

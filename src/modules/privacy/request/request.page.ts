@@ -1,0 +1,136 @@
+import {type Action, type Caller, can, canSome, type Parts, translator} from '#core'
+import {codeOf} from '#lib'
+import {officialAddress} from '#modules/personnel'
+import {addDays, bangkokDay, type Day, formatDay, type Lang} from '#thai'
+import {lawOf, ownProvince} from '../law.ts'
+import {type CardFor, privacyCrumb} from '../privacy.ts'
+import {correctionsWaiting, requests, requestsUnderWay} from './request.store.ts'
+import {
+  copyUntil,
+  hasCopy,
+  ownWays,
+  type RequestTable,
+  requestAddress,
+  requestBadge,
+  requestSubject,
+  requestsAddress,
+} from './request.ts'
+
+const pageSize = 50
+
+const itemOf = (row: RequestTable, today: Day, lang: Lang, t = translator(lang)) => ({
+  href: requestAddress(row.id) as string | null,
+  name: row.applicant,
+  kind: t(`dataRequest.kind.${row.kind}`),
+  receivedOn: row.receivedOn,
+  dueOn: row.dueOn,
+  badge: requestBadge(row, today, t),
+})
+
+/** What officials asked of HR in their files has the same days. Only HR reads what it is. */
+async function correctionItems(parts: Parts, {ability}: Caller, lang: Lang) {
+  if (!canSome(ability, 'record', requestSubject)) return []
+  const [{db}, t] = [parts, translator(lang)]
+  const law = await lawOf(parts, db)
+  return (await correctionsWaiting(db, await ownProvince(db))).map(({askedByName: name, askedAt, state}) => {
+    const receivedOn = bangkokDay(askedAt)
+    const dueOn = addDays(receivedOn, law('answerDays', receivedOn))
+    const badge = requestBadge({state, dueOn}, parts.clock.today(), t)
+    return {href: null, name, kind: t('dataRequest.atHr'), receivedOn, dueOn, badge}
+  })
+}
+
+export const requestCard: CardFor = async (parts, caller, lang) => {
+  if (!canSome(caller.ability, 'know', requestSubject)) return null
+  const [t, today] = [translator(lang), parts.clock.today()]
+  const rows = (await requestsUnderWay(parts.db, caller.ability)).filter(({state}) => state === 'waiting')
+  const waiting = [...rows.map((row) => itemOf(row, today, lang)), ...(await correctionItems(parts, caller, lang))]
+  const items = waiting
+    .sort((one, other) => one.dueOn.localeCompare(other.dueOn))
+    .slice(0, 10)
+    .map(({name, kind, dueOn, href, badge}) => ({
+      label: `${name} ${kind}`,
+      note: t('dataRequest.due', {day: dueOn}),
+      href: href ?? requestsAddress,
+      tone: badge.tone,
+    }))
+  return {
+    title: t('dataRequest.many'),
+    lead: t('dataRequest.card', {waiting: waiting.length}),
+    href: requestsAddress,
+    items,
+  }
+}
+
+/** All that wait, then the answered ones, newest first. */
+export async function requestsPage(parts: Parts, caller: Caller, before: string | null, lang: Lang) {
+  const [{ability, actor}, t, today] = [caller, translator(lang), parts.clock.today()]
+  const all = requests.all(parts.db, ability)
+  const waiting = before ? [] : await all.where('state', '=', 'waiting').orderBy('dueOn').execute()
+  const answered = await all
+    .where('state', '<>', 'waiting')
+    .$if(before !== null, (query) => query.where('id', '<', before ?? ''))
+    .orderBy('id', 'desc')
+    .limit(pageSize + 1)
+    .execute()
+  const items = (rows: RequestTable[]) => rows.map((row) => itemOf(row, today, lang))
+  const next = answered.length > pageSize ? `${requestsAddress}?before=${answered[pageSize - 1]?.id}` : null
+  return {
+    title: t('dataRequest.many'),
+    crumbs: [privacyCrumb(t), {label: t('dataRequest.many'), href: null}],
+    record: canSome(ability, 'record', requestSubject) ? `${requestsAddress}/new` : null,
+    own: actor.officialId && {...ownWays(actor.officialId), all: null},
+    rows: [
+      ...items(waiting),
+      ...(before ? [] : await correctionItems(parts, caller, lang)),
+      ...items(answered.slice(0, pageSize)),
+    ],
+    pager: {more: next !== null || before !== null, first: before && requestsAddress, next},
+  }
+}
+
+export function requestPage(row: RequestTable, {ability}: Caller, today: Day, lang: Lang) {
+  const [t, address, until] = [translator(lang), requestAddress(row.id), copyUntil(row)]
+  const may = (action: Action<'DataRequest'>) => can(ability, action, requestSubject, row)
+  const way = (name: string, href: string, next = false) => ({label: t(`dataRequest.way.${name}`), href, next})
+  const day = (on: Day | null) => on && formatDay(on, lang, 'long')
+  const card = (title: string, values: Record<string, string | null>) => ({
+    title: t(title),
+    facts: Object.entries(values).flatMap(([name, value]) =>
+      value ? {label: t(`dataRequest.field.${name}`), value} : [],
+    ),
+  })
+  const {applicant, contact, identifiedBy, words, answer, letter, officialId} = row
+  const [waits, channel] = [row.state === 'waiting', t(`dataRequest.channel.${row.channel}`)]
+  const badge = requestBadge(row, today, t)
+  const copy = until && t(`dataRequest.copy.${hasCopy(row, today) ? row.channel : 'over'}`, {day: until})
+  const text = waits ? t('dataRequest.due', {day: row.dueOn}) : copy
+  const title = t(`dataRequest.kind.${row.kind}`)
+  return {
+    title,
+    crumbs: [privacyCrumb(t), {label: t('dataRequest.many'), href: requestsAddress}, {label: title, href: null}],
+    badge,
+    callout: text && {tone: waits ? badge.tone : 'info', title: null, text, items: []},
+    ways: [
+      ...(waits && may('answer') ? [way('answer', `${address}/answer`, true)] : []),
+      ...(waits && may('answer') && may('copy') && officialId ? [way('file', officialAddress(officialId))] : []),
+      ...(waits && may('redate') ? [way('receipt', `${address}/receipt`)] : []),
+      ...(hasCopy(row, today) && may('copy')
+        ? [way('zip', `${address}/copy/zip`, true), way('copy', `${address}/copy`)]
+        : []),
+      ...(waits ? [] : [way('letter', `${address}/letter`)]),
+    ],
+    cards: [
+      card('dataRequest.one', {
+        code: codeOf(row.id),
+        applicant,
+        contact,
+        identifiedBy,
+        channel,
+        receivedOn: day(row.receivedOn),
+        words,
+      }),
+      card('dataRequest.outcome', {answeredOn: day(row.answeredOn), letter, answer, copiedOn: day(row.copiedOn)}),
+    ].filter(({facts}) => facts.length > 0),
+  }
+}

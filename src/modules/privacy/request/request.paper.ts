@@ -1,0 +1,35 @@
+import {translator} from '#core'
+import type {PaperForm} from '#services/documents'
+import {formatDay} from '#thai'
+import {paperOf, paperView} from '../paper.ts'
+import {requestById} from './request.store.ts'
+import {copyUntil, requestAddress} from './request.ts'
+
+/** The letter with the answer. */
+export const answerPaper: PaperForm = {
+  name: 'data-request-answer',
+  view: paperView,
+  async draw(parts, db, id) {
+    const row = await requestById(db, id)
+    if (!row?.answeredOn || row.destroyedOn) return null
+    const [asked, until] = [translator('th')(`dataRequest.kind.${row.kind}`), copyUntil(row)]
+    const where = row.channel === 'page' ? 'ที่หน้าคำขอของท่านในระบบ' : 'ที่กลุ่มงานบริหารทรัพยากรบุคคล สำนักงานจังหวัด'
+    const outcome = row.state === 'granted' ? 'ได้ดำเนินการตามคำขอของท่าน' : 'ไม่อาจดำเนินการตามคำขอได้ ด้วยเหตุผลดังนี้'
+    const texts = [
+      `ตามที่ท่านได้${asked} ซึ่งจังหวัดได้รับคำขอเมื่อวันที่ ${formatDay(row.receivedOn, 'th', 'long')} นั้น`,
+      `จังหวัดพิจารณาแล้ว ${outcome}`,
+      row.answer,
+      until && `ท่านรับสำเนาข้อมูลได้${where} ภายในวันที่ ${formatDay(until, 'th', 'long')}`,
+      'จึงเรียนมาเพื่อทราบ',
+    ]
+    return paperOf(parts, db, row.unitId, {
+      title: `แจ้งผลการพิจารณาคำ${asked}`,
+      on: row.answeredOn,
+      to: row.applicant,
+      letter: row.letter,
+      back: requestAddress(id),
+      blocks: texts.flatMap((text) => (text ? {text} : [])),
+    })
+  },
+  unkept: async () => [],
+}

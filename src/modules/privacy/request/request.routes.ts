@@ -1,0 +1,189 @@
+import {canSome, inWork, type Parts, type Work} from '#core'
+import {codeOf, conflict, forbidden, notFound} from '#lib'
+import {acceptedFiles} from '#lib/file-kinds'
+import {showDestroyed} from '#services/disposal'
+import {showDocument, showIssued} from '#services/documents'
+import {filesFor, uploadsOf} from '#services/files'
+import {readBefore, timelineFor} from '#services/history'
+import {formatDay} from '#thai'
+import {
+  type Ctx,
+  callerOf,
+  changing,
+  type FieldDefinition,
+  fieldsIn,
+  formPage,
+  formRoute,
+  type Given,
+  optionsOf,
+  panelsOf,
+  queryOf,
+  type Routes,
+  show,
+  wordsFor,
+} from '#web'
+import {copyOf, zipOf} from '../copy/copy.ts'
+import {opening} from '../opening.ts'
+import {paperView} from '../paper.ts'
+import {privacyCrumb} from '../privacy.ts'
+import {
+  answerRequest,
+  applicants,
+  askToSee,
+  correctReceipt,
+  noteCopy,
+  outcomes,
+  recordRequest,
+} from './request.actions.ts'
+import {requestPage, requestsPage} from './request.page.ts'
+import {answerPaper} from './request.paper.ts'
+import {requests} from './request.store.ts'
+import {requestAddress, requestKinds, requestSubject, requestsAddress} from './request.ts'
+
+const one = requestAddress(':id')
+const field = fieldsIn('dataRequest')
+const files = field('files', 'file', {optional: true, multiple: true, accept: acceptedFiles()})
+
+const opened = opening(requests, requestSubject)
+
+export function requestRoutes(router: Routes, parts: Parts): void {
+  const form = (ctx: Ctx, given: Given, name: string, fields: FieldDefinition[], back = requestsAddress, lead = '') => {
+    const [t, today] = [wordsFor(ctx), formatDay(parts.clock.today(), 'th', 'numeric')]
+    const say = (part: string) => t(`dataRequest.form.${name}.${part}`)
+    const above = [privacyCrumb(t), {label: t('dataRequest.many'), href: requestsAddress}]
+    const place = {
+      title: say('title'),
+      lead: lead || say('lead'),
+      verb: say('verb'),
+      above,
+      action: `${back}/${name}`,
+      back,
+    }
+    show(ctx, parts, 'form', formPage(place, fields, given, t, {receivedOn: today, answeredOn: today}), given.status)
+  }
+  const received = async (ctx: Ctx, act: (work: Work) => Promise<string>) => ({
+    location: await inWork(parts, callerOf(ctx), async (work) => requestAddress(await act(work))),
+    said: {key: 'dataRequest.received'},
+    created: true as const,
+  })
+
+  router.get(requestsAddress, async (asked) => {
+    const ctx = asked as Ctx
+    const {caller, lang} = ctx.state
+    if (!canSome(caller.ability, 'know', requestSubject)) throw notFound()
+    show(ctx, parts, 'privacy/requests', await requestsPage(parts, caller, readBefore(queryOf(ctx).before), lang))
+  })
+  formRoute(router, {
+    path: `${requestsAddress}/own`,
+    async show(ctx, given) {
+      if (!canSome(ctx.state.caller.ability, 'ask', requestSubject)) throw forbidden()
+      form(ctx, given, 'own', [field('words', 'textarea', {max: 4000, optional: true})])
+    },
+    submit: (ctx) => received(ctx, (work) => askToSee(work, parts, ctx.state.body)),
+  })
+  formRoute(router, {
+    path: `${requestsAddress}/new`,
+    async show(ctx, given) {
+      if (!canSome(ctx.state.caller.ability, 'record', requestSubject)) throw forbidden()
+      const t = wordsFor(ctx)
+      form(ctx, given, 'new', [
+        field('kind', 'radios', {options: optionsOf(requestKinds, 'dataRequest.kind', t)}),
+        field('from', 'radios', {options: optionsOf(applicants, 'dataRequest.from', t)}),
+        field('applicant', 'text', {max: 240}),
+        field('postNumber', 'text', {max: 60, optional: true, help: true, width: 'short'}),
+        field('contact', 'textarea', {max: 500, rows: 2}),
+        field('identifiedBy', 'text', {max: 240, help: true}),
+        field('words', 'textarea', {max: 4000}),
+        field('receivedOn', 'date'),
+        files,
+      ])
+    },
+    submit: (ctx) => received(ctx, (work) => recordRequest(work, parts, ctx.state.body, uploadsOf(ctx.state.uploads))),
+  })
+  formRoute(router, {
+    path: `${one}/answer`,
+    async show(ctx, given) {
+      const [row, t] = [await opened(ctx, parts, 'answer'), wordsFor(ctx)]
+      if (row.state !== 'waiting' && given.values === null) throw conflict('dataRequest.problem.answered')
+      const what = row.kind === 'correct' ? 'correct' : row.officialId ? 'copy' : 'public'
+      const fields = [
+        field('state', 'radios', {options: optionsOf(outcomes, 'dataRequest.state', t)}),
+        field('answer', 'textarea', {max: 8000, optional: what === 'copy', help: true}),
+        field('answeredOn', 'date'),
+        field('letter', 'text', {max: 120, optional: true}),
+        files,
+      ]
+      form(
+        ctx,
+        given,
+        'answer',
+        fields,
+        requestAddress(row.id),
+        t(`dataRequest.answering.${what}`, {name: row.applicant}),
+      )
+    },
+    submit: (ctx) =>
+      changing(opened, requestAddress)(ctx, parts, 'privacy.saved', (work, id) =>
+        answerRequest(work, parts, id, ctx.state.body, uploadsOf(ctx.state.uploads)),
+      ),
+  })
+  formRoute(router, {
+    path: `${one}/receipt`,
+    async show(ctx, given) {
+      const {id} = await opened(ctx, parts, 'redate')
+      form(
+        ctx,
+        given,
+        'receipt',
+        [field('receivedOn', 'date'), field('reason', 'text', {max: 500})],
+        requestAddress(id),
+      )
+    },
+    submit: (ctx) =>
+      changing(opened, requestAddress)(ctx, parts, 'privacy.saved', (work, id) =>
+        correctReceipt(work, parts, id, ctx.state.body),
+      ),
+  })
+  router.get(one, (ctx) => showRequest(ctx as Ctx, parts))
+  router.get(`${one}/letter`, async (ctx) =>
+    showIssued(ctx as Ctx, parts, answerPaper, (await opened(ctx as Ctx, parts)).id),
+  )
+  router.get(`${one}/copy`, async (ctx) =>
+    showDocument(ctx as Ctx, parts, paperView, (await taken(ctx as Ctx, parts)).model),
+  )
+  router.get(`${one}/copy/zip`, async (ctx) => {
+    const copy = await taken(ctx as Ctx, parts)
+    ctx.body = await zipOf(parts, copy)
+    ctx.attachment(`${copy.model.title}.zip`, {fallback: 'personal-data.zip'})
+    ctx.type = 'application/zip'
+  })
+}
+
+async function taken(ctx: Ctx, parts: Parts) {
+  const [{id}, {caller}] = [await opened(ctx, parts, 'copy'), ctx.state]
+  const row = await inWork(parts, caller, (work) => noteCopy(work, id))
+  return copyOf(parts, caller, {...row, back: requestAddress(id)})
+}
+
+async function showRequest(ctx: Ctx, parts: Parts): Promise<void> {
+  const [row, {caller, lang}] = [await opened(ctx, parts), ctx.state]
+  const {id, destroyedOn} = row
+  if (destroyedOn) {
+    const t = wordsFor(ctx)
+    const above = [privacyCrumb(t), {label: t('dataRequest.many'), href: requestsAddress}]
+    return showDestroyed(ctx, parts, {
+      subject: requestSubject,
+      id,
+      title: `${t('dataRequest.one')} ${codeOf(id)}`,
+      above,
+      destroyedOn,
+    })
+  }
+  const [attached, panels, history] = await Promise.all([
+    filesFor(parts, requestSubject, row.id, wordsFor(ctx)),
+    panelsOf(parts, caller, {subject: requestSubject, id: row.id}, lang),
+    timelineFor(parts, caller, requestSubject, row.id, lang),
+  ])
+  const page = requestPage(row, caller, parts.clock.today(), lang)
+  show(ctx, parts, 'privacy/record', {...page, files: attached, panels, history: history.events})
+}

@@ -1,0 +1,74 @@
+import {sql} from 'kysely'
+import {type Ability, lockRow, namesFrom, noun, type Reader, translator} from '#core'
+import {requestAddress, requestSubject} from './request.ts'
+
+declare module '#core' {
+  interface Permissions {
+    DataRequest: 'read' | 'know' | 'record' | 'answer' | 'redate' | 'copy' | 'ask'
+  }
+}
+
+/**
+ * The officer answers; the Chief of the Provincial Office can too, for nobody answers himself. Neither reads the copy:
+ * the official takes it, or the head of HR for one who wrote a letter. She also puts right what such a letter asks for.
+ */
+export const requests = noun('dataRequest', {
+  subject: requestSubject,
+  event: 'privacy.dataRequest',
+  seenBy: 'know',
+  name: namesFrom('dataRequest', ({kind, applicant}) => `${translator('th')(`dataRequest.kind.${kind}`)} ${applicant}`),
+  // the trail is kept for ever, and what a person wrote is not
+  untold: ['officialId', 'applicant', 'contact', 'words', 'identifiedBy', 'answer'],
+  page: {
+    label: 'dataRequest.one',
+    words: 'dataRequest',
+    href: requestAddress,
+    confidential: true,
+    abilities({allow, forbid, provinces, actor: {officialId}}) {
+      const keepers = provinces('privacy-officer', 'head-of-office')
+      allow(['know', 'read', 'record', 'answer'], requestSubject, {unitId: {$in: keepers}})
+      allow('redate', requestSubject, {unitId: {$in: keepers}, channel: 'letter'})
+      if (keepers.length > 0) allow('read', 'Reading', {subject: requestSubject})
+      const letters = {unitId: {$in: provinces('hr-head')}, channel: 'letter', officialId: {$ne: null}}
+      allow(['know', 'copy'], requestSubject, letters)
+      allow('answer', requestSubject, {...letters, kind: 'correct'})
+      if (officialId === null) return
+      allow(['know', 'ask', 'copy'], requestSubject, {officialId})
+      forbid(['answer', 'redate'], requestSubject, {officialId})
+    },
+  },
+})
+
+/** Those that wait for an answer, or whose copy was not taken. */
+export const requestsUnderWay = (db: Reader, ability: Ability) =>
+  requests
+    .all(db, ability)
+    .where(({or, and}) =>
+      or([and({state: 'waiting'}), and({state: 'granted', kind: 'see'}).and('copiedOn', 'is', null)]),
+    )
+    .orderBy('dueOn')
+    .execute()
+
+export const requestById = (db: Reader, id: string) =>
+  db.selectFrom('dataRequest').selectAll().where('id', '=', id).executeTakeFirst()
+
+export const lockOfficial = (db: Reader, id: string) =>
+  lockRow(
+    db,
+    db.selectFrom('official').select(['title', 'firstName', 'surname', 'unitId']).where('id', '=', id),
+  ).executeTakeFirstOrThrow()
+
+/** Corrections that officials asked of HR in their own files: who and when, never what. */
+const corrections = (db: Reader, unitId: string) =>
+  db
+    .selectFrom('correctionRequest')
+    .innerJoin('official', 'official.id', 'correctionRequest.officialId')
+    .innerJoin('unit', 'unit.id', 'official.unitId')
+    .select(['askedByName', 'askedAt', 'answeredAt', 'state'])
+    .where('unit.provinceId', '=', unitId)
+
+export const correctionsWaiting = (db: Reader, unitId: string) =>
+  corrections(db, unitId).where('state', '=', 'waiting').orderBy('askedAt').limit(sql.lit(200)).execute()
+
+export const correctionsBetween = (db: Reader, unitId: string, from: string, until: string) =>
+  corrections(db, unitId).where('askedAt', '>=', from).where('askedAt', '<', until).execute()

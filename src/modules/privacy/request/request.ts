@@ -1,0 +1,63 @@
+// A person's request to see or to correct the data that the office keeps of him.
+
+import type {Translate} from '#core'
+import {officialAddress} from '#modules/personnel'
+import {addDays, type Day} from '#thai'
+import {privacyAddress, type Recorded} from '../privacy.ts'
+
+export const requestKinds = ['see', 'correct'] as const
+
+export type RequestTable = Recorded & {
+  kind: (typeof requestKinds)[number]
+  channel: 'page' | 'letter'
+  /** Null for a member of the public. */
+  officialId: string | null
+  applicant: string
+  contact: string | null
+  words: string | null
+  /** How the office made sure that a letter is from him. */
+  identifiedBy: string | null
+  receivedOn: Day
+  dueOn: Day
+  state: 'waiting' | 'granted' | 'refused'
+  answer: string | null
+  answeredOn: Day | null
+  letter: string | null
+  /** When the copy was first taken. */
+  copiedOn: Day | null
+  destroyedOn: Day | null
+}
+
+declare module '#core' {
+  interface Database {
+    dataRequest: RequestTable
+  }
+}
+
+export const requestSubject = 'DataRequest'
+export const requestsAddress = `${privacyAddress}/requests`
+export const requestAddress = (id: string): string => `${requestsAddress}/${id}`
+
+/** What an official can ask of his own data. */
+export const ownWays = (officialId: string) => ({
+  see: `${requestsAddress}/own`,
+  correct: `${officialAddress(officialId)}/correction-requests/new`,
+  all: requestsAddress,
+})
+
+/** A copy is drawn when it is taken, so a request must not open it for ever. */
+const copyDays = 30
+
+/** The last day on which the copy can be taken; null where there is none. */
+export const copyUntil = ({kind, state, officialId, answeredOn}: RequestTable): Day | null =>
+  kind === 'see' && state === 'granted' && officialId && answeredOn ? addDays(answeredOn, copyDays) : null
+
+export const hasCopy = (request: RequestTable, today: Day): boolean => today <= (copyUntil(request) ?? '')
+
+export function requestBadge({state, dueOn}: {state: string; dueOn: Day}, today: Day, t: Translate) {
+  if (state !== 'waiting')
+    return {tone: state === 'refused' ? 'neutral' : 'good', label: t(`dataRequest.state.${state}`)}
+  return dueOn < today
+    ? {tone: 'danger', label: t('privacy.late')}
+    : {tone: 'attention', label: t('dataRequest.state.waiting')}
+}

@@ -1,0 +1,77 @@
+// บัญชีหนังสือขอทำลาย. It names records by their numbers alone, because it outlasts them.
+
+import {translator} from '#core'
+import {cell, figure, heading, type PaperBlock, type PaperKind} from '#services/approvals'
+import {type Day, formatDay} from '#thai'
+import {disposalById, disposals, linesOf} from './retention.store.ts'
+import {
+  type DisposalTable,
+  disposalAddress,
+  disposalSubject,
+  keptUntil,
+  type LineTable,
+  leastInWords,
+  listNumber,
+} from './retention.ts'
+
+const thai = translator('th')
+const short = (day: Day) => formatDay(day, 'th', 'short')
+
+export const listTitle = (list: DisposalTable): string => thai('disposal.title', {number: listNumber(list)})
+
+/** With `fateOf`, what became of each record stands in a last column. */
+export const listTable = (
+  list: DisposalTable,
+  lines: LineTable[],
+  fateOf?: (line: LineTable) => string,
+): PaperBlock => ({
+  kind: 'table',
+  head: [figure('ลำดับที่'), ...['เลขทะเบียน', 'วันที่เรื่องยุติ', 'เก็บถึงวันที่', ...(fateOf ? ['การพิจารณา'] : [])].map(cell)],
+  rows: lines.map((line, at) => [
+    figure(String(at + 1)),
+    ...[line.reference, short(line.endedOn), short(keptUntil(line.endedOn, list.years))].map(cell),
+    ...(fateOf ? [cell(fateOf(line))] : []),
+  ]),
+})
+
+const states = {approved: 'approved', returned: 'returned', rejected: 'rejected'} as const
+
+export const proposedList: PaperKind = {
+  label: 'disposal.one',
+  subject: disposalSubject,
+  routes: [
+    {
+      id: 'governor',
+      label: 'role.governor',
+      steps: [
+        {office: 'head-of-office', kind: 'opinion'},
+        {office: 'governor', kind: 'decision'},
+      ],
+    },
+    {id: 'direct', label: 'role.governor', steps: [{office: 'governor', kind: 'decision'}]},
+  ],
+  href: disposalAddress,
+  doubt: async (_db, _id, t) => leastInWords(t),
+  async draw(db, id) {
+    const list = await disposalById(db, id)
+    if (!list) return null
+    const lines = await linesOf(db, id)
+    const document = {
+      opening: `ได้สำรวจ${thai(`retention.kind.${list.kind}`)}ที่เก็บไว้ในระบบแล้ว พบว่าครบอายุการเก็บ ${list.years} ปี จำนวน ${lines.length} รายการ ตามบัญชีนี้ เมื่อทำลายแล้วจะเรียกคืนไม่ได้ รายการที่ถูกระงับการทำลายในภายหลังจะไม่ถูกทำลาย`,
+      blocks: [heading(listTitle(list)), listTable(list, lines)],
+      closing: 'จึงเรียนมาเพื่อโปรดพิจารณาอนุมัติให้ทำลาย',
+    }
+    return {
+      unitId: list.unitId,
+      unitName: 'สำนักงานจังหวัด',
+      title: `ขออนุมัติทำลายตาม${listTitle(list)}`,
+      amount: null,
+      document,
+    }
+  },
+  async ended(work, id, {state: ending, on, words}) {
+    const state = states[ending as keyof typeof states] ?? 'given-up'
+    const changes = {state, approvedOn: state === 'approved' ? on : null}
+    await disposals.change(work, await disposals.locked(work, id, null), changes, state, words ? {reason: words} : {})
+  },
+}

@@ -1,0 +1,204 @@
+import {can, inWork, type Parts, type Translate, translator} from '#core'
+import {conflict} from '#lib'
+import {decisionAddress, decisionsOf, knownDecision, officeNames, shownBlocks} from '#services/approvals'
+import {showDocument} from '#services/documents'
+import {timelineFor} from '#services/history'
+import {bangkokDay, formatDay} from '#thai'
+import {type Ctx, callerOf, formPage, formRoute, type Given, listPage, type Routes, show, wordsFor} from '#web'
+import {readForm} from '#web/fields'
+import {opening} from '../opening.ts'
+import * as act from './disposal.actions.ts'
+import {listTable, listTitle} from './disposal.paper.ts'
+import {mustKnow} from './period.routes.ts'
+import {disposals, linesOf} from './retention.store.ts'
+import {
+  crumbsTo,
+  type DisposalTable,
+  disposableOf,
+  disposalAddress,
+  disposalSubject,
+  disposalsAddress,
+  isLive,
+  keptUntil,
+  type LineTable,
+  leastInWords,
+  listBadge,
+  listNumber,
+  placeOf,
+  retentionAddress,
+} from './retention.ts'
+
+const one = disposalAddress(':id')
+
+const openList = opening(disposals, disposalSubject)
+
+export function disposalRoutes(router: Routes, parts: Parts): void {
+  router.get(disposalsAddress, (ctx) => showLists(ctx as Ctx, parts))
+  router.get(one, (ctx) => showList(ctx as Ctx, parts))
+  router.get(`${one}/print`, (ctx) => showPrint(ctx as Ctx, parts))
+  formRoute(router, {
+    path: `${one}/destroy`,
+    show: (ctx, given) => showStep(ctx, parts, given, 'destroy', 'archives'),
+    async submit(ctx) {
+      const [{id}, given] = [await openList(ctx, parts, 'keep'), readForm(act.destroyInput, ctx.state.body)]
+      return {
+        location: await inWork(
+          parts,
+          callerOf(ctx),
+          async (work) => `/jobs/${await act.orderDestruction(work, id, given)}`,
+        ),
+      }
+    },
+  })
+  formRoute(router, {
+    path: `${one}/give-up`,
+    show: (ctx, given) => showStep(ctx, parts, given, 'give-up', 'reason'),
+    async submit(ctx) {
+      const [{id}, given] = [await openList(ctx, parts, 'keep'), readForm(act.givingUpInput, ctx.state.body)]
+      await inWork(parts, callerOf(ctx), (work) => act.giveUp(work, parts, id, given))
+      return {location: disposalAddress(id), said: {key: 'disposal.give-up.said'}}
+    },
+  })
+}
+
+const titleOf = (list: DisposalTable, t: Translate) => t('disposal.title', {number: listNumber(list)})
+
+async function showLists(ctx: Ctx, parts: Parts): Promise<void> {
+  const [ability, t] = [mustKnow(ctx), wordsFor(ctx)]
+  const items = (await disposals.all(parts.db, ability).orderBy('id', 'desc').execute()).map((list) => ({
+    href: disposalAddress(list.id),
+    name: titleOf(list, t),
+    under: t(`retention.kind.${list.kind}`),
+    listed: formatDay(bangkokDay(list.recordedAt), ctx.state.lang, 'short'),
+    badge: listBadge(list, t),
+  }))
+  const empty = {
+    why: t('disposal.none'),
+    todo: t('disposal.todo'),
+    action: {label: t('retention.many'), href: retentionAddress},
+  }
+  const page = listPage(
+    {...placeOf('disposal', t), empty},
+    'disposal.one',
+    items,
+    [
+      {label: 'disposal.listedOn', of: (it) => it.listed, as: 'nowrap'},
+      {label: 'disposal.field.state', of: (it) => it.badge},
+    ],
+    t,
+  )
+  show(ctx, parts, 'list', page)
+}
+
+/** Its lines, and in words what became of each or what keeps it now. */
+async function standing(parts: Parts, list: DisposalTable, t: Translate) {
+  const lines = await linesOf(parts.db, list.id)
+  const waiting = isLive(list) ? lines.filter(({fate}) => fate === 'listed').map(({recordId}) => recordId) : []
+  const held = await act.heldAmong(parts, parts.db, list.kind, waiting)
+  const fateOf = ({fate, recordId}: LineTable) =>
+    held.has(recordId) ? 'held' : fate === 'listed' && !isLive(list) ? 'stays' : fate
+  const said = (line: LineTable) => t(`disposal.fate.${fateOf(line)}`)
+  return {lines, fateOf, said, going: waiting.length - held.size, held: held.size}
+}
+
+async function showList(ctx: Ctx, parts: Parts): Promise<void> {
+  const [list, {caller, lang}, t] = [await openList(ctx, parts), ctx.state, wordsFor(ctx)]
+  const [{lines, fateOf, said}, [paper], history, {subject}] = await Promise.all([
+    standing(parts, list, t),
+    decisionsOf(parts.db, disposalSubject, list.id),
+    timelineFor(parts, caller, disposalSubject, list.id, lang),
+    disposableOf(parts, list.kind),
+  ])
+  const [address, keeps] = [disposalAddress(list.id), can(caller.ability, 'keep', disposalSubject, list)]
+  const hrefOf = keeps ? parts.slices.map(({records}) => records?.[subject]?.href).find(Boolean) : undefined
+  const isKnown = paper && (await knownDecision(parts.db, caller.ability, paper.id))
+  const day = (on: string | null) => on && formatDay(on, lang, 'long')
+  const facts = {
+    kind: t(`retention.kind.${list.kind}`),
+    years: t('retention.years', {years: list.years}),
+    approvedOn: day(list.approvedOn),
+    archives: list.archives,
+    destroyedOn: day(list.destroyedOn),
+  }
+  show(ctx, parts, 'privacy/retention/disposal', {
+    id: list.id,
+    version: list.version,
+    state: list.state,
+    title: titleOf(list, t),
+    crumbs: [...crumbsTo('disposal', t), {label: listNumber(list), href: null}],
+    badge: listBadge(list, t),
+    lead: t(`disposal.next.${list.state}`),
+    destroy: keeps && list.state === 'approved' ? `${address}/destroy` : null,
+    menu: [
+      {label: t('disposal.print'), href: `${address}/print`, icon: 'printer'},
+      ...(isKnown ? [{label: t('disposal.paper'), href: decisionAddress(paper.id), icon: 'file'}] : []),
+      ...(keeps && isLive(list)
+        ? [{label: t('disposal.give-up.title'), href: `${address}/give-up`, icon: 'close'}]
+        : []),
+    ],
+    facts: Object.entries(facts).map(([name, value]) => ({
+      label: t(`disposal.field.${name}`),
+      value,
+      href: null,
+      note: name === 'years' ? leastInWords(t) : null,
+    })),
+    lines: lines.map((line) => ({
+      reference: line.reference,
+      href: hrefOf?.(line.recordId) ?? null,
+      endedOn: line.endedOn,
+      keptUntil: keptUntil(line.endedOn, list.years),
+      fate: fateOf(line),
+      badge: {
+        label: said(line),
+        tone: fateOf(line) === 'held' ? 'attention' : line.fate === 'destroyed' ? 'good' : 'neutral',
+      },
+    })),
+    history: history.events,
+  })
+}
+
+async function showStep(ctx: Ctx, parts: Parts, given: Given, step: string, name: 'archives' | 'reason') {
+  const [list, t] = [await openList(ctx, parts, 'keep'), wordsFor(ctx)]
+  if (given.values === null && !(step === 'destroy' ? list.state === 'approved' : isLive(list)))
+    throw conflict(step === 'destroy' ? 'disposal.problem.notApproved' : 'disposal.problem.over')
+  const [{going, held}, back] = [await standing(parts, list, t), disposalAddress(list.id)]
+  const place = {
+    title: t(`disposal.${step}.title`),
+    above: [...crumbsTo('disposal', t), {label: listNumber(list), href: back}],
+    lead: t(`disposal.${step}.lead`, {going, held, what: t(`retention.note.${list.kind}`)}),
+    verb: t(`disposal.${step}.verb`),
+    action: `${back}/${step}`,
+    back,
+    version: list.version,
+    grave: true as const,
+  }
+  const field = {
+    name,
+    kind: 'textarea',
+    label: `disposal.field.${name}`,
+    help: `disposal.${step}.help`,
+    max: 1000,
+    rows: 3,
+  } as const
+  show(ctx, parts, 'form', formPage(place, [field], given, t, {archives: list.archives}), given.status)
+}
+
+async function showPrint(ctx: Ctx, parts: Parts): Promise<void> {
+  const [list, thai] = [await openList(ctx, parts), translator('th')]
+  const {lines, said} = await standing(parts, list, thai)
+  const long = (day: string | null) => day && formatDay(day, 'th', 'long')
+  await showDocument(ctx, parts, 'privacy/retention/print', {
+    title: listTitle(list),
+    crumbs: [],
+    back: disposalAddress(list.id),
+    office: (await officeNames(parts, parts.db, list.unitId)).office,
+    kind: thai(`retention.kind.${list.kind}`),
+    years: list.years,
+    listed: long(bangkokDay(list.recordedAt)),
+    approved: long(list.approvedOn),
+    destroyed: long(list.destroyedOn),
+    state: thai(`disposal.state.${list.state}`),
+    blocks: shownBlocks([listTable(list, lines, said)]),
+    signer: list.recordedByName,
+  })
+}

@@ -1,0 +1,59 @@
+import {z} from 'zod'
+import {type Ability, can, canSome, type Parts, type Work} from '#core'
+import {conflict, forbidden} from '#lib'
+import {arabicDigits} from '#thai'
+import {alsoBetween, choice, optionalText, problemAt, readForm, requiredText} from '#web/fields'
+import {lockRetention} from './disposal.actions.ts'
+import {holds} from './retention.store.ts'
+import {disposableOf, holdSubject, offeredKinds, passing, untitled} from './retention.ts'
+
+export const scopes = ['record', 'person', 'kind'] as const
+export type Scope = (typeof scopes)[number]
+
+/** The kinds that somebody may hold whole, or of which he may hold one record that he can read. */
+export async function kindsToHold(parts: Parts, ability: Ability, unitId: string | null, scope: Scope) {
+  const may = (kind: string) => can(ability, 'place', holdSubject, {unitId, kind})
+  if (scope !== 'record') return [...offeredKinds(parts), ...Object.keys(passing)].filter(may)
+  const found: string[] = []
+  for (const kind of offeredKinds(parts).filter(may))
+    if (canSome(ability, 'read', (await disposableOf(parts, kind)).subject)) found.push(kind)
+  return found
+}
+
+export const mayHoldPeople = (ability: Ability, unitId: string | null): boolean =>
+  can(ability, 'place', holdSubject, {unitId, kind: null})
+
+const reason = requiredText(2000)
+
+const personInput = alsoBetween(z.object({person: requiredText(240), reason}), ({person}) =>
+  person === undefined || untitled(person).includes(' ') ? [] : [problemAt('person', 'hold.problem.wholeName')],
+)
+
+type Body = Parameters<typeof readForm>[1]
+
+/** @returns its id @throws Refusal forbidden; invalid */
+export async function placeHold(work: Work, parts: Parts, scope: Scope, body: Body): Promise<string> {
+  const unitId = await lockRetention(work, parts)
+  const add = (given: {reason: string}) =>
+    holds.add(work, 'place', {unitId, scope, kind: null, placedBy: work.actor.accountId, ...given}, 'placed')
+  if (scope === 'person') return add(readForm(personInput, body))
+  const kinds = await kindsToHold(parts, work.ability, unitId, scope)
+  if (kinds.length === 0) throw forbidden()
+  if (scope === 'kind') return add(readForm(z.object({kind: choice(kinds), reason}), body))
+  const kind = kinds.find((each) => each === body.kind)
+  const typed = arabicDigits(optionalText(40).safeParse(body.reference).data ?? '').replaceAll(' ', '')
+  const recordId =
+    kind && typed && (await (await disposableOf(parts, kind)).numbered(work.db, work.ability, typed, work.today))
+  const unknown = recordId === undefined && kind ? [problemAt('reference', 'hold.problem.unknown')] : []
+  const given = readForm(z.object({kind: choice(kinds), reference: requiredText(40), reason}), body, unknown)
+  const held = {...given, reference: typed, recordId}
+  return add(held)
+}
+
+export const releaseInput = z.object({releaseReason: reason, version: z.coerce.number().int().catch(0)})
+
+export async function releaseHold(work: Work, id: string, {version, releaseReason}: z.output<typeof releaseInput>) {
+  const hold = await holds.held(work, id, 'release', version)
+  if (hold.releasedOn !== null) throw conflict('hold.problem.released')
+  await holds.change(work, hold, {releasedOn: work.today, releaseReason}, 'released')
+}

@@ -1,0 +1,166 @@
+import {can, inWork, type Parts, type Translate} from '#core'
+import {conflict, notFound} from '#lib'
+import {provinceUnit} from '#modules/compliance'
+import {timelineFor} from '#services/history'
+import type {HoldTable} from '#services/jobs'
+import {bangkokDay, formatDay} from '#thai'
+import {
+  type Ctx,
+  callerOf,
+  type FieldDefinition,
+  formPage,
+  formRoute,
+  type Given,
+  listPage,
+  type Routes,
+  show,
+  wordsFor,
+} from '#web'
+import {readForm} from '#web/fields'
+import {opening} from '../opening.ts'
+import {kindsToHold, mayHoldPeople, placeHold, releaseHold, releaseInput, type Scope, scopes} from './hold.actions.ts'
+import {mustKnow} from './period.routes.ts'
+import {holds} from './retention.store.ts'
+import {crumbsTo, holdAddress, holdName, holdSubject, holdsAddress, placeOf} from './retention.ts'
+
+const newAddress = (scope: Scope) => `${holdsAddress}/new/${scope}`
+
+const openHold = opening(holds, holdSubject)
+
+/** The kinds to choose from; null where the reader may place no such hold. */
+async function offeredTo({state: {caller}}: Ctx, parts: Parts, scope: Scope): Promise<string[] | null> {
+  const unitId = await provinceUnit(parts.db)
+  if (scope === 'person') return mayHoldPeople(caller.ability, unitId) ? [] : null
+  const kinds = await kindsToHold(parts, caller.ability, unitId, scope)
+  return kinds.length > 0 ? kinds : null
+}
+
+export function holdRoutes(router: Routes, parts: Parts): void {
+  router.get(holdsAddress, (ctx) => showHolds(ctx as Ctx, parts))
+  for (const scope of scopes)
+    formRoute(router, {
+      path: newAddress(scope),
+      show: (ctx, given) => showForm(ctx, parts, scope, given),
+      async submit(ctx) {
+        if (!(await offeredTo(ctx, parts, scope))) throw notFound()
+        const location = await inWork(parts, callerOf(ctx), async (work) =>
+          holdAddress(await placeHold(work, parts, scope, ctx.state.body)),
+        )
+        return {location, said: {key: 'hold.said'}, created: true}
+      },
+    })
+  router.get(holdAddress(':id'), (ctx) => showHold(ctx as Ctx, parts))
+  formRoute(router, {
+    path: `${holdAddress(':id')}/release`,
+    show: (ctx, given) => showRelease(ctx, parts, given),
+    async submit(ctx) {
+      const [{id}, given] = [await openHold(ctx, parts, 'release'), readForm(releaseInput, ctx.state.body)]
+      await inWork(parts, callerOf(ctx), (work) => releaseHold(work, id, given))
+      return {location: holdAddress(id), said: {key: 'hold.release.said'}}
+    },
+  })
+}
+
+const badgeOf = ({releasedOn}: HoldTable, t: Translate) =>
+  releasedOn ? {tone: 'neutral', label: t('hold.state.released')} : {tone: 'attention', label: t('hold.state.held')}
+
+async function showHolds(ctx: Ctx, parts: Parts): Promise<void> {
+  const [ability, t] = [mustKnow(ctx), wordsFor(ctx)]
+  const rows = await holds.all(parts.db, ability).orderBy('id', 'desc').execute()
+  const items = rows
+    .toSorted((one, other) => Number(one.releasedOn !== null) - Number(other.releasedOn !== null))
+    .map((hold) => ({
+      href: holdAddress(hold.id),
+      name: holdName(hold, t),
+      under: hold.reason,
+      placed: formatDay(bangkokDay(hold.recordedAt), ctx.state.lang, 'short'),
+      badge: badgeOf(hold, t),
+    }))
+  const menu = []
+  for (const scope of scopes)
+    if (await offeredTo(ctx, parts, scope))
+      menu.push({label: t(`hold.new.${scope}`), href: newAddress(scope), icon: 'lock'})
+  const [first, ...others] = menu
+  const empty = {why: t('hold.none'), todo: null, action: null}
+  const place = {...placeOf('hold', t), add: first?.href ?? null, addLabel: first?.label ?? '', menu: others, empty}
+  const page = listPage(
+    place,
+    'hold.what',
+    items,
+    [
+      {label: 'hold.placedOn', of: (it) => it.placed, as: 'nowrap'},
+      {label: 'disposal.field.state', of: (it) => it.badge},
+    ],
+    t,
+  )
+  show(ctx, parts, 'privacy/retention/holds', page)
+}
+
+async function showForm(ctx: Ctx, parts: Parts, scope: Scope, given: Given): Promise<void> {
+  const [kinds, t] = [await offeredTo(ctx, parts, scope), wordsFor(ctx)]
+  if (!kinds) throw notFound()
+  const options = kinds.map((value) => ({value, label: t(`retention.kind.${value}`)}))
+  const kind = {name: 'kind', kind: 'radios', label: 'hold.field.kind', options} as const
+  const text = (name: string, max: number) =>
+    ({name, kind: 'text', label: `hold.field.${name}`, help: `hold.help.${name}`, max}) as const
+  const fields: FieldDefinition[] = [
+    ...{record: [kind, text('reference', 40)], person: [text('person', 240)], kind: [kind]}[scope],
+    {name: 'reason', kind: 'textarea', label: 'hold.field.reason', help: 'hold.help.reason', max: 2000, rows: 3},
+  ]
+  const place = {
+    title: t(`hold.new.${scope}`),
+    above: crumbsTo('hold', t),
+    lead: t(`hold.keeps.${scope}`),
+    verb: t('hold.verb'),
+    action: newAddress(scope),
+    back: holdsAddress,
+  }
+  show(ctx, parts, 'form', formPage(place, fields, given, t, kinds.length === 1 ? {kind: kinds[0]} : {}), given.status)
+}
+
+async function showHold(ctx: Ctx, parts: Parts): Promise<void> {
+  const [hold, {caller, lang}, t] = [await openHold(ctx, parts), ctx.state, wordsFor(ctx)]
+  const {events} = await timelineFor(parts, caller, holdSubject, hold.id, lang)
+  const {reason, releasedOn, releaseReason} = hold
+  const facts = {reason, ...(releasedOn && {releasedOn: formatDay(releasedOn, lang, 'long'), releaseReason})}
+  const mayRelease = releasedOn === null && can(caller.ability, 'release', holdSubject, hold)
+  show(ctx, parts, 'privacy/retention/hold', {
+    id: hold.id,
+    version: hold.version,
+    title: holdName(hold, t),
+    crumbs: [...crumbsTo('hold', t), {label: holdName(hold, t), href: null}],
+    badge: badgeOf(hold, t),
+    lead: t(releasedOn ? 'hold.release.said' : `hold.keeps.${hold.scope}`),
+    release: mayRelease ? `${holdAddress(hold.id)}/release` : null,
+    facts: Object.entries(facts).map(([name, value]) => ({
+      label: t(`hold.field.${name}`),
+      value,
+      href: null,
+      note: null,
+    })),
+    history: events,
+  })
+}
+
+async function showRelease(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const [hold, t] = [await openHold(ctx, parts, 'release'), wordsFor(ctx)]
+  if (hold.releasedOn && given.values === null) throw conflict('hold.problem.released')
+  const back = holdAddress(hold.id)
+  const place = {
+    title: t('hold.release.title'),
+    above: [...crumbsTo('hold', t), {label: holdName(hold, t), href: back}],
+    lead: t('hold.release.lead'),
+    verb: t('hold.release.title'),
+    action: `${back}/release`,
+    back,
+    version: hold.version,
+  }
+  const field = {
+    name: 'releaseReason',
+    kind: 'textarea',
+    label: 'hold.field.releaseReason',
+    max: 2000,
+    rows: 3,
+  } as const
+  show(ctx, parts, 'form', formPage(place, [field], given, t), given.status)
+}

@@ -1,0 +1,37 @@
+// How long records are kept, and their destruction by approved lists.
+import {can, canSome, type Slice} from '#core'
+import {later} from '#lib'
+import {approvedLists, disposals, holds, periods} from './retention.store.ts'
+import {
+  destroyJob,
+  disposalAddress,
+  disposalPaper,
+  disposalSubject,
+  listNumber,
+  periodSubject,
+  retentionAddress,
+} from './retention.ts'
+
+export const retention: Slice = {
+  name: 'retention',
+  pages: {under: ['duties'], read: async () => (await import('./routes.ts')).routes},
+  records: {...periods.record, ...disposals.record, ...holds.record},
+  papers: {[disposalPaper]: async () => (await import('./disposal.paper.ts')).proposedList},
+  jobs: {[destroyJob]: later(async () => (await import('./disposal.actions.ts')).destroyListed)},
+  tiles: async (_parts, {ability}) =>
+    canSome(ability, 'keep', disposalSubject) && !canSome(ability, 'keep', periodSubject)
+      ? [{label: {key: 'retention.many'}, count: null, href: retentionAddress, tone: 'neutral', icon: 'trash'}]
+      : [],
+  async tasks({db}, {ability}) {
+    const lists = canSome(ability, 'keep', disposalSubject) ? await approvedLists(db, ability) : []
+    return lists
+      .filter((list) => can(ability, 'keep', disposalSubject, list))
+      .map((list) => ({
+        label: {key: 'disposal.destroy.title'},
+        about: {key: 'disposal.title', values: {number: listNumber(list)}},
+        href: disposalAddress(list.id),
+        dueOn: null,
+        ...(list.approvedOn && {cameOn: list.approvedOn}),
+      }))
+  },
+}

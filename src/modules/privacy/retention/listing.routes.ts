@@ -1,0 +1,90 @@
+// The form in which what has run out is put on a list.
+
+import {can, inWork, type Parts} from '#core'
+import {notFound} from '#lib'
+import {provinceUnit} from '#modules/compliance'
+import {formatDay} from '#thai'
+import {
+  type Ctx,
+  callerOf,
+  type FieldDefinition,
+  formPage,
+  formRoute,
+  type Given,
+  listPage,
+  type Routes,
+  show,
+  wordsFor,
+} from '#web'
+import {readForm} from '#web/fields'
+import * as act from './disposal.actions.ts'
+import {
+  crumbsTo,
+  disposalAddress,
+  disposalSubject,
+  leastInWords,
+  mostLines,
+  newDisposalAddress,
+  retentionAddress,
+} from './retention.ts'
+
+export function listingRoutes(router: Routes, parts: Parts): void {
+  formRoute(router, {
+    path: newDisposalAddress(':kind'),
+    show: (ctx, given) => showRunOut(ctx, parts, given),
+    async submit(ctx) {
+      const [kind, given] = [await kindToList(ctx, parts), readForm(act.listInput, ctx.state.body)]
+      const location = await inWork(parts, callerOf(ctx), async (work) =>
+        disposalAddress(await act.listForDisposal(work, parts, kind, given)),
+      )
+      return {location, said: {key: 'disposal.new.said'}, created: true}
+    },
+  })
+}
+
+async function kindToList(ctx: Ctx, parts: Parts): Promise<string> {
+  const [kind, unitId] = [String(ctx.params.kind), await provinceUnit(parts.db)]
+  if (!can(ctx.state.caller.ability, 'keep', disposalSubject, {kind, unitId})) throw notFound()
+  return kind
+}
+
+async function showRunOut(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const [kind, {caller, lang}, t] = [await kindToList(ctx, parts), ctx.state, wordsFor(ctx)]
+  const {years, records} = await act.runOut(
+    parts,
+    {db: parts.db, ability: caller.ability, today: parts.clock.today()},
+    kind,
+  )
+  const [title, above] = [t('disposal.new.title', {kind: t(`retention.kind.${kind}`)}), crumbsTo('retention', t)]
+  if (records.length === 0) {
+    const empty = {why: t('disposal.new.none', {years}), todo: t('disposal.new.noneWhy'), action: null}
+    const place = {title, crumbs: [...above, {label: title, href: null}], empty}
+    return show(ctx, parts, 'list', listPage(place, 'disposal.one', [], [], t), given.status)
+  }
+  const options = records.map(({id, reference, endedOn}) => ({
+    value: id,
+    label: t('disposal.new.record', {reference, day: formatDay(endedOn, lang, 'short')}),
+  }))
+  const fields: FieldDefinition[] = [
+    {name: 'records', kind: 'checkboxes', label: 'disposal.new.records', help: 'disposal.new.help', options},
+    {
+      name: 'note',
+      kind: 'textarea',
+      label: 'disposal.new.note',
+      help: 'disposal.new.noteHelp',
+      optional: true,
+      max: 2000,
+      rows: 3,
+    },
+  ]
+  const lead = `${t('disposal.new.lead', {years, count: records.length, most: mostLines})} ${leastInWords(t)}`
+  const place = {
+    title,
+    above,
+    lead,
+    verb: t('disposal.new.verb'),
+    action: newDisposalAddress(kind),
+    back: retentionAddress,
+  }
+  show(ctx, parts, 'form', formPage(place, fields, given, t, {records: records.map(({id}) => id)}), given.status)
+}

@@ -1,0 +1,130 @@
+import {z} from 'zod'
+import {type Ability, can, canSome, inWork, type Parts} from '#core'
+import {conflict, notFound} from '#lib'
+import {provinceUnit} from '#modules/compliance'
+import {readSetting} from '#services/settings'
+import {
+  type Ctx,
+  callerOf,
+  type FieldDefinition,
+  formPage,
+  formRoute,
+  type Given,
+  type Routes,
+  show,
+  wordsFor,
+} from '#web'
+import {readForm, requiredText, wholeNumber} from '#web/fields'
+import {lockRetention} from './disposal.actions.ts'
+import {holds, ownPeriods, periods} from './retention.store.ts'
+import {
+  crumbsTo,
+  disposalSubject,
+  kinds,
+  law,
+  leastInWords,
+  mostYears,
+  newDisposalAddress,
+  passing,
+  periodAddress,
+  periodSubject,
+  placeOf,
+  retentionAddress,
+} from './retention.ts'
+
+const periodInput = z.object({
+  years: wholeNumber(law.leastYears, mostYears),
+  reason: requiredText(1000),
+  version: z.coerce.number().int().catch(0),
+})
+
+/** @throws Refusal not-found for whoever has nothing to do with keeping records */
+export function mustKnow({state: {caller}}: Ctx): Ability {
+  if (!canSome(caller.ability, 'read', periodSubject)) throw notFound()
+  return caller.ability
+}
+
+function kindToSet(ctx: Ctx) {
+  const kind = kinds.find((each) => each.kind === ctx.params.kind && each.years !== null)
+  if (!kind || !canSome(ctx.state.caller.ability, 'keep', periodSubject)) throw notFound()
+  return kind
+}
+
+export function periodRoutes(router: Routes, parts: Parts): void {
+  router.get(retentionAddress, (ctx) => showPeriods(ctx as Ctx, parts))
+  formRoute(router, {
+    path: periodAddress(':kind'),
+    show: (ctx, given) => showForm(ctx, parts, given),
+    async submit(ctx) {
+      const [{kind}, {version, ...given}] = [kindToSet(ctx), readForm(periodInput, ctx.state.body)]
+      await inWork(parts, callerOf(ctx), async (work) => {
+        const unitId = await lockRetention(work, parts)
+        work.require('keep', periodSubject, {unitId})
+        const own = (await ownPeriods(work.db)).find((each) => each.kind === kind)
+        if ((own?.version ?? 0) !== version) throw conflict('refusal.changed')
+        await periods.put(work, own, {unitId, kind, ...given}, 'changed')
+      })
+      return {location: retentionAddress, said: {key: 'retention.said'}}
+    },
+  })
+}
+
+async function showPeriods(ctx: Ctx, parts: Parts): Promise<void> {
+  const [ability, t, {db}] = [mustKnow(ctx), wordsFor(ctx), parts]
+  const [own, unitId, held, days] = await Promise.all([
+    ownPeriods(db),
+    provinceUnit(db),
+    holds.all(db, ability).where('scope', '=', 'kind').where('releasedOn', 'is', null).execute(),
+    Promise.all(Object.values(passing).map((key) => readSetting(db, key, parts.clock.today()))),
+  ])
+  const row = (kind: string, way: string, period: string, basis: string) => ({
+    kind,
+    way,
+    name: t(`retention.kind.${kind}`),
+    note: t(`retention.note.${kind}`),
+    period,
+    basis,
+    badge: held.some((hold) => hold.kind === kind)
+      ? {tone: 'attention', label: t('hold.state.held')}
+      : {tone: way === 'list' || way === 'night' ? 'info' : 'neutral', label: t(`retention.way.${way}`)},
+    change: null as string | null,
+    list: way === 'list' && can(ability, 'keep', disposalSubject, {kind, unitId}) ? newDisposalAddress(kind) : null,
+  })
+  const papers = kinds.map(({kind, years}) => {
+    if (years === null) return row(kind, 'never', t('retention.forEver'), t('retention.basis.practice'))
+    const set = own.find((each) => each.kind === kind)
+    const basis = set ? t('retention.basis.own', {reason: set.reason}) : t(`rules.certainty.${law.certainty}`)
+    return {
+      ...row(kind, 'list', t('retention.years', {years: set?.years ?? years}), basis),
+      change: canSome(ability, 'keep', periodSubject) ? periodAddress(kind) : null,
+    }
+  })
+  const copies = Object.keys(passing).map((kind, at) =>
+    row(kind, 'night', t('retention.days', {days: days[at] ?? 0}), t(`retention.basis.${kind}`)),
+  )
+  show(ctx, parts, 'privacy/retention/periods', {
+    ...placeOf('retention', t),
+    law: leastInWords(t),
+    kinds: [...papers, ...copies],
+  })
+}
+
+async function showForm(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const [{kind, years}, t] = [kindToSet(ctx), wordsFor(ctx)]
+  const own = (await ownPeriods(parts.db)).find((each) => each.kind === kind)
+  const values = {least: law.leastYears, most: mostYears}
+  const fields: FieldDefinition[] = [
+    {name: 'years', kind: 'number', label: 'retention.field.years', help: 'retention.help', values, width: 'short'},
+    {name: 'reason', kind: 'textarea', label: 'retention.field.reason', max: 1000, rows: 3},
+  ]
+  const place = {
+    title: t('retention.title', {kind: t(`retention.kind.${kind}`)}),
+    above: crumbsTo('retention', t),
+    lead: `${t('retention.changing')} ${leastInWords(t)}`,
+    verb: t('retention.verb'),
+    action: periodAddress(kind),
+    back: retentionAddress,
+    version: own?.version ?? 0,
+  }
+  show(ctx, parts, 'form', formPage(place, fields, given, t, {years: String(own?.years ?? years)}), given.status)
+}

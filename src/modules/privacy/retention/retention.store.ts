@@ -1,0 +1,138 @@
+import {type Abilities, type Ability, namesFrom, noun, type Reader, translator, withEvents} from '#core'
+import {
+  directKinds,
+  disposalAddress,
+  disposalSubject,
+  holdAddress,
+  holdName,
+  holdSubject,
+  kinds,
+  listNumber,
+  liveStates,
+  periodSubject,
+  retentionAddress,
+} from './retention.ts'
+
+declare module '#core' {
+  interface Permissions {
+    RetentionPeriod: 'read' | 'keep'
+    Disposal: 'read' | 'keep'
+    LegalHold: 'read' | 'place' | 'release'
+  }
+}
+
+const approvers = ['governor', 'deputy-governor', 'head-of-office'] as const
+
+/** A role over one agency reads only that agency's, while lists and holds are of the whole province. */
+const readByUnit = ['appraisal', 'development-plan']
+
+/**
+ * The privacy officer sets periods and holds. He sees the lists of his own kinds alone, and nobody else sees his holds on
+ * people: together they would tell whose a matter is.
+ */
+function abilities({allow, provinces, units, actor}: Abilities): void {
+  const of = (...roles: Parameters<typeof provinces>) => ({unitId: {$in: provinces(...roles)}})
+  allow('read', periodSubject, of(...approvers, ...kinds.flatMap(({lister}) => lister ?? [])))
+  allow('keep', periodSubject, of('privacy-officer'))
+  for (const role of approvers) {
+    const theirs = {...of(role), ...(role !== 'governor' && {kind: {$nin: directKinds}})}
+    allow('read', disposalSubject, theirs)
+    allow('read', holdSubject, {scope: {$ne: 'person'}, ...theirs})
+  }
+  allow(['read', 'place', 'release'], holdSubject, of('privacy-officer'))
+  for (const {kind, lister} of kinds) {
+    if (!lister || provinces(lister).length === 0) continue
+    const his = {kind, unitId: {$in: (readByUnit.includes(kind) ? units : provinces)(lister)}}
+    allow(['read', 'keep'], disposalSubject, his)
+    allow(['read', 'place'], holdSubject, his)
+    allow('release', holdSubject, {...his, placedBy: actor.accountId})
+  }
+}
+
+const kindInWords = (kind: string) => translator('th')(`retention.kind.${kind}`)
+
+export const periods = noun('retentionPeriod', {
+  subject: periodSubject,
+  event: 'privacy.retention',
+  name: namesFrom('retentionPeriod', ({kind}) => kindInWords(kind)),
+  known: ['kind'],
+  page: {label: 'retention.one', words: 'retention', href: () => retentionAddress, abilities},
+})
+
+const told = {subject: disposalSubject, event: 'privacy.disposal'} as const
+
+export const disposals = noun('disposal', {
+  ...told,
+  name: namesFrom('disposal', listNumber),
+  say: {kind: kindInWords},
+  page: {
+    label: 'disposal.one',
+    words: 'disposal',
+    table: 'disposal',
+    href: disposalAddress,
+    routine: [`${told.event}.listed`, `${told.event}.settled`],
+  },
+})
+
+export const lines = withEvents('disposalLine', {
+  ...told,
+  of: 'disposalId',
+  own: [],
+  known: ['reference'],
+  untold: ['recordId'],
+})
+
+export const holds = noun('legalHold', {
+  subject: holdSubject,
+  event: 'privacy.hold',
+  name: namesFrom('legalHold', (row) => holdName(row, translator('th'))),
+  untold: ['recordId', 'placedBy'],
+  say: {kind: kindInWords},
+  page: {label: 'hold.one', words: 'hold', table: 'legal_hold', href: holdAddress},
+})
+
+export const ownPeriods = (db: Reader) => db.selectFrom('retentionPeriod').selectAll().execute()
+
+/** The office's period for a kind that is not kept for ever, or else the shipped one. */
+export async function yearsOf(db: Reader, kind: string): Promise<number> {
+  const years = [...(await ownPeriods(db)), ...kinds].find((each) => each.kind === kind)?.years
+  if (!years) throw new Error(`${kind} has no period`)
+  return years
+}
+
+export const disposalById = (db: Reader, id: string) =>
+  db.selectFrom('disposal').selectAll().where('id', '=', id).executeTakeFirst()
+
+export const linesOf = (db: Reader, id: string) =>
+  db
+    .selectFrom('disposalLine')
+    .selectAll()
+    .where('disposalId', '=', id)
+    .orderBy('endedOn')
+    .orderBy('recordId')
+    .execute()
+
+/** Records that wait on a list. */
+export async function listedIds(db: Reader): Promise<Set<string>> {
+  const rows = await db
+    .selectFrom('disposal')
+    .innerJoin('disposalLine', 'disposalLine.disposalId', 'disposal.id')
+    .select('recordId')
+    .where('state', 'in', liveStates)
+    .where('fate', '=', 'listed')
+    .execute()
+  return new Set(rows.map(({recordId}) => recordId))
+}
+
+/** Ask it while the province is locked. */
+export async function nextNumber(db: Reader, year: number): Promise<number> {
+  const {last} = await db
+    .selectFrom('disposal')
+    .select(({fn}) => fn.max('number').as('last'))
+    .where('year', '=', year)
+    .executeTakeFirstOrThrow()
+  return Number(last ?? 0) + 1
+}
+
+export const approvedLists = (db: Reader, ability: Ability) =>
+  disposals.all(db, ability).where('state', '=', 'approved').orderBy('id').execute()

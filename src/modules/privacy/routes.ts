@@ -1,0 +1,12 @@
+import type {DefinePages} from '#web'
+import {activityRoutes} from './activity/activity.routes.ts'
+import {breachRoutes} from './breach/breach.routes.ts'
+import {overviewRoutes} from './overview.routes.ts'
+import {requestRoutes} from './request/request.routes.ts'
+
+export const routes: DefinePages = (router, parts) => {
+  activityRoutes(router, parts)
+  requestRoutes(router, parts)
+  breachRoutes(router, parts)
+  overviewRoutes(router, parts)
+}

@@ -1,0 +1,52 @@
+import {canSome, type Slice} from '#core'
+import type {JudgedSubject} from '#core/rules'
+import {later} from '#lib'
+import {daysBetween} from '#thai'
+import {keepWriting, writeTraffic} from './recorder.ts'
+import {logs, theLog, wholeSince} from './traffic.store.ts'
+import {dayNow, logSubject, trafficAddress} from './traffic.ts'
+
+const label = {th: 'ข้อมูลจราจรทางคอมพิวเตอร์', en: 'traffic log'}
+
+const judgedLog: JudgedSubject = {
+  subject: {
+    name: 'traffic-log',
+    label,
+    facts: {
+      oldestKeptDays: {type: 'int', label: {th: 'จำนวนวันที่เก็บย้อนหลังไว้ครบ', en: 'days that are kept whole'}},
+      loggedDays: {type: 'int', label: {th: 'จำนวนวันตั้งแต่เริ่มบันทึก', en: 'days since it was begun'}},
+    },
+  },
+  record: logSubject,
+  keeper: 'privacy-officer',
+  mend: () => '/duties/privacy/retention',
+  async facts({db, clock}, which, on = null) {
+    const [log, today] = [await theLog(db), dayNow(clock)]
+    // what it held on another day is not known
+    if (
+      !log ||
+      (on !== null && on !== clock.today()) ||
+      !('ids' in which ? which.ids.includes(log.id) : log.id > (which.after ?? ''))
+    )
+      return []
+    const since = (day: string) => Math.max(0, daysBetween(day, today))
+    const facts = {oldestKeptDays: since(await wholeSince(db, log, today)), loggedDays: since(log.beganOn)}
+    return [{id: log.id, unitId: log.unitId, label: label.th, facts}]
+  },
+}
+
+const forgetJob = 'traffic.forget'
+
+export const traffic: Slice = {
+  name: 'traffic',
+  pages: {under: ['traffic'], read: async () => (await import('./traffic.routes.ts')).trafficRoutes},
+  records: logs.record,
+  judged: [judgedLog],
+  jobs: {[forgetJob]: later(async () => (await import('./traffic.actions.ts')).forgetTraffic)},
+  tiles: async (_parts, {ability}) =>
+    canSome(ability, 'take', logSubject)
+      ? [{label: {key: 'traffic.one'}, count: null, href: trafficAddress, tone: 'neutral', icon: 'download'}]
+      : [],
+  start: async (parts) => keepWriting(parts),
+  stop: writeTraffic,
+}

@@ -1,0 +1,65 @@
+// Requests are noted in memory and written together a moment later, so that no page waits for the log.
+
+import type {Parts} from '#core'
+import {Refusal, statusOf} from '#lib'
+import {type Ctx, doorsOf, type Middleware} from '#web'
+import {insertLines} from './traffic.store.ts'
+import {isLogged, type Line, pageOf} from './traffic.ts'
+
+const everyMs = 2000
+const atOnce = 250
+
+/** While the database is away; beyond it, requests are not noted. */
+const mostWaiting = 100_000
+
+type Waiting = {lines: Line[]; writing: Promise<void>}
+const waiting = new WeakMap<Parts, Waiting>()
+
+const waitingIn = (parts: Parts): Waiting =>
+  waiting.get(parts) ?? (waiting.set(parts, {lines: [], writing: Promise.resolve()}).get(parts) as Waiting)
+
+export function noteRequests(parts: Parts): Middleware {
+  const {lines} = waitingIn(parts)
+  const doors = doorsOf(parts).map(({under}) => under)
+  return async function noteRequest(ctx, next) {
+    const {method, path, state} = ctx
+    if (!isLogged(path, doors)) return next()
+    const at = parts.clock.now()
+    let status = 500
+    try {
+      await next()
+      status = ctx.status
+    } catch (error) {
+      if (error instanceof Refusal) status = statusOf[error.kind]
+      throw error
+    } finally {
+      const {id: accountId = null, name: actor = null} = state.account ?? {}
+      const address = state.address.slice(0, 60).trim()
+      const page = pageOf(path, (ctx as Ctx).routerPath)
+      // a stranger who only looks may be on his way to complain
+      const onlyLooks = accountId === null && method !== 'POST' && !state.byProgram
+      if (!onlyLooks && lines.length < mostWaiting) lines.push({at, accountId, actor, address, method, page, status})
+    }
+  }
+}
+
+/** Writes what waits. Lines that could not be written wait for the next time. */
+export function writeTraffic(parts: Parts): Promise<void> {
+  const its = waitingIn(parts)
+  its.writing = its.writing.then(async () => {
+    try {
+      for (let left = its.lines.length; left > 0; left -= atOnce) {
+        const some = its.lines.slice(0, Math.min(left, atOnce))
+        await insertLines(parts.db, some)
+        its.lines.splice(0, some.length)
+      }
+    } catch (error) {
+      parts.log.error({err: error, waiting: its.lines.length}, 'the traffic log could not be written')
+    }
+  })
+  return its.writing
+}
+
+export function keepWriting(parts: Parts): void {
+  setTimeout(() => void writeTraffic(parts).then(() => keepWriting(parts)), everyMs).unref()
+}

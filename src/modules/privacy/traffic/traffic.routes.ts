@@ -1,0 +1,95 @@
+import {z} from 'zod'
+import {canSome, type Parts} from '#core'
+import {invalidField, notFound} from '#lib'
+import {type Sheet, takeSheet} from '#services/exports'
+import {readSetting} from '#services/settings'
+import {addDays, bangkokDay, bangkokMinute, formatDay} from '#thai'
+import {
+  type Ctx,
+  type FieldDefinition,
+  formPage,
+  formRoute,
+  type Given,
+  type Routes,
+  sendWorkbook,
+  show,
+  wordsFor,
+} from '#web'
+import {alsoBetween, problemAt, readForm, requiredText, thaiDate} from '#web/fields'
+import {openLog} from './traffic.actions.ts'
+import {countLines, linesBetween} from './traffic.store.ts'
+import {dayNow, logSubject, startOf, trafficAddress} from './traffic.ts'
+
+const mostRows = 200_000
+
+const takingInput = alsoBetween(z.object({fromDay: thaiDate(), toDay: thaiDate(), reason: requiredText(1000)}), (it) =>
+  it.fromDay && it.toDay && it.toDay < it.fromDay ? [problemAt('toDay', 'traffic.problem.order')] : [],
+)
+
+const fields: FieldDefinition[] = [
+  {name: 'fromDay', kind: 'date', label: 'traffic.field.fromDay'},
+  {name: 'toDay', kind: 'date', label: 'traffic.field.toDay'},
+  {name: 'reason', kind: 'textarea', label: 'traffic.reason', help: 'traffic.reasonHelp', max: 1000, rows: 3},
+]
+
+function mustTake({state: {caller}}: Ctx): void {
+  if (!canSome(caller.ability, 'take', logSubject)) throw notFound()
+}
+
+export function trafficRoutes(router: Routes, parts: Parts): void {
+  formRoute(router, {
+    path: trafficAddress,
+    show: (ctx, given) => showForm(ctx, parts, given),
+    submit: (ctx) => sendLines(ctx, parts),
+  })
+}
+
+async function showForm(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  mustTake(ctx)
+  const [t, today] = [wordsFor(ctx), parts.clock.today()]
+  const lead = t('traffic.lead', {days: await readSetting(parts.db, 'traffic.keptDays', today)})
+  const place = {title: t('traffic.one'), above: [], lead, verb: t('traffic.verb'), action: trafficAddress, back: '/'}
+  const typed = formatDay(dayNow(parts.clock), 'th', 'numeric')
+  show(ctx, parts, 'form', formPage(place, fields, given, t, {fromDay: typed, toDay: typed}), given.status)
+}
+
+async function sendLines(ctx: Ctx, parts: Parts): Promise<null> {
+  mustTake(ctx)
+  const [{fromDay, toDay, reason}, {caller, lang}, t] = [
+    readForm(takingInput, ctx.state.body),
+    ctx.state,
+    wordsFor(ctx),
+  ]
+  const log = await openLog(parts, caller)
+  const [from, before] = [startOf(fromDay), startOf(addDays(toDay, 1))]
+  const count = await countLines(parts.db, from, before)
+  if (count === 0) throw invalidField('fromDay', 'traffic.problem.none')
+  async function* rows() {
+    for await (const some of linesBetween(parts.db, from, before))
+      for (const {at, actor, accountId, address, method, page, status} of some) {
+        const time = bangkokMinute(at).slice(11) + at.slice(16, 19)
+        yield [formatDay(bangkokDay(at), lang, 'numeric'), time, actor, accountId, address, method, page, status]
+      }
+  }
+  const columns = ['day', 'time', 'actor', 'account', 'address', 'method', 'page', 'status']
+  const sheet: Sheet = {
+    name: t('traffic.one'),
+    sheet: t('traffic.sheet'),
+    headings: columns.map((name) => t(`traffic.column.${name}`)),
+    widths: [12, 10, 30, 30, 18, 8, 45, 8],
+    rows: rows(),
+    count,
+    told: (lines) => ({
+      type: 'privacy.traffic.exported',
+      subject: logSubject,
+      subjectId: log.id,
+      unitId: log.unitId,
+      after: {fromDay, toDay, lines},
+      reason,
+    }),
+  }
+  const taken = await takeSheet(parts, caller, sheet, {form: 'xlsx', most: mostRows})
+  if (!taken) throw invalidField('toDay', 'traffic.problem.tooMany', {most: mostRows})
+  sendWorkbook(ctx, sheet.name, taken.bytes)
+  return null
+}

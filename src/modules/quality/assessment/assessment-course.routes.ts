@@ -1,0 +1,148 @@
+// The steps of an assessment as a whole: begun, drafted, answered, concluded, reported, sent.
+
+import {type Action, can, inWork, type Parts} from '#core'
+import {conflict, forbidden} from '#lib'
+import {proposalForm, readerOf} from '#modules/audit'
+import {decisionAddress, proposal} from '#services/approvals'
+import {showIssued} from '#services/documents'
+import {
+  actionRoute,
+  type Ctx,
+  callerOf,
+  changing,
+  type Done,
+  formRoute,
+  type Given,
+  type Routes,
+  show,
+  wordsFor,
+} from '#web'
+import {readForm} from '#web/fields'
+import {adoptEdition, giveUpAssessment, startAssessment} from './assessment.actions.ts'
+import {assessmentPaper, assessmentSheet} from './assessment.paper.ts'
+import {assessmentOf} from './assessment.routes.ts'
+import {
+  assessmentAddress,
+  assessmentsAddress,
+  conclusionText,
+  givenUp,
+  isCompleted,
+  isHeard,
+  isOpen,
+  sending,
+} from './assessment.ts'
+import {conclusionForm, givenUpForm, sendingForm} from './assessment-course.page.ts'
+import {assessmentLetter} from './assessment-letter.paper.ts'
+import {proposeAssessment, sendAssessment} from './assessment-report.actions.ts'
+import {assessmentName} from './assessment-words.page.ts'
+import {concludeAssessment, reopenAssessment} from './conclusion.actions.ts'
+import {returnAnswers, sendDraft} from './practice-score.actions.ts'
+import {aboveAssessment} from './practice-score.page.ts'
+import {scoresOfAssessments} from './practice-score.store.ts'
+
+const one = `${assessmentsAddress}/:id`
+const change = changing(assessmentOf, assessmentAddress, 'assessment.said.')
+
+export function assessmentCourseRoutes(router: Routes, parts: Parts): void {
+  const seen = (ctx: Ctx) => Number(ctx.state.body.version) || 0
+  actionRoute(router, `${one}/start`, (ctx) => change(ctx, parts, 'started', startAssessment))
+  actionRoute(router, `${one}/edition`, (ctx) =>
+    change(ctx, parts, 'adopted', (work, id) => adoptEdition(work, id, seen(ctx))),
+  )
+  actionRoute(router, `${one}/draft`, (ctx) =>
+    change(ctx, parts, 'draftSent', (work, id) => sendDraft(work, id, seen(ctx))),
+  )
+  actionRoute(router, `${one}/answers`, (ctx) => change(ctx, parts, 'returned', returnAnswers))
+  actionRoute(router, `${one}/reopening`, (ctx) => change(ctx, parts, 'reopened', reopenAssessment))
+  formRoute(router, {
+    path: `${one}/conclusion`,
+    show: (ctx, given) => showConclusion(ctx, parts, given),
+    submit: (ctx) =>
+      change(ctx, parts, 'concluded', (work, id) =>
+        concludeAssessment(work, id, readForm(conclusionText, ctx.state.body)),
+      ),
+  })
+  formRoute(router, {
+    path: `${one}/removal`,
+    show: (ctx, given) => showGivingUp(ctx, parts, given),
+    submit: (ctx) => submitGivingUp(ctx, parts),
+  })
+  formRoute(router, {
+    path: `${one}/proposal`,
+    show: (ctx, given) => showProposal(ctx, parts, given),
+    submit: (ctx) => submitProposal(ctx, parts),
+  })
+  formRoute(router, {
+    path: `${one}/sending`,
+    show: (ctx, given) => showSending(ctx, parts, given),
+    submit: (ctx) =>
+      change(ctx, parts, 'sent', (work, id) => sendAssessment(work, parts, id, readForm(sending, ctx.state.body))),
+  })
+  router.get(`${one}/print`, (ctx) => showPaper(ctx as Ctx, parts, 'print'))
+  router.get(`${one}/letter`, (ctx) => showPaper(ctx as Ctx, parts, 'letter'))
+}
+
+async function visibleFor(ctx: Ctx, parts: Parts, action: Action<'QualityAssessment'>) {
+  const row = await assessmentOf(ctx, parts)
+  if (!can(ctx.state.caller.ability, action, 'QualityAssessment', row)) throw forbidden()
+  return row
+}
+
+async function showConclusion(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const row = await visibleFor(ctx, parts, 'conclude')
+  if (given.values === null && !isOpen(row)) throw conflict('assessment.problem.notScoring')
+  if (given.values === null && !isHeard(row)) throw conflict('assessment.problem.notHeard')
+  const scores = await scoresOfAssessments(parts.db, [row.id])
+  show(
+    ctx,
+    parts,
+    'quality/assessment/conclusion',
+    conclusionForm({row, scores}, given, readerOf(ctx, parts)),
+    given.status,
+  )
+}
+
+async function showGivingUp(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const row = await visibleFor(ctx, parts, 'keep')
+  if (given.values === null && isCompleted(row)) throw conflict('assessment.problem.reported')
+  show(ctx, parts, 'form', givenUpForm(row, given, readerOf(ctx, parts)), given.status)
+}
+
+async function submitGivingUp(ctx: Ctx, parts: Parts): Promise<Done> {
+  const id = String(ctx.params.id)
+  const location = await inWork(parts, callerOf(ctx), async (work) => {
+    await giveUpAssessment(work, id, readForm(givenUp, ctx.state.body))
+    return assessmentsAddress
+  })
+  return {location, said: {key: 'assessment.said.givenUp'}}
+}
+
+async function showProposal(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const row = await visibleFor(ctx, parts, 'propose')
+  if (given.values === null && row.state !== 'concluded') throw conflict('assessment.problem.notConcluded')
+  const {lang} = ctx.state
+  const t = wordsFor(ctx)
+  const name = assessmentName(row, lang, t)
+  const asked = {name, back: assessmentAddress(row.id), above: aboveAssessment(row, lang, t)}
+  show(ctx, parts, 'form', proposalForm({...asked, routes: assessmentPaper.routes}, given, t), given.status)
+}
+
+async function submitProposal(ctx: Ctx, parts: Parts): Promise<Done> {
+  const {id} = await assessmentOf(ctx, parts)
+  const location = await inWork(parts, callerOf(ctx), async (work) =>
+    decisionAddress(await proposeAssessment(work, parts, id, readForm(proposal, ctx.state.body))),
+  )
+  return {location, said: {key: 'audit.said.proposed'}}
+}
+
+async function showSending(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const row = await visibleFor(ctx, parts, 'keep')
+  if (given.values === null && row.reportedOn === null) throw conflict('assessment.problem.notReported')
+  show(ctx, parts, 'form', sendingForm(row, given, readerOf(ctx, parts)), given.status)
+}
+
+/** Shows the memorandum to the governor, or the letter that sends the results to the Department afterwards. */
+async function showPaper(ctx: Ctx, parts: Parts, kind: 'print' | 'letter'): Promise<void> {
+  const {id} = await assessmentOf(ctx, parts)
+  await showIssued(ctx, parts, kind === 'letter' ? assessmentLetter : assessmentSheet, id)
+}

@@ -1,0 +1,121 @@
+// The report of an assessment, for the governor and the Department. It is in Thai, as all official papers are.
+import {cell, figure, heading, lines, type PaperBlock, type PaperDocument} from '#services/approvals'
+import {formatDay} from '#thai'
+import type {AssessorTable} from '../assessor/tables.ts'
+import type {ImprovementActionTable} from '../improvement/tables.ts'
+import type {Edition} from '../standard/standard.ts'
+import {isSelf} from './assessment.ts'
+import {externalKind} from './external-kind.ts'
+import {concluded, practicesOf, standingsOf} from './practice-score.ts'
+import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
+
+export type Reported = {
+  row: QualityAssessmentTable
+  by: Edition
+  scores: readonly PracticeScoreTable[]
+  actions: readonly ImprovementActionTable[]
+  /** Those from outside who stayed to the end. */
+  team: readonly Assessor[]
+}
+
+type Assessor = Pick<AssessorTable, 'name' | 'post' | 'office'> & {leads: boolean}
+
+export const assessorWords = (row: Pick<QualityAssessmentTable, 'kind'>): string =>
+  isSelf(row) ? 'หน่วยตรวจสอบภายในประเมินตนเอง' : `ประเมินโดย${externalKind(row.kind)?.name.th ?? row.kind}`
+
+export const assessmentTitle = (row: QualityAssessmentTable): string =>
+  `รายงานผลการประเมินคุณภาพงานตรวจสอบภายใน${isSelf(row) ? '' : 'จากภายนอกองค์กร'} ประจำปีงบประมาณ พ.ศ. ${row.fiscalYear}`
+
+const day = (given: string | null): string => (given ? formatDay(given, 'th', 'short') : '-')
+
+export function assessmentDocument(reported: Reported): PaperDocument {
+  const {row, by, scores, actions} = reported
+  return {
+    opening: `ขอรายงานผลการประเมินคุณภาพงานตรวจสอบภายใน ประจำปีงบประมาณ พ.ศ. ${row.fiscalYear} (${assessorWords(row)}) ดังนี้`,
+    blocks: [
+      {kind: 'facts', rows: factsOf(reported)},
+      ...lines(row.summary),
+      heading('คะแนนรายมาตรฐาน'),
+      {
+        kind: 'table',
+        head: [cell('รหัส'), cell('มาตรฐาน'), figure('คะแนน')],
+        rows: standardRows(by, scores),
+      },
+      ...gapsOf(by, scores),
+      ...planOf(actions),
+    ],
+    closing: 'จึงเรียนมาเพื่อโปรดทราบ',
+  }
+}
+
+/** Only the last day is known of an assessment that was entered from its papers. */
+const periodOf = ({startsOn, completedOn}: QualityAssessmentTable): string =>
+  startsOn === completedOn ? day(completedOn) : `${day(startsOn)} ถึง ${day(completedOn)}`
+
+/** The unit's own assessors are those who scored. Where nobody from outside was registered, their body is named. */
+function assessorsOf({row, scores, team}: Reported) {
+  const label = 'ผู้ประเมิน'
+  if (isSelf(row)) return [{label, value: [...new Set(scores.map(({recordedByName}) => recordedByName))].join(', ')}]
+  if (team.length === 0) return [{label, value: externalKind(row.kind)?.name.th ?? row.kind}]
+  return team
+    .toSorted((a, b) => Number(b.leads) - Number(a.leads))
+    .map(({name, post, office, leads}) => ({
+      label: leads ? 'หัวหน้าคณะผู้ประเมิน' : label,
+      value: [name, post, office].filter(Boolean).join(' '),
+    }))
+}
+
+function factsOf(reported: Reported) {
+  const {row, by, scores} = reported
+  const result = concluded(scores, by.scale)
+  return [
+    {label: 'มาตรฐานที่ใช้ประเมิน', value: by.name.th},
+    ...assessorsOf(reported),
+    {label: 'ช่วงเวลาประเมิน', value: periodOf(row)},
+    {label: 'ผลการประเมิน', value: result ? `${result.band.th} (ร้อยละ ${result.percent.toFixed(1)})` : '-'},
+  ]
+}
+
+const standardRows = ({standards}: Edition, scores: readonly PracticeScoreTable[]) => {
+  const standings = standingsOf(scores)
+  return standards.flatMap(({code, th}) => {
+    const standing = standings.get(code)
+    if (!standing) return []
+    return [[cell(code), cell(th), figure(standing.average === null ? 'ไม่เกี่ยวข้อง' : standing.average.toFixed(1))]]
+  })
+}
+
+/** The gaps with their recommendations and, if there are any, the audit unit's answers. */
+function gapsOf(by: Edition, scores: readonly PracticeScoreTable[]): PaperBlock[] {
+  const found = new Map(scores.filter(({gap}) => gap !== null).map((row) => [row.practice, row]))
+  if (found.size === 0) return []
+  const answered = [...found.values()].some(({answer}) => answer !== null)
+  const rows = practicesOf(by).flatMap(({practice}) => {
+    const row = found.get(practice.code)
+    if (!row) return []
+    const told = [cell(practice.code), cell(row.gap ?? ''), cell(row.remedy ?? '')]
+    return [answered ? [...told, cell(row.answer ?? '-')] : told]
+  })
+  const head = [cell('รหัส'), cell('สิ่งที่ยังขาด'), cell('ข้อเสนอแนะ')]
+  return [
+    heading('ข้อสังเกตและข้อเสนอแนะ'),
+    {kind: 'table', head: answered ? [...head, cell('คำชี้แจงของหน่วยตรวจสอบภายใน')] : head, rows},
+  ]
+}
+
+const planOf = (actions: readonly ImprovementActionTable[]): PaperBlock[] =>
+  actions.length === 0
+    ? []
+    : [
+        heading('แผนปรับปรุง'),
+        {
+          kind: 'table',
+          head: [cell('รหัส'), cell('สิ่งที่จะทำ'), cell('ผู้รับผิดชอบ'), cell('กำหนดเสร็จ')],
+          rows: actions.map(({practice, remedy, ownerName, dueOn}) => [
+            cell(practice),
+            cell(remedy),
+            cell(ownerName ?? '-'),
+            cell(day(dueOn)),
+          ]),
+        },
+      ]

@@ -1,0 +1,39 @@
+// The content of an assessment's report, and the letter that sends it to the Department.
+import type {Reader} from '#core'
+import {letterheadOf, memo, officeNames, type PaperDocument, postOf} from '#services/approvals'
+import {type PaperForm, unkeptIn} from '#services/documents'
+import {assessmentById} from './assessment.store.ts'
+import {assessmentAddress, isCompleted} from './assessment.ts'
+import {assessmentDocument, assessmentTitle} from './assessment-document.ts'
+import {reportedOf} from './read-report.ts'
+import type {QualityAssessmentTable} from './tables.ts'
+
+/** กรมบัญชีกลาง, which issues the form of external assessments and keeps their results. */
+const department = 'อธิบดีกรมบัญชีกลาง'
+
+/** The letter that sends the results to the Department after the governor has seen them. */
+export const assessmentLetter: PaperForm = {
+  name: 'quality-assessment-letter',
+  view: 'audit/letter',
+  async draw(parts, db, id) {
+    const row = await assessmentById(db, id)
+    const content = row?.reportedOn ? await contentNow(db, row) : null
+    if (!row || !content) return null
+    const names = await officeNames(parts, db, row.unitId)
+    const from = await letterheadOf(parts, db, row.unitId)
+    const document = {...content.document, closing: 'จึงเรียนมาเพื่อโปรดทราบ'}
+    const day = row.sentOn ?? parts.clock.today()
+    const sheet = memo({...content, document, day, to: department, from, letter: row.sentLetter})
+    const model = {...sheet, signer: postOf('governor', names), back: assessmentAddress(id)}
+    return {model, named: [{kind: 'Unit', id: row.unitId, name: from}]}
+  },
+  unkept: unkeptIn('quality-assessment-letter', 'qualityAssessment', 'sentOn'),
+}
+
+/** The report as it was proposed, or else as it would be proposed today; null until it is completed. */
+export async function contentNow(db: Reader, row: QualityAssessmentTable | undefined) {
+  if (!row || !isCompleted(row)) return null
+  const proposed = row.document ? (JSON.parse(row.document) as PaperDocument) : null
+  const document = proposed ?? assessmentDocument(await reportedOf(db, row))
+  return {unitId: row.unitId, title: assessmentTitle(row), document}
+}

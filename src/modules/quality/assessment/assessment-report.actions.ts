@@ -1,0 +1,51 @@
+import type {Parts, Work} from '#core'
+import {conflict, invalidField} from '#lib'
+import {type Ended, propose} from '#services/approvals'
+import {keepIssued} from '#services/documents'
+import {assessments} from './assessment.store.ts'
+import {assessmentMatter, type Sending} from './assessment.ts'
+import {assessmentDocument} from './assessment-document.ts'
+import {assessmentLetter} from './assessment-letter.paper.ts'
+import {reportedOf} from './read-report.ts'
+
+/** Sends the report to the governor as it stands. @throws Refusal conflict when the assessment is not concluded */
+export async function proposeAssessment(
+  work: Work,
+  parts: Parts,
+  id: string,
+  given: {route: string | null; note: string | null},
+): Promise<string> {
+  const row = await assessments.held(work, id, 'propose', null)
+  if (row.state !== 'concluded') throw conflict('assessment.problem.notConcluded')
+  const document = assessmentDocument(await reportedOf(work.db, row))
+  await assessments.update(work, row, {state: 'proposed', document: JSON.stringify(document)})
+  const decisionId = await propose(work, parts, {matter: assessmentMatter, subjectId: id, ...given})
+  assessments.tell(work, row, 'proposed', {after: {decisionId}})
+  return decisionId
+}
+
+/** Sent back or recalled, the assessment is concluded again and may be reopened. */
+export async function assessmentEnded(work: Work, id: string, {state, on, decisionId}: Ended): Promise<void> {
+  const row = await assessments.locked(work, id, null)
+  const changes =
+    state === 'noted' ? {state: 'reported' as const, reportedOn: on} : {state: 'concluded' as const, document: null}
+  await assessments.change(work, row, {...changes, decisionId}, state, {after: {day: on}})
+}
+
+/**
+ * Records the letter that sent the results to the Department. @throws Refusal conflict when the governor has not seen
+ * them; invalid at `sentOn`
+ */
+export async function sendAssessment(
+  work: Work,
+  parts: Parts,
+  id: string,
+  {sentOn, sentLetter, version}: Sending,
+): Promise<void> {
+  const row = await assessments.held(work, id, 'keep', version)
+  if (row.reportedOn === null) throw conflict('assessment.problem.notReported')
+  if (sentOn > work.today) throw invalidField('sentOn', 'assessment.problem.future')
+  if (sentOn < row.reportedOn) throw invalidField('sentOn', 'assessment.problem.beforeReport', {day: row.reportedOn})
+  await assessments.change(work, row, {sentOn, sentLetter}, 'sent')
+  await keepIssued(work, parts, assessmentLetter, id, {on: sentOn})
+}

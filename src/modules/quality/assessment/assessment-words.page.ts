@@ -1,0 +1,60 @@
+// How all pages name assessments and scores.
+
+import type {Translate} from '#core'
+import type {Lang} from '#thai'
+import type {Edition, Scale} from '../standard/standard.ts'
+import {assessmentsAddress, isSelf} from './assessment.ts'
+import {externalKind} from './external-kind.ts'
+import {isLow, notApplicable} from './practice-score.ts'
+import type {AssessmentState, QualityAssessmentTable} from './tables.ts'
+
+export const kindWords = ({kind}: Pick<QualityAssessmentTable, 'kind'>, lang: Lang, t: Translate): string =>
+  isSelf({kind}) ? t('assessment.self') : (externalKind(kind)?.name[lang] ?? kind)
+
+export const assessmentName = (
+  row: Pick<QualityAssessmentTable, 'kind' | 'fiscalYear'>,
+  lang: Lang,
+  t: Translate,
+): string =>
+  t(isSelf(row) ? 'assessment.name' : 'assessment.nameBy', {kind: kindWords(row, lang, t), year: row.fiscalYear})
+
+const tones = {
+  preparing: 'info',
+  scoring: 'info',
+  answering: 'attention',
+  finalising: 'info',
+  concluded: 'attention',
+  proposed: 'attention',
+  reported: 'good',
+} as const satisfies Record<AssessmentState, string>
+
+export const assessmentBadge = ({state}: Pick<QualityAssessmentTable, 'state'>, t: Translate) => ({
+  tone: tones[state],
+  label: t(`assessment.state.${state}`),
+})
+
+/** A score for long lists: its number without words. */
+export const shortBadge = (score: string | null, scale: Scale, lang: Lang, t: Translate) => {
+  const badge = scoreBadge(score, scale, lang, t)
+  return score === null || score === notApplicable ? badge : {...badge, label: score}
+}
+
+/** A score with its words. */
+export function scoreBadge(score: string | null, scale: Scale, lang: Lang, t: Translate) {
+  if (score === null) return {tone: 'neutral', label: t('assessment.score.open')}
+  if (score === notApplicable) return {tone: 'neutral', label: t('assessment.score.na')}
+  const level = scale.levels.find((each) => String(each.score) === score)
+  const highest = Math.max(...scale.levels.map((each) => each.score))
+  const tone = isLow(score, scale) ? 'attention' : Number(score) === highest ? 'good' : 'neutral'
+  return {tone, label: `${score} ${level?.[lang] ?? ''}`.trim()}
+}
+
+export const scoreOptions = (scale: Scale, lang: Lang, t: Translate) => [
+  ...scale.levels.map((level) => ({value: String(level.score), label: `${level.score} ${level[lang]}`})),
+  ...(scale.notApplicable ? [{value: notApplicable, label: t('assessment.score.na')}] : []),
+]
+
+export const bandWords = ({conclusion}: Pick<QualityAssessmentTable, 'conclusion'>, {scale}: Edition, lang: Lang) =>
+  scale.conclusion.bands.find(({name}) => name === conclusion)?.[lang] ?? null
+
+export const aboveAssessments = (t: Translate) => [{label: t('assessment.many'), href: assessmentsAddress}]

@@ -1,0 +1,245 @@
+import {type Action, can} from '#core'
+import type {PageReader, PaperRef} from '#modules/audit'
+import {stateBadge as decisionBadge} from '#services/approvals'
+import type {TimelineEvent} from '#services/history'
+import {formatDay} from '#thai'
+import {confirmButton, type Panel} from '#web'
+import {stepRows} from '../cycle/cycle.page.ts'
+import {workOf} from '../cycle/step-work.ts'
+import type {CycleStepTable} from '../cycle/tables.ts'
+import {isPlanned, isStanding} from '../improvement/improvement.ts'
+import {actionRows} from '../improvement/improvement-rows.page.ts'
+import type {ImprovementActionTable} from '../improvement/tables.ts'
+import {notesAddress} from '../note/assessor-note.ts'
+import {sampleAddress} from '../sample/engagement-sample.ts'
+import {type Edition, standardsOn} from '../standard/standard.ts'
+import {
+  assessmentAddress,
+  awaitsSteps,
+  isAssessorsTurn,
+  isBeforeReport,
+  isCompleted,
+  isHeard,
+  isOpen,
+  isSelf,
+  mayReopen,
+} from './assessment.ts'
+import {aboveAssessments, assessmentBadge, assessmentName, bandWords} from './assessment-words.page.ts'
+import {lacksOf, practiceGroups, remarksOf} from './practice-rows.page.ts'
+import {concluded, lackForDraft} from './practice-score.ts'
+import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
+
+export type AssessmentRead = {
+  row: QualityAssessmentTable
+  by: Edition
+  scores: readonly PracticeScoreTable[]
+  /** Null for readers who see nothing but the assessment itself. */
+  steps: readonly CycleStepTable[] | null
+  /** All assessments of the unit, because a step may lead to another one; empty when no steps are shown. */
+  ofUnit: readonly QualityAssessmentTable[]
+  actions: readonly ImprovementActionTable[] | null
+  /** Improvements that earlier plans left open. */
+  earlier: readonly ImprovementActionTable[]
+  papers: PaperRef[]
+  panels: Panel[]
+  history: {events: TimelineEvent[]; all: string | null}
+}
+
+/** `/audit/quality/assessments/:id` */
+export function assessmentPage(read: AssessmentRead, reader: PageReader) {
+  const {row, by, scores, steps, ofUnit, actions, earlier, papers, panels, history} = read
+  const {ability, lang, t} = reader
+  const address = assessmentAddress(row.id)
+  const may = (action: Action<'QualityAssessment'>) => can(ability, action, 'QualityAssessment', row)
+  const name = assessmentName(row, lang, t)
+  return {
+    title: name,
+    crumbs: [...aboveAssessments(t), {label: name, href: null}],
+    badge: assessmentBadge(row, t),
+    lead: t(`assessment.lead.${leadOf(read, reader)}`),
+    guide: guideOf(read, reader),
+    ...deeds(read, reader),
+    replaced: replaced(row, by, reader),
+    lacks: may('score') ? lacksOf(read, t) : null,
+    remarks: remarksOf(read, may('answer'), t),
+    result: resultOf(row, by, scores, reader),
+    facts: factsOf(row, by, scores, reader),
+    groups: practiceGroups({row, by, scores}, {lang, t}),
+    steps:
+      steps &&
+      stepRows(
+        steps.filter(({doneOn}) => doneOn !== null || awaitsSteps(row)),
+        may('prepare') ? (step) => workOf(step, {kind: row.kind, rows: ofUnit}, lang, t) : null,
+        reader,
+      ),
+    addStep: steps && may('prepare') && !isCompleted(row) ? `${address}/steps/new` : null,
+    actions: actions && actionRows(actions, reader),
+    earlier: actionRows(earlier, reader),
+    papers: papers.map((paper) => ({...paper, badge: decisionBadge(paper.state, t)})),
+    panels,
+    history: history.events,
+    allHistory: history.all,
+  }
+}
+
+/** The reader's own next step if he has one, otherwise how the assessment stands. */
+function leadOf(read: AssessmentRead, {ability, t}: PageReader) {
+  const {row, steps, actions} = read
+  const may = (action: Action<'QualityAssessment'>) => can(ability, action, 'QualityAssessment', row)
+  if (row.state === 'preparing') return steps === null ? 'invited' : row.state
+  if (row.state === 'reported') {
+    const planned = (actions ?? []).every((each) => !isStanding(each) || isPlanned(each))
+    return planned || !actions?.some((each) => can(ability, 'plan', 'ImprovementAction', each)) ? row.state : 'toPlan'
+  }
+  if (!isOpen(row)) return row.state
+  if (!may('score')) return row.state === 'scoring' && !isSelf(row) ? 'watched' : row.state
+  if (lacksOf(read, t)) return row.state
+  if (!may('conclude')) return 'scored'
+  return isHeard(row) ? 'toConclude' : 'toHear'
+}
+
+/** Where an external assessor begins. The unit's own people have the preparation steps instead. */
+function guideOf({row, steps}: AssessmentRead, {t}: PageReader) {
+  if (steps !== null || isSelf(row) || !isAssessorsTurn(row.state)) return []
+  const way = (key: string, href: string) => ({
+    label: t(`assessment.guide.${key}`),
+    note: t(`assessment.guide.${key}Note`),
+    href,
+    tone: 'info',
+  })
+  return [way('sample', sampleAddress(row.id)), way('notes', notesAddress(row.id))]
+}
+
+/** What this reader may do next, the main thing first: an address or a button for each, null for what he may not do. */
+function deeds(read: AssessmentRead, {ability, t}: PageReader) {
+  const {row, scores} = read
+  const address = assessmentAddress(row.id)
+  const may = (action: Action<'QualityAssessment'>) => can(ability, action, 'QualityAssessment', row)
+  const open = isOpen(row)
+  const {version} = row
+  const scored = !scores.some((each) => lackForDraft(each, read.by.scale))
+  const complete = lacksOf(read, t) === null
+  const confirm = (verb: string, path: string, danger?: true) =>
+    confirmButton(
+      {
+        action: `${address}/${path}`,
+        label: t(`assessment.deed.${verb}`),
+        what: t(`assessment.deed.${verb}What`),
+        version,
+        ...(danger ? {danger} : {}),
+      },
+      t,
+    )
+  return {
+    start: row.state === 'preparing' && may('keep') ? confirm('start', 'start') : null,
+    score: open && may('score') ? `${address}/scores` : null,
+    complete,
+    conclude: open && isHeard(row) && may('conclude') ? `${address}/conclusion` : null,
+    sendDraft:
+      row.state === 'scoring' && !isSelf(row) && row.onPaper === 0 && scored && may('conclude')
+        ? confirm('sendDraft', 'draft')
+        : null,
+    returnAnswers: row.state === 'answering' && may('answer') ? confirm('returnAnswers', 'answers') : null,
+    propose: row.state === 'concluded' && may('propose') ? `${address}/proposal` : null,
+    reopen: mayReopen(row) && may('conclude') ? confirm('reopen', 'reopening') : null,
+    print: isCompleted(row) ? `${address}/print` : null,
+    menu: [
+      ...(row.reportedOn !== null && !isSelf(row)
+        ? [{label: t('assessment.report.letter'), icon: 'mail', href: `${address}/letter`}]
+        : []),
+      ...(row.reportedOn !== null && !isSelf(row) && may('keep')
+        ? [{label: t('assessment.sendingForm.title'), icon: 'pencil', href: `${address}/sending`}]
+        : []),
+      ...(isBeforeReport(row) && !isCompleted(row) && may('keep')
+        ? [{label: t('assessment.giveUp.title'), icon: 'trash', href: `${address}/removal`}]
+        : []),
+    ],
+  }
+}
+
+/**
+ * Offers the edition that has come into force while the assessment uses an older one. It may also keep the older one.
+ */
+export function replaced(
+  row: QualityAssessmentTable,
+  by: Edition,
+  {ability, lang, today, t}: PageReader,
+  next = standardsOn(today),
+) {
+  if (!isOpen(row) || next.edition === row.edition) return null
+  const names = {old: by.name[lang], now: next.name[lang]}
+  return {
+    callout: {
+      tone: 'attention',
+      title: t('assessment.replaced.title', names),
+      text: t('assessment.replaced.text', names),
+      items: [],
+    },
+    adopt: can(ability, 'keep', 'QualityAssessment', row)
+      ? confirmButton(
+          {
+            action: `${assessmentAddress(row.id)}/edition`,
+            label: t('assessment.replaced.adopt'),
+            what: t('assessment.replaced.what', names),
+            version: row.version,
+          },
+          t,
+        )
+      : null,
+  }
+}
+
+/** The conclusion by the scale's rule; before there is one, what the scores so far would lead to. */
+function resultOf(
+  row: QualityAssessmentTable,
+  by: Edition,
+  scores: readonly PracticeScoreTable[],
+  {lang, t}: PageReader,
+) {
+  const result = concluded(scores, by.scale)
+  if (!result) return null
+  const scored = scores.filter(({score}) => score !== null).length
+  const values = {percent: result.percent.toFixed(1), band: result.band[lang], scored, of: scores.length}
+  return {
+    band: row.conclusion ? bandWords(row, by, lang) : null,
+    text: t(row.conclusion ? 'assessment.result' : 'assessment.soFar', values),
+    percent: result.percent,
+    certainty: by.scale.certainty === 'confirmed' ? null : t('assessment.scaleNote'),
+    summary: row.summary,
+  }
+}
+
+function factsOf(
+  row: QualityAssessmentTable,
+  by: Edition,
+  scores: readonly PracticeScoreTable[],
+  {lang, t}: PageReader,
+) {
+  const fact = (label: string, value: string | null, note: string | null = null) => ({
+    label: t(`assessment.fact.${label}`),
+    value,
+    href: null,
+    note,
+  })
+  const day = (value: string | null) => (value === null ? null : formatDay(value, lang, 'long'))
+  return [
+    fact('edition', by.name[lang]),
+    ...(row.form ? [fact('form', t(`assessment.form.${row.form}`))] : []),
+    ...(row.dueOn ? [fact('dueOn', day(row.dueOn))] : []),
+    ...(row.state === 'preparing' ? [] : [fact('startsOn', day(row.startsOn))]),
+    fact('completedOn', day(row.completedOn)),
+    ...(scores.length > 0
+      ? [
+          fact(
+            'scored',
+            t('annualReport.of', {count: scores.filter(({score}) => score !== null).length, of: scores.length}),
+          ),
+        ]
+      : []),
+    ...(row.onPaper ? [fact('onPaper', t('assessment.onPaper'))] : []),
+    ...(isCompleted(row)
+      ? [fact('improvementPlanOn', day(row.improvementPlanOn)), fact('reportedOn', day(row.reportedOn))]
+      : []),
+    ...(row.sentOn ? [fact('sentOn', day(row.sentOn), row.sentLetter)] : []),
+  ]
+}

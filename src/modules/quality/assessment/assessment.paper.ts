@@ -1,0 +1,36 @@
+// The report of an assessment on its way to the governor.
+
+import type {Reader} from '#core'
+import {auditUnitNames, memorandum, throughDeputy, toGovernor} from '#modules/audit'
+import type {Paper, PaperDocument, PaperKind} from '#services/approvals'
+import {assessmentById} from './assessment.store.ts'
+import {assessmentAddress, assessmentMatter, assessmentSubject} from './assessment.ts'
+import {assessmentTitle} from './assessment-document.ts'
+import {contentNow} from './assessment-letter.paper.ts'
+import {assessmentEnded} from './assessment-report.actions.ts'
+
+export const assessmentSheet = memorandum({
+  matter: assessmentMatter,
+  subject: assessmentSubject,
+  back: assessmentAddress,
+  draw: async (db, id) => contentNow(db, await assessmentById(db, id)),
+})
+
+export const assessmentPaper: PaperKind = {
+  label: 'assessment.report.one',
+  subject: assessmentSubject,
+  routes: [toGovernor, throughDeputy],
+  href: assessmentAddress,
+  draw: drawAssessment,
+  printed: assessmentSheet,
+  ended: assessmentEnded,
+}
+
+/** Draws the report as it was proposed; null before that. */
+async function drawAssessment(db: Reader, id: string): Promise<Paper | null> {
+  const row = await assessmentById(db, id)
+  if (!row?.document) return null
+  const unitName = (await auditUnitNames(db, [row.unitId])).get(row.unitId) ?? ''
+  const document = JSON.parse(row.document) as PaperDocument
+  return {unitId: row.unitId, unitName, title: assessmentTitle(row), amount: null, asks: 'information', document}
+}

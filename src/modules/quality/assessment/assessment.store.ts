@@ -1,0 +1,100 @@
+import {type Ability, noun, type Reader} from '#core'
+import {assessmentAddress, assessmentSubject, selfKind} from './assessment.ts'
+import type {QualityAssessmentTable} from './tables.ts'
+
+/** What the trail tells of an assessment, and of the rows that belong to it. */
+export const toldOf = {subject: assessmentSubject, event: 'quality.assessment'} as const
+
+export const assessments = noun('qualityAssessment', {
+  ...toldOf,
+  // external assessors find only their own notes in the trail
+  toldTo: 'inspect',
+  name: 'fiscalYear',
+  page: {
+    label: 'quality.record.assessment',
+    words: 'assessment',
+    table: 'quality_assessment',
+    href: assessmentAddress,
+    confidential: true,
+    // these events are too many for the assessment's own page
+    routine: ['quality.assessment.scored', 'quality.assessment.step-changed'],
+  },
+  as: {sentLetter: 'letter'},
+  // the type of an event says the state; `document` is the report as it went up; a conclusion is told in words
+  untold: ['kind', 'onPaper', 'state', 'document', 'conclusion'],
+})
+
+/** The latest year comes first. */
+export const visibleAssessments = (db: Reader, ability: Ability): Promise<QualityAssessmentTable[]> =>
+  assessments.all(db, ability).orderBy('fiscalYear', 'desc').orderBy('id', 'desc').execute()
+
+/** For drawing its report, whoever asks. */
+export const assessmentById = (db: Reader, id: string): Promise<QualityAssessmentTable | undefined> =>
+  db.selectFrom('qualityAssessment').selectAll().where('id', '=', id).executeTakeFirst()
+
+/** All assessments of an audit unit, whoever asks. The latest year comes first. */
+export const assessmentsOf = (db: Reader, unitId: string): Promise<QualityAssessmentTable[]> =>
+  db
+    .selectFrom('qualityAssessment')
+    .selectAll()
+    .where('unitId', '=', unitId)
+    .orderBy('fiscalYear', 'desc')
+    .orderBy('id', 'desc')
+    .execute()
+
+/** The latest self-assessment that the unit completed by this edition. */
+export const latestSelfAssessment = (
+  db: Reader,
+  unitId: string,
+  edition: string,
+): Promise<QualityAssessmentTable | undefined> =>
+  db
+    .selectFrom('qualityAssessment')
+    .selectAll()
+    .where('unitId', '=', unitId)
+    .where('kind', '=', selfKind)
+    .where('edition', '=', edition)
+    .where('completedOn', 'is not', null)
+    .orderBy('fiscalYear', 'desc')
+    .limit(1)
+    .executeTakeFirst()
+
+/** How many drafts of assessors wait for an answer from these units. */
+export async function countToAnswer(db: Reader, unitIds: readonly string[]): Promise<number> {
+  if (unitIds.length === 0) return 0
+  const {count} = await db
+    .selectFrom('qualityAssessment')
+    .select(({fn}) => fn.countAll<number>().as('count'))
+    .where('unitId', 'in', [...unitIds])
+    .where('state', '=', 'answering')
+    .executeTakeFirstOrThrow()
+  return Number(count)
+}
+
+/**
+ * What the heads of these units have to do next: conclude a self-assessment that is fully scored, or report a result.
+ */
+export async function awaitingHead(
+  db: Reader,
+  unitIds: readonly string[],
+): Promise<Pick<QualityAssessmentTable, 'id' | 'state'>[]> {
+  if (unitIds.length === 0) return []
+  const of = db
+    .selectFrom('qualityAssessment')
+    .select(['id', 'state'])
+    .where('unitId', 'in', [...unitIds])
+  const unscored = db.selectFrom('practiceScore').select('assessmentId').where('score', 'is', null)
+  const scored = of.where('kind', '=', selfKind).where('state', '=', 'scoring').where('id', 'not in', unscored)
+  return [...(await scored.execute()), ...(await of.where('state', '=', 'concluded').execute())]
+}
+
+/** The assessed unit of each assessment, by the assessment's id. */
+export async function unitsAssessed(db: Reader, ids: readonly string[]): Promise<Map<string, string>> {
+  if (ids.length === 0) return new Map()
+  const rows = await db
+    .selectFrom('qualityAssessment')
+    .select(['id', 'unitId'])
+    .where('id', 'in', [...ids])
+    .execute()
+  return new Map(rows.map(({id, unitId}) => [id, unitId]))
+}

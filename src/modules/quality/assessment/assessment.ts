@@ -1,0 +1,89 @@
+// An assessment of the audit unit's quality: the unit's own every year, and an external one at least every five years.
+import {z} from 'zod'
+import {type Day, fiscalYearOf} from '#thai'
+import {alsoBetween, choice, optionalThaiDate, problemAt, requiredText, thaiDate, wholeNumber} from '#web/fields'
+import {externalKinds} from './external-kind.ts'
+import type {AssessmentState, QualityAssessmentTable} from './tables.ts'
+
+export const assessmentMatter = 'quality-assessment'
+
+export const assessmentSubject = 'QualityAssessment'
+export const assessmentsAddress = '/audit/quality/assessments'
+export const assessmentAddress = (id: string): string => `${assessmentsAddress}/${id}`
+export const externalAddress = '/audit/quality/external-assessments'
+
+export const selfKind = 'self'
+
+type Row = Pick<QualityAssessmentTable, 'kind' | 'onPaper' | 'state'>
+
+export const isSelf = ({kind}: Pick<QualityAssessmentTable, 'kind'>): boolean => kind === selfKind
+
+/** Whether scores may be written. */
+export const isOpen = ({state}: Pick<Row, 'state'>): boolean => state === 'scoring' || state === 'finalising'
+
+/** Whether it is the assessors' turn: to prepare themselves, to score or to conclude. */
+export const isAssessorsTurn = (state: AssessmentState): boolean =>
+  state === 'preparing' || state === 'scoring' || state === 'finalising'
+
+/** Assessors who work in the program hear the audit unit before they conclude; the others have heard it on paper. */
+export const isHeard = (row: Row): boolean => isSelf(row) || row.onPaper === 1 || row.state === 'finalising'
+
+/** Whether nothing of it has left the unit yet, so that it may still be given up or reopened. */
+export const isBeforeReport = ({state}: Pick<Row, 'state'>): boolean => state !== 'proposed' && state !== 'reported'
+
+/** Whether it was made on paper in a year that is over: then the governor may have seen its report on paper too. */
+export const isOfPast = ({onPaper, fiscalYear}: Pick<QualityAssessmentTable, 'onPaper' | 'fiscalYear'>, today: Day) =>
+  onPaper === 1 && fiscalYear < fiscalYearOf(today)
+
+/**
+ * Once the governor has seen the report in the program, it stays as it is. What was entered from paper may be
+ * corrected.
+ */
+export const mayReopen = ({state, decisionId}: Pick<QualityAssessmentTable, 'state' | 'decisionId'>): boolean =>
+  state === 'concluded' || (state === 'reported' && decisionId === null)
+
+export const isCompleted = ({completedOn}: Pick<QualityAssessmentTable, 'completedOn'>): boolean => completedOn !== null
+
+/** Steps remain until the assessment is completed; on paper even longer, because the certificate comes later. */
+export const awaitsSteps = (row: Pick<QualityAssessmentTable, 'completedOn' | 'onPaper'>): boolean =>
+  !isCompleted(row) || row.onPaper === 1
+
+export const forms = ['full', 'validated-self-assessment'] as const
+
+const version = z.coerce.number().int().catch(0)
+const year = () => wholeNumber(2550, 2650)
+
+export const newSelfAssessment = z.object({year: year()})
+
+export const newExternalAssessment = z.object({
+  kind: choice(externalKinds.map(({kind}) => kind)),
+  form: choice(forms),
+  year: year(),
+  dueOn: thaiDate(),
+})
+
+/**
+ * `completedOn`: the day on the assessors' paper, or else today. `improvementPlanOn` and `reportedOn`: for a plan that
+ * was made, and a report that the governor saw, on paper.
+ */
+export const conclusionText = alsoBetween(
+  z.object({
+    summary: requiredText(8000),
+    completedOn: thaiDate(),
+    improvementPlanOn: optionalThaiDate(),
+    reportedOn: optionalThaiDate(),
+    version,
+  }),
+  ({completedOn, ...after}) =>
+    (['improvementPlanOn', 'reportedOn'] as const).flatMap((field) => {
+      const day = after[field]
+      return completedOn && day && day < completedOn ? [problemAt(field, 'assessment.problem.beforeCompleted')] : []
+    }),
+)
+export const sending = z.object({sentOn: thaiDate(), sentLetter: requiredText(255), version})
+export const givenUp = z.object({reason: requiredText(2000), version})
+
+export type NewExternalAssessment = z.output<typeof newExternalAssessment>
+export type ConclusionText = z.output<typeof conclusionText>
+export type Sending = z.output<typeof sending>
+export type GivenUp = z.output<typeof givenUp>

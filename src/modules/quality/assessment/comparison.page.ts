@@ -1,0 +1,91 @@
+// Assessments side by side: what each standard reached in the latest ones.
+import type {PageReader} from '#modules/audit'
+import {type Edition, edition} from '../standard/standard.ts'
+import {assessmentAddress, assessmentsAddress, isSelf} from './assessment.ts'
+import {aboveAssessments, assessmentName, bandWords} from './assessment-words.page.ts'
+import {concluded, type Standing, standingsOf} from './practice-score.ts'
+import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
+
+/** How many assessments fit side by side. */
+export const mostCompared = 5
+
+export const comparisons = ['all', 'external', 'self'] as const
+export type Comparison = (typeof comparisons)[number]
+
+/** The latest completed assessments of the chosen kind, oldest first. */
+export const compared = (rows: readonly QualityAssessmentTable[], which: Comparison) =>
+  rows
+    .filter(({completedOn}) => completedOn !== null)
+    .filter((row) => which === 'all' || isSelf(row) === (which === 'self'))
+    .toSorted((a, b) => a.fiscalYear - b.fiscalYear || ((a.completedOn ?? '') < (b.completedOn ?? '') ? -1 : 1))
+    .slice(-mostCompared)
+
+/**
+ * What a standard of edition `by` reached in an assessment by edition `theirs`: the average of the standards that the
+ * crosswalk gives for it, or null when nothing was scored.
+ */
+function standingIn(standings: Map<string, Standing>, code: string, by: Edition, theirs: Edition): number | null {
+  if (theirs.edition === by.edition) return standings.get(code)?.average ?? null
+  const asked =
+    by.comparedWith === theirs.edition ? (by.standards.find((each) => each.code === code)?.crosswalk ?? []) : []
+  const same =
+    theirs.comparedWith === by.edition ? theirs.standards.filter((each) => each.crosswalk.includes(code)) : []
+  const codes = [...asked, ...same.map((each) => each.code)]
+  const found = (codes.length > 0 ? codes : [code]).map((each) => standings.get(each)?.average ?? null)
+  const some = found.filter((each) => each !== null)
+  return some.length === 0 ? null : some.reduce((sum, each) => sum + each, 0) / some.length
+}
+
+type Read = {rows: readonly QualityAssessmentTable[]; scores: readonly PracticeScoreTable[]; which: Comparison}
+
+/** `/audit/quality/assessments/comparison` */
+export function comparisonPage({rows, scores, which}: Read, {lang, t}: PageReader) {
+  const latest = rows.at(-1)
+  const by = latest ? edition(latest.edition) : null
+  const columns = rows.map((row) => {
+    const own = scores.filter(({assessmentId}) => assessmentId === row.id)
+    const theirs = edition(row.edition)
+    return {row, theirs, standings: standingsOf(own), result: concluded(own, theirs.scale)}
+  })
+  return {
+    title: t('assessment.comparison.title'),
+    crumbs: [...aboveAssessments(t), {label: t('assessment.comparison.title'), href: null}],
+    lead: t('assessment.comparison.lead'),
+    tabsLabel: t('assessment.comparison.title'),
+    tabs: comparisons.map((each) => ({
+      label: t(`assessment.comparison.${each}`),
+      href: `${assessmentsAddress}/comparison?which=${each}`,
+      current: each === which,
+    })),
+    columns: columns.map(({row, theirs, result}) => ({
+      name: assessmentName(row, lang, t),
+      href: assessmentAddress(row.id),
+      conclusion: bandWords(row, theirs, lang),
+      percent: result?.percent.toFixed(1) ?? null,
+    })),
+    items: (by?.standards ?? []).map((standard) => {
+      const averages = columns.map(({standings, theirs}) =>
+        by ? standingIn(standings, standard.code, by, theirs) : null,
+      )
+      return {
+        code: standard.code,
+        name: standard[lang],
+        cells: averages.map((average, at) => ({
+          column: columns[at] ? assessmentName(columns[at].row, lang, t) : '',
+          text: average?.toFixed(1) ?? null,
+          change: changeOf(averages, at),
+        })),
+      }
+    }),
+    empty: {why: t('assessment.comparison.none'), todo: null, action: null},
+  }
+}
+
+/** The change since the assessment before, as a sign that is readable without colour. */
+function changeOf(averages: readonly (number | null)[], at: number): string | null {
+  const [before, now] = [at > 0 ? averages[at - 1] : null, averages[at]]
+  if (before === null || before === undefined || now === null || now === undefined) return null
+  const by = now - before
+  if (Math.abs(by) < 0.05) return null
+  return `${by > 0 ? '▲' : '▼'} ${Math.abs(by).toFixed(1)}`
+}

@@ -1,0 +1,102 @@
+// The practices of an assessment, grouped by standard, for the assessment's page.
+
+import type {Translate} from '#core'
+import type {Lang} from '#thai'
+import type {Edition} from '../standard/standard.ts'
+import {assessmentAddress, isHeard, isOpen, isSelf} from './assessment.ts'
+import {shortBadge} from './assessment-words.page.ts'
+import {highestOf, isLow, type Lack, lackForDraft, lackOf, practicesOf, standingsOf} from './practice-score.ts'
+import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
+
+export const practiceAddress = (id: string, code: string): string => `${assessmentAddress(id)}/practices/${code}`
+
+type Read = {row: QualityAssessmentTable; by: Edition; scores: readonly PracticeScoreTable[]}
+type Words = {lang: Lang; t: Translate}
+
+export function practiceGroups({row, by, scores}: Read, {lang, t}: Words) {
+  const found = new Map(scores.map((each) => [each.practice, each]))
+  const standings = standingsOf(scores)
+  const practices = Map.groupBy(practicesOf(by), ({standard}) => standard.group)
+  return by.groups.flatMap((group) => {
+    const items = (practices.get(group.code) ?? []).flatMap(({standard, practice}) => {
+      const score = found.get(practice.code)
+      if (!score) return []
+      return [
+        {
+          code: practice.code,
+          name: practice[lang],
+          standard: standard[lang],
+          href: practiceAddress(row.id, practice.code),
+          badge: shortBadge(score.score, by.scale, lang, t),
+          score: score.score,
+          note: score.gap,
+        },
+      ]
+    })
+    if (items.length === 0) return []
+    const averages = by.standards
+      .filter((standard) => standard.group === group.code)
+      .map(({code}) => standings.get(code)?.average ?? null)
+      .filter((each) => each !== null)
+    const average = averages.length === 0 ? null : averages.reduce((sum, each) => sum + each, 0) / averages.length
+    const width = average === null ? 0 : Math.round((average * 100) / highestOf(by.scale))
+    return [{code: group.code, name: group[lang], average: average?.toFixed(1) ?? null, width, items}]
+  })
+}
+
+/** How many are listed at most. */
+const most = 10
+
+/** What still prevents the draft from going out, or else the conclusion, with a link to each practice. */
+export function lacksOf({row, by, scores}: Read, t: Translate) {
+  if (!isOpen(row)) return null
+  const lacking = (of: (score: PracticeScoreTable) => Lack | null) =>
+    practicesOf(by).flatMap(({practice}) => {
+      const score = scores.find((each) => each.practice === practice.code)
+      const lack = score ? of(score) : null
+      return lack ? [{practice: practice.code, lack}] : []
+    })
+  const forDraft = isHeard(row) ? [] : lacking((score) => lackForDraft(score, by.scale))
+  const lacks = forDraft.length > 0 ? forDraft : lacking((score) => lackOf(score, by.scale, row.onPaper === 0))
+  if (lacks.length === 0) return null
+  const words = (lack: Lack, code: string) =>
+    t(`assessment.lack.${lack === 'remedy' && !isSelf(row) ? 'gap' : lack}`, {code})
+  return {
+    tone: 'info',
+    title: t(forDraft.length > 0 ? 'assessment.lacksForDraft' : 'assessment.lacks', {count: lacks.length}),
+    text: lacks.length > most ? t('assessment.lacksFirst', {count: most}) : null,
+    items: lacks
+      .slice(0, most)
+      .map(({practice, lack}) => ({text: words(lack, practice), href: `${practiceAddress(row.id, practice)}/edit`})),
+  }
+}
+
+/**
+ * While the audit unit has the draft: the gaps found by the assessors, which it may want to answer. After that: its
+ * answers.
+ */
+export function remarksOf({row, by, scores}: Read, mayAnswer: boolean, t: Translate) {
+  if (row.state !== 'answering' && row.state !== 'finalising') return null
+  const said = row.state === 'answering' ? 'gap' : 'answer'
+  const items = practicesOf(by).flatMap(({practice: {code}}) => {
+    const score = scores.find(({practice}) => practice === code)
+    // drafts of earlier versions went out with low scores alone
+    const low = score && said === 'gap' && isLow(score.score, by.scale)
+    const words = score?.[said] ?? (low ? t('assessment.remark.low', {score: score.score ?? ''}) : null)
+    if (!score || !words) return []
+    const answered = said === 'gap' && score.answer !== null
+    const href = practiceAddress(row.id, code)
+    return [
+      {
+        text: t(answered ? 'assessment.remark.answered' : 'assessment.remark.one', {code, words}),
+        href: said === 'gap' && mayAnswer ? `${href}/answer` : href,
+      },
+    ]
+  })
+  return {
+    tone: 'info',
+    title: t(`assessment.remark.${items.length > 0 ? said : `${said}None`}`, {count: items.length}),
+    text: null,
+    items,
+  }
+}

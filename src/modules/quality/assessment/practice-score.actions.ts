@@ -1,0 +1,113 @@
+import {assertUnchanged, differs, type Work} from '#core'
+import {conflict, invalid, notFound, type Problem, Refusal} from '#lib'
+import {edition} from '../standard/standard.ts'
+import {assessments} from './assessment.store.ts'
+import {isOpen} from './assessment.ts'
+import {keepDraftScores, scores, scoresOfAssessments} from './practice-score.store.ts'
+import {lackForDraft, type PracticeText, practicesOf, seenOf} from './practice-score.ts'
+import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
+
+/**
+ * Locks an assessment that is being scored. @throws Refusal not-found; forbidden; conflict when nothing is being scored
+ */
+async function scoring(work: Work, id: string): Promise<QualityAssessmentTable> {
+  const row = await assessments.held(work, id, 'score', null)
+  if (!isOpen(row)) throw conflict('assessment.problem.notScoring')
+  return row
+}
+
+const by = ({now, actor}: Work) => ({recordedAt: now, recordedByName: actor.name})
+
+/** What was found about a practice, locked with its assessment. @throws Refusal not-found; conflict */
+async function found(work: Work, id: string, practice: string, version: number): Promise<PracticeScoreTable> {
+  const row = (await scoresOfAssessments(work.db, [id])).find((each) => each.practice === practice)
+  if (!row) throw notFound()
+  assertUnchanged(row, version)
+  return row
+}
+
+export async function writePractice(work: Work, id: string, practice: string, text: PracticeText): Promise<void> {
+  await scoring(work, id)
+  const {version, ...given} = text
+  const row = await found(work, id, practice, version)
+  await scores.change(work, row, {...given, ...by(work)}, 'scored')
+}
+
+/** A line of the score table as it was typed; `seen` identifies what it showed before (see `seenOf`). */
+export type ScoreLine = {practice: string; score: string | null; reason: string | null; seen: string}
+
+const lineOf = ({practice, score, reason}: Omit<ScoreLine, 'seen'>) =>
+  `${practice}: ${score ?? '-'}${reason === null ? '' : ` (${reason})`}`
+
+/**
+ * Writes many scores at once, but only those that were changed. @throws Refusal invalid at each line that somebody else
+ * changed meanwhile
+ */
+export async function writeScores(work: Work, id: string, lines: readonly ScoreLine[]): Promise<void> {
+  const assessment = await scoring(work, id)
+  const rows = new Map((await scoresOfAssessments(work.db, [id])).map((row) => [row.practice, row]))
+  const problems: Problem[] = []
+  const [before, after]: [string[], string[]] = [[], []]
+  for (const {practice, seen, ...given} of lines) {
+    const row = rows.get(practice)
+    const version = Number.parseInt(seen, 10)
+    if (!row || !differs(row, given) || seenOf({...given, version}) === seen) continue
+    if (row.version !== version) {
+      const values = {score: row.score ?? '-', name: row.recordedByName}
+      problems.push({field: `score-${practice}`, message: {key: 'assessment.problem.scoredMeanwhile', values}})
+      continue
+    }
+    await scores.update(work, row, {...given, ...by(work)})
+    before.push(lineOf(row))
+    after.push(lineOf({practice, ...given}))
+  }
+  if (problems.length > 0) throw invalid(problems)
+  if (after.length > 0) assessments.tell(work, assessment, 'scored', {before: {scores: before}, after: {scores: after}})
+}
+
+/**
+ * Sends the draft to the audit unit for its answers.
+ * @throws Refusal conflict when a score is missing, or the gap of a low one
+ */
+export async function sendDraft(work: Work, id: string, version: number): Promise<void> {
+  const row = await assessments.held(work, id, 'conclude', version)
+  if (row.state !== 'scoring' || row.kind === 'self') throw conflict('assessment.problem.state')
+  const rows = await scoresOfAssessments(work.db, [id])
+  if (rows.some(({score}) => score === null)) throw conflict('assessment.problem.incomplete')
+  const {scale} = edition(row.edition)
+  const codes = rows.filter((each) => lackForDraft(each, scale)).map(({practice}) => practice)
+  if (codes.length > 0)
+    throw new Refusal('conflict', {key: 'assessment.problem.lowWithoutGap', values: {codes: codes.sort().join(', ')}})
+  await keepDraftScores(work.db, id)
+  await assessments.change(work, row, {state: 'answering'}, 'draft-sent')
+}
+
+async function answering(work: Work, id: string): Promise<QualityAssessmentTable> {
+  const row = await assessments.held(work, id, 'answer', null)
+  if (row.state !== 'answering') throw conflict('assessment.problem.notAnswering')
+  return row
+}
+
+export async function answerPractice(
+  work: Work,
+  id: string,
+  practice: string,
+  {answer, version}: {answer: string | null; version: number},
+): Promise<void> {
+  await answering(work, id)
+  const row = await found(work, id, practice, version)
+  await scores.change(work, row, {answer, answeredByName: answer && work.actor.name}, 'answered')
+}
+
+/** Returns the draft to the assessors. Whatever was not answered counts as accepted. */
+export async function returnAnswers(work: Work, id: string): Promise<void> {
+  const row = await answering(work, id)
+  await assessments.change(work, row, {state: 'finalising'}, 'answers-returned')
+}
+
+/** The practice at this address, in the words of the assessment's edition. @throws Refusal not-found */
+export function practiceOf({edition: id}: QualityAssessmentTable, code: string) {
+  const found = practicesOf(edition(id)).find(({practice}) => practice.code === code)
+  if (!found) throw notFound()
+  return found
+}

@@ -1,0 +1,146 @@
+import {type Action, can, type Translate} from '#core'
+import type {PageReader} from '#modules/audit'
+import type {Lang} from '#thai'
+import {type FieldDefinition, formPage, type Given, type Panel} from '#web'
+import {actionRows} from '../improvement/improvement-rows.page.ts'
+import type {ImprovementActionTable} from '../improvement/tables.ts'
+import {type ShownRead, shownEvidence} from '../readiness/shown-evidence.page.ts'
+import type {Edition} from '../standard/standard.ts'
+import {assessmentAddress, isOpen, isSelf} from './assessment.ts'
+import {aboveAssessments, assessmentName, scoreBadge, scoreOptions} from './assessment-words.page.ts'
+import {practiceAddress} from './practice-rows.page.ts'
+import {type Practised, practicesOf} from './practice-score.ts'
+import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
+
+export const texts = ['reason', 'evidence', 'gap', 'remedy'] as const
+
+export type PracticeRead = {
+  row: QualityAssessmentTable
+  by: Edition
+  of: Practised
+  score: PracticeScoreTable
+  /** The same practice in earlier assessments, latest first. */
+  before: readonly {row: QualityAssessmentTable; score: PracticeScoreTable}[]
+  earlier: readonly ImprovementActionTable[]
+  /** What the records showed of its standard on the day it was scored, and what they show today. */
+  shown: ShownRead
+  panels: readonly Panel[]
+}
+
+const label = (row: QualityAssessmentTable, part: string) =>
+  `assessment.part.${isSelf(row) ? 'self' : 'external'}.${part}`
+
+export const aboveAssessment = (row: QualityAssessmentTable, lang: Lang, t: Translate) => [
+  ...aboveAssessments(t),
+  {label: assessmentName(row, lang, t), href: assessmentAddress(row.id)},
+]
+
+/** Links to the practices before and after this one, in the edition's order. */
+function neighbours(row: QualityAssessmentTable, by: Edition, code: string) {
+  const codes = practicesOf(by).map(({practice}) => practice.code)
+  const at = codes.indexOf(code)
+  const link = (other: string | undefined) => (other ? practiceAddress(row.id, other) : null)
+  return {previous: link(at > 0 ? codes[at - 1] : undefined), next: link(codes[at + 1])}
+}
+
+/** `/audit/quality/assessments/:id/practices/:practice` */
+export function practicePage({row, by, of, score, before, earlier, shown, panels}: PracticeRead, reader: PageReader) {
+  const {ability, lang, t} = reader
+  const {standard, practice} = of
+  const address = practiceAddress(row.id, practice.code)
+  const may = (action: Action<'QualityAssessment'>) => can(ability, action, 'QualityAssessment', row)
+  return {
+    title: `${practice.code} ${practice[lang]}`,
+    crumbs: [...aboveAssessment(row, lang, t), {label: practice.code, href: null}],
+    lead: t('assessment.ofStandard', {code: standard.code, name: standard[lang]}),
+    badge: scoreBadge(score.score, by.scale, lang, t),
+    draft:
+      score.draftScore !== null && score.draftScore !== score.score
+        ? t('assessment.draftWas', {score: scoreBadge(score.draftScore, by.scale, lang, t).label})
+        : null,
+    edit: isOpen(row) && may('score') ? `${address}/edit` : null,
+    answer: row.state === 'answering' && may('answer') ? `${address}/answer` : null,
+    parts: [
+      ...texts.map((part) => ({id: part, label: t(label(row, part)), text: score[part]})),
+      ...(isSelf(row) ? [] : [{id: 'answer', label: t('assessment.part.answer'), text: score.answer}]),
+    ],
+    before: before.map((each) => ({
+      name: assessmentName(each.row, lang, t),
+      href: practiceAddress(each.row.id, practice.code),
+      badge: scoreBadge(each.score.score, by.scale, lang, t),
+    })),
+    earlier: actionRows(earlier, reader),
+    evidence: shownEvidence(standard, shown, reader),
+    panels,
+    ...neighbours(row, by, practice.code),
+  }
+}
+
+/** Says which fields the form accepts empty, although the conclusion needs them. */
+function helpOf({onPaper}: QualityAssessmentTable, name: (typeof texts)[number]): {help?: string} {
+  if (name === 'gap' || name === 'remedy') return {help: 'assessment.lowHelp'}
+  return name === 'reason' && onPaper === 0 ? {help: 'assessment.reasonHelp'} : {}
+}
+
+const area = (row: QualityAssessmentTable, name: (typeof texts)[number]): FieldDefinition => ({
+  name,
+  kind: 'textarea',
+  label: label(row, name),
+  optional: true,
+  max: 8000,
+  rows: 4,
+  ...helpOf(row, name),
+})
+
+/** After saving, the next practice without a score is shown. */
+export function practiceForm({row, by, of, score, shown}: PracticeRead, given: Given, reader: PageReader) {
+  const {lang, t} = reader
+  const {standard, practice} = of
+  const address = practiceAddress(row.id, practice.code)
+  const title = `${practice.code} ${practice[lang]}`
+  const page = formPage(
+    {
+      title,
+      lead: t('assessment.ofStandard', {code: standard.code, name: standard[lang]}),
+      verb: t('assessment.saveAndNext'),
+      above: aboveAssessment(row, lang, t),
+      action: `${address}/edit`,
+      back: address,
+      version: score.version,
+    },
+    [
+      {
+        name: 'score',
+        kind: 'radios',
+        label: 'assessment.score.title',
+        help: 'assessment.scoreHelp',
+        optional: true,
+        options: scoreOptions(by.scale, lang, t),
+      },
+      ...texts.map((part) => area(row, part)),
+    ],
+    given,
+    t,
+    {score: score.score ?? '', ...Object.fromEntries(texts.map((part) => [part, score[part] ?? '']))},
+  )
+  return {...page, evidence: shownEvidence(standard, shown, reader)}
+}
+
+export function answerForm({row, of, score}: PracticeRead, given: Given, {lang, t}: PageReader) {
+  const address = practiceAddress(row.id, of.practice.code)
+  return formPage(
+    {
+      title: t('assessment.answer.title', {code: of.practice.code}),
+      lead: [score.reason, score.gap, score.remedy].filter(Boolean).join(' · ') || of.practice[lang],
+      verb: t('form.save'),
+      above: aboveAssessment(row, lang, t),
+      action: `${address}/answer`,
+      back: address,
+      version: score.version,
+    },
+    [{name: 'answer', kind: 'textarea', label: 'assessment.part.answer', optional: true, max: 8000, rows: 6}],
+    given,
+    t,
+    {answer: score.answer ?? ''},
+  )
+}

@@ -1,0 +1,186 @@
+import {z} from 'zod'
+import {can, inWork, type Parts} from '#core'
+import {conflict, forbidden, notFound} from '#lib'
+import {readerOf} from '#modules/audit'
+import {filesForMany} from '#services/files'
+import type {Day} from '#thai'
+import {type Ctx, callerOf, type Done, formRoute, type Given, panelsOf, type Routes, show, wordsFor} from '#web'
+import {optionalChoice, optionalText, readForm} from '#web/fields'
+import {evidenceSubject} from '../evidence/evidence.ts'
+import {standingActions} from '../improvement/improvement.store.ts'
+import {readReadiness} from '../readiness/read-readiness.ts'
+import {addedTo} from '../readiness/shown-evidence.page.ts'
+import {type Edition, edition} from '../standard/standard.ts'
+import {assessmentOf} from './assessment.routes.ts'
+import {assessmentsOf} from './assessment.store.ts'
+import {assessmentAddress, assessmentsAddress, isCompleted, isOpen} from './assessment.ts'
+import {practiceAddress} from './practice-rows.page.ts'
+import {answerPractice, practiceOf, type ScoreLine, writePractice, writeScores} from './practice-score.actions.ts'
+import {answerForm, type PracticeRead, practiceForm, practicePage} from './practice-score.page.ts'
+import {scoresOfAssessments} from './practice-score.store.ts'
+import {answerText, lackForDraft, practicesOf, practiceText, scoresOf} from './practice-score.ts'
+import {lineFields, scoreTablePage} from './score-table.page.ts'
+import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
+
+const one = `${assessmentsAddress}/:id`
+
+/** The subject under which other parts may add panels to a practice's page. */
+const practiceSubject = 'PracticeScore'
+
+export function practiceScoreRoutes(router: Routes, parts: Parts): void {
+  formRoute(router, {
+    path: `${one}/scores`,
+    show: (ctx, given) => showTable(ctx, parts, given),
+    submit: (ctx) => submitTable(ctx, parts),
+  })
+  router.get(`${one}/practices/:practice`, (ctx) => showPractice(ctx as Ctx, parts))
+  formRoute(router, {
+    path: `${one}/practices/:practice/edit`,
+    show: (ctx, given) => showForm(ctx, parts, 'score', given),
+    submit: (ctx) => submitPractice(ctx, parts),
+  })
+  formRoute(router, {
+    path: `${one}/practices/:practice/answer`,
+    show: (ctx, given) => showForm(ctx, parts, 'answer', given),
+    submit: (ctx) => submitAnswer(ctx, parts),
+  })
+}
+
+/**
+ * Makes sure that this can be done now. A refused form is shown all the same, with what was typed. @throws Refusal
+ * forbidden; conflict
+ */
+function requireNow(ctx: Ctx, row: QualityAssessmentTable, action: 'score' | 'answer', given: Given): void {
+  if (!can(ctx.state.caller.ability, action, 'QualityAssessment', row)) throw forbidden()
+  if (given.values !== null) return
+  if (action === 'score' && !isOpen(row)) throw conflict('assessment.problem.notScoring')
+  if (action === 'answer' && row.state !== 'answering') throw conflict('assessment.problem.notAnswering')
+}
+
+async function showTable(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const row = await assessmentOf(ctx, parts)
+  requireNow(ctx, row, 'score', given)
+  const scores = await scoresOfAssessments(parts.db, [row.id])
+  const today = parts.clock.today()
+  const shown = (await readReadiness(parts, {unitId: row.unitId, days: [today], years: 1})).get(today) ?? new Map()
+  const last = (await assessmentsBefore(ctx, parts, row)).slice(0, 1)
+  const before = await scoresOfAssessments(
+    parts.db,
+    last.map(({id}) => id),
+  )
+  const read = {row, by: edition(row.edition), scores, shown, before}
+  const page = scoreTablePage(read, given, readerOf(ctx, parts))
+  show(ctx, parts, 'quality/assessment/scores', page, given.status)
+}
+
+/** The lines as they were typed; lines that were not sent are left as they are. */
+function readLines(by: Edition, body: Ctx['state']['body']): ScoreLine[] {
+  const sent = practicesOf(by).filter(({practice}) => body[lineFields(practice.code).seen] !== undefined)
+  const shape = sent.map(({practice}) => {
+    const {score, reason, seen} = lineFields(practice.code)
+    return {[score]: optionalChoice(scoresOf(by.scale)), [reason]: optionalText(8000), [seen]: optionalText(60)}
+  })
+  const read = readForm(z.object(Object.assign({}, ...shape) as z.ZodRawShape), body) as Record<string, string | null>
+  return sent.map(({practice}) => {
+    const {score, reason, seen} = lineFields(practice.code)
+    return {practice: practice.code, score: read[score] ?? null, reason: read[reason] ?? null, seen: read[seen] ?? ''}
+  })
+}
+
+async function submitTable(ctx: Ctx, parts: Parts): Promise<Done> {
+  const row = await assessmentOf(ctx, parts)
+  const location = await inWork(parts, callerOf(ctx), async (work) => {
+    await writeScores(work, row.id, readLines(edition(row.edition), ctx.state.body))
+    return assessmentAddress(row.id)
+  })
+  return {location, said: {key: 'assessment.said.scored'}}
+}
+
+const isOfUnit = (ctx: Ctx, {unitId}: QualityAssessmentTable): boolean =>
+  can(ctx.state.caller.ability, 'read', 'ImprovementAction', {unitId})
+
+/** Earlier assessments, latest first. An external assessor gets none, so that he judges for himself. */
+const assessmentsBefore = async (ctx: Ctx, parts: Parts, row: QualityAssessmentTable) =>
+  isOfUnit(ctx, row) ? (await assessmentsOf(parts.db, row.unitId)).filter((each) => isBefore(each, row)) : []
+
+async function readPractice(ctx: Ctx, parts: Parts): Promise<PracticeRead> {
+  const {db} = parts
+  const row = await assessmentOf(ctx, parts)
+  const of = practiceOf(row, String(ctx.params.practice))
+  const {code} = of.practice
+  const score = (await scoresOfAssessments(db, [row.id])).find(({practice}) => practice === code)
+  if (!score) throw notFound()
+  const unitSide = isOfUnit(ctx, row)
+  const others = await assessmentsBefore(ctx, parts, row)
+  const scores = await scoresOfAssessments(
+    db,
+    others.slice(0, mostBefore).map(({id}) => id),
+  )
+  const earlier = unitSide && !isCompleted(row) ? await standingActions(db, row.unitId) : []
+  const past = await readReadiness(parts, {unitId: row.unitId, days: daysOf(row, parts.clock.today()), years: 1})
+  const addedIds = addedTo(of.standard, past).map(({id}) => id)
+  return {
+    row,
+    by: edition(row.edition),
+    of,
+    score,
+    before: others.flatMap((each) => {
+      const theirs = scores.find(({assessmentId, practice}) => assessmentId === each.id && practice === code)
+      return theirs ? [{row: each, score: theirs}] : []
+    }),
+    earlier: earlier.filter(({practice, assessmentId}) => practice === code && assessmentId !== row.id),
+    shown: {past, files: await filesForMany(parts, evidenceSubject, addedIds, wordsFor(ctx))},
+    panels: await panelsOf(parts, ctx.state.caller, {subject: practiceSubject, id: score.id}, ctx.state.lang),
+  }
+}
+
+const mostBefore = 5
+
+/** The day it was scored and today, so that evidence withdrawn in between is still shown. */
+const daysOf = ({completedOn}: QualityAssessmentTable, today: Day): Day[] => [...new Set([completedOn ?? today, today])]
+
+const isBefore = (each: QualityAssessmentTable, row: QualityAssessmentTable): boolean =>
+  each.completedOn !== null && each.id !== row.id && each.edition === row.edition && each.fiscalYear <= row.fiscalYear
+
+async function showPractice(ctx: Ctx, parts: Parts): Promise<void> {
+  const read = await readPractice(ctx, parts)
+  show(ctx, parts, 'quality/assessment/practice', practicePage(read, readerOf(ctx, parts)))
+}
+
+async function showForm(ctx: Ctx, parts: Parts, action: 'score' | 'answer', given: Given): Promise<void> {
+  const read = await readPractice(ctx, parts)
+  requireNow(ctx, read.row, action, given)
+  const reader = readerOf(ctx, parts)
+  if (action === 'answer') return show(ctx, parts, 'form', answerForm(read, given, reader), given.status)
+  show(ctx, parts, 'quality/assessment/practice-form', practiceForm(read, given, reader), given.status)
+}
+
+/** The next practice without a score or the gap of a low one, in the edition's order; else the assessment's page. */
+function nextOpen(row: QualityAssessmentTable, scores: readonly PracticeScoreTable[], code: string): string {
+  const codes = practicesOf(edition(row.edition)).map(({practice}) => practice.code)
+  const at = codes.indexOf(code)
+  const order = [...codes.slice(at + 1), ...codes.slice(0, at)]
+  const lacking = scores.filter((each) => lackForDraft(each, edition(row.edition).scale))
+  const open = order.find((each) => lacking.some(({practice}) => practice === each))
+  return open ? `${practiceAddress(row.id, open)}/edit` : assessmentAddress(row.id)
+}
+
+async function submitPractice(ctx: Ctx, parts: Parts): Promise<Done> {
+  const row = await assessmentOf(ctx, parts)
+  const {code} = practiceOf(row, String(ctx.params.practice)).practice
+  const location = await inWork(parts, callerOf(ctx), async (work) => {
+    await writePractice(work, row.id, code, readForm(practiceText(edition(row.edition).scale), ctx.state.body))
+    return nextOpen(row, await scoresOfAssessments(work.db, [row.id]), code)
+  })
+  return {location, said: {key: 'assessment.said.practice', values: {code}}}
+}
+
+async function submitAnswer(ctx: Ctx, parts: Parts): Promise<Done> {
+  const row = await assessmentOf(ctx, parts)
+  const {code} = practiceOf(row, String(ctx.params.practice)).practice
+  const location = await inWork(parts, callerOf(ctx), async (work) => {
+    await answerPractice(work, row.id, code, readForm(answerText, ctx.state.body))
+    return practiceAddress(row.id, code)
+  })
+  return {location, said: {key: 'assessment.said.answered'}}
+}

@@ -1,0 +1,31 @@
+import {type Reader, type Writer, withEvents} from '#core'
+import {toldOf} from './assessment.store.ts'
+import type {PracticeScoreTable} from './tables.ts'
+
+export const scores = withEvents('practiceScore', {
+  ...toldOf,
+  of: 'assessmentId',
+  known: ['practice'],
+  untold: ['answeredByName'],
+})
+
+/** The scores of several assessments, in no particular order. */
+export const scoresOfAssessments = async (db: Reader, ids: readonly string[]): Promise<PracticeScoreTable[]> =>
+  ids.length === 0
+    ? []
+    : db
+        .selectFrom('practiceScore')
+        .selectAll()
+        .where('assessmentId', 'in', [...ids])
+        .execute()
+
+/** Keeps the scores that the unit is asked to answer. */
+export const keepDraftScores = (db: Writer, assessmentId: string) =>
+  db
+    .updateTable('practiceScore')
+    .set(({ref}) => ({draftScore: ref('score')}))
+    .where('assessmentId', '=', assessmentId)
+    .execute()
+
+export const deleteScores = (db: Writer, assessmentId: string) =>
+  db.deleteFrom('practiceScore').where('assessmentId', '=', assessmentId).execute()

@@ -1,0 +1,94 @@
+// What was found about one practice of the standards: its score, the reason, the evidence, the gap and the remedy.
+import {createHash} from 'node:crypto'
+import {z} from 'zod'
+import {alsoBetween, optionalChoice, optionalText, problemAt} from '#web/fields'
+import {conclusionOf, type Edition, type Practice, type Scale, type Standard} from '../standard/standard.ts'
+import type {PracticeScoreTable} from './tables.ts'
+
+export const notApplicable = 'na'
+
+/** The scores that a scale allows, best first. */
+export const scoresOf = ({levels, notApplicable: mayLack}: Scale): string[] => [
+  ...levels.map(({score}) => String(score)),
+  ...(mayLack ? [notApplicable] : []),
+]
+
+/** The highest score of a scale. */
+export const highestOf = ({levels}: Scale): number => Math.max(...levels.map(({score}) => score))
+
+/** Whether a score is below half of the highest one. Such a score needs a gap and a remedy. */
+export const isLow = (score: string | null, scale: Scale): boolean =>
+  score !== null && score !== notApplicable && Number(score) * 2 < highestOf(scale)
+
+const version = z.coerce.number().int().catch(0)
+
+/** A gap always comes with a remedy, and a low score with both. */
+export const practiceText = (scale: Scale) =>
+  alsoBetween(
+    z.object({
+      score: optionalChoice(scoresOf(scale)),
+      reason: optionalText(8000),
+      evidence: optionalText(8000),
+      gap: optionalText(8000),
+      remedy: optionalText(8000),
+      version,
+    }),
+    ({score = null, gap, remedy}) => [
+      ...(gap === null && (remedy || isLow(score, scale)) ? [problemAt('gap', 'assessment.problem.gap')] : []),
+      ...(remedy === null && (gap || isLow(score, scale)) ? [problemAt('remedy', 'assessment.problem.remedy')] : []),
+    ],
+  )
+
+export type PracticeText = z.output<ReturnType<typeof practiceText>>
+
+export const answerText = z.object({answer: optionalText(8000), version})
+
+export type Lack = 'score' | 'reason' | 'remedy'
+
+/** What a practice lacks before the assessment can be concluded. `reasons`: whether every score needs a reason. */
+export function lackOf(row: PracticeScoreTable, scale: Scale, reasons: boolean): Lack | null {
+  if (row.score === null) return 'score'
+  if (reasons && row.reason === null) return 'reason'
+  return isLow(row.score, scale) && (row.gap === null || row.remedy === null) ? 'remedy' : null
+}
+
+/** What a practice lacks before the unit can answer it: a score, and with a low one what was found. */
+export const lackForDraft = (row: PracticeScoreTable, scale: Scale): Lack | null => lackOf(row, scale, false)
+
+export type Practised = {standard: Standard; practice: Practice}
+
+/** All practices of an edition, in its order. */
+export const practicesOf = ({standards}: Edition): Practised[] =>
+  standards.flatMap((standard) => standard.practices.map((practice) => ({standard, practice})))
+
+const pointsOf = (score: string | null): number | null =>
+  score === null || score === notApplicable ? null : Number(score)
+
+/** The conclusion that the scale's rule draws from the scores so far; null when none of them counts. */
+export const concluded = (rows: readonly Pick<PracticeScoreTable, 'score'>[], scale: Scale) =>
+  conclusionOf(
+    scale,
+    rows.map(({score}) => pointsOf(score)),
+  )
+
+export type Standing = {code: string; average: number | null; scored: number; of: number}
+
+/** The average score of each standard, over those of its practices that count. */
+export function standingsOf(rows: readonly PracticeScoreTable[]): Map<string, Standing> {
+  const standings = [...Map.groupBy(rows, ({standard}) => standard)].map(([code, some]): [string, Standing] => {
+    const points = some.map(({score}) => pointsOf(score)).filter((each) => each !== null)
+    const average = points.length === 0 ? null : points.reduce((sum, each) => sum + each, 0) / points.length
+    return [code, {code, average, scored: some.filter(({score}) => score !== null).length, of: some.length}]
+  })
+  return new Map(standings)
+}
+
+/**
+ * Identifies what a line of the score table showed. A line that comes back with the same text was not changed by its
+ * sender.
+ */
+export const seenOf = ({score, reason, version}: Pick<PracticeScoreTable, 'score' | 'reason' | 'version'>): string =>
+  `${version}.${createHash('sha256')
+    .update(`${score ?? ''} ${reason ?? ''}`)
+    .digest('hex')
+    .slice(0, 16)}`

@@ -1,0 +1,30 @@
+// Reads everything that the report of an assessment contains.
+import type {Reader} from '#core'
+import {assessorsById} from '../assessor/assessor.store.ts'
+import {selectionsOf} from '../assessor/selection.store.ts'
+import {staying} from '../assessor/selection.ts'
+import {actionsOfAssessment} from '../improvement/improvement.store.ts'
+import {edition} from '../standard/standard.ts'
+import type {Reported} from './assessment-document.ts'
+import {scoresOfAssessments} from './practice-score.store.ts'
+import type {QualityAssessmentTable} from './tables.ts'
+
+export const reportedOf = async (db: Reader, row: QualityAssessmentTable): Promise<Reported> => ({
+  row,
+  by: edition(row.edition),
+  scores: await scoresOfAssessments(db, [row.id]),
+  actions: await actionsOfAssessment(db, row.id),
+  team: await teamOf(db, row.id),
+})
+
+async function teamOf(db: Reader, id: string): Promise<Reported['team']> {
+  const parts = staying(await selectionsOf(db, [id]))
+  const chosen = await assessorsById(
+    db,
+    parts.map(({assessorId}) => assessorId),
+  )
+  return chosen.map((each) => ({
+    ...each,
+    leads: parts.some((part) => part.assessorId === each.id && part.role === 'lead'),
+  }))
+}

@@ -1,0 +1,101 @@
+// All practices of an assessment on one page, with scores and reasons, for those who go through them in one sitting.
+
+import {newId} from '#lib'
+import type {PageReader} from '#modules/audit'
+import {type FieldDefinition, formModel, type Given} from '#web'
+import {percentText} from '../readiness/readiness.page.ts'
+import {percentOf, type Readiness} from '../readiness/readiness.ts'
+import type {Edition} from '../standard/standard.ts'
+import {assessmentAddress} from './assessment.ts'
+import {scoreOptions, shortBadge} from './assessment-words.page.ts'
+import {practiceAddress} from './practice-rows.page.ts'
+import {aboveAssessment} from './practice-score.page.ts'
+import {type Practised, practicesOf, seenOf} from './practice-score.ts'
+import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
+
+type Read = {
+  row: QualityAssessmentTable
+  by: Edition
+  scores: readonly PracticeScoreTable[]
+  /** What the records show today. */
+  shown: Readiness
+  /** The scores of the assessment before this one. */
+  before: readonly PracticeScoreTable[]
+}
+
+/** The names of a practice's fields. `seen` identifies the score and reason that were shown. */
+export const lineFields = (code: string) => ({score: `score-${code}`, reason: `reason-${code}`, seen: `seen-${code}`})
+
+export function scoreTablePage({row, by, scores, shown: readiness, before}: Read, given: Given, {lang, t}: PageReader) {
+  const options = scoreOptions(by.scale, lang, t)
+  const found = new Map(scores.map((each) => [each.practice, each]))
+  const lines = practicesOf(by).filter(({practice}) => found.has(practice.code))
+  const fields = lines.flatMap(({practice}): FieldDefinition[] => {
+    const values = {code: practice.code}
+    const {score, reason} = lineFields(practice.code)
+    return [
+      {
+        name: score,
+        kind: 'select',
+        label: 'assessment.score.of',
+        values,
+        options,
+        blank: 'assessment.score.open',
+      },
+      {name: reason, kind: 'text', label: 'assessment.reasonOf', values, max: 8000},
+    ]
+  })
+  const values = Object.fromEntries(
+    scores.flatMap((each) => {
+      const names = lineFields(each.practice)
+      return [
+        [names.score, each.score ?? ''],
+        [names.reason, each.reason ?? ''],
+      ]
+    }),
+  )
+  const shown = given.values ?? values
+  const form = formModel({fields, submission: newId()}, shown, given.problems, t)
+  const address = assessmentAddress(row.id)
+  return {
+    title: t('assessment.scoreTable.title'),
+    crumbs: [...aboveAssessment(row, lang, t), {label: t('assessment.scoreTable.title'), href: null}],
+    lead: t('assessment.scoreTable.lead'),
+    refused: given.refused && {
+      tone: 'attention',
+      title: t(given.refused.key, given.refused.values),
+      text: null,
+      items: [],
+    },
+    form,
+    verb: t('form.save'),
+    action: `${address}/scores`,
+    back: address,
+    groups: by.groups.flatMap((group) => {
+      const rows = lines.filter(({standard}) => standard.group === group.code).map(lineOf)
+      return rows.length > 0 ? [{code: group.code, name: group[lang], rows}] : []
+    }),
+  }
+
+  function lineOf({standard, practice}: Practised) {
+    const names = lineFields(practice.code)
+    const stored = found.get(practice.code)
+    const percent = percentOf(readiness, standard)
+    const last = before.find((each) => each.practice === practice.code)?.score ?? null
+    return {
+      code: practice.code,
+      name: practice[lang],
+      hints: [
+        ...(percent === null ? [] : [t('assessment.scoreTable.shown', {percent: percentText(percent, t)})]),
+        ...(last === null
+          ? []
+          : [t('assessment.scoreTable.before', {score: shortBadge(last, by.scale, lang, t).label})]),
+      ].join(' · '),
+      href: `${practiceAddress(row.id, practice.code)}/edit`,
+      // after a conflict the form shows what somebody else saved, so sending it again overwrites that knowingly
+      seen: {name: names.seen, value: stored ? seenOf(stored) : ''},
+      score: form.fields[names.score],
+      reason: form.fields[names.reason],
+    }
+  }
+}

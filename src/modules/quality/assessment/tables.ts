@@ -1,0 +1,71 @@
+declare module '#core' {
+  interface Database {
+    qualityAssessment: QualityAssessmentTable
+    practiceScore: PracticeScoreTable
+  }
+}
+
+export type Recorded = {recordedAt: string; recordedByName: string}
+
+/**
+ * `preparing`: the assessors have not begun; `answering`: the audit unit has the draft; `finalising`: it has answered;
+ * `proposed`: the report is on its way to the governor. A self-assessment goes from `scoring` straight to `concluded`.
+ */
+export type AssessmentState =
+  | 'preparing'
+  | 'scoring'
+  | 'answering'
+  | 'finalising'
+  | 'concluded'
+  | 'proposed'
+  | 'reported'
+
+/**
+ * The yearly self-assessment (`kind` 'self') or an external one (`kind` as in
+ * `rules/parameters/external-assessment-kinds.json`, `form` 'full' or 'validated-self-assessment'). `edition`: as in
+ * `rules/standards`. `onPaper`: the audit unit enters what the assessors wrote. `conclusion`: the name of a band of the
+ * edition's scale. `document`: the report as JSON, from the day it is proposed.
+ */
+export type QualityAssessmentTable = Recorded & {
+  id: string
+  unitId: string
+  kind: string
+  form: 'full' | 'validated-self-assessment' | null
+  fiscalYear: number
+  edition: string
+  onPaper: number
+  startsOn: string
+  dueOn: string | null
+  completedOn: string | null
+  state: AssessmentState
+  conclusion: string | null
+  summary: string | null
+  improvementPlanOn: string | null
+  document: string | null
+  decisionId: string | null
+  reportedOn: string | null
+  sentOn: string | null
+  sentLetter: string | null
+  version: number
+}
+
+/**
+ * What was found about one practice. `score`: a number of the scale, 'na' when the practice does not apply, null while
+ * it is open. `draftScore`: the score that the unit was asked to answer.
+ */
+export type PracticeScoreTable = Recorded & {
+  id: string
+  assessmentId: string
+  unitId: string
+  standard: string
+  practice: string
+  score: string | null
+  reason: string | null
+  evidence: string | null
+  gap: string | null
+  remedy: string | null
+  draftScore: string | null
+  answer: string | null
+  answeredByName: string | null
+  version: number
+}

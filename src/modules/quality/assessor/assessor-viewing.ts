@@ -1,0 +1,91 @@
+// Records in the trail every page that an external assessor opens. Once his time is over, he is told so.
+import {type Actor, type Caller, canSome, inWork, type Parts, type RecordKind, type Slice} from '#core'
+import {dayBegan, forbidden} from '#lib'
+import {assessments} from '../assessment/assessment.store.ts'
+import {stateOf, teamAddress} from './assessor.ts'
+import {lastPartOf} from './selection.store.ts'
+
+export const viewSubject = 'AssessorView'
+
+export const viewRecord: Record<string, RecordKind> = {
+  [viewSubject]: {
+    label: 'assessor.record.view',
+    readable: assessments.readable,
+    href: teamAddress,
+    names: assessments.names,
+  },
+}
+
+type Passes = NonNullable<Slice['passes']>
+
+const ofTheOffice = /^\/(audit|files|decisions)(\/|$)/
+
+export const assessorsSeen: Passes = (parts) =>
+  async function seeAssessors(ctx, next) {
+    const {caller, account} = ctx.state
+    if (!account || !ofTheOffice.test(ctx.path)) return next()
+    const assessmentId = assessmentOf(caller.actor, ctx.path)
+    if (assessmentId === null) {
+      await tellWhoseTimeIsOver(parts, caller)
+      return next()
+    }
+    await next()
+    // recorded before any of the page is sent
+    if (ctx.method === 'GET' && ctx.status === 200) await noteView(parts, caller, assessmentId, ctx.path)
+  }
+
+/** The assessment through which an account sees the page; null for everybody but external assessors. */
+function assessmentOf({grants}: Actor, path: string): string | null {
+  const asked = grants.flatMap(({role, scopeKind, scopeId}) =>
+    role === 'external-assessor' && scopeKind === 'quality-assessment' ? (scopeId ?? []) : [],
+  )
+  return asked.find((id) => path.includes(id)) ?? asked[0] ?? null
+}
+
+/** Pages that are in the trail already, by account, page and day. */
+const noted = new WeakMap<object, Set<string>>()
+const mostKept = 20_000
+
+async function noteView(parts: Parts, caller: Caller, assessmentId: string, path: string): Promise<void> {
+  const known = noted.get(parts.db) ?? new Set<string>()
+  noted.set(parts.db, known)
+  const look = `${caller.actor.accountId} ${path} ${dayBegan(parts.clock.now())}`
+  if (known.has(look)) return
+  await inWork(parts, caller, async (work) =>
+    work.record({
+      type: 'quality.assessor.viewed',
+      subject: viewSubject,
+      subjectId: assessmentId,
+      unitId: null,
+      after: {...recordsIn(path), page: path},
+    }),
+  )
+  if (known.size >= mostKept) known.clear()
+  known.add(look)
+}
+
+const places = {
+  engagementId: /^\/audit\/engagements\/(\w{26})/,
+  workingPaperId: /\/papers\/(\w{26})/,
+  findingId: /^\/audit\/findings\/(\w{26})/,
+}
+
+/** The ids of the records that an address names, with the trail's names for them. */
+const recordsIn = (path: string): Record<string, string> =>
+  Object.fromEntries(
+    Object.entries(places).flatMap(([field, place]) => {
+      const id = place.exec(path)?.[1]
+      return id ? [[field, id]] : []
+    }),
+  )
+
+/** Tells former assessors since when their time is over, and future ones when it begins. @throws Refusal forbidden */
+async function tellWhoseTimeIsOver(parts: Parts, {actor, ability}: Caller): Promise<void> {
+  if (actor.accountId === null || actor.officialId !== null) return
+  if (canSome(ability, 'read', 'AnnualAuditPlan') || canSome(ability, 'read', 'Engagement')) return
+  const part = await lastPartOf(parts.db, actor.accountId)
+  if (!part) return
+  const state = stateOf(part, parts.clock.today())
+  if (state === 'to-come') throw forbidden('assessor.notYet', {day: part.fromDay})
+  throw forbidden('assessor.timeOver', {day: part.endedOn ?? part.toDay})
+}

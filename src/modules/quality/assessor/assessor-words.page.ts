@@ -1,0 +1,42 @@
+// How an assessor's independence is put into words, on all pages that show him.
+
+import {can, type Translate} from '#core'
+import type {PageReader} from '#modules/audit'
+import {assessmentsAddress} from '../assessment/assessment.ts'
+import {assessorAddress, assessorSubject, assessorsAddress, qualificationsOf, type SelectionState} from './assessor.ts'
+import type {AssessorTable} from './tables.ts'
+import type {Tie} from './tie.ts'
+
+export const standingBadge = (ties: readonly Tie[], t: Translate) =>
+  ties.length === 0
+    ? {tone: 'good', label: t('assessor.standing.independent')}
+    : {tone: 'attention', label: t('assessor.standing.tied', {count: ties.length})}
+
+const tones = {on: 'good', 'to-come': 'info', over: 'neutral', ended: 'neutral'} as const satisfies Record<
+  SelectionState,
+  string
+>
+
+export const selectionBadge = (state: SelectionState, t: Translate) => ({
+  tone: tones[state],
+  label: t(`assessor.state.${state}`),
+})
+
+export const qualificationWords = (row: Pick<AssessorTable, 'qualifications'>, t: Translate): string[] =>
+  qualificationsOf(row).map((word) => t(`assessor.qualifications.${word}`))
+
+/** Each tie, with what this reader can do about it. */
+export const tieLines = (row: AssessorTable, ties: readonly Tie[], {ability, t}: PageReader) =>
+  ties.map(({kind, officialId, message}) => ({
+    text: t(message.key, message.values),
+    href: !can(ability, 'keep', assessorSubject, row)
+      ? null
+      : kind === 'namesake' && officialId !== null
+        ? `${assessorAddress(row.id)}/namesakes/${officialId}`
+        : `${assessorAddress(row.id)}/edit`,
+  }))
+
+export const aboveAssessors = (t: Translate) => [
+  {label: t('quality.nav'), href: assessmentsAddress},
+  {label: t('assessor.many'), href: assessorsAddress},
+]

@@ -1,0 +1,34 @@
+import type {DefineAbilities} from '#core'
+import {reachOf} from './reach.ts'
+
+/**
+ * The audit unit and the governor see who may assess the unit; its head keeps the register and chooses. An external
+ * assessor may read the engagements sampled for his assessment, with their papers, ledgers and findings, and the
+ * evidence for the standards. He may draw the sample himself, and keeps notes that nobody else reads. He sees
+ * nothing else of the audit unit or the office.
+ */
+export const assessorAbilities: DefineAbilities = ({actor, allow, has, units}) => {
+  if (actor.kind !== 'account') return
+  const readers = ['governor', 'chief-auditor', 'auditor'] as const
+  const reached = {unitId: {$in: units(...readers)}}
+  if (has(...readers)) {
+    for (const subject of ['Assessor', 'QualityProgramme'] as const) allow('read', subject, reached)
+    for (const subject of ['QualityAssessment', 'StandardEvidence'] as const) allow('inspect', subject, reached)
+  }
+  const headed = {unitId: {$in: units('chief-auditor')}}
+  if (has('chief-auditor')) {
+    allow('keep', 'Assessor', headed)
+    allow('sample', 'QualityAssessment', headed)
+    for (const subject of ['QualityProgramme', 'QualityAssessment'] as const) allow('correct', subject, headed)
+    allow(['grant', 'revoke'], 'RoleGrant', {...headed, role: 'external-assessor', scopeKind: 'quality-assessment'})
+  }
+  if (!has('external-assessor')) return
+  const {assessments, engagements, units: assessed} = reachOf(units('external-assessor'))
+  allow('inspect', 'StandardEvidence', {unitId: {$in: assessed}})
+  allow('sample', 'QualityAssessment', {id: {$in: assessments}})
+  allow(['read', 'write'], 'AssessorNote', {assessmentId: {$in: assessments}, accountId: actor.accountId})
+  if (engagements.length === 0) return
+  allow('read', 'Engagement', {id: {$in: engagements}})
+  for (const subject of ['WorkingPaper', 'Ledger'] as const) allow('read', subject, {engagementId: {$in: engagements}})
+  allow('inspect', 'Finding', {engagementId: {$in: engagements}})
+}

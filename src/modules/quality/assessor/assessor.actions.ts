@@ -1,0 +1,47 @@
+// The register of external assessors.
+
+import type {Work} from '#core'
+import {invalidField} from '#lib'
+import {ownAuditUnit} from '#modules/audit'
+import {assessors} from './assessor.store.ts'
+import {type AssessorInput, assessorSubject, namesakesOf} from './assessor.ts'
+
+/** What was typed, as it is stored. @throws Refusal invalid at each field with a day in the future */
+function written(work: Work, {version: _, qualifications, ...given}: AssessorInput) {
+  for (const field of ['declaredOn', 'workedUntil', 'assessedByUsOn'] as const)
+    if ((given[field] ?? '') > work.today) throw invalidField(field, 'assessor.problem.notYet')
+  return {...given, qualifications: JSON.stringify(qualifications)}
+}
+
+/** @returns the assessor's id */
+export async function registerAssessor(work: Work, given: AssessorInput): Promise<string> {
+  const {id: unitId} = await ownAuditUnit(work.db, work.ability, 'keep', assessorSubject)
+  return assessors.add(work, 'keep', {...written(work, given), unitId, namesakes: '[]'}, 'registered')
+}
+
+export async function changeAssessor(work: Work, id: string, given: AssessorInput): Promise<void> {
+  const row = await assessors.held(work, id, 'keep', given.version)
+  await assessors.change(work, row, written(work, given))
+}
+
+/**
+ * Records whether the official of the same name is the assessor. If he is, his time in office counts when his
+ * independence is checked.
+ */
+export async function settleNamesake(
+  work: Work,
+  id: string,
+  officialId: string,
+  {isHe, reason, version}: {isHe: 'yes' | 'no'; reason: string; version: number},
+): Promise<void> {
+  const row = await assessors.held(work, id, 'keep', version)
+  const others = namesakesOf(row).filter((each) => each !== officialId)
+  const changes =
+    isHe === 'yes'
+      ? {officialId, namesakes: JSON.stringify(others)}
+      : {
+          officialId: row.officialId === officialId ? null : row.officialId,
+          namesakes: JSON.stringify([...others, officialId]),
+        }
+  await assessors.change(work, row, changes, 'namesake-settled', {after: {isHe}, reason})
+}

@@ -1,0 +1,100 @@
+import {can, canSome} from '#core'
+import type {PageReader} from '#modules/audit'
+import type {TimelineEvent} from '#services/history'
+import {type Day, formatDay} from '#thai'
+import {assessmentName} from '../assessment/assessment-words.page.ts'
+import type {QualityAssessmentTable} from '../assessment/tables.ts'
+import {qualityTabs} from '../quality-tabs.ts'
+import {assessorAddress, assessorSubject, assessorsAddress, stateOf, teamAddress} from './assessor.ts'
+import {aboveAssessors, qualificationWords, selectionBadge, standingBadge, tieLines} from './assessor-words.page.ts'
+import type {AssessmentAssessorTable, AssessorTable} from './tables.ts'
+import type {Tie} from './tie.ts'
+
+type Register = {rows: readonly AssessorTable[]; tiesOf(row: AssessorTable): readonly Tie[]}
+
+/** `/audit/quality/assessors` */
+export function assessorsPage({rows, tiesOf}: Register, {ability, t}: PageReader) {
+  const keeps = canSome(ability, 'keep', assessorSubject)
+  const add = keeps ? `${assessorsAddress}/new` : null
+  return {
+    title: t('assessor.many'),
+    lead: t('assessor.lead', {count: rows.length}),
+    ...qualityTabs('assessors', ability, t),
+    add,
+    items: rows.map((row) => ({
+      id: row.id,
+      href: assessorAddress(row.id),
+      name: row.name,
+      office: row.office,
+      post: row.post,
+      qualifications: qualificationWords(row, t),
+      badge: standingBadge(tiesOf(row), t),
+    })),
+    next: null,
+    total: rows.length,
+    empty: {
+      why: t('assessor.none'),
+      todo: keeps ? t('assessor.noneTodo') : null,
+      action: add === null ? null : {label: t('assessor.form.new.title'), href: add},
+    },
+  }
+}
+
+type Read = {
+  row: AssessorTable
+  ties: readonly Tie[]
+  parts: readonly AssessmentAssessorTable[]
+  assessments: readonly QualityAssessmentTable[]
+  history: {events: TimelineEvent[]; all: string | null}
+}
+
+/** `/audit/quality/assessors/:id` */
+export function assessorPage({row, ties, parts, assessments, history}: Read, reader: PageReader) {
+  const {ability, lang, today, t} = reader
+  const day = (value: Day | null) => value && formatDay(value, lang, 'long')
+  const fact = (key: string, value: string | null, note: string | null = null) => ({
+    label: t(`assessor.field.${key}`),
+    value,
+    href: null,
+    note,
+  })
+  return {
+    title: row.name,
+    crumbs: [...aboveAssessors(t), {label: row.name, href: null}],
+    lead: [row.post, row.office].filter((part) => part !== null).join(' · '),
+    badge: standingBadge(ties, t),
+    edit: can(ability, 'keep', assessorSubject, row) ? `${assessorAddress(row.id)}/edit` : null,
+    ties:
+      ties.length === 0
+        ? null
+        : {
+            tone: 'attention',
+            title: t('assessor.tiesTitle'),
+            text: t('assessor.tiesTodo'),
+            items: tieLines(row, ties, reader),
+          },
+    facts: [
+      fact('office', row.office),
+      fact('post', row.post),
+      fact('qualifications', qualificationWords(row, t).join(', ') || null),
+      fact('declaredOn', day(row.declaredOn)),
+      fact('workedUntil', day(row.workedUntil)),
+      fact('assessedByUsOn', day(row.assessedByUsOn)),
+    ],
+    experience: row.experience,
+    parts: parts.flatMap((part) => {
+      const assessment = assessments.find(({id}) => id === part.assessmentId)
+      if (!assessment) return []
+      return {
+        href: teamAddress(part.assessmentId),
+        assessment: assessmentName(assessment, lang, t),
+        role: t(`assessor.role.${part.role}`),
+        fromDay: part.fromDay,
+        toDay: part.toDay,
+        badge: selectionBadge(stateOf(part, today), t),
+      }
+    }),
+    history: history.events,
+    allHistory: history.all,
+  }
+}

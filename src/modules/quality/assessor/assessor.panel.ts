@@ -1,0 +1,37 @@
+// Panels on the page of an external assessment: the assessors, the sample, and an assessor's own notes.
+import {can, canSome, translator} from '#core'
+import type {PanelsFor} from '#web'
+import {assessments} from '../assessment/assessment.store.ts'
+import {assessmentSubject, selfKind} from '../assessment/assessment.ts'
+import {noteSubject, notesAddress} from '../note/assessor-note.ts'
+import {sampledFor} from '../sample/engagement-sample.store.ts'
+import {sampleAddress} from '../sample/engagement-sample.ts'
+import {assessorSubject, stateOf, teamAddress} from './assessor.ts'
+import {readTeam} from './read-team.ts'
+
+export const assessorPanels: PanelsFor = async ({db, clock}, {ability, actor}, {subject, id}, lang) => {
+  if (subject !== assessmentSubject) return []
+  const assessment = await assessments.one(db, ability, id)
+  if (!assessment || assessment.kind === selfKind) return []
+  const t = translator(lang)
+  const today = clock.today()
+  const knowsTeam = canSome(ability, 'read', assessorSubject)
+  const team = knowsTeam
+    ? (await readTeam(db, assessment, today)).filter(({part}) => stateOf(part, today) !== 'ended')
+    : []
+  const sampled = (await sampledFor(db, [id])).get(id)?.length ?? 0
+  const fact = (key: string, href: string, note: string | null) => ({
+    label: t(`assessor.panel.${key}`),
+    value: note ?? t('assessor.panel.open'),
+    href,
+    note: null,
+  })
+  const facts = [
+    ...(knowsTeam ? [fact('team', teamAddress(id), t('assessor.panel.teamNote', {count: team.length}))] : []),
+    fact('sample', sampleAddress(id), t('assessor.panel.sampleNote', {count: sampled})),
+    ...(can(ability, 'write', noteSubject, {assessmentId: id, accountId: actor.accountId})
+      ? [fact('notes', notesAddress(id), null)]
+      : []),
+  ]
+  return [{view: 'quality/assessor/_panel', model: {facts, tied: team.some(({ties}) => ties.length > 0)}}]
+}

@@ -1,0 +1,23 @@
+import {type Action, can, type Parts} from '#core'
+import {forbidden, idPattern, notFound} from '#lib'
+import type {Ctx} from '#web'
+import {assessments} from '../assessment/assessment.store.ts'
+import {assessmentSubject, selfKind} from '../assessment/assessment.ts'
+import type {QualityAssessmentTable} from '../assessment/tables.ts'
+
+/**
+ * The external assessment at this address. A self-assessment has neither assessors nor a sample. @throws Refusal
+ * not-found; forbidden
+ */
+export async function externalAssessmentOf(
+  ctx: Ctx,
+  parts: Parts,
+  action?: Action<'QualityAssessment'>,
+): Promise<QualityAssessmentTable> {
+  const {id = ''} = ctx.params
+  const {ability} = ctx.state.caller
+  const row = idPattern.test(id) ? await assessments.one(parts.db, ability, id) : undefined
+  if (!row || row.kind === selfKind) throw notFound()
+  if (action && !can(ability, action, assessmentSubject, row)) throw forbidden()
+  return row
+}

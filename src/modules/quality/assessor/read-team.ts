@@ -1,0 +1,22 @@
+import type {Reader} from '#core'
+import type {Day} from '#thai'
+import type {QualityAssessmentTable} from '../assessment/tables.ts'
+import {assessorsById} from './assessor.store.ts'
+import {selectionsOf} from './selection.store.ts'
+import type {Chosen} from './selection.ts'
+import {tiesOn} from './tie.store.ts'
+
+/** Everybody who has or had a part in an assessment, with his present ties to the office. */
+export async function readTeam(
+  db: Reader,
+  {id, unitId}: Pick<QualityAssessmentTable, 'id' | 'unitId'>,
+  today: Day,
+): Promise<Chosen[]> {
+  const parts = await selectionsOf(db, [id])
+  const assessors = await assessorsById(db, [...new Set(parts.map(({assessorId}) => assessorId))])
+  const ties = await tiesOn(db, unitId, assessors, today)
+  return parts.flatMap((part) => {
+    const assessor = assessors.find((each) => each.id === part.assessorId)
+    return assessor ? [{part, assessor, ties: ties.get(assessor.id) ?? []}] : []
+  })
+}

@@ -1,0 +1,132 @@
+// Chooses the assessors of an assessment, with reasons, and opens their accounts for a limited time and this assessment
+// only.
+
+import type {Work} from '#core'
+import {conflict, invalid, invalidField, type Problem} from '#lib'
+import {accountIdOf, endGrantsOverRecord, grantOverRecord} from '#services/accounts'
+import {addMonths} from '#thai'
+import {assessments} from '../assessment/assessment.store.ts'
+import {isCompleted, isSelf} from '../assessment/assessment.ts'
+import type {QualityAssessmentTable} from '../assessment/tables.ts'
+import {deleteSample} from '../sample/engagement-sample.store.ts'
+import {assessors, assessorsById} from './assessor.store.ts'
+import {mostMonths, type Selection, stateOf} from './assessor.ts'
+import {accountOfAssessor, deleteSelections, selections, selectionsOf} from './selection.store.ts'
+import {obstaclesOf} from './selection.ts'
+import type {AssessmentAssessorTable, AssessorTable} from './tables.ts'
+import {tiesOn} from './tie.store.ts'
+
+/** The role that lets an account see one assessment. */
+export const assessorGrant = (assessmentId: string) =>
+  ({role: 'external-assessor', scopeKind: 'quality-assessment', scopeId: assessmentId}) as const
+
+/**
+ * An external assessment whose assessors the actor may choose. @throws Refusal not-found; forbidden; conflict for a
+ * self-assessment
+ */
+async function assessmentToStaff(work: Work, id: string): Promise<QualityAssessmentTable> {
+  const row = await assessments.held(work, id, 'keep', null)
+  if (isSelf(row)) throw conflict('assessor.problem.selfAssessment')
+  return row
+}
+
+/**
+ * Chooses an assessor from the register. If he has an account, it shows him this assessment and the engagements of its
+ * sample between two days. @throws Refusal invalid at the fields concerned: he has ties to the office, lacks a
+ * qualification or is chosen already, or there is no such account
+ */
+export async function selectAssessor(work: Work, id: string, given: Selection): Promise<void> {
+  const assessment = await assessmentToStaff(work, id)
+  if (isCompleted(assessment)) throw conflict('assessor.problem.completed')
+  const assessor = await assessors.one(work.db, work.ability, given.assessorId)
+  if (!assessor || assessor.unitId !== assessment.unitId) throw invalidField('assessorId', 'form.choiceUnknown')
+  const account = await accountFor(work, assessment, given)
+  const problems = [...(await problemsWith(work, assessment, assessor, given)), ...account.problems]
+  if (problems.length > 0) throw invalid(problems)
+  const {accountName: _, fromDay, toDay, role, reason} = given
+  if (account.id !== null)
+    await grantOverRecord(work, account.id, {...assessorGrant(id), fromDay, toDay, reason}, assessment.unitId)
+  const {id: assessorId, unitId, name, office} = assessor
+  const part = {assessmentId: id, assessorId, unitId, role, reason, accountId: account.id, fromDay, toDay}
+  await selections.add(work, part, 'assessor-selected', {after: {assessor: name, office}, reason})
+}
+
+async function problemsWith(
+  work: Work,
+  assessment: QualityAssessmentTable,
+  assessor: AssessorTable,
+  {fromDay, toDay, role}: Selection,
+): Promise<Problem[]> {
+  const wrong = (field: string, key: string, values?: Record<string, string | number>): Problem => ({
+    field,
+    message: {key: `assessor.problem.${key}`, ...(values ? {values} : {})},
+  })
+  const ties = (await tiesOn(work.db, assessment.unitId, [assessor], work.today)).get(assessor.id) ?? []
+  const problems: Problem[] = obstaclesOf(assessment.kind, assessor, ties).map((message) => ({
+    field: 'assessorId',
+    message,
+  }))
+  const there = (await selectionsOf(work.db, [assessment.id])).filter((part) =>
+    ['on', 'to-come'].includes(stateOf(part, work.today)),
+  )
+  if (there.some(({assessorId}) => assessorId === assessor.id)) problems.push(wrong('assessorId', 'there'))
+  if (role === 'lead' && there.some((part) => part.role === 'lead')) problems.push(wrong('role', 'leadThere'))
+  if (toDay < fromDay) problems.push({field: 'toDay', message: {key: 'audit.problem.endsBeforeItBegins'}})
+  else if (toDay < work.today) problems.push(wrong('toDay', 'overAlready'))
+  else if (toDay > addMonths(fromDay, mostMonths)) problems.push(wrong('toDay', 'tooLong', {months: mostMonths}))
+  return problems
+}
+
+/** The account that the administrator made for the assessor; never one that belongs to an official. */
+async function accountFor(
+  work: Work,
+  assessment: QualityAssessmentTable,
+  {accountName}: Selection,
+): Promise<{id: string | null; problems: Problem[]}> {
+  const refused = (key: string) => ({
+    id: null,
+    problems: [{field: 'accountName', message: {key: `assessor.problem.${key}`}}],
+  })
+  if (accountName === null) return assessment.onPaper === 1 ? {id: null, problems: []} : refused('accountNeeded')
+  const id = await accountIdOf(work.db, accountName.toLowerCase())
+  const account = id === null ? undefined : await accountOfAssessor(work.db, id)
+  if (!account) return refused('noAccount')
+  if (account.officialId !== null || account.id === work.actor.accountId) return refused('accountFromHere')
+  const others = (await selectionsOf(work.db, [assessment.id])).filter(({accountId}) => accountId === account.id)
+  if (others.some((part) => ['on', 'to-come'].includes(stateOf(part, work.today)))) return refused('accountTaken')
+  return {id: account.id, problems: []}
+}
+
+/**
+ * Ends an assessor's part. From now on his account shows him nothing; what he wrote is kept. @throws Refusal conflict
+ */
+export async function endSelection(
+  work: Work,
+  id: string,
+  partId: string,
+  {reason, version}: {reason: string; version: number},
+): Promise<void> {
+  await assessmentToStaff(work, id)
+  const part = await selections.locked(work, partId, version, {assessmentId: id})
+  if (part.endedOn !== null) throw conflict('refusal.changed')
+  await closeAccount(work, part, reason)
+  const [assessor] = await assessorsById(work.db, [part.assessorId])
+  const after = {assessor: assessor?.name, office: assessor?.office}
+  await selections.change(work, part, {endedOn: work.today, endReason: reason}, 'assessor-ended', {after, reason})
+}
+
+/** Removes the assessors and the sample of an assessment that is given up. */
+export async function forgetAssessors(work: Work, {id}: QualityAssessmentTable, reason: string): Promise<void> {
+  for (const part of await selectionsOf(work.db, [id]))
+    if (part.endedOn === null) await closeAccount(work, part, reason)
+  await deleteSelections(work.db, id)
+  await deleteSample(work.db, id)
+}
+
+async function closeAccount(
+  work: Work,
+  {accountId, assessmentId, unitId}: AssessmentAssessorTable,
+  reason: string,
+): Promise<void> {
+  if (accountId !== null) await endGrantsOverRecord(work, accountId, assessorGrant(assessmentId), {unitId, reason})
+}

@@ -1,0 +1,67 @@
+import {type Action, canSome, type Parts} from '#core'
+import {conflict, notFound} from '#lib'
+import {readerOf} from '#modules/audit'
+import {type Ctx, changing, formRoute, type Given, type Routes, show} from '#web'
+import {readForm} from '#web/fields'
+import {assessmentsAddress, isCompleted} from '../assessment/assessment.ts'
+import {visibleAssessors} from './assessor.store.ts'
+import {assessorSubject, selection, selectionEnd, stateOf, teamAddress} from './assessor.ts'
+import {externalAssessmentOf} from './external-assessment-of.ts'
+import {readTeam} from './read-team.ts'
+import {endSelection, selectAssessor} from './selection.actions.ts'
+import {endForm, selectionForm, teamPage} from './selection.page.ts'
+import {tiesOn} from './tie.store.ts'
+
+const team = `${assessmentsAddress}/:id/assessors`
+const change = changing(teamOf, teamAddress, 'assessor.said.')
+
+/** The pages on which the head of the audit unit chooses assessors and ends their part. */
+export function selectionRoutes(router: Routes, parts: Parts): void {
+  router.get(team, (ctx) => showTeam(ctx as Ctx, parts))
+  formRoute(router, {
+    path: `${team}/new`,
+    action: team,
+    show: (ctx, given) => showNew(ctx, parts, given),
+    submit: (ctx) =>
+      change(ctx, parts, 'selected', (work, id) => selectAssessor(work, id, readForm(selection, ctx.state.body))),
+  })
+  formRoute(router, {
+    path: `${team}/:part/end`,
+    show: (ctx, given) => showEnd(ctx, parts, given),
+    submit: (ctx) =>
+      change(ctx, parts, 'ended', (work, id) =>
+        endSelection(work, id, String(ctx.params.part), readForm(selectionEnd, ctx.state.body)),
+      ),
+  })
+}
+
+/** The assessment, for those who may know its assessors. The assessors themselves may not read the register. */
+async function teamOf(ctx: Ctx, parts: Parts, action?: Action<'QualityAssessment'>) {
+  if (!canSome(ctx.state.caller.ability, 'read', assessorSubject)) throw notFound()
+  return externalAssessmentOf(ctx, parts, action)
+}
+
+async function showTeam(ctx: Ctx, parts: Parts): Promise<void> {
+  const assessment = await teamOf(ctx, parts)
+  const reader = readerOf(ctx, parts)
+  const chosen = await readTeam(parts.db, assessment, reader.today)
+  show(ctx, parts, 'quality/assessor/team', teamPage({assessment, chosen}, reader))
+}
+
+async function showNew(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const assessment = await teamOf(ctx, parts, 'keep')
+  if (given.values === null && isCompleted(assessment)) throw conflict('assessor.problem.completed')
+  const reader = readerOf(ctx, parts)
+  const rows = (await visibleAssessors(parts.db, reader.ability)).filter(({unitId}) => unitId === assessment.unitId)
+  const ties = await tiesOn(parts.db, assessment.unitId, rows, reader.today)
+  show(ctx, parts, 'form', selectionForm({assessment, rows, ties}, given, reader), given.status)
+}
+
+async function showEnd(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const assessment = await teamOf(ctx, parts, 'keep')
+  const reader = readerOf(ctx, parts)
+  const chosen = (await readTeam(parts.db, assessment, reader.today)).find(({part}) => part.id === ctx.params.part)
+  if (!chosen) throw notFound()
+  if (given.values === null && stateOf(chosen.part, reader.today) === 'ended') throw conflict('refusal.changed')
+  show(ctx, parts, 'form', endForm(assessment, chosen, given, reader), given.status)
+}

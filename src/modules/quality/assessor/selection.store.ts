@@ -1,0 +1,59 @@
+// The part that each assessor has in an assessment.
+import {type Reader, type Writer, withEvents} from '#core'
+import {toldOf} from '../assessment/assessment.store.ts'
+import type {AssessmentAssessorTable} from './tables.ts'
+
+export const selections = withEvents('assessmentAssessor', {
+  ...toldOf,
+  of: 'assessmentId',
+  as: {role: 'teamRole', endedOn: 'day'},
+  // the events name the assessor and have the reason; his account has events of its own
+  untold: ['assessorId', 'accountId', 'reason', 'endReason'],
+})
+
+/** Everybody who has or had a part in these assessments, by his first day. */
+export const selectionsOf = async (db: Reader, assessmentIds: readonly string[]): Promise<AssessmentAssessorTable[]> =>
+  assessmentIds.length === 0
+    ? []
+    : db
+        .selectFrom('assessmentAssessor')
+        .selectAll()
+        .where('assessmentId', 'in', assessmentIds)
+        .orderBy('fromDay')
+        .orderBy('id')
+        .execute()
+
+/** All parts of one assessor, latest first. */
+export const partsOf = (db: Reader, assessorId: string): Promise<AssessmentAssessorTable[]> =>
+  db
+    .selectFrom('assessmentAssessor')
+    .selectAll()
+    .where('assessorId', '=', assessorId)
+    .orderBy('fromDay', 'desc')
+    .orderBy('id', 'desc')
+    .execute()
+
+/** An account's latest part in any assessment. */
+export const lastPartOf = (db: Reader, accountId: string): Promise<AssessmentAssessorTable | undefined> =>
+  db
+    .selectFrom('assessmentAssessor')
+    .selectAll()
+    .where('accountId', '=', accountId)
+    .orderBy('toDay', 'desc')
+    .orderBy('id', 'desc')
+    .executeTakeFirst()
+
+/** An account with the official it belongs to, if any, and his unit. */
+export const accountOfAssessor = (db: Reader, accountId: string) =>
+  db
+    .selectFrom('account')
+    .leftJoin('official', 'official.id', 'account.officialId')
+    .select(['account.id', 'account.name', 'account.officialId', 'account.closedAt', 'official.unitId'])
+    .where('account.id', '=', accountId)
+    .executeTakeFirst()
+
+/** Removes the assessors of an assessment, and the notes they wrote. */
+export async function deleteSelections(db: Writer, assessmentId: string): Promise<void> {
+  await db.deleteFrom('assessorNote').where('assessmentId', '=', assessmentId).execute()
+  await db.deleteFrom('assessmentAssessor').where('assessmentId', '=', assessmentId).execute()
+}

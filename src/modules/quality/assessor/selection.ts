@@ -1,0 +1,40 @@
+// Whether those chosen for an assessment may assess: they need the qualifications and no ties to the office.
+import type {Message} from '#lib'
+import {externalKind} from '../assessment/external-kind.ts'
+import {type Qualification, qualificationsOf} from './assessor.ts'
+import type {AssessmentAssessorTable, AssessorTable} from './tables.ts'
+import type {Tie} from './tie.ts'
+
+/** The qualifications that this kind of assessment needs and the assessor lacks. */
+export function qualificationsMissing(kind: string, assessor: Pick<AssessorTable, 'qualifications'>): Qualification[] {
+  const has: readonly string[] = qualificationsOf(assessor)
+  return (externalKind(kind)?.assessors.needs ?? []).filter((each): each is Qualification => !has.includes(each))
+}
+
+/** Why the assessor cannot take part in this kind of assessment; empty when he can. */
+export const obstaclesOf = (kind: string, assessor: AssessorTable, ties: readonly Tie[]): Message[] => [
+  ...ties.map(({message}) => message),
+  ...qualificationsMissing(kind, assessor).map((word) => ({
+    key: 'assessor.problem.qualificationMissing',
+    values: {what: `assessor.qualifications.${word}`},
+  })),
+]
+
+export type Chosen = {part: AssessmentAssessorTable; assessor: AssessorTable; ties: readonly Tie[]}
+
+/** Those whose part was not ended. Only they count for the result. */
+export const staying = <P extends Pick<AssessmentAssessorTable, 'endedOn'>>(parts: readonly P[]): P[] =>
+  parts.filter(({endedOn}) => endedOn === null)
+
+/** The facts for the rules of law; none until somebody has been chosen. */
+export function teamFacts(kind: string, team: readonly Chosen[]) {
+  if (team.length === 0) return {}
+  const holdsCia = team.some(({assessor}) => qualificationsOf(assessor).includes('cia'))
+  return {
+    assessorsIndependent: team.every(({ties}) => ties.length === 0),
+    assessorsQualified:
+      team.every(({assessor}) => qualificationsMissing(kind, assessor).length === 0) &&
+      (holdsCia || externalKind(kind)?.assessors.cia !== true),
+    teamHoldsCia: holdsCia,
+  }
+}

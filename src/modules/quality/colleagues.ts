@@ -1,0 +1,24 @@
+// The people of an audit unit, who can be made responsible for its tasks.
+
+import type {Reader} from '#core'
+import {auditorsToJudge} from '#modules/audit'
+import {fullName} from '#thai'
+
+/** Far more than a province's audit unit has. */
+const most = 500
+
+export type Colleague = {id: string; name: string}
+
+/** The officials who are posted to the unit. */
+export async function colleaguesOf(db: Reader, unitId: string): Promise<Colleague[]> {
+  const rows = await auditorsToJudge(db, {after: null, limit: most})
+  return rows.filter((row) => row.unitId === unitId).map((row) => ({id: row.id, name: fullName(row)}))
+}
+
+/** Whether an official may not verify a task because it is his own. He may if the unit has nobody else. */
+export const isHisOwn = async (
+  db: Reader,
+  {ownerId, unitId}: {ownerId: string | null; unitId: string},
+  officialId: string | null,
+): Promise<boolean> =>
+  ownerId !== null && ownerId === officialId && (await colleaguesOf(db, unitId)).some(({id}) => id !== officialId)

@@ -1,0 +1,50 @@
+import {type Reader, type Writer, withEvents} from '#core'
+import type {Day} from '#thai'
+import {toldOf} from '../assessment/assessment.store.ts'
+import type {CycleStepTable} from './tables.ts'
+
+export const steps = withEvents('cycleStep', {
+  ...toldOf,
+  of: 'assessmentId',
+  known: ['name'],
+  untold: ['place', 'ownerId'],
+})
+
+/** In the order in which they are due. */
+export const stepsOfAssessment = (db: Reader, assessmentId: string): Promise<CycleStepTable[]> =>
+  db
+    .selectFrom('cycleStep')
+    .selectAll()
+    .where('assessmentId', '=', assessmentId)
+    .orderBy('dueOn')
+    .orderBy('place')
+    .orderBy('id')
+    .execute()
+
+export const stepById = (db: Reader, assessmentId: string, id: string): Promise<CycleStepTable | undefined> =>
+  db
+    .selectFrom('cycleStep')
+    .selectAll()
+    .where('assessmentId', '=', assessmentId)
+    .where('id', '=', id)
+    .executeTakeFirst()
+
+/** Open steps of these units that are due by a day, as long as their assessment still needs them. */
+export const stepsDue = async (db: Reader, unitIds: readonly string[], by: Day): Promise<CycleStepTable[]> =>
+  unitIds.length === 0
+    ? []
+    : db
+        .selectFrom('cycleStep')
+        .innerJoin('qualityAssessment', 'qualityAssessment.id', 'cycleStep.assessmentId')
+        .selectAll('cycleStep')
+        .where('cycleStep.unitId', 'in', [...unitIds])
+        .where('cycleStep.doneOn', 'is', null)
+        .where('cycleStep.dueOn', '<=', by)
+        .where((eb) =>
+          eb.or([eb('qualityAssessment.completedOn', 'is', null), eb('qualityAssessment.onPaper', '=', 1)]),
+        )
+        .orderBy('cycleStep.dueOn')
+        .execute()
+
+export const deleteStepsOf = (db: Writer, assessmentId: string) =>
+  db.deleteFrom('cycleStep').where('assessmentId', '=', assessmentId).execute()

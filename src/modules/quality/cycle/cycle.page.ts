@@ -1,0 +1,185 @@
+import type {Translate} from '#core'
+import type {PageReader} from '#modules/audit'
+import {type Day, daysBetween, formatDay} from '#thai'
+import {type Crumb, confirmButton, formPage, type Given} from '#web'
+import {assessmentAddress, isSelf} from '../assessment/assessment.ts'
+import {kindWords} from '../assessment/assessment-words.page.ts'
+import type {QualityAssessmentTable} from '../assessment/tables.ts'
+import type {Colleague} from '../colleagues.ts'
+import {type Cycle, standingOf} from './cycle.ts'
+import type {StepWork} from './step-work.ts'
+import type {CycleStepTable} from './tables.ts'
+
+type Reader = Pick<PageReader, 'lang' | 'today' | 't'>
+type Mark = {id: string; day: Day; what: string; href: string | null; tone: string}
+type CycleRead = {
+  cycle: Cycle
+  rows: readonly QualityAssessmentTable[]
+  /** The open steps towards the next assessment. */
+  steps?: readonly CycleStepTable[]
+}
+
+/** The years between two external assessments as a timeline: what has been done, today, and what is due. */
+export function cyclePanel({cycle, rows, steps = []}: CycleRead, reader: Reader) {
+  const {lang, today, t} = reader
+  const {from, dueOn} = cycle
+  const told = {...state(cycle, rows, reader), steps: nextSteps(steps, reader)}
+  if (from === null || dueOn === null) return {...told, marks: []}
+  const mark = (id: string, day: Day, what: string, tone: string, href: string | null = null): Mark => ({
+    id,
+    day,
+    what,
+    href,
+    tone,
+  })
+  const done = rows.flatMap((row) =>
+    row.completedOn !== null && row.completedOn >= from
+      ? [mark(row.id, row.completedOn, kindWords(row, lang, t), 'good', assessmentAddress(row.id))]
+      : [],
+  )
+  const marks = [
+    ...(cycle.counts === 'establishment' ? [mark('from', from, t('cycle.established'), 'neutral')] : []),
+    ...done,
+    mark('now', today, t('cycle.now'), 'info'),
+    mark('due', dueOn, t('cycle.due'), dueOn < today ? 'danger' : 'attention'),
+  ].sort((a, b) => (a.day < b.day ? -1 : 1))
+  return {...told, marks}
+}
+
+/** The next few steps are enough here; the assessment's own page has all of them. */
+const stepsShown = 3
+
+const nextSteps = (steps: readonly CycleStepTable[], {today, t}: Reader) =>
+  steps.slice(0, stepsShown).map((step) => {
+    const standing = standingOf(step, today)
+    return {
+      label: step.name,
+      note: t(step.ownerName === null ? 'cycle.nextStep' : 'cycle.nextStepOf', {
+        day: step.dueOn,
+        name: step.ownerName ?? '',
+      }),
+      href: assessmentAddress(step.assessmentId),
+      tone: standing === 'late' ? 'danger' : tones[standing],
+    }
+  })
+
+/** The most important fact about the cycle, and the assessment that is being prepared, if any. */
+function state(
+  {from, counts, dueOn, warnOn}: Cycle,
+  rows: readonly QualityAssessmentTable[],
+  {lang, today, t}: Reader,
+) {
+  if (from === null || dueOn === null || warnOn === null)
+    return {tone: 'attention', text: t('cycle.unknown'), dueOn: null, underWay: null}
+  const values = {from: formatDay(from, lang, 'long'), day: formatDay(dueOn, lang, 'long')}
+  const coming = rows.find((row) => !isSelf(row) && row.completedOn === null)
+  const key = dueOn < today ? 'over' : warnOn <= today ? 'near' : 'far'
+  return {
+    tone: {over: 'danger', near: 'attention', far: 'good'}[key],
+    text: `${t(`cycle.since.${counts}`, values)} ${t(`cycle.${key}`, {...values, days: Math.abs(daysBetween(today, dueOn))})}`,
+    dueOn,
+    underWay: coming
+      ? {href: assessmentAddress(coming.id), label: t('cycle.underWay', {kind: kindWords(coming, lang, t)})}
+      : null,
+  }
+}
+
+const tones = {done: 'good', late: 'attention', soon: 'info', ahead: 'neutral'} as const
+
+/** The steps on an assessment's own page. `workOf` is null for readers who may not change them. */
+export const stepRows = (
+  steps: readonly CycleStepTable[],
+  workOf: ((step: CycleStepTable) => StepWork | null) | null,
+  {lang, today, t}: Reader,
+) =>
+  steps.map((step) => {
+    const standing = standingOf(step, today)
+    const work = workOf?.(step) ?? null
+    return {
+      id: step.id,
+      name: step.name,
+      documents: step.documents?.replaceAll('\n', ' · ') ?? null,
+      owner: step.ownerName,
+      dueOn: formatDay(step.dueOn, lang, 'short'),
+      doneOn: step.doneOn === null ? null : formatDay(step.doneOn, lang, 'short'),
+      reference: step.reference,
+      note: step.note,
+      badge: {tone: tones[standing], label: t(`cycle.step.${standing}`)},
+      href: workOf ? stepAddress(step) : null,
+      work: work && {label: work.label, href: work.href},
+      tick: step.doneOn === null && work?.doneOn ? t('cycle.work.tick', {day: work.doneOn}) : null,
+    }
+  })
+
+export const stepAddress = ({assessmentId, id}: Pick<CycleStepTable, 'assessmentId' | 'id'>): string =>
+  `${assessmentAddress(assessmentId)}/steps/${id}`
+
+type Asked = {
+  assessmentId: string
+  step: CycleStepTable | null
+  work: StepWork | null
+  above: Crumb[]
+  colleagues: readonly Colleague[]
+}
+
+export function stepForm(
+  {assessmentId, step, work, above, colleagues}: Asked,
+  given: Given,
+  {lang, t}: {lang: PageReader['lang']; t: Translate},
+) {
+  const back = assessmentAddress(assessmentId)
+  const day = (value: Day | null | undefined) => (value ? formatDay(value, lang, 'numeric') : '')
+  const finished = step?.doneOn ? null : (work?.doneOn ?? null)
+  const words = {
+    title: t(step ? 'cycle.stepForm.edit' : 'cycle.stepForm.new'),
+    lead: finished ? t('cycle.work.filledIn', {name: work?.label ?? '', day: finished}) : t('cycle.stepForm.lead'),
+    verb: t('form.save'),
+  }
+  const page = formPage(
+    {...words, above, action: step ? stepAddress(step) : `${back}/steps`, back, version: step?.version ?? 0},
+    [
+      {name: 'name', kind: 'text', label: 'cycle.stepForm.name', max: 240},
+      {name: 'dueOn', kind: 'date', label: 'cycle.stepForm.dueOn'},
+      {
+        name: 'ownerId',
+        kind: 'select',
+        label: 'cycle.stepForm.owner',
+        optional: true,
+        options: colleagues.map(({id, name}) => ({value: id, label: name})),
+      },
+      {
+        name: 'documents',
+        kind: 'textarea',
+        label: 'cycle.stepForm.documents',
+        help: 'cycle.stepForm.documentsHelp',
+        optional: true,
+        max: 4000,
+      },
+      {name: 'doneOn', kind: 'date', label: 'cycle.stepForm.doneOn', optional: true},
+      {name: 'reference', kind: 'text', label: 'cycle.stepForm.reference', optional: true, max: 240},
+      {name: 'note', kind: 'textarea', label: 'cycle.stepForm.note', optional: true, max: 4000},
+    ],
+    given,
+    t,
+    {
+      name: step?.name ?? '',
+      dueOn: day(step?.dueOn),
+      ownerId: step?.ownerId ?? '',
+      documents: step?.documents ?? '',
+      doneOn: day(step?.doneOn ?? finished),
+      reference: step?.reference ?? '',
+      note: step?.note ?? '',
+    },
+  )
+  return {
+    ...page,
+    work: work && {label: work.label, href: work.href},
+    removal:
+      step && step.doneOn === null
+        ? confirmButton(
+            {action: `${stepAddress(step)}/removal`, label: t('cycle.remove'), what: t('cycle.removeWhat')},
+            t,
+          )
+        : null,
+  }
+}

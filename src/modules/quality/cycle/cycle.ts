@@ -1,0 +1,74 @@
+// The five years between two external assessments: when the next one is due, and the steps that prepare it.
+import {z} from 'zod'
+import {addMonths, addYears, type Day, type Lang} from '#thai'
+import {alsoBetween, optionalText, optionalThaiDate, problemAt, requiredText, thaiDate} from '#web/fields'
+import {externalKind, warnMonths} from '../assessment/external-kind.ts'
+import type {QualityAssessmentTable} from '../assessment/tables.ts'
+import type {CycleStepTable} from './tables.ts'
+
+/**
+ * `from`: the day from which the years are counted. All are null when that day, or the number of years, is not known.
+ */
+export type Cycle = {
+  from: Day | null
+  counts: 'assessment' | 'establishment' | null
+  dueOn: Day | null
+  warnOn: Day | null
+}
+
+/**
+ * A unit that was never assessed by others counts from its establishment. `years` is null when no rule gives a number.
+ */
+export function cycleOf(lastCompletedOn: Day | null, establishedOn: Day | null, years: number | null): Cycle {
+  const from = lastCompletedOn ?? establishedOn
+  if (from === null || years === null) return {from: null, counts: null, dueOn: null, warnOn: null}
+  const dueOn = addYears(from, years)
+  return {
+    from,
+    counts: lastCompletedOn ? 'assessment' : 'establishment',
+    dueOn,
+    warnOn: addMonths(dueOn, -warnMonths),
+  }
+}
+
+type Of = Pick<QualityAssessmentTable, 'id' | 'unitId' | 'kind'>
+
+/**
+ * The steps of this kind of assessment, counted back from the day it is due. Their names are official, so they are in
+ * Thai.
+ */
+export const stepsOf = ({id, unitId, kind}: Of, dueOn: Day, lang: Lang = 'th') =>
+  (externalKind(kind)?.steps ?? []).map(({name, documents, monthsBefore}, at) => ({
+    assessmentId: id,
+    unitId,
+    place: at + 1,
+    name: name[lang],
+    documents: documents[lang].join('\n') || null,
+    dueOn: addMonths(dueOn, -monthsBefore),
+  }))
+
+/** How a step stands on a day; `soon`: due within a month. */
+export function standingOf({doneOn, dueOn}: Pick<CycleStepTable, 'doneOn' | 'dueOn'>, today: Day) {
+  if (doneOn !== null) return 'done'
+  if (dueOn < today) return 'late'
+  return dueOn <= addMonths(today, 1) ? 'soon' : 'ahead'
+}
+
+const version = z.coerce.number().int().catch(0)
+
+export const stepText = (today: Day) =>
+  alsoBetween(
+    z.object({
+      name: requiredText(240),
+      documents: optionalText(4000),
+      dueOn: thaiDate(),
+      ownerId: optionalText(26),
+      doneOn: optionalThaiDate(),
+      reference: optionalText(240),
+      note: optionalText(4000),
+      version,
+    }),
+    ({doneOn}) => (doneOn && doneOn > today ? [problemAt('doneOn', 'cycle.problem.future')] : []),
+  )
+
+export type StepText = z.output<ReturnType<typeof stepText>>

@@ -1,0 +1,40 @@
+// The pages on which preparation steps are worked at, as far as the program has any.
+
+import type {Translate} from '#core'
+import {addMonths, type Day, type Lang} from '#thai'
+import {assessmentAddress, assessmentsAddress, isSelf} from '../assessment/assessment.ts'
+import {assessmentName} from '../assessment/assessment-words.page.ts'
+import {externalKind} from '../assessment/external-kind.ts'
+import type {QualityAssessmentTable} from '../assessment/tables.ts'
+import {qualityAddress} from '../quality-tabs.ts'
+import type {CycleStepTable} from './tables.ts'
+
+/** `doneOn`: the day on which the work was finished, if the program knows it. */
+export type StepWork = {label: string; href: string; doneOn: Day | null}
+
+type Read = {
+  kind: string /** All assessments of the unit, the latest year first. */
+  rows: readonly QualityAssessmentTable[]
+}
+
+/** The unit assesses itself every year, so one concluded longer before the step is due belongs to an earlier year. */
+const monthsThatCount = 12
+
+/** Null for steps that the unit added or renamed. */
+export function workOf(
+  {name, dueOn}: Pick<CycleStepTable, 'name' | 'dueOn'>,
+  {kind, rows}: Read,
+  lang: Lang,
+  t: Translate,
+): StepWork | null {
+  const known = externalKind(kind)?.steps.find((step) => Object.values(step.name).includes(name))
+  if (known?.work === 'readiness') return {label: t('cycle.work.readiness'), href: qualityAddress, doneOn: null}
+  if (known?.work !== 'self-assessment') return null
+  const own = rows.filter(isSelf)
+  const since = addMonths(dueOn, -monthsThatCount)
+  const found =
+    own.find(({completedOn}) => completedOn !== null && completedOn > since) ??
+    own.find(({completedOn}) => completedOn === null)
+  if (!found) return {label: t('cycle.work.begin'), href: `${assessmentsAddress}/new`, doneOn: null}
+  return {label: assessmentName(found, lang, t), href: assessmentAddress(found.id), doneOn: found.completedOn}
+}

@@ -1,0 +1,175 @@
+import {type Action, can} from '#core'
+import type {PageReader} from '#modules/audit'
+import type {filesFor} from '#services/files'
+import type {TimelineEvent} from '#services/history'
+import {formatDay} from '#thai'
+import {formPage, type Given} from '#web'
+import {assessmentAddress} from '../assessment/assessment.ts'
+import {assessmentName} from '../assessment/assessment-words.page.ts'
+import type {QualityAssessmentTable} from '../assessment/tables.ts'
+import type {Colleague} from '../colleagues.ts'
+import {qualityTabs} from '../quality-tabs.ts'
+import {improvementAddress, improvementsAddress, isLate, isStanding} from './improvement.ts'
+import {actionBadge, actionRows} from './improvement-rows.page.ts'
+import type {ImprovementActionTable, ImprovementFollowUpTable} from './tables.ts'
+
+export type ShownList = 'standing' | 'closed'
+
+/** `/audit/quality/improvements` */
+export function improvementsPage(rows: readonly ImprovementActionTable[], which: ShownList, reader: PageReader) {
+  const {ability, today, t} = reader
+  const late = rows.filter((row) => isLate(row, today)).length
+  return {
+    title: t('improvement.many'),
+    ...qualityTabs('improvements', ability, t),
+    lead: t(`improvement.lead.${which}`, {count: rows.length, late}),
+    other:
+      which === 'standing'
+        ? {label: t('improvement.list.closed'), href: `${improvementsAddress}?show=closed`}
+        : {label: t('improvement.list.standing'), href: improvementsAddress},
+    items: actionRows(rows, reader),
+    next: null,
+    total: rows.length,
+    empty: {why: t(`improvement.none.${which}`), todo: t('improvement.noneTodo'), action: null},
+  }
+}
+
+export type ImprovementRead = {
+  row: ImprovementActionTable
+  assessment: QualityAssessmentTable
+  /** This reader reported it as done himself, so somebody else has to verify it. */
+  own: boolean
+  followUps: readonly ImprovementFollowUpTable[]
+  files: Awaited<ReturnType<typeof filesFor>>
+  history: {events: TimelineEvent[]; all: string | null}
+}
+
+const tones = {
+  progress: 'info',
+  done: 'attention',
+  'not-done': 'attention',
+  closed: 'good',
+  carried: 'neutral',
+} as const
+
+const nameOf = ({practice}: ImprovementActionTable, {t}: Pick<PageReader, 't'>) => t('improvement.name', {practice})
+
+/** `/audit/quality/improvements/:id` */
+export function improvementPage(
+  {row, assessment, own, followUps, files, history}: ImprovementRead,
+  reader: PageReader,
+) {
+  const {ability, lang, t} = reader
+  const address = improvementAddress(row.id)
+  const may = (action: Action<'ImprovementAction'>) => isStanding(row) && can(ability, action, 'ImprovementAction', row)
+  const day = (value: string | null) => (value === null ? null : formatDay(value, lang, 'long'))
+  const fact = (label: string, value: string | null, href: string | null = null) => ({
+    label: t(`improvement.fact.${label}`),
+    value,
+    href,
+    note: null,
+  })
+  return {
+    title: nameOf(row, reader),
+    crumbs: [
+      {label: t('improvement.many'), href: improvementsAddress},
+      {label: nameOf(row, reader), href: null},
+    ],
+    badge: actionBadge(row, reader),
+    plan: may('plan') ? `${address}/plan` : null,
+    follow: may('improve') ? `${address}/follow-ups/new` : null,
+    awaits: own ? t('improvement.awaitsOther') : null,
+    verify: row.state === 'done' && !own && may('verify') ? `${address}/verification` : null,
+    parts: [
+      {id: 'gap', label: t('improvement.gap'), text: row.gap},
+      {id: 'remedy', label: t('improvement.remedy'), text: row.remedy},
+    ],
+    facts: [
+      fact('assessment', assessmentName(assessment, lang, t), assessmentAddress(assessment.id)),
+      fact('owner', row.ownerName),
+      fact('dueOn', day(row.dueOn)),
+      fact('doneOn', day(row.doneOn)),
+      fact('closedOn', day(row.closedOn)),
+      ...(row.carriedFromId
+        ? [fact('carriedFrom', t('improvement.earlierPlan'), improvementAddress(row.carriedFromId))]
+        : []),
+    ],
+    followUps: followUps.map((each) => ({
+      id: each.id,
+      badge: {tone: tones[each.kind], label: t(`improvement.followed.${each.kind}`)},
+      day: formatDay(each.onDay, lang, 'short'),
+      words: each.kind === 'carried' ? t('improvement.carriedTo', {year: each.words}) : each.words,
+      who: each.recordedByName,
+    })),
+    files,
+    history: history.events,
+    allHistory: history.all,
+  }
+}
+
+const placeOf = (row: ImprovementActionTable, verb: string, reader: PageReader) => ({
+  title: reader.t(`improvement.${verb}.title`),
+  lead: row.remedy,
+  verb: reader.t(`improvement.${verb}.submit`),
+  above: [
+    {label: reader.t('improvement.many'), href: improvementsAddress},
+    {label: nameOf(row, reader), href: improvementAddress(row.id)},
+  ],
+  back: improvementAddress(row.id),
+  version: row.version,
+})
+
+export const planForm = (
+  row: ImprovementActionTable,
+  colleagues: readonly Colleague[],
+  given: Given,
+  reader: PageReader,
+) =>
+  formPage(
+    {...placeOf(row, 'planForm', reader), lead: row.gap, action: `${improvementAddress(row.id)}/plan`},
+    [
+      {name: 'remedy', kind: 'textarea', label: 'improvement.remedy', max: 8000},
+      {
+        name: 'ownerId',
+        kind: 'select',
+        label: 'improvement.fact.owner',
+        options: colleagues.map(({id, name}) => ({value: id, label: name})),
+      },
+      {name: 'dueOn', kind: 'date', label: 'improvement.fact.dueOn'},
+    ],
+    given,
+    reader.t,
+    {
+      remedy: row.remedy,
+      ownerId: row.ownerId ?? '',
+      dueOn: row.dueOn === null ? '' : formatDay(row.dueOn, reader.lang, 'numeric'),
+    },
+  )
+
+const outcomeForm =
+  (verb: 'followUpForm' | 'verificationForm', path: string, outcomes: readonly string[], files: boolean) =>
+  (row: ImprovementActionTable, given: Given, reader: PageReader) => {
+    const {lang, today, t} = reader
+    return formPage(
+      {...placeOf(row, verb, reader), action: `${improvementAddress(row.id)}/${path}`},
+      [
+        {
+          name: 'outcome',
+          kind: 'radios',
+          label: 'improvement.outcome',
+          options: outcomes.map((value) => ({value, label: t(`improvement.followed.${value}`)})),
+        },
+        {name: 'onDay', kind: 'date', label: 'improvement.onDay'},
+        {name: 'words', kind: 'textarea', label: 'improvement.words', max: 8000},
+        ...(files
+          ? [{name: 'files', kind: 'file' as const, label: 'improvement.files', optional: true, multiple: true}]
+          : []),
+      ],
+      given,
+      t,
+      {onDay: formatDay(today, lang, 'numeric')},
+    )
+  }
+
+export const followUpForm = outcomeForm('followUpForm', 'follow-ups', ['progress', 'done'], true)
+export const verificationForm = outcomeForm('verificationForm', 'verification', ['closed', 'not-done'], false)

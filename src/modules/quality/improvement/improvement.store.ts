@@ -1,0 +1,97 @@
+import {type Ability, noun, type Reader, type Writer, withEvents} from '#core'
+import type {Day} from '#thai'
+import {improvementAddress, improvementSubject} from './improvement.ts'
+import type {ImprovementActionTable, ImprovementFollowUpTable} from './tables.ts'
+
+const told = {subject: improvementSubject, event: 'quality.improvement'} as const
+
+export const improvements = noun('improvementAction', {
+  ...told,
+  name: 'practice',
+  page: {label: 'improvement.one', words: 'improvement', href: improvementAddress, confidential: true},
+  // the follow-up that changes these has its day, and the type of its event says the state
+  untold: ['ownerId', 'state', 'doneOn', 'closedOn'],
+})
+
+export const followUps = withEvents('improvementFollowUp', {
+  ...told,
+  of: 'actionId',
+  own: ['recordedAt', 'recordedByName'],
+  as: {onDay: 'day'},
+  untold: ['kind'],
+})
+
+/** Improvements in these states, by the day they are due; those without a day come first. */
+export const visibleActions = (
+  db: Reader,
+  ability: Ability,
+  states: readonly ImprovementActionTable['state'][],
+): Promise<ImprovementActionTable[]> =>
+  improvements
+    .all(db, ability)
+    .where('state', 'in', [...states])
+    .orderBy('dueOn')
+    .orderBy('id')
+    .execute()
+
+export const actionsOfAssessment = (db: Reader, assessmentId: string): Promise<ImprovementActionTable[]> =>
+  db.selectFrom('improvementAction').selectAll().where('assessmentId', '=', assessmentId).orderBy('id').execute()
+
+/** Improvements of a unit that are neither closed nor carried into a later plan. */
+export const standingActions = (db: Reader, unitId: string): Promise<ImprovementActionTable[]> =>
+  db
+    .selectFrom('improvementAction')
+    .selectAll()
+    .where('unitId', '=', unitId)
+    .where('state', 'in', ['open', 'done'])
+    .orderBy('id')
+    .execute()
+
+/** How many improvements of these units are late on `today`. */
+export async function countLateActions(db: Reader, unitIds: readonly string[], today: Day): Promise<number> {
+  if (unitIds.length === 0) return 0
+  const {count} = await db
+    .selectFrom('improvementAction')
+    .select(({fn}) => fn.countAll<number>().as('count'))
+    .where('unitId', 'in', [...unitIds])
+    .where('state', '=', 'open')
+    .where('dueOn', '<', today)
+    .executeTakeFirstOrThrow()
+  return Number(count)
+}
+
+/** How many improvements of these units have no owner or no day. */
+export async function countUnplannedActions(db: Reader, unitIds: readonly string[]): Promise<number> {
+  if (unitIds.length === 0) return 0
+  const {count} = await db
+    .selectFrom('improvementAction')
+    .select(({fn}) => fn.countAll<number>().as('count'))
+    .where('unitId', 'in', [...unitIds])
+    .where('state', '=', 'open')
+    .where((eb) => eb.or([eb('ownerId', 'is', null), eb('dueOn', 'is', null)]))
+    .executeTakeFirstOrThrow()
+  return Number(count)
+}
+
+/** The ids of an improvement and of the same one in earlier plans. */
+export async function lineageOf(db: Reader, row: ImprovementActionTable): Promise<string[]> {
+  const ids = [row.id]
+  for (let id = row.carriedFromId; id !== null; ) {
+    ids.push(id)
+    const earlier = await db
+      .selectFrom('improvementAction')
+      .select('carriedFromId')
+      .where('id', '=', id)
+      .executeTakeFirst()
+    id = earlier?.carriedFromId ?? null
+  }
+  return ids
+}
+
+/** Latest first. */
+export const followUpsOf = (db: Reader, actionId: string): Promise<ImprovementFollowUpTable[]> =>
+  db.selectFrom('improvementFollowUp').selectAll().where('actionId', '=', actionId).orderBy('id', 'desc').execute()
+
+/** For an improvement on which nobody has worked; the event of the assessment says that its plan was made anew. */
+export const deleteAction = (db: Writer, id: string) =>
+  db.deleteFrom('improvementAction').where('id', '=', id).execute()

@@ -1,0 +1,51 @@
+import {canSome, type Slice} from '#core'
+import {later} from '#lib'
+import {abilities} from './abilities.ts'
+import {assessments} from './assessment/assessment.store.ts'
+import {assessmentMatter} from './assessment/assessment.ts'
+import {judgedExternalAssessment} from './assessment/external-assessment-judged.ts'
+import {assessorAbilities} from './assessor/assessor.abilities.ts'
+import {assessors} from './assessor/assessor.store.ts'
+import {assessorsSeen, viewRecord} from './assessor/assessor-viewing.ts'
+import {assessmentScope} from './assessor/reach.ts'
+import {evidence} from './evidence/evidence.store.ts'
+import {improvements} from './improvement/improvement.store.ts'
+import {notes} from './note/assessor-note.store.ts'
+import {judgedProgramme, programmeRecord} from './programme/quality-programme-judged.ts'
+import {qualityAddress} from './quality-tabs.ts'
+
+export const quality: Slice = {
+  name: 'quality',
+  abilities(define) {
+    abilities(define)
+    assessorAbilities(define)
+  },
+  scopes: {'quality-assessment': assessmentScope},
+  passes: assessorsSeen,
+  pages: {under: ['audit'], read: async () => (await import('./routes.ts')).routes},
+  nav: [
+    {
+      label: 'quality.nav',
+      href: qualityAddress,
+      icon: 'circle-check',
+      shows: (ability) => canSome(ability, 'read', 'QualityAssessment'),
+    },
+  ],
+  records: {
+    ...assessments.record,
+    ...evidence.record,
+    ...improvements.record,
+    ...assessors.record,
+    ...notes.record,
+    ...viewRecord,
+    ...programmeRecord,
+  },
+  sends: async () => [
+    (await import('./assessment/assessment.paper.ts')).assessmentSheet,
+    (await import('./assessment/assessment-letter.paper.ts')).assessmentLetter,
+  ],
+  papers: {[assessmentMatter]: async () => (await import('./assessment/assessment.paper.ts')).assessmentPaper},
+  judged: [judgedProgramme, judgedExternalAssessment],
+  panels: later(async () => (await import('./assessor/assessor.panel.ts')).assessorPanels),
+  tiles: later(async () => (await import('./tiles.ts')).tiles),
+}

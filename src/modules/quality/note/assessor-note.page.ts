@@ -1,0 +1,78 @@
+import type {PageReader} from '#modules/audit'
+import {confirmButton, formPage, type Given} from '#web'
+import {aboveAssessment} from '../assessment/practice-score.page.ts'
+import type {QualityAssessmentTable} from '../assessment/tables.ts'
+import type {AssessorNoteTable} from '../assessor/tables.ts'
+import {notesAddress} from './assessor-note.ts'
+
+/** `/audit/quality/assessments/:id/notes` */
+export function notesPage(
+  assessment: QualityAssessmentTable,
+  rows: readonly AssessorNoteTable[],
+  {lang, t}: PageReader,
+) {
+  const address = notesAddress(assessment.id)
+  return {
+    title: t('assessor.note.title'),
+    crumbs: [...aboveAssessment(assessment, lang, t), {label: t('assessor.note.title'), href: null}],
+    lead: t('assessor.note.lead'),
+    add: `${address}/new`,
+    items: rows.map(({id, about, words, writtenAt, version}) => ({
+      id,
+      about: about ?? t('assessor.note.plain'),
+      words,
+      writtenAt,
+      edit: `${address}/${id}/edit`,
+      removal: confirmButton(
+        {
+          action: `${address}/${id}/removal`,
+          label: t('assessor.note.remove'),
+          what: t('assessor.note.removeWhat'),
+          danger: true,
+          version,
+        },
+        t,
+      ),
+    })),
+    empty: {
+      why: t('assessor.note.none'),
+      todo: null,
+      action: {label: t('assessor.note.form.new.title'), href: `${address}/new`},
+    },
+  }
+}
+
+export function noteForm(
+  assessment: QualityAssessmentTable,
+  row: AssessorNoteTable | null,
+  given: Given,
+  {lang, t}: PageReader,
+) {
+  const back = notesAddress(assessment.id)
+  const key = row === null ? 'new' : 'edit'
+  return formPage(
+    {
+      title: t(`assessor.note.form.${key}.title`),
+      lead: t('assessor.note.lead'),
+      verb: t(`assessor.note.form.${key}.submit`),
+      above: [...aboveAssessment(assessment, lang, t), {label: t('assessor.note.title'), href: back}],
+      action: row === null ? back : `${back}/${row.id}/edit`,
+      back,
+      ...(row === null ? {} : {version: row.version}),
+    },
+    [
+      {
+        name: 'about',
+        kind: 'text',
+        label: 'assessor.note.about',
+        help: 'assessor.note.aboutHelp',
+        optional: true,
+        max: 255,
+      },
+      {name: 'words', kind: 'textarea', label: 'assessor.note.words', max: 20_000, rows: 10},
+    ],
+    given,
+    t,
+    row === null ? {} : {about: row.about ?? '', words: row.words},
+  )
+}

@@ -1,0 +1,70 @@
+import {canSome, type RecordKind} from '#core'
+import type {JudgedSubject} from '#core/rules'
+import {auditUnitNames} from '#modules/audit'
+import type {Day} from '#thai'
+import {assessmentsAddress, selfKind} from '../assessment/assessment.ts'
+import {assessmentsBy, unitsWithProgramme, visibleProgrammeIds} from './quality-programme.store.ts'
+import {qualityProgramme} from './quality-programme-facts.ts'
+
+export const programmeSubject = 'QualityProgramme'
+
+type Done = Awaited<ReturnType<typeof assessmentsBy>>[number]
+
+/**
+ * What is on record of a unit: the last assessment of each kind, and the last day on which results went to the
+ * governor.
+ */
+export function programmeFacts(openedOn: Day | null, done: readonly Done[]) {
+  const external = done.findLast(({kind}) => kind !== selfKind)
+  const reported = done.flatMap(({reportedOn}) => reportedOn ?? []).sort()
+  return {
+    lastExternalAssessmentOn: external?.completedOn ?? null,
+    externalAssessmentType: external?.form ?? null,
+    // for a unit older than the register, nobody recorded the day it was established
+    ...(openedOn === null ? {} : {auditUnitEstablishedOn: openedOn}),
+    lastInternalAssessmentOn: done.findLast(({kind}) => kind === selfKind)?.completedOn ?? null,
+    lastReportedToGovernorOn: reported.at(-1) ?? null,
+  }
+}
+
+/** The quality programme of each audit unit, under the unit's id. */
+export const judgedProgramme: JudgedSubject = {
+  subject: qualityProgramme,
+  record: programmeSubject,
+  keeper: 'chief-auditor',
+  async facts({db, clock}, which, on = null) {
+    const all = await unitsWithProgramme(db)
+    const units =
+      'ids' in which
+        ? all.filter(({id}) => which.ids.includes(id))
+        : all.filter(({id}) => which.after === null || id > which.after).slice(0, which.limit)
+    const done = Map.groupBy(
+      await assessmentsBy(
+        db,
+        units.map(({id}) => id),
+        on ?? clock.today(),
+      ),
+      ({unitId}) => unitId,
+    )
+    return units.map(({id, name, openedOn}) => ({
+      id,
+      unitId: id,
+      label: name,
+      facts: programmeFacts(openedOn, done.get(id) ?? []),
+    }))
+  },
+  mend: (id, fact) => (fact === 'auditUnitEstablishedOn' ? `/personnel/units/${id}` : assessmentsAddress),
+  touchedBy: {
+    hears: ['QualityAssessment', 'Unit'],
+    ids: async (db) => (await unitsWithProgramme(db)).map(({id}) => id),
+  },
+}
+
+export const programmeRecord: Record<string, RecordKind> = {
+  [programmeSubject]: {
+    label: 'assessor.record.programme',
+    readable: (db, ability) => (canSome(ability, 'read', programmeSubject) ? visibleProgrammeIds(db, ability) : null),
+    href: () => assessmentsAddress,
+    names: auditUnitNames,
+  },
+}

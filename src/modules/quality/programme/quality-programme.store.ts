@@ -1,0 +1,39 @@
+// What the rules of law look at in quality programmes: many units in each query.
+import {type Ability, type Reader, visible} from '#core'
+import type {Day} from '#thai'
+
+/** Audit units that are open, ordered by id. */
+export const unitsWithProgramme = (db: Reader) =>
+  db
+    .selectFrom('unit')
+    .select(['id', 'name', 'openedOn'])
+    .where('kind', '=', 'audit-unit')
+    .where('closedOn', 'is', null)
+    .orderBy('id')
+    .execute()
+
+/** Assessments that were completed or reported by a day, earliest first. */
+export const assessmentsBy = async (db: Reader, unitIds: readonly string[], day: Day) =>
+  unitIds.length === 0
+    ? []
+    : db
+        .selectFrom('qualityAssessment')
+        .select(['id', 'unitId', 'kind', 'form', 'completedOn', 'reportedOn'])
+        .where('unitId', 'in', unitIds)
+        .where('completedOn', '<=', day)
+        .orderBy('completedOn')
+        .orderBy('id')
+        .execute()
+
+/** A subquery: the units whose programme the reader may see. A programme has the id of its unit. */
+export const visibleProgrammeIds = (db: Reader, ability: Ability) =>
+  db
+    .selectFrom(
+      db
+        .selectFrom('unit')
+        .select(['unit.id', 'unit.id as unitId'])
+        .where('unit.kind', '=', 'audit-unit')
+        .as('programme'),
+    )
+    .select('programme.id')
+    .where(visible(ability, 'read', 'QualityProgramme', 'programme'))

@@ -1,0 +1,60 @@
+// Tiles about quality: the external assessment and its preparation, and the improvements.
+
+import {can, type Slice} from '#core'
+import {ownAuditUnits} from '#modules/audit'
+import type {Tile} from '#services/tasks'
+import {addMonths, daysBetween} from '#thai'
+import {awaitingHead, countToAnswer} from './assessment/assessment.store.ts'
+import {assessmentAddress, assessmentsAddress} from './assessment/assessment.ts'
+import {stepsDue} from './cycle/cycle-step.store.ts'
+import {unitCycle} from './cycle/unit-cycle.ts'
+import {countLateActions, countUnplannedActions} from './improvement/improvement.store.ts'
+import {improvementsAddress} from './improvement/improvement.ts'
+
+type Tiles = NonNullable<Slice['tiles']>
+
+const counted = (key: string, count: number, href: string): Tile[] =>
+  count > 0 ? [{label: {key: `quality.tile.${key}`}, count, href, tone: 'due'}] : []
+
+export const qualityTiles: Tiles = async (parts, {ability, actor}) => {
+  if (actor.kind !== 'account') return []
+  const {db, clock} = parts
+  const units = await ownAuditUnits(db, ability, 'read', 'ImprovementAction')
+  const [unit] = units
+  if (!unit) return []
+  const today = clock.today()
+  // the governor is told when the assessment is due, but its preparation is the unit's own work
+  const works = units.filter(({unitId}) => can(ability, 'improve', 'ImprovementAction', {unitId})).map(({id}) => id)
+  const headed = units.filter(({unitId}) => can(ability, 'plan', 'ImprovementAction', {unitId})).map(({id}) => id)
+  const [warning, steps, next, answers, unplanned, late] = await Promise.all([
+    warningOf(parts, unit.id, today),
+    stepsDue(db, works, addMonths(today, 1)),
+    awaitingHead(db, headed),
+    countToAnswer(db, works),
+    countUnplannedActions(db, headed),
+    countLateActions(db, works, today),
+  ])
+  return [
+    ...warning,
+    ...counted('answers', answers, assessmentsAddress),
+    ...next.map(({id, state}) => ({
+      label: {key: `quality.tile.${state === 'concluded' ? 'report' : 'conclude'}`},
+      count: null,
+      href: assessmentAddress(id),
+      tone: 'due' as const,
+    })),
+    ...counted('unplanned', unplanned, improvementsAddress),
+    ...counted('steps', steps.length, steps[0] ? assessmentAddress(steps[0].assessmentId) : assessmentsAddress),
+    ...counted('late', late, improvementsAddress),
+  ]
+}
+
+/** Begins a year before the assessment is due: how many days are left, or since when it is overdue. */
+async function warningOf(parts: Parameters<Tiles>[0], unitId: string, today: string): Promise<Tile[]> {
+  const {dueOn, warnOn} = await unitCycle(parts, unitId)
+  if (dueOn === null || warnOn === null || today < warnOn) return []
+  const over = dueOn < today
+  const values = {day: dueOn, days: Math.abs(daysBetween(today, dueOn))}
+  const label = {key: `quality.tile.${over ? 'over' : 'due'}`, values}
+  return [{label, count: null, href: assessmentsAddress, tone: over ? 'breached' : 'due'}]
+}

@@ -1,0 +1,46 @@
+// What a reader asks about readiness: on which day, from how many years of records, and by which edition of the
+// standards.
+import type {Message} from '#lib'
+import {type Day, isDay, readThaiDate} from '#thai'
+import {type Edition, findEdition, standardsOn} from '../standard/standard.ts'
+
+/** One year shows how the unit works now; five years are what external assessors look back on. */
+export const yearChoices = [1, 2, 5, 10] as const
+
+export type ReadinessAsked = {
+  day: Day
+  typed: string
+  problem: Message | null
+  years: number
+  edition: Edition
+}
+
+/**
+ * Reads the question from an address. If the day is unreadable or in the future, today is used and the problem is
+ * shown.
+ */
+export function readAsked(query: Record<string, string | undefined>, today: Day): ReadinessAsked {
+  const typed = (query.on ?? '').trim().slice(0, 60)
+  const years = yearChoices.find((each) => String(each) === query.years) ?? 1
+  const read = typed === '' || isDay(typed) ? null : readThaiDate(typed)
+  const day = typed === '' ? today : read === null ? typed : read.ok ? read.day : today
+  const wrong = read !== null && !read.ok ? read.problem : day > today ? {key: 'audit.problem.notYet'} : null
+  const shown = wrong ? today : day
+  return {day: shown, typed, problem: wrong, years, edition: findEdition(query.edition ?? '') ?? standardsOn(shown)}
+}
+
+/** The address of a page with the same question, changed by `other`. What equals the default is left out. */
+export function askedAddress(
+  path: string,
+  asked: ReadinessAsked,
+  today: Day,
+  other: {years?: number; edition?: string} = {},
+) {
+  const fields = new URLSearchParams()
+  const years = other.years ?? asked.years
+  const edition = other.edition ?? asked.edition.edition
+  if (asked.day !== today) fields.set('on', asked.day)
+  if (years !== 1) fields.set('years', String(years))
+  if (edition !== standardsOn(asked.day).edition) fields.set('edition', edition)
+  return fields.size === 0 ? path : `${path}?${fields}`
+}

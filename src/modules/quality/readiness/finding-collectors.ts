@@ -1,0 +1,48 @@
+// What findings and their follow-up show.
+import type {Conduct} from '#modules/audit'
+import {addDays, addWorkingDays} from '#thai'
+import {type Collector, type Grounds, type Sight, sort} from './collector.ts'
+
+type Finding = Conduct['issued'][number]
+
+const issued =
+  (holds: (row: Finding, grounds: Grounds) => boolean | null): Collector =>
+  (grounds): Sight =>
+    sort('finding', grounds.conduct.issued, (row) => holds(row, grounds))
+
+export const findingCollectors = {
+  conditionAgainstCriteria: issued(({criteria, conditionFound, cause}) => criteria + conditionFound + cause === 3),
+  effectStated: issued(({effect}) => effect === 1),
+  actionAgreed: issued(({recommendation, owner, dueOn}) => recommendation + owner === 2 && dueOn !== null),
+  fiveParts: issued(
+    ({criteria, conditionFound, cause, effect, recommendation}) =>
+      criteria + conditionFound + cause + effect + recommendation === 5,
+  ),
+  seriousAtOnce: ({conduct, numbers, calendar}) =>
+    sort('finding', conduct.serious, ({seriousNotedOn, seriousReportedOn}) => {
+      if (numbers.seriousDays === null || seriousNotedOn === null) return null
+      const last = addWorkingDays(seriousNotedOn, numbers.seriousDays, calendar)
+      if (last === null) return null
+      if (seriousReportedOn !== null && seriousReportedOn <= conduct.day) return seriousReportedOn <= last
+      return conduct.day <= last ? null : false
+    }),
+  // an objection that came only after the report is nothing that the report left out
+  disagreementReported: ({conduct}) => {
+    const reported = new Map(conduct.reported.map((row) => [row.id, row]))
+    return sort('finding', conduct.issued, ({stance, engagementId, answeredOn, answerReportedOn}) => {
+      const engagement = reported.get(engagementId ?? '')
+      if (stance === null || stance === 'agree' || !engagement) return null
+      if (answerReportedOn !== null) return true
+      return (answeredOn ?? '') < (engagement.reportSubmittedOn ?? '') ? false : null
+    })
+  },
+  // counted from the last follow-up of each open finding, or from its issue when there was none
+  followedUp: ({conduct, numbers}) =>
+    sort('finding', conduct.open, ({lookedOn, issuedOn}) => {
+      if (numbers.followUpDays === null || issuedOn === null) return null
+      const inTime = conduct.day <= addDays(lookedOn ?? issuedOn, numbers.followUpDays)
+      return inTime ? (lookedOn === null ? null : true) : false
+    }),
+  closureVerified: ({conduct}) => sort('finding', conduct.ended, ({verified}) => verified),
+  othersRegistered: ({conduct}) => sort('finding', conduct.others, () => true),
+} as const satisfies Record<string, Collector>

@@ -1,0 +1,132 @@
+import type {Translate} from '#core'
+import type {PageReader} from '#modules/audit'
+import type {Day, Lang} from '#thai'
+import {qualityAddress, qualityTabs} from '../quality-tabs.ts'
+import {editions, type Standard, standardAddress} from '../standard/standard.ts'
+import {askedAddress, type ReadinessAsked, yearChoices} from './asked.ts'
+import {codesBehind, percentOf, percentOfAll, type Readiness, type StandardReadiness} from './readiness.ts'
+
+export type ReadinessRead = {
+  asked: ReadinessAsked
+  readiness: Readiness
+  before: {day: Day; readiness: Readiness}
+}
+
+/** Whole percents, rounded down, so that 99.9 does not appear as 100. */
+export const percentText = (percent: number | null, t: Translate): string =>
+  percent === null ? '–' : t('readiness.percent', {percent: Math.floor(percent)})
+
+const widthOf = (percent: number | null): string => String(Math.floor(percent ?? 0))
+
+/** `/audit/quality` */
+export function readinessPage({asked, readiness, before}: ReadinessRead, {ability, lang, t, today}: PageReader) {
+  const {edition, day, years} = asked
+  const {standards} = edition
+  const of = (some: readonly Standard[]) =>
+    measured(percentOfAll(readiness, [...some]), percentOfAll(before.readiness, [...some]), t)
+  const rows = standards.map((standard) => rowOf(standard, {asked, readiness, before, today, lang, t}))
+  const all = of(standards)
+  const count = (holds: (row: (typeof rows)[number]) => boolean) => String(rows.filter(holds).length)
+  const since = t('readiness.since', {day: before.day})
+  return {
+    title: t('readiness.title'),
+    lead: t(years === 1 ? 'readiness.leadYear' : 'readiness.lead', {day, years}),
+    ...qualityTabs('readiness', ability, t),
+    day: {
+      typed: asked.typed,
+      problem: asked.problem && t(asked.problem.key, asked.problem.values),
+      action: qualityAddress,
+      keep: keptFields(asked),
+      past: day === today ? null : {on: day, back: askedAddress(qualityAddress, {...asked, day: today}, today)},
+    },
+    periods: yearChoices.map((choice) => ({
+      label: choice === 1 ? t('readiness.oneYear') : t('readiness.years', {years: choice}),
+      href: askedAddress(qualityAddress, asked, today, {years: choice}),
+      current: choice === years,
+    })),
+    arranged: editions()
+      .filter(({from, to}) => from <= day && (to === null || day <= to))
+      .map((other) => ({
+        label: other.name[lang],
+        href: askedAddress(qualityAddress, asked, today, {edition: other.edition}),
+        current: other === edition,
+      })),
+    tiles: [
+      {label: t('readiness.tile.all'), value: all.text, note: `${all.change.label} ${since}`, href: null, tone: 'info'},
+      {
+        label: t('readiness.tile.whole'),
+        value: count(({percent}) => percent === 100),
+        note: t('readiness.tile.wholeNote', {count: rows.length}),
+        href: null,
+        tone: 'good',
+      },
+      {
+        label: t('readiness.tile.partly'),
+        value: count(({percent, asks}) => percent !== null && percent < 100 && !asks),
+        note: null,
+        href: null,
+        tone: 'attention',
+      },
+      {label: t('readiness.tile.asks'), value: count(({asks}) => asks), note: null, href: null, tone: 'neutral'},
+    ],
+    since,
+    groups: edition.groups.map((group) => {
+      const own = standards.filter((standard) => standard.group === group.code)
+      return {
+        code: group.code,
+        name: group[lang],
+        ...of(own),
+        standards: rows.filter((row) => row.group === group.code),
+      }
+    }),
+  }
+}
+
+const keptFields = ({years, edition}: ReadinessAsked) => [
+  {name: 'years', value: String(years)},
+  {name: 'edition', value: edition.edition},
+]
+
+/** A percentage with its bar, and the change since `earlier`. */
+function measured(percent: number | null, earlier: number | null, t: Translate) {
+  const points = Math.floor(percent ?? 0) - Math.floor(earlier ?? 0)
+  const way = percent === null || earlier === null || points === 0 ? 'same' : points > 0 ? 'up' : 'down'
+  return {
+    percent,
+    text: percentText(percent, t),
+    width: widthOf(percent),
+    change: {label: t(`readiness.${way}`, {points: Math.abs(points)}), way, changed: way !== 'same'},
+  }
+}
+
+type Around = ReadinessRead & {today: Day; lang: Lang; t: Translate}
+
+function rowOf(standard: Standard, {asked, readiness, before, today, lang, t}: Around) {
+  const behind = standardsBehind(readiness, standard)
+  const asks = behind.length > 0 && behind.every((each) => each.asks)
+  const percent = percentOf(readiness, standard)
+  const lacking = lackingIn(behind, t)
+  return {
+    code: standard.code,
+    group: standard.group,
+    name: standard[lang],
+    href: askedAddress(standardAddress(standard.code), asked, today),
+    ...measured(percent, percentOf(before.readiness, standard), t),
+    asks,
+    lacking: percent === null ? t('readiness.nothingYet') : (lacking[0] ?? null),
+    others: lacking.length > 1 ? t('readiness.others', {count: lacking.length - 1}) : null,
+  }
+}
+
+export const standardsBehind = (readiness: Readiness, standard: Standard): StandardReadiness[] =>
+  codesBehind(standard).flatMap((code) => readiness.get(code) ?? [])
+
+/** The names of everything that has not been shown, without duplicates. */
+export function lackingIn(behind: readonly StandardReadiness[], t: Translate): string[] {
+  const collected = behind.flatMap(({seen}) => seen.filter(({percent}) => percent !== null && percent < 100))
+  const names = new Set(collected.map(({collector}) => t(`readiness.collector.${collector}`)))
+  const asked = behind.filter(({asks}) => asks).map(({code}) => asksOf(code, t))
+  return [...names, ...asked]
+}
+
+export const asksOf = (code: string, t: Translate): string => t(`readiness.asks.${code.replace('.', '-')}`)

@@ -1,0 +1,133 @@
+// How ready the unit is by one standard, with all records that show conformance or the contrary.
+
+import {can, type Translate} from '#core'
+import type {PageReader} from '#modules/audit'
+import type {ShownFile} from '#services/files'
+import type {Day} from '#thai'
+import {assessmentsAddress} from '../assessment/assessment.ts'
+import {newEvidenceAddress, withdrawalAddress} from '../evidence/evidence.ts'
+import type {StandardEvidenceTable} from '../evidence/tables.ts'
+import {qualityAddress} from '../quality-tabs.ts'
+import {type Edition, edition, type Standard, standardAddress} from '../standard/standard.ts'
+import {askedAddress, type ReadinessAsked} from './asked.ts'
+import type {Records} from './collector.ts'
+import {collectedEdition} from './collectors.ts'
+import {asksOf, percentText, standardsBehind} from './readiness.page.ts'
+import {percentOf, type Readiness, type Seen, type StandardReadiness} from './readiness.ts'
+import {linksTo} from './sight.page.ts'
+
+export type StandardRead = {
+  asked: ReadinessAsked
+  edition: Edition
+  standard: Standard
+  /** By day, earliest first; the last is the day asked for. */
+  past: [Day, Readiness][]
+  unitId: string
+  /** The evidence for the standards shown, including what was withdrawn. */
+  evidence: StandardEvidenceTable[]
+  files: Map<string, ShownFile[]>
+}
+
+/** `/audit/quality/standards/:code` */
+export function standardPage(read: StandardRead, reader: PageReader) {
+  const {asked, standard, past} = read
+  const {lang, t, today} = reader
+  const readiness = past.at(-1)?.[1] ?? new Map()
+  const percent = percentOf(readiness, standard)
+  const compared = read.edition.comparedWith === null ? null : edition(read.edition.comparedWith)
+  return {
+    title: `${standard.code} ${standard[lang]}`,
+    crumbs: [
+      {label: t('quality.nav'), href: askedAddress(qualityAddress, asked, today)},
+      {label: standard.code, href: null},
+    ],
+    lead:
+      percent === null
+        ? t('readiness.standardNothing', {day: asked.day})
+        : t('readiness.standardLead', {day: asked.day, percent: Math.floor(percent)}),
+    standards: standardsBehind(readiness, standard).map((each) => shownBy(each, read, reader)),
+    history: past.map(([day, of]) => ({
+      label: t('readiness.shortDay', {day}),
+      value: percentText(percentOf(of, standard), t),
+      width: String(Math.floor(percentOf(of, standard) ?? 0)),
+    })),
+    practices: standard.practices.filter(({code}) => code !== standard.code).map((each) => ({text: each[lang]})),
+    crosswalk: compared && {
+      title: t('readiness.crosswalk', {name: compared.name[lang]}),
+      standards: compared.standards
+        .filter(({code}) => standard.crosswalk.includes(code))
+        .map((each) => ({
+          label: `${each.code} ${each[lang]}`,
+          href: askedAddress(standardAddress(each.code), asked, today, {edition: compared.edition}),
+        })),
+    },
+  }
+}
+
+function shownBy({code, seen, percent, asks}: StandardReadiness, read: StandardRead, {ability, lang, t}: PageReader) {
+  const own = edition(collectedEdition).standards.find((each) => each.code === code)
+  const mayAdd = can(ability, 'add', 'StandardEvidence', {unitId: read.unitId})
+  return {
+    code,
+    name: own ? own[lang] : code,
+    percent: percentText(percent, t),
+    asks: asks ? asksOf(code, t) : null,
+    sights: seen.map((each) => sightPage(each, t)),
+    add: mayAdd ? newEvidenceAddress(code) : null,
+    evidence: read.evidence
+      .filter(({standard}) => standard === code)
+      .map((row) => evidenceRow(row, read.files.get(row.id) ?? [], mayAdd, t)),
+  }
+}
+
+function sightPage({collector, sight, percent}: Seen, t: Translate) {
+  const all = sight.shows.length + sight.against.length
+  return {
+    name: t(`readiness.collector.${collector}`),
+    tone: percent === null ? 'neutral' : percent === 100 ? 'good' : 'attention',
+    counted:
+      all > 0
+        ? t('readiness.counted', {count: sight.shows.length, of: all})
+        : t(sight.missing ? 'readiness.missing' : 'readiness.nothingYet'),
+    place: sight.missing ? places[sight.kind] : null,
+    against: linksTo(sight, sight.against, t),
+    shows: linksTo(sight, sight.shows, t),
+  }
+}
+
+/** Where to create a record that is missing. */
+const places: Record<keyof Records, string> = {
+  engagement: '/audit/engagements',
+  finding: '/audit/findings',
+  auditor: '/audit/auditors',
+  unit: '/audit/auditors',
+  charter: '/audit/charter',
+  plan: '/audit/plans',
+  planItem: '/audit/plans',
+  risk: '/audit/risk',
+  annualReport: '/audit/annual-reports',
+  longTermPlan: '/audit/long-term-plans',
+  procedure: '/audit/procedures',
+  assessment: assessmentsAddress,
+}
+
+function evidenceRow(row: StandardEvidenceTable, files: ShownFile[], mayWithdraw: boolean, t: Translate) {
+  const {id, conforms, words, fromDay: from, toDay: to, withdrawnOn} = row
+  return {
+    badge: {
+      tone: withdrawnOn ? 'neutral' : conforms ? 'good' : 'attention',
+      label: t(`readiness.conforms.${conforms ? 'yes' : 'no'}`),
+    },
+    words,
+    when: `${to === null ? t('readiness.evidence.since', {from}) : t('readiness.evidence.until', {from, to})} · ${t('readiness.evidence.addedBy', {name: row.recordedByName})}`,
+    files,
+    withdrawn: withdrawnOn
+      ? t('readiness.evidence.withdrawn', {
+          day: withdrawnOn,
+          name: row.withdrawnByName ?? '',
+          reason: row.withdrawnReason ?? '',
+        })
+      : null,
+    withdraw: mayWithdraw && !withdrawnOn ? withdrawalAddress(id) : null,
+  }
+}

@@ -1,0 +1,31 @@
+import type {DefinePages} from '#web'
+import {assessmentRoutes} from './assessment/assessment.routes.ts'
+import {assessmentCourseRoutes} from './assessment/assessment-course.routes.ts'
+import {practiceScoreRoutes} from './assessment/practice-score.routes.ts'
+import {assessorRoutes} from './assessor/assessor.routes.ts'
+import {selectionRoutes} from './assessor/selection.routes.ts'
+import {cycleStepRoutes} from './cycle/cycle-step.routes.ts'
+import {evidenceRoutes} from './evidence/evidence.routes.ts'
+import {improvementRoutes} from './improvement/improvement.routes.ts'
+import {monitoringRoutes} from './monitoring/monitoring.routes.ts'
+import {noteRoutes} from './note/assessor-note.routes.ts'
+import {readinessRoutes} from './readiness/readiness.routes.ts'
+import {sampleRoutes} from './sample/engagement-sample.routes.ts'
+import {standardRoutes} from './standard/standard.routes.ts'
+
+/** All pages of this part, in the order in which addresses are matched. */
+export const routes: DefinePages = (router, parts) => {
+  assessmentRoutes(router, parts)
+  assessmentCourseRoutes(router, parts)
+  practiceScoreRoutes(router, parts)
+  cycleStepRoutes(router, parts)
+  improvementRoutes(router, parts)
+  standardRoutes(router, parts)
+  evidenceRoutes(router, parts)
+  monitoringRoutes(router, parts)
+  readinessRoutes(router, parts)
+  assessorRoutes(router, parts)
+  selectionRoutes(router, parts)
+  sampleRoutes(router, parts)
+  noteRoutes(router, parts)
+}

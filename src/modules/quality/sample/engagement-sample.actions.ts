@@ -1,0 +1,135 @@
+import type {Work} from '#core'
+import {conflict, invalid, invalidField, newId, notFound, type Problem} from '#lib'
+import {completedEngagements, engagementsById} from '#modules/audit'
+import {renewAbilities} from '#services/accounts'
+import {assessments} from '../assessment/assessment.store.ts'
+import {assessmentSubject, isCompleted, isSelf} from '../assessment/assessment.ts'
+import type {QualityAssessmentTable} from '../assessment/tables.ts'
+import {deleteSampled, sampled, sampledOf, sampleOf, samples} from './engagement-sample.store.ts'
+import {
+  drawEngagements,
+  type Member,
+  nextOf,
+  populationHash,
+  populationOf,
+  type SampleAsked,
+} from './engagement-sample.ts'
+import type {SampledEngagementTable} from './tables.ts'
+
+/**
+ * Locks an assessment whose sample may be changed. @throws Refusal not-found; forbidden; conflict for a
+ * self-assessment, or when it is completed
+ */
+async function assessmentToSample(work: Work, id: string): Promise<QualityAssessmentTable> {
+  const row = await assessments.held(work, id, 'sample', null)
+  if (isSelf(row)) throw conflict('assessor.problem.selfAssessment')
+  if (isCompleted(row)) throw conflict('assessor.problem.completed')
+  return row
+}
+
+/**
+ * Draws the engagements that assessors look into. When they are drawn again, the earlier sample stays in the history
+ * with its seed and the reason. @throws Refusal conflict; invalid when no engagement was completed in these days, or
+ * the reason to draw again is missing
+ */
+export async function drawForAssessment(work: Work, id: string, asked: SampleAsked): Promise<void> {
+  const assessment = await assessmentToSample(work, id)
+  const before = await sampleOf(work.db, id)
+  const {fromDay, toDay, strata, size, reason, version} = asked
+  if ((before?.version ?? 0) !== version) throw conflict('refusal.changed')
+  const problems: Problem[] = []
+  if (toDay < fromDay) problems.push({field: 'toDay', message: {key: 'audit.problem.endsBeforeItBegins'}})
+  if (before && reason === null) problems.push({field: 'reason', message: {key: 'form.required'}})
+  if (problems.length > 0) throw invalid(problems)
+  const population = populationOf(await completedEngagements(work.db, assessment.unitId, fromDay, toDay), strata)
+  if (population.length === 0) throw invalidField('toDay', 'assessor.problem.nothingCompleted')
+  const seed = asked.seed ?? newId()
+  const drawn = drawEngagements(population, size, seed)
+  const row = {
+    assessmentId: id,
+    unitId: assessment.unitId,
+    seed,
+    size,
+    strata,
+    fromDay,
+    toDay,
+    population: JSON.stringify(population),
+    populationHash: populationHash(population),
+    reason: before ? reason : null,
+    recordedAt: work.now,
+    recordedByName: work.actor.name,
+  }
+  const said = {
+    after: {sampled: drawn.length, population: population.length},
+    ...(before && reason ? {reason} : {}),
+  }
+  await deleteSampled(work.db, id)
+  await sampled.insertAll(
+    work,
+    drawn.map((member) => ({assessmentId: id, engagementId: member.id, stratum: member.stratum, dropped: 0})),
+  )
+  if (before) await samples.change(work, before, row, 'sample-drawn', said)
+  else await samples.add(work, row, 'sample-drawn', said)
+  await renewAbilities(work)
+}
+
+/** Replaces an engagement that cannot be looked into by the next one that the same seed draws from its stratum. */
+export async function replaceSampled(work: Work, id: string, sampledId: string, {reason}: {reason: string}) {
+  const assessment = await assessmentToSample(work, id)
+  const sample = await sampleOf(work.db, id)
+  const all = await sampledOf(work.db, id)
+  const given = all.find((each) => each.id === sampledId)
+  if (!sample || !given) throw notFound()
+  if (given.dropped === 1) throw conflict('refusal.changed')
+  const next = given.stratum === null ? null : await nextInStratum(work, sample, given.stratum, all)
+  if (given.stratum !== null && next === null) throw conflict('assessor.problem.stratumEmpty')
+  if (next) await sampled.insert(work, {assessmentId: id, engagementId: next.id, stratum: next.stratum, dropped: 0})
+  await sampled.change(work, given, {dropped: 1, reason}, 'sample-replaced', {
+    unitId: assessment.unitId,
+    before: {engagementId: given.engagementId},
+    after: {engagementId: next?.id ?? null},
+    reason,
+  })
+  await renewAbilities(work)
+}
+
+/** Skips engagements that were cancelled or destroyed since the sample was drawn. */
+async function nextInStratum(
+  work: Work,
+  {population, seed}: {population: string; seed: string},
+  stratum: string,
+  all: readonly SampledEngagementTable[],
+): Promise<Member | null> {
+  const members = JSON.parse(population) as Member[]
+  const now = await engagementsById(
+    work.db,
+    members.map(({id}) => id),
+  )
+  const gone = members
+    .filter(({id}) => now.get(id)?.state === 'cancelled' || now.get(id)?.destroyedOn)
+    .map(({id}) => id)
+  return nextOf(members, stratum, new Set([...all.map(({engagementId}) => engagementId), ...gone]), seed)
+}
+
+/**
+ * Adds an engagement that an assessor asks for. @throws Refusal invalid when it was cancelled, is not completed, or is
+ * in the sample already
+ */
+export async function addSampled(
+  work: Work,
+  id: string,
+  {engagementId, reason}: {engagementId: string; reason: string},
+): Promise<void> {
+  const assessment = await assessmentToSample(work, id)
+  work.require('keep', assessmentSubject, assessment)
+  const engagement = (await engagementsById(work.db, [engagementId])).get(engagementId)
+  const refused = (key: string) => invalidField('engagementId', `assessor.problem.${key}`)
+  if (!engagement || engagement.destroyedOn || engagement.unitId !== assessment.unitId)
+    throw invalidField('engagementId', 'form.choiceUnknown')
+  if (engagement.state === 'cancelled') throw refused('cancelled')
+  if (engagement.completedOn === null) throw refused('notCompleted')
+  if ((await sampledOf(work.db, id)).some((each) => each.engagementId === engagementId)) throw refused('sampledAlready')
+  const row = {assessmentId: id, engagementId, reason, dropped: 0}
+  await sampled.add(work, row, 'sample-added', {unitId: assessment.unitId, reason})
+  await renewAbilities(work)
+}

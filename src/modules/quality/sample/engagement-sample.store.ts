@@ -1,0 +1,47 @@
+import {type Reader, type Writer, withEvents} from '#core'
+import {toldOf} from '../assessment/assessment.store.ts'
+import type {EngagementSampleTable, SampledEngagementTable} from './tables.ts'
+
+export const samples = withEvents('engagementSample', {
+  ...toldOf,
+  of: 'assessmentId',
+  as: {size: 'sampled'},
+  // the event has the reason, and says how many were completed
+  untold: ['population', 'populationHash', 'reason'],
+})
+
+export const sampled = withEvents('sampledEngagement', {
+  ...toldOf,
+  of: 'assessmentId',
+  own: ['recordedAt', 'recordedByName'],
+  untold: ['stratum', 'dropped', 'reason'],
+})
+
+/** The ids of the engagements that assessors look into, by assessment. */
+export async function sampledFor(db: Reader, assessmentIds: readonly string[]): Promise<Map<string, string[]>> {
+  if (assessmentIds.length === 0) return new Map()
+  const rows = await db
+    .selectFrom('sampledEngagement')
+    .select(['assessmentId', 'engagementId'])
+    .where('assessmentId', 'in', assessmentIds)
+    .where('dropped', '=', 0)
+    .orderBy('id')
+    .execute()
+  const found = Map.groupBy(rows, ({assessmentId}) => assessmentId)
+  return new Map([...found].map(([id, own]) => [id, own.map(({engagementId}) => engagementId)]))
+}
+
+export const sampleOf = (db: Reader, assessmentId: string): Promise<EngagementSampleTable | undefined> =>
+  db.selectFrom('engagementSample').selectAll().where('assessmentId', '=', assessmentId).executeTakeFirst()
+
+export const sampledOf = (db: Reader, assessmentId: string): Promise<SampledEngagementTable[]> =>
+  db.selectFrom('sampledEngagement').selectAll().where('assessmentId', '=', assessmentId).orderBy('id').execute()
+
+/** The engagements that were drawn or asked for. */
+export const deleteSampled = (db: Writer, assessmentId: string) =>
+  db.deleteFrom('sampledEngagement').where('assessmentId', '=', assessmentId).execute()
+
+export async function deleteSample(db: Writer, assessmentId: string): Promise<void> {
+  await deleteSampled(db, assessmentId)
+  await db.deleteFrom('engagementSample').where('assessmentId', '=', assessmentId).execute()
+}

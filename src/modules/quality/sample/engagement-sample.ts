@@ -1,0 +1,99 @@
+// Which engagements assessors look into. They are drawn by strata from those completed, so that anybody can repeat the
+// draw.
+import {z} from 'zod'
+import {drawSample, hashOfLines, type ToldEngagement} from '#modules/audit'
+import {choice, optionalText, requiredText, thaiDate, wholeNumber} from '#web/fields'
+import {assessmentAddress} from '../assessment/assessment.ts'
+
+export const sampleAddress = (assessmentId: string): string => `${assessmentAddress(assessmentId)}/sample`
+
+/** By what the population is divided into strata; each stratum has its share of the sample. */
+export const strataKinds = ['kind', 'year'] as const
+export type Strata = (typeof strataKinds)[number]
+
+export const mostSampled = 200
+
+const version = z.coerce.number().int().catch(0)
+
+export const sampleAsked = z.object({
+  fromDay: thaiDate(),
+  toDay: thaiDate(),
+  strata: choice(strataKinds),
+  size: wholeNumber(1, mostSampled),
+  seed: optionalText(60),
+  reason: optionalText(2000),
+  version,
+})
+export type SampleAsked = z.output<typeof sampleAsked>
+
+export const replacement = z.object({reason: requiredText(2000)})
+export const askedFor = z.object({engagementId: requiredText(26), reason: requiredText(2000)})
+
+export type Member = {id: string; stratum: string}
+
+/** The population as it is stored, ordered by id. */
+export const populationOf = (completed: readonly ToldEngagement[], strata: Strata): Member[] =>
+  completed
+    .map(({id, kind, fiscalYear}) => ({id, stratum: strata === 'kind' ? kind : String(fiscalYear)}))
+    .sort((a, b) => (a.id < b.id ? -1 : 1))
+
+export const populationHash = (population: readonly Member[]): string =>
+  hashOfLines(population.map(({id, stratum}) => `${stratum} ${id}`))
+
+/**
+ * How many engagements to draw from each stratum: in proportion to its size, with the rest going to the largest
+ * remainders, and at least one from each if the sample is large enough for that.
+ */
+export function sharesOf(counts: ReadonlyMap<string, number>, size: number): Map<string, number> {
+  const strata = [...counts].sort(([a], [b]) => (a < b ? -1 : 1))
+  const total = strata.reduce((sum, [, count]) => sum + count, 0)
+  const wanted = Math.min(size, total)
+  const least = wanted >= strata.length ? 1 : 0
+  const exact = ([, count]: readonly [string, number]) => (count * wanted) / total
+  const shares = new Map(strata.map((each) => [each[0], Math.max(least, Math.floor(exact(each)))]))
+  const sum = () => [...shares.values()].reduce((all, each) => all + each, 0)
+  const short = (each: readonly [string, number]) => exact(each) - (shares.get(each[0]) ?? 0)
+  const give = (more: 1 | -1) => {
+    const open = strata.filter(([name, count]) => {
+      const share = shares.get(name) ?? 0
+      return more === 1 ? share < count : share > least
+    })
+    const [first] = open.sort((a, b) => (short(b) - short(a)) * more || (a[0] < b[0] ? -1 : 1))
+    if (first) shares.set(first[0], (shares.get(first[0]) ?? 0) + more)
+  }
+  while (sum() < wanted) give(1)
+  while (sum() > wanted) give(-1)
+  return shares
+}
+
+/** The engagements drawn, by stratum. */
+export function drawEngagements(population: readonly Member[], size: number, seed: string): Member[] {
+  const strata = Map.groupBy(population, ({stratum}) => stratum)
+  const shares = sharesOf(new Map([...strata].map(([name, members]) => [name, members.length])), size)
+  return [...shares].flatMap(([stratum, share]) => drawnFrom(strata.get(stratum) ?? [], stratum, share, seed))
+}
+
+const drawnFrom = (members: readonly Member[], stratum: string, size: number, seed: string): Member[] =>
+  size === 0
+    ? []
+    : drawSample({count: members.length, size, method: 'random', seed: `${seed}:${stratum}`}).flatMap(
+        (number) => members[number - 1] ?? [],
+      )
+
+/**
+ * The next engagement that the same seed draws from a stratum, leaving out those in `taken`; null when there is none
+ * left.
+ */
+export function nextOf(
+  population: readonly Member[],
+  stratum: string,
+  taken: ReadonlySet<string>,
+  seed: string,
+): Member | null {
+  const members = population.filter((each) => each.stratum === stratum)
+  for (let size = 1; size <= members.length; size++) {
+    const next = drawnFrom(members, stratum, size, seed).find(({id}) => !taken.has(id))
+    if (next) return next
+  }
+  return null
+}

@@ -1,0 +1,41 @@
+import type {Recorded} from '../assessment/tables.ts'
+import type {Strata} from './engagement-sample.ts'
+
+declare module '#core' {
+  interface Database {
+    engagementSample: EngagementSampleTable
+    sampledEngagement: SampledEngagementTable
+  }
+}
+
+/**
+ * How the engagements of an assessment were drawn. With these values anybody can draw the same ones (docs/sampling.md).
+ */
+export type EngagementSampleTable = Recorded & {
+  id: string
+  assessmentId: string
+  unitId: string
+  seed: string
+  size: number
+  strata: Strata
+  fromDay: string
+  toDay: string
+  population: string
+  populationHash: string
+  /** Why the sample was drawn again; null for the first one. */
+  reason: string | null
+  version: number
+}
+
+/**
+ * `stratum` is null for an engagement that was not drawn but asked for by an assessor. `dropped`: 1 when another one
+ * replaced it.
+ */
+export type SampledEngagementTable = Recorded & {
+  id: string
+  assessmentId: string
+  engagementId: string
+  stratum: string | null
+  reason: string | null
+  dropped: number
+}

@@ -1,0 +1,127 @@
+// Reads all editions of the standards, and reports everything that is wrong in their files at once.
+import {readdirSync, readFileSync} from 'node:fs'
+import {join} from 'node:path'
+import {CatalogueError, type CatalogueProblem, nearest, type Report, reportOn, shapeProblems} from '#core/rules'
+import {addDays} from '#thai'
+import {type EditionFile, editionSchema} from './edition-file.ts'
+
+export type EditionText = {path: string; text: string}
+type Told = {file: EditionFile; report: Report}
+
+/** @throws CatalogueError naming every wrong file and property */
+export const loadEditions = (dir: string) =>
+  readEditions(
+    readdirSync(dir)
+      .filter((name) => name.endsWith('.json'))
+      .sort()
+      .map((name) => ({path: `standards/${name}`, text: readFileSync(join(dir, name), 'utf8')})),
+  )
+
+/** The same for texts that have been read already. @throws CatalogueError */
+export function readEditions(texts: readonly EditionText[]) {
+  const problems: CatalogueProblem[] = []
+  const read = texts.flatMap(({path, text}) => readFile(path, text, reportOn(path, problems)) ?? [])
+  for (const one of read) {
+    checkCodes(one)
+    checkCrosswalk(one, read)
+    checkPeriod(one, read)
+  }
+  if (problems.length > 0) throw new CatalogueError(problems)
+  return read.map(({file}) => editionOf(file, read))
+}
+
+function readFile(path: string, text: string, report: Report): Told | null {
+  let raw: unknown
+  try {
+    raw = JSON.parse(text)
+  } catch (error) {
+    report('', 'notJson', {reason: (error as Error).message})
+    return null
+  }
+  const parsed = editionSchema.safeParse(raw, {reportInput: true})
+  if (!parsed.success) {
+    shapeProblems(parsed.error, report)
+    return null
+  }
+  const {edition} = parsed.data
+  if (path !== `standards/${edition}.json`) report('edition', 'wrongPlace', {id: edition, place: `${edition}.json`})
+  return {file: parsed.data, report}
+}
+
+/** Checks that codes are unique, and that every group and part that is named exists. */
+function checkCodes({file, report}: Told): void {
+  once(file.parts, 'parts', report)
+  once(file.groups, 'groups', report)
+  once(file.standards, 'standards', report)
+  const [parts, groups] = [codesOf(file.parts), codesOf(file.groups)]
+  for (const [at, {part}] of file.groups.entries()) known(part, parts, `groups[${at}].part`, report)
+  for (const [at, standard] of file.standards.entries()) {
+    known(standard.group, groups, `standards[${at}].group`, report)
+    once(standard.practices ?? [], `standards[${at}].practices`, report)
+  }
+  const scores = file.scale.levels.map(({score}) => score)
+  for (const [at, score] of scores.entries())
+    if (scores.indexOf(score) !== at) report(`scale.levels[${at}].score`, 'sameCode', {code: score})
+  if (!file.scale.conclusion.bands.some(({from}) => from === 0)) report('scale.conclusion.bands', 'noLowestBand')
+}
+
+function checkCrosswalk({file, report}: Told, all: readonly Told[]): void {
+  const other = all.find((each) => each.file.edition === file.crosswalkTo)?.file
+  if (file.crosswalkTo !== null && !other)
+    known(
+      file.crosswalkTo,
+      all.map((each) => each.file.edition),
+      'crosswalkTo',
+      report,
+    )
+  const codes = other ? codesOf(other.standards) : []
+  for (const [at, {crosswalk = []}] of file.standards.entries())
+    for (const [place, code] of crosswalk.entries())
+      if (other || file.crosswalkTo === null) known(code, codes, `standards[${at}].crosswalk[${place}]`, report)
+}
+
+/** Checks that the office is assessed by only one edition on any day. */
+function checkPeriod({file, report}: Told, all: readonly Told[]): void {
+  if (file.to !== null && file.to < file.from) report('to', 'endsBeforeStart', {from: file.from, to: file.to})
+  const earlier = all
+    .filter((each) => each.file.use === 'assessment' && file.use === 'assessment' && each.file !== file)
+    .find((each) => each.file.from <= file.from && (each.file.to === null || each.file.to >= file.from))
+  if (earlier) report('from', 'twoEditions', {other: earlier.file.edition, close: addDays(file.from, -1)})
+}
+
+const codesOf = (list: readonly {code: string}[]): string[] => list.map(({code}) => code)
+
+function once(list: readonly {code: string}[], property: string, report: Report): void {
+  const codes = codesOf(list)
+  for (const [at, code] of codes.entries())
+    if (codes.indexOf(code) !== at) report(`${property}[${at}].code`, 'sameCode', {code})
+}
+
+function known(code: string, codes: readonly string[], property: string, report: Report): void {
+  if (codes.includes(code)) return
+  const meant = nearest(code, codes)
+  report(property, meant ? 'unknownCodeNear' : 'unknownCode', meant ? {code, meant} : {code})
+}
+
+/**
+ * Makes the crosswalk readable from both editions, although only one file contains it. A standard without practices is
+ * scored as a whole, so that every standard has at least one practice. `groups`: principles, or standards numbered in
+ * the same hundreds; `parts`: domains or series. A code is unique only within its edition.
+ */
+function editionOf({crosswalkTo, standards, ...file}: EditionFile, all: readonly Told[]) {
+  const pointing = all.map((each) => each.file).find((each) => each.crosswalkTo === file.edition)
+  return {
+    ...file,
+    comparedWith: crosswalkTo ?? pointing?.edition ?? null,
+    standards: standards.map(({practices, crosswalk, ...standard}) => ({
+      ...standard,
+      edition: file.edition,
+      practices: practices ?? [
+        {code: standard.code, th: standard.th, en: standard.en, certainty: file.citation.certainty},
+      ],
+      crosswalk:
+        crosswalk ??
+        codesOf((pointing?.standards ?? []).filter((other) => other.crosswalk?.includes(standard.code) ?? false)),
+    })),
+  }
+}

@@ -1,0 +1,63 @@
+import {canSome} from '#core'
+import type {PageReader} from '#modules/audit'
+import {qualityTabs} from '../quality-tabs.ts'
+import {type Edition, editions, standardAddress, standardsAddress} from './standard.ts'
+
+/** `/audit/quality/standards` */
+export function standardsPage(edition: Edition, {ability, lang, t}: PageReader) {
+  const {from, to, scale, citation} = edition
+  return {
+    title: edition.name[lang],
+    lead: to === null ? t('standard.inForce', {from}) : t('standard.ended', {from, to}),
+    ...qualityTabs('standards', ability, t),
+    editions: editions().map((other) => ({
+      label: other.name[lang],
+      href: `${standardsAddress}?edition=${other.edition}`,
+      current: other === edition,
+    })),
+    about: [
+      {label: t('standard.instrument'), value: citation.instrument, href: null, note: null},
+      {
+        label: t('standard.use'),
+        value: t(edition.use === 'assessment' ? 'standard.assessment' : 'standard.crosswalkOnly'),
+        href: null,
+        note: null,
+      },
+      {label: t('standard.certainty'), value: t(`rules.certainty.${citation.certainty}`), href: null, note: null},
+    ],
+    note: edition.note[lang],
+    scale: {
+      certainty: t(`rules.certainty.${scale.certainty}`),
+      levels: scale.levels.map((level) => ({score: String(level.score), name: level[lang]})),
+      notApplicable: scale.notApplicable,
+      bands: scale.conclusion.bands.map((band) => ({name: band[lang], from: t('standard.from', {from: band.from})})),
+    },
+    parts: edition.parts.map((part) => ({
+      name: part[lang],
+      groups: edition.groups
+        .filter((group) => group.part === part.code)
+        .map((group) => ({
+          code: group.code,
+          name: group[lang],
+          standards: edition.standards
+            .filter((standard) => standard.group === group.code)
+            .map((standard) => ({
+              code: standard.code,
+              name: standard[lang],
+              // an external assessor finds the evidence beside each score instead
+              href: canSome(ability, 'read', 'StandardEvidence')
+                ? `${standardAddress(standard.code)}?edition=${edition.edition}`
+                : null,
+              practices: standard.practices
+                .filter(({code}) => code !== standard.code)
+                .map((practice) => ({
+                  text: practice[lang],
+                  // shown only where it differs from that of the whole edition
+                  certainty:
+                    practice.certainty === citation.certainty ? null : t(`rules.certainty.${practice.certainty}`),
+                })),
+            })),
+        })),
+    })),
+  }
+}

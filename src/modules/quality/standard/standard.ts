@@ -1,0 +1,59 @@
+// The standards by which an audit unit is assessed, as dated data: `rules/standards/<edition>.json`.
+import {fileURLToPath} from 'node:url'
+import type {Day} from '#thai'
+import {loadEditions} from './read-editions.ts'
+
+export type Edition = ReturnType<typeof loadEditions>[number]
+
+/** `crosswalk`: the codes that ask for the same in the edition it is compared with. */
+export type Standard = Edition['standards'][number]
+export type Practice = Standard['practices'][number]
+export type Scale = Edition['scale']
+export type Band = Scale['conclusion']['bands'][number]
+
+export const standardsAddress = '/audit/quality/standards'
+export const standardAddress = (code: string): string => `${standardsAddress}/${code}`
+
+const folder = fileURLToPath(new URL('../../../../rules/standards/', import.meta.url))
+let read: readonly Edition[] | undefined
+
+/**
+ * All editions, by the day from which they are in force. @throws CatalogueError naming every wrong file and property
+ */
+export function editions(): readonly Edition[] {
+  read ??= loadEditions(folder).sort((left, right) => (left.from < right.from ? -1 : 1))
+  return read
+}
+
+/** The edition with this id, if there is one. */
+export const findEdition = (id: string): Edition | undefined => editions().find(({edition}) => edition === id)
+
+/** The edition that a record refers to. @throws Error when its file no longer exists */
+export function edition(id: string): Edition {
+  const found = findEdition(id)
+  if (!found) throw new Error(`no edition of standards ${id}: its file belongs in rules/standards`)
+  return found
+}
+
+/** The edition by which the office is assessed on a day; for days before the first edition, the first one. */
+export function standardsOn(day: Day): Edition {
+  const assessed = editions().filter(({use}) => use === 'assessment')
+  const found = assessed.findLast(({from}) => from <= day) ?? assessed[0]
+  if (!found) throw new Error('no edition of standards to be assessed by')
+  return found
+}
+
+/**
+ * What the scores amount to: the percentage of the highest possible score, and its band. A score of null is not
+ * applicable and left out; the result is null when all are.
+ */
+export function conclusionOf({levels, conclusion}: Scale, scores: readonly (number | null)[]) {
+  const given = scores.filter((score) => score !== null)
+  if (given.length === 0) return null
+  const highest = Math.max(...levels.map(({score}) => score))
+  const percent = (given.reduce((sum, score) => sum + score, 0) * 100) / (given.length * highest)
+  const band = conclusion.bands
+    .filter(({from}) => from <= percent)
+    .reduce((best, each) => (each.from > best.from ? each : best))
+  return {percent, band}
+}

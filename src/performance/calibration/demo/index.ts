@@ -1,2 +1,0 @@
-export {demo} from './demo.ts'
-export {as, onDay} from './on-day.ts'

@@ -1,8 +1,0 @@
-import type {Reader} from '../../platform/db/database.ts'
-
-/** Who keeps the register for the holder of a post; null if not known. */
-export async function keeperOfPost(db: Reader, positionId: string | null): Promise<string | null> {
-  if (positionId === null) return null
-  const post = await db.selectFrom('position').select('registerKeeper').where('id', '=', positionId).executeTakeFirst()
-  return post?.registerKeeper ?? null
-}

@@ -1,7 +1,0 @@
-import type {Parts} from '../slice.ts'
-import {anyAccount} from './account.store.ts'
-import {setupCode} from './setup.ts'
-
-/** The one-time code for the console while there is no account; null afterwards. */
-export const firstRunCode = async (parts: Pick<Parts, 'db' | 'keys'>): Promise<string | null> =>
-  (await anyAccount(parts.db)) ? null : setupCode(parts.keys)

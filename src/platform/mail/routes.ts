@@ -1,8 +1,0 @@
-import type {DefinePages} from '../slice.ts'
-import {addressRoutes} from './address.routes.ts'
-import {demoRoutes} from './demo.routes.ts'
-import {outboxRoutes} from './outbox.routes.ts'
-
-export const routes: DefinePages = (router, parts) => {
-  for (const add of [addressRoutes, outboxRoutes, demoRoutes]) add(router, parts)
-}

@@ -1,9 +1,0 @@
-import type {DefinePages} from '../slice.ts'
-import {holidayRoutes} from './holiday.routes.ts'
-import {settingRoutes} from './setting.routes.ts'
-
-/** All pages of this part, in the order in which addresses are matched. */
-export const routes: DefinePages = (router, parts) => {
-  holidayRoutes(router, parts)
-  settingRoutes(router, parts)
-}

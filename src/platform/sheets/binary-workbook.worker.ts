@@ -1,8 +1,0 @@
-// The thread in which an .xls or .xlsb is read.
-import {binarySheets} from './binary-workbook.ts'
-import {answerWithSheets} from './sheet-thread.ts'
-
-// the library prints what it finds odd, which would land in the log or within the JSON of a command
-Object.assign(console, {log() {}, warn() {}, error() {}})
-
-await answerWithSheets(binarySheets)

@@ -1,0 +1,51 @@
+import type {DefineAbilities} from '#core'
+import {confirmingRoles, isOfOneRecord, powerfulRoles} from './role-grant.ts'
+
+declare module '#core' {
+  interface Permissions {
+    Account: 'read' | 'settle' | 'create' | 'change' | 'tie' | 'close' | 'reopen' | 'link'
+    RoleGrant: 'read' | 'grant' | 'revoke' | 'replace' | 'confirm'
+    AccountLink: 'read' | 'confirm'
+  }
+}
+
+const heads = ['unit-head', 'head-of-office'] as const
+
+/**
+ * The administrator keeps accounts, grants and settings, and no department's records. Nobody grants a role to himself,
+ * or ties his own account to an official, because that would show him the official's record. What needs a second person
+ * is confirmed neither by whoever granted it nor by whoever receives it.
+ */
+export const abilities: DefineAbilities = ({actor, allow, forbid, has, units}) => {
+  const me = actor.accountId
+  if (me) {
+    allow(['read', 'settle'], 'Account', {id: me})
+    allow('read', 'RoleGrant', {accountId: me})
+  }
+  if (has('administrator') || actor.kind === 'console' || actor.kind === 'system') {
+    allow(['read', 'create', 'change', 'tie', 'close', 'reopen', 'link'], 'Account')
+    allow(['read', 'grant', 'revoke', 'replace'], 'RoleGrant')
+    allow('read', 'AccountLink')
+    allow(['read', 'change'], 'Setting')
+  }
+  // a head sees which duties in his office nobody has taken over
+  if (has(...heads)) allow('replace', 'RoleGrant', {scopeId: {$in: units(...heads)}})
+  if (!me) return
+  forbid(['tie', 'close', 'link'], 'Account', {id: me})
+  forbid('grant', 'RoleGrant', {accountId: me})
+  const second = has(...confirmingRoles)
+  const confirmed = second ? [...powerfulRoles] : powerfulRoles.filter((role) => has(role) && !isOfOneRecord(role))
+  if (confirmed.length === 0) return
+  const waiting = {awaitsSecond: true, confirmedAt: null}
+  allow('read', 'RoleGrant', {role: {$in: confirmed}, accountId: {$ne: me}})
+  allow('confirm', 'RoleGrant', {
+    ...waiting,
+    revokedAt: null,
+    role: {$in: confirmed},
+    grantedBy: {$ne: me},
+    accountId: {$ne: me},
+  })
+  const links = {createdBy: {$ne: me}, accountId: {$ne: me}, ...(second ? {} : {confirmRole: {$in: confirmed}})}
+  allow('read', 'AccountLink', {awaitsSecond: true, ...links})
+  allow('confirm', 'AccountLink', {...waiting, usedAt: null, endedAt: null, ...links})
+}

@@ -1,0 +1,33 @@
+import type {Parts} from '#core'
+import {notFound} from '#lib'
+import {type Ctx, wordsFor} from '#web'
+import {accountsCrumb} from './account.page.ts'
+import {visibleAccount} from './account.store.ts'
+import type {MadeLink} from './account-link.actions.ts'
+
+/** The page that shows a new link, once. The address is the one under which people reach this installation. */
+export async function madeLinkPage(ctx: Ctx, parts: Parts, {id, made}: {id: string; made: MadeLink}) {
+  const t = wordsFor(ctx)
+  const account = await visibleAccount(parts.db, ctx.state.caller.ability, id)
+  if (!account) throw notFound()
+  const {token, expiresAt, waits} = made
+  return {
+    title: t('identity.link.madeTitle'),
+    crumbs: [
+      accountsCrumb(t),
+      {label: account.name, href: `/accounts/${id}`},
+      {label: t('identity.link.madeTitle'), href: null},
+    ],
+    id,
+    href: `/accounts/${id}`,
+    grant: `/accounts/${id}/grants/new`,
+    accountName: account.accountName,
+    name: account.name,
+    link: `${publicAddress(ctx, parts)}/links/${token}`,
+    expiresAt,
+    waits,
+  }
+}
+
+export const publicAddress = (ctx: Ctx, {config}: Parts): string =>
+  config.publicUrl ?? `${config.tls ? 'https' : 'http'}://${ctx.host}`

@@ -1,0 +1,34 @@
+// A one-time link: whoever has it can set the account's password, once and for a limited time.
+import type {Role} from '#core'
+import {isOfOneRecord, isPowerful} from './role-grant.ts'
+import type {AccountLinkTable} from './tables.ts'
+
+/** Days for which a link can be used after it was made or, if it needs a second person, after it was confirmed. */
+export const linkDays = 3
+
+export const linkEnd = (from: string): string => new Date(Date.parse(from) + linkDays * 86_400_000).toISOString()
+
+/** 32 random bytes, base64url. */
+export const tokenPattern = /^[\w-]{43}$/
+
+export type LinkState = 'waiting' | 'open' | 'used' | 'ended' | 'expired'
+
+type Dated = Pick<AccountLinkTable, 'awaitsSecond' | 'confirmedAt' | 'usedAt' | 'endedAt' | 'expiresAt'>
+
+export function linkState(link: Dated, now: string): LinkState {
+  if (link.usedAt !== null) return 'used'
+  if (link.endedAt !== null) return 'ended'
+  if (link.expiresAt <= now) return 'expired'
+  return link.awaitsSecond === 1 && link.confirmedAt === null ? 'waiting' : 'open'
+}
+
+/**
+ * Who may confirm a new password besides the governor and the Chief of the Provincial Office: holders of the account's
+ * own powerful role, if it has exactly one. Without a powerful role nobody needs to.
+ */
+export function secondFor(held: Role[]): {needed: boolean; confirmRole: Role | null} {
+  const powerful = [...new Set(held.filter(isPowerful))]
+  const [only] = powerful
+  const confirms = powerful.length === 1 && only !== undefined && !isOfOneRecord(only)
+  return {needed: powerful.length > 0, confirmRole: confirms ? only : null}
+}

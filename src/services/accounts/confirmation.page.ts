@@ -1,0 +1,129 @@
+import {canSome, type Parts} from '#core'
+import {newId, notFound} from '#lib'
+import {type Ctx, type FieldDefinition, formModel, type Given, wordsFor} from '#web'
+import {accountById, accountNames} from './account.store.ts'
+import {linksToConfirm} from './account-link.store.ts'
+import {linkState} from './account-link.ts'
+import {refusedNotice} from './form-page.ts'
+import {resetAddress} from './mfa/factor.ts'
+import {resetsToConfirm} from './mfa/reset.store.ts'
+import {personById} from './person.store.ts'
+import {grantRows, nameOf} from './role-grant.page.ts'
+import {grantsToConfirm, rolesOf} from './role-grant.store.ts'
+import type {AccountLinkTable} from './tables.ts'
+
+/** `GET /accounts/confirmations`: roles and new passwords that wait for this person's confirmation, oldest first. */
+export async function confirmationsPage(ctx: Ctx, parts: Parts) {
+  const {db, clock} = parts
+  const {ability} = ctx.state.caller
+  const t = wordsFor(ctx)
+  const grants = await grantRows(parts, ability, await grantsToConfirm(db, ability, clock.today()), ctx.state.lang)
+  const links = await linksToConfirm(db, ability, clock.now())
+  const resets = await resetsToConfirm(db, ability, clock.now())
+  const names = await accountNames(
+    db,
+    [...links, ...resets].flatMap(({accountId, createdBy}) => [accountId, createdBy]),
+  )
+  const items = [
+    ...grants.map((grant) => ({
+      kind: 'grant',
+      href: grant.href,
+      what: t('identity.grant.sentence', {role: grant.role, name: grant.account ?? ''}),
+      where: grant.where,
+      by: grant.grantedBy,
+      at: grant.grantedAt,
+    })),
+    ...links.map((link) => ({
+      kind: 'link',
+      href: `/accounts/links/${link.id}`,
+      what: t('identity.link.sentence', {name: nameOf(names, link.accountId, t)}),
+      where: null,
+      by: nameOf(names, link.createdBy, t),
+      at: link.createdAt,
+    })),
+    ...resets.map((reset) => ({
+      kind: 'factor-reset',
+      href: resetAddress(reset.id),
+      what: t('factor.reset.sentence', {name: nameOf(names, reset.accountId, t)}),
+      where: null,
+      by: nameOf(names, reset.createdBy, t),
+      at: reset.createdAt,
+    })),
+  ].sort((a, b) => (a.at < b.at ? -1 : 1))
+  return {
+    title: t('identity.confirmation.many'),
+    crumbs: [{label: t('identity.confirmation.many'), href: null}],
+    lead: t('identity.confirmation.lead'),
+    items,
+    next: null,
+    total: items.length,
+    empty: {why: t('identity.confirmation.none'), todo: null, action: null},
+    can: {confirm: canSome(ability, 'confirm', 'RoleGrant')},
+  }
+}
+
+/** `GET /accounts/links/:id`: whose password is to be set anew, and who made the link. */
+export async function linkPage(ctx: Ctx, parts: Parts, link: AccountLinkTable) {
+  const t = wordsFor(ctx)
+  const account = await accountById(parts.db, link.accountId)
+  if (!account) throw notFound()
+  const person = account.officialId === null ? null : await personById(parts.db, account.officialId)
+  const held = (await rolesOf(parts.db, [account.id], parts.clock.today())).get(account.id) ?? []
+  const names = await accountNames(parts.db, [link.createdBy])
+  const waits = linkState(link, parts.clock.now()) === 'waiting'
+  return {
+    title: t('identity.link.sentence', {name: account.name}),
+    crumbs: [
+      {label: t('identity.confirmation.many'), href: '/accounts/confirmations'},
+      {label: t('identity.link.reset'), href: null},
+    ],
+    state: {
+      label: t(`identity.link.state.${linkState(link, parts.clock.now())}`),
+      tone: waits ? 'attention' : 'neutral',
+    },
+    facts: [
+      {label: t('identity.account.name'), value: account.name, href: null, note: account.accountName},
+      {label: t('identity.account.person'), value: person?.name ?? null, href: null, note: person?.unit ?? null},
+      {
+        label: t('identity.grant.otherRoles'),
+        value: held.map((role) => t(`role.${role}`)).join(', ') || null,
+        href: null,
+        note: null,
+      },
+      {label: t('identity.link.madeBy'), value: nameOf(names, link.createdBy, t), href: null, note: null},
+    ],
+    createdAt: link.createdAt,
+    confirm: {
+      action: `/accounts/links/${link.id}/confirmation`,
+      form: formModel({fields: [], submission: newId(), version: link.version}, {}, [], t),
+    },
+    refuse: `/accounts/links/${link.id}/refusal`,
+    can: {confirm: waits},
+  }
+}
+
+/** The form for refusing a new password, with its reason. */
+export function linkReasonPage(ctx: Ctx, link: AccountLinkTable, given: Given) {
+  const t = wordsFor(ctx)
+  const title = t('identity.link.refusal.title')
+  const reason: FieldDefinition = {name: 'reason', kind: 'textarea', label: 'identity.reason', max: 2000, rows: 3}
+  return {
+    title,
+    crumbs: [
+      {label: t('identity.link.reset'), href: `/accounts/links/${link.id}`},
+      {label: title, href: null},
+    ],
+    lead: null,
+    follows: t('identity.link.refusal.follows'),
+    action: `/accounts/links/${link.id}/refusal`,
+    back: `/accounts/links/${link.id}`,
+    submit: t('identity.link.refusal.submit'),
+    form: formModel(
+      {fields: [reason], submission: newId(), version: link.version},
+      given.values ?? {},
+      given.problems,
+      t,
+    ),
+    refused: refusedNotice(given, t),
+  }
+}

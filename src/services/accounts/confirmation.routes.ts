@@ -1,0 +1,68 @@
+import type {z} from 'zod'
+import {can, canSome, inWork, type Parts, type Work} from '#core'
+import {forbidden, idPattern, notFound} from '#lib'
+import {actionRoute, type Ctx, callerOf, type Done, formRoute, type Routes, show} from '#web'
+import {readForm} from '#web/fields'
+import {confirmLink, refuseLink} from './account-link.actions.ts'
+import {visibleLink} from './account-link.store.ts'
+import {confirmationsPage, linkPage, linkReasonPage} from './confirmation.page.ts'
+import {grantDecision, grantRefusal} from './role-grant.ts'
+
+const waiting = '/accounts/confirmations'
+
+/**
+ * Everything that waits for a second person. Roles have pages of their own; new passwords of powerful accounts have
+ * theirs here.
+ */
+export function confirmationRoutes(router: Routes, parts: Parts): void {
+  router.get(waiting, async (ctx) => {
+    if (!canSome(ctx.state.caller.ability, 'confirm', 'RoleGrant')) throw forbidden()
+    show(ctx as Ctx, parts, 'accounts/confirmation/index', await confirmationsPage(ctx as Ctx, parts))
+  })
+  router.get('/accounts/links/:id', async (ctx) => {
+    const page = await linkPage(ctx as Ctx, parts, await linkOf(ctx as Ctx, parts))
+    show(ctx as Ctx, parts, 'accounts/account-link/show', page)
+  })
+  actionRoute(router, '/accounts/links/:id/confirmation', (ctx) =>
+    decide(ctx, parts, grantDecision, confirmLink, 'confirmed'),
+  )
+  formRoute(router, {
+    path: '/accounts/links/:id/refusal',
+    show: async (ctx, given) =>
+      show(
+        ctx,
+        parts,
+        'accounts/role-grant/reason',
+        linkReasonPage(ctx, await linkOf(ctx, parts), given),
+        given.status,
+      ),
+    submit: (ctx) => decide(ctx, parts, grantRefusal, refuseLink, 'refused'),
+  })
+}
+
+/** The link of this address, for those who may confirm it. Whoever made it has seen it already. */
+async function linkOf(ctx: Ctx, parts: Parts) {
+  const {id = ''} = ctx.params
+  const {ability} = ctx.state.caller
+  const link = idPattern.test(id) ? await visibleLink(parts.db, ability, id) : undefined
+  if (!link) throw notFound()
+  if (!can(ability, 'confirm', 'AccountLink', link)) throw forbidden()
+  return link
+}
+
+async function decide<S extends z.ZodType>(
+  ctx: Ctx,
+  parts: Parts,
+  schema: S,
+  action: (work: Work, id: string, input: z.output<S>) => Promise<void>,
+  said: 'confirmed' | 'refused',
+): Promise<Done> {
+  const id = ctx.params.id ?? ''
+  if (!idPattern.test(id)) throw notFound()
+  const input = readForm(schema, ctx.state.body)
+  const location = await inWork(parts, callerOf(ctx), async (work) => {
+    await action(work, id, input)
+    return waiting
+  })
+  return {location, said: {key: `identity.link.said.${said}`}}
+}

@@ -1,0 +1,37 @@
+// What the forms of identity share.
+
+import type {Translate} from '#core'
+import type {Ctx, FieldDefinition, Given} from '#web'
+
+/** An address in the language of this page: nobody is signed in whose own choice would be known. */
+export const inLanguage = (ctx: Ctx, path: string): string => (ctx.state.lang === 'en' ? `${path}?lang=en` : path)
+
+const newPassword = {kind: 'password', autocomplete: 'new-password'} as const
+
+/** The two fields that set a password: the first one of an account, or another. */
+export const passwordFields = (which: 'first' | 'another'): FieldDefinition[] => [
+  {
+    name: 'password',
+    label: which === 'first' ? 'identity.password.one' : 'identity.password.new',
+    help: 'identity.password.help',
+    ...newPassword,
+  },
+  {
+    name: 'passwordAgain',
+    label: which === 'first' ? 'identity.password.oneAgain' : 'identity.password.again',
+    ...newPassword,
+  },
+]
+
+/** The text sent in a field. */
+export const sent = (ctx: Ctx, name: string): string => {
+  const value = ctx.state.body[name]
+  return typeof value === 'string' ? value : ''
+}
+
+/** Why the form was refused, as a notice above it. */
+export const refusedNotice = (
+  {refused}: Pick<Given, 'refused'>,
+  t: Translate,
+  more: {text: string; href: null}[] = [],
+) => (refused ? {tone: 'attention', title: null, text: t(refused.key, refused.values), items: more} : null)

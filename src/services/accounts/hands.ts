@@ -1,0 +1,13 @@
+// What was given to whoever held an account ends when the account may have changed hands.
+import type {Recorded} from '#core'
+
+const ending = [
+  'identity.account.closed',
+  'identity.account.link-used',
+  'identity.account.sign-on-ended',
+  'identity.factor.reset',
+]
+
+/** The accounts that were closed, got their password by a link, or lost their second factor or link to a provider. */
+export const changedHands = (events: readonly Recorded[]): string[] =>
+  events.filter(({type}) => ending.includes(type)).map(({subjectId}) => subjectId)

@@ -1,0 +1,89 @@
+// Who people are: accounts, signing in, sessions, and the roles they are given.
+import {canSome, hasRole, type Slice} from '#core'
+import {type Tile, tilesOf} from '#services/tasks'
+import {abilities} from './abilities.ts'
+import {accountLinkRoutes} from './account-link.routes.ts'
+import {linksToConfirm} from './account-link.store.ts'
+import {demoRoutes} from './demo.routes.ts'
+import {forgetOld} from './forget.ts'
+import {resetsToConfirm} from './mfa/reset.store.ts'
+import {records} from './records.ts'
+import {grantsToConfirm} from './role-grant.store.ts'
+import {confirmingRoles} from './role-grant.ts'
+import {firstRun, setupRoutes} from './setup.routes.ts'
+import {signInRoutes} from './sign-in.routes.ts'
+import {undonePanels, undoneTiles} from './undone.ts'
+
+export {makeAccount} from './account.actions.ts'
+export {accountById, accountIdOf, accountNames, anyAccount, bumpAccess, officialsWithAccount} from './account.store.ts'
+export {newAccount} from './account.ts'
+export {actorNamed, actorOfAccount, actorOn} from './account-actor.ts'
+export {linkFor, type MadeLink} from './account-link.actions.ts'
+export {publicAddress} from './account-link.page.ts'
+export {firstRunCode} from './first-run-code.ts'
+export {forgetOld} from './forget.ts'
+export {inLanguage, refusedNotice} from './form-page.ts'
+export {changedHands} from './hands.ts'
+export {agencyList, mandatesBegun, matterList, standIns} from './mandate.store.ts'
+export type {MandateTable} from './mandate.tables.ts'
+export {lacksDemandedFactor} from './mfa/factor.store.ts'
+export {factor, resetFactor} from './mfa/index.ts'
+export {freshVisitOf, proofFor, visitOf} from './mfa/visit.ts'
+export {ownerOf} from './own-account.routes.ts'
+export {openUnits} from './person.store.ts'
+export {renewAbilities} from './renew-abilities.ts'
+export {confirmGrant, endGrantsOverRecord, endWithDuty, grantOverRecord, grantRole} from './role-grant.actions.ts'
+export {allGrantsInForce, holders, holdersOf, holdingsBegun, rolesOfAccounts} from './role-grant.store.ts'
+export {isOfOneRecord, isPowerful, type NewGrant, scopeKindOf} from './role-grant.ts'
+export {endSessions as endSessionsOf, isTouched} from './session.store.ts'
+export {confirmSetupCode} from './setup.actions.ts'
+export {signOn} from './sign-on/index.ts'
+export {abilitiesOver, sessionCookie, signedIn, whoAsks} from './who.ts'
+
+const confirmationsTile = async (...[parts, caller]: Parameters<NonNullable<Slice['tiles']>>): Promise<Tile[]> => {
+  const {ability} = caller
+  if (!canSome(ability, 'confirm', 'RoleGrant')) return []
+  const waiting = await Promise.all([
+    grantsToConfirm(parts.db, ability, parts.clock.today()),
+    linksToConfirm(parts.db, ability, parts.clock.now()),
+    resetsToConfirm(parts.db, ability, parts.clock.now()),
+  ])
+  const count = waiting.flat().length
+  if (count === 0) return []
+  return [
+    {label: {key: 'identity.confirmation.tile'}, count, href: '/accounts/confirmations', tone: 'due', notice: 'decide'},
+  ]
+}
+
+export const identity: Slice = {
+  name: 'identity',
+  passes: firstRun,
+  publicRoutes(router, parts) {
+    setupRoutes(router, parts)
+    signInRoutes(router, parts)
+    accountLinkRoutes(router, parts)
+    demoRoutes(router, parts)
+  },
+  pages: {under: ['account', 'accounts'], read: async () => (await import('./routes.ts')).routes},
+  abilities,
+  nav: [
+    {
+      label: 'identity.account.many',
+      href: '/accounts',
+      icon: 'key',
+      place: 'end',
+      shows: (ability) => canSome(ability, 'create', 'Account'),
+    },
+    {
+      label: 'identity.confirmation.many',
+      href: '/accounts/confirmations',
+      icon: 'circle-check',
+      seldom: () => true,
+      shows: (_ability, actor) => hasRole(actor, ...confirmingRoles),
+    },
+  ],
+  tiles: tilesOf(confirmationsTile, undoneTiles),
+  panels: undonePanels,
+  jobs: {'identity.forget': (parts) => forgetOld(parts)},
+  records,
+}

@@ -1,0 +1,57 @@
+// All queries on `account_factor`, and on what a session knows of its proof.
+import {lockRow, type Reader, type Writer} from '#core'
+import {readSetting} from '#services/settings'
+import type {Day} from '#thai'
+import {grantsInForce} from '../role-grant.store.ts'
+import type {SessionTable} from '../tables.ts'
+import {resetsToTell} from './reset.store.ts'
+import type {Factor} from './tables.ts'
+
+export const factorsOf = (db: Reader, accountId: string): Promise<Factor[]> =>
+  db.selectFrom('accountFactor').selectAll().where('accountId', '=', accountId).orderBy('id').execute()
+
+/** The same after locking the account, so that two proofs or changes at once take turns. */
+export async function heldFactorsOf(db: Writer, accountId: string): Promise<Factor[]> {
+  await lockRow(db, db.selectFrom('account').select('id').where('id', '=', accountId)).execute()
+  return factorsOf(db, accountId)
+}
+
+/** Whether the office demands a second factor of a role that the account holds. */
+export async function isDemanded(db: Reader, accountId: string, day: Day): Promise<boolean> {
+  const demanded = await readSetting(db, 'factor.roles', day)
+  return demanded.length > 0 && (await grantsInForce(db, accountId, day)).some(({role}) => demanded.includes(role))
+}
+
+/** A session that was opened before the demand goes on without one, but must make nothing that outlives it. */
+export const lacksDemandedFactor = async (db: Reader, accountId: string, day: Day): Promise<boolean> =>
+  (await isDemanded(db, accountId, day)) && (await factorsOf(db, accountId)).length === 0
+
+/** Whether a new session of the account stops at the gate: to prove a factor, to set one up, or to hear of a reset. */
+export const stopsAtGate = async (db: Reader, accountId: string, {now, today}: {now: string; today: Day}) =>
+  (await factorsOf(db, accountId)).length > 0 ||
+  (await isDemanded(db, accountId, today)) ||
+  (await resetsToTell(db, accountId, now)).some(({seenAt}) => seenAt === null)
+
+export const insertFactors = (db: Writer, rows: Factor[]) => db.insertInto('accountFactor').values(rows).execute()
+
+export const changeFactor = (db: Writer, id: string, changes: Partial<Factor>) =>
+  db.updateTable('accountFactor').set(changes).where('id', '=', id).execute()
+
+/** Removes those factors of an account that fit; all of them when nothing is said. */
+export const removeFactors = (db: Writer, accountId: string, which: {id?: string; kind?: Factor['kind']} = {}) =>
+  db
+    .deleteFrom('accountFactor')
+    .where((where) => where.and({...which, accountId}))
+    .execute()
+
+export const sessionById = (db: Reader, id: string) =>
+  db
+    .selectFrom('session')
+    .select(['id', 'accountId', 'createdAt', 'awaitsSecond', 'provenAt', 'appVersion'])
+    .where('id', '=', id)
+    .executeTakeFirst()
+
+export type Session = NonNullable<Awaited<ReturnType<typeof sessionById>>>
+
+export const changeSession = (db: Writer, id: string, changes: Partial<SessionTable>) =>
+  db.updateTable('session').set(changes).where('id', '=', id).execute()

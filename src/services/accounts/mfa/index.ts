@@ -1,0 +1,24 @@
+// The second factor: one gate on every session, whichever way it was opened.
+
+import type {Slice} from '#core'
+import {later} from '#lib'
+import {formRoute} from '#web'
+import {addresses} from './factor.ts'
+
+export const resetFactor = later(async () => (await import('./reset.actions.ts')).resetFactor)
+
+const steps = async () => (await import('./step.routes.ts')).steps
+
+export const factor: Slice = {
+  name: 'factor',
+  // a session at the gate is nobody's to every other page, so these ask for it themselves
+  publicRoutes(router, parts) {
+    for (const step of ['proof', 'app', 'passkey'] as const)
+      formRoute(router, {
+        path: addresses[step],
+        show: async (ctx, given) => (await steps())[step].show(ctx, parts, given),
+        submit: async (ctx) => (await steps())[step].submit(ctx, parts),
+      })
+  },
+  pages: {under: ['account', 'accounts'], read: async () => (await import('./factor.routes.ts')).factorRoutes},
+}

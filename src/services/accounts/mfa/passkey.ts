@@ -1,0 +1,102 @@
+// Passkeys (WebAuthn): what the browser is asked, and whether its answer is true.
+import {hash} from 'node:crypto'
+import {isIP} from 'node:net'
+import {blindIndex, type Keys, once} from '#lib'
+import type {Session} from './factor.store.ts'
+import type {Factor} from './tables.ts'
+
+const webauthn = once(() => import('@simplewebauthn/server'))
+
+/** Where a passkey is used, and what it has to sign there. */
+export type Asking = {origin: string; rpID: string; challenge: string}
+
+type Credential = {id: string; publicKey: string; counter: number; transports: string[]}
+
+/**
+ * Null at an address where browsers offer no passkeys: a number instead of a name, or no https. The challenge is of
+ * this session alone, and another after each proof, so that no answer counts twice.
+ */
+export function askingAt(address: string, keys: Keys, session: Session): Asking | null {
+  const url = URL.parse(address)
+  if (!url || isIP(url.hostname.replace(/^\[|\]$/g, ''))) return null
+  if (url.protocol !== 'https:' && url.hostname !== 'localhost') return null
+  const challenge = blindIndex(keys, 'factor.passkey', `${session.id} ${session.provenAt}`)
+  return {origin: url.origin, rpID: url.hostname, challenge}
+}
+
+const credentialOf = ({credential}: Factor): Credential => JSON.parse(credential ?? '')
+
+const listed = (factors: Factor[]) =>
+  factors
+    .filter(({kind}) => kind === 'passkey')
+    .map(credentialOf)
+    .map(({id, transports}) => ({id, transports}))
+
+const timeout = 120_000
+
+// it is the second factor: to have the device is enough
+const expected = ({origin, rpID, challenge}: Asking) => ({
+  expectedOrigin: origin,
+  expectedRPID: rpID,
+  expectedChallenge: Buffer.from(challenge).toString('base64url'),
+  requireUserVerification: false,
+})
+
+export const optionsToAdd = async (
+  {rpID, challenge}: Asking,
+  owner: {id: string; accountName: string; name: string},
+  factors: Factor[],
+) =>
+  (await webauthn()).generateRegistrationOptions({
+    rpName: 'Mukda',
+    rpID,
+    challenge,
+    timeout,
+    userID: new TextEncoder().encode(owner.id),
+    userName: owner.accountName,
+    userDisplayName: owner.name,
+    excludeCredentials: listed(factors),
+  })
+
+export const optionsToProve = async ({rpID, challenge}: Asking, factors: Factor[]) =>
+  (await webauthn()).generateAuthenticationOptions({rpID, challenge, timeout, allowCredentials: listed(factors)})
+
+/** The columns of the passkey that the browser has made; null for any answer that is not a true one. */
+export async function passkeyIn(answer: string, asking: Asking) {
+  const {verifyRegistrationResponse} = await webauthn()
+  try {
+    const {registrationInfo} = await verifyRegistrationResponse({response: JSON.parse(answer), ...expected(asking)})
+    if (!registrationInfo) return null
+    const {id, publicKey, counter, transports = []} = registrationInfo.credential
+    const kept: Credential = {
+      id,
+      publicKey: Buffer.from(publicKey).toString('base64url'),
+      counter,
+      transports: transports.filter((way) => typeof way === 'string' && way.length < 20).slice(0, 10),
+    }
+    return {lookupHash: hash('sha256', id), credential: JSON.stringify(kept)}
+  } catch {
+    return null
+  }
+}
+
+/** The passkey that has signed, with its new counter; null for any answer that is not a true one. */
+export async function signerOf(answer: string, asking: Asking, factors: Factor[]) {
+  const {verifyAuthenticationResponse} = await webauthn()
+  try {
+    const response = JSON.parse(answer)
+    const passkey = factors.find((each) => each.kind === 'passkey' && each.lookupHash === hash('sha256', response.id))
+    if (!passkey) return null
+    const kept = credentialOf(passkey)
+    const credential = {...kept, publicKey: new Uint8Array(Buffer.from(kept.publicKey, 'base64url'))}
+    const {verified, authenticationInfo} = await verifyAuthenticationResponse({
+      response,
+      credential,
+      ...expected(asking),
+    })
+    if (!verified) return null
+    return {id: passkey.id, credential: JSON.stringify({...kept, counter: authenticationInfo.newCounter})}
+  } catch {
+    return null
+  }
+}

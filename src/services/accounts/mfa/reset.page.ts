@@ -1,0 +1,43 @@
+// What the owner and the administrator are shown of resets.
+
+import type {Parts, Translate} from '#core'
+import {accountNames} from '../account.store.ts'
+import {nameOf} from '../role-grant.page.ts'
+import {factorsOf, isDemanded} from './factor.store.ts'
+import {devicesIn} from './factor.ts'
+import {resetsToTell, waitingResetOf} from './reset.store.ts'
+
+/** A callout for a reset that waits, and for each that took effect lately: who, when, why, and who agreed. */
+export async function resetNotices({db, clock}: Parts, accountId: string, t: Translate, advice: string | null) {
+  const waiting = await waitingResetOf(db, accountId, clock.now())
+  const resets = [...(waiting ? [waiting] : []), ...(await resetsToTell(db, accountId, clock.now()))]
+  const names = await accountNames(
+    db,
+    resets.flatMap(({createdBy, confirmedBy}) => [createdBy, confirmedBy]),
+  )
+  return resets.map(({usedAt, createdAt, createdBy, confirmedBy, waived, reason}) => ({
+    tone: 'attention',
+    title: t(usedAt ? 'factor.reset.done' : 'factor.reset.waits', {at: usedAt ?? createdAt}),
+    text: advice,
+    items: [
+      t('factor.reset.by', {name: nameOf(names, createdBy, t), reason}),
+      ...(confirmedBy ? [t('factor.reset.confirmedBy', {name: nameOf(names, confirmedBy, t)})] : []),
+      ...(waived ? [t(`identity.waived.${waived}`)] : []),
+    ].map((text) => ({text, href: null})),
+  }))
+}
+
+/** The card on the administrator's page of an account; null where there is nothing to say. */
+export async function factorCard(parts: Parts, accountId: string, mayReset: boolean, t: Translate) {
+  const {db, clock} = parts
+  const kinds = new Set(devicesIn(await factorsOf(db, accountId)).map(({kind}) => t(`factor.kind.${kind}`)))
+  const notices = await resetNotices(parts, accountId, t, null)
+  const demanded = await isDemanded(db, accountId, clock.today())
+  if (kinds.size === 0 && notices.length === 0 && !demanded) return null
+  const offered = mayReset && kinds.size > 0 && !(await waitingResetOf(db, accountId, clock.now()))
+  return {
+    state: [...kinds].join(', ') || t(demanded ? 'factor.card.due' : 'factor.own.none'),
+    notices,
+    reset: offered ? `/accounts/${accountId}/factor-reset` : null,
+  }
+}

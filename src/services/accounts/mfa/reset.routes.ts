@@ -1,0 +1,112 @@
+// The administrator asks for a reset; a second person decides.
+import {z} from 'zod'
+import {can, inWork, type Parts} from '#core'
+import {conflict, forbidden, idPattern, invalidField, notFound} from '#lib'
+import {
+  type Ctx,
+  callerOf,
+  type Done,
+  type FieldDefinition,
+  formPage,
+  formRoute,
+  type Given,
+  type Routes,
+  show,
+  wordsFor,
+} from '#web'
+import {choice, optionalText, readForm, requiredText} from '#web/fields'
+import {accountsCrumb} from '../account.page.ts'
+import {accountNames, visibleAccount} from '../account.store.ts'
+import {linkState} from '../account-link.ts'
+import {nameOf} from '../role-grant.page.ts'
+import {resetAddress} from './factor.ts'
+import {confirmReset, refuseReset, resetFactor} from './reset.actions.ts'
+import {visibleReset} from './reset.store.ts'
+
+const confirmations = '/accounts/confirmations'
+const answers = ['confirmed', 'refused'] as const
+const reason: FieldDefinition = {name: 'reason', kind: 'textarea', label: 'identity.reason', max: 2000, rows: 3}
+
+export function resetRoutes(router: Routes, parts: Parts): void {
+  formRoute(router, {
+    path: resetAddress(':id'),
+    show: (ctx, given) => showDecision(ctx, parts, given),
+    submit: (ctx) => decide(ctx, parts),
+  })
+  formRoute(router, {
+    path: '/accounts/:id/factor-reset',
+    show: (ctx, given) => showAsking(ctx, parts, given),
+    submit: (ctx) => ask(ctx, parts),
+  })
+}
+
+function idOf({params: {id = ''}}: Ctx): string {
+  if (!idPattern.test(id)) throw notFound()
+  return id
+}
+
+async function showAsking(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const {ability} = ctx.state.caller
+  const t = wordsFor(ctx)
+  const account = await visibleAccount(parts.db, ability, idOf(ctx))
+  if (!account) throw notFound()
+  if (!can(ability, 'link', 'Account', account)) throw forbidden()
+  const back = `/accounts/${account.id}`
+  const place = {
+    title: t('factor.reset.title'),
+    above: [accountsCrumb(t), {label: account.name, href: back}],
+    lead: t('factor.reset.lead', {name: account.name}),
+    verb: t('factor.reset.title'),
+    action: `${back}/factor-reset`,
+    back,
+    grave: true as const,
+  }
+  show(ctx, parts, 'form', formPage(place, [{...reason, help: 'factor.reset.reasonHelp'}], given, t), given.status)
+}
+
+async function ask(ctx: Ctx, parts: Parts): Promise<Done> {
+  const id = idOf(ctx)
+  const given = readForm(z.object({reason: requiredText(2000)}), ctx.state.body)
+  let said = 'factor.said.reset'
+  const location = await inWork(parts, callerOf(ctx), async (work) => {
+    if ((await resetFactor(parts, work, id, given.reason)).waits) said = 'factor.said.resetWaits'
+    return `/accounts/${id}`
+  })
+  return {location, said: {key: said}}
+}
+
+async function showDecision(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const {ability} = ctx.state.caller
+  const t = wordsFor(ctx)
+  const reset = await visibleReset(parts.db, ability, idOf(ctx))
+  if (!reset) throw notFound()
+  if (linkState(reset, parts.clock.now()) !== 'waiting') throw conflict('factor.problem.notWaiting')
+  if (!can(ability, 'confirm', 'AccountLink', reset)) throw forbidden()
+  const names = await accountNames(parts.db, [reset.accountId, reset.createdBy])
+  const place = {
+    title: t('factor.reset.sentence', {name: nameOf(names, reset.accountId, t)}),
+    above: [{label: t('identity.confirmation.many'), href: confirmations}],
+    lead: t('factor.reset.asked', {name: nameOf(names, reset.createdBy, t), at: reset.createdAt, reason: reset.reason}),
+    verb: t('factor.reset.decide'),
+    action: resetAddress(reset.id),
+    back: confirmations,
+  }
+  const options = answers.map((value) => ({value, label: t(`factor.reset.answer.${value}`)}))
+  const fields: FieldDefinition[] = [
+    {name: 'answer', kind: 'radios', label: 'identity.confirmation.decide', help: 'identity.confirmation.ask', options},
+    {...reason, label: 'factor.reset.whyNot', optional: true},
+  ]
+  show(ctx, parts, 'form', formPage(place, fields, given, t), given.status)
+}
+
+async function decide(ctx: Ctx, parts: Parts): Promise<Done> {
+  const id = idOf(ctx)
+  const given = readForm(z.object({answer: choice(answers), reason: optionalText(2000)}), ctx.state.body)
+  const location = await inWork(parts, callerOf(ctx), async (work) => {
+    if (given.answer === 'confirmed') await confirmReset(parts, work, id)
+    else if (given.reason) await refuseReset(work, id, given.reason)
+    else throw invalidField('reason', 'form.required')
+    return confirmations
+  })
+  return {location, said: {key: given.answer === 'confirmed' ? 'factor.said.reset' : 'factor.said.resetRefused'}}
+}

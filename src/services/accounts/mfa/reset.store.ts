@@ -1,0 +1,60 @@
+// All queries on `account_factor_reset`.
+import {type Ability, type Reader, visible, type Writer} from '#core'
+import type {Reset} from './tables.ts'
+
+/** A reset is shown for so long even after somebody came in: it may not have been the owner. */
+const shownDays = 30
+
+const resets = (db: Reader) => db.selectFrom('accountFactorReset').selectAll('accountFactorReset')
+
+const waiting = (db: Reader, now: string) =>
+  resets(db).where('usedAt', 'is', null).where('endedAt', 'is', null).where('expiresAt', '>', now)
+
+export const waitingResetOf = (db: Reader, accountId: string, now: string) =>
+  waiting(db, now).where('accountId', '=', accountId).executeTakeFirst()
+
+/** Resets that wait for this ability's confirmation, oldest first. */
+export const resetsToConfirm = (db: Reader, ability: Ability, now: string) =>
+  waiting(db, now)
+    .innerJoin('account', 'account.id', 'accountFactorReset.accountId')
+    .where('account.closedAt', 'is', null)
+    .where(visible(ability, 'confirm', 'AccountLink', 'accountFactorReset'))
+    .orderBy('accountFactorReset.id')
+    .execute()
+
+export const visibleReset = (db: Reader, ability: Ability, id: string) =>
+  resets(db)
+    .where('id', '=', id)
+    .where(visible(ability, 'read', 'AccountLink', 'accountFactorReset'))
+    .executeTakeFirst()
+
+/** Resets that took effect lately, or of which the owner has not heard yet. */
+export function resetsToTell(db: Reader, accountId: string, now: string): Promise<Reset[]> {
+  const since = new Date(Date.parse(now) - shownDays * 86_400_000).toISOString()
+  return resets(db)
+    .where('accountId', '=', accountId)
+    .where('usedAt', 'is not', null)
+    .where((where) => where.or([where('seenAt', 'is', null), where('seenAt', '>', since)]))
+    .orderBy('id', 'desc')
+    .execute()
+}
+
+export const insertReset = (db: Writer, reset: Reset) => db.insertInto('accountFactorReset').values(reset).execute()
+
+/** Ends the waiting of a reset; false when somebody else has decided it. */
+export async function settleReset(db: Writer, id: string, changes: Partial<Reset>): Promise<boolean> {
+  const {numUpdatedRows} = await db
+    .updateTable('accountFactorReset')
+    .set((row) => ({...changes, version: row('version', '+', 1)}))
+    .where((where) => where.and({id, usedAt: null, endedAt: null}))
+    .executeTakeFirst()
+  return numUpdatedRows > 0n
+}
+
+/** Notes that the owner was shown his resets; false when there was none new to him. */
+export async function seeResets(db: Writer, accountId: string, now: string): Promise<boolean> {
+  const unseen = (await resetsToTell(db, accountId, now)).flatMap(({id, seenAt}) => (seenAt ? [] : [id]))
+  if (unseen.length === 0) return false
+  await db.updateTable('accountFactorReset').set({seenAt: now}).where('id', 'in', unseen).execute()
+  return true
+}

@@ -1,0 +1,155 @@
+// The steps that stand at the gate and behind it alike: a proof, a new app, a new passkey.
+import encodeQR from 'qr'
+import {z} from 'zod'
+import {inWork, type Parts, type Work} from '#core'
+import {conflict, newId} from '#lib'
+import {type Ctx, type Done, type FieldDefinition, formModel, type Given, show, wordsFor} from '#web'
+import {optionalText, readForm, requiredText} from '#web/fields'
+import {deviceOf} from '../device.ts'
+import {refusedNotice, sent} from '../form-page.ts'
+import {typedPassword} from '../new-password.ts'
+import {giveToken} from '../session-cookie.ts'
+import {sayingHowLong} from '../sign-in.routes.ts'
+import {appAddress, inFours, offeredKey, plainCode} from './codes.ts'
+import {type Added, addApp, addPasskey} from './factor.actions.ts'
+import {isDemanded} from './factor.store.ts'
+import {addresses, leadingTo} from './factor.ts'
+import {optionsToAdd, optionsToProve} from './passkey.ts'
+import {goOnWithout, type Proven, proveByCode, proveByPasskey, proveByPassword} from './proof.actions.ts'
+import {resetNotices} from './reset.page.ts'
+import {freshVisitOf, proofFor, showCodes, type Visit, visitOf} from './visit.ts'
+
+const codeForm = z.object({code: requiredText(60).transform(plainCode)})
+const code = {name: 'code', autocomplete: 'one-time-code', max: 60} as const
+const password: FieldDefinition = {
+  name: 'password',
+  kind: 'password',
+  label: 'identity.password.one',
+  autocomplete: 'current-password',
+}
+
+/** What the pages of all steps have. A code is never shown again. */
+function stepPage(ctx: Ctx, visit: Visit, step: keyof typeof steps, fields: FieldDefinition[], given: Given) {
+  const t = wordsFor(ctx)
+  const {atGate, to} = visit
+  const submission = step === 'proof' ? null : newId()
+  return {
+    title: t(`factor.${step}.title`),
+    crumbs: [],
+    atGate,
+    to,
+    action: leadingTo(addresses[step], to),
+    back: atGate ? proofFor(visit) : addresses.own,
+    form: formModel({fields, submission}, {name: sent(ctx, 'name')}, given.problems, t),
+    refused: refusedNotice(given, t),
+  }
+}
+
+async function showProof(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const visit = await visitOf(ctx, parts)
+  const {atGate, owner, factors, asking, to} = visit
+  if (!atGate && visit.isFresh && given.status === 200) return ctx.redirect(to)
+  const t = wordsFor(ctx)
+  const notices = atGate ? await resetNotices(parts, owner.id, t, t('factor.reset.advice')) : []
+  if (atGate && factors.length === 0) {
+    const demanded = await isDemanded(parts.db, owner.id, parts.clock.today())
+    const ways = {app: leadingTo(addresses.app, to), passkey: asking && leadingTo(addresses.passkey, to)}
+    const page = {...stepPage(ctx, visit, 'proof', [], given), title: t('factor.first.title'), notices, demanded, ways}
+    return show(ctx, parts, 'mfa/first', page, given.status)
+  }
+  const has = (kind: string) => factors.some((each) => each.kind === kind)
+  const way = has('app') ? 'code' : 'recovery'
+  const fields: FieldDefinition[] =
+    factors.length > 0
+      ? [{...code, kind: 'text', label: `factor.proof.${way}`, help: `factor.proof.${way}Help`}]
+      : owner.hasPassword
+        ? [password]
+        : []
+  const page = {
+    ...stepPage(ctx, visit, 'proof', fields, given),
+    lead: t(`factor.proof.${atGate ? 'lead' : fields.length > 0 ? 'again' : 'signInAgain'}`, {name: owner.name}),
+    notices,
+    typed: fields.length > 0,
+    passkey: asking && has('passkey') ? JSON.stringify(await optionsToProve(asking, factors)) : null,
+  }
+  show(ctx, parts, 'mfa/proof', page, given.status)
+}
+
+function prove(ctx: Ctx, parts: Parts, {session, factors, asking, atGate, caller: by}: Visit): Promise<Proven> {
+  const {body} = ctx.state
+  const caller = {...by, submission: null}
+  if (sent(ctx, 'answer'))
+    return inWork(parts, caller, (work) => proveByPasskey(work, session, sent(ctx, 'answer'), asking))
+  if (factors.length > 0) return proveByCode(parts, caller, session, readForm(codeForm, body).code)
+  if (atGate) return inWork(parts, caller, (work) => goOnWithout(work, session))
+  return proveByPassword(parts, caller, session, readForm(z.object({password: typedPassword}), body).password)
+}
+
+async function submitProof(ctx: Ctx, parts: Parts): Promise<Done> {
+  const visit = await visitOf(ctx, parts)
+  // another tab was quicker
+  if (!visit.atGate && visit.isFresh) return {location: visit.to}
+  const {token, said} = await sayingHowLong(ctx, () => prove(ctx, parts, visit))
+  if (token) giveToken(ctx, parts.config, token)
+  return {location: visit.to, ...(said && {said})}
+}
+
+async function showApp(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const visit = await visitOf(ctx, parts)
+  if (!visit.isFresh) return ctx.redirect(proofFor(visit))
+  const key = offeredKey(parts.keys, visit.session)
+  const address = appAddress(key, visit.owner.accountName)
+  const page = {
+    ...stepPage(ctx, visit, 'app', [{...code, kind: 'number', label: 'factor.app.code'}], given),
+    key: inFours(key, ' '),
+    address,
+    qr: `data:image/gif;base64,${Buffer.from(encodeQR(address, 'gif', {border: 4, scale: 4})).toString('base64')}`,
+    replaces: visit.factors.some(({kind}) => kind === 'app'),
+  }
+  show(ctx, parts, 'mfa/app', page, given.status)
+}
+
+async function submitApp(ctx: Ctx, parts: Parts): Promise<Done | null> {
+  const visit = await freshVisitOf(ctx, parts)
+  const given = readForm(codeForm, ctx.state.body)
+  return add(ctx, parts, visit, (work) => addApp(work, parts.keys, visit.session, given.code))
+}
+
+async function showPasskey(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const visit = await visitOf(ctx, parts)
+  const {asking, owner, factors} = visit
+  if (!visit.isFresh) return ctx.redirect(proofFor(visit))
+  if (!asking) throw conflict('factor.problem.noPasskeys')
+  const name = {name: 'name', kind: 'text', label: 'factor.passkey.name', help: 'factor.passkey.nameHelp'} as const
+  const page = {
+    ...stepPage(ctx, visit, 'passkey', [{...name, optional: true, max: 60}], given),
+    passkey: JSON.stringify(await optionsToAdd(asking, owner, factors)),
+  }
+  show(ctx, parts, 'mfa/passkey', page, given.status)
+}
+
+async function submitPasskey(ctx: Ctx, parts: Parts): Promise<Done | null> {
+  const visit = await freshVisitOf(ctx, parts)
+  const {asking, session} = visit
+  if (!asking) throw conflict('factor.problem.noPasskeys')
+  const {key, values} = deviceOf(ctx.get('User-Agent'))
+  const name = readForm(z.object({name: optionalText(60)}), ctx.state.body).name ?? wordsFor(ctx)(key, values)
+  return add(ctx, parts, visit, (work) => addPasskey(work, session, {answer: sent(ctx, 'answer'), name}, asking))
+}
+
+/** Adds a factor and shows the recovery codes that came with it. Sent again, the form leads to one's factors. */
+async function add(ctx: Ctx, parts: Parts, visit: Visit, act: (work: Work) => Promise<Added>): Promise<Done | null> {
+  const added: Added = {token: null, codes: null}
+  const location = await inWork(parts, visit.caller, async (work) => {
+    Object.assign(added, await act(work))
+    return addresses.own
+  })
+  if (added.token) giveToken(ctx, parts.config, added.token)
+  return added.codes ? showCodes(ctx, parts, visit, added.codes) : {location, said: {key: 'factor.said.added'}}
+}
+
+export const steps = {
+  proof: {show: showProof, submit: submitProof},
+  app: {show: showApp, submit: submitApp},
+  passkey: {show: showPasskey, submit: submitPasskey},
+}

@@ -1,0 +1,31 @@
+import type {AccountLinkTable} from '../tables.ts'
+
+declare module '#core' {
+  interface Database {
+    accountFactor: Factor
+    accountFactorReset: Reset
+  }
+}
+
+export type Factor = {
+  id: string
+  accountId: string
+  /** A `recovery` code is removed when it is used. */
+  kind: 'app' | 'passkey' | 'recovery'
+  name: string | null
+  /** Of an app: its key, and the half minute of the last code that was taken. */
+  secretSealed: string | null
+  lastStep: number | null
+  /** Of a recovery code, or of a passkey's id. */
+  lookupHash: string | null
+  /** Of a passkey: its id, public key and counter, as JSON. */
+  credential: string | null
+  createdAt: string
+  usedAt: string | null
+}
+
+/**
+ * A reset has the columns of a one-time link, because the same people confirm it by the same rules. `usedAt`: when it
+ * took effect. `seenAt`: when the owner came in after it.
+ */
+export type Reset = Omit<AccountLinkTable, 'tokenHash'> & {reason: string; seenAt: string | null}

@@ -1,0 +1,54 @@
+// Who has come to a page of the second factor: somebody who is signed in, or who stands at the gate.
+
+import type {Parts} from '#core'
+import {conflict, Refusal} from '#lib'
+import {type Ctx, callerOf, show, wordsFor} from '#web'
+import {accountById} from '../account.store.ts'
+import {publicAddress} from '../account-link.page.ts'
+import {asOwner} from '../sign-in.actions.ts'
+import {localPath} from '../sign-in.ts'
+import {mayChange} from './factor.actions.ts'
+import {factorsOf, sessionById} from './factor.store.ts'
+import {addresses, leadingTo} from './factor.ts'
+import {askingAt} from './passkey.ts'
+
+/** @throws Refusal unauthenticated without a session of a browser */
+export async function visitOf(ctx: Ctx, parts: Parts) {
+  const {sessionAtGate, account, body} = ctx.state
+  const session = await sessionById(parts.db, sessionAtGate ?? account?.sessionId ?? '')
+  const owner = session && (await accountById(parts.db, session.accountId))
+  if (!session || !owner) throw new Refusal('unauthenticated', {key: 'refusal.unauthenticated'})
+  const factors = await factorsOf(parts.db, owner.id)
+  return {
+    session,
+    owner,
+    factors,
+    atGate: session.awaitsSecond === 1,
+    isFresh: mayChange(session, factors, parts.clock.now()),
+    caller: asOwner(callerOf(ctx), owner),
+    asking: askingAt(publicAddress(ctx, parts), parts.keys, session),
+    to: localPath(body.to ?? ctx.query.to),
+  }
+}
+
+export type Visit = Awaited<ReturnType<typeof visitOf>>
+
+/** Where a proof is given, before one comes `back` to the page that asked for it. */
+export const proofFor = ({atGate, to}: Visit, back = addresses.own): string =>
+  leadingTo(addresses.proof, atGate ? to : back)
+
+/** The visit of a change. @throws Refusal conflict, which leads to the proof, unless there was one lately */
+export async function freshVisitOf(ctx: Ctx, parts: Parts, back = addresses.own): Promise<Visit> {
+  const visit = await visitOf(ctx, parts)
+  if (!visit.isFresh) throw conflict('factor.problem.meanwhile', {location: proofFor(visit, back)})
+  return visit
+}
+
+/** The only page that ever shows recovery codes. */
+export function showCodes(ctx: Ctx, parts: Parts, {atGate, owner, to}: Visit, codes: string[]): null {
+  const title = wordsFor(ctx)('factor.codes.title')
+  const onward = atGate ? to : addresses.own
+  const model = {title, crumbs: [], accountName: owner.accountName, codes: codes.join('\n'), onward}
+  show(ctx, parts, 'mfa/codes', model)
+  return null
+}

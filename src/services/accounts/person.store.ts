@@ -1,0 +1,84 @@
+// Names of officials and units to which an account or a grant may be tied, read from their published tables; nothing
+// else is read of them.
+import {sql} from 'kysely'
+import {matches, type Reader} from '#core'
+import {inThaiOrder} from '#thai'
+
+export type Person = {id: string; name: string; post: string | null; unit: string; accountName: string | null}
+
+const mostFound = 20
+
+const people = (db: Reader) =>
+  db
+    .selectFrom('official')
+    .innerJoin('unit', 'unit.id', 'official.unitId')
+    .leftJoin('account', 'account.officialId', 'official.id')
+    .select([
+      'official.id',
+      'official.title',
+      'official.firstName',
+      'official.surname',
+      'official.positionTitle as post',
+      'unit.name as unit',
+      'account.accountName',
+    ])
+
+const told = ({
+  title,
+  firstName,
+  surname,
+  ...rest
+}: {title: string; firstName: string; surname: string} & Omit<Person, 'name'>) => ({
+  ...rest,
+  name: `${title}${firstName} ${surname}`,
+})
+
+/** At most twenty officials whose first name or surname contains each of the words, in Thai order. */
+export async function findPeople(db: Reader, words: string[]): Promise<Person[]> {
+  let query = people(db).orderBy('official.sortKey').orderBy('official.id').limit(sql.lit(mostFound))
+  for (const word of words)
+    query = query.where((where) =>
+      where.or([matches(sql.ref('official.firstName'), word), matches(sql.ref('official.surname'), word)]),
+    )
+  return (await query.execute()).map(told)
+}
+
+export async function personById(db: Reader, id: string): Promise<Person | null> {
+  const row = await people(db).where('official.id', '=', id).executeTakeFirst()
+  return row ? told(row) : null
+}
+
+/** Units that are open on a day, in Thai order. */
+export async function openUnits(db: Reader, day: string): Promise<{id: string; name: string}[]> {
+  const rows = await db
+    .selectFrom('unit')
+    .select(['id', 'name'])
+    .where((where) => where.or([where('closedOn', 'is', null), where('closedOn', '>', day)]))
+    .execute()
+  const names = await unitNames(
+    db,
+    rows.map(({id}) => id),
+  )
+  return rows.map(({id, name}) => ({id, name: names.get(id) ?? name})).sort((a, b) => inThaiOrder(a.name, b.name))
+}
+
+/** Units that share their name with another have the office they belong to after it. */
+export async function unitNames(db: Reader, ids: readonly (string | null)[]): Promise<Map<string, string>> {
+  const known = [...new Set(ids.filter((id) => id !== null))]
+  if (known.length === 0) return new Map()
+  const rows = await db
+    .selectFrom('unit')
+    .leftJoin('unit as above', 'above.id', 'unit.parentId')
+    .select(['unit.id', 'unit.name', 'above.name as office'])
+    .select(({exists, selectFrom}) =>
+      exists(
+        selectFrom('unit as other')
+          .select('other.id')
+          .whereRef('other.name', '=', 'unit.name')
+          .whereRef('other.id', '<>', 'unit.id'),
+      ).as('isShared'),
+    )
+    .where('unit.id', 'in', known)
+    .execute()
+  return new Map(rows.map(({id, name, office, isShared}) => [id, isShared && office ? `${name} ${office}` : name]))
+}

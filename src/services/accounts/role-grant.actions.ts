@@ -1,0 +1,196 @@
+import type {Happening, Work} from '#core'
+import {conflict, forbidden, invalidField, newId, notFound} from '#lib'
+import type {Day} from '#thai'
+import {accountById, bumpAccess, otherHolder, visibleAccount} from './account.store.ts'
+import {endLinks} from './account-link.store.ts'
+import {unitNames} from './person.store.ts'
+import {changeGrant, insertGrant, standingGrants, visibleGrant} from './role-grant.store.ts'
+import {confirmingRoles, grantState, isOfOneRecord, isPowerful, type NewGrant, overlaps} from './role-grant.ts'
+import type {RoleGrantTable, Waived} from './tables.ts'
+
+/** Whether a second person must confirm, and why not when a powerful role takes effect without one. */
+export type Second = {awaitsSecond: number; waived: Waived | null}
+
+/**
+ * Gives an account a role. A powerful one waits for a second person, unless no account could confirm it: then it takes
+ * effect at once, and the grant says so for good. Returns the grant's id.
+ * @throws Refusal forbidden for oneself; invalid when the account already has this role there at that time
+ */
+export async function grantRole(work: Work, accountId: string, grant: NewGrant): Promise<string> {
+  const account = await visibleAccount(work.db, work.ability, accountId)
+  if (!account) throw notFound()
+  if (accountId === work.actor.accountId) throw forbidden('identity.grant.notSelf')
+  work.require('grant', 'RoleGrant', {...grant, accountId})
+  if (account.closedAt !== null) throw conflict('identity.account.closedAlready')
+  const standing = await standingGrants(work.db, accountId)
+  if (standing.some((other) => isOver(other, grant) && overlaps(other, grant)))
+    throw invalidField('role', 'identity.grant.hasAlready')
+  const second = await secondPerson(work, grant.role, accountId)
+  const id = await writeGrant(work, accountId, grant, second)
+  if (isPowerful(grant.role) && account.hasPassword) await endLinks(work.db, accountId, work.now)
+  return id
+}
+
+/** Writes a grant with its event. Permission must have been checked before. */
+export async function writeGrant(work: Work, accountId: string, grant: NewGrant, second: Second): Promise<string> {
+  const row: RoleGrantTable = {
+    id: newId(),
+    accountId,
+    ...grant,
+    grantedBy: work.actor.accountId,
+    grantedAt: work.now,
+    ...second,
+    confirmedBy: null,
+    confirmedAt: null,
+    revokedBy: null,
+    revokedAt: null,
+    version: 1,
+  }
+  await insertGrant(work.db, row)
+  await bumpAccess(work.db, accountId)
+  const {scopeKind, scopeId, fromDay, toDay, reason} = grant
+  const {after, ...happening} = await happened(work, 'made', row)
+  work.record({
+    ...happening,
+    after: {...after, scopeKind, scopeId, fromDay, toDay, ...second},
+    ...(reason ? {reason} : {}),
+  })
+  return row.id
+}
+
+/**
+ * Gives a role over a single record. The department that owns the record decides; the administrator has no part in it.
+ * `unitId` is the department's unit, which the ability looks at. Returns the grant's id.
+ * @throws Refusal forbidden for oneself; conflict when the account is closed or already has this role there at that
+ * time
+ */
+export async function grantOverRecord(work: Work, accountId: string, grant: NewGrant, unitId: string): Promise<string> {
+  if (accountId === work.actor.accountId) throw forbidden('identity.grant.notSelf')
+  work.require('grant', 'RoleGrant', {...grant, accountId, unitId})
+  const account = await accountById(work.db, accountId)
+  if (!account) throw notFound()
+  if (account.closedAt !== null) throw conflict('identity.account.closedAlready')
+  const standing = await standingGrants(work.db, accountId)
+  if (standing.some((other) => isOver(other, grant) && overlaps(other, grant)))
+    throw conflict('identity.grant.hasAlready')
+  return writeGrant(work, accountId, grant, {awaitsSecond: 0, waived: null})
+}
+
+type OverRecord = Pick<NewGrant, 'role' | 'scopeKind' | 'scopeId'>
+
+const isOver = (grant: OverRecord, {role, scopeKind, scopeId}: OverRecord): boolean =>
+  grant.role === role && grant.scopeKind === scopeKind && grant.scopeId === scopeId
+
+/** Ends all of an account's grants over one record, from now on. */
+export async function endGrantsOverRecord(
+  work: Work,
+  accountId: string,
+  over: OverRecord,
+  {unitId, reason}: {unitId: string; reason: string},
+): Promise<void> {
+  const grants = (await standingGrants(work.db, accountId)).filter((grant) => isOver(grant, over))
+  for (const grant of grants) {
+    work.require('revoke', 'RoleGrant', {...grant, unitId})
+    await change(work, grant, revokedNow(work), 'revoked', reason)
+  }
+}
+
+async function secondPerson(work: Work, role: NewGrant['role'], accountId: string): Promise<Second> {
+  if (!isPowerful(role)) return {awaitsSecond: 0, waived: null}
+  const could = await otherHolder(work.db, [...confirmingRoles, role], [accountId, work.actor.accountId], work.today)
+  return could ? {awaitsSecond: 1, waived: null} : {awaitsSecond: 0, waived: 'nobody-could'}
+}
+
+async function happened(work: Work, verb: string, {id, scopeKind, scopeId, accountId, role}: RoleGrantTable) {
+  const unit = scopeKind === 'unit' ? (await unitNames(work.db, [scopeId])).get(scopeId ?? '') : undefined
+  const happening: Happening = {
+    type: `identity.role-grant.${verb}`,
+    subject: 'RoleGrant',
+    subjectId: id,
+    unitId: scopeKind === 'unit' ? scopeId : null,
+    after: {accountId, role, ...(unit ? {unit} : {})},
+  }
+  return happening
+}
+
+type Seen = {version: number}
+
+const load = async (work: Work, id: string) => {
+  const grant = await visibleGrant(work.db, work.ability, id)
+  if (!grant) throw notFound()
+  return grant
+}
+
+/** The second person must be a person: neither the console nor the system, whatever else they may do. */
+export function requirePerson(work: Work): void {
+  if (work.actor.accountId === null) throw forbidden('identity.grant.needsPerson')
+}
+
+/**
+ * The second person agrees: the role takes effect. The actor must be an account (`actorOfAccount`).
+ * @throws Refusal forbidden to the console, to whoever granted the role and to whoever receives it
+ */
+export async function confirmGrant(work: Work, id: string, {version}: Seen): Promise<void> {
+  requirePerson(work)
+  const grant = await load(work, id)
+  if (grantState(grant, work.today) !== 'waiting') throw conflict('identity.grant.notWaiting')
+  work.require('confirm', 'RoleGrant', grant)
+  const confirmed = {confirmedBy: work.actor.accountId, confirmedAt: work.now}
+  await change(work, {...grant, version}, confirmed, 'confirmed')
+}
+
+/** The second person refuses: the role never takes effect. */
+export async function refuseGrant(work: Work, id: string, {version, reason}: Seen & {reason: string}): Promise<void> {
+  const grant = await load(work, id)
+  if (grantState(grant, work.today) !== 'waiting') throw conflict('identity.grant.notWaiting')
+  work.require('confirm', 'RoleGrant', grant)
+  await change(work, {...grant, version}, revokedNow(work), 'refused', reason)
+}
+
+/** Revokes a role from today on. @throws Refusal conflict when nobody else could administer */
+export async function revokeGrant(work: Work, id: string, {version, reason}: Seen & {reason: string}): Promise<void> {
+  const grant = await load(work, id)
+  work.require('revoke', 'RoleGrant', grant)
+  const state = grantState(grant, work.today)
+  if (state === 'revoked' || state === 'refused' || state === 'ended') throw conflict('identity.grant.overAlready')
+  if (grant.role === 'administrator' && !(await otherHolder(work.db, ['administrator'], [grant.accountId], work.today)))
+    throw conflict('identity.grant.lastAdministrator')
+  await change(work, {...grant, version}, revokedNow(work), 'revoked', reason)
+}
+
+/**
+ * Ends the roles that somebody was given for a duty he has no longer: those from before a day, or all. Nobody decides
+ * this, so nobody's permission is asked. Roles over single records end with these, and the only administrator remains,
+ * because nobody else could give that role again.
+ */
+export async function endWithDuty(
+  work: Work,
+  accountId: string,
+  {before, reason}: {before: Day | null; reason: string},
+): Promise<void> {
+  const standing = (await standingGrants(work.db, accountId)).filter(
+    (grant) =>
+      !isOfOneRecord(grant.role) &&
+      grantState(grant, work.today) !== 'ended' &&
+      (before === null || grant.fromDay < before),
+  )
+  for (const grant of standing) {
+    if (grant.role === 'administrator' && !(await otherHolder(work.db, ['administrator'], [accountId], work.today)))
+      continue
+    await change(work, grant, revokedNow(work), 'revoked', reason)
+  }
+}
+
+const revokedNow = (work: Work) => ({revokedBy: work.actor.accountId, revokedAt: work.now})
+
+async function change(
+  work: Work,
+  grant: RoleGrantTable,
+  changes: Parameters<typeof changeGrant>[2],
+  verb: string,
+  reason?: string,
+): Promise<void> {
+  if (!(await changeGrant(work.db, grant, changes))) throw conflict('refusal.changed')
+  await bumpAccess(work.db, grant.accountId)
+  work.record({...(await happened(work, verb, grant)), ...(reason ? {reason} : {})})
+}

@@ -1,0 +1,106 @@
+import type {z} from 'zod'
+import {type Action, can, inWork, type Parts, type Work} from '#core'
+import {forbidden, idPattern, invalid, notFound} from '#lib'
+import {actionRoute, type Ctx, callerOf, type Done, formRoute, type Routes, show} from '#web'
+import {readForm} from '#web/fields'
+import {visibleAccount} from './account.store.ts'
+import {openUnits} from './person.store.ts'
+import {confirmGrant, grantRole, refuseGrant, revokeGrant} from './role-grant.actions.ts'
+import {grantPage} from './role-grant.page.ts'
+import {visibleGrant} from './role-grant.store.ts'
+import {grantDecision, grantProblems, grantRefusal, newGrant, scopeKindOf} from './role-grant.ts'
+import {newGrantPage, reasonPage} from './role-grant-form.page.ts'
+
+/** The pages for granting a role, and for deciding about a grant. */
+export function roleGrantRoutes(router: Routes, parts: Parts): void {
+  formRoute(router, {
+    path: '/accounts/:id/grants/new',
+    action: '/accounts/:id/grants',
+    show: async (ctx, given) => {
+      const page = await newGrantPage(ctx, parts, await grantee(ctx, parts), given)
+      show(ctx, parts, 'accounts/role-grant/form', page, given.status)
+    },
+    submit: (ctx) => submitGrant(ctx, parts),
+  })
+  router.get('/accounts/grants/:id', async (ctx) => {
+    const page = await grantPage(ctx as Ctx, parts, await grantOf(ctx as Ctx, parts))
+    show(ctx as Ctx, parts, 'accounts/role-grant/show', page)
+  })
+  actionRoute(router, '/accounts/grants/:id/confirmation', (ctx) =>
+    decide(ctx, parts, grantDecision, confirmGrant, 'confirmed'),
+  )
+  formRoute(router, {
+    path: '/accounts/grants/:id/refusal',
+    show: async (ctx, given) => {
+      const page = await reasonPage(ctx, parts, await grantOf(ctx, parts, 'confirm'), 'refusal', given)
+      show(ctx, parts, 'accounts/role-grant/reason', page, given.status)
+    },
+    submit: (ctx) => decide(ctx, parts, grantRefusal, refuseGrant, 'refused'),
+  })
+  formRoute(router, {
+    path: '/accounts/grants/:id/revocation',
+    show: async (ctx, given) => {
+      const page = await reasonPage(ctx, parts, await grantOf(ctx, parts, 'revoke'), 'revocation', given)
+      show(ctx, parts, 'accounts/role-grant/reason', page, given.status)
+    },
+    submit: (ctx) => decide(ctx, parts, grantRefusal, revokeGrant, 'revoked'),
+  })
+}
+
+function idOf(ctx: Ctx): string {
+  const {id = ''} = ctx.params
+  if (!idPattern.test(id)) throw notFound()
+  return id
+}
+
+async function grantee(ctx: Ctx, parts: Parts) {
+  const {ability} = ctx.state.caller
+  const account = await visibleAccount(parts.db, ability, idOf(ctx))
+  if (!account) throw notFound()
+  if (account.id === ctx.state.account?.id) throw forbidden('identity.grant.notSelf')
+  if (!can(ability, 'grant', 'RoleGrant', {accountId: account.id})) throw forbidden()
+  return account
+}
+
+async function grantOf(ctx: Ctx, parts: Parts, action: Action<'RoleGrant'> = 'read') {
+  const {ability} = ctx.state.caller
+  const grant = await visibleGrant(parts.db, ability, idOf(ctx))
+  if (!grant) throw notFound()
+  if (!can(ability, action, 'RoleGrant', grant)) throw forbidden()
+  return grant
+}
+
+async function submitGrant(ctx: Ctx, parts: Parts): Promise<Done> {
+  const account = await grantee(ctx, parts)
+  const {unitId, ...input} = readForm(newGrant, ctx.state.body)
+  const units = await openUnits(parts.db, parts.clock.today())
+  const problems = grantProblems(
+    {unitId, ...input},
+    units.map((unit) => unit.id),
+  )
+  if (problems.length > 0) throw invalid(problems)
+  const scopeKind = scopeKindOf(input.role)
+  const grant = {...input, scopeKind, scopeId: scopeKind === 'unit' ? unitId : null}
+  const location = await inWork(parts, callerOf(ctx), async (work) => {
+    await grantRole(work, account.id, grant)
+    return `/accounts/${account.id}`
+  })
+  return {location, said: {key: 'identity.grant.said.made', values: {name: account.name}}, created: true}
+}
+
+/** Afterwards a second person returns to what else waits for him, the administrator to the account. */
+async function decide<S extends z.ZodType>(
+  ctx: Ctx,
+  parts: Parts,
+  schema: S,
+  action: (work: Work, id: string, input: z.output<S>) => Promise<void>,
+  said: 'confirmed' | 'refused' | 'revoked',
+): Promise<Done> {
+  const {accountId, id} = await grantOf(ctx, parts)
+  const input = readForm(schema, ctx.state.body)
+  const location = await inWork(parts, callerOf(ctx), async (work) => {
+    await action(work, id, input)
+    return said === 'revoked' ? `/accounts/${accountId}` : '/accounts/confirmations'
+  })
+  return {location, said: {key: `identity.grant.said.${said}`}}
+}

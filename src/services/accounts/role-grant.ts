@@ -1,0 +1,95 @@
+// A role given to an account over a scope for a time. The powerful ones take effect when a second person confirms.
+import {z} from 'zod'
+import {type Role, roles} from '#core'
+import type {Problem} from '#lib'
+import {choice, optionalText, optionalThaiDate, requiredText, thaiDate} from '#web/fields'
+import type {RoleGrantTable} from './tables.ts'
+
+/** No single person can give these roles: each opens records that the administrator must not see. */
+export const powerfulRoles = [
+  'governor',
+  'deputy-governor',
+  'head-of-office',
+  'chief-auditor',
+  'auditor',
+  'external-assessor',
+  'hr-head',
+  'hr-officer',
+  'agency-hr-clerk',
+  'unit-head',
+  'committee-secretary',
+  'centre-head',
+  'centre-officer',
+  'centre-contact',
+  'control-secretary',
+  'control-contact',
+  'privacy-officer',
+] as const satisfies Role[]
+
+export type PowerfulRole = (typeof powerfulRoles)[number]
+
+/**
+ * Holders of these roles may confirm any powerful role. Somebody who holds the same role over the unit may confirm it
+ * too.
+ */
+export const confirmingRoles = ['governor', 'head-of-office'] as const satisfies Role[]
+
+export const isPowerful = (role: Role): role is PowerfulRole => powerfulRoles.some((each) => each === role)
+
+/** Roles given by a department on the page of the record that they open. */
+const ofOneRecord = ['peer-reviewer', 'committee-member', 'external-assessor'] as const satisfies Role[]
+
+export const isOfOneRecord = (role: Role): boolean => ofOneRecord.some((each) => each === role)
+
+/** Roles the administrator gives. */
+export const grantedRoles = roles.filter((role) => !isOfOneRecord(role))
+
+/** The administrator's role reaches everywhere, but no department's records; every other role is held over a unit. */
+export const scopeKindOf = (role: Role): 'everywhere' | 'unit' => (role === 'administrator' ? 'everywhere' : 'unit')
+
+export const newGrant = z.object({
+  role: choice(grantedRoles),
+  unitId: optionalText(26),
+  fromDay: thaiDate(),
+  toDay: optionalThaiDate(),
+  reason: requiredText(2000),
+})
+
+export type NewGrant = {
+  role: Role
+  scopeKind: string
+  scopeId: string | null
+  fromDay: string
+  toDay: string | null
+  reason: string | null
+}
+
+/** Problems between the fields of a grant; `unitIds` are the known units. */
+export function grantProblems({role, unitId, fromDay, toDay}: z.output<typeof newGrant>, unitIds: string[]): Problem[] {
+  const problems: Problem[] = []
+  const wrong = (field: string, key: string) => problems.push({field, message: {key}})
+  if (scopeKindOf(role) === 'unit' && unitId === null) wrong('unitId', 'identity.grant.unitNeeded')
+  if (unitId !== null && !unitIds.includes(unitId)) wrong('unitId', 'form.choiceUnknown')
+  if (toDay !== null && toDay < fromDay) wrong('toDay', 'identity.grant.endsBeforeItBegins')
+  return problems
+}
+
+export const grantDecision = z.object({version: z.coerce.number('form.unreadable').int()})
+export const grantRefusal = grantDecision.extend({reason: requiredText(2000)})
+
+export type GrantState = 'waiting' | 'in-force' | 'coming' | 'ended' | 'revoked' | 'refused'
+
+type Dated = Pick<RoleGrantTable, 'awaitsSecond' | 'confirmedAt' | 'revokedAt' | 'fromDay' | 'toDay'>
+
+/** The state of a grant on a day. `refused`: revoked before anybody confirmed it. */
+export function grantState(grant: Dated, day: string): GrantState {
+  const confirmed = grant.awaitsSecond === 0 || grant.confirmedAt !== null
+  if (grant.revokedAt !== null) return confirmed ? 'revoked' : 'refused'
+  if (grant.toDay !== null && grant.toDay < day) return 'ended'
+  if (!confirmed) return 'waiting'
+  return grant.fromDay > day ? 'coming' : 'in-force'
+}
+
+/** Whether two grants of the same role over the same scope have a day in common. */
+export const overlaps = (a: Pick<Dated, 'fromDay' | 'toDay'>, b: Pick<Dated, 'fromDay' | 'toDay'>): boolean =>
+  (a.toDay === null || b.fromDay <= a.toDay) && (b.toDay === null || a.fromDay <= b.toDay)

@@ -1,0 +1,36 @@
+// The two cookies of identity: the session's, which ends with the browser, and the mark by which a browser is
+// recognised.
+import type {Config} from '#core'
+import type {Ctx} from '#web'
+import {knownDeviceCookie, knownDeviceDays} from './known-device.ts'
+import type {Browser, SignedIn} from './sign-in.actions.ts'
+import {sessionCookie} from './who.ts'
+
+const isSecure = (config: Pick<Config, 'publicUrl' | 'tls'>) =>
+  config.publicUrl?.startsWith('https:') === true || config.tls !== null
+
+/** Whether the cookie needs https is taken from the settings: behind a proxy the socket does not tell. */
+export function giveCookie(ctx: Ctx, config: Config, name: string, value: string | null, maxAge?: number): void {
+  ctx.cookies.secure = isSecure(config)
+  const kept = maxAge === undefined ? {} : {maxAge}
+  ctx.cookies.set(name, value, {httpOnly: true, sameSite: 'lax', secure: isSecure(config), path: '/', ...kept})
+}
+
+/** What this request says about its browser. */
+export const browserOf = (ctx: Ctx): Browser => ({
+  agent: ctx.get('User-Agent'),
+  sessionToken: ctx.cookies.get(sessionCookie),
+  marks: ctx.cookies.get(knownDeviceCookie),
+})
+
+export const giveToken = (ctx: Ctx, config: Config, token: string) => giveCookie(ctx, config, sessionCookie, token)
+
+export function giveSession(ctx: Ctx, config: Config, {token, marks}: SignedIn): void {
+  giveToken(ctx, config, token)
+  giveMarks(ctx, config, marks)
+}
+
+export const giveMarks = (ctx: Ctx, config: Config, marks: string) =>
+  giveCookie(ctx, config, knownDeviceCookie, marks, knownDeviceDays * 86_400_000)
+
+export const takeSession = (ctx: Ctx, config: Config) => giveCookie(ctx, config, sessionCookie, null)

@@ -1,0 +1,153 @@
+// Sessions are rows, so that any number of programs can serve the same people.
+
+import type {Kysely} from 'kysely'
+import {type Database, keptQuery, type Reader, together, type Writer} from '#core'
+import {type Clock, hashToken, newId, newToken} from '#lib'
+import {readSetting, saidOf, settingFrom} from '#services/settings'
+import type {Day} from '#thai'
+
+/** A session ends after `idleHours` without a request, and at the latest `absoluteHours` after signing in. */
+export type SessionLimits = {idleHours: number; absoluteHours: number}
+
+/** The office's limits on a day. They apply to every session, whenever it began. */
+export const sessionLimits = async (db: Reader, today: Day): Promise<SessionLimits> => ({
+  idleHours: await readSetting(db, 'sessions.idleHours', today),
+  absoluteHours: await readSetting(db, 'sessions.absoluteHours', today),
+})
+
+/** An instant, and the legal day it falls on. */
+type Instant = {now: string; today: Day}
+
+const later = (now: string, hours: number) => new Date(Date.parse(now) + hours * 3_600_000).toISOString()
+
+/** Opens a session and returns the token for its cookie, which is stored nowhere. */
+export async function openSession(
+  db: Kysely<Database>,
+  session: {accountId: string; now: string; address: string; agent: string; atGate?: boolean},
+): Promise<string> {
+  const token = newToken()
+  const {accountId, now, address, agent} = session
+  await db
+    .insertInto('session')
+    .values({
+      id: newId(),
+      tokenHash: hashToken(token),
+      accountId,
+      createdAt: now,
+      lastSeenAt: now,
+      awaitsSecond: session.atGate ? 1 : 0,
+      address,
+      agent: agent.slice(0, 255).trimEnd(),
+    })
+    .execute()
+  return token
+}
+
+type Asked = {today: Day; [hash: `hash${number}`]: string}
+
+/** Reads the office's limits with the sessions: whichever program changes them, they apply from the next request. */
+const sessionsByHash = keptQuery((db: Reader, {today, ...hashes}: Asked) =>
+  db
+    .selectFrom('session')
+    .innerJoin('account', 'account.id', 'session.accountId')
+    .select([
+      'session.tokenHash',
+      'session.id as sessionId',
+      'session.lastSeenAt',
+      'session.createdAt',
+      'session.awaitsSecond',
+      'account.id',
+      'account.name',
+      'account.lang',
+      'account.officialId',
+      'account.accessVersion',
+      'account.closedAt',
+      saidOf(db, 'sessions.idleHours', today).as('idleSaid'),
+      saidOf(db, 'sessions.absoluteHours', today).as('absoluteSaid'),
+    ])
+    .where('session.tokenHash', 'in', Object.values(hashes)),
+)
+
+/** Asks for 1, 2, 4, 8 ... hashes, the last one repeated, so that there are only a few different queries. */
+function askedFor(hashes: readonly string[], today: Day): Asked {
+  const asked: Asked = {today}
+  const count = 2 ** Math.ceil(Math.log2(hashes.length))
+  for (let at = 0; at < count; at++) asked[`hash${at}`] = hashes[at] ?? hashes.at(-1) ?? ''
+  return asked
+}
+
+/**
+ * Finds the session of a token with its account; null when it has expired or was idle too long, or when the account is
+ * closed. Sessions asked for at the same moment are read together.
+ */
+export function sessionFinder(parts: {db: Reader; clock: Clock}) {
+  const rowOf = together(async (hashes: string[]) => {
+    const rows = await sessionsByHash(parts.db, askedFor(hashes, parts.clock.today()))
+    return new Map(rows.map((row) => [row.tokenHash, row]))
+  })
+  return async (token: string, now: string) => {
+    const row = await rowOf(hashToken(token))
+    if (!row || row.closedAt) return null
+    const idleHours = settingFrom('sessions.idleHours', row.idleSaid)
+    const absoluteHours = settingFrom('sessions.absoluteHours', row.absoluteSaid)
+    const since = (instant: string) => (Date.parse(now) - Date.parse(instant)) / 3_600_000
+    if (since(row.createdAt) >= absoluteHours || since(row.lastSeenAt) >= idleHours) return null
+    return row
+  }
+}
+
+/** Notes that a session is in use, at most once a minute. */
+export const isTouched = (lastSeenAt: string, now: string): boolean => Date.parse(now) - Date.parse(lastSeenAt) < 60_000
+
+export async function touchSession(db: Kysely<Database>, sessionId: string, now: string): Promise<void> {
+  await db.updateTable('session').set({lastSeenAt: now}).where('id', '=', sessionId).execute()
+}
+
+/** The sessions of an account that can still be used, last used first. */
+export async function sessionsOf(db: Reader, accountId: string, {now, today}: Instant) {
+  const {idleHours, absoluteHours} = await sessionLimits(db, today)
+  return db
+    .selectFrom('session')
+    .select(['id', 'createdAt', 'lastSeenAt', 'address', 'agent'])
+    .where('accountId', '=', accountId)
+    .where('createdAt', '>', later(now, -absoluteHours))
+    .where('lastSeenAt', '>', later(now, -idleHours))
+    .orderBy('lastSeenAt', 'desc')
+    .execute()
+}
+
+/** Ends one session of an account; false when it has no such session. */
+export async function endSession(db: Writer, accountId: string, id: string): Promise<boolean> {
+  const {numDeletedRows} = await db
+    .deleteFrom('session')
+    .where('id', '=', id)
+    .where('accountId', '=', accountId)
+    .executeTakeFirst()
+  return numDeletedRows > 0n
+}
+
+/** Ends all sessions of an account except the one to keep. */
+export async function endSessions(db: Writer, accountId: string, keep: string | null = null): Promise<void> {
+  let query = db.deleteFrom('session').where('accountId', '=', accountId)
+  if (keep !== null) query = query.where('id', '!=', keep)
+  await query.execute()
+}
+
+/** Ends the session of a token, whosever it is. */
+export const endSessionOf = (db: Writer, token: string) =>
+  db.deleteFrom('session').where('tokenHash', '=', hashToken(token)).execute()
+
+/** Removes expired sessions and returns how many. */
+export async function removeEndedSessions(db: Writer, {now, today}: Instant): Promise<number> {
+  const {idleHours, absoluteHours} = await sessionLimits(db, today)
+  const {numDeletedRows} = await db
+    .deleteFrom('session')
+    .where((where) =>
+      where.or([
+        where('createdAt', '<=', later(now, -absoluteHours)),
+        where('lastSeenAt', '<=', later(now, -idleHours)),
+      ]),
+    )
+    .executeTakeFirst()
+  return Number(numDeletedRows)
+}

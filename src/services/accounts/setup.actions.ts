@@ -1,0 +1,79 @@
+import {type Actor, type Caller, inWork, isDuplicate, type Parts, type Work} from '#core'
+import {conflict, invalidField, networkOf} from '#lib'
+import type {Lang} from '#thai'
+import {anyAccount, insertAccount} from './account.store.ts'
+import {hashPassword} from './password.ts'
+import {writeGrant} from './role-grant.actions.ts'
+import {firstAccountId, isSetupCode} from './setup.ts'
+import {type Browser, counted, type SignedIn, startSession, tooSoon} from './sign-in.actions.ts'
+import {type Counted, countAttempt, forgive} from './sign-in-failure.store.ts'
+
+type First = {code: string; accountName: string; name: string; password: string; lang: Lang}
+
+/** The actor written in the trail, as nobody has an account yet. */
+const firstRun: Actor = {
+  kind: 'nobody',
+  accountId: null,
+  name: 'การติดตั้งครั้งแรก (first run)',
+  officialId: null,
+  grants: [],
+  mandates: [],
+}
+
+/**
+ * Creates the first account, an administrator granted by nobody, and signs it in.
+ * @throws Refusal invalid when the code is wrong; too-many; conflict when somebody else was faster
+ */
+export async function setUp(parts: Parts, caller: Caller, first: First, browser: Browser): Promise<SignedIn> {
+  const key = await confirmSetupCode(parts, caller, first.code)
+  const passwordHash = await hashPassword(first.password)
+  return inWork(parts, {...caller, actor: firstRun}, async (work) => {
+    await forgive(work.db, [key], [], work.now)
+    await makeFirst(work, first, passwordHash)
+    const {accountName: _, password: __, code: ___, ...owner} = first
+    return startSession(parts, work, {id: firstAccountId, officialId: null, passwordHash, ...owner}, browser)
+  })
+}
+
+/**
+ * Makes sure that whoever asks can read the console. Attempts are counted.
+ * @returns the key under which they are @throws Refusal invalid, too-many
+ */
+export async function confirmSetupCode(parts: Parts, caller: Caller, code: string): Promise<Counted> {
+  const key = counted(parts, 'code', `setup ${networkOf(caller.address ?? '')}`)
+  await inWork(parts, {...caller, submission: null}, async (work) => {
+    const seconds = await countAttempt(work.db, [key], work.now)
+    if (seconds > 0) throw tooSoon(seconds)
+  })
+  if (!isSetupCode(parts.keys, code)) throw invalidField('code', 'identity.setup.wrongCode')
+  return key
+}
+
+async function makeFirst(work: Work, {accountName, name, lang}: First, passwordHash: string): Promise<void> {
+  if (await anyAccount(work.db)) throw conflict('identity.setup.tooLate')
+  const account = {
+    id: firstAccountId,
+    accountName,
+    name,
+    passwordHash,
+    officialId: null,
+    lang,
+    accessVersion: 1,
+    createdAt: work.now,
+    lastSignInAt: null,
+    closedAt: null,
+    version: 1,
+  }
+  await insertAccount(work.db, account).catch((error: unknown) => {
+    throw isDuplicate(error) ? conflict('identity.setup.tooLate') : error
+  })
+  work.record({type: 'identity.account.created', subject: 'Account', subjectId: account.id, after: {accountName, name}})
+  const grant = {
+    role: 'administrator',
+    scopeKind: 'everywhere',
+    scopeId: null,
+    fromDay: work.today,
+    toDay: null,
+  } as const
+  await writeGrant(work, account.id, {...grant, reason: null}, {awaitsSecond: 0, waived: 'first-run'})
+}

@@ -1,0 +1,103 @@
+import {buildAbility, type Caller, inWork, type Parts, type Work} from '#core'
+import {blindIndex, networkOf, Refusal} from '#lib'
+import {accountToSignIn, changeOwn} from './account.store.ts'
+import {knownDevice, withMark} from './known-device.ts'
+import {stopsAtGate} from './mfa/factor.store.ts'
+import {verifyPassword} from './password.ts'
+import {endSessionOf, openSession} from './session.store.ts'
+import {attackFrom, type Limit, limits} from './sign-in.ts'
+import {type Counted, countAttempt, failuresOf, forgive} from './sign-in-failure.store.ts'
+
+/** What the browser sent: its description of itself, and the cookies it already has. */
+export type Browser = {agent: string; sessionToken: string | undefined; marks: string | undefined}
+
+/** The new session's token, and the browser's marks including one for this account. */
+export type SignedIn = {token: string; marks: string; accountId: string}
+
+type Owner = {id: string; name: string; officialId: string | null; passwordHash: string | null}
+
+/** @throws Refusal too-many, with the seconds to wait */
+export const tooSoon = (seconds: number) =>
+  new Refusal(
+    'too-many',
+    seconds < 60
+      ? {key: 'identity.signIn.waitSeconds', values: {seconds}}
+      : {key: 'identity.signIn.waitMinutes', values: {minutes: Math.ceil(seconds / 60)}},
+    [],
+    {seconds},
+  )
+
+/** The key under which failures are counted; `text` is stored only as a keyed hash. */
+export const counted = (parts: Pick<Parts, 'keys'>, what: keyof typeof limits, text: string): Counted => ({
+  keyHash: blindIndex(parts.keys, 'identity.sign-in-failure', `${what} ${text}`),
+  limit: limits[what],
+})
+
+const wrong = () => {
+  const told = {key: 'identity.signIn.wrong'}
+  return new Refusal('invalid', told, [{field: '', message: told}])
+}
+
+/**
+ * Signs in with account name and password. Words, status and cost of a refusal are the same whether the account exists
+ * or not, is closed, or has no password yet. `admit` may still refuse whoever knew the password.
+ * @throws Refusal invalid; too-many with the seconds to wait
+ */
+export async function signIn(
+  parts: Parts,
+  caller: Caller,
+  {accountName, password}: {accountName: string; password: string},
+  browser: Browser,
+  admit: (work: Work, owner: Owner) => Promise<void>,
+): Promise<SignedIn> {
+  const account = await accountToSignIn(parts.db, accountName)
+  const device = account ? knownDevice(parts.keys, browser.marks, account) : null
+  const keys = await inWork(parts, caller, (work) => countSignIn(parts, work, accountName, device))
+  const right = await verifyPassword(account && !account.closedAt ? account.passwordHash : null, password)
+  if (!account || !right) throw wrong()
+  return inWork(parts, asOwner(caller, account), async (work) => {
+    await admit(work, account)
+    await forgive(work.db, keys.own, keys.shared, work.now)
+    return startSession(parts, work, account, browser)
+  })
+}
+
+/** Counts the attempt under every key it belongs to. @throws Refusal too-many */
+async function countSignIn(parts: Parts, work: Work, accountName: string, device: string | null) {
+  const network = networkOf(work.caller.address ?? '')
+  const account = counted(parts, 'account', accountName)
+  const attacked = (await failuresOf(work.db, account, work.now)) >= attackFrom
+  const pair = counted(parts, 'pair', `${accountName} ${network}`)
+  const limit: Limit = attacked ? limits.pairUnderAttack : limits.pair
+  const own = device === null ? [{...pair, limit}] : [counted(parts, 'device', device)]
+  const shared = device === null ? [counted(parts, 'address', network), account] : []
+  const seconds = await countAttempt(work.db, [...own, ...shared], work.now)
+  if (seconds > 0) throw tooSoon(seconds)
+  return {own, shared}
+}
+
+/** The caller as the person who has just proved who he is, before his ability is known. */
+export const asOwner = (caller: Caller, {id, name, officialId}: Omit<Owner, 'passwordHash'>): Caller => {
+  const actor = {kind: 'account' as const, accountId: id, name, officialId, grants: [], mandates: []}
+  return {...caller, actor, ability: buildAbility([], actor, new Map())}
+}
+
+/**
+ * Starts a session with a new token, replacing the one the browser had, and records it in the trail. Where a second
+ * factor is due, the session can do nothing until it has passed.
+ */
+export async function startSession(
+  parts: Pick<Parts, 'keys'>,
+  work: Work,
+  owner: Owner,
+  {agent, sessionToken, marks}: Browser,
+  {gated = true} = {},
+): Promise<SignedIn> {
+  if (sessionToken) await endSessionOf(work.db, sessionToken)
+  const {now, caller} = work
+  const atGate = gated && (await stopsAtGate(work.db, owner.id, work))
+  const token = await openSession(work.db, {accountId: owner.id, now, address: caller.address ?? '', agent, atGate})
+  await changeOwn(work.db, owner.id, {lastSignInAt: now})
+  work.record({type: 'identity.sign-in.made', subject: 'SignIn', subjectId: owner.id})
+  return {token, marks: withMark(parts.keys, marks, owner), accountId: owner.id}
+}

@@ -1,0 +1,99 @@
+import {inWork, type Parts} from '#core'
+import {Refusal} from '#lib'
+import {
+  actionRoute,
+  type Ctx,
+  type Done,
+  doorsOf,
+  type FieldDefinition,
+  formModel,
+  formRoute,
+  type Given,
+  type Routes,
+  show,
+  wordsFor,
+} from '#web'
+import {readForm} from '#web/fields'
+import {demoPeople} from './demo.routes.ts'
+import {inLanguage, refusedNotice} from './form-page.ts'
+import {addresses, leadingTo} from './mfa/factor.ts'
+import {signOut} from './session.actions.ts'
+import {browserOf, giveSession, takeSession} from './session-cookie.ts'
+import {signIn} from './sign-in.actions.ts'
+import {localPath, signInForm} from './sign-in.ts'
+import {admitPassword, signOnOffer} from './sign-on/offer.ts'
+
+// the form has no one-time id: sent twice it signs in twice, and the second answer must carry its cookie too
+export function signInRoutes(router: Routes, parts: Parts): void {
+  formRoute(router, {
+    path: '/sign-in',
+    show: async (ctx, given) => {
+      if (ctx.state.account && given.status === 200) return ctx.redirect(localPath(ctx.query.to))
+      if (ctx.state.sessionAtGate && given.status === 200)
+        return ctx.redirect(leadingTo(addresses.proof, localPath(ctx.query.to)))
+      show(ctx, parts, 'accounts/sign-in/form', await signInPage(ctx, parts, given), given.status)
+    },
+    submit: (ctx) => sayingHowLong(ctx, () => submitSignIn(ctx, parts)),
+  })
+  actionRoute(router, '/sign-out', async (ctx) => {
+    const {sessionToken} = browserOf(ctx)
+    if (sessionToken) await inWork(parts, ctx.state.caller, (work) => signOut(work, sessionToken))
+    takeSession(ctx, parts.config)
+    return {location: '/sign-in', said: {key: 'identity.signIn.signedOut'}}
+  })
+}
+
+async function submitSignIn(ctx: Ctx, parts: Parts): Promise<Done> {
+  const form = readForm(signInForm, ctx.state.body)
+  const signed = await signIn(parts, ctx.state.caller, form, browserOf(ctx), ({db}, owner) =>
+    admitPassword(parts, db, owner),
+  )
+  giveSession(ctx, parts.config, signed)
+  return {location: localPath(ctx.state.body.to)}
+}
+
+/** Adds a `Retry-After` header when a refusal says how long to wait. */
+export async function sayingHowLong<T>(ctx: Ctx, act: () => Promise<T>): Promise<T> {
+  try {
+    return await act()
+  } catch (error) {
+    if (error instanceof Refusal && typeof error.detail.seconds === 'number')
+      ctx.set('Retry-After', String(error.detail.seconds))
+    throw error
+  }
+}
+
+export const signInFields: FieldDefinition[] = [
+  {name: 'accountName', kind: 'text', label: 'identity.account.accountName', autocomplete: 'username', max: 255},
+  {name: 'password', kind: 'password', label: 'identity.password.one', autocomplete: 'current-password'},
+]
+
+/** Somebody who was working is told why he has to sign in again. */
+function whyAsked(ctx: Ctx) {
+  const why = ctx.query.unsaved ? 'unsaved' : browserOf(ctx).sessionToken && 'ended'
+  return why ? refusedNotice({refused: {key: `identity.signIn.${why}`}}, wordsFor(ctx)) : null
+}
+
+async function signInPage(ctx: Ctx, parts: Parts, given: Given) {
+  const t = wordsFor(ctx)
+  const accountName = given.values?.accountName ?? ''
+  const form = formModel({fields: signInFields, submission: null}, {accountName}, given.problems, t)
+  const to = localPath(given.values ? given.values.to : ctx.query.to)
+  const signOn = await signOnOffer(parts, to)
+  const doors = []
+  for (const {under, label, isOpen} of doorsOf(parts))
+    if (await isOpen(parts)) doors.push({label: t(label), href: `/${under}`})
+  return {
+    doors,
+    title: t('identity.signIn.title'),
+    crumbs: [],
+    form,
+    action: inLanguage(ctx, '/sign-in'),
+    to,
+    signOn,
+    refused: refusedNotice(given, t),
+    why: given.values ? null : whyAsked(ctx),
+    folded: (parts.config.demo || signOn?.only === true) && given.values === null,
+    demo: parts.config.demo ? await demoPeople(parts, t) : null,
+  }
+}

@@ -1,0 +1,45 @@
+// Signing in through a provider of OpenID Connect. Its library is loaded when somebody first goes there.
+import {canSome, offered, type Slice} from '#core'
+import {later} from '#lib'
+import {type Ctx, formRoute} from '#web'
+
+const routes = () => import('./sign-on.routes.ts')
+const actions = () => import('./sign-on.actions.ts')
+const ownLink = () => import('./own-link.routes.ts')
+
+export const signOn: Slice = {
+  name: 'sign-on',
+  publicRoutes(router, parts) {
+    router.get('/sign-on', async (ctx) => (await routes()).leave(ctx as Ctx, parts))
+    router.get('/sign-on/return', async (ctx) => (await routes()).comeBack(ctx as Ctx, parts))
+    formRoute(router, {
+      path: '/sign-on/proof',
+      show: async (ctx, given) => (await routes()).showProof(ctx, parts, given),
+      submit: async (ctx) => (await routes()).submitProof(ctx, parts),
+    })
+  },
+  pages: {
+    under: ['sign-on', 'account'],
+    async read() {
+      const [{trialRoutes}, {ownLinkRoutes}] = await Promise.all([import('./trial.routes.ts'), ownLink()])
+      return (router, parts) => {
+        trialRoutes(router, parts)
+        ownLinkRoutes(router, parts)
+      }
+    },
+  },
+  tiles: async ({config}, {ability}) =>
+    config.provider && canSome(ability, 'change', 'Setting')
+      ? [{label: {key: 'signOn.title'}, count: null, href: '/sign-on/provider', tone: 'neutral', icon: 'key'}]
+      : [],
+  async panels(parts, {actor}, {subject, id}, lang) {
+    const provider = offered(parts.config)
+    if (!provider || subject !== 'Account' || id !== actor.accountId) return []
+    return [await (await ownLink()).ownLinkCard(parts, provider, id, lang)]
+  },
+  listeners: [
+    {hears: ['Account'], listen: later(async () => (await actions()).endLinksOfHandedOver)},
+    // also without a provider: a command may run without the server's environment
+    {hears: ['RoleGrant', 'Mandate'], listen: later(async () => (await actions()).endLinksOfEmpowered)},
+  ],
+}

@@ -1,0 +1,48 @@
+// A person's own link: its card on his account's page, and its end.
+
+import {inWork, type Parts, type Provider, translator} from '#core'
+import {conflict} from '#lib'
+import type {Lang} from '#thai'
+import {actionRoute, callerOf, confirmButton, type Panel, type Routes} from '#web'
+import {ownerOf} from '../own-account.routes.ts'
+import {endSessions} from '../session.store.ts'
+import {endLink} from './sign-on.actions.ts'
+import {issuerHashOf, linkOfAccount, openAccount} from './sign-on.store.ts'
+
+const action = '/account/sign-on/removal'
+
+export function ownLinkRoutes(router: Routes, parts: Parts): void {
+  actionRoute(router, action, async (ctx) => {
+    const {id, sessionId} = ownerOf(ctx)
+    const location = await inWork(parts, callerOf(ctx), async (work) => {
+      if (!(await endLink(work, id))) throw conflict('signOn.own.endedAlready')
+      // whoever came in by the link goes with it
+      await endSessions(work.db, id, sessionId)
+      return '/account'
+    })
+    return {location, said: {key: 'signOn.own.ended'}}
+  })
+}
+
+export async function ownLinkCard({db, keys}: Parts, provider: Provider, id: string, lang: Lang): Promise<Panel> {
+  const t = translator(lang)
+  const {name} = provider
+  const link = await linkOfAccount(db, id, issuerHashOf(keys, provider))
+  const card = (text: string, end: object | null) => ({view: 'sign-on/_card', model: {name, text, end}})
+  if (!link?.subjectHash) return card(t('signOn.own.none', {name}), null)
+  const hasPassword = Boolean((await openAccount(db, id))?.passwordHash)
+  const follows = [t('signOn.own.othersLeave'), t(hasPassword ? 'signOn.own.again' : 'signOn.own.noPassword')]
+  return card(
+    t(`signOn.own.${link.foundBy}`, {at: link.linkedAt}),
+    confirmButton(
+      {
+        action,
+        label: t('signOn.own.end'),
+        what: t('signOn.own.endWhat', {name}),
+        follows,
+        submit: t('signOn.own.endSubmit'),
+      },
+      t,
+    ),
+  )
+}

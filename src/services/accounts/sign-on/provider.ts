@@ -1,0 +1,162 @@
+// Talks to the provider: where to send a person, and who came back. Nothing that it says is believed unchecked.
+import * as oidc from 'openid-client'
+import type {Provider} from '#core'
+import {readNationalId} from '#thai'
+
+export const steps = ['discovery', 'return', 'token', 'check', 'claims'] as const
+export type Step = (typeof steps)[number]
+
+type Why =
+  | 'down'
+  | 'denied'
+  | 'client'
+  | 'code'
+  | 'clock'
+  | 'signature'
+  | 'issuer'
+  | 'audience'
+  | 'nonce'
+  | 'unreadable'
+
+/** `detail` is a code for the administrator, without secret or national id. */
+export class ProviderFault extends Error {
+  readonly step: Step
+  readonly why: Why
+  readonly detail: string
+
+  constructor(step: Step, why: Why, detail: string) {
+    super(`sign-on failed at ${step}: ${why} ${detail}`)
+    this.step = step
+    this.why = why
+    this.detail = detail
+  }
+}
+
+/** What binds the provider's answer to the browser that asked. */
+export type Checks = {state: string; nonce: string; verifier: string}
+
+/** `email` is null unless the provider has verified it. */
+export type Person = {subject: string; nationalId: string | null; email: string | null}
+
+/** Told what each step that went well has brought. */
+export type Watch = (step: Step, values: Record<string, string | number>) => void
+
+/** Seconds by which the provider's clock may differ from ours. */
+const tolerance = 300
+
+/** Leaves `-`, `_` and `.` as they are, because some providers do not decode them. */
+const authenticate =
+  ({clientId, clientSecret}: Provider): oidc.ClientAuth =>
+  (server, client, body, headers) => {
+    if (server.token_endpoint_auth_methods_supported?.includes('client_secret_basic') === false)
+      return oidc.ClientSecretPost(clientSecret)(server, client, body, headers)
+    headers.set('authorization', `Basic ${btoa([clientId, clientSecret].map(encodeURIComponent).join(':'))}`)
+  }
+
+const underWay = new WeakMap<Provider, Promise<oidc.Configuration>>()
+
+/** Asked anew each time, so that nobody is sent to a provider that is down; those who ask at once share the answer. */
+function discover(provider: Provider): Promise<oidc.Configuration> {
+  const {issuer, clientId, patience} = provider
+  const execute = [oidc.enableNonRepudiationChecks, ...(issuer.startsWith('http:') ? [oidc.allowInsecureRequests] : [])]
+  const client = {[oidc.clockTolerance]: tolerance}
+  const asked =
+    underWay.get(provider) ??
+    oidc
+      .discovery(new URL(issuer), clientId, client, authenticate(provider), {execute, timeout: patience})
+      .finally(() => underWay.delete(provider))
+  underWay.set(provider, asked)
+  return asked
+}
+
+/** The provider's page to which the browser goes. @throws ProviderFault */
+export async function wayTo(provider: Provider, back: string, {state, nonce, verifier}: Checks): Promise<string> {
+  try {
+    return oidc.buildAuthorizationUrl(await discover(provider), {
+      redirect_uri: back,
+      scope: provider.scopes,
+      state,
+      nonce,
+      code_challenge: await oidc.calculatePKCECodeChallenge(verifier),
+      code_challenge_method: 'S256',
+    }).href
+  } catch (error) {
+    throw faultOf(provider, 'discovery', error)
+  }
+}
+
+/** Who came back to this address. @throws ProviderFault */
+export async function whoCame(provider: Provider, at: URL, checks: Checks, watch: Watch = () => {}): Promise<Person> {
+  let step: Step = 'discovery'
+  try {
+    const known = await discover(provider)
+    const {issuer, userinfo_endpoint} = known.serverMetadata()
+    watch('discovery', {issuer})
+    step = at.searchParams.has('code') && !at.searchParams.has('error') ? 'token' : 'return'
+    const tokens = await oidc.authorizationCodeGrant(known, at, {
+      expectedState: checks.state,
+      expectedNonce: checks.nonce,
+      pkceCodeVerifier: checks.verifier,
+    })
+    const token = tokens.claims() as oidc.IDToken
+    const seconds = Math.round(Math.abs(token.iat - Date.now() / 1000))
+    if (seconds > tolerance) throw new ProviderFault('check', 'clock', `iat ${seconds} s`)
+    watch('check', {seconds})
+    step = 'claims'
+    const wantsMail = provider.scopes.split(' ').includes('email')
+    const lacks = [provider.nationalIdClaim, wantsMail && 'email'].some((name) => name && token[name] === undefined)
+    const more = lacks && userinfo_endpoint ? await oidc.fetchUserInfo(known, tokens.access_token, token.sub) : {}
+    watch('claims', {names: harmless(provider, Object.keys({...token, ...more}).join(', '))})
+    return personIn(provider, token, more)
+  } catch (error) {
+    throw error instanceof ProviderFault ? error : faultOf(provider, step, error)
+  }
+}
+
+function personIn({nationalIdClaim: claim}: Provider, token: oidc.IDToken, more: Record<string, unknown>): Person {
+  const id = readNationalId(claim === null ? '' : String(token[claim] ?? more[claim] ?? ''))
+  // an address and the word that it is verified come from the same answer
+  const {email, email_verified: verified} = token.email === undefined ? more : token
+  return {
+    subject: token.sub,
+    nationalId: id.ok ? id.id : null,
+    email: verified === true && typeof email === 'string' ? email : null,
+  }
+}
+
+const harmless = ({clientSecret}: Provider, text: string): string =>
+  text
+    .replaceAll(clientSecret, '…')
+    .replace(/\d[\d -]{5,}\d/g, '…')
+    .slice(0, 400)
+
+/** What the library's errors, and the answers that caused them, may carry. */
+type Link = {message?: string; code?: unknown; error?: unknown; status?: number; cause?: unknown}
+
+const causesOf = (error: unknown): Link[] =>
+  typeof error === 'object' && error !== null ? [error, ...causesOf((error as Link).cause)].slice(0, 6) : []
+
+/** By what the errors say; the first that fits. */
+const reasons: [Why, RegExp][] = [
+  ['down', /fetch failed|terminated|timed out|TIMEOUT|HTTP 5\d\d|HTTP 429|server_error|temporarily_unavailable/],
+  ['denied', /access_denied|user_denied/],
+  ['client', /invalid_client|unauthorized_client|invalid_scope|HTTP 401/],
+  ['code', /invalid_grant/],
+  ['clock', /"(exp|nbf)"/],
+  ['nonce', /"nonce"/],
+  ['audience', /"(aud|azp)"/],
+  ['issuer', /"iss"|issuer/],
+  ['signature', /signature|"alg"|JWS|verification key/],
+]
+
+const ofToken: Why[] = ['clock', 'nonce', 'audience', 'issuer', 'signature']
+
+function faultOf(provider: Provider, step: Step, error: unknown): ProviderFault {
+  const causes = causesOf(error)
+  const codes = causes.flatMap(({error, code, status}) => [error ?? code, status && `HTTP ${status}`])
+  const said = [...new Set(codes.filter((code) => typeof code === 'string'))]
+  const all = [...causes.map(({message}) => message), ...said].join(' ')
+  const why = reasons.find(([, words]) => words.test(all))?.[0] ?? 'unreadable'
+  const at = step === 'token' && ofToken.includes(why) ? 'check' : step
+  return new ProviderFault(at, why, harmless(provider, said.join(', ')))
+}

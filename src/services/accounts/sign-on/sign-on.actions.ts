@@ -1,0 +1,131 @@
+// Which account a person at the provider may enter. HR can change a national id in a file, and the administrator can
+// tie an account to another file: so what they write finds an account, but alone opens none that has any power.
+import {
+  type Caller,
+  inWork,
+  isDuplicate,
+  type Parts,
+  type Provider,
+  type Reader,
+  type Recorded,
+  translator,
+  type Work,
+} from '#core'
+import {conflict, invalidField, newId} from '#lib'
+import {accountOfConfirmedAddress, queueMail} from '#services/mail'
+import {endSessions} from '../session.store.ts'
+import {asOwner, type Browser, type SignedIn, signIn, startSession} from '../sign-in.actions.ts'
+import type {Person} from './provider.ts'
+import {
+  accountOfNationalId,
+  empoweredUnproven,
+  endLinksOf,
+  type FoundBy,
+  issuerHashOf,
+  linkOfAccount,
+  linkOfSubject,
+  openAccount,
+  putLink,
+  subjectHashOf,
+  wasEmpowered,
+} from './sign-on.store.ts'
+
+/** `next`: he is linked already; he is linked now; he is linked once he has given the account's password. */
+export type Match = {accountId: string; subjectHash: string; foundBy: FoundBy; next: 'enter' | 'link' | 'prove'}
+
+/** Null when no open account is his, or when id and address point to two. */
+export async function matchOf(parts: Parts, provider: Provider, person: Person): Promise<Match | null> {
+  const {db, keys} = parts
+  const subjectHash = subjectHashOf(keys, provider, person.subject)
+  const link = await linkOfSubject(db, subjectHash)
+  const found = link ?? (await firstFound(parts, person))
+  if (!found || !(await openAccount(db, found.accountId))) return null
+  const {accountId, foundBy} = found
+  const match = {accountId, subjectHash, foundBy}
+  if (link?.proven) return {...match, next: 'enter'}
+  if (await wasEmpowered(db, accountId)) return {...match, next: 'prove'}
+  if (link) return {...match, next: 'enter'}
+  return {...match, next: (await linkOfAccount(db, accountId, issuerHashOf(keys, provider))) ? 'prove' : 'link'}
+}
+
+async function firstFound({db, keys}: Parts, {nationalId, email}: Person) {
+  const byId = nationalId === null ? null : await accountOfNationalId(db, keys, nationalId)
+  const byMail = email === null ? null : await accountOfConfirmedAddress(db, email)
+  if (byId && byMail && byId !== byMail) return null
+  if (byId) return {accountId: byId, foundBy: 'nationalId' as const}
+  return byMail ? {accountId: byMail, foundBy: 'email' as const} : null
+}
+
+async function ownerOf(db: Reader, accountId: string) {
+  const account = await openAccount(db, accountId)
+  if (!account) throw conflict('signOn.fault.stale')
+  return account
+}
+
+/** Signs in whom the provider vouched for, and links him the first time. */
+export async function enter(parts: Parts, caller: Caller, provider: Provider, match: Match, browser: Browser) {
+  return inWork(parts, asOwner(caller, await ownerOf(parts.db, match.accountId)), async (work) => {
+    const owner = await ownerOf(work.db, match.accountId)
+    if (match.next === 'link') await link(parts, work, provider, match)
+    work.record({type: 'identity.sign-in.vouched', subject: 'SignIn', subjectId: owner.id})
+    return startSession(parts, work, owner, browser)
+  })
+}
+
+/** Links and signs in whoever knows the password too. Wrong ones count as on the sign-in page. */
+export const prove = (
+  parts: Parts,
+  caller: Caller,
+  provider: Provider,
+  match: Match,
+  typed: {accountName: string; password: string},
+  browser: Browser,
+): Promise<SignedIn> =>
+  signIn(parts, caller, typed, browser, async (work, {id}) => {
+    if (id !== match.accountId) throw invalidField('accountName', 'signOn.proof.other')
+    await link(parts, work, provider, match)
+  })
+
+async function link(parts: Parts, work: Work, provider: Provider, {next, ...match}: Match): Promise<void> {
+  const proven = next === 'prove'
+  const issuerHash = issuerHashOf(parts.keys, provider)
+  await putLink(work.db, {...match, id: newId(), issuerHash, proven: Number(proven), linkedAt: work.now}).catch(
+    (error) => {
+      throw isDuplicate(error) ? conflict('signOn.fault.stale') : error
+    },
+  )
+  const {accountId, foundBy} = match
+  const {name} = provider
+  // without the password, dockets treat it as they treat a one-time link
+  const type = proven ? 'identity.account.sign-on-proven' : 'identity.account.sign-on-linked'
+  work.record({type, subject: 'Account', subjectId: accountId, after: {provider: name, foundBy}})
+  const t = translator((await ownerOf(work.db, accountId)).lang)
+  const [subject, text] = [t('signOn.mail.subject', {name}), t('signOn.mail.text', {name, at: work.now})]
+  await queueMail(work, parts, {to: {accountId}, subject, text})
+}
+
+/** False when the account had no link. */
+export async function endLink(work: Work, accountId: string): Promise<boolean> {
+  if (!(await endLinksOf(work.db, accountId))) return false
+  work.record({type: 'identity.account.sign-on-ended', subject: 'Account', subjectId: accountId})
+  return true
+}
+
+/** An account that was reset, or tied to another file, may have another owner now. */
+export async function endLinksOfHandedOver(work: Work, events: readonly Recorded[]): Promise<void> {
+  for (const {type, subjectId} of events) {
+    if (!/^identity\.account\.(link-used|tied)$/.test(type) || !(await endLink(work, subjectId))) continue
+    // a one-time link has ended the sessions already, and opened its owner's
+    if (type.endsWith('tied')) await endSessions(work.db, subjectId)
+    await work.flush()
+  }
+}
+
+/** Whoever came in without the password must not be inside when the account gets power. */
+export async function endLinksOfEmpowered(work: Work): Promise<void> {
+  for (const {accountId} of await empoweredUnproven(work.db)) {
+    await endLink(work, accountId)
+    await endSessions(work.db, accountId)
+  }
+  await work.flush()
+}

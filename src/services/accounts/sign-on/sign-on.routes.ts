@@ -1,0 +1,125 @@
+// Signing on: to the provider, back from it, and the password that some accounts ask for once.
+
+import {inWork, offered, type Parts, type Provider} from '#core'
+import {conflict, forbidden, notFound, Refusal, statusOf} from '#lib'
+import {type Ctx, type Done, done, formModel, type Given, show, wantsJson, wordsFor} from '#web'
+import {readForm} from '#web/fields'
+import {refusedNotice} from '../form-page.ts'
+import {browserOf, giveSession} from '../session-cookie.ts'
+import {sayingHowLong, signInFields} from '../sign-in.routes.ts'
+import {localPath, signInForm} from '../sign-in.ts'
+import {passwordsAreOff, signOnAddress} from './offer.ts'
+import {ProviderFault, whoCame} from './provider.ts'
+import {enter, matchOf, prove} from './sign-on.actions.ts'
+import {endTrial} from './trial.routes.ts'
+import {beginVisit, cameAt, keepVisit, type Visit, visitOf} from './visit.ts'
+
+function providerOf({config}: Parts): Provider {
+  const provider = offered(config)
+  if (!provider) throw notFound()
+  return provider
+}
+
+const stale = () => conflict('signOn.fault.stale')
+
+export async function leave(ctx: Ctx, parts: Parts): Promise<void> {
+  const [provider, to] = [offered(parts.config), localPath(ctx.query.to)]
+  if (!provider || ctx.state.account) return ctx.redirect(ctx.state.account ? to : '/sign-in')
+  await explaining(ctx, parts, to, () => beginVisit(ctx, parts, provider, {to}))
+}
+
+export async function comeBack(ctx: Ctx, parts: Parts): Promise<void> {
+  const kept = visitOf(ctx, parts)
+  // an answer that this browser did not ask for leaves its own visit alone
+  const visit = kept && !kept.match && kept.state === ctx.query.state ? kept : null
+  if (visit) keepVisit(ctx, parts, null)
+  if (visit?.trialOf) return endTrial(ctx, parts, visit)
+  if (!offered(parts.config) || (!visit && ctx.state.account)) return ctx.redirect(ctx.state.account ? '/' : '/sign-in')
+  await explaining(ctx, parts, kept?.to ?? '/', async () => {
+    if (!visit) throw stale()
+    await letIn(ctx, parts, visit)
+  })
+}
+
+async function letIn(ctx: Ctx, parts: Parts, visit: Visit): Promise<void> {
+  const provider = providerOf(parts)
+  const {caller} = ctx.state
+  const person = await whoCame(provider, cameAt(ctx, parts), visit)
+  // a visit counts once, like a form, even with a provider that takes a code twice
+  await inWork(parts, {...caller, submission: visit.id}, async () => {}).catch((error) => {
+    throw error instanceof Refusal && error.kind === 'conflict' ? stale() : error
+  })
+  const match = await matchOf(parts, provider, person)
+  if (!match) throw forbidden('signOn.fault.unknown', {name: provider.name})
+  if (match.next === 'prove') {
+    keepVisit(ctx, parts, {...visit, match})
+    return done(ctx, '/sign-on/proof')
+  }
+  giveSession(ctx, parts.config, await enter(parts, caller, provider, match, browserOf(ctx)))
+  await done(ctx, visit.to, match.next === 'link' ? linked(provider) : undefined)
+}
+
+const linked = ({name}: Provider) => ({key: 'signOn.linked', values: {name}})
+
+/** People need to know only whether to try again; the reason is for the administrator's log and trial. */
+const sentences: Partial<Record<ProviderFault['why'], string>> = {
+  down: 'down',
+  denied: 'denied',
+  code: 'stale',
+  clock: 'clock',
+}
+
+/** Answers a failure with what happened and the ways that are left. */
+async function explaining(ctx: Ctx, parts: Parts, to: string, act: () => Promise<void>): Promise<void> {
+  const {name} = providerOf(parts)
+  try {
+    await act()
+  } catch (error) {
+    const isFault = error instanceof ProviderFault
+    if (isFault) parts.log.warn({id: ctx.state.requestId}, error.message)
+    const refusal = isFault
+      ? new Refusal('conflict', {key: `signOn.fault.${sentences[error.why] ?? 'untrusted'}`, values: {name}})
+      : error
+    if (!(refusal instanceof Refusal) || wantsJson(ctx)) throw refusal
+    const t = wordsFor(ctx)
+    const page = {
+      title: t('signOn.fault.title'),
+      crumbs: [],
+      refused: refusedNotice({refused: refusal.told}, t),
+      name,
+      again: signOnAddress(to),
+      password: `/sign-in?to=${encodeURIComponent(to)}`,
+      only: await passwordsAreOff(parts.db, parts.clock.today()),
+    }
+    show(ctx, parts, 'sign-on/fault', page, statusOf[refusal.kind])
+  }
+}
+
+export async function showProof(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const provider = offered(parts.config)
+  if (!provider || !visitOf(ctx, parts)?.match) {
+    if (!provider || given.values === null) return ctx.redirect('/sign-in')
+    return explaining(ctx, parts, '/', () => Promise.reject(stale()))
+  }
+  const t = wordsFor(ctx)
+  const typed = {accountName: given.values?.accountName ?? ''}
+  const page = {
+    title: t('signOn.proof.title'),
+    crumbs: [],
+    name: provider.name,
+    form: formModel({fields: signInFields, submission: null}, typed, given.problems, t),
+    refused: refusedNotice(given, t),
+  }
+  show(ctx, parts, 'sign-on/proof', page, given.status)
+}
+
+export async function submitProof(ctx: Ctx, parts: Parts): Promise<Done> {
+  const provider = providerOf(parts)
+  const {match, to} = visitOf(ctx, parts) ?? {}
+  if (!match || !to) throw stale()
+  const typed = readForm(signInForm, ctx.state.body)
+  const signed = await sayingHowLong(ctx, () => prove(parts, ctx.state.caller, provider, match, typed, browserOf(ctx)))
+  keepVisit(ctx, parts, null)
+  giveSession(ctx, parts.config, signed)
+  return {location: to, said: linked(provider)}
+}

@@ -1,0 +1,103 @@
+// The links between accounts and people at the provider.
+import {sql} from 'kysely'
+import type {Provider, Reader, Writer} from '#core'
+import {blindIndex, type Keys} from '#lib'
+import {nationalIdPurpose} from '#thai'
+
+export type FoundBy = 'nationalId' | 'email'
+
+export type SignOnLink = {
+  id: string
+  accountId: string
+  issuerHash: string
+  /** Keyed, because ThaiD's subject is the national id. Null once the link has ended. */
+  subjectHash: string | null
+  foundBy: FoundBy
+  /** 1: the account's password was given for it. */
+  proven: number
+  linkedAt: string
+}
+
+declare module '#core' {
+  interface Database {
+    signOnLink: SignOnLink
+  }
+}
+
+export const issuerHashOf = (keys: Keys, {issuer}: Provider): string => blindIndex(keys, 'sign-on.issuer', issuer)
+
+export const subjectHashOf = (keys: Keys, {issuer}: Provider, subject: string): string =>
+  blindIndex(keys, 'sign-on.subject', `${issuer} ${subject}`)
+
+export const linkOfSubject = (db: Reader, subjectHash: string) =>
+  db.selectFrom('signOnLink').selectAll().where('subjectHash', '=', subjectHash).executeTakeFirst()
+
+/** Also one that has ended. */
+export const linkOfAccount = (db: Reader, accountId: string, issuerHash: string) =>
+  db
+    .selectFrom('signOnLink')
+    .selectAll()
+    .where('accountId', '=', accountId)
+    .where('issuerHash', '=', issuerHash)
+    .executeTakeFirst()
+
+/** Replaces the account's link at this provider. */
+export async function putLink(db: Writer, link: SignOnLink): Promise<void> {
+  const {accountId, issuerHash} = link
+  await db.deleteFrom('signOnLink').where('accountId', '=', accountId).where('issuerHash', '=', issuerHash).execute()
+  await db.insertInto('signOnLink').values(link).execute()
+}
+
+/** Ends the account's links; false when it had none. */
+export async function endLinksOf(db: Writer, accountId: string): Promise<boolean> {
+  const standing = db.selectFrom('signOnLink').select('id').where('accountId', '=', accountId)
+  if (!(await standing.where('subjectHash', 'is not', null).executeTakeFirst())) return false
+  await db.updateTable('signOnLink').set({subjectHash: null}).where('accountId', '=', accountId).execute()
+  return true
+}
+
+export const openAccount = (db: Reader, id: string) =>
+  db.selectFrom('account').selectAll().where('id', '=', id).where('closedAt', 'is', null).executeTakeFirst()
+
+export async function accountOfNationalId(db: Reader, keys: Keys, nationalId: string): Promise<string | null> {
+  const found = await db
+    .selectFrom('official')
+    .innerJoin('account', 'account.officialId', 'official.id')
+    .select('account.id')
+    .where('official.nationalIdIndex', '=', blindIndex(keys, nationalIdPurpose, nationalId))
+    .executeTakeFirst()
+  return found?.id ?? null
+}
+
+/** Whether the account was ever given a role or a mandate, in force or not. */
+export async function wasEmpowered(db: Reader, accountId: string): Promise<boolean> {
+  const anyIn = (table: 'roleGrant' | 'mandate') =>
+    db.selectFrom(table).select('id').where('accountId', '=', accountId).limit(sql.lit(1)).executeTakeFirst()
+  return Boolean((await anyIn('roleGrant')) ?? (await anyIn('mandate')))
+}
+
+/** Accounts that have power and a link for which no password was given. */
+export const empoweredUnproven = (db: Reader) =>
+  db
+    .selectFrom('signOnLink')
+    .select('accountId')
+    .where('proven', '=', 0)
+    .where('subjectHash', 'is not', null)
+    .where((where) =>
+      where.or([
+        where('accountId', 'in', db.selectFrom('roleGrant').select('accountId')),
+        where('accountId', 'in', db.selectFrom('mandate').select('accountId')),
+      ]),
+    )
+    .execute()
+
+/** How many accounts are open, and how many of them are linked. */
+export async function countLinked(db: Reader, issuerHash: string): Promise<{accounts: number; linked: number}> {
+  const {accounts, linked} = await db
+    .selectFrom('account')
+    .leftJoin('signOnLink', (join) => join.onRef('accountId', '=', 'account.id').on('issuerHash', '=', issuerHash))
+    .select(({fn}) => [fn.countAll().as('accounts'), fn.count('subjectHash').as('linked')])
+    .where('closedAt', 'is', null)
+    .executeTakeFirstOrThrow()
+  return {accounts: Number(accounts), linked: Number(linked)}
+}

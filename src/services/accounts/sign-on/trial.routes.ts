@@ -1,0 +1,129 @@
+// The administrator's page of the provider, and a trial that goes the whole way and signs nobody in.
+import {canSome, type Parts, type Provider, type Translate} from '#core'
+import {notFound} from '#lib'
+import {maskNationalId} from '#thai'
+import {type Ctx, done, type Routes, show, wordsFor} from '#web'
+import {passwordsAreOff} from './offer.ts'
+import {type Person, ProviderFault, type Step, steps, type Watch, whoCame} from './provider.ts'
+import {matchOf} from './sign-on.actions.ts'
+import {countLinked, issuerHashOf, openAccount} from './sign-on.store.ts'
+import {beginVisit, cameAt, returnAddress, type Visit} from './visit.ts'
+
+export const variables = {
+  issuer: 'OIDC_ISSUER',
+  client: 'OIDC_CLIENT_ID',
+  secret: 'OIDC_CLIENT_SECRET',
+  scopes: 'OIDC_SCOPES',
+}
+
+const address = '/sign-on/provider'
+
+/** @returns his account's id */
+function administrator(ctx: Ctx): string {
+  if (!ctx.state.account || !canSome(ctx.state.caller.ability, 'change', 'Setting')) throw notFound()
+  return ctx.state.account.id
+}
+
+export function trialRoutes(router: Routes, parts: Parts): void {
+  router.get(address, async (ctx) => {
+    administrator(ctx as Ctx)
+    await showProvider(ctx as Ctx, parts, [])
+  })
+  router.get('/sign-on/trial', (ctx) => beginTrial(ctx as Ctx, parts))
+}
+
+async function beginTrial(ctx: Ctx, parts: Parts): Promise<void> {
+  const [trialOf, {provider}] = [administrator(ctx), parts.config]
+  if (!provider) return done(ctx, address)
+  try {
+    await beginVisit(ctx, parts, provider, {to: address, trialOf})
+  } catch (error) {
+    await showProvider(ctx, parts, untilFault(error, new Map(), wordsFor(ctx)))
+  }
+}
+
+export async function endTrial(ctx: Ctx, parts: Parts, visit: Visit): Promise<void> {
+  const {provider} = parts.config
+  if (administrator(ctx) !== visit.trialOf || !provider) throw notFound()
+  const t = wordsFor(ctx)
+  const seen: Seen = new Map()
+  const lines = await whoCame(provider, cameAt(ctx, parts), visit, (step, values) => seen.set(step, values)).then(
+    async (person) => [...steps.map((step) => passed(step, seen, t)), await matchLine(parts, provider, person, t)],
+    (error) => untilFault(error, seen, t),
+  )
+  await showProvider(ctx, parts, lines)
+}
+
+type Seen = Map<Step, Parameters<Watch>[1]>
+type Line = ReturnType<typeof line>
+
+const tones = {passed: 'good', failed: 'attention', skipped: 'neutral'}
+
+const line = (step: Step | 'account', state: keyof typeof tones, said: string[], t: Translate) => ({
+  step,
+  label: t(`signOn.step.${step}`),
+  state: {label: t(`signOn.state.${state}`), tone: tones[state]},
+  said,
+})
+
+const passed = (step: Step, seen: Seen, t: Translate) =>
+  line(step, 'passed', [t(`signOn.passed.${step}`, seen.get(step))], t)
+
+function untilFault(fault: unknown, seen: Seen, t: Translate): Line[] {
+  if (!(fault instanceof ProviderFault)) throw fault
+  const {step, why, detail} = fault
+  const at = steps.indexOf(step)
+  return [
+    ...steps.slice(0, at).map((each) => passed(each, seen, t)),
+    line(
+      step,
+      'failed',
+      [t(`signOn.why.${why}`, variables), ...(detail ? [t('signOn.trial.detail', {detail})] : [])],
+      t,
+    ),
+    ...[...steps.slice(at + 1), 'account' as const].map((each) => line(each, 'skipped', [], t)),
+  ]
+}
+
+async function matchLine(parts: Parts, provider: Provider, person: Person, t: Translate): Promise<Line> {
+  const {nationalId, email} = person
+  const match = await matchOf(parts, provider, person)
+  const account = match && (await openAccount(parts.db, match.accountId))
+  const said = [
+    nationalId ? t('signOn.found.id', {id: maskNationalId(nationalId)}) : t('signOn.found.noId'),
+    // some providers make an address of the national id
+    email ? t('signOn.found.email', {email: email.replace(/\d{7,}/g, '…')}) : t('signOn.found.noEmail'),
+    match && account ? t(`signOn.found.${match.next}`, {account: account.accountName}) : t('signOn.found.nobody'),
+  ]
+  return line('account', match ? 'passed' : 'failed', said, t)
+}
+
+async function showProvider(ctx: Ctx, parts: Parts, lines: Line[]): Promise<void> {
+  const t = wordsFor(ctx)
+  const {provider} = parts.config
+  const fact = (name: string, value: string | null, href: string | null = null) => ({
+    label: t(`signOn.fact.${name}`),
+    value,
+    href,
+    note: null,
+  })
+  const isOff = await passwordsAreOff(parts.db, parts.clock.today())
+  const facts = provider && [
+    fact('name', provider.name),
+    fact('issuer', provider.issuer),
+    fact('clientId', provider.clientId),
+    fact('scopes', provider.scopes),
+    fact('claim', provider.nationalIdClaim),
+    fact('linked', t('signOn.fact.count', await countLinked(parts.db, issuerHashOf(parts.keys, provider)))),
+    fact('passwords', t(`setting.switch.${isOff ? 'off' : 'on'}`), '/settings/signOn.passwords'),
+  ]
+  const title = t('signOn.title')
+  show(ctx, parts, 'sign-on/provider', {
+    title,
+    crumbs: [{label: title, href: null}],
+    lead: t(`signOn.trial.${provider ? (provider.trialOnly ? 'only' : 'lead') : 'none'}`, variables),
+    can: {try: provider !== null},
+    facts: [...(facts ?? []), fact('back', returnAddress(ctx, parts))],
+    steps: lines,
+  })
+}

@@ -1,0 +1,93 @@
+// Finds the caller from the session cookie: session, account, grants, ability. The session is looked up on every
+// request.
+
+import {type Ability, type Actor, buildAbility, gathered, type Parts, placeOf, type Slice, soon} from '#core'
+import {Refusal} from '#lib'
+import {chosenLang, cookieOf, type Middleware} from '#web'
+import {actorOn} from './account-actor.ts'
+import {gateMinutes, isWithin} from './mfa/factor.ts'
+import {isTouched, sessionFinder, touchSession} from './session.store.ts'
+
+export const sessionCookie = 'mukda_session'
+
+type Known = {actor: Actor; ability: Ability}
+
+const keptCallers = 2000
+
+/** Sets `state.account` and `state.caller` from the session cookie; without one, nobody is signed in. */
+export function whoAsks(parts: Parts): Middleware {
+  const known = new Map<string, Known>()
+  const sessionOf = sessionFinder(parts)
+  return async function findCaller(ctx, next) {
+    const token = cookieOf(ctx, sessionCookie)
+    if (!token) return next()
+    const [now, today] = [parts.clock.now(), parts.clock.today()]
+    const session = await sessionOf(token, now)
+    if (!session) return next()
+    if (session.awaitsSecond) {
+      if (isWithin(gateMinutes, session.createdAt, now)) ctx.state.sessionAtGate = session.sessionId
+      ctx.state.lang = chosenLang(ctx) ?? session.lang
+      return next()
+    }
+    // a page is shown even while nothing can be written
+    if (!isTouched(session.lastSeenAt, now))
+      await soon(
+        parts,
+        touchSession(parts.db, session.sessionId, now).catch(() => {}),
+      )
+    const {id, name, lang, officialId, sessionId} = session
+    // grants begin and end with days, so an ability is kept for one day only
+    const key = `${id} ${session.accessVersion} ${today}`
+    const found = known.get(key) ?? (await meet(parts, session, today))
+    if (known.size >= keptCallers) known.clear()
+    known.set(key, found)
+    ctx.state.account = {id, name, lang, officialId, sessionId}
+    ctx.state.caller = {...ctx.state.caller, ...found}
+    ctx.state.lang = chosenLang(ctx) ?? lang
+    return next()
+  }
+}
+
+async function meet(
+  parts: Parts,
+  account: {id: string; name: string; officialId: string | null},
+  today: string,
+): Promise<Known> {
+  const db = gathered(parts.db)
+  const actor = await actorOn(db, account, today)
+  return {actor, ability: await parts.abilityOf(actor, db)}
+}
+
+/** Lets only people through who are signed in. @throws Refusal unauthenticated */
+export const signedIn = (): Middleware =>
+  function requireAccount(ctx, next) {
+    if (ctx.state.account) return next()
+    throw new Refusal('unauthenticated', {
+      key: ctx.state.sessionAtGate ? 'factor.problem.due' : 'refusal.unauthenticated',
+    })
+  }
+
+/** Builds abilities: the slice that owns a kind of scope resolves it, then every slice says who may do what. */
+export function abilitiesOver(slices: Slice[], parts: Pick<Parts, 'db' | 'clock'>): Parts['abilityOf'] {
+  const resolvers = new Map(slices.flatMap((slice) => Object.entries(slice.scopes ?? {})))
+  const define = slices.flatMap(({abilities, records = {}}) =>
+    [abilities, ...Object.values(records).map((kind) => kind.abilities)].filter((each) => each !== undefined),
+  )
+  return async (actor, db = parts.db) => {
+    const reach = new Map<string, string[]>()
+    const places = actor.mandates.flatMap((mandate) =>
+      mandate.agencyIds.map((unitId) => ({id: placeOf(mandate, unitId), scopeKind: 'unit', scopeId: unitId})),
+    )
+    const today = parts.clock.today()
+    const scopes = [...resolvers].map(async ([kind, resolve]) => {
+      const grants = [...actor.grants, ...places].filter(({scopeKind}) => scopeKind === kind)
+      if (grants.length === 0) return
+      for (const [id, units] of await resolve(db, grants, today)) reach.set(id, units)
+    })
+    const [ties] = await Promise.all([
+      Promise.all(slices.map((slice) => slice.ties?.(db, actor, today) ?? {})),
+      ...scopes,
+    ])
+    return buildAbility(define, actor, reach, Object.assign({}, ...ties))
+  }
+}

@@ -1,0 +1,43 @@
+// Lets a program in as the owner of its token, where the token reaches.
+import {gathered, nameInTrail, type Parts, soon} from '#core'
+import {forbidden, Refusal} from '#lib'
+import {actorOn, isTouched} from '#services/accounts'
+import {type Ctx, chosenLang} from '#web'
+import {areaOf, descriptionAddress} from './reach.ts'
+import {touchToken, usableToken} from './token.store.ts'
+import {areasIn, type TokenTable} from './token.ts'
+
+/** @throws Refusal unauthenticated, the same for every token that does not work; forbidden: outside its scope */
+export async function admit(ctx: Ctx, parts: Parts, secret: string): Promise<void> {
+  const [now, today] = [parts.clock.now(), parts.clock.today()]
+  const token = await usableToken(parts.db, secret, today)
+  if (!token) {
+    ctx.set('WWW-Authenticate', 'Bearer error="invalid_token"')
+    throw new Refusal('unauthenticated', {key: 'token.refused.unknown'})
+  }
+  const {id, name, accountId, ownerName, lang, officialId, lastUsedAt} = token
+  ctx.state.lang = chosenLang(ctx) ?? lang
+  if (lastUsedAt === null || !isTouched(lastUsedAt, now))
+    await soon(
+      parts,
+      touchToken(parts.db, id, now).catch(() => {}),
+    )
+  const named = nameInTrail({name: ownerName, token})
+  ctx.state.account = {id: accountId, name: named, lang, officialId, sessionId: ''}
+  const why = hindrance(parts, token, ctx.method, ctx.path)
+  if (why) throw forbidden(`token.refused.${why}`)
+  // never kept: what is closed to tokens changes without a change of anybody's roles
+  const db = gathered(parts.db)
+  const actor = {...(await actorOn(db, {id: accountId, name: ownerName, officialId}, today)), token: {id, name}}
+  ctx.state.caller = {...ctx.state.caller, actor, ability: await parts.abilityOf(actor, db)}
+  ctx.state.reaches = (path) => hindrance(parts, token, 'GET', path) === null
+}
+
+function hindrance({slices}: Parts, token: TokenTable, method: string, path: string) {
+  const reads = method === 'GET' || method === 'HEAD'
+  if (reads && path === descriptionAddress) return null
+  const area = areaOf(slices, method, path)
+  if (area === null) return 'closed'
+  if (!areasIn(token).includes(area)) return 'area'
+  return reads || token.access === 'write' ? null : 'readOnly'
+}

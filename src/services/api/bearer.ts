@@ -1,0 +1,25 @@
+import type {Parts} from '#core'
+import {later} from '#lib'
+import {sessionCookie} from '#services/accounts'
+import {type Ctx, cookieOf, type Middleware} from '#web'
+import {tokenPrefix} from './token.ts'
+
+const admit = later(async () => (await import('./admit.ts')).admit)
+
+/**
+ * A request with a token is a program's: it is answered in JSON, and no cookie is read or given. A proxy may add a token
+ * of its own to the requests of people; that one is passed over.
+ */
+export const bearer = (parts: Parts): Middleware =>
+  function findProgram(ctx, next) {
+    const [, secret] = /^Bearer(?: +|$)(.*)$/i.exec(ctx.get('Authorization')) ?? []
+    if (secret === undefined) return next()
+    const isPerson = cookieOf(ctx, sessionCookie) || ctx.get('Accept').includes('text/html')
+    if (isPerson && !secret.startsWith(tokenPrefix)) return next()
+    ctx.state.byProgram = true
+    ctx.req.headers.cookie = undefined
+    ctx.req.headers.accept = 'application/json'
+    return admit(ctx as Ctx, parts, secret)
+      .then(next)
+      .finally(() => ctx.remove('Set-Cookie'))
+  }

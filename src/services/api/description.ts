@@ -1,0 +1,170 @@
+// The OpenAPI document, read from the routers: a new route is in it by itself.
+import {readFileSync} from 'node:fs'
+import {z} from 'zod'
+import {langs, type Parts} from '#core'
+import {type RefusalKind, statusOf} from '#lib'
+import {doorsOf, formShownAt, publicRoutesOf, type Router, routesBehind, routesOf} from '#web'
+import type {DescribedList} from './programs.ts'
+import {areaOf, descriptionAddress} from './reach.ts'
+import * as shapes from './shapes.ts'
+
+const about = `Every page answers with its view model for \`Accept: application/json\`, and always to a token.
+A change is a POST of the fields of its form, and is answered with the page it leads to.
+
+**Described:** every address with its path parameters, who is let in, and the refusals; the JSON of its page, and the
+fields that it takes, both read from the types of the program. Where addresses share their code, \`anyOf\` names the shapes
+of them all. Operations tagged \`lists\` also have their query parameters, paging and the meaning of their fields.
+
+**Not described:** the query parameters of other addresses; what a text means (a day, an id); values given as \`{}\` or as
+a bare object, such as the panels of other departments; which fields of a form are required, their limits, files,
+fields whose names depend on the record, and those read without a schema (most of an official's file, and of a docket):
+\`x-form\` names the page that gives these, for this reader, as a \`Form\`. A GET
+with the response \`page\` is mostly a file or a redirect; a POST with the body \`form\` is mostly a mere button. Nor is it
+said which of the refusals an address can give, or which roles may use it. Names of schemas that end in a hash are not stable.`
+
+const refusals: Record<RefusalKind, string> = {
+  'bad-request': 'The request cannot be read.',
+  unauthenticated: 'No session, or a token that is unknown, expired or revoked.',
+  forbidden: 'Not allowed to the account, outside the scope of the token, or sent with a cookie from another site.',
+  'not-found': 'There is no such thing, or the reader may not know of it.',
+  conflict: 'The record has changed, or its state does not allow this.',
+  'too-large': 'Over a limit of size.',
+  invalid: 'Fields are wrong; all of them are named.',
+  'too-many': 'Too many attempts.',
+  busy: 'The database is busy or away. Try again after `Retry-After` seconds.',
+}
+
+const ofChanges = ['conflict', 'too-large', 'invalid', 'too-many']
+
+const ref = (kind: string, name: string) => ({$ref: `#/components/${kind}/${name}`})
+const json = (schema: object) => ({'application/json': {schema}})
+const bodyOf = (schema: object) => ({
+  description: 'The same fields may be sent as a form, and with files as `multipart/form-data`.',
+  content: json(schema),
+})
+const templateOf = (path: string) => path.replace(/:(\w+)/g, '{$1}')
+
+function schemaOf(shape: z.ZodType) {
+  const {$schema: _, ...schema} = z.toJSONSchema(shape)
+  return schema
+}
+
+type Route = {method: string; path: string; names: string[]; shownAt: string | undefined; isPublic: boolean}
+
+const routesIn = (router: Router, isPublic: boolean): Route[] =>
+  router.stack.flatMap(({methods, path, paramNames}) =>
+    methods
+      .filter((method) => method !== 'HEAD')
+      .map((method) => ({
+        ...{method, isPublic, path: String(path)},
+        names: paramNames.map(({name}) => String(name)),
+        shownAt: method === 'POST' ? formShownAt(router, String(path)) : undefined,
+      })),
+  )
+
+export async function allRoutes(parts: Parts): Promise<Route[]> {
+  const open = [publicRoutesOf(parts), ...(await Promise.all(doorsOf(parts).map((door) => routesBehind(door, parts))))]
+  return [...open.flatMap((router) => routesIn(router, true)), ...routesIn(await routesOf(parts), false)]
+}
+
+/** Written by `npm run describe`. A line is `["GET /path", answer]`, `["POST /path", fields]` or `["name", schema]`. */
+export const typedFile = new URL('./typed.jsonl', import.meta.url)
+
+export async function describe(parts: Parts) {
+  const routes = await allRoutes(parts)
+  const lines = readFileSync(typedFile, 'utf8').trimEnd().split('\n')
+  const typed = new Map<string, object>(lines.map((line) => JSON.parse(line)))
+  const lists: Record<string, DescribedList> = {}
+  for (const {programs} of parts.slices) Object.assign(lists, await programs?.lists?.())
+  const paths: Record<string, Record<string, object>> = {}
+  for (const route of routes.toSorted((one, other) => one.path.localeCompare(other.path, 'en'))) {
+    const list = route.method === 'GET' ? lists[route.path] : undefined
+    const template = templateOf(route.path)
+    const operation = operationOf(parts, route, list, typed.get(`${route.method} ${route.path}`))
+    paths[template] = {...paths[template], [route.method.toLowerCase()]: operation}
+  }
+  const info = {title: 'Mukda', version: '1', description: about}
+  const shared = Object.fromEntries([...typed].filter(([name]) => !name.includes(' ')))
+  return {
+    openapi: '3.1.0',
+    info,
+    servers: [{url: parts.config.publicUrl ?? '/'}],
+    paths,
+    components: components(shared),
+  }
+}
+
+function operationOf({slices}: Parts, route: Route, list: DescribedList | undefined, typed: object | undefined) {
+  const {method, path, names, shownAt, isPublic} = route
+  const changes = method === 'POST'
+  const area = areaOf(slices, method, path)
+  const byToken = area === null ? [] : [{token: [area, changes ? 'write' : 'read']}]
+  const refused = Object.entries(statusOf).filter(([kind]) => changes || !ofChanges.includes(kind))
+  return {
+    tags: [path.split('/')[1] || 'home', ...(list ? ['lists'] : [])],
+    ...(list && {summary: list.summary}),
+    ...(shownAt && {description: `Its fields: GET ${templateOf(shownAt)}`, 'x-form': templateOf(shownAt)}),
+    security: isPublic ? [] : [{session: []}, ...byToken],
+    parameters: [
+      ...names.map((name) => ({name, in: 'path', required: true, schema: {type: 'string'}})),
+      ...(list ? queryOf(list) : []),
+      ref('parameters', 'lang'),
+    ],
+    ...(changes && {
+      requestBody: typed ? bodyOf({allOf: [ref('schemas', 'Sent'), typed]}) : ref('requestBodies', 'form'),
+    }),
+    responses: {
+      ...answersOf(route, list, typed),
+      ...Object.fromEntries(refused.map(([kind, status]) => [status, ref('responses', kind)])),
+    },
+  }
+}
+
+function answersOf({method, path}: Route, list: DescribedList | undefined, typed: object | undefined) {
+  if (list) return {200: {description: 'One page of the list.', content: json(schemaOf(shapes.list(list.item)))}}
+  if (path === descriptionAddress) return {200: {description: 'This document.', content: json({type: 'object'})}}
+  if (method === 'POST') return {'2XX': ref('responses', 'done')}
+  const page = typed ? {description: 'The page.', content: json(typed)} : ref('responses', 'page')
+  return {200: page, '3XX': ref('responses', 'elsewhere')}
+}
+
+function queryOf({query, place = 'after'}: DescribedList) {
+  const all = {...query, [place]: shapes.text.describe('Where the page begins. Do not make it: follow `next`.')}
+  return Object.entries(all).map(([name, shape]) => {
+    const {description, ...schema} = schemaOf(shape)
+    return {name, in: 'query', description, schema}
+  })
+}
+
+function components(shared: object) {
+  const page = schemaOf(shapes.page)
+  const refused = Object.entries(refusals).map(([kind, description]) => [
+    kind,
+    {description, content: json(ref('schemas', 'Refusal'))},
+  ])
+  return {
+    securitySchemes: {
+      token: {type: 'http', scheme: 'bearer', description: 'Made on /account/tokens, with the area and access named.'},
+      session: {type: 'apiKey', in: 'cookie', name: 'mukda_session', description: 'A POST needs our own `Origin`.'},
+    },
+    parameters: {lang: {name: 'lang', in: 'query', description: 'The language of words.', schema: {enum: langs}}},
+    schemas: {
+      Page: {...page, properties: {...page.properties, form: {anyOf: [ref('schemas', 'Form'), {type: 'null'}]}}},
+      Form: schemaOf(shapes.form),
+      Sent: schemaOf(shapes.sent),
+      Refusal: schemaOf(shapes.refusal),
+      ...shared,
+    },
+    requestBodies: {form: bodyOf(ref('schemas', 'Sent'))},
+    responses: {
+      page: {description: 'A page, or a file.', content: {...json(ref('schemas', 'Page')), '*/*': {}}},
+      done: {
+        description: 'The page it leads to, with 201 for a new record; only `{location}` where that page is closed.',
+        headers: {Location: {description: 'The address of that page.', schema: {type: 'string'}}},
+        content: {...json({type: 'object'}), '*/*': {}},
+      },
+      elsewhere: {description: 'What was asked for is at `Location`.'},
+      ...Object.fromEntries(refused),
+    },
+  }
+}

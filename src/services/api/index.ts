@@ -1,0 +1,32 @@
+// For programs: tokens, and the description of the addresses.
+
+import type {Slice} from '#core'
+import {later, once} from '#lib'
+import {descriptionAddress} from './reach.ts'
+import {unknownTokensOf} from './token.store.ts'
+import {tokens, tokensAddress} from './token.ts'
+
+export {bearer} from './bearer.ts'
+export type {DescribedList} from './programs.ts'
+export {areasOf} from './reach.ts'
+export {badge, day, href, id, maybeText, text, year} from './shapes.ts'
+export {makeToken} from './token.actions.ts'
+export {tokenInput, usualLastDay} from './token.ts'
+
+export const api: Slice = {
+  name: 'api',
+  publicRoutes(router, parts) {
+    const description = once(async () => JSON.stringify(await (await import('./description.ts')).describe(parts)))
+    router.get(descriptionAddress, async (ctx) => {
+      ctx.body = await description()
+      ctx.type = 'json'
+    })
+  },
+  pages: {under: ['account', 'api'], read: async () => (await import('./token.routes.ts')).tokenRoutes},
+  records: tokens.record,
+  listeners: [{hears: ['Account'], listen: later(async () => (await import('./token.actions.ts')).endWithAccount)}],
+  async tiles({db}, {actor}) {
+    const {length: count} = actor.accountId === null ? [] : await unknownTokensOf(db, actor.accountId)
+    return count === 0 ? [] : [{label: {key: 'token.unknown.tile'}, count, href: tokensAddress, tone: 'due'}]
+  },
+}

@@ -1,0 +1,147 @@
+import {actorWords, can, inWork, type Parts, type Translate} from '#core'
+import {notFound} from '#lib'
+import {accountNames, freshVisitOf, ownerOf, proofFor, visitOf} from '#services/accounts'
+import {type Day, formatDay} from '#thai'
+import {
+  actionRoute,
+  type Ctx,
+  callerOf,
+  confirmButton,
+  type FieldDefinition,
+  formPage,
+  formRoute,
+  type Given,
+  type Routes,
+  show,
+  wordsFor,
+} from '#web'
+import {readForm} from '#web/fields'
+import {curlExample, powerQueryExample} from './examples.ts'
+import {areasOf, descriptionAddress} from './reach.ts'
+import {knowToken, type MadeToken, makeToken, revokeToken} from './token.actions.ts'
+import {listedTokens} from './token.store.ts'
+import {
+  accesses,
+  allTokensAddress,
+  areasIn,
+  longestName,
+  type TokenTable,
+  tokenInput,
+  tokenState,
+  tokensAddress,
+  usualLastDay,
+} from './token.ts'
+
+const formAddress = `${tokensAddress}/new`
+
+export function tokenRoutes(router: Routes, parts: Parts): void {
+  router.get(tokensAddress, (ctx) => showTokens(ctx as Ctx, parts, ownerOf(ctx as Ctx).id))
+  router.get(allTokensAddress, (ctx) => showTokens(ctx as Ctx, parts, null))
+  formRoute(router, {
+    path: formAddress,
+    action: tokensAddress,
+    show: (ctx, given) => showForm(ctx, parts, given),
+    submit: (ctx) => submit(ctx, parts),
+  })
+  actionRoute(router, `${tokensAddress}/:id/revocation`, async (ctx) => {
+    const location = await inWork(parts, callerOf(ctx), async (work) =>
+      (await revokeToken(work, String(ctx.params.id))) === ownerOf(ctx).id ? tokensAddress : allTokensAddress,
+    )
+    return {location, said: {key: 'token.revoked'}}
+  })
+  actionRoute(router, `${tokensAddress}/:id/acknowledgement`, async (ctx) => {
+    await inWork(parts, {...callerOf(ctx), submission: null}, (work) => knowToken(work, String(ctx.params.id)))
+    return {location: tokensAddress}
+  })
+}
+
+const above = (t: Translate) => [
+  {label: t('layout.account'), href: '/account'},
+  {label: t('token.many'), href: tokensAddress},
+]
+
+function examplesFor(ctx: Ctx, {config}: Parts) {
+  const site = config.publicUrl ?? `${config.tls ? 'https' : 'http'}://${ctx.host}`
+  return {curl: curlExample(site), powerQuery: powerQueryExample(site), description: descriptionAddress}
+}
+
+/** The reader's own tokens; with `accountId` null everybody's, for the administrator. */
+async function showTokens(ctx: Ctx, parts: Parts, accountId: string | null): Promise<void> {
+  const [{ability}, t, today, own] = [ctx.state.caller, wordsFor(ctx), parts.clock.today(), accountId !== null]
+  if (!own && !can(ability, 'oversee', 'Token', {})) throw notFound()
+  const rows = await listedTokens(parts.db, ability, accountId, today)
+  const owners = await accountNames(parts.db, own ? [] : rows.map((row) => row.accountId))
+  const title = t(own ? 'token.many' : 'token.all')
+  const parent = own
+    ? {label: t('layout.account'), href: '/account'}
+    : {label: t('identity.account.many'), href: '/accounts'}
+  show(ctx, parts, 'api/tokens', {
+    title,
+    crumbs: [parent, {label: title, href: null}],
+    lead: t(own ? 'token.lead' : 'token.leadAll'),
+    add: own ? formAddress : null,
+    unknown: rows.flatMap((row) => (own && row.knownAt === null ? unknownOf(row, t) : [])),
+    items: rows.map((row) => ({...itemOf(row, today, t), owner: owners.get(row.accountId) ?? null})),
+    examples: own ? examplesFor(ctx, parts) : null,
+  })
+}
+
+const unknownOf = ({id, name, recordedAt: at, recordedByName}: TokenTable, t: Translate) => ({
+  text: t('token.unknown.text', {name, at, who: actorWords(recordedByName, null, t)}),
+  action: `${tokensAddress}/${id}/acknowledgement`,
+})
+
+function itemOf(row: TokenTable, today: Day, t: Translate) {
+  const {id, name, access, lastDay, lastUsedAt} = row
+  const [state, areas] = [tokenState(row, today), areasIn(row)]
+  const button = {action: `${tokensAddress}/${id}/revocation`, label: t('token.revoke'), danger: true} as const
+  return {
+    ...{id, name, areas, access, lastDay, lastUsedAt, state},
+    mark: id.slice(-6),
+    scope: areas.map((area) => t(`token.areas.${area}`)).join(', '),
+    may: t(`token.access.${access}`),
+    badge: {tone: state === 'live' ? 'good' : 'neutral', label: t(`token.state.${state}`)},
+    revoke: state === 'live' ? confirmButton({...button, what: t('token.revokeWhat', {name})}, t) : null,
+  }
+}
+
+/** A token outlives the session and passes no gate, so it needs as fresh a proof as a change of factors. */
+async function showForm(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const visit = await visitOf(ctx, parts)
+  if (!visit.isFresh) return ctx.redirect(proofFor(visit, formAddress))
+  const t = wordsFor(ctx)
+  const options = (name: string, values: readonly string[]) =>
+    values.map((value) => ({value, label: t(`token.${name}.${value}`)}))
+  const fields: FieldDefinition[] = [
+    {name: 'name', kind: 'text', label: 'token.field.name', help: 'token.help.name', max: longestName},
+    {name: 'areas', kind: 'checkboxes', label: 'token.field.areas', options: options('areas', areasOf(parts.slices))},
+    {name: 'access', kind: 'radios', label: 'token.field.access', options: options('access', accesses)},
+    {name: 'lastDay', kind: 'date', label: 'token.field.lastDay', help: 'token.help.lastDay'},
+  ]
+  const place = {title: t('token.add'), above: above(t), lead: t('token.limits'), verb: t('token.add')}
+  const usual = {access: 'read', lastDay: formatDay(usualLastDay(parts.clock.today()), ctx.state.lang, 'numeric')}
+  const page = formPage({...place, action: tokensAddress, back: tokensAddress}, fields, given, t, usual)
+  show(ctx, parts, 'form', page, given.status)
+}
+
+/** The secret is in this answer alone: a form that is sent again leads to the list. */
+async function submit(ctx: Ctx, parts: Parts): Promise<null> {
+  await freshVisitOf(ctx, parts, formAddress)
+  const given = readForm(tokenInput(areasOf(parts.slices), parts.clock.today()), ctx.state.body)
+  const made: Partial<MadeToken> = {}
+  await inWork(parts, callerOf(ctx), async (work) => {
+    Object.assign(made, await makeToken(work, parts, ownerOf(ctx).id, given))
+    return tokensAddress
+  })
+  const t = wordsFor(ctx)
+  const title = t('token.made', {name: given.name})
+  const place = {title, crumbs: [...above(t), {label: title, href: null}], back: tokensAddress}
+  show(
+    ctx,
+    parts,
+    'api/made',
+    {...place, ...given, id: made.id, token: made.secret, examples: examplesFor(ctx, parts)},
+    201,
+  )
+  return null
+}

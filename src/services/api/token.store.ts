@@ -1,0 +1,46 @@
+import type {Ability, Parts, Reader} from '#core'
+import {hashToken} from '#lib'
+import type {Day} from '#thai'
+import {tokens} from './token.ts'
+
+const live = (db: Reader, today: Day) =>
+  db.selectFrom('apiToken').where('endedAt', 'is', null).where('lastDay', '>=', today)
+
+export const liveTokensOf = (db: Reader, accountId: string, today: Day) =>
+  live(db, today).selectAll().where('accountId', '=', accountId).execute()
+
+/** The token of this secret with its owner, if both can be used today. */
+export const usableToken = (db: Reader, secret: string, today: Day) =>
+  live(db, today)
+    .innerJoin('account', 'account.id', 'apiToken.accountId')
+    .selectAll('apiToken')
+    .select(['account.name as ownerName', 'account.lang', 'account.officialId'])
+    .where('tokenHash', '=', hashToken(secret))
+    .where('account.closedAt', 'is', null)
+    .executeTakeFirst()
+
+export async function touchToken(db: Parts['db'], id: string, now: string): Promise<void> {
+  await db.updateTable('apiToken').set({lastUsedAt: now}).where('id', '=', id).execute()
+}
+
+const mostPast = 50
+
+/** Those that work or that their owner does not know of, then the latest others; of one account, or of all. */
+export async function listedTokens(db: Reader, ability: Ability, accountId: string | null, today: Day) {
+  const seen = tokens.all(db, ability).orderBy('id', 'desc')
+  const some = accountId === null ? seen : seen.where('accountId', '=', accountId)
+  const current = await some
+    .where(({or, and, eb}) =>
+      or([eb('knownAt', 'is', null), and([eb('endedAt', 'is', null), eb('lastDay', '>=', today)])]),
+    )
+    .execute()
+  const past = await some
+    .where('knownAt', 'is not', null)
+    .where(({or, eb}) => or([eb('endedAt', 'is not', null), eb('lastDay', '<', today)]))
+    .limit(mostPast)
+    .execute()
+  return [...current, ...past]
+}
+
+export const unknownTokensOf = (db: Reader, accountId: string) =>
+  db.selectFrom('apiToken').select('id').where('accountId', '=', accountId).where('knownAt', 'is', null).execute()

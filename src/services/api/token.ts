@@ -1,0 +1,86 @@
+// A token lets a program do a part of what its account may do.
+import {z} from 'zod'
+import {noun} from '#core'
+import {addDays, addYears, type Day} from '#thai'
+import {choice, choices, requiredText, thaiDate} from '#web/fields'
+
+declare module '#core' {
+  interface Permissions {
+    Token: 'read' | 'make' | 'know' | 'revoke' | 'oversee'
+  }
+}
+
+export const accesses = ['read', 'write'] as const
+
+export type TokenTable = {
+  id: string
+  tokenHash: string
+  accountId: string
+  name: string
+  /** A list, as JSON. */
+  areas: string
+  access: (typeof accesses)[number]
+  lastDay: Day
+  lastUsedAt: string | null
+  /** Since when its owner knows of it. Null for one from the command line, until he says so. */
+  knownAt: string | null
+  endedAt: string | null
+  recordedAt: string
+  recordedByName: string
+}
+
+declare module '#core' {
+  interface Database {
+    apiToken: TokenTable
+  }
+}
+
+export const tokensAddress = '/account/tokens'
+export const allTokensAddress = '/api/tokens'
+
+/** By it people, and programs that look for leaked secrets, tell what they have before them. */
+export const tokenPrefix = 'mukda_'
+
+export const longestName = 60
+export const mostTokens = 20
+export const usualLastDay = (today: Day): Day => addDays(today, 90)
+
+export const tokenInput = (areas: readonly string[], today: Day) =>
+  z.object({
+    name: requiredText(longestName),
+    areas: choices(areas).pipe(z.array(z.string()).min(1, 'form.choiceRequired')),
+    access: choice(accesses),
+    lastDay: thaiDate().pipe(z.string().refine((day) => day >= today && day <= addYears(today, 1), 'token.withinYear')),
+  })
+
+export type TokenInput = z.output<ReturnType<typeof tokenInput>>
+
+export const areasIn = ({areas}: Pick<TokenTable, 'areas'>): string[] => JSON.parse(areas)
+
+export function tokenState({endedAt, lastDay}: Pick<TokenTable, 'endedAt' | 'lastDay'>, today: Day) {
+  if (endedAt !== null) return 'ended'
+  return lastDay < today ? 'expired' : 'live'
+}
+
+export const tokens = noun('apiToken', {
+  subject: 'Token',
+  event: 'api.token',
+  name: 'name',
+  own: ['recordedAt', 'recordedByName'],
+  lists: ['areas'],
+  untold: ['tokenHash', 'knownAt', 'endedAt'],
+  page: {
+    label: 'token.one',
+    words: 'token',
+    table: 'api_token',
+    abilities({actor, allow, forbid, has}) {
+      if (actor.kind !== 'account') return
+      allow(['read', 'make', 'know', 'revoke'], 'Token', {accountId: actor.accountId})
+      if (has('administrator')) allow(['read', 'revoke', 'oversee'], 'Token')
+      if (!actor.token) return
+      // departments give roles and record signatures on pages of their own
+      forbid(['grant', 'revoke', 'confirm'], 'RoleGrant')
+      forbid(['decide', 'record'], 'DecisionStep')
+    },
+  },
+})

@@ -1,0 +1,167 @@
+import type {Expression} from 'kysely'
+import {type Ability, type Action, inBatches, lockRow, type Reader, upsert, visible, type Writer} from '#core'
+import type {Day} from '#thai'
+import {outStates} from './decision.ts'
+import type {DecisionStepTable, DecisionTable} from './tables.ts'
+
+const stepsAllowed = (db: Reader, ability: Ability, actions: readonly Action<'DecisionStep'>[]) =>
+  db
+    .selectFrom('decisionStep as step')
+    .select('step.decisionId')
+    .where((where) => where.or(actions.map((action) => visible(ability, action, 'DecisionStep', 'step') as never)))
+
+/**
+ * Papers whose content the reader may read: his own, those that reach his office, and those that a slice lets him read.
+ */
+export const readableIds = (db: Reader, ability: Ability) =>
+  db
+    .selectFrom('decision')
+    .select('decision.id')
+    .where((where) =>
+      where.or([
+        visible(ability, 'read', 'Decision', 'decision') as never,
+        where('decision.id', 'in', stepsAllowed(db, ability, ['read'])),
+      ]),
+    )
+
+export const decisionById = (db: Reader, id: string): Promise<DecisionTable | undefined> =>
+  db.selectFrom('decision').selectAll().where('id', '=', id).executeTakeFirst()
+
+/** The paper, if the reader may know of it; `readable` says whether he may read its content too. */
+export async function knownDecision(
+  db: Reader,
+  ability: Ability,
+  id: string,
+): Promise<(DecisionTable & {readable: boolean}) | undefined> {
+  const row = await db
+    .selectFrom('decision')
+    .selectAll()
+    .where('decision.id', '=', id)
+    .where((where) =>
+      where.or([
+        where('decision.id', 'in', readableIds(db, ability)),
+        where('decision.id', 'in', stepsAllowed(db, ability, ['follow'])),
+      ]),
+    )
+    .executeTakeFirst()
+  if (!row) return undefined
+  const readable = await db
+    .selectFrom('decision')
+    .select('decision.id')
+    .where('decision.id', '=', id)
+    .where('decision.id', 'in', readableIds(db, ability))
+    .executeTakeFirst()
+  return {...row, readable: readable !== undefined}
+}
+
+export const lockedDecision = (db: Writer, id: string): Promise<DecisionTable | undefined> =>
+  lockRow(db, db.selectFrom('decision').selectAll().where('id', '=', id)).executeTakeFirst()
+
+export const stepsOf = (db: Reader, decisionId: string): Promise<DecisionStepTable[]> =>
+  db
+    .selectFrom('decisionStep')
+    .selectAll()
+    .where('decisionId', '=', decisionId)
+    .orderBy('round')
+    .orderBy('place')
+    .execute()
+
+/** What was said with the latest signature. */
+export const lastWords = async (db: Reader, decisionId: string): Promise<string | null> =>
+  (await stepsOf(db, decisionId)).findLast(({state}) => state === 'done')?.words ?? null
+
+/** The paper of this record that is still open, if any. */
+export const openDecision = (db: Reader, subject: string, subjectId: string): Promise<DecisionTable | undefined> =>
+  db
+    .selectFrom('decision')
+    .selectAll()
+    .where('subject', '=', subject)
+    .where('subjectId', '=', subjectId)
+    .where('state', '=', 'open')
+    .executeTakeFirst()
+
+/** All papers of a record, latest first. */
+export const decisionsOf = (db: Reader, subject: string, subjectId: string): Promise<DecisionTable[]> =>
+  db
+    .selectFrom('decision')
+    .selectAll()
+    .where('subject', '=', subject)
+    .where('subjectId', '=', subjectId)
+    .orderBy('id', 'desc')
+    .execute()
+
+/** For `PaperForm.unkept`: the records whose paper of this matter went out. The matter is also the name of the form. */
+export const unkeptDecided =
+  (matter: string) =>
+  (db: Reader, after: string, most: number): Promise<{id: string; on: Day}[]> =>
+    db
+      .selectFrom('decision')
+      .select(({fn}) => ['subjectId as id', fn.max<Day>('closedOn').as('on')])
+      .where('matter', '=', matter)
+      .where('state', 'in', outStates)
+      .where('subjectId', '>', after)
+      .where('subjectId', 'not in', db.selectFrom('issuedPaper').select('subjectId').where('kind', '=', matter))
+      .groupBy('subjectId')
+      .orderBy('subjectId')
+      .limit(most)
+      .execute()
+
+export const insertDecision = (db: Writer, row: DecisionTable) => db.insertInto('decision').values(row).execute()
+export const insertSteps = (db: Writer, rows: DecisionStepTable[]) =>
+  db.insertInto('decisionStep').values(rows).execute()
+
+export const updateDecision = (db: Writer, {id, version}: DecisionTable, changes: Partial<DecisionTable>) =>
+  db
+    .updateTable('decision')
+    .set({...changes, version: version + 1})
+    .where('id', '=', id)
+    .execute()
+
+export const updateStep = (db: Writer, id: string, changes: Partial<DecisionStepTable>) =>
+  db.updateTable('decisionStep').set(changes).where('id', '=', id).execute()
+
+/** Whether the record of a paper is among those of a subquery. */
+export async function isAbout(db: Reader, id: string, subjectIds: Expression<unknown>): Promise<boolean> {
+  const row = await db
+    .selectFrom('decision')
+    .select('id')
+    .where('id', '=', id)
+    .where('subjectId', 'in', subjectIds as Expression<string>)
+    .executeTakeFirst()
+  return row !== undefined
+}
+
+/** Removes steps that will not be taken any more. */
+export const dropSteps = (db: Writer, decisionId: string) =>
+  db
+    .updateTable('decisionStep')
+    .set({state: 'dropped'})
+    .where('decisionId', '=', decisionId)
+    .where('state', 'in', ['coming', 'current'])
+    .execute()
+
+export const keepReading = (db: Writer, decisionId: string, accountId: string, readAt: string) =>
+  upsert(db, 'decisionReading', {decisionId, accountId, readAt}, ['decisionId', 'accountId'], {readAt}).execute()
+
+/** Of these papers, those the account has read since they came to the office they are at. */
+export async function hasRead(db: Reader, accountId: string, decisionIds: string[]): Promise<Set<string>> {
+  const read = new Set<string>()
+  await inBatches(decisionIds, async (ids) => {
+    const rows = await db
+      .selectFrom('decisionReading as reading')
+      .innerJoin('decisionStep as step', 'step.decisionId', 'reading.decisionId')
+      .select('reading.decisionId')
+      .where('reading.accountId', '=', accountId)
+      .where('reading.decisionId', 'in', ids)
+      .where('step.state', '=', 'current')
+      .whereRef('step.since', '<=', 'reading.readAt')
+      .execute()
+    for (const {decisionId} of rows) read.add(decisionId)
+  })
+  return read
+}
+
+export async function decisionTitles(db: Reader, ids: string[]): Promise<Map<string, string>> {
+  const rows = await db.selectFrom('decision').select(['id', 'title']).where('id', 'in', ids).execute()
+  return new Map(rows.map(({id, title}) => [id, title]))
+}

@@ -1,0 +1,118 @@
+// Deciding: opinions in order, then a decision. A paper can be returned, with reasons, to any earlier office.
+import {createHash} from 'node:crypto'
+import {z} from 'zod'
+import type {Slice} from '#core'
+import type {Problem} from '#lib'
+import {choice, optionalChoice, optionalText, requiredText, thaiDate} from '#web/fields'
+import type {Asked, Paper, PaperDocument, PaperKind} from './paper.ts'
+import type {DecisionStepTable, DecisionTable, Outcome} from './tables.ts'
+
+export const decisionsAddress = '/decisions'
+export const decisionAddress = (id: string): string => `${decisionsAddress}/${id}`
+
+const outcomes = {
+  opinion: ['agree', 'disagree', 'return'],
+  signature: ['sign', 'decline', 'return'],
+  decision: ['approve', 'reject', 'return'],
+  information: ['note', 'return'],
+  orders: ['order', 'note', 'return'],
+} as const satisfies Record<Asked, readonly Outcome[]>
+
+/** The possible answers at a step; the first lets the paper go on. */
+export const outcomesOf = (kind: Asked) => outcomes[kind]
+
+/** These answers need a reason. */
+const withReasons: readonly Outcome[] = ['disagree', 'decline', 'reject', 'return']
+
+const version = z.coerce.number().int().catch(0)
+const allOutcomes = [...outcomes.opinion, ...outcomes.signature, ...outcomes.decision, ...outcomes.orders] as const
+
+export const proposal = z.object({route: optionalText(60), note: optionalText(2000)})
+
+/** `places` are those the paper can be returned to: the proposer (0) and the offices before this one. */
+const signatureFields = {
+  outcome: choice(allOutcomes),
+  words: optionalText(4000),
+  returnTo: optionalText(3),
+  version,
+}
+export const newSignature = z.object(signatureFields)
+export const newPaperSignature = z.object({...signatureFields, signer: requiredText(26), signedOn: thaiDate()})
+export const recall = z.object({reason: requiredText(2000), version})
+export const manySignatures = z.object({ids: z.union([z.string(), z.array(z.string())]).optional()})
+export const listPage = z.object({after: optionalText(26), show: optionalChoice(['all'])})
+
+export type Signature = z.output<typeof newSignature>
+
+/** Problems of a signature at this step that the schema cannot find. */
+export function signatureProblems(
+  {outcome, words, returnTo}: Signature,
+  step: Pick<DecisionStepTable, 'kind' | 'place'>,
+): Problem[] {
+  const problems: Problem[] = []
+  if (!outcomesOf(step.kind).some((each) => each === outcome))
+    problems.push({field: 'outcome', message: {key: 'form.choiceUnknown'}})
+  if (withReasons.includes(outcome) && words === null)
+    problems.push({field: 'words', message: {key: 'decision.problem.reason'}})
+  const place = Number(returnTo)
+  if (outcome === 'return' && (returnTo === null || !Number.isInteger(place) || place < 0 || place >= step.place))
+    problems.push({field: 'returnTo', message: {key: 'form.choiceRequired'}})
+  return problems
+}
+
+/** All kinds of paper, by their matter. */
+export async function paperKinds(slices: readonly Slice[]): Promise<Map<string, PaperKind>> {
+  const all = slices.flatMap(({papers}) => Object.entries(papers ?? {}))
+  return new Map(await Promise.all(all.map(async ([matter, read]) => [matter, await read()] as const)))
+}
+
+export async function paperKind(slices: readonly Slice[], matter: string): Promise<PaperKind> {
+  const kind = (await paperKinds(slices)).get(matter)
+  if (!kind) throw new Error(`no kind of paper: ${matter}`)
+  return kind
+}
+
+type Frozen = Pick<Paper, 'title' | 'amount' | 'document'>
+
+/** SHA-256 of everything that is decided: title, amount and text. */
+export const hashOf = ({title, amount, document}: Frozen): string =>
+  createHash('sha256')
+    .update(JSON.stringify([title, amount, document]))
+    .digest('hex')
+
+/**
+ * Whether two papers differ at most in spaces before Thai words. Those carry no meaning, and versions of the program set
+ * them differently: `นิติกร ชำนาญการ` became `นิติกรชำนาญการ`.
+ */
+export const readsTheSame = (one: Frozen, other: Frozen): boolean => unspaced(one) === unspaced(other)
+
+const unspaced = ({title, amount, document}: Frozen): string =>
+  JSON.stringify([title, amount, document]).replace(/ (?=[ก-ฮเ-ไ])/g, '')
+
+export const contentOf = ({content}: Pick<DecisionTable, 'content'>): PaperDocument =>
+  JSON.parse(content) as PaperDocument
+
+/** Whether a paper took effect or was noted, rather than sent back, rejected or given up. */
+export const wentOut = (state: DecisionTable['state']): boolean => outStates.some((each) => each === state)
+export const outStates = ['approved', 'noted', 'ordered'] as const
+
+/** The names that people and units had when the paper was proposed. */
+export const namesOf = ({names}: Pick<DecisionTable, 'names'>): Paper['names'] =>
+  names === null ? undefined : (JSON.parse(names) as Record<string, string>)
+
+/** The step at which a paper waits, if it is still open. */
+export const currentStep = (steps: readonly DecisionStepTable[]): DecisionStepTable | undefined =>
+  steps.find(({state}) => state === 'current')
+
+/**
+ * The steps that count: for each place those of its latest round. An office that was asked again appears with its
+ * latest answer.
+ */
+export function currentRound<S extends Pick<DecisionStepTable, 'place' | 'round'>>(steps: readonly S[]): S[] {
+  const latest = new Map<number, S>()
+  for (const step of steps) {
+    const known = latest.get(step.place)
+    if (!known || known.round < step.round) latest.set(step.place, step)
+  }
+  return [...latest.values()].sort((a, b) => a.place - b.place)
+}

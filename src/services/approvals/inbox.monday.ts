@@ -1,0 +1,28 @@
+import type {Slice} from '#core'
+import {asText, mostLines} from '#services/briefing'
+import {decisionAddress, decisionsAddress, paperKinds} from './decision.ts'
+import {countWaiting, waiting} from './inbox.store.ts'
+
+/** What has waited longest. The sheet lies on a desk, so a secret paper stands there without its title. */
+export const mondayNews: NonNullable<Slice['monday']> = async ({db, slices}, {ability}) => {
+  const [{count}, rows, kinds] = await Promise.all([
+    countWaiting(db, ability, 'decide'),
+    waiting(db, ability, 'decide', null),
+    paperKinds(slices),
+  ])
+  const isSecret = (matter: string, id: string) => kinds.get(matter)?.secrecy ?? kinds.get(matter)?.isSecret?.(db, id)
+  const lines = rows.slice(0, mostLines).map(async ({id, matter, subjectId, title, sinceOn, proposedOn}) => ({
+    text: (await isSecret(matter, subjectId)) ? {key: 'monday.secret'} : asText(title),
+    note: {key: 'monday.since', values: {day: sinceOn ?? proposedOn}},
+    href: decisionAddress(id),
+  }))
+  return [
+    {
+      part: 'sign',
+      count: Number(count),
+      list: 'monday.list.papers',
+      href: decisionsAddress,
+      lines: await Promise.all(lines),
+    },
+  ]
+}

@@ -1,0 +1,95 @@
+// The lists of papers: waiting for the reader, proposed by him, signed by him, and to be recorded from paper.
+import {type Caller, canSome, type Translate} from '#core'
+import {newId} from '#lib'
+import {outcomeTones, stateBadge} from './decision.page.ts'
+import {decisionAddress, decisionsAddress, type paperKinds} from './decision.ts'
+import {perPage} from './inbox.store.ts'
+import type {Asked} from './paper.ts'
+import type {DecisionTable, Outcome} from './tables.ts'
+
+export const lists = ['waiting', 'paper', 'proposed', 'signed'] as const
+export type ListName = (typeof lists)[number]
+
+export const listAddress = (name: ListName): string =>
+  name === 'waiting' ? decisionsAddress : `${decisionsAddress}/${name}`
+
+export type ListedRow = Pick<DecisionTable, 'id' | 'matter' | 'title' | 'state' | 'proposedByName' | 'proposedOn'> & {
+  office: string | null
+  kind: Asked | null
+  sinceOn: string | null
+  stepId?: string
+  outcome?: Outcome | null
+  signedOn?: string | null
+}
+
+type Read = {
+  name: ListName
+  rows: ListedRow[]
+  read: ReadonlySet<string>
+  kinds: Awaited<ReturnType<typeof paperKinds>>
+  /** The entry after which this page begins; null for the first page. */
+  after: string | null
+  /** The length of the list; null when it was not counted. */
+  counted: number | null
+}
+
+export function inboxPage({name, rows, read, kinds, after, counted}: Read, {ability, actor}: Caller, t: Translate) {
+  const title = t('decision.nav')
+  const page = rows.slice(0, perPage)
+  const last = page.at(-1)
+  const address = listAddress(name)
+  const next = page.length < rows.length && last ? `${address}?after=${last.stepId ?? last.id}` : null
+  const whole = after === null && next === null
+  return {
+    title,
+    crumbs: [{label: title, href: null}],
+    lead: t(`decision.list.${name}Lead`),
+    tabs: tabsFor(name, ability, actor, t),
+    tabsLabel: title,
+    stateLabel: t(name === 'waiting' ? 'decision.list.asked' : 'decision.list.state'),
+    items: page.map((row) => itemOf(row, name, read, kinds, t)),
+    next,
+    total: counted ?? (whole ? page.length : null),
+    pager: {more: !whole, first: after === null ? null : address, next},
+    sign:
+      name === 'waiting' && page.length > 1 ? {action: `${decisionsAddress}/signatures`, submission: newId()} : null,
+    empty: {why: t(`decision.list.${name}None`), todo: t(`decision.list.${name}NoneTodo`), action: null},
+  }
+}
+
+function tabsFor(current: ListName, ability: Caller['ability'], actor: Caller['actor'], t: Translate) {
+  const shown = (name: ListName) => {
+    if (name === 'paper') return canSome(ability, 'record', 'DecisionStep')
+    if (name === 'proposed') return actor.kind === 'account'
+    return canSome(ability, 'decide', 'DecisionStep')
+  }
+  return lists
+    .filter((name) => name === current || shown(name))
+    .map((name) => ({label: t(`decision.list.${name}`), href: listAddress(name), current: name === current}))
+}
+
+function itemOf(row: ListedRow, list: ListName, read: ReadonlySet<string>, kinds: Read['kinds'], t: Translate) {
+  const kind = kinds.get(row.matter)
+  return {
+    id: row.id,
+    href: decisionAddress(row.id),
+    title: row.title,
+    kind: kind ? t(kind.label) : row.matter,
+    proposedBy: row.proposedByName,
+    proposedOn: row.proposedOn,
+    at: row.office ? t(`decision.office.${row.office}`) : null,
+    since: row.sinceOn,
+    badge: badgeFor(row, list, t),
+    signedOn: row.signedOn ?? null,
+    read: read.has(row.id),
+  }
+}
+
+/**
+ * In an inbox the badge says what is asked of the reader; elsewhere it says how he answered, or how the paper stands.
+ */
+function badgeFor({kind, outcome, state}: ListedRow, list: ListName, t: Translate) {
+  if (list === 'waiting' && kind) return {tone: 'attention', label: t(`decision.kind.${kind}`)}
+  if (outcome) return {tone: outcomeTones[outcome], label: t(`decision.outcome.${outcome}`)}
+  return stateBadge(state, t)
+}

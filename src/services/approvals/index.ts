@@ -1,0 +1,82 @@
+// Papers submitted for decision: the same way for plans, orders, reports and minutes.
+import {canSome, type Slice} from '#core'
+import {later} from '#lib'
+import type {Tile} from '#services/tasks'
+import {abilities} from './abilities.ts'
+import {decisionsAddress} from './decision.ts'
+import {listAddress} from './inbox.page.ts'
+import {countOnTheirWay, countReturned, countWaiting} from './inbox.store.ts'
+import {records} from './records.ts'
+
+export {propose, recordOnPaper, sign, withdrawPaper, withdrawReturned} from './decision.actions.ts'
+export {stateBadge} from './decision.page.ts'
+export {decisionsOf, knownDecision, lastWords, openDecision, stepsOf, unkeptDecided} from './decision.store.ts'
+export {contentOf, decisionAddress, hashOf, paperKinds, proposal, wentOut} from './decision.ts'
+export {letterheadOf, officeNames} from './office-names.ts'
+export {
+  cell,
+  type Ended,
+  figure,
+  heading,
+  lines,
+  namesSaid,
+  type Paper,
+  type PaperBlock,
+  type PaperDocument,
+  type PaperKind,
+  type RouteTemplate,
+  shownBlocks,
+  shownDocument,
+  text,
+} from './paper.ts'
+export {memo} from './print.page.ts'
+export type {Names} from './signature.ts'
+export {postOf, signatureLines} from './signature.ts'
+export {type SignedSide, signedSides} from './signed-sides.ts'
+export {type Signer, signersOf} from './signers.ts'
+export type {DecisionTable} from './tables.ts'
+
+const tiles: NonNullable<Slice['tiles']> = async ({db, slices}, {ability, actor}) => {
+  const {accountId} = actor
+  const none = {count: 0, latest: null, latestSecret: null}
+  const secrets = slices.flatMap(({discreet, papers = {}}) => (discreet ? Object.keys(papers) : []))
+  const [waiting, paper, returned, open] = await Promise.all([
+    canSome(ability, 'decide', 'DecisionStep') ? countWaiting(db, ability, 'decide', secrets) : none,
+    canSome(ability, 'record', 'DecisionStep') ? countWaiting(db, ability, 'record', secrets) : none,
+    accountId === null ? none : countReturned(db, {accountId, ability}, secrets),
+    accountId === null ? 0 : countOnTheirWay(db, {accountId, ability}),
+  ])
+  const tile = (name: string, count: number, href: string, more: Partial<Tile>): Tile[] =>
+    count > 0 ? [{label: {key: `decision.tile.${name}`}, count: Number(count), href, tone: 'due', ...more}] : []
+  const news = ({latest, latestSecret}: typeof waiting) => ({latest, unlisted: latest === latestSecret})
+  return [
+    ...tile('waiting', waiting.count, decisionsAddress, {notice: 'decide', ...news(waiting)}),
+    ...tile('paper', paper.count, listAddress('paper'), {notice: 'decide', ...news(paper)}),
+    ...tile('returned', returned.count, listAddress('proposed'), {notice: 'returned', ...news(returned)}),
+    ...tile('open', open, listAddress('proposed'), {tone: 'info'}),
+  ]
+}
+
+export const decision: Slice = {
+  name: 'decision',
+  pages: {under: ['decisions'], read: async () => (await import('./decision.routes.ts')).decisionRoutes},
+  abilities,
+  records,
+  tiles,
+  monday: later(async () => (await import('./inbox.monday.ts')).mondayNews),
+  nav: [
+    {
+      label: 'decision.nav',
+      href: decisionsAddress,
+      icon: 'inbox',
+      shows: (ability) => canSome(ability, 'decide', 'DecisionStep'),
+    },
+    {
+      label: 'decision.navPaper',
+      href: listAddress('paper'),
+      icon: 'file',
+      seldom: () => true,
+      shows: (ability) => canSome(ability, 'record', 'DecisionStep'),
+    },
+  ],
+}

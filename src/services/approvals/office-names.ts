@@ -1,0 +1,34 @@
+// The names of the office and of units on papers.
+import type {Parts, Reader} from '#core'
+import {readSetting} from '#services/settings'
+import type {Day} from '#thai'
+import type {Names} from './signature.ts'
+
+export async function officeNames(
+  {slices, clock}: Pick<Parts, 'slices' | 'clock'>,
+  db: Reader,
+  unitId: string,
+): Promise<Names> {
+  const unit = (await unitRecord(slices)?.names?.(db, [unitId], 'th'))?.get(unitId) ?? ''
+  const unitHead = await unitRecord(slices)?.headTitle?.(db, unitId, unit)
+  return {office: await readSetting(db, 'office.name', clock.today()), unit, ...(unitHead && {unitHead})}
+}
+
+/** ส่วนราชการ: the unit whose letter it is, a group with the office it belongs to. */
+export async function letterheadOf(
+  {slices}: Pick<Parts, 'slices'>,
+  db: Reader,
+  unitId: string,
+  on?: Day,
+): Promise<string> {
+  return (await unitRecord(slices)?.letterheads?.(db, [unitId], on))?.get(unitId) ?? ''
+}
+
+/** What the head of a paper says of the offices it goes between. Kept with the names in its text. */
+export const headNames = async (parts: Pick<Parts, 'slices' | 'clock'>, db: Reader, unitId: string) => ({
+  ...(await officeNames(parts, db, unitId)),
+  letterhead: await letterheadOf(parts, db, unitId),
+})
+
+const unitRecord = (slices: Parts['slices']) =>
+  slices.map((slice) => slice.records?.Unit).find((record) => record?.names)

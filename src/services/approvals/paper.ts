@@ -1,0 +1,131 @@
+// A paper submitted for decision: what a slice provides for it, and the form that all papers share.
+import type {Office, Parts, Reader, Translate, Work} from '#core'
+import type {Note, PaperForm} from '#services/documents'
+import type {Day} from '#thai'
+
+export type PaperCell = {text: string; number: boolean}
+
+/** The parts of an official paper, in their order. The words are always Thai, as on every official paper. */
+export type PaperBlock =
+  | {kind: 'heading'; text: string}
+  | {kind: 'text'; text: string}
+  | {kind: 'facts'; rows: {label: string; value: string}[]}
+  | {kind: 'table'; head: PaperCell[]; rows: PaperCell[][]}
+
+/** What is frozen when a paper is proposed, shown to those who decide, and printed. */
+export type PaperDocument = {opening: string; blocks: PaperBlock[]; closing: string}
+
+/** The blocks for the partials. Each table cell also names its column, because on a phone a cell stands alone. */
+export const shownBlocks = (blocks: readonly PaperBlock[]) =>
+  blocks.map((block) =>
+    block.kind === 'table'
+      ? {
+          ...block,
+          rows: block.rows.map((row) => row.map((cell, at) => ({...cell, column: block.head[at]?.text ?? ''}))),
+        }
+      : block,
+  )
+
+export const shownDocument = ({blocks, ...document}: PaperDocument) => ({...document, blocks: shownBlocks(blocks)})
+
+export type Paper = {
+  /** The unit whose paper it is; it determines who may decide. */
+  unitId: string
+  unitName: string
+  /** เรื่อง */
+  title: string
+  /** In satang, if the paper is about money: a delegate decides up to his limit. */
+  amount: number | null
+  document: PaperDocument
+  /** What the paper asks of the last office; left out where it asks for approval. */
+  asks?: 'information' | 'orders'
+  /** The names of people and units in the paper, by id. Left out where none of these names can change. */
+  names?: Readonly<Record<string, string>>
+}
+
+/**
+ * Helps to draw a paper that names units and people. Whoever is renamed while the paper is up keeps the earlier name in
+ * it, because a name is not what is decided. `said` holds every name that was asked for.
+ */
+export function namesSaid(frozen: Paper['names'] = {}) {
+  const said: Record<string, string> = {}
+  const say = (id: string, nameNow: string): string => {
+    const name = frozen[id] ?? nameNow
+    said[id] = name
+    return name
+  }
+  return {say, said}
+}
+
+/** `signature`: one side's signature under something that all sides sign, such as an agreement. */
+export type RouteStep = {office: Office; kind: 'opinion' | 'signature' | 'decision'}
+
+/** A route, lowest office first. Only the last step decides or signs last. `label` is a message key. */
+export type RouteTemplate = {id: string; label: string; steps: RouteStep[]}
+
+/**
+ * What an office is asked. The last one decides, unless the paper is a report, of which it takes note (`information`) or
+ * whose proposed orders it gives (`orders`).
+ */
+export type Asked = RouteStep['kind'] | NonNullable<Paper['asks']>
+
+export type Ending = 'approved' | 'noted' | 'ordered' | 'rejected' | 'returned' | 'recalled'
+
+/** How a paper ended. `on` is the day of the signature; `office` is the office that decided, whoever signed for it. */
+export type Ended = {
+  decisionId: string
+  state: Ending
+  on: Day
+  office: Office | null
+  words: string | null
+  /** The lines under the last signature. */
+  signature?: string[]
+}
+
+/** One kind of paper, by its matter in `Slice.papers`. */
+export type PaperKind = {
+  /** A message key. */
+  label: string
+  /** The record the paper is about, by its subject's name in abilities. */
+  subject: string
+  /** The first route is the usual one. */
+  routes: [RouteTemplate, ...RouteTemplate[]]
+  href(subjectId: string): string
+  /**
+   * Draws the paper from the record as it is now, with the names it was proposed with; null when there is no such
+   * record.
+   */
+  draw(db: Reader, subjectId: string, names?: Paper['names']): Promise<Paper | null>
+  /** The mark at the top and bottom of each page that is printed of it: ลับ. */
+  secrecy?: string
+  /** Where only some of its records are secret: whether this one is. */
+  isSecret?(db: Reader, subjectId: string): Promise<boolean>
+  /** Its print page, which is kept when the paper is approved or noted. */
+  printed?: PaperForm
+  /** How certain the law is that it rests on. It stands beside the paper while that waits, and is not signed. */
+  doubt?(db: Reader, subjectId: string, t: Translate): Promise<string | undefined>
+  /** What has changed in the record since the paper was approved or noted. It stands beside the paper. */
+  since?(db: Reader, subjectId: string, t: Translate): Promise<Note[]>
+  /** Brings the record into the state that follows from the decision. */
+  ended(work: Work, subjectId: string, ended: Ended, parts: Parts): Promise<void>
+}
+
+export const heading = (text: string): PaperBlock => ({kind: 'heading', text})
+export const text = (words: string): PaperBlock => ({kind: 'text', text: words})
+
+/** A text of several lines as one block per line; none for an empty text. */
+export const lines = (typed: string | null): PaperBlock[] =>
+  (typed ?? '')
+    .split(/\n+/)
+    .filter(Boolean)
+    .map((line) => text(line.trim()))
+
+export const cell = (text: string): PaperCell => ({text, number: false})
+export const figure = (text: string): PaperCell => ({text, number: true})
+
+declare module '#core' {
+  interface Slice {
+    /** What it submits for approval, by matter: `annual-audit-plan`. */
+    papers?: Record<string, () => Promise<PaperKind>>
+  }
+}

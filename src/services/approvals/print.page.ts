@@ -1,0 +1,88 @@
+// The printed form of a paper: the memorandum, what is proposed, and the slip for handwritten signatures with a link
+// back to the record.
+import {qrPicture} from '#services/documents'
+import {formatDay} from '#thai'
+import {contentOf, currentRound, decisionAddress} from './decision.ts'
+import {type PaperDocument, shownDocument} from './paper.ts'
+import {type Names, postOf} from './signature.ts'
+import type {DecisionStepTable, DecisionTable} from './tables.ts'
+
+const outcomeWords = {
+  agree: 'เห็นชอบ',
+  disagree: 'ไม่เห็นชอบ',
+  sign: 'ลงนาม',
+  decline: 'ไม่ลงนาม',
+  approve: 'อนุมัติ',
+  reject: 'ไม่อนุมัติ',
+  note: 'ทราบ',
+  order: 'สั่งการตามที่เสนอ',
+  return: 'ให้นำกลับไปแก้ไข',
+} as const
+
+const choices = {
+  opinion: ['เห็นชอบ', 'ไม่เห็นชอบ', 'ให้นำกลับไปแก้ไข'],
+  signature: ['ลงนาม', 'ไม่ลงนาม', 'ให้นำกลับไปแก้ไข'],
+  decision: ['อนุมัติ', 'ไม่อนุมัติ', 'ให้นำกลับไปแก้ไข'],
+  information: ['ทราบ', 'ให้นำกลับไปแก้ไข'],
+  orders: ['ทราบ และสั่งการตามที่เสนอ', 'ทราบ', 'ให้นำกลับไปแก้ไข'],
+}
+
+type Read = {
+  decision: DecisionTable
+  steps: readonly DecisionStepTable[]
+  names: Names
+  from: string
+  origin: string
+}
+
+export function printPage({decision, steps, names, from, origin}: Read) {
+  const route = currentRound(steps).filter(({state}) => state !== 'dropped' && state !== 'passed-over')
+  const last = route.at(-1)
+  return {
+    ...memo({
+      title: decision.title,
+      day: decision.proposedOn,
+      to: last ? postOf(last.office, names) : '',
+      from,
+      document: contentOf(decision),
+    }),
+    back: decisionAddress(decision.id),
+    signer: decision.proposedByName,
+    slip: route.map((step) => slipOf(step, names)),
+    reference: {
+      hash: decision.contentHash.slice(0, 16),
+      since: formatDay(decision.proposedOn, 'th', 'long'),
+      qr: qrPicture(`${origin}${decisionAddress(decision.id)}`),
+    },
+  }
+}
+
+/** `letter`: its number, which is left open for the pen until it is known. */
+type Memo = {title: string; day: string; to: string; from: string; document: PaperDocument; letter?: string | null}
+
+/** บันทึกข้อความ: the head of an official memorandum with the paper under it; `from` is the letterhead of its unit. */
+export const memo = ({title, day, to, from, document, letter = null}: Memo) => ({
+  title,
+  crumbs: [],
+  letter,
+  from,
+  date: formatDay(day, 'th', 'long'),
+  to,
+  document: shownDocument(document),
+})
+
+function slipOf(step: DecisionStepTable, names: Names) {
+  const signed = step.state === 'done'
+  return {
+    post: postOf(step.office, names),
+    choices: signed ? [] : choices[step.kind],
+    outcome: step.outcome ? outcomeWords[step.outcome] : null,
+    words: step.words,
+    lines:
+      signed && step.signature
+        ? (JSON.parse(step.signature) as string[])
+        : ['(                                              )', postOf(step.office, names)],
+    when: step.signedOn ? formatDay(step.signedOn, 'th', 'long') : null,
+    how: signed ? (step.onPaper === 1 ? 'ลงนามบนกระดาษ' : 'ลงนามในระบบ') : null,
+  }
+}

@@ -1,0 +1,24 @@
+// Whoever may read a paper may read its events and its scans.
+
+import {canSome, type RecordKind} from '#core'
+import {decisionById, decisionTitles, readableIds} from './decision.store.ts'
+import {decisionAddress} from './decision.ts'
+import {isSecretPaper} from './secret-paper.ts'
+
+export const records: Record<string, RecordKind> = {
+  Decision: {
+    label: 'decision.record',
+    table: 'decision',
+    readable: (db, ability) =>
+      canSome(ability, 'read', 'Decision') || canSome(ability, 'read', 'DecisionStep')
+        ? readableIds(db, ability)
+        : null,
+    href: decisionAddress,
+    names: decisionTitles,
+    confidential: true,
+    async isSecret(parts, id) {
+      const decision = await decisionById(parts.db, id)
+      return decision !== undefined && isSecretPaper(parts, decision)
+    },
+  },
+}

@@ -1,0 +1,110 @@
+// What follows from a signature: the paper goes to the next office, returns to an earlier one, or ends.
+
+import type {Parts, Work} from '#core'
+import {conflict, forbidden, invalidField} from '#lib'
+import {keepIssued} from '#services/documents'
+import type {Day} from '#thai'
+import {dropSteps, insertSteps, updateDecision, updateStep} from './decision.store.ts'
+import {contentOf, currentRound, hashOf, namesOf, paperKind, readsTheSame, type Signature, wentOut} from './decision.ts'
+import type {Entitled} from './entitled.ts'
+import {officeNames} from './office-names.ts'
+import type {Ending} from './paper.ts'
+import {postOf, signatureLines} from './signature.ts'
+import {moveOn, newStep, told} from './steps.ts'
+import type {DecisionStepTable, DecisionTable, Outcome} from './tables.ts'
+
+export type Found = {decision: DecisionTable; steps: DecisionStepTable[]; step: DecisionStepTable}
+type Pen = {signer: Entitled; signedOn: Day; onPaper: boolean}
+
+const endings: Partial<Record<Outcome, Ending>> = {
+  approve: 'approved',
+  note: 'noted',
+  order: 'ordered',
+  reject: 'rejected',
+  decline: 'rejected',
+}
+
+/**
+ * Records a signature and takes the step that follows. @throws Refusal conflict when the record is no longer what was
+ * proposed
+ */
+export async function settle(work: Work, parts: Parts, {decision, steps, step}: Found, given: Signature, pen: Pen) {
+  const kind = await paperKind(parts.slices, decision.matter)
+  const {outcome, words} = given
+  if (outcome !== 'return') await assertUnchanged(work, parts, decision)
+  const returnedTo = outcome === 'return' ? Number(given.returnTo) : null
+  const {signer, signedOn, onPaper} = pen
+  if (outcome === 'sign') assertOtherSide(steps, step, signer)
+  const names = await officeNames(parts, work.db, decision.unitId)
+  const signature = signatureLines(signer.name, step.office, signer.mandate, names)
+  await updateStep(work.db, step.id, {
+    state: 'done',
+    outcome,
+    words,
+    returnedTo,
+    signedBy: signer.accountId,
+    signedByName: signer.name,
+    capacity: signer.capacity,
+    mandateId: signer.mandate?.id ?? null,
+    signature: JSON.stringify(signature),
+    signedOn,
+    onPaper: onPaper ? 1 : 0,
+    recordedAt: work.now,
+    recordedByName: work.actor.name,
+  })
+  work.record({
+    ...told(onPaper ? 'signed-on-paper' : 'signed', decision),
+    ...(signer.capacity === 'holder' ? {} : {actingFor: postOf(step.office, names)}),
+    after: {office: step.office, outcome, signedBy: signer.name, capacity: signer.capacity, signedOn},
+    ...(words === null ? {} : {reason: words}),
+  })
+  const all = outcome === 'sign' && comingUp(steps).length === 0
+  const ended = returnedTo === 0 ? ('returned' as const) : all ? ('approved' as const) : endings[outcome]
+  if (!ended) {
+    await updateDecision(work.db, decision, {})
+    const coming = returnedTo === null ? comingUp(steps) : await askedAgain(work, decision, steps, returnedTo)
+    const stopped = await moveOn(work, parts, coming, signedOn)
+    if (returnedTo !== null && stopped?.place !== returnedTo)
+      throw invalidField('returnTo', 'decision.problem.nobodyThere')
+    return
+  }
+  const office = ended === 'returned' ? null : step.office
+  const how = {decisionId: decision.id, state: ended, on: signedOn, office, words, signature}
+  await kind.ended(work, decision.subjectId, how, parts)
+  if (kind.printed && wentOut(ended)) await keepIssued(work, parts, kind.printed, decision.subjectId, {on: signedOn})
+  await close(work, decision, ended, signedOn)
+}
+
+/** Nobody signs for both sides, whatever offices he holds or stands in for. @throws Refusal forbidden */
+function assertOtherSide(steps: DecisionStepTable[], {place}: DecisionStepTable, signer: Entitled): void {
+  const sides = currentRound(steps).filter((step) => step.outcome === 'sign' && step.place !== place)
+  if (sides.some(({signedBy}) => signedBy === signer.accountId)) throw forbidden('decision.problem.bothSides')
+}
+
+/** Makes sure that what is decided is what was proposed, apart from names that changed. @throws Refusal conflict */
+async function assertUnchanged(work: Work, parts: Parts, decision: DecisionTable): Promise<void> {
+  const kind = await paperKind(parts.slices, decision.matter)
+  const now = await kind.draw(work.db, decision.subjectId, namesOf(decision))
+  const frozen = {...decision, document: contentOf(decision)}
+  if (!now || hashOf(frozen) !== decision.contentHash || !readsTheSame(frozen, now))
+    throw conflict('decision.problem.changedSince')
+}
+
+const comingUp = (steps: DecisionStepTable[]) => currentRound(steps).filter(({state}) => state === 'coming')
+
+/** Asks everybody again, from the office the paper is returned to. */
+async function askedAgain(work: Work, decision: DecisionTable, steps: DecisionStepTable[], to: number) {
+  await dropSteps(work.db, decision.id)
+  const round = Math.max(...steps.map((step) => step.round)) + 1
+  const again = currentRound(steps)
+    .filter(({place}) => place >= to)
+    .map(({office, kind, place, proposedBy}) => newStep(decision, {office, kind, place, round, proposedBy}))
+  await insertSteps(work.db, again)
+  return again
+}
+
+/** Closes the paper. */
+export async function close(work: Work, decision: DecisionTable, state: DecisionTable['state'], closedOn: Day) {
+  await dropSteps(work.db, decision.id)
+  await updateDecision(work.db, decision, {state, closedAt: work.now, closedOn})
+}

@@ -1,0 +1,39 @@
+// Who may sign a paper that needs no decision, such as a certificate: the holder of an office, or whoever stands in for
+// him.
+import type {Office, Parts, Reader} from '#core'
+import {entitled} from './entitled.ts'
+import {officeNames} from './office-names.ts'
+import {postOf, signatureLines} from './signature.ts'
+
+/**
+ * `id` identifies the signer in a form. A signer without a name stands for an office whose holder is not known here.
+ */
+export type Signer = {id: string; office: Office; lines: string[]}
+
+const noName = ' '.repeat(46)
+
+/**
+ * The possible signers of each office in turn, as of today. When nobody holds the first office, the paper bears its
+ * post alone.
+ */
+export async function signersOf(
+  parts: Pick<Parts, 'abilityOf' | 'slices' | 'clock'>,
+  db: Reader,
+  {offices, unitId, matter}: {offices: readonly Office[]; unitId: string; matter: string},
+): Promise<Signer[]> {
+  const names = await officeNames(parts, db, unitId)
+  const signers: Signer[] = []
+  for (const office of offices) {
+    const found = await entitled(
+      parts,
+      db,
+      {office, unitId, matter, amount: null, proposedBy: null},
+      parts.clock.today(),
+    )
+    for (const {accountId, name, mandate} of found)
+      signers.push({id: `${office}.${accountId}`, office, lines: signatureLines(name, office, mandate, names)})
+    if (found.length === 0 && office === offices[0])
+      signers.push({id: office, office, lines: [`(${noName})`, postOf(office, names)]})
+  }
+  return signers
+}

@@ -1,0 +1,59 @@
+// Creates the steps of a paper and begins one after the other, skipping opinions that nobody can give.
+
+import type {Parts, Work} from '#core'
+import {newId} from '#lib'
+import type {Day} from '#thai'
+import {updateStep} from './decision.store.ts'
+import {entitled} from './entitled.ts'
+import type {DecisionStepTable, DecisionTable} from './tables.ts'
+
+/** A paper's event in the trail. */
+export const told = (verb: string, {id, unitId}: DecisionTable) => ({
+  type: `decision.paper.${verb}`,
+  subject: 'Decision',
+  subjectId: id,
+  unitId,
+})
+
+export const newStep = (
+  decision: DecisionTable,
+  step: Pick<DecisionStepTable, 'office' | 'kind' | 'place' | 'round'> & {proposedBy?: string | null},
+): DecisionStepTable => ({
+  id: newId(),
+  decisionId: decision.id,
+  state: 'coming',
+  matter: decision.matter,
+  unitId: decision.unitId,
+  amount: decision.amount,
+  proposedBy: decision.proposedBy,
+  ...step,
+  since: null,
+  sinceOn: null,
+  outcome: null,
+  words: null,
+  returnedTo: null,
+  signedBy: null,
+  signedByName: null,
+  capacity: null,
+  mandateId: null,
+  signature: null,
+  signedOn: null,
+  onPaper: 0,
+  recordedAt: null,
+  recordedByName: null,
+})
+
+/** Begins the next step on this day, skipping opinions that nobody can give. Returns the step it stops at. */
+export async function moveOn(
+  work: Work,
+  parts: Parts,
+  coming: DecisionStepTable[],
+  on: Day,
+): Promise<DecisionStepTable | null> {
+  for (const step of coming) {
+    const passed = step.kind === 'opinion' && (await entitled(parts, work.db, step, work.today)).length === 0
+    await updateStep(work.db, step.id, {state: passed ? 'passed-over' : 'current', since: work.now, sinceOn: on})
+    if (!passed) return step
+  }
+  return null
+}

@@ -1,0 +1,76 @@
+// Writes everything the database holds, attachments too, into one file, and reads it back to see that it is whole.
+import {rename, rm} from 'node:fs/promises'
+import {resolve} from 'node:path'
+import {inSnapshot, type Parts, type Row, seenMigrations, tablesOf} from '#core'
+import {readSealed, writeSealed} from './sealed-file.ts'
+
+/** The first piece of a backup. Each other piece is some rows of one table. */
+export type Head = {madeAt: string; migrations: string[]}
+export type Piece = {table: string; columns: string[]; rows: unknown[][]}
+
+export type Made = {file: string; bytes: number; records: number; attachments: number; madeAt: string}
+
+const pieceRows = 500
+const pieceBytes = 2_000_000
+
+/** Bytes stand in JSON as an object, which no column of ours holds otherwise. */
+const asJson = (value: unknown): unknown =>
+  value instanceof Uint8Array ? {bytes: Buffer.from(value).toString('base64')} : value
+
+export const fromJson = (value: unknown): unknown =>
+  typeof value === 'object' && value !== null
+    ? Buffer.from((value as {bytes: string}).bytes, 'base64')
+    : (value as string | number | null)
+
+/** Replaces an earlier file of that name only once the new one is whole. @throws Error when it cannot be read back */
+export async function makeBackup({db, keys, clock}: Pick<Parts, 'db' | 'keys' | 'clock'>, to: string): Promise<Made> {
+  const file = resolve(to)
+  const unfinished = `${file}.unfinished`
+  const madeAt = clock.now()
+  await rm(unfinished, {force: true})
+  const counted = {records: 0, attachments: 0}
+  const tables = (await tablesOf(db)).map((line) => line.split(' ')[0] ?? '')
+  const head: Head = {madeAt, migrations: await seenMigrations(db)}
+  try {
+    const bytes = await inSnapshot(db, (rowsOf) =>
+      writeSealed(
+        unfinished,
+        keys,
+        (async function* () {
+          yield JSON.stringify(head)
+          for (const table of tables)
+            for await (const piece of piecesOf(table, rowsOf(table))) {
+              counted.records += piece.rows.length
+              if (table === 'file') counted.attachments += piece.rows.length
+              yield JSON.stringify(piece)
+            }
+        })(),
+      ),
+    )
+    let read = 0
+    for await (const text of readSealed(unfinished, keys))
+      read += (JSON.parse(text) as Partial<Piece>).rows?.length ?? 0
+    if (read !== counted.records) throw new Error(`${unfinished} holds ${read} of ${counted.records} records`)
+    await rename(unfinished, file)
+    return {file, bytes, ...counted, madeAt}
+  } catch (error) {
+    await rm(unfinished, {force: true})
+    throw error
+  }
+}
+
+async function* piecesOf(table: string, rows: AsyncIterable<Row>): AsyncGenerator<Piece> {
+  let piece: Piece | null = null
+  let size = 0
+  for await (const row of rows) {
+    piece ??= {table, columns: Object.keys(row), rows: []}
+    const values = Object.values(row)
+    piece.rows.push(values.map(asJson))
+    for (const value of values) size += typeof value === 'string' || value instanceof Uint8Array ? value.length : 8
+    if (piece.rows.length < pieceRows && size < pieceBytes) continue
+    yield piece
+    piece = null
+    size = 0
+  }
+  if (piece) yield piece
+}

@@ -1,0 +1,30 @@
+import {canSome, hasRole, type Slice} from '#core'
+import {later} from '#lib'
+import {backupSubject, backupsMade, makeBackupJob} from './backup.store.ts'
+import {restoreRoutes} from './restore.routes.ts'
+
+declare module '#core' {
+  interface Permissions {
+    Backup: 'read' | 'make'
+  }
+}
+
+export {recordedBackup} from './backup.job.ts'
+export {firstInstant, isKeyCopied, lastBackup, makeBackupJob} from './backup.store.ts'
+export {restoreBackup, whyNot} from './restore.ts'
+
+export const backup: Slice = {
+  name: 'backup',
+  publicRoutes: restoreRoutes,
+  pages: {under: ['health'], read: async () => (await import('./backup.routes.ts')).backupRoutes},
+  abilities({actor, allow}) {
+    if (hasRole(actor, 'administrator') || actor.kind === 'console') allow(['read', 'make'], backupSubject)
+  },
+  records: {
+    [backupSubject]: {
+      label: 'backup.one',
+      readable: (db, ability) => (canSome(ability, 'read', backupSubject) ? backupsMade(db) : null),
+    },
+  },
+  jobs: {[makeBackupJob]: later(async () => (await import('./backup.job.ts')).makeNightly)},
+}

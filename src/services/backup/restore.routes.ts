@@ -1,0 +1,51 @@
+import {z} from 'zod'
+import type {Parts} from '#core'
+import {notFound} from '#lib'
+import {anyAccount, inLanguage, refusedNotice} from '#services/accounts'
+import {type Ctx, formModel, formRoute, type Given, type Routes, show, wordsFor} from '#web'
+import {readForm, requiredText} from '#web/fields'
+
+const address = '/setup/restore'
+const wanted = z.object({code: requiredText(40), file: requiredText(1000)})
+
+/** The page exists as long as nobody has an account. */
+export function restoreRoutes(router: Routes, parts: Parts): void {
+  formRoute(router, {
+    path: address,
+    show: async (ctx, given) => {
+      if (await anyAccount(parts.db)) throw notFound()
+      show(ctx, parts, 'accounts/setup/restore', restorePage(ctx, given), given.status)
+    },
+    submit: async (ctx) => {
+      if (await anyAccount(parts.db)) throw notFound()
+      const {restoreFirst} = await import('./first-restore.ts')
+      const {records, attachments} = await restoreFirst(parts, ctx.state.caller, readForm(wanted, ctx.state.body))
+      return {location: inLanguage(ctx, '/sign-in'), said: {key: 'backup.restored', values: {records, attachments}}}
+    },
+  })
+}
+
+function restorePage(ctx: Ctx, given: Given) {
+  const {values, problems, status} = given
+  const t = wordsFor(ctx)
+  const fields = [
+    {
+      name: 'code',
+      kind: 'text',
+      label: 'identity.setup.code',
+      help: 'identity.setup.codeHelp',
+      max: 40,
+      width: 'medium',
+    },
+    {name: 'file', kind: 'text', label: 'backup.restore.file', help: 'backup.restore.fileHelp', max: 1000},
+  ] as const
+  return {
+    title: t('backup.restore.title'),
+    crumbs: [],
+    status,
+    form: formModel({fields, submission: null}, values ?? {}, problems, t),
+    action: inLanguage(ctx, address),
+    setup: inLanguage(ctx, '/setup'),
+    refused: refusedNotice(given, t),
+  }
+}

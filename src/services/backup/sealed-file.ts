@@ -1,0 +1,118 @@
+// The file of a backup: compressed, encrypted with the office's key, and readable piece by piece. A first line in plain
+// text says what it is and which key it needs.
+import {createCipheriv, createDecipheriv, hkdfSync, randomBytes} from 'node:crypto'
+import {open} from 'node:fs/promises'
+import {promisify} from 'node:util'
+import {zstdCompress, zstdDecompress} from 'node:zlib'
+import {blindIndex, type Keys} from '#lib'
+
+const kind = 'mukda-backup'
+const format = 1
+const tagBytes = 16
+
+/** A piece is bound to its place, and the last one is marked, so that none can be taken out or moved. */
+const boundTo = (at: number, isLast: boolean): Buffer => Buffer.from(`${at} ${isLast}`)
+
+/** Each piece has its own nonce; the key is made for this file alone. */
+const nonceOf = (at: number): Buffer => {
+  const nonce = Buffer.alloc(12)
+  nonce.writeUInt32BE(at, 8)
+  return nonce
+}
+
+const keyOf = (keys: Keys, salt: string): Buffer =>
+  Buffer.from(hkdfSync('sha256', keys.file, Buffer.from(salt, 'hex'), kind, 32))
+
+const markOf = (keys: Keys): string => blindIndex(keys, kind, 'key')
+
+/** Writes the pieces in order. Returns the size of the file, which is safely on the disk. */
+export async function writeSealed(path: string, keys: Keys, pieces: AsyncIterable<string>): Promise<number> {
+  const file = await open(path, 'wx', 0o600)
+  try {
+    const salt = randomBytes(32).toString('hex')
+    const key = keyOf(keys, salt)
+    let size = 0
+    const put = async (bytes: Buffer) => {
+      await file.write(bytes)
+      size += bytes.length
+    }
+    await put(Buffer.from(`${JSON.stringify({kind, format, salt, key: markOf(keys)})}\n`))
+    let at = 0
+    const seal = async (text: string, isLast: boolean) => {
+      const cipher = createCipheriv('aes-256-gcm', key, nonceOf(at)).setAAD(boundTo(at, isLast))
+      const body = Buffer.concat([cipher.update(await promisify(zstdCompress)(Buffer.from(text))), cipher.final()])
+      const length = Buffer.alloc(4)
+      length.writeUInt32BE(body.length)
+      await put(Buffer.concat([length, cipher.getAuthTag(), body]))
+      at++
+    }
+    for await (const piece of pieces) await seal(piece, false)
+    await seal('', true)
+    await file.sync()
+    return size
+  } finally {
+    await file.close()
+  }
+}
+
+export class DamagedBackup extends Error {}
+export class ForeignBackup extends Error {}
+
+/**
+ * Reads the pieces as they were written. @throws ForeignBackup when another key is needed, DamagedBackup when it is not
+ * a backup, was changed, or does not go to its end
+ */
+export async function* readSealed(path: string, keys: Keys): AsyncGenerator<string> {
+  const file = await open(path)
+  try {
+    let place = 0
+    const take = async (length: number): Promise<Buffer> => {
+      const bytes = Buffer.alloc(length)
+      const {bytesRead} = await file.read(bytes, 0, length, place)
+      if (bytesRead < length) throw new DamagedBackup()
+      place += length
+      return bytes
+    }
+    const {salt, key: mark, length} = headOf((await file.read(Buffer.alloc(512), 0, 512, 0)).buffer)
+    if (mark !== markOf(keys)) throw new ForeignBackup()
+    place = length
+    const key = keyOf(keys, salt)
+    const {size} = await file.stat()
+    for (let at = 0; ; at++) {
+      const bodyLength = (await take(4)).readUInt32BE()
+      if (bodyLength > size) throw new DamagedBackup()
+      const tag = await take(tagBytes)
+      const body = await take(bodyLength)
+      const isLast = place === size
+      const text = await opened(
+        createDecipheriv('aes-256-gcm', key, nonceOf(at)).setAAD(boundTo(at, isLast)),
+        tag,
+        body,
+      )
+      if (isLast) return
+      yield text
+    }
+  } finally {
+    await file.close()
+  }
+}
+
+async function opened(decipher: ReturnType<typeof createDecipheriv>, tag: Buffer, body: Buffer): Promise<string> {
+  const gcm = decipher as ReturnType<typeof createDecipheriv> & {setAuthTag(tag: Buffer): void}
+  try {
+    gcm.setAuthTag(tag)
+    const text = Buffer.concat([gcm.update(body), gcm.final()])
+    return (await promisify(zstdDecompress)(text)).toString()
+  } catch {
+    throw new DamagedBackup()
+  }
+}
+
+function headOf(bytes: Buffer): {salt: string; key: string; length: number} {
+  const length = bytes.indexOf('\n') + 1
+  try {
+    const head = JSON.parse(bytes.toString('utf8', 0, length)) as {kind: string; salt: string; key: string}
+    if (head.kind === kind && typeof head.salt === 'string') return {...head, length}
+  } catch {}
+  throw new DamagedBackup()
+}

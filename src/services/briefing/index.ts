@@ -1,0 +1,32 @@
+// The governor's Monday page: one A4 of what to sign, what is late, the worst risks and the week's meetings.
+import {can, type Slice} from '#core'
+import {later} from '#lib'
+import {hasMail} from '#services/mail'
+
+export {asText, lateByAgency, type MondayNews, mostLines} from './monday.ts'
+
+declare module '#core' {
+  interface Permissions {
+    Monday: 'read'
+  }
+}
+
+export const monday: Slice = {
+  name: 'monday',
+  pages: {under: ['monday'], read: async () => (await import('./monday.routes.ts')).mondayRoutes},
+  abilities({allow, has}) {
+    if (has('governor', 'deputy-governor')) allow('read', 'Monday')
+  },
+  tiles: async (_parts, {ability}) =>
+    can(ability, 'read', 'Monday', {})
+      ? [{label: {key: 'monday.title'}, count: null, href: '/monday', tone: 'neutral', icon: 'clipboard'}]
+      : [],
+  panels: async (parts, caller, {subject, id}) =>
+    subject === 'Account' &&
+    id === caller.actor.accountId &&
+    hasMail(parts) &&
+    can(caller.ability, 'read', 'Monday', {})
+      ? [await (await import('./monday.mail.ts')).wishPanel(parts, id)]
+      : [],
+  jobs: {'monday.mail': later(async () => (await import('./monday.mail.ts')).mailMonday)},
+}

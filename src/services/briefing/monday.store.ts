@@ -1,0 +1,16 @@
+import type {Reader, Writer} from '#core'
+
+declare module '#core' {
+  interface Database {
+    /** Who wants the page by mail. */
+    mondayWish: {accountId: string}
+  }
+}
+
+export const wishers = async (db: Reader): Promise<string[]> =>
+  (await db.selectFrom('mondayWish').select('accountId').execute()).map(({accountId}) => accountId)
+
+export async function keepWish(db: Writer, accountId: string, wanted: boolean): Promise<void> {
+  await db.deleteFrom('mondayWish').where('accountId', '=', accountId).execute()
+  if (wanted) await db.insertInto('mondayWish').values({accountId}).execute()
+}

@@ -1,0 +1,115 @@
+// The governor's Monday page: what slices tell for it, and how much of that one sheet holds.
+import type {Caller, Parts, Translate} from '#core'
+import type {Message} from '#lib'
+import {lengthOf} from '#services/documents'
+import type {Day} from '#thai'
+
+export const mondayParts = ['sign', 'late', 'risks', 'meetings'] as const
+
+/** Today and the six days after it. */
+export type Week = {from: Day; to: Day}
+
+/** `count`: how many things it stands for, if not one. `note` is a few letters: a day, a number. */
+export type MondayLine = {text: Message; note: Message; href: string; count?: number}
+
+/** `count` things in all, in the list at `href`, whose name is the message `list`. The gravest `lines` come first. */
+export type MondayNews = {
+  part: (typeof mondayParts)[number]
+  count: number
+  list: string
+  href: string
+  lines: MondayLine[]
+}
+
+/** What an A4 holds below its headings, in lines of a table, and in letters of such a line. */
+export const mostLines = 18
+const lineLetters = 40
+
+export const asText = (text: string): Message => ({key: 'monday.text', values: {text}})
+
+const total = (all: readonly {count: number}[]): number => all.reduce((sum, {count}) => sum + count, 0)
+
+/** A line for each agency with things that are late. */
+export const lateByAgency = (
+  list: string,
+  href: string,
+  agencies: readonly {agency: string; count: number; href: string}[],
+): MondayNews => ({
+  part: 'late',
+  count: total(agencies),
+  list,
+  href,
+  lines: agencies.map(({agency, count, href}) => ({
+    text: {key: 'monday.of', values: {list, of: agency}},
+    note: {key: 'monday.count', values: {count}},
+    href,
+    count,
+  })),
+})
+
+/** The first of each list, then the second of each. */
+const inTurns = <T>(lists: readonly T[][]): T[] =>
+  Array.from({length: mostLines}, (_, at) => lists.flatMap((list) => list.slice(at, at + 1))).flat()
+
+/** In Thai letters, of which the widest Latin ones take nearly two. */
+const widthOf = (text: string): number => lengthOf(text) + 0.9 * (text.match(/[A-Zmw]/g)?.length ?? 0)
+
+/** At most two lines, with room for a word that is carried over. */
+function clipped(text: string): string {
+  const letters = [...text.replace(/\s+/g, ' ').matchAll(/.\p{Mn}*/gu)].map(([letter]) => letter)
+  let [taken, width] = [0, 0]
+  for (const letter of letters) {
+    width += widthOf(letter)
+    if (width > 2 * lineLetters - 8) return `${letters.slice(0, taken).join('')}…`
+    taken += 1
+  }
+  return letters.join('')
+}
+
+/** The four parts, which take lines in turns until the sheet is full. Each keeps one for 'none' or 'and n more', until it is whole. */
+export function fitted(news: readonly MondayNews[], t: Translate) {
+  const say = ({key, values}: Message) => t(key, values)
+  const parts = mondayParts.map((part) => {
+    const own = news.filter((each) => each.part === part && each.count > 0)
+    const lines = inTurns(own.map((each) => each.lines)).map(({text, note, href, count = 1}) => {
+      const label = say(text)
+      return {part, label, short: clipped(label), note: say(note), href, count}
+    })
+    return {part, own, lines, count: total(own)}
+  })
+  let room = mostLines - parts.length
+  const shown = new Set<object>()
+  for (const {line, at, lines, count} of inTurns(
+    parts.map((part) => part.lines.map((line, at) => ({...part, line, at}))),
+  )) {
+    const needs = (widthOf(line.short) > lineLetters ? 2 : 1) - (total(lines.slice(0, at + 1)) === count ? 1 : 0)
+    if (needs > room || !lines.slice(0, at).every((earlier) => shown.has(earlier))) continue
+    room -= needs
+    shown.add(line)
+  }
+  return parts.map(({part, own, lines, count}) => {
+    const items = lines.filter((line) => shown.has(line))
+    const more = count - total(items)
+    return {
+      part,
+      count,
+      heading: t(`monday.part.${part}`, {count}),
+      items: items.map(({label, short, note, href}) => ({
+        label,
+        short,
+        note,
+        href,
+        tone: part === 'late' || part === 'sign' ? 'attention' : 'info',
+      })),
+      rest: count === 0 ? t('monday.none') : more > 0 ? t('monday.more', {count: more}) : null,
+      lists: more > 0 ? own.map(({list, href}) => ({label: t(list), href})) : [],
+    }
+  })
+}
+
+declare module '#core' {
+  interface Slice {
+    /** What it has for the governor's weekly briefing. */
+    monday?(parts: Parts, caller: Caller, week: Week): Promise<MondayNews[]>
+  }
+}

@@ -1,0 +1,30 @@
+import {hash} from 'node:crypto'
+import type {Caller, Parts, Slice} from '#core'
+import type {CalendarEntry, Days} from './entry.ts'
+
+/** A reader's entries that touch these days, in order of time. Cancelled ones are among them. */
+export async function entriesBetween(parts: Parts, caller: Caller, days: Days): Promise<CalendarEntry[]> {
+  const asked = parts.slices.flatMap((slice) => [
+    slice.calendar?.entries?.(parts, caller, days) ?? [],
+    deadlinesOf(slice, parts, caller),
+  ])
+  const order = ({day, startsAt = '', key}: CalendarEntry) => `${day} ${startsAt} ${key}`
+  return (await Promise.all(asked))
+    .flat()
+    .filter(({day, lastDay = day}) => day <= days.to && lastDay >= days.from)
+    .sort((one, other) => (order(one) < order(other) ? -1 : 1))
+}
+
+/** A task is known by its page and what is to be done there, so that it stays the same entry when its day moves. */
+async function deadlinesOf({tasks, calendar}: Slice, parts: Parts, caller: Caller): Promise<CalendarEntry[]> {
+  if (!tasks || !calendar?.deadline) return []
+  const alike = new Map<string, number>()
+  return (await tasks(parts, caller)).flatMap((task): CalendarEntry[] => {
+    const told = task.dueOn && calendar.deadline?.(task)
+    if (!task.dueOn || !told) return []
+    const name = `${caller.actor.accountId} ${task.href} ${task.label.key}`
+    alike.set(name, (alike.get(name) ?? 0) + 1)
+    const key = `task-${hash('sha256', `${name} ${alike.get(name)}`).slice(0, 32)}`
+    return [{key, kind: 'deadline', href: task.href, day: task.dueOn, ...told}]
+  })
+}

@@ -1,0 +1,83 @@
+import {inWork, type Parts} from '#core'
+import {ownerOf, publicAddress, refusedNotice} from '#services/accounts'
+import {formatInstant} from '#thai'
+import {
+  actionRoute,
+  type Ctx,
+  callerOf,
+  confirmButton,
+  formRoute,
+  fresh,
+  type Given,
+  type Routes,
+  show,
+  wordsFor,
+} from '#web'
+import {makeFeed, revokeFeed} from './feed.actions.ts'
+import {feedOf} from './feed.store.ts'
+import {daysAhead, daysBack, feedFor} from './feed.ts'
+
+const address = '/account/calendar'
+
+export async function sendFeed(ctx: Ctx, parts: Parts): Promise<void> {
+  ctx.body = await feedFor(parts, ctx.params.token ?? '', publicAddress(ctx, parts))
+  ctx.type = 'text/calendar; charset=utf-8'
+  ctx.set('X-Robots-Tag', 'noindex')
+}
+
+export function feedRoutes(router: Routes, parts: Parts): void {
+  formRoute(router, {
+    path: address,
+    show: (ctx, given) => showPage(ctx, parts, given),
+    async submit(ctx) {
+      const version = Number(ctx.state.body.version ?? 0)
+      const {token} = await inWork(parts, callerOf(ctx), (work) => makeFeed(work, ownerOf(ctx).id, version))
+      await showPage(ctx, parts, fresh, `${publicAddress(ctx, parts)}/calendar/${token}.ics`)
+      return null
+    },
+  })
+  actionRoute(router, `${address}/removal`, async (ctx) => {
+    const location = await inWork(parts, callerOf(ctx), async (work) => {
+      await revokeFeed(work, ownerOf(ctx).id)
+      return address
+    })
+    return {location, said: {key: 'calendar.revoked'}}
+  })
+}
+
+/** @param link the address that was just made, which no other page shows */
+async function showPage(ctx: Ctx, parts: Parts, given: Given, link: string | null = null): Promise<void> {
+  const t = wordsFor(ctx)
+  const feed = await feedOf(parts.db, ownerOf(ctx).id)
+  const version = feed?.version ?? 0
+  const button = (name: string, action: string) => {
+    const [label, what] = [t(`calendar.${name}.label`), t(`calendar.${name}.what`)]
+    return confirmButton({action, label, what, version, ...(name === 'revoke' && {danger: true})}, t)
+  }
+  const fact = (name: string, at: string | null) => ({
+    label: t(`calendar.${name}`),
+    value: at ? formatInstant(at, ctx.state.lang) : t('calendar.neverUsed'),
+    href: null,
+    note: null,
+  })
+  const model = {
+    title: t('calendar.title'),
+    crumbs: [
+      {label: t('layout.account'), href: '/account'},
+      {label: t('calendar.title'), href: null},
+    ],
+    lead: t('calendar.lead', {daysBack, daysAhead}),
+    refused: refusedNotice(given, t),
+    version,
+    link,
+    subscribe: link?.replace(/^https?:/, 'webcal:') ?? null,
+    facts: feed?.tokenHash ? [fact('madeAt', feed.madeAt), fact('usedAt', feed.usedAt)] : null,
+    make: button(feed?.tokenHash ? 'renew' : 'make', address),
+    revoke: button('revoke', `${address}/removal`),
+    help: ['google', 'outlook', 'iphone', 'android'].map((name) => ({
+      name: t(`calendar.help.${name}.name`),
+      how: t(`calendar.help.${name}.how`),
+    })),
+  }
+  show(ctx, parts, 'calendar/feed', model, given.status)
+}

@@ -1,0 +1,34 @@
+// A feed is worked out anew for every request, by what its owner may read today.
+import {hash} from 'node:crypto'
+import {gathered, type Parts, soon} from '#core'
+import {hashToken, notFound} from '#lib'
+import {accountById, actorOn, isTouched} from '#services/accounts'
+import {addDays} from '#thai'
+import {entriesBetween} from './entries.ts'
+import {feedByToken, noteUse} from './feed.store.ts'
+import {feedText} from './ics.ts'
+
+export const daysBack = 90
+export const daysAhead = 400
+
+/** @throws Refusal not-found, alike for an address that never was, was revoked, or is of a closed account */
+export async function feedFor(parts: Parts, token: string, site: string): Promise<string> {
+  const [db, now, today] = [gathered(parts.db), parts.clock.now(), parts.clock.today()]
+  const feed = await feedByToken(db, hashToken(token))
+  const account = feed && (await accountById(db, feed.accountId))
+  if (!feed || !account || account.closedAt) throw notFound()
+  const actor = await actorOn(db, account, today)
+  const caller = {actor, ability: await parts.abilityOf(actor, db), address: null, requestId: null}
+  const days = {from: addDays(today, -daysBack), to: addDays(today, daysAhead)}
+  const entries = await entriesBetween({...parts, db}, caller, days)
+  const digest = hash('sha256', JSON.stringify(entries.filter(({sequence}) => sequence === undefined)))
+  const revision = feed.revision + (digest === feed.digest ? 0 : 1)
+  // a feed is sent even while nothing can be written
+  if (revision > feed.revision || !feed.usedAt || !isTouched(feed.usedAt, now))
+    await soon(
+      parts,
+      noteUse(parts.db, feed, {usedAt: now, digest, revision}).catch(() => {}),
+    )
+  const numbered = entries.map((entry) => ({sequence: revision, ...entry}))
+  return feedText(numbered, {lang: account.lang, site, now})
+}

@@ -1,0 +1,79 @@
+// Entries as iCalendar (RFC 5545). Times are instants, so that no reader needs a table of time zones.
+import ical, {
+  type ICalCalendarMethod,
+  type ICalEventData,
+  type ICalEventStatus,
+  type ICalEventTransparency,
+} from 'ical-generator'
+import {type Parts, translator} from '#core'
+import type {Message} from '#lib'
+import {addDays, type Lang} from '#thai'
+import type {CalendarEntry} from './entry.ts'
+
+/** A notice says when a meeting begins, but not when it ends. */
+const meetingMs = 2 * 3_600_000
+
+const prodId = '//Mukda//Calendar//TH'
+
+/** `site`: what links begin with; without it there are none. */
+type Writing = {lang: Lang; site: string | null; now: string}
+
+function eventOf(entry: CalendarEntry, {lang, site, now}: Writing): ICalEventData {
+  const t = translator(lang)
+  // the format allows no control characters but line ends, and some readers obey U+2028 or END: even within a text
+  const say = ({key, values}: Message) =>
+    t(key, values)
+      .replace(/\r\n?|[\u2028\u2029]/g, '\n')
+      .replace(/[^\P{Cc}\n]/gu, ' ')
+      .replace(/(BEGIN|END):/gi, '$1 :')
+  const {day, lastDay = day, startsAt, status = 'confirmed'} = entry
+  const start = new Date(startsAt ? `${day}T${startsAt}:00+07:00` : day)
+  const url = site === null ? null : site + entry.href
+  const title = say((lang === 'en' && entry.english) || entry.label)
+  return {
+    id: `${entry.key}@mukda`,
+    sequence: entry.sequence ?? 0,
+    stamp: new Date(now),
+    start,
+    end: new Date(startsAt ? start.getTime() + meetingMs : addDays(lastDay, 1)),
+    allDay: !startsAt,
+    // not every calendar shows the status
+    summary: `${entry.status ? `${t(`calendar.status.${status}`)} ` : entry.kind === 'deadline' ? `${t('calendar.due')} ` : ''}${title}`,
+    description: [entry.note && say(entry.note), url].filter(Boolean).join('\n') || null,
+    location: entry.place ? say(entry.place) : null,
+    url,
+    status: status.toUpperCase() as ICalEventStatus,
+    transparency: (entry.kind === 'deadline' || status === 'cancelled'
+      ? 'TRANSPARENT'
+      : 'OPAQUE') as ICalEventTransparency,
+  }
+}
+
+export function feedText(entries: readonly CalendarEntry[], writing: Writing): string {
+  const calendar = ical({
+    prodId,
+    name: translator(writing.lang)('calendar.name'),
+    ttl: 3600,
+    x: [{key: 'X-WR-TIMEZONE', value: 'Asia/Bangkok'}],
+    events: entries.map((entry) => eventOf(entry, writing)),
+  })
+  return `${calendar}\r\n`
+}
+
+/** The addresses of a mail's sender and of its one recipient. */
+export type Invited = {from: string; to: string; lang?: Lang}
+
+/** One entry for a mail, under the same UID as in the feeds. Members answer on the page, so no reply is asked for. */
+export async function entryForMail(
+  {config, clock}: Pick<Parts, 'config' | 'clock'>,
+  entry: CalendarEntry,
+  {from, to, lang = 'th'}: Invited,
+): Promise<{method: 'REQUEST' | 'CANCEL'; content: string}> {
+  const method = entry.status === 'cancelled' ? 'CANCEL' : 'REQUEST'
+  const event = {
+    ...eventOf(entry, {lang, site: config.publicUrl, now: clock.now()}),
+    organizer: {name: translator(lang)('calendar.name'), email: /<(.+)>/.exec(from)?.[1] ?? from},
+    attendees: [{email: to, rsvp: false}],
+  }
+  return {method, content: `${ical({prodId, method: method as ICalCalendarMethod, events: [event]})}\r\n`}
+}

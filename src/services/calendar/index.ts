@@ -1,0 +1,32 @@
+// Each person's meetings, audits and deadlines, for the calendar that he uses anyway.
+
+import type {Slice} from '#core'
+import {later} from '#lib'
+import {changedHands} from '#services/accounts'
+import type {Ctx} from '#web'
+
+export {type CalendarEntry, type Days, plainDeadline} from './entry.ts'
+
+export const entriesBetween = later(async () => (await import('./entries.ts')).entriesBetween)
+export const entryForMail = later(async () => (await import('./ics.ts')).entryForMail)
+
+const sendFeed = later(async () => (await import('./feed.routes.ts')).sendFeed)
+const revokeFeed = later(async () => (await import('./feed.actions.ts')).revokeFeed)
+
+export const calendar: Slice = {
+  name: 'calendar',
+  publicRoutes: (router, parts) => void router.get('/calendar/:token.ics', (ctx) => sendFeed(ctx as Ctx, parts)),
+  pages: {under: ['account'], read: async () => (await import('./feed.routes.ts')).feedRoutes},
+  listeners: [
+    {
+      hears: ['Account'],
+      // the address does not come back when the account is opened again
+      async listen(work, events) {
+        for (const accountId of changedHands(events)) {
+          await revokeFeed(work, accountId)
+          await work.flush()
+        }
+      },
+    },
+  ],
+}

@@ -1,0 +1,123 @@
+// Sends a paper by mail. Whatever its slice offers, nothing with a mark of secrecy leaves here.
+
+import {type Caller, type Parts, translator, type Work} from '#core'
+import {conflict, idPattern, invalid, isMailAddress, notFound, type Problem} from '#lib'
+import {actorOfAccount} from '#services/accounts'
+import {entryForMail} from '#services/calendar'
+import {type Enclosure, fileName, isSecret, wordFile, wordType, write} from '#services/documents'
+import {planJob} from '#services/jobs'
+import {addressesOf, hasMail, mailLink, mostMailBytes, queueMail} from '#services/mail'
+import {insertDispatch, type Way, waysOf} from './dispatch.store.ts'
+import {type Content, followJob, type Of, type Outgoing} from './dispatch.ts'
+import {dispatchingOf, outgoingOf} from './outgoing.ts'
+
+const thai = translator('th')
+const mostTyped = 30
+
+/** @throws Refusal not-found: not issued, or not the caller's to send; conflict: secret, or over */
+export async function paperToSend(parts: Parts, caller: Caller, of: Of, name: string): Promise<Outgoing> {
+  const papers = hasMail(parts) && idPattern.test(of.id) ? await outgoingOf(parts, caller, of) : []
+  const paper = papers.find((each) => each.name === name)
+  if (!paper) throw notFound()
+  if (paper.secret) throw conflict('dispatch.secret')
+  if (paper.over) throw conflict('dispatch.over')
+  return paper
+}
+
+/** What the sender saw: the edition, and how often the paper had been sent. */
+export const standOf = ({name, label, edition}: Outgoing, ways: readonly Way[]): string =>
+  `${label} ${edition} ${ways.filter(({paper}) => paper === name).length}`
+
+type Given = {accounts: string[]; addresses: string | null; stand: string | null}
+type Addressee = {name: string; address: string; accountId: string | null; content: Content}
+
+/** @throws Refusal as `paperToSend`; conflict: changed or sent meanwhile; invalid */
+export async function sendByMail(work: Work, all: Parts, of: Of, name: string, given: Given): Promise<Outgoing> {
+  const parts = {...all, db: work.db}
+  await (await dispatchingOf(parts, of.subject))?.lock?.(work, of.id)
+  const paper = await paperToSend(parts, work.caller, of, name)
+  const stand = standOf(paper, await waysOf(work.db, of))
+  const addressees = await addresseesOf(parts, paper, given)
+  if (given.stand !== null && given.stand !== stand) throw conflict('dispatch.problem.meanwhile')
+  const {label, edition, unitId} = paper
+  const files = new Map<string, Promise<Buffer>>()
+  const fileOf = async ({title, main}: Enclosure) => {
+    const sheet = write(main)
+    const bytes = files.get(sheet) ?? wordFile(main, title)
+    files.set(sheet, bytes)
+    return {name: fileName(title), type: wordType, bytes: await bytes}
+  }
+  for (const {name: recipient, address, accountId, content} of addressees) {
+    const attachments = await Promise.all(content.enclosures.map(fileOf))
+    if (attachments.reduce((sum, {bytes}) => sum + bytes.length, 0) > mostMailBytes)
+      throw conflict('dispatch.problem.large')
+    const from = parts.config.mail?.from.address ?? 'mukda@localhost'
+    const entry = content.entry && (await entryForMail(parts, content.entry, {from, to: address}))
+    const id = await queueMail(work, parts, {
+      to: accountId ? {accountId} : {address},
+      subject: content.subject,
+      text: textOf(parts, content, accountId !== null, work.actor.name),
+      attachments,
+      ...(entry && {calendar: {method: entry.method, text: entry.content}}),
+      once: `dispatch ${of.id} ${name} ${stand}`,
+      about: of,
+      secret: content.discreet ?? false,
+    })
+    if (id === null) throw conflict('dispatch.problem.meanwhile')
+    const by = {senderId: work.actor.accountId ?? '', recordedAt: work.now, recordedByName: work.actor.name}
+    const what = {subject: of.subject, subjectId: of.id, unitId, href: paper.back, paper: name, label, edition}
+    await insertDispatch(work.db, {id, ...what, recipient, accountId, state: 'waiting', ...by})
+  }
+  const after = {mailedPaper: label, edition, mailedTo: addressees.map((each) => each.name)}
+  work.record({type: 'dispatch.mail.queued', subject: of.subject, subjectId: of.id, unitId, after})
+  await planJob(work.db, {kind: followJob, slot: followJob, runAt: new Date(Date.parse(work.now) + 5000).toISOString()})
+  return paper
+}
+
+async function addresseesOf(parts: Parts, paper: Outgoing, {accounts, addresses}: Given): Promise<Addressee[]> {
+  const problems: Problem[] = []
+  const wrong = (field: string, key: string, values = {}) =>
+    problems.push({field, message: {key: `dispatch.problem.${key}`, values}})
+  const offered = new Map((await paper.recipients()).map(({accountId, name}) => [accountId, name]))
+  const ticked = [...new Set(accounts)].filter((id) => offered.has(id))
+  if (accounts.some((id) => !offered.has(id))) wrong('accounts', 'gone')
+  const known = await addressesOf(parts.db, ticked)
+  const found: Addressee[] = []
+  for (const accountId of ticked) {
+    const [name = '', address] = [offered.get(accountId), known.get(accountId)]
+    const actor = await actorOfAccount(parts.db, accountId, parts.clock.today())
+    const content = actor && mailable(await paper.contentFor(await parts.abilityOf(actor, parts.db)))
+    if (content && address) found.push({name, address, accountId, content})
+    else wrong('accounts', address ? 'mayNotRead' : 'noAddress', {name})
+  }
+  const typed = [...new Set((addresses ?? '').split(/[\s,;]+/).filter(Boolean))]
+  const bad = typed.filter((address) => !isMailAddress(address))
+  if (typed.length > mostTyped) wrong('addresses', 'many', {most: mostTyped})
+  else if (bad.length > 0) wrong('addresses', 'address', {typed: bad.map((each) => each.slice(0, 60)).join(', ')})
+  else if (typed.length + accounts.length === 0) wrong('addresses', 'nobody')
+  if (problems.length > 0) throw invalid(problems)
+  const outside = typed.length > 0 ? mailable(await paper.contentFor(null)) : null
+  for (const address of typed.map((each) => each.toLowerCase())) {
+    if (!outside) throw conflict('dispatch.secret')
+    if (!found.some((each) => each.address === address))
+      found.push({name: address, address, accountId: null, content: outside})
+  }
+  return found
+}
+
+/** Without its secret papers; null when nothing is left. */
+function mailable(content: Content | null): Content | null {
+  const enclosures = content?.enclosures.filter((each) => !isSecret(each)) ?? []
+  return content && (enclosures.length > 0 || content.entry) ? {...content, enclosures} : null
+}
+
+const textOf = (parts: Parts, {subject, text, enclosures, href}: Content, signsIn: boolean, sender: string): string =>
+  [
+    subject,
+    text,
+    enclosures.length > 0 && thai('dispatch.text.enclosed', {count: enclosures.length}),
+    signsIn && href && `${thai('dispatch.text.open')}\n${mailLink(parts, href)}`,
+    thai('dispatch.text.sender', {sender}),
+  ]
+    .filter(Boolean)
+    .join('\n\n')

@@ -1,0 +1,94 @@
+import {z} from 'zod'
+import {inWork, type Parts} from '#core'
+import {addressesOf} from '#services/mail'
+import {
+  type Ctx,
+  callerOf,
+  type FieldDefinition,
+  formPage,
+  formRoute,
+  type Given,
+  type Routes,
+  show,
+  wordsFor,
+} from '#web'
+import {optionalText, readForm} from '#web/fields'
+import {paperToSend, sendByMail, standOf} from './dispatch.actions.ts'
+import {isOfEdition, lastWays, wayLine} from './dispatch.page.ts'
+import {stateOf, waysOf} from './dispatch.store.ts'
+import {dispatchAddress} from './dispatch.ts'
+
+const longest = 4000
+
+const dispatchInput = z.object({
+  accounts: z
+    .union([z.string(), z.array(z.string())])
+    .nullish()
+    .transform((given) => [given ?? []].flat().filter(Boolean)),
+  addresses: optionalText(longest),
+  stand: optionalText(400),
+})
+
+const asked = ({params}: Ctx) =>
+  [{subject: String(params.subject), id: String(params.id)}, String(params.paper)] as const
+
+export function dispatchRoutes(router: Routes, parts: Parts): void {
+  formRoute(router, {
+    path: dispatchAddress({subject: ':subject', id: ':id'}, ':paper'),
+    show: (ctx, given) => showForm(ctx, parts, given),
+    async submit(ctx) {
+      const location = await inWork(parts, callerOf(ctx), async (work) => {
+        const {back} = await sendByMail(work, parts, ...asked(ctx), readForm(dispatchInput, ctx.state.body))
+        return back
+      })
+      return {location, said: {key: 'dispatch.said'}}
+    },
+  })
+}
+
+async function showForm(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const [[of, name], t] = [asked(ctx), wordsFor(ctx)]
+  const paper = await paperToSend(parts, ctx.state.caller, of, name)
+  const [recipients, ways] = await Promise.all([paper.recipients(), waysOf(parts.db, of)])
+  const accountIds = recipients.flatMap(({accountId}) => accountId ?? [])
+  const known = await addressesOf(parts.db, accountIds)
+  const options = recipients.flatMap(({accountId, name: label}) =>
+    accountId && known.has(accountId) ? [{value: accountId, label}] : [],
+  )
+  const names = recipients.filter(({accountId}) => !known.has(accountId ?? '')).map((each) => each.name)
+  const reached = lastWays(ways, paper).filter((way) => stateOf(way) !== 'failed')
+  const values = {
+    accounts: options
+      .map(({value}) => value)
+      .filter((id) => !reached.some((way) => way.accountId === id && isOfEdition(way, paper))),
+    addresses: reached.flatMap((way) => (way.accountId || isOfEdition(way, paper) ? [] : way.recipient)).join('\n'),
+  }
+  const fields: FieldDefinition[] = [
+    {name: 'accounts', kind: 'checkboxes', label: 'dispatch.field.accounts', options, optional: true},
+    {
+      name: 'addresses',
+      kind: 'textarea',
+      label: 'dispatch.field.addresses',
+      help: `dispatch.field.${names.length > 0 ? 'without' : 'addressesHelp'}`,
+      values: {names: names.join(', ')},
+      optional: options.length > 0,
+      max: longest,
+      rows: 3,
+    },
+  ]
+  const {label, edition, back, help} = paper
+  const kind = parts.slices.find(({records}) => records?.[of.subject])?.records?.[of.subject]
+  const record = (await kind?.names?.(parts.db, [of.id], ctx.state.lang))?.get(of.id) ?? label
+  const place = {
+    title: t('dispatch.title'),
+    above: [{label: record, href: back}],
+    lead: `${t('dispatch.lead', {label, edition})} ${t(help ?? 'dispatch.help.word')}`,
+    verb: t('dispatch.send'),
+    action: dispatchAddress(of, name),
+    back,
+    hidden: [{name: 'stand', value: standOf(paper, ways)}],
+  }
+  const page = formPage(place, options.length > 0 ? fields : fields.slice(1), given, t, values)
+  const earlier = ways.filter((way) => way.paper === name).map((way) => wayLine(way, t))
+  show(ctx, parts, 'dispatch/form', {...page, ways: earlier.reverse()}, given.status)
+}

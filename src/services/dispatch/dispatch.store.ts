@@ -1,0 +1,74 @@
+import {lockRow, type Parts, type Reader, type Role, type Writer} from '#core'
+import {holders} from '#services/accounts'
+import type {DispatchTable, Of, Recipient} from './dispatch.ts'
+
+const withMail = (db: Reader) =>
+  db
+    .selectFrom('dispatch')
+    .leftJoin('mail', 'mail.id', 'dispatch.id')
+    .selectAll('dispatch')
+    .select(['mail.state as mailState', 'mail.why', 'mail.endedAt'])
+    .orderBy('dispatch.id')
+
+export type Way = Awaited<ReturnType<typeof waysOf>>[number]
+
+export const stateOf = ({state, mailState}: Way): DispatchTable['state'] =>
+  state === 'sent' || mailState === 'sent' ? 'sent' : mailState === 'waiting' ? 'waiting' : 'failed'
+
+/** The oldest first. */
+export const waysOf = (db: Reader, {subject, id}: Of) =>
+  withMail(db).where('subjectId', '=', id).where('subject', '=', subject).execute()
+
+export const insertDispatch = (db: Writer, row: DispatchTable) => db.insertInto('dispatch').values(row).execute()
+
+/** Those of which the trail may have yet to be told something; a mail that failed can be tried again. */
+export const unsettled = (db: Reader) =>
+  withMail(db)
+    .where('dispatch.state', 'in', ['waiting', 'failed'])
+    .where((where) => where('dispatch.state', '=', 'waiting').or('mail.state', 'in', ['waiting', 'sent']))
+    .execute()
+
+/** False when it is gone, or another program was first. */
+export async function settle(db: Writer, {id, state: was}: Way, state: DispatchTable['state']): Promise<boolean> {
+  const row = await lockRow(db, db.selectFrom('dispatch').select('state').where('id', '=', id)).executeTakeFirst()
+  if (row?.state !== was) return false
+  await db.updateTable('dispatch').set({state}).where('id', '=', id).execute()
+  return true
+}
+
+/** What the server has not taken of a sender's mail, unless the paper was sent again: to him, or to another address. */
+export const untaken = (db: Reader, senderId: string, since: string) =>
+  withMail(db)
+    .where('dispatch.state', 'in', ['waiting', 'failed'])
+    .where('senderId', '=', senderId)
+    .where('recordedAt', '>', since)
+    .where(({not, exists, selectFrom}) =>
+      not(
+        exists(
+          selectFrom('dispatch as later')
+            .select('later.id')
+            .whereRef('later.subjectId', '=', 'dispatch.subjectId')
+            .whereRef('later.paper', '=', 'dispatch.paper')
+            .whereRef('later.recordedAt', '>', 'dispatch.recordedAt')
+            .where((same) =>
+              same('later.accountId', '=', same.ref('dispatch.accountId')).or('later.accountId', 'is', null),
+            ),
+        ),
+      ),
+    )
+    .execute()
+
+/** The open accounts that hold one of these roles for a unit today. */
+export async function holdersOver({db, clock, slices}: Parts, roles: Role[], unitId: string): Promise<Recipient[]> {
+  const today = clock.today()
+  const grants = await holders(db, roles, today)
+    .innerJoin('account', 'account.id', 'roleGrant.accountId')
+    .select(['roleGrant.id', 'scopeKind', 'scopeId', 'account.name'])
+    .where('scopeKind', '=', 'unit')
+    .where('closedAt', 'is', null)
+    .orderBy('account.name')
+    .execute()
+  const reach = await slices.find(({scopes}) => scopes?.unit)?.scopes?.unit?.(db, grants, today)
+  const over = grants.filter(({id}) => reach?.get(id)?.includes(unitId))
+  return [...new Map(over.map(({accountId, name}) => [accountId, {accountId, name}])).values()]
+}

@@ -1,0 +1,35 @@
+// Tells the trail, and the record's own lists, what the mail server made of each dispatch.
+
+import {inWork} from '#core'
+import {type JobRunner, planJob} from '#services/jobs'
+import {settle, stateOf, unsettled} from './dispatch.store.ts'
+import {followJob} from './dispatch.ts'
+import {dispatchingOf} from './outgoing.ts'
+
+const [soonestMs, latestMs] = [5000, 15 * 60_000]
+
+export const followDispatches: JobRunner = async (parts, {caller}) => {
+  const ways = await unsettled(parts.db)
+  const ended = ways.filter((way) => stateOf(way) !== 'waiting')
+  const alike = Map.groupBy(ended, (way) => [way.subjectId, way.paper, way.label, way.edition, stateOf(way)].join())
+  for (const some of alike.values())
+    await inWork(parts, caller, async (work) => {
+      const settled = []
+      for (const way of some) if (await settle(work.db, way, stateOf(way))) settled.push(way)
+      const [first] = settled
+      if (!first) return
+      const {subject, subjectId, unitId, paper, label, edition} = first
+      const recipients = settled.map(({recipient}) => recipient)
+      const after = {mailedPaper: label, edition, mailedTo: recipients}
+      work.record({type: `dispatch.mail.${stateOf(first)}`, subject, subjectId, unitId, after})
+      if (stateOf(first) === 'sent')
+        await (await dispatchingOf(parts, subject))?.taken?.(work, {id: subjectId, paper, recipients, on: work.today})
+    })
+  const latest = ways.findLast((way) => stateOf(way) === 'waiting')
+  if (latest) {
+    const now = Date.parse(parts.clock.now())
+    const pause = Math.min(latestMs, Math.max(soonestMs, (now - Date.parse(latest.recordedAt)) / 2))
+    await planJob(parts.db, {kind: followJob, slot: followJob, runAt: new Date(now + pause).toISOString()})
+  }
+  return {}
+}

@@ -1,0 +1,23 @@
+// Papers by mail: one form, one outbox and one record of the way, for the papers of every department.
+
+import type {Slice} from '#core'
+import {later} from '#lib'
+import {hasMail} from '#services/mail'
+import {followJob} from './dispatch.ts'
+
+export {holdersOver} from './dispatch.store.ts'
+export type {Content, Dispatching, Outgoing} from './dispatch.ts'
+export {forgetDispatches, stopDispatches} from './forget.store.ts'
+
+const page = () => import('./dispatch.page.ts')
+
+export const dispatch: Slice = {
+  name: 'dispatch',
+  pages: {under: ['dispatch'], read: async () => (await import('./dispatch.routes.ts')).dispatchRoutes},
+  panels: async (parts, caller, of, lang) =>
+    hasMail(parts) && parts.slices.some(({dispatches}) => dispatches?.[of.subject])
+      ? (await page()).dispatchPanels(parts, caller, of, lang)
+      : [],
+  tasks: async (parts, caller) => (hasMail(parts) ? (await page()).dispatchTasks(parts, caller) : []),
+  jobs: {[followJob]: later(async () => (await import('./follow.ts')).followDispatches)},
+}

@@ -1,0 +1,95 @@
+// A record about one person is deleted whole. All that stays says that there was one, and of which year.
+
+import {
+  type Ability,
+  anyTable,
+  lockRow,
+  type Reader,
+  type RowOf,
+  type Subject,
+  type Table,
+  visible,
+  type Work,
+} from '#core'
+import {codeOf} from '#lib'
+import type {Day} from '#thai'
+import {type Disposable, wordsIn} from './disposable.ts'
+
+declare module '#core' {
+  interface Database {
+    deletedRecord: Counted & {id: string; subject: string; destroyedOn: Day}
+  }
+}
+
+/** The province, and the year whose figures counted it, if any did. */
+type Counted = {unitId: string; fiscalYear: number | null}
+
+type Kind<Row> = {
+  subject: Subject
+  /** Null while it has not ended, or something depends on it. */
+  endedOn(row: Row, db: Reader): Day | null | Promise<Day | null>
+  /** Where a name may stand beside the row's own words. */
+  words?(row: Row, db: Reader): Promise<string[]>
+  /** Wipes it, and deletes what belongs to it. */
+  clear(work: Work, row: Row): Promise<Counted>
+}
+
+export function deletedWhole<T extends Table>(table: T, {subject, ...kind}: Kind<RowOf<T>>): Disposable {
+  const all = (db: Reader) =>
+    anyTable(db)
+      .selectFrom(table as 'any')
+      .selectAll()
+  const seen = (db: Reader, ability: Ability) => all(db).where(visible(ability, 'read', subject, table))
+  const rowsOf = async (query: ReturnType<typeof all>) => (await query.execute()) as unknown as RowOf<T>[]
+  const lock = async ({db}: Work, id: string) => (await rowsOf(lockRow(db, all(db).where('id', '=', id))))[0]
+  return {
+    subject,
+    async ended(db, ability, until, id) {
+      const found = []
+      for (const row of await rowsOf(id === undefined ? seen(db, ability) : seen(db, ability).where('id', '=', id))) {
+        const endedOn = await kind.endedOn(row, db)
+        if (endedOn && endedOn <= until) found.push({id: row.id, reference: codeOf(row.id), endedOn})
+      }
+      return found.sort((one, other) => one.endedOn.localeCompare(other.endedOn) || one.id.localeCompare(other.id))
+    },
+    numbered: async (db, ability, code) =>
+      (await rowsOf(seen(db, ability))).find(({id}) => codeOf(id) === code.toUpperCase())?.id,
+    async contents({db}, ids) {
+      const found = []
+      for (const row of await rowsOf(all(db).where('id', 'in', ids)))
+        found.push({id: row.id, ids: [row.id], words: [...wordsIn(row), ...((await kind.words?.(row, db)) ?? [])]})
+      return found
+    },
+    lock,
+    async destroy(work, id) {
+      const row = await lock(work, id)
+      if (!row) throw new Error(`${subject} ${id} is not there`)
+      const left = {...(await kind.clear(work, row)), id, subject, destroyedOn: work.today}
+      await anyTable(work.db)
+        .deleteFrom(table as 'any')
+        .where('id', '=', id)
+        .execute()
+      await work.db.insertInto('deletedRecord').values(left).execute()
+    },
+  }
+}
+
+const deleted = (db: Reader, subject: string) => db.selectFrom('deletedRecord').where('subject', '=', subject)
+
+export const deletedById = (db: Reader, subject: string, id: string) =>
+  deleted(db, subject).selectAll().where('id', '=', id).executeTakeFirst()
+
+export async function firstYearDeleted(db: Reader, subject: string): Promise<number | undefined> {
+  const counted = deleted(db, subject).select('fiscalYear').where('fiscalYear', 'is not', null)
+  return (await counted.orderBy('fiscalYear').limit(1).executeTakeFirst())?.fiscalYear ?? undefined
+}
+
+/** How many the figures of a year lack. */
+export async function deletedOfYear(db: Reader, subject: string, unitId: string, fiscalYear: number): Promise<number> {
+  const {count} = await deleted(db, subject)
+    .select(({fn}) => fn.countAll().as('count'))
+    .where('fiscalYear', '=', fiscalYear)
+    .where('unitId', '=', unitId)
+    .executeTakeFirstOrThrow()
+  return Number(count)
+}

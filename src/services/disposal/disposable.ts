@@ -1,0 +1,36 @@
+// What a slice says of a kind of record, so that it can be put on a disposal list and destroyed.
+import type {Ability, Reader, Subject, Work} from '#core'
+import type {Keys} from '#lib'
+import type {Day} from '#thai'
+
+/** `reference` is its number in a register and stays on the list for good, so it names nobody. */
+export type Ended = {id: string; reference: string; endedOn: Day}
+
+/** `ids`: its own, and those of the records that would go with it. `words`: all its text in which a name may stand. */
+export type Content = {id: string; ids: string[]; words: (string | null)[]}
+
+/** What people wrote, without the name of the officer who typed it. */
+export const wordsIn = (row: object): string[] =>
+  Object.entries(row).flatMap(([name, is]) => (typeof is === 'string' && name !== 'recordedByName' ? is : []))
+
+export type Disposable = {
+  subject: Subject
+  /** What this reader may read of those that ended by a day and are still there, the oldest first; or only one. */
+  ended(db: Reader, ability: Ability, until: Day, id: string | undefined, today: Day): Promise<Ended[]>
+  /** The id of the record with this number, ended or not, if the reader may read it and it is still there. */
+  numbered(db: Reader, ability: Ability, reference: string, today: Day): Promise<string | undefined>
+  contents(parts: {db: Reader; keys: Keys}, ids: string[]): Promise<Content[]>
+  /** Records of another kind that go with these, by the id of each of these. Their holds and period keep both. */
+  takes?: {kind: string; of(db: Reader, ids: string[]): Promise<Map<string, string[]>>}
+  /** Locks the record, so that nobody opens it again before it is destroyed. */
+  lock(work: Work, id: string): Promise<unknown>
+  /** Deletes or empties its rows, and calls `wipe` for what the platform keeps of them. */
+  destroy(work: Work, id: string): Promise<void>
+}
+
+declare module '#core' {
+  interface Slice {
+    /** Records that it can destroy, by their kind in `rules/parameters/retention.json`. */
+    disposes?: Record<string, () => Promise<Disposable>>
+  }
+}

@@ -1,0 +1,78 @@
+// What the platform keeps of a record goes when the record is destroyed.
+
+import {inBatches, type Work} from '#core'
+import {idsOf} from '#lib'
+import {forgetDispatches} from '#services/dispatch'
+import {deleteFiles} from '#services/files'
+
+type Records = Readonly<Record<string, readonly string[]>>
+
+/**
+ * Deletes the papers for decision, issued papers, files and payloads of records, given as ids by subject. Their events
+ * stay with their hashes, and each record that had any gets a last one. `kept`: the records whose issued papers stay.
+ */
+export async function wipe(work: Work, records: Records, kept: readonly string[] = []): Promise<void> {
+  await work.flush()
+  for (const [subject, ids] of Object.entries(records))
+    await inBatches([...ids], async (some) => {
+      const decisions = await wipeDecisions(work, subject, some)
+      if (decisions.length > 0) await wipeSome(work, 'Decision', decisions, kept)
+      await wipeSome(work, subject, some, kept)
+    })
+}
+
+async function wipeDecisions({db}: Work, subject: string, ids: string[]): Promise<string[]> {
+  const rows = await db
+    .selectFrom('decision')
+    .select('id')
+    .where('subject', '=', subject)
+    .where('subjectId', 'in', ids)
+    .execute()
+  for (const {id} of rows) {
+    await db.deleteFrom('decisionReading').where('decisionId', '=', id).execute()
+    await db.deleteFrom('decisionStep').where('decisionId', '=', id).execute()
+    await db.deleteFrom('decision').where('id', '=', id).execute()
+  }
+  return rows.map(({id}) => id)
+}
+
+async function wipeSome(work: Work, subject: string, ids: string[], kept: readonly string[]): Promise<void> {
+  const {db} = work
+  const of = <T extends 'file' | 'event'>(table: T) =>
+    db
+      .selectFrom(table as 'event')
+      .where('subject', '=', subject)
+      .where('subjectId', 'in', ids)
+  const files = idsOf(await of('file').select('id').execute())
+  const issued = await db.selectFrom('issuedPaper').select(['id', 'subjectId']).where('subjectId', 'in', ids).execute()
+  const papers = idsOf(issued.filter(({subjectId}) => !kept.includes(subjectId)))
+  const events = await of('event')
+    .leftJoin('eventPayload', 'eventPayload.eventId', 'event.id')
+    .select(['subjectId', 'unitId', 'eventPayload.eventId'])
+    .execute()
+  const payloads = events.flatMap(({eventId}) => eventId ?? [])
+
+  for (const subjectId of papers) work.record({type: 'trail.paper.disposed', subject: 'IssuedPaper', subjectId})
+  for (const subjectId of payloads) work.record({type: 'trail.payload.disposed', subject: 'Event', subjectId})
+  for (const [subjectId, its] of Map.groupBy(events, (event) => event.subjectId))
+    work.record({
+      type: 'trail.record.destroyed',
+      subject,
+      subjectId,
+      unitId: its.find((it) => it.unitId)?.unitId ?? null,
+    })
+  // the database lets a paper go only when its event is there
+  await work.flush()
+
+  await forgetDispatches(db, subject, ids)
+  await inBatches(files, (some) => deleteFiles(db, some))
+  await inBatches(papers, (some) => db.deleteFrom('issuedPaper').where('id', 'in', some).execute())
+  await inBatches(payloads, (some) => db.deleteFrom('eventPayload').where('eventId', 'in', some).execute())
+}
+
+/** For a row that has no history of its own: deletes the payloads of these events of another's. */
+export async function wipePayloads(work: Work, ids: string[]): Promise<void> {
+  for (const subjectId of ids) work.record({type: 'trail.payload.disposed', subject: 'Event', subjectId})
+  await work.flush()
+  await inBatches(ids, (some) => work.db.deleteFrom('eventPayload').where('eventId', 'in', some).execute())
+}

@@ -1,0 +1,39 @@
+// Papers as files that leave the program.
+import type {Parts, Reader} from '#core'
+import {hasClass, type PaperElement, type PaperNode} from './elements.ts'
+import {editionOf, editionsOf} from './issued.store.ts'
+import {readSheet, written} from './sheet-html.ts'
+import {noFrame, type PaperPage} from './show-document.ts'
+import {type Fill, filled, readBy} from './withheld.ts'
+
+export type Enclosure = {title: string; main: PaperElement}
+
+const isMarked = (node: PaperNode): boolean =>
+  typeof node !== 'string' && (hasClass(node, 'secrecy') || node.children.some(isMarked))
+
+/** Whether it bears a mark of secrecy. */
+export const isSecret = ({main}: Enclosure): boolean => isMarked(main)
+
+/** The number of the edition that went out last; 0 while none has. */
+export const lastEdition = async (db: Reader, kind: string, id: string): Promise<number> =>
+  (await editionsOf(db, kind, id)).at(-1)?.edition ?? 0
+
+type Reading = {may?: (what: string) => boolean; fill?: Fill}
+
+/** The last edition of an issued paper. Of what it withholds it holds only what is allowed or filled in here. */
+export async function issuedEnclosure(
+  db: Reader,
+  kind: string,
+  id: string,
+  {may = () => false, fill = {}}: Reading = {},
+): Promise<Enclosure> {
+  const {model, sheet} = await editionOf(db, kind, id, await lastEdition(db, kind, id))
+  const {title} = JSON.parse(model) as PaperPage
+  return {title: readBy(filled(title, fill), may), main: readSheet(readBy(filled(sheet, fill, written), may))}
+}
+
+/** For a paper that its record keeps itself. */
+export const drawnEnclosure = ({render}: Pick<Parts, 'render'>, view: string, model: PaperPage): Enclosure => ({
+  title: model.title,
+  main: readSheet(render(view, {...model, ...noFrame}, 'th')),
+})

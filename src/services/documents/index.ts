@@ -1,0 +1,23 @@
+// Official papers: from one template and one view model, a print page and a Word file; kept as they were once they went
+// out.
+
+import type {Slice} from '#core'
+import {later} from '#lib'
+
+export {lengthOf} from './column-widths.ts'
+export {drawnEnclosure, type Enclosure, isSecret, issuedEnclosure, lastEdition} from './enclosure.ts'
+export {unkeptIn} from './issued.store.ts'
+export {type Drawn, keepIssued, type Named, type PaperForm, showIssued} from './issued.ts'
+export {qrPicture} from './qr.ts'
+export {readSheet, write} from './sheet-html.ts'
+export {fileName, type Note, noFrame, type PaperPage, showDocument, wordType} from './show-document.ts'
+export {filledIn, withheld} from './withheld.ts'
+
+export const wordFile = later(async () => (await import('./word/word.ts')).wordFile)
+
+export const documents: Slice = {
+  name: 'documents',
+  jobs: {
+    'documents.keep-earlier': async (parts, run) => (await import('./keep-earlier.ts')).keepEarlier(parts, run),
+  },
+}

@@ -1,0 +1,55 @@
+import type {Reader, Writer} from '#core'
+import type {Day} from '#thai'
+import type {IssuedPaperTable} from './tables.ts'
+
+export type Sent = {id: string; on: Day}
+
+/**
+ * Finds the papers of a kind that went out but were not kept, in order of id: rows of `table` with a day in `column`.
+ * @param only further columns with their values
+ * @param key the column that names the record
+ */
+export const unkeptIn =
+  (
+    kind: string,
+    table: string,
+    column: string,
+    only: Readonly<Record<string, string | readonly string[]>> = {},
+    key = 'id',
+  ) =>
+  (db: Reader, after: string, most: number): Promise<Sent[]> => {
+    let query = db
+      .selectFrom(table as 'meeting')
+      .select([`${key} as id` as 'id', `${column} as on` as 'heldOn as on'])
+      .where(column as 'heldOn', 'is not', null)
+      .where(key as 'id', '>', after)
+      .where(key as 'id', 'not in', db.selectFrom('issuedPaper').select('subjectId').where('kind', '=', kind))
+    for (const [name, value] of Object.entries(only)) query = query.where(name as 'place', 'in', [value].flat())
+    return query
+      .orderBy(key as 'id')
+      .limit(most)
+      .execute()
+  }
+
+export const insertIssued = (db: Writer, row: IssuedPaperTable) => db.insertInto('issuedPaper').values(row).execute()
+
+export type Edition = Pick<IssuedPaperTable, 'edition' | 'issuedOn' | 'reason' | 'hash'>
+
+/** All editions of a paper that went out, the first one first, without their text. */
+export const editionsOf = (db: Reader, kind: string, subjectId: string): Promise<Edition[]> =>
+  db
+    .selectFrom('issuedPaper')
+    .select(['edition', 'issuedOn', 'reason', 'hash'])
+    .where('subjectId', '=', subjectId)
+    .where('kind', '=', kind)
+    .orderBy('edition')
+    .execute()
+
+export const editionOf = (db: Reader, kind: string, subjectId: string, edition: number): Promise<IssuedPaperTable> =>
+  db
+    .selectFrom('issuedPaper')
+    .selectAll()
+    .where('subjectId', '=', subjectId)
+    .where('kind', '=', kind)
+    .where('edition', '=', edition)
+    .executeTakeFirstOrThrow()

@@ -1,0 +1,137 @@
+// A paper that went out stays as it was: what changes afterwards is told beside it.
+import {hash} from 'node:crypto'
+import type {Parts, Reader, Translate, Work} from '#core'
+import {newId, notFound} from '#lib'
+import type {Day} from '#thai'
+import {type Ctx, queryOf, show, wantsJson, wordsFor} from '#web'
+import {type Edition, editionOf, editionsOf, insertIssued, type Sent} from './issued.store.ts'
+import {readSheet, write, written} from './sheet-html.ts'
+import {addressWith, type Note, noFrame, type PaperPage, sendPaper, showDocument} from './show-document.ts'
+import type {IssuedPaperTable} from './tables.ts'
+import {type Fill, filled, filledIn, modelReadBy, readBy} from './withheld.ts'
+
+/** Somebody or some unit that a paper names; `kind` is its subject's name in abilities. */
+export type Named = {kind: string; id: string; name: string}
+
+export type Drawn<Model extends PaperPage = PaperPage> = {model: Model; named: Named[]}
+
+/** A kind of paper that goes out. */
+export type PaperForm = {
+  /** Its name among the kept papers. */
+  name: string
+  view: string
+  /**
+   * Draws it from the record as it is now; null if there is none. What only some may read is `withheld`.
+   * @param on with the names of this day, for a paper that went out then and was not kept
+   */
+  draw(parts: Parts, db: Reader, subjectId: string, on?: Day): Promise<Drawn | null>
+  /** Those that went out but were not kept, in order of id after `after`. */
+  unkept(db: Reader, after: string, most: number): Promise<Sent[]>
+}
+
+type Issued = {on: Day; reason?: string | null; afterwards?: boolean}
+
+/**
+ * Keeps a paper as it goes out, within the work that sends it. If it was kept before and says something else now, it is
+ * the next edition.
+ */
+export async function keepIssued(work: Work, parts: Parts, form: PaperForm, subjectId: string, issued: Issued) {
+  const drawn = await form.draw(parts, work.db, subjectId, issued.afterwards ? issued.on : undefined)
+  if (!drawn) throw notFound()
+  const sheet = write(readSheet(parts.render(form.view, {...drawn.model, ...noFrame}, 'th')))
+  const digest = hash('sha256', sheet)
+  const last = (await editionsOf(work.db, form.name, subjectId)).at(-1)
+  if (last?.hash === digest) return
+  await insertIssued(work.db, {
+    id: newId(),
+    kind: form.name,
+    subjectId,
+    edition: (last?.edition ?? 0) + 1,
+    issuedOn: issued.on,
+    reason: issued.reason ?? null,
+    afterwards: issued.afterwards ? 1 : 0,
+    model: JSON.stringify(drawn.model),
+    sheet,
+    hash: digest,
+    named: JSON.stringify(drawn.named),
+    recordedAt: work.now,
+    recordedByName: work.actor.name,
+  })
+}
+
+type Asked = {
+  /** What is withheld from readers who may not read it. */
+  may?: (what: string) => boolean
+  fill?: Fill
+  /** The record is being changed for a further edition, which is shown unless an earlier one is asked for. */
+  drafting?: boolean
+  /** Said beside it, also as a draft: above all what happened since to what it is about. */
+  since?: Note[]
+  /** Where this reader came from, if not from the page of its record. */
+  back?: string
+}
+
+/**
+ * Answers the address of a print page with the paper as it went out (`?edition=` for one that was corrected since), or
+ * with a draft of it while it has not.
+ */
+export async function showIssued(
+  ctx: Ctx,
+  parts: Parts,
+  form: PaperForm,
+  subjectId: string,
+  {may = () => true, fill = {}, drafting = false, since = [], back}: Asked = {},
+): Promise<void> {
+  const editions = await editionsOf(parts.db, form.name, subjectId)
+  const shown = (model: PaperPage) => modelReadBy(filledIn({...model, ...(back && {back})}, fill), may)
+  const asked = Number(queryOf(ctx).edition)
+  const edition = editions.find((each) => each.edition === asked) ?? (drafting ? undefined : editions.at(-1))
+  if (!edition) {
+    const drawn = await form.draw(parts, parts.db, subjectId)
+    if (!drawn) throw notFound()
+    return showDocument(ctx, parts, form.view, shown(drawn.model), since)
+  }
+  const row = await editionOf(parts.db, form.name, subjectId, edition.edition)
+  const model = shown(JSON.parse(row.model))
+  if (queryOf(ctx).as !== 'word' && wantsJson(ctx)) return show(ctx, parts, form.view, model)
+  const t = wordsFor(ctx)
+  const notes = [...since, ...(await changedSince(parts, row, t)), ...editionNotes(ctx, row, editions, t)]
+  await sendPaper(ctx, parts, 'issued', model, {notes, main: readSheet(readBy(filled(row.sheet, fill, written), may))})
+}
+
+/** Who is called otherwise by now. */
+async function changedSince(parts: Parts, {named}: IssuedPaperTable, t: Translate): Promise<Note[]> {
+  const notes: Note[] = []
+  for (const [kind, those] of Map.groupBy(JSON.parse(named) as Named[], (each) => each.kind)) {
+    const record = parts.slices.map(({records}) => records?.[kind]).find((each) => each !== undefined)
+    const ids = those.map(({id}) => id)
+    const names = await (record?.letterheads?.(parts.db, ids) ?? record?.names?.(parts.db, ids, 'th'))
+    const renamed = those.filter(({id, name}) => names?.get(id) && names.get(id) !== name)
+    if (renamed.length === 0) continue
+    const since = await record?.namedSince?.(parts.db, ids, parts.clock.today())
+    for (const {id, name} of renamed) {
+      const [now, day] = [names?.get(id) ?? '', since?.get(id)]
+      notes.push({text: day ? t('print.renamedOn', {name, now, day}) : t('print.renamed', {name, now}), href: null})
+    }
+  }
+  return notes
+}
+
+function editionNotes(ctx: Ctx, row: IssuedPaperTable, editions: readonly Edition[], t: Translate): Note[] {
+  const others = editions.filter(({edition}) => edition !== row.edition)
+  return [
+    ...(row.afterwards === 1 ? [{text: t('print.afterwards'), href: null}] : []),
+    ...(row.reason === null ? [] : [{text: t('print.corrected', {reason: row.reason}), href: null}]),
+    ...others.map(({edition, issuedOn: day}) => ({
+      text: t(edition > row.edition ? 'print.laterEdition' : 'print.earlierEdition', {edition, day}),
+      href: addressWith(ctx, {edition: String(edition)}),
+    })),
+  ]
+}
+
+declare module '#core' {
+  interface Slice {
+    /** Documents that go out and are archived as they were. */
+    sends?(): Promise<PaperForm[]>
+  }
+}

@@ -1,0 +1,93 @@
+// Shows a paper as a print page or as a Word file, in either kind of digits, from one template and one view model.
+
+import type {Parts} from '#core'
+import {type Ctx, layoutModel, type Page, queryOf, show, wantsJson, wordsFor} from '#web'
+import {withThaiDigits} from './digits.ts'
+import type {PaperElement} from './elements.ts'
+import {withLabels} from './labels.ts'
+import {readSheet, withSheet} from './sheet-html.ts'
+
+export const wordType = 'application/vnd.openxmlformats-officedocument.wordprocessingml.document'
+
+/** A page in `layouts/sheet`. `back` is the page its reader came from; the title also names the file. */
+export type PaperPage = Page & {back: string}
+
+/**
+ * Answers the address of a print page: with the page itself, with a Word file (`?as=word`), either of them in Thai
+ * digits (`?digits=thai`), or with the model as JSON. It is one address, so whoever may open the page may have the
+ * file.
+ */
+export async function showDocument<Model extends PaperPage>(
+  ctx: Ctx,
+  parts: Parts,
+  view: string,
+  model: Model,
+  notes: Note[] = [],
+) {
+  if (queryOf(ctx).as !== 'word' && wantsJson(ctx)) return show(ctx, parts, view, model)
+  await sendPaper(ctx, parts, view, model, {notes})
+}
+
+/** Said beside a paper, never within it. */
+export type Note = {text: string; href: string | null}
+
+/** `kept`: the sheet to show in place of the view's own. */
+export async function sendPaper(
+  ctx: Ctx,
+  parts: Parts,
+  view: string,
+  model: PaperPage,
+  kept: {main?: PaperElement; notes: Note[]} = {notes: []},
+): Promise<void> {
+  const {as, digits} = queryOf(ctx)
+  const thai = digits === 'thai'
+  const filled = {...model, layout: layoutModel(ctx, parts), sheet: {...toolsOf(ctx, thai), notes: kept.notes}}
+  const page = parts.render(view, filled, ctx.state.lang)
+  // a paper is Thai, also where the tools around it are not
+  const isThai = ctx.state.lang === 'th'
+  const drawn = () => kept.main ?? readSheet(isThai ? page : parts.render(view, filled, 'th'))
+  if (as !== 'word') {
+    ctx.type = 'html'
+    const isRedrawn = thai || kept.main || !isThai || page.includes('<thead>')
+    ctx.body = isRedrawn ? withSheet(page, withLabels(thai ? withThaiDigits(drawn()) : drawn())) : page
+    return
+  }
+  const {wordFile} = await import('./word/word.ts')
+  const file = await wordFile(thai ? withThaiDigits(drawn()) : drawn(), model.title)
+  ctx.attachment(fileName(model.title), {fallback: 'paper.docx'})
+  ctx.type = wordType
+  ctx.body = file
+}
+
+/** What stands around a sheet, for a sheet that is drawn to be kept. */
+export const noFrame = {
+  layout: {lang: 'th', product: '', saved: false, formPage: null},
+  sheet: {word: '', digits: {label: '', href: ''}, notes: []},
+}
+
+/** Links to the Word file and to the same paper in the other digits. */
+function toolsOf(ctx: Ctx, thai: boolean) {
+  const t = wordsFor(ctx)
+  const other = thai ? 'arabic' : 'thai'
+  return {
+    digits: {label: t(`print.digits.${other}`), href: addressWith(ctx, {digits: thai ? null : 'thai'})},
+    word: addressWith(ctx, {as: 'word'}),
+  }
+}
+
+export function addressWith({path, querystring}: Ctx, changes: Record<string, string | null>): string {
+  const query = new URLSearchParams(querystring)
+  for (const [name, value] of Object.entries(changes))
+    if (value === null) query.delete(name)
+    else query.set(name, value)
+  return query.size > 0 ? `${path}?${query}` : path
+}
+
+const mostLetters = 100
+
+/** A file name without characters that file systems refuse. */
+export const fileName = (title: string): string =>
+  `${title
+    .replace(/[\\/:*?"<>|\p{Cc}]+/gu, '-')
+    .slice(0, mostLetters)
+    .trim()}.docx`

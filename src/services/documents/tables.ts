@@ -1,0 +1,29 @@
+import type {Day} from '#thai'
+
+declare module '#core' {
+  interface Database {
+    issuedPaper: IssuedPaperTable
+  }
+}
+
+/** A paper as it went out. A corrected one is a further `edition`, with its reason. */
+export type IssuedPaperTable = {
+  id: string
+  /** The name of its `PaperForm`. */
+  kind: string
+  subjectId: string
+  edition: number
+  issuedOn: Day
+  reason: string | null
+  /** 1: it went out before the program kept papers, and was drawn from the records of its day. */
+  afterwards: number
+  /** The view model, as programs read it. */
+  model: string
+  /** The elements of the sheet, from which the page and the Word file are made, and the hash of this text. */
+  sheet: string
+  hash: string
+  /** `Named[]` */
+  named: string
+  recordedAt: string
+  recordedByName: string
+}

@@ -1,0 +1,28 @@
+// Passages of a kept paper that not every reader of it may read, such as what somebody earns.
+import {translator} from '#core'
+
+/** Characters that nobody can type into a form, around the name of what may be read and the passage. */
+const [begin, of, end] = ['\u0001', '\u0002', '\u0003']
+const passage = new RegExp(`${begin}([^${of}]*)${of}([^${end}]*)${end}`, 'g')
+
+export const withheld = (what: string, text: string): string => `${begin}${what}${of}${text}${end}`
+
+/** The text with those passages that this reader may read. */
+export const readBy = (text: string, may: (what: string) => boolean): string =>
+  text.replace(passage, (_, what: string, words: string) => (may(what) ? words : translator('th')('print.withheld')))
+
+const inAllTexts = <Model extends object>(model: Model, change: (text: string) => string): Model =>
+  JSON.parse(JSON.stringify(model), (_, value) => (typeof value === 'string' ? change(value) : value))
+
+/** The same for all texts in a view model. */
+export const modelReadBy = <Model extends object>(model: Model, may: (what: string) => boolean): Model =>
+  inAllTexts(model, (text) => readBy(text, may))
+
+/** Words that are never kept with a paper, such as a sealed name, by the name of the passage that stands for them. */
+export type Fill = Readonly<Record<string, string>>
+
+export const filled = (text: string, fill: Fill, write = (words: string) => words): string =>
+  text.replace(passage, (whole, what: string) => (fill[what] === undefined ? whole : write(fill[what])))
+
+export const filledIn = <Model extends object>(model: Model, fill: Fill): Model =>
+  inAllTexts(model, (text) => filled(text, fill))

@@ -1,0 +1,205 @@
+// Turns the parts of a paper into Word's paragraphs and tables.
+import {AlignmentType, BorderStyle, HeadingLevel, type IParagraphOptions, LineRuleType, TabStopType} from 'docx'
+import {lengthOf} from '../column-widths.ts'
+import {elementsIn, hasClass, type PaperElement, textOf} from '../elements.ts'
+import {cm, firstLine, garuda, size as sizes} from '../page-setup.ts'
+import {type Block, clinging, narrowGap} from './word-flow.ts'
+import {apart, linesOf, type Manner} from './word-runs.ts'
+import {besideEachOther, letterOf, tableOf} from './word-table.ts'
+
+/** The place of a block: its width, and how its text is set. */
+export type Place = {width: number; manner: Manner; format?: IParagraphOptions}
+
+const gap = 120
+const dotted = {style: BorderStyle.DOTTED, size: 4, space: 1}
+const together = {keepLines: true, keepNext: true}
+
+const line = (paragraph: IParagraphOptions): Block => ({paragraph})
+
+/** @throws Error at an element that cannot stand there */
+export const blocksOf = (nodes: readonly PaperElement[], place: Place): Block[] =>
+  nodes.flatMap((node, at) => (isClosing(node, nodes[at + 1]) ? clinging(blockOf(node, place)) : blockOf(node, place)))
+
+/** Signatures, and what stands under them. `sheet.css` names the same for the browser. */
+const isClosing = (node: PaperElement, next: PaperElement | undefined): boolean =>
+  ['sign-line', 'sign-lines', 'sign-foot', 'slip-reference'].some((name) => hasClass(node, name)) ||
+  (hasClass(node, 'sign-sample') && (!next || hasClass(next, 'page-break')))
+
+function blockOf(node: PaperElement, place: Place): Block[] {
+  const inner = (more: Partial<Place> = {}) => blocksOf(elementsIn(node), {...place, ...more})
+  switch (node.tag) {
+    // for screen readers; a paper has a head of its own
+    case 'h1':
+      return []
+    case 'header':
+      return inner({format: hasClass(node, 'sheet-head') ? {alignment: AlignmentType.CENTER} : {}})
+    case 'article':
+      return inner()
+    case 'section':
+      return hasClass(node, 'slip') ? [rule(), ...inner()] : inner()
+    case 'div':
+      return divisionOf(node, place)
+    case 'h2':
+      return headingOf(node, hasClass(node, 'slip-name'))
+    case 'h3':
+      return paragraphs(node, {size: sizes.text, bold: true}, {heading: HeadingLevel.HEADING_3, ...together})
+    case 'p':
+      return paragraphOf(node, place)
+    case 'ul':
+    case 'ol':
+      return listOf(node)
+    case 'dl':
+      return factsOf(node, place)
+    case 'table':
+      return tableOf(node, place.width, blocksOf)
+    default:
+      throw new Error(`A paper cannot hold <${node.tag}> there`)
+  }
+}
+
+function divisionOf(node: PaperElement, place: Place): Block[] {
+  const [name] = node.classes
+  const inner = (more: Partial<Place> = {}) => blocksOf(elementsIn(node), {...place, ...more})
+  if (name === 'page-break') return [line({pageBreakBefore: true, spacing: {after: 0}})]
+  if (name === 'garuda-room') return [line({spacing: {line: garuda, lineRule: LineRuleType.EXACT}})]
+  if (name === 'sign-line') return signature(node, place)
+  if (name === 'sign-lines') return besideEachOther(elementsIn(node), 2, place.width, signatureInCell)
+  if (name === 'slip-reference')
+    return [line({...narrowGap, ...together}), ...besideEachOther(elementsIn(node), 2, place.width, inCell, [cm(3.4)])]
+  return inner()
+}
+
+const inCell = (node: PaperElement, width: number): Block[] =>
+  node.tag === 'img'
+    ? paragraphs({...node, children: [node]}, {size: sizes.text}, {})
+    : blocksOf([node], {width, manner: {size: sizes.table}})
+
+const signatureInCell = (node: PaperElement, width: number) => signature(node, {width, manner: {size: sizes.text}}, 0)
+
+/** A signature, centred in the right half of the page. A page break never splits it. */
+function signature(node: PaperElement, {width}: Place, left = Math.round(width * 0.44)): Block[] {
+  const lines = elementsIn(node)
+  return lines.flatMap((each, at) =>
+    paragraphs(
+      each,
+      {size: sizes.text, white: 'all'},
+      {
+        alignment: AlignmentType.CENTER,
+        indent: {left},
+        keepLines: true,
+        keepNext: at < lines.length - 1,
+        spacing: {before: at === 0 ? 480 : 0, after: hasClass(each, 'sign-off') ? 900 : 0},
+      },
+    ),
+  )
+}
+
+/** A line across the page. */
+const rule = () => line({border: {bottom: {style: BorderStyle.SINGLE, size: 8, space: 1}}, keepNext: true})
+
+function headingOf(node: PaperElement, isName: boolean): Block[] {
+  const format: IParagraphOptions = isName
+    ? {
+        heading: HeadingLevel.HEADING_1,
+        alignment: AlignmentType.CENTER,
+        spacing: {before: gap, after: gap},
+      }
+    : {heading: HeadingLevel.HEADING_2, spacing: {before: gap * 2}}
+  return paragraphs(node, {size: isName ? sizes.title : sizes.text, bold: true}, {...format, ...together})
+}
+
+function paragraphOf(node: PaperElement, {width, manner, format = {}}: Place): Block[] {
+  const [name] = node.classes
+  switch (name) {
+    case undefined:
+    case 'quiet':
+    case 'sign-off':
+    case 'slip-how':
+      return paragraphs(node, manner, {...format, spacing: {after: format.alignment ? 0 : gap / 2}})
+    case 'sign-foot':
+      return paragraphs(node, {...manner, size: sizes.table}, {keepLines: true})
+    case 'slip-choices':
+      return paragraphs(node, manner, {...together, spacing: {after: gap / 2}})
+    case 'paper-text':
+      return bodyText(node, manner)
+    case 'memo-name':
+      return paragraphs(
+        node,
+        {...manner, size: format.alignment ? sizes.title : sizes.name, bold: true},
+        {heading: HeadingLevel.TITLE, alignment: AlignmentType.CENTER, spacing: {after: gap}},
+      )
+    case 'memo-line':
+    case 'letter-line': {
+      const middle = Math.round(width / 2)
+      const stops = name === 'letter-line' ? letterStops(node, middle) : memoStops(middle)
+      return [line({children: apart(node.children, manner), ...stops, spacing: {after: gap / 2}})]
+    }
+    case 'letter-date':
+    case 'sign-sample':
+      return paragraphs(node, manner, {alignment: AlignmentType.CENTER, spacing: {after: gap}})
+    case 'form-name':
+      return paragraphs(node, manner, {alignment: AlignmentType.RIGHT})
+    case 'slip-blank':
+      // Word merges equal lines that follow one another into one box unless it is told of the line between them
+      return [line({border: {bottom: dotted, between: dotted}, spacing: {before: gap}})]
+    default:
+      throw new Error(`A paper cannot hold <p class="${name}"> there`)
+  }
+}
+
+const leftAt = (position: number) => ({type: TabStopType.LEFT, position})
+
+/** The first stop ends the blank for a number; a number that is printed leaves it to the date. */
+const memoStops = (middle: number) => ({tabStops: [leftAt(middle - cm(0.3)), leftAt(middle)]})
+
+/** The sender stands to the right of the garuda, on as many lines as its name takes. */
+function letterStops(node: PaperElement, middle: number) {
+  const hasBlank = elementsIn(node).some(({children}) => children.some((each) => hasClass(each, 'memo-blank')))
+  const left = middle + cm(1.5)
+  return {indent: {left, hanging: left}, tabStops: [...(hasBlank ? [leftAt(cm(4.5))] : []), leftAt(left)]}
+}
+
+/** Keeps the lines as they were typed, but for empty ones at the end. The first is indented like a paragraph of a letter. */
+function bodyText(node: PaperElement, manner: Manner): Block[] {
+  const lines = linesOf(node.children, {...manner, white: 'lines'})
+  while (lines.at(-1)?.length === 0) lines.pop()
+  return lines.map((children, at) =>
+    line({
+      children,
+      alignment: AlignmentType.THAI_DISTRIBUTE,
+      indent: {firstLine: at === 0 ? firstLine : 0},
+      spacing: {after: at === lines.length - 1 ? gap : 0},
+    }),
+  )
+}
+
+const paragraphs = (node: PaperElement, manner: Manner, format: IParagraphOptions): Block[] =>
+  linesOf(node.children, manner).map((children) => line({...format, children}))
+
+/** Labels with their values, which are aligned beside the longest label. */
+function factsOf(list: PaperElement, {width}: Place): Block[] {
+  const rows = elementsIn(list).map((row) => {
+    const [label, value] = elementsIn(row)
+    if (row.tag !== 'div' || label?.tag !== 'dt' || value?.tag !== 'dd')
+      throw new Error('A fact is a label and its value')
+    return {label, value}
+  })
+  const longest = Math.max(...rows.map(({label}) => lengthOf(textOf(label))))
+  const left = Math.round(Math.min(width * 0.75, Math.max(cm(4), longest * letterOf(sizes.text) + cm(0.5))))
+  return rows.map(({label, value}, at) =>
+    line({
+      children: apart([{...label, children: [{...label, tag: 'strong'}]}, value], {size: sizes.text}),
+      indent: {left, hanging: left},
+      tabStops: [{type: TabStopType.LEFT, position: left}],
+      spacing: {after: at === rows.length - 1 ? gap : 0},
+    }),
+  )
+}
+
+/** Numbering starts at one in every list. */
+function listOf(list: PaperElement): Block[] {
+  return elementsIn(list).flatMap((item, at) => {
+    const numbering = {reference: list.tag, level: 0, restart: at === 0, custom: true}
+    return paragraphs(item, {size: sizes.text}, {numbering})
+  })
+}

@@ -1,0 +1,128 @@
+// Turns the text of a line into Word's runs.
+import {ImageRun, OnOffElement, type ParagraphChild, Tab, TextRun, UnderlineType} from 'docx'
+import {hasClass, type PaperElement, type PaperNode} from '../elements.ts'
+import {size as sizes, typeface} from '../page-setup.ts'
+
+export const font = {ascii: typeface, hAnsi: typeface, eastAsia: typeface, cs: typeface}
+
+/** How white space in a template is treated: `lines` keeps the line ends a person typed, `all` keeps the spaces too. */
+export type White = 'collapsed' | 'lines' | 'all'
+
+export type Manner = {size: number; bold?: boolean; white?: White}
+
+/** Text in one style, a gap filled by a tab, or a picture. */
+type Piece = {text: string; bold: boolean; size: number} | {tab: 'plain' | 'dotted'; size: number} | {picture: string}
+
+/** LibreOffice ends a line between any two digits of a number whose language is Thai. */
+const notThai = {value: 'en-US', bidirectional: 'en-US'}
+
+const number = /([(“]?[\d๐-๙](?:[\d๐-๙,./:–-]*[\d๐-๙])?[)”%]?)/
+
+/**
+ * A run of Thai text, marked as complex script including its digits and Latin letters, as Word does with typed Thai.
+ */
+class ThaiRun extends TextRun {
+  constructor(options: {text: string; bold: boolean; size: number}, isNumber: boolean) {
+    super({...options, sizeComplexScript: options.size, font, ...(isNumber && {language: notThai})})
+    this.properties.push(new OnOffElement('w:cs'))
+  }
+}
+
+/** The lines of an element's content. Empty lines at its edges come from the template and are dropped. */
+export function linesOf(nodes: readonly PaperNode[], manner: Manner): ParagraphChild[][] {
+  const lines: Piece[][] = [[]]
+  for (const piece of pieces(nodes, manner)) {
+    if (!('text' in piece)) {
+      lines.at(-1)?.push(piece)
+      continue
+    }
+    for (const [at, text] of piece.text.split('\n').entries()) {
+      if (at > 0) lines.push([])
+      lines.at(-1)?.push({...piece, text})
+    }
+  }
+  return lines.map((line) => trimmed(line, manner).flatMap(runsOf))
+}
+
+function pieces(nodes: readonly PaperNode[], manner: Manner): Piece[] {
+  return nodes.flatMap((node) =>
+    typeof node === 'string'
+      ? [{text: spaced(node, manner), bold: manner.bold === true, size: manner.size}]
+      : within(node, manner),
+  )
+}
+
+/** Characters that XML cannot hold; Word does not open a file that contains them. */
+const unwritable = /[^\P{Cc}\t\n\r]|[\ufffe\uffff]/gu
+
+/** The blank for a name, which fits half a page in any typeface. */
+const longBlank = / {33,}/g
+
+function spaced(typed: string, {white = 'collapsed'}: Manner): string {
+  const text = typed.replace(unwritable, '').toWellFormed()
+  if (white === 'all') return text.replace(longBlank, ' '.repeat(32))
+  return white === 'lines' ? text.replace(/[ \t]+/g, ' ') : text.replace(/[ \t\r\n]+/g, ' ')
+}
+
+function within(node: PaperElement, manner: Manner): Piece[] {
+  const inner = (more: Partial<Manner> = {}) => pieces(node.children, {...manner, ...more})
+  const words = (text: string): Piece => ({text, bold: manner.bold === true, size: manner.size})
+  switch (node.tag) {
+    case 'br':
+      return [words('\n')]
+    case 'img':
+      return [{picture: node.attributes.src ?? ''}]
+    case 'strong':
+      return inner({bold: true, ...(hasClass(node, 'memo-label') ? {size: sizes.label} : {})})
+    case 'span':
+      if (hasClass(node, 'memo-blank')) return [{tab: 'dotted', size: manner.size}]
+      if (hasClass(node, 'under')) return [words('\n'), ...inner({bold: false})]
+      return hasClass(node, 'slip-choice') ? [...inner(), words('     ')] : inner()
+    default:
+      throw new Error(`A line of a paper cannot hold <${node.tag}>`)
+  }
+}
+
+/** Spans placed beside each other: each but the first begins with a tab. */
+export const apart = (nodes: readonly PaperNode[], manner: Manner): ParagraphChild[] =>
+  nodes
+    .filter((node) => typeof node !== 'string')
+    .flatMap((node, at) => [
+      ...(at > 0 ? runsOf({tab: 'plain', size: manner.size}) : []),
+      ...linesOf(node.children, manner).flat(),
+    ])
+
+function trimmed(line: Piece[], {white}: Manner): Piece[] {
+  if (white === 'all') return line
+  const shown = line.filter((piece) => !('text' in piece) || piece.text !== '')
+  const [first, last] = [shown[0], shown.at(-1)]
+  if (first && 'text' in first) first.text = first.text.trimStart()
+  if (last && 'text' in last) last.text = last.text.trimEnd()
+  return shown.filter((piece) => !('text' in piece) || piece.text !== '')
+}
+
+const thai = /[\u0e01-\u0e5b]/
+
+function runsOf(piece: Piece): ParagraphChild[] {
+  if ('picture' in piece) return [pictureOf(piece.picture)]
+  if ('tab' in piece) {
+    const dotted = piece.tab === 'dotted' && {underline: {type: UnderlineType.DOTTED}}
+    return [new TextRun({children: [new Tab()], size: piece.size, font, ...dotted})]
+  }
+  if (!thai.test(piece.text)) return [new TextRun({...piece, sizeComplexScript: piece.size, font})]
+  return piece.text.split(number).flatMap((text, at) => (text ? [new ThaiRun({...piece, text}, at % 2 === 1)] : []))
+}
+
+/** 28 mm at 96 dots an inch. */
+const qrSide = 106
+
+function pictureOf(source: string): ParagraphChild {
+  const data = /^data:image\/gif;base64,(.+)$/.exec(source)?.[1]
+  if (data === undefined) throw new Error('A paper holds pictures as data, GIF only')
+  return new ImageRun({
+    type: 'gif',
+    data: Buffer.from(data, 'base64'),
+    transformation: {width: qrSide, height: qrSide},
+    altText: {name: 'QR', description: 'QR'},
+  })
+}

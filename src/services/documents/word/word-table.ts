@@ -1,0 +1,85 @@
+// Lays out tables for Word: with lines around the cells, or without lines to place things beside each other.
+import {AlignmentType} from 'docx'
+import {columnWidths, lengthOf, narrowestTable} from '../column-widths.ts'
+import {elementsIn, hasClass, type PaperElement, type PaperNode} from '../elements.ts'
+import {cm, size as sizes} from '../page-setup.ts'
+import {type Block, cellPadding} from './word-flow.ts'
+import {linesOf, type Manner} from './word-runs.ts'
+
+type BlocksOf = (nodes: readonly PaperElement[], place: {width: number; manner: Manner}) => Block[]
+
+/** The width of a bold Thai letter for a font size: half points in, twentieths of a point out. */
+export const letterOf = (size: number): number => size * 10 * 0.55
+
+/** A row that is higher may go on overleaf: this is nearly all of a page that lies on its side. */
+const highestWhole = cm(16)
+
+const lineOf = (size: number): number => size * 10 * 1.6
+
+/** The text of a cell with the line ends that its elements make. */
+function linesIn(node: PaperNode): string {
+  if (typeof node === 'string') return node
+  const isLine = node.tag === 'p' || node.tag === 'br' || hasClass(node, 'under')
+  return (isLine ? '\n' : '') + node.children.map(linesIn).join('')
+}
+
+/** A table whose head is repeated on every page. It is set smaller where its numbers would not fit otherwise. */
+export function tableOf(node: PaperElement, width: number, blocksOf: BlocksOf): Block[] {
+  const rows = elementsIn(node).flatMap((part) =>
+    elementsIn(part).map((row) => {
+      const cells = elementsIn(row)
+      return {head: part.tag === 'thead', cells, texts: cells.map((cell) => linesIn(cell).trim())}
+    }),
+  )
+  const columns = (rows[0]?.cells ?? []).map((_, at) => rows.map(({texts}) => texts[at] ?? ''))
+  const figures = columns.map((_, at) => rows.slice(1).some(({cells}) => hasClass(cells[at] ?? '', 'number')))
+  const fitting = (width - columns.length * 2 * cellPadding) / narrowestTable(columns) / letterOf(1)
+  const usual = hasClass(node, 'schedule-sheet') ? sizes.dense : sizes.table
+  const size = Math.max(sizes.smallest, Math.min(usual, Math.floor(fitting)))
+  const widths = columnWidths({columns, figures}, width, letterOf(size), 2 * cellPadding)
+  const linesTaken = (text: string, at: number) =>
+    text.split('\n').length + (lengthOf(text) * letterOf(size)) / (widths[at] ?? width)
+  const laidOut = rows.map(({head, cells, texts}) => ({
+    head,
+    splits: !head && texts.some((text, at) => linesTaken(text, at) * lineOf(size) > highestWhole),
+    cells: cells.map((cell, at) => cellOf(cell, {head, size, width: widths[at] ?? 0, blocksOf})),
+  }))
+  return [{grid: {widths, rows: laidOut, lined: true}}]
+}
+
+type Cell = {head: boolean; size: number; width: number; blocksOf: BlocksOf}
+
+function cellOf(cell: PaperElement, {head, size, width, blocksOf}: Cell): Block[] {
+  const manner: Manner = {size, bold: cell.tag === 'th', white: 'lines'}
+  const alignment = head ? AlignmentType.CENTER : hasClass(cell, 'number') ? AlignmentType.RIGHT : AlignmentType.LEFT
+  const parts = elementsIn(cell)
+  return parts.some(({tag}) => tag === 'p')
+    ? blocksOf(parts, {width, manner: {...manner, white: 'collapsed'}})
+    : linesOf(cell.children, manner).map((children) => ({paragraph: {children, alignment}}))
+}
+
+/**
+ * Places items in rows of a given number, without lines. `first` gives the widths of columns that are not to be equal.
+ */
+export function besideEachOther(
+  things: readonly PaperElement[],
+  across: number,
+  width: number,
+  draw: (thing: PaperElement, width: number) => Block[],
+  first: readonly number[] = [],
+): Block[] {
+  if (things.length === 0) return []
+  const count = Math.min(across, things.length)
+  const taken = first.reduce((sum, each) => sum + each, 0)
+  const widths = Array.from(
+    {length: count},
+    (_, at) => first[at] ?? Math.floor((width - taken) / (count - first.length)),
+  )
+  const rows = Array.from({length: Math.ceil(things.length / count)}, (_, row) => ({
+    cells: widths.map((each, at) => {
+      const thing = things[row * count + at]
+      return thing ? draw(thing, each) : [{paragraph: {}}]
+    }),
+  }))
+  return [{grid: {widths, rows, lined: false}}]
+}

@@ -1,0 +1,119 @@
+// Writes a paper as a Word file. Loaded with the first one, because the library takes long to load.
+import {
+  AlignmentType,
+  Document,
+  Footer,
+  Header,
+  type ISectionOptions,
+  LevelFormat,
+  NumberFormat,
+  Packer,
+  PageNumber,
+  PageOrientation,
+  Paragraph,
+  TextRun,
+} from 'docx'
+import {elementsIn, hasClass, type PaperElement, textOf} from '../elements.ts'
+import {a4, cm, lying, lyingWidth, size as sizes, typeface, upright, uprightWidth} from '../page-setup.ts'
+import {blocksOf} from './word-blocks.ts'
+import {flowOf} from './word-flow.ts'
+import {font, linesOf} from './word-runs.ts'
+
+/** @throws Error when the paper holds an element that is not allowed, or not allowed where it stands */
+export async function wordFile(main: PaperElement, title: string): Promise<Buffer> {
+  const thai = hasClass(main, 'thai-digits')
+  const mark = elementsIn(main).find(isMark)
+  const margins = {thai, secrecy: mark && textOf(mark)}
+  return Packer.toBuffer(
+    new Document({
+      title,
+      creator: 'Mukda',
+      lastModifiedBy: 'Mukda',
+      compatibility: {version: 15},
+      styles: {default: styles(), paragraphStyles: [stamp]},
+      numbering: {
+        config: [
+          {reference: 'ol', levels: [level(thai ? LevelFormat.THAI_NUMBERS : LevelFormat.DECIMAL, '%1.')]},
+          {reference: 'ul', levels: [level(LevelFormat.BULLET, '-')]},
+        ],
+      },
+      sections: sectionsOf(main).map((section, at, {length}) =>
+        sectionOf(section, at === 0, at === length - 1, margins),
+      ),
+    }),
+  )
+}
+
+const run = {font, size: sizes.text, sizeComplexScript: sizes.text}
+
+const stamp = {id: 'Secrecy', name: 'Secrecy', run: {color: 'B1241C'}, paragraph: {alignment: AlignmentType.CENTER}}
+
+const stamped = (secrecy: string) =>
+  linesOf([secrecy], {size: sizes.title, bold: true}).map((children) => new Paragraph({style: stamp.id, children}))
+
+function styles() {
+  const heading = {run: {...run, bold: true, color: '000000'}}
+  return {
+    document: {
+      run: {...run, language: {value: 'th-TH', bidirectional: 'th-TH', eastAsia: 'th-TH'}},
+      paragraph: {spacing: {after: 0}},
+    },
+    title: heading,
+    heading1: heading,
+    heading2: heading,
+    heading3: heading,
+  }
+}
+
+const level = (format: (typeof LevelFormat)[keyof typeof LevelFormat], text: string) => ({
+  level: 0,
+  format,
+  text,
+  style: {run: {font: typeface, size: sizes.text}, paragraph: {indent: {left: cm(3.3), hanging: cm(0.8)}}},
+})
+
+/** The mark of secrecy leaves the text for the top and bottom of every page. */
+const isMark = (part: PaperElement) => hasClass(part, 'secrecy')
+
+type Margins = {thai: boolean; secrecy: string | undefined}
+
+type Section = {wide: boolean; parts: PaperElement[]}
+
+/** Splits the paper into sections: landscape parts get pages of their own. */
+function sectionsOf(main: PaperElement): Section[] {
+  const sections: Section[] = []
+  for (const part of elementsIn(main).filter((each) => each.tag !== 'h1' && !isMark(each))) {
+    const wide = hasClass(part, 'sheet-wide')
+    const last = sections.at(-1)
+    if (last?.wide === wide) last.parts.push(part)
+    else sections.push({wide, parts: [part]})
+  }
+  return sections
+}
+
+function sectionOf({wide, parts}: Section, first: boolean, last: boolean, {thai, secrecy}: Margins): ISectionOptions {
+  const marked = () => (secrecy ? stamped(secrecy) : [])
+  const number = new TextRun({...run, children: ['- ', PageNumber.CURRENT, ' -']})
+  return {
+    properties: {
+      titlePage: first,
+      page: {
+        size: {...a4, orientation: wide ? PageOrientation.LANDSCAPE : PageOrientation.PORTRAIT},
+        margin: wide ? lying : {...upright, ...(secrecy && {header: cm(0.7), footer: cm(0.7)})},
+        pageNumbers: {formatType: thai ? NumberFormat.THAI_NUMBERS : NumberFormat.DECIMAL},
+      },
+    },
+    headers: {
+      default: new Header({
+        children: [...marked(), new Paragraph({alignment: AlignmentType.CENTER, children: [number]})],
+      }),
+      first: new Header({children: secrecy ? marked() : [new Paragraph({})]}),
+    },
+    ...(secrecy && {footers: {default: new Footer({children: marked()}), first: new Footer({children: marked()})}}),
+    // an empty paragraph ends every section but the last, and alone would make a blank page
+    children: flowOf(
+      blocksOf(parts, {width: wide ? lyingWidth : uprightWidth, manner: {size: sizes.text}}),
+      last ? 0 : 1,
+    ),
+  }
+}

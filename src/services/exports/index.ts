@@ -1,0 +1,16 @@
+import type {Slice} from '#core'
+import {exportRecord} from './export.record.ts'
+
+declare module '#core' {
+  interface Permissions {
+    Export: 'read'
+  }
+}
+
+export {exportRoutes} from './export.routes.ts'
+export {exportJob} from './export-job.ts'
+export {mostDirect, type Sheet, type SheetAsked, type SheetForm, type SheetOf} from './sheet.ts'
+export {takeSheet} from './take-sheet.ts'
+
+/** Each slice allows `read` of `Export` to the people for whom its jobs write files. */
+export const exports: Slice = {name: 'exports', records: {Export: exportRecord}}

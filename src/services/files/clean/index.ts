@@ -1,0 +1,79 @@
+// Takes out of a file what it says of its maker: name, device, place and time. What it shows or says stays.
+import {extname} from 'node:path'
+import type {Work} from '#core'
+import {invalid, type Problem} from '#lib'
+import {knowFile} from '#lib/file-kinds'
+import type {Upload} from '#web'
+import {attachAll} from '../attachments.ts'
+import type {Cleaned, Cleaner} from './cleaned.ts'
+import {cleanOffice} from './office.ts'
+import {cleanPdf} from './pdf.ts'
+import {cleanJpeg, cleanPng, cleanWebp} from './pictures.ts'
+import {cleanMp3, cleanMp4, cleanWav} from './recordings.ts'
+
+const asItIs: Cleaner = (bytes) => ({bytes, isClean: true})
+
+const all = (extensions: string, cleaner: Cleaner) => extensions.split(' ').map((each) => [each, cleaner] as const)
+
+/** By the extension, which was found to fit the content. */
+const cleaners = new Map([
+  ...all('jpg jpeg', cleanJpeg),
+  ...all('png', cleanPng),
+  ...all('webp', cleanWebp),
+  ...all('pdf', cleanPdf),
+  ...all('docx xlsx pptx odt ods', cleanOffice),
+  ...all('mp4 m4a mov 3gp', cleanMp4),
+  ...all('mp3 aac', cleanMp3),
+  ...all('wav', cleanWav),
+  // these have no place for it
+  ...all('txt csv amr', asItIs),
+])
+
+/** A file that is damaged, or of a kind that cannot be cleaned, comes back as not clean. */
+export async function cleanFile(extension: string, bytes: Buffer): Promise<Cleaned> {
+  try {
+    return (await cleaners.get(extension)?.(bytes)) ?? {bytes, isClean: false}
+  } catch {
+    return {bytes, isClean: false}
+  }
+}
+
+export type CleanedUpload = Upload & Cleaned
+
+/** What is wrong with these files, each at its field. */
+export async function fileProblems(uploads: readonly Upload[], megabytes: number): Promise<Problem[]> {
+  const problems: Problem[] = []
+  for (const {field, name, bytes} of uploads) {
+    const size = Math.ceil(bytes.length / 1024 / 1024)
+    const known = await knowFile(name, bytes)
+    if (size > megabytes) problems.push({field, message: {key: 'file.tooLarge', values: {name, megabytes, size}}})
+    else if (!known.ok) problems.push({field, message: known.problem})
+  }
+  return problems
+}
+
+/** The files cleaned, under names that say nothing. @throws Refusal invalid: of a kind that is not accepted */
+export async function cleanUploads(uploads: readonly Upload[]): Promise<CleanedUpload[]> {
+  const cleaned: CleanedUpload[] = []
+  for (const [at, {field, name, bytes}] of uploads.entries()) {
+    const known = await knowFile(name, bytes)
+    if (!known.ok) throw invalid([{field, message: known.problem}])
+    const extension = extname(known.name).slice(1).toLowerCase()
+    cleaned.push({field, name: `ไฟล์-${at + 1}.${extension}`, ...(await cleanFile(extension, bytes))})
+  }
+  return cleaned
+}
+
+/** Whether it bears a name that `cleanUploads` gives. */
+export const hasNeutralName = ({name}: Pick<Upload, 'name'>): boolean => /^ไฟล์-\d+\.\w+$/.test(name)
+
+/** Stores what is not clean with a record that has no readers. @returns the rest, which officers may see */
+export async function setUncleanAside(
+  work: Work,
+  files: readonly CleanedUpload[],
+  owner: Omit<Parameters<typeof attachAll>[2], 'unitId'>,
+): Promise<CleanedUpload[]> {
+  const unclean = files.filter(({isClean}) => !isClean)
+  await attachAll(work, unclean, {...owner, unitId: null})
+  return files.filter(({isClean}) => isClean)
+}

@@ -1,0 +1,36 @@
+// Gives a record that was copied or carried on the attachments of its original.
+
+import type {Work} from '#core'
+import {type Keys, Refusal, release} from '#lib'
+import {DamagedFile, fileName, storeFile, told, wholeFile} from './file.actions.ts'
+import type {FileOwner} from './seal-files.ts'
+import type {FileTable} from './tables.ts'
+
+/**
+ * Copies of encrypted files are encrypted, and so are all copies for a `secret` record. Limits of size and kind are not
+ * checked again. A file that cannot be read does not stop the work: the new record's history says that it is missing.
+ */
+export async function copyFiles(
+  work: Work,
+  keys: Keys,
+  files: readonly FileTable[],
+  {secret = false, ...owner}: FileOwner & {secret?: boolean},
+): Promise<void> {
+  for (const file of files) {
+    const {id, mediaType, storedBy, storedByName, storedAt} = file
+    const isSealed = secret || file.sealed === 1
+    const bytes = await wholeFile({db: work.db, keys}, id).catch(unlessUnreadable)
+    if (!bytes) {
+      work.record({type: 'files.file.not-copied', ...owner, after: told({...file, sealed: Number(isSealed)})})
+      continue
+    }
+    const copy = {name: fileName({keys}, file), bytes, mediaType, copyOf: {storedBy, storedByName, storedAt}}
+    await storeFile(work, {...owner, ...copy, ...(isSealed && {sealWith: keys})})
+    release(bytes)
+  }
+}
+
+function unlessUnreadable(error: unknown): null {
+  if (error instanceof DamagedFile || error instanceof Refusal) return null
+  throw error
+}

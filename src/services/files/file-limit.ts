@@ -1,0 +1,16 @@
+// Says the office's limit at every field for attachments. It is a setting, which is read only for pages with such a field.
+
+import type {Parts} from '#core'
+import {readSetting} from '#services/settings'
+import type {Middleware} from '#web'
+
+/** As `partials/form/file` writes it. Nothing that people type can look like this, because it is escaped. */
+const place = '<span data-megabytes>'
+
+export const sayFileLimit = ({db, clock}: Parts): Middleware =>
+  async function fillInLimit(ctx, next) {
+    await next()
+    const page = ctx.body
+    if (typeof page !== 'string' || !page.includes(place) || !ctx.response.is('html')) return
+    ctx.body = page.replaceAll(place, place + (await readSetting(db, 'files.megabytes', clock.today())))
+  }

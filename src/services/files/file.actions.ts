@@ -1,0 +1,176 @@
+import {createHash} from 'node:crypto'
+import {letOthersIn, type Parts, type Work} from '#core'
+import {conflict, invalid, invalidField, type Keys, newId, notFound, openBytes, release, sealBytes} from '#lib'
+import {type FileKind, knowFile, tidyName} from '#lib/file-kinds'
+import {readSetting} from '#services/settings'
+import {addChunk, addFile, chunkOf, deleteFiles, fileById, finishFile} from './file.store.ts'
+import type {FileTable} from './tables.ts'
+
+/** Bytes of content per row. */
+export const chunkSize = 256 * 1024
+
+type FileReader = {db: Parts['db']; keys: Pick<Keys, 'file'>}
+
+export type NewFile = {
+  /** Where its record has to know it beforehand. */
+  id?: string
+  /** The sender's name for it; its kind is found from the content. */
+  name: string
+  bytes: Uint8Array
+  /** The record it belongs to: whoever may read that may read the file. */
+  subject: string
+  subjectId: string
+  unitId?: string | null
+  /** The kinds accepted here; all of them by default. */
+  kinds?: readonly FileKind[]
+  /** Set when the caller has already found the kind from the content, and checks the size himself. */
+  mediaType?: string
+  /** Encrypts content and name at rest. */
+  sealWith?: Pick<Keys, 'file'>
+  /** The instant after which a nightly job deletes the file. */
+  expiresAt?: string
+  /** A copy still says who attached the original, and when. */
+  copyOf?: Pick<FileTable, 'storedBy' | 'storedByName' | 'storedAt'>
+  /** The name of the form field it was sent in, for a refusal. */
+  field?: string
+}
+
+/**
+ * Stores an attachment with its trail record. Whether the caller may do so must be checked before, by the slice of the
+ * record. Returns its id.
+ * @throws Refusal invalid when it is too large, not of the kind its name says, or of a kind that is not accepted
+ */
+export async function storeFile(work: Work, file: NewFile): Promise<string> {
+  const {name, mediaType} = await accepted(work, file)
+  const id = file.id ?? newId()
+  const {subject, subjectId, unitId = null, sealWith, expiresAt = null} = file
+  const sha256 = createHash('sha256')
+  const row: FileTable = {
+    id,
+    name: sealWith ? sealedName(sealWith, id, name) : name,
+    mediaType,
+    size: file.bytes.length,
+    sha256: '0'.repeat(64),
+    chunks: Math.ceil(file.bytes.length / chunkSize),
+    sealed: sealWith ? 1 : 0,
+    subject,
+    subjectId,
+    unitId,
+    storedBy: work.actor.accountId,
+    storedByName: work.actor.name,
+    storedAt: work.now,
+    ...file.copyOf,
+    expiresAt,
+  }
+  await addFile(work.db, row)
+  for (let position = 0; position < row.chunks; position += 1) {
+    const piece = file.bytes.subarray(position * chunkSize, (position + 1) * chunkSize)
+    const bytes = sealWith ? sealBytes(sealWith.file, placeOf(id, position), piece) : piece
+    sha256.update(bytes)
+    await addChunk(work.db, {fileId: id, position, bytes})
+    if (sealWith) release(bytes)
+    await letOthersIn()
+  }
+  await finishFile(work.db, id, {size: row.size, sha256: sha256.digest('hex'), chunks: row.chunks, expiresAt})
+  work.record({type: 'files.file.attached', subject, subjectId, unitId, after: told(row)})
+  return id
+}
+
+async function accepted(work: Work, {name, bytes, kinds, mediaType, field = 'file'}: NewFile) {
+  if (mediaType !== undefined) return {name: tidyName(name), mediaType}
+  const megabytes = await readSetting(work.db, 'files.megabytes', work.today)
+  if (bytes.length > megabytes * 1024 * 1024)
+    throw invalidField(field, 'file.tooLarge', {name, megabytes, size: Math.ceil(bytes.length / 1024 / 1024)})
+  const known = await knowFile(name, bytes, kinds)
+  if (!known.ok) throw invalid([{field, message: known.problem}])
+  return known
+}
+
+const nameOf = (id: string) => `file name ${id}`
+
+export const sealedName = ({file}: Pick<Keys, 'file'>, id: string, name: string): string =>
+  sealBytes(file, nameOf(id), Buffer.from(name)).toString('base64url')
+
+/** The purpose a chunk is encrypted for. It binds the chunk to its place: moved elsewhere, it cannot be opened. */
+export const placeOf = (id: string, position: number) => `file ${id} ${position}`
+
+/** A file's entry in the trail. The name of an encrypted file is left out. */
+export const told = ({name, sealed, mediaType, size}: FileTable) => ({...(sealed ? {} : {file: name}), mediaType, size})
+
+/** The name of a file, decrypted if necessary. */
+export const fileName = ({keys}: Pick<Parts, 'keys'>, file: Pick<FileTable, 'id' | 'name' | 'sealed'>): string =>
+  file.sealed
+    ? (opened(keys, nameOf(file.id), Buffer.from(file.name, 'base64url'))?.toString() ?? `${file.id} (?)`)
+    : file.name
+
+/** Null if its key is lost. */
+function opened(keys: Pick<Keys, 'file'>, purpose: string, sealed: Uint8Array): Buffer | null {
+  try {
+    return openBytes(keys.file, purpose, sealed)
+  } catch {
+    return null
+  }
+}
+
+/** The stored content of a file is incomplete or was changed. */
+export class DamagedFile extends Error {}
+
+/**
+ * The content of a file, chunk by chunk. The last chunk is given out only when the hash of all of them is right, so a
+ * file that was changed or cut short in the database never arrives complete.
+ * @throws Refusal not-found; conflict: its key is lost; DamagedFile when the content is not what was stored
+ */
+export async function* fileContent({db, keys}: FileReader, id: string): AsyncGenerator<Buffer> {
+  const file = await fileById(db, id)
+  if (!file) throw notFound()
+  const sha256 = createHash('sha256')
+  for (let position = 0; position < file.chunks; position++) {
+    const stored = await chunkOf(db, id, position)
+    if (!stored) throw new DamagedFile(`file ${id} lacks chunk ${position}`)
+    sha256.update(stored)
+    if (position === file.chunks - 1 && sha256.digest('hex') !== file.sha256)
+      throw new DamagedFile(`file ${id} is not what was stored`)
+    const bytes = file.sealed ? opened(keys, placeOf(id, position), stored) : stored
+    if (!bytes) throw conflict('file.keyLost')
+    if (file.sealed) release(stored)
+    yield bytes as Buffer
+  }
+}
+
+/** All of it, in memory of its own that can be handed to a thread. */
+export async function wholeFile(parts: FileReader, id: string): Promise<Uint8Array<ArrayBuffer>> {
+  const whole = new Uint8Array((await fileById(parts.db, id))?.size ?? 0)
+  let at = 0
+  for await (const piece of fileContent(parts, id)) {
+    whole.set(piece, at)
+    at += piece.length
+    release(piece)
+    await letOthersIn()
+  }
+  return whole
+}
+
+/**
+ * Deletes an attachment. Whether that is allowed, and what it means for its record, must be settled before by the
+ * owning slice.
+ */
+export async function removeFile(work: Work, id: string, reason?: string): Promise<void> {
+  const file = await fileById(work.db, id)
+  if (!file) throw notFound()
+  await deleteFiles(work.db, [id])
+  const {subject, subjectId, unitId} = file
+  const because = reason === undefined ? {} : {reason}
+  work.record({type: 'files.file.removed', subject, subjectId, unitId, before: told(file), ...because})
+}
+
+/** Deletes files whose time is up, each with its trail record. */
+export async function forgetFiles(work: Work, files: FileTable[]): Promise<void> {
+  await deleteFiles(
+    work.db,
+    files.map(({id}) => id),
+  )
+  for (const file of files) {
+    const {subject, subjectId, unitId} = file
+    work.record({type: 'files.file.forgotten', subject, subjectId, unitId, before: told(file)})
+  }
+}

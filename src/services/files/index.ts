@@ -1,0 +1,38 @@
+import {inWork, type Slice} from '#core'
+import {type JobRunner, unlessCopiesHeld} from '#services/jobs'
+import {forgetFiles} from './file.actions.ts'
+import {expiredFiles} from './file.store.ts'
+import {sealStoredFiles} from './seal-files.ts'
+
+export {acceptedFiles, type FileKind, tidyName} from '#lib/file-kinds'
+export {type Attached, attachAll, saidOf, uploadsFrom, uploadsOf} from './attachments.ts'
+export {type CleanedUpload, cleanUploads, fileProblems, hasNeutralName, setUncleanAside} from './clean/index.ts'
+export {copyFiles} from './copy-files.ts'
+export {fileContent, fileName, type NewFile, removeFile, storeFile, wholeFile} from './file.actions.ts'
+export {fileSize, filesFor, filesForMany, type ShownFile} from './file.page.ts'
+export {deleteFiles, fileById, filesOfRecord, filesOfRecords} from './file.store.ts'
+export {sayFileLimit} from './file-limit.ts'
+export {type GrowingFile, growFile, keepFile} from './grow-file.ts'
+export {sealFiles} from './seal-files.ts'
+export {sendFile} from './send-file.ts'
+export type {FileTable} from './tables.ts'
+
+const atOnce = 50
+
+/** Deletes files whose time is up, a few at a time: each batch counts, whatever becomes of the next. */
+const forget: JobRunner = async (parts, {caller, signal}) => {
+  let forgotten = 0
+  for (;;) {
+    if (signal.aborted) return null
+    const files = await expiredFiles(parts.db, parts.clock.now(), atOnce)
+    if (files.length === 0) return {forgotten}
+    await inWork(parts, caller, (work) => forgetFiles(work, files))
+    forgotten += files.length
+  }
+}
+
+export const files: Slice = {
+  name: 'files',
+  pages: {under: ['files'], read: async () => (await import('./file.routes.ts')).fileRoutes},
+  jobs: {'files.forget': unlessCopiesHeld(forget), 'files.seal': sealStoredFiles},
+}

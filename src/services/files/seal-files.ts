@@ -1,0 +1,55 @@
+// Encrypts the files that a record had before it became secret.
+import {createHash} from 'node:crypto'
+import {inWork, letOthersIn, type Work} from '#core'
+import {type Keys, release, sealBytes} from '#lib'
+import {recordKinds} from '#services/history'
+import type {JobRunner} from '#services/jobs'
+import {type NewFile, placeOf, sealedName} from './file.actions.ts'
+import {chunkOf} from './file.store.ts'
+import {lockPlainFiles, markSealed, recordsWithFiles, replaceChunk, showsFileNames} from './seal.store.ts'
+import type {FileTable} from './tables.ts'
+
+export type FileOwner = Pick<NewFile, 'subject' | 'subjectId'> & {unitId: string | null}
+
+/**
+ * Encrypts content and name of a record's plain files, which keep their addresses. From its event on, the history shows
+ * no name of a file that the record had before. Call it in the transaction that makes the record secret.
+ */
+export async function sealFiles(work: Work, keys: Pick<Keys, 'file'>, owner: FileOwner): Promise<void> {
+  const {subject, subjectId, unitId} = owner
+  const files = await lockPlainFiles(work.db, subject, subjectId)
+  if (files.length === 0 && !(await showsFileNames(work.db, subject, subjectId))) return
+  for (const file of files) await sealFile(work, keys, file)
+  work.record({type: 'files.file.sealed', subject, subjectId, unitId})
+}
+
+async function sealFile({db}: Work, keys: Pick<Keys, 'file'>, {id, name, chunks, sha256}: FileTable): Promise<void> {
+  const plainHash = createHash('sha256')
+  const sealedHash = createHash('sha256')
+  for (let position = 0; position < chunks; position += 1) {
+    const plain = await chunkOf(db, id, position)
+    if (!plain) continue
+    const sealed = sealBytes(keys.file, placeOf(id, position), plain)
+    plainHash.update(plain)
+    sealedHash.update(sealed)
+    await replaceChunk(db, id, position, sealed)
+    release(sealed)
+    await letOthersIn()
+  }
+  // a damaged file keeps its old hash, so that encrypting does not make it pass for whole
+  const isWhole = plainHash.digest('hex') === sha256
+  await markSealed(db, id, {name: sealedName(keys, id, name), sha256: isWhole ? sealedHash.digest('hex') : sha256})
+}
+
+/** Encrypts what earlier versions stored plain with secret records, one record in each transaction. */
+export const sealStoredFiles: JobRunner = async (parts, {caller, signal}) => {
+  for (const [subject, {isSecret}] of recordKinds(parts)) {
+    if (!isSecret) continue
+    for (const record of await recordsWithFiles(parts.db, subject)) {
+      if (signal.aborted) return null
+      if (await isSecret(parts, record.subjectId))
+        await inWork(parts, caller, (work) => sealFiles(work, parts.keys, {subject, ...record}))
+    }
+  }
+  return {}
+}

@@ -1,0 +1,28 @@
+// What a new installation still lacks, on the administrator's first page until all of it is done.
+import {can, type Slice} from '#core'
+import {holdersOf} from '#services/accounts'
+import {isKeyCopied, lastBackup} from '#services/backup'
+import {isSettingSaid} from '#services/settings'
+import type {Tile} from '#services/tasks'
+
+export const firstSteps: NonNullable<Slice['tiles']> = async ({db, clock, config}, {ability}) => {
+  if (config.demo || !can(ability, 'read', 'Health', {})) return []
+  const today = clock.today()
+  const [isNamed, administrators, isCopied, backup, heads] = await Promise.all([
+    isSettingSaid(db, 'office.name'),
+    holdersOf(db, 'administrator', today),
+    isKeyCopied(db),
+    lastBackup(db),
+    holdersOf(db, 'hr-head', today),
+  ])
+  const steps: [name: string, isDone: boolean, href: string][] = [
+    ['office', isNamed, '/settings/office.name'],
+    ['administrator', administrators.length > 1, '/accounts/new'],
+    ['key', isCopied, '/health'],
+    ['backup', config.backupDir !== null || backup !== null, '/health'],
+    ['hr', heads.length > 0, '/accounts/new'],
+  ]
+  return steps.flatMap(([name, isDone, href]): Tile[] =>
+    isDone ? [] : [{label: {key: `health.first.${name}`}, count: null, href, tone: 'due'}],
+  )
+}

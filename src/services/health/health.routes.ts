@@ -1,0 +1,101 @@
+import {can, type DatabaseSize, databaseSize, type Parts, type Translate} from '#core'
+import {forbidden, newId} from '#lib'
+import {isKeyCopied} from '#services/backup'
+import {fileSize} from '#services/files'
+import {jobCounts, jobRow, type SeenJob, unfinishedJobs} from '#services/jobs'
+import {type Ctx, formModel, type Routes, show, wordsFor} from '#web'
+import manifest from '../../../package.json' with {type: 'json'}
+import {type Check, doctor} from './checks.ts'
+
+/** `/health` with a session: the administrator's page. Without one, `http/health.ts` has answered already. */
+export function healthRoutes(router: Routes, parts: Parts): void {
+  router.get('/health', (ctx) => showHealth(ctx as Ctx, parts))
+}
+
+async function showHealth(ctx: Ctx, parts: Parts): Promise<void> {
+  const {lang, caller} = ctx.state
+  if (!can(caller.ability, 'read', 'Health', {})) throw forbidden()
+  const [isCopied, checks, counts, jobs, size] = await Promise.all([
+    isKeyCopied(parts.db),
+    doctor(parts, lang),
+    jobCounts(parts.db),
+    unfinishedJobs(parts.db),
+    databaseSize(parts.db),
+  ])
+  const {dataDir, backupDir, secretFile} = parts.config
+  const of = {
+    checks,
+    counts,
+    jobs,
+    size,
+    dataDir,
+    backsUp: backupDir !== null,
+    key: isCopied ? null : secretFile,
+    uptime: process.uptime(),
+  }
+  const model = healthPage(of, wordsFor(ctx))
+  show(ctx, parts, 'health', model)
+}
+
+type Health = {
+  checks: Check[]
+  counts: Record<string, number>
+  jobs: SeenJob[]
+  size: DatabaseSize
+  dataDir: string
+  /** Whether there is a folder for backups. */
+  backsUp: boolean
+  /** The key file, until somebody has copied it. */
+  key: string | null
+  /** Seconds. */
+  uptime: number
+}
+
+const mostTables = 8
+const countedBy = 1000
+
+export function healthPage({checks, counts, jobs, size, dataDir, backsUp, key, uptime}: Health, t: Translate) {
+  const title = t('health.title')
+  const button = () => formModel({fields: [], submission: newId()}, {}, [], t)
+  const wrong = checks.filter(({ok}) => !ok).length
+  const fact = (name: string, value: string) => ({label: t(`health.fact.${name}`), value, href: null, note: null})
+  const waiting = counts.waiting ?? 0
+  const failed = counts.failed ?? 0
+  return {
+    title,
+    crumbs: [{label: title, href: null}],
+    ok: wrong === 0,
+    backup: backsUp ? {action: '/health/backups', form: button()} : null,
+    key: key === null ? null : {text: t('health.key.text', {file: key}), action: '/health/key', form: button()},
+    lead: wrong === 0 ? t('health.well') : t('health.wrong', {count: wrong}),
+    checks: checks.map(({name, ok, message}) => ({
+      name,
+      ok,
+      message,
+      label: t(`health.check.${name}`),
+      href: name === 'mail' ? '/health/mail' : null,
+      state: ok ? {label: t('health.good'), tone: 'good'} : {label: t('health.bad'), tone: 'attention'},
+    })),
+    facts: [
+      fact('mukda', manifest.version),
+      fact('node', process.versions.node),
+      fact('uptime', uptimeWords(uptime, t)),
+      fact('dataDir', dataDir),
+      fact('size', fileSize(size.bytes)),
+      fact('jobs', t('health.jobCounts', {waiting, running: counts.running ?? 0, failed})),
+    ],
+    jobs: jobs.map((job) => jobRow(job, t)),
+    tables: size.tables
+      .filter(({table}) => !/^(kysely|migration)_/.test(table))
+      // an exact number would tell of a single secret record
+      .map(({table, rows}) => ({table, rows: rows - (rows % countedBy)}))
+      .sort((a, b) => b.rows - a.rows || a.table.localeCompare(b.table))
+      .slice(0, mostTables)
+      .map(({table, rows}) => ({table, rows: `${rows === 0 ? '< ' : ''}${(rows || countedBy).toLocaleString('en')}`})),
+  }
+}
+
+function uptimeWords(seconds: number, t: Translate): string {
+  const [days, hours, minutes] = [seconds / 86_400, (seconds / 3600) % 24, (seconds / 60) % 60].map(Math.floor)
+  return t('health.uptime', {days: days ?? 0, hours: hours ?? 0, minutes: minutes ?? 0})
+}

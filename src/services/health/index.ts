@@ -1,0 +1,27 @@
+import {canSome, hasRole, type Slice} from '#core'
+import {later} from '#lib'
+
+declare module '#core' {
+  interface Permissions {
+    Health: 'read'
+  }
+}
+
+const firstSteps = later(async () => (await import('./first-steps.ts')).firstSteps)
+
+export {type Check, doctor} from './checks.ts'
+
+export const health: Slice = {
+  name: 'health',
+  pages: {under: ['health'], read: async () => (await import('./health.routes.ts')).healthRoutes},
+  abilities({actor, allow}) {
+    if (hasRole(actor, 'administrator')) allow('read', 'Health')
+  },
+  tiles: async (parts, caller) =>
+    canSome(caller.ability, 'read', 'Health')
+      ? [
+          ...(await firstSteps(parts, caller)),
+          {label: {key: 'health.title'}, count: null, href: '/health', tone: 'neutral', icon: 'shield'},
+        ]
+      : [],
+}

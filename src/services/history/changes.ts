@@ -1,0 +1,68 @@
+// The changes of an event, field by field, as far as this reader may see them.
+import {type Ability, type EventTable, type Payload, type Reader, type RecordKind, translator} from '#core'
+import type {Lang} from '#thai'
+import {readableOf} from './reach.store.ts'
+import {readableAmong} from './trail-list.store.ts'
+import {fieldLabel, idsIn, type RecordNames, sayValue} from './words.ts'
+
+export type Change = {field: string; label: string; before: string | null; after: string | null}
+
+type Said = {event: Pick<EventTable, 'subject' | 'subjectId' | 'unitId'>; payload: Payload | null}
+
+/** All changed fields that have a name in words and that the reader may see. */
+export function changesOf(
+  {event, payload}: Said,
+  kind: RecordKind,
+  ability: Ability,
+  lang: Lang,
+  names: RecordNames,
+): Change[] {
+  const {before = {}, after = {}} = payload ?? {}
+  const may = kind.fields?.(ability, event) ?? (() => true)
+  const t = translator(lang)
+  // a change names first what it is about, which did not change
+  return [...new Set([...Object.keys(after), ...Object.keys(before)])].flatMap((field): Change[] => {
+    const label = may(field) ? fieldLabel(event.subject, field, t, kind) : null
+    const [was, is] = [before, after].map((fields) => sayValue(field, fields[field], lang, names, kind))
+    const told = label !== null && was !== undefined && is !== undefined && (was !== null || is !== null)
+    return told ? [{field, label, before: was, after: is}] : []
+  })
+}
+
+/** The reason of an event, shown only to those who may see all its changes, because it may mention any of them. */
+export function reasonFor({event, payload}: Said, kind: RecordKind, ability: Ability): string | null {
+  const may = kind.fields?.(ability, event) ?? (() => true)
+  const fields = [...Object.keys(payload?.before ?? {}), ...Object.keys(payload?.after ?? {})]
+  return payload?.reason && fields.every(may) ? payload.reason : null
+}
+
+/**
+ * The names of the records mentioned in these payloads, where the reader may see them: one query for all, and one for
+ * each kind.
+ */
+export async function namesIn(
+  db: Reader,
+  kinds: Map<string, RecordKind>,
+  ability: Ability,
+  payloads: (Payload | null)[],
+  lang: Lang,
+): Promise<RecordNames> {
+  const bySubject = new Map<string, Set<string>>()
+  for (const payload of payloads)
+    for (const [subject, id] of [...idsIn(payload?.before ?? {}), ...idsIn(payload?.after ?? {})])
+      bySubject.set(subject, (bySubject.get(subject) ?? new Set()).add(id))
+  const names = new Map<string, string>()
+  const asked = [...bySubject].flatMap(([subject, ids]) => {
+    const kind = kinds.get(subject)
+    const readable = kind?.names ? readableOf(db, ability, kind) : null
+    return readable ? [{subject, ids: [...ids], readable}] : []
+  })
+  const seen = await readableAmong(db, asked)
+  for (const {subject} of asked) {
+    const ids = seen.filter((each) => each.subject === subject).map(({subjectId}) => subjectId)
+    if (ids.length === 0) continue
+    for (const [id, name] of (await kinds.get(subject)?.names?.(db, ids, lang)) ?? [])
+      names.set(`${subject} ${id}`, name)
+  }
+  return (subject, id) => names.get(`${subject} ${id}`) ?? null
+}

@@ -1,0 +1,20 @@
+// The trail cannot be changed, so the plain names of files that were encrypted later are left out when it is read.
+import {type SqlBool, sql} from 'kysely'
+import type {Payload} from '#core'
+
+/** Whether the files of an event's record were encrypted after it. */
+export const isSealedSince = sql<SqlBool>`exists (select 1 from event as later
+  where later.subject = event.subject and later.subject_id = event.subject_id
+  and coalesce(later.type, '') = 'files.file.sealed' and later.id > event.id)`
+
+/** A column that is 1 for events which name such a file. */
+export const namesSealedFile =
+  sql<number>`case when event.type not like 'files.%' then 0 when ${isSealedSince} then 1 else 0 end`.as('isSealed')
+
+/** The payload of an event as its readers get it. */
+export function payloadOf(body: string | null, isSealed: number): Payload | null {
+  if (body === null) return null
+  const payload = JSON.parse(body) as Payload
+  if (Number(isSealed) === 1) for (const fields of [payload.before, payload.after]) delete fields?.file
+  return payload
+}

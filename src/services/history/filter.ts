@@ -1,0 +1,61 @@
+// The filter of the trail, as it stands in the address.
+import {z} from 'zod'
+import {idPattern, type Problem} from '#lib'
+import {addDays, type Day} from '#thai'
+import {optionalText, optionalThaiDate, zodProblems} from '#web/fields'
+import type {EventFilter} from './trail-list.store.ts'
+
+export type TrailFilter = {
+  subject: string | null
+  id: string | null
+  type: string | null
+  account: string | null
+  from: Day | null
+  to: Day | null
+}
+
+const names = ['subject', 'id', 'type', 'account', 'from', 'to'] as const
+export type FilterName = (typeof names)[number]
+
+const schema = z.object({
+  subject: optionalText(255),
+  id: optionalText(255),
+  type: optionalText(255),
+  account: optionalText(26),
+  from: optionalThaiDate(),
+  to: optionalThaiDate(),
+})
+
+/** Reads the filter from an address. Parts that cannot be read are left out and reported. */
+export function readFilter(query: Record<string, unknown>): {filter: TrailFilter; problems: Problem[]} {
+  const given = Object.fromEntries(names.map((name) => [name, typeof query[name] === 'string' ? query[name] : '']))
+  const parsed = schema.safeParse(given)
+  if (parsed.success) return {filter: parsed.data, problems: []}
+  const problems = zodProblems(parsed.error)
+  for (const {field} of problems) given[field] = ''
+  const filter = schema.safeParse(given)
+  return {filter: filter.data ?? schema.parse({}), problems}
+}
+
+/** The filter as parameters of an address, without some of them. */
+export const filterFields = (filter: TrailFilter, ...without: FilterName[]): [FilterName, string][] =>
+  names.flatMap((name): [FilterName, string][] => {
+    const value = filter[name]
+    return value === null || without.includes(name) ? [] : [[name, value]]
+  })
+
+export const trailAddress = (fields: [string, string][]): string =>
+  fields.length === 0 ? '/trail' : `/trail?${new URLSearchParams(fields)}`
+
+/** Midnight in Bangkok, where the filter's days begin and end. */
+const midnight = (day: Day) => new Date(`${day}T00:00:00+07:00`).toISOString()
+
+export const eventFilter = ({type, account, from, to}: TrailFilter): EventFilter => ({
+  type: type ?? undefined,
+  accountId: account ?? undefined,
+  from: from ? midnight(from) : undefined,
+  until: to ? midnight(addDays(to, 1)) : undefined,
+})
+
+export const readBefore = (given: unknown): string | null =>
+  typeof given === 'string' && idPattern.test(given) ? given : null

@@ -1,0 +1,25 @@
+import type {Slice} from '#core'
+
+declare module '#core' {
+  interface Permissions {
+    Reading: 'read'
+  }
+}
+
+export {latestEvents, newestEvent} from '#core'
+export {isSealedSince} from './file-names.store.ts'
+export {eventFilter, readBefore} from './filter.ts'
+export {reachOf, readableOf, recordKinds} from './reach.store.ts'
+export {type TimelineEvent, timelineFor} from './timeline.ts'
+export {eventsReached, readableAmong} from './trail-list.store.ts'
+export {type TrailProblem, type Verification, verifyTrail} from './verify.ts'
+export {eventWords, fieldLabel, type RecordNames, sayValue, subjectOfField} from './words.ts'
+
+export const trail: Slice = {
+  name: 'trail',
+  pages: {under: ['trail'], read: async () => (await import('./trail.routes.ts')).trailRoutes},
+  abilities({actor: {accountId}, allow}) {
+    if (accountId) allow('read', 'Reading', {accountId})
+  },
+  nav: [{label: 'trail.title', href: '/trail', icon: 'history', place: 'end', shows: () => true}],
+}

@@ -1,0 +1,15 @@
+// Who looked at a record or took a copy is shown to himself and to those who answer for it, not to its other readers.
+import {type Expression, type SqlBool, sql} from 'kysely'
+import {type Ability, visible} from '#core'
+import {readingTypes} from './words.ts'
+
+/**
+ * The events that this reader may see of a record that he may read. Slices name those who answer for their records with
+ * `allow('read', 'Reading', …)`, a condition on the columns of the event. For a paper they are those who may recall it.
+ */
+export const unlessOthersReading = (ability: Ability): Expression<SqlBool> =>
+  sql<SqlBool>`(case when event.type not in (${sql.join(readingTypes().map((type) => sql.lit(type)))}) then 1
+    when ${visible(ability, 'read', 'Reading', 'event')} then 1
+    when event.subject = 'Decision' and exists (select 1 from decision
+      where decision.id = event.subject_id and ${visible(ability, 'recall', 'Decision', 'decision')}) then 1
+    else 0 end) = 1`

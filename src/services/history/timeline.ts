@@ -1,0 +1,82 @@
+// The history of one record for its own page.
+import {type Ability, actorWords, type Caller, type Parts, type Translate, translator} from '#core'
+import {keptFor} from '#lib'
+import type {Lang} from '#thai'
+import {type Change, changesOf, namesIn, reasonFor} from './changes.ts'
+import {readableOf, recordKinds} from './reach.store.ts'
+import {eventsOfRecords, mostOfRecord} from './trail-list.store.ts'
+import {eventWords} from './words.ts'
+
+export type TimelineEvent = {
+  what: string
+  who: string
+  actingFor: string | null
+  at: string
+  note: string | null
+  tone: 'neutral' | 'info'
+}
+
+const shown = mostOfRecord - 1
+const keptEvents = keptFor<Ability, ReturnType<typeof eventsOfRecords> | null>(200)
+
+/** Distinguishes looking at a record from changing it. */
+export const toneOf = (type: string) => (/\.(viewed|revealed|downloaded|exported)$/.test(type) ? 'info' : 'neutral')
+
+/**
+ * The `most` newest events of a record for the partial `timeline`, in words and as far as the reader may see them.
+ * `all` links to the rest, if there is more. Empty for a record that the reader may not see.
+ */
+export async function timelineFor(
+  parts: Pick<Parts, 'db' | 'slices'>,
+  {ability}: Pick<Caller, 'ability'>,
+  subject: string,
+  subjectId: string,
+  lang: Lang,
+  most = shown,
+): Promise<{events: TimelineEvent[]; all: string | null}> {
+  const kinds = recordKinds(parts)
+  const kind = kinds.get(subject)
+  const {routine = []} = kind ?? {}
+  const eventsOf = keptEvents(ability, subject, () => {
+    const readable = readableOf(parts.db, ability, kind)
+    return readable && eventsOfRecords(ability, subject, readable, routine)
+  })
+  if (!kind || !eventsOf) return {events: [], all: null}
+  const found = await eventsOf(parts.db, subjectId)
+  const some = found.slice(0, most)
+  const payloads = some.map(({payload}) => payload)
+  const names = await namesIn(parts.db, kinds, ability, payloads, lang)
+  const t = translator(lang)
+  return {
+    events: some.map((each) => ({
+      what: eventWords(each.event.type, t),
+      who: actorWords(each.event.actor, each.event.accountId, t),
+      actingFor: each.event.actingFor,
+      at: each.event.at,
+      note: noteOf(changesOf(each, kind, ability, lang, names), reasonFor(each, kind, ability), t),
+      tone: toneOf(each.event.type),
+    })),
+    all:
+      found.length > most || (routine.length > 0 && found.length > 0)
+        ? `/trail?${new URLSearchParams({subject, id: subjectId})}`
+        : null,
+  }
+}
+
+const longest = 4
+
+/** Fields that only prove something: shown in the trail, but not in a record's history. */
+const proofs = new Set(['contentHash'])
+
+function noteOf(all: Change[], reason: string | null, t: Translate): string | null {
+  const changes = all.filter(({field}) => !proofs.has(field))
+  const said = changes
+    .slice(0, longest)
+    .map(
+      ({label, before, after}) =>
+        `${label}${t('layout.colon')}${before === null ? after : `${before} → ${after ?? t('trail.nothing')}`}`,
+    )
+  if (changes.length > longest) said.push(t('trail.more', {count: changes.length - longest}))
+  if (reason) said.push(reason)
+  return said.join(' · ') || null
+}

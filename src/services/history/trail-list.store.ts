@@ -1,0 +1,166 @@
+// Finds the newest events that a reader may see, without going through everybody else's.
+
+import {type Expression, type SelectQueryBuilder, type SqlBool, sql} from 'kysely'
+import {type Ability, type Database, type EventTable, keptQuery, type Reader} from '#core'
+import {namesSealedFile, payloadOf} from './file-names.store.ts'
+import type {Reached} from './reach.store.ts'
+import {unlessOthersReading} from './readings.store.ts'
+
+/** Limits events to one account, one type, or a period; `from` and `until` are instants, `until` not included. */
+export type EventFilter = {
+  accountId?: string | undefined
+  type?: string | undefined
+  from?: string | undefined
+  until?: string | undefined
+}
+
+type Events = SelectQueryBuilder<Database, 'event', object>
+
+/**
+ * At most `limit` events below the id `before`, newest first. Events of kinds of which the reader may see few records
+ * are found by these records; the others by going back through time, or through the events of one type or account.
+ */
+export async function eventsReached(
+  db: Reader,
+  ability: Ability,
+  reached: Reached[],
+  filter: EventFilter,
+  before: string | null,
+  limit: number,
+): Promise<EventTable[]> {
+  const few = reached.flatMap(({subject, few}) => (few && few.length > 0 ? [{subject, ids: few}] : []))
+  const many = reached.filter((each) => each.few === null)
+  const events = narrowed(db, filter, before).where(unlessOthersReading(ability))
+  const found = await Promise.all([
+    few.length > 0 ? byRecords(events, filter, few, limit) : [],
+    many.length > 0 ? backThroughTime(ofType(events, filter), many, limit) : [],
+  ])
+  return found
+    .flat()
+    .sort((a, b) => (a.id < b.id ? 1 : -1))
+    .slice(0, limit)
+}
+
+const ofType = (query: Events, {type}: EventFilter) => (type === undefined ? query : query.where('type', '=', type))
+
+/** An event's id is made after its instant, so no event of a day has an id from before that day. */
+function narrowed(db: Reader, {accountId, from, until}: EventFilter, before: string | null): Events {
+  return db
+    .selectFrom('event')
+    .$if(before !== null, (query) => query.where('event.id', '<', before ?? ''))
+    .$if(accountId !== undefined, (query) => query.where('accountId', '=', accountId ?? ''))
+    .$if(from !== undefined, (query) =>
+      query.where('event.id', '>=', firstIdAt(from ?? '')).where('at', '>=', from ?? ''),
+    )
+    .$if(until !== undefined, (query) =>
+      query.where('event.id', '<', firstIdAt(dayLater(until ?? ''))).where('at', '<', until ?? ''),
+    ) as Events
+}
+
+const alphabet = '0123456789ABCDEFGHJKMNPQRSTVWXYZ'
+
+/** The smallest id possible at an instant: ids begin with their milliseconds in ten characters. */
+export function firstIdAt(instant: string): string {
+  let left = Math.max(0, Date.parse(instant))
+  let text = ''
+  for (let place = 0; place < 10; place++) {
+    text = alphabet[left % 32] + text
+    left = Math.floor(left / 32)
+  }
+  return text.padEnd(26, '0')
+}
+
+/** A unit of work may take long before its events get their ids. */
+const dayLater = (instant: string) => new Date(Date.parse(instant) + 86_400_000).toISOString()
+
+/**
+ * These events are sorted after they are found. Ordered by id in the database, the query would go through all events of
+ * all records; filtered by type there, through all events of that type.
+ */
+const byRecords = (
+  events: Events,
+  filter: EventFilter,
+  few: {subject: string; ids: string[]}[],
+  limit: number,
+): Promise<EventTable[]> =>
+  events
+    .$if(filter.type !== undefined, (query) => query.where(sql`coalesce(event.type, '')`, '=', filter.type ?? ''))
+    .where((where) =>
+      where.or(few.map(({subject, ids}) => where.and([where('subject', '=', subject), where('subjectId', 'in', ids)]))),
+    )
+    .selectAll()
+    .orderBy(sql`coalesce(event.id, '')`, 'desc')
+    .limit(sql.lit(limit))
+    .execute()
+
+/**
+ * Written as a CASE, the condition leaves the database only the index by time, and the ids of each subject are looked
+ * up only for its own events.
+ */
+function backThroughTime(query: Events, many: Reached[], limit: number): Promise<EventTable[]> {
+  const cases = many.map(
+    ({subject, readable}) => sql`when event.subject = ${subject} then event.subject_id in ${readable}`,
+  )
+  const seen: Expression<SqlBool> = sql<SqlBool>`(case ${sql.join(cases, sql` `)} else 0 end) = 1`
+  return query.where(seen).selectAll().orderBy('event.id', 'desc').limit(sql.lit(limit)).execute()
+}
+
+/** An event with its payload, if its record is readable. */
+export async function eventReached(db: Reader, ability: Ability, id: string, readable: Expression<string>) {
+  const row = await db
+    .selectFrom('event')
+    .leftJoin('eventPayload', 'eventPayload.eventId', 'event.id')
+    .selectAll('event')
+    .select(['eventPayload.body', namesSealedFile])
+    .where('event.id', '=', id)
+    .where('event.subjectId', 'in', readable)
+    .where(unlessOthersReading(ability))
+    .executeTakeFirst()
+  if (!row) return null
+  const {body, isSealed, ...event} = row
+  return {event, payload: payloadOf(body, isSealed)}
+}
+
+export const subjectOfEvent = (db: Reader, id: string) =>
+  db.selectFrom('event').select('subject').where('id', '=', id).executeTakeFirst()
+
+/** One more event than a record's page shows. */
+export const mostOfRecord = 21
+
+/** Finds the newest events of a record with their payloads, if it is readable. `but`: types that are passed over. */
+export function eventsOfRecords(ability: Ability, subject: string, readable: Expression<string>, but: string[]) {
+  const newest = keptQuery((db, {id}: {id: string}) =>
+    db
+      .selectFrom('event')
+      .leftJoin('eventPayload', 'eventPayload.eventId', 'event.id')
+      .selectAll('event')
+      .select(['eventPayload.body', namesSealedFile])
+      .where('event.subject', '=', subject)
+      .where('event.subjectId', '=', id)
+      .where('event.subjectId', 'in', readable)
+      .where(unlessOthersReading(ability))
+      .$if(but.length > 0, (query) => query.where('event.type', 'not in', but))
+      .orderBy('event.id', 'desc')
+      .limit(sql.lit(mostOfRecord)),
+  )
+  return async (db: Reader, id: string) =>
+    (await newest(db, {id})).map(({body, isSealed, ...event}) => ({event, payload: payloadOf(body, isSealed)}))
+}
+
+/** Which of these ids belong to readable records with a history, in one query for all kinds. */
+export async function readableAmong(
+  db: Reader,
+  asked: {subject: string; ids: string[]; readable: Expression<string>}[],
+): Promise<Pick<EventTable, 'subject' | 'subjectId'>[]> {
+  if (asked.length === 0) return []
+  const arms = asked.map(
+    ({
+      subject,
+      ids,
+      readable,
+    }) => sql`select distinct event.subject as subject, event.subject_id as subject_id from event
+      where event.subject = ${subject} and event.subject_id in (${sql.join(ids)}) and event.subject_id in ${readable}`,
+  )
+  const {rows} = await sql<Pick<EventTable, 'subject' | 'subjectId'>>`${sql.join(arms, sql` union all `)}`.execute(db)
+  return rows
+}

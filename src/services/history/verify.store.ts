@@ -1,0 +1,42 @@
+import {sql} from 'kysely'
+import type {EventTable, Reader} from '#core'
+
+export type VerifiedEvent = Pick<EventTable, 'id' | 'at' | 'payloadHash'> & {salt: string | null; body: string | null}
+
+/** Events after an id, in order, with those payloads that still exist. */
+export const nextEvents = (db: Reader, after: string, limit: number): Promise<VerifiedEvent[]> =>
+  db
+    .selectFrom('event')
+    .leftJoin('eventPayload', 'eventPayload.eventId', 'event.id')
+    .select(['event.id', 'event.at', 'event.payloadHash', 'eventPayload.salt', 'eventPayload.body'])
+    .where('event.id', '>', after)
+    .orderBy('event.id')
+    .limit(sql.lit(limit))
+    .execute()
+
+/** Ids of rows after an id that no event is about; none of `table` may be without. */
+export async function untoldRows(
+  db: Reader,
+  {table, subject}: {table: string; subject: string},
+  after: string,
+  limit: number,
+): Promise<{untold: string[]; last: string | undefined}> {
+  const {rows} = await sql<{id: string; told: number}>`
+    select id, exists (select 1 from event where subject = ${subject} and subject_id = those.id) as told
+    from (select id from ${sql.table(table)} where id > ${after} order by id limit ${sql.lit(limit)}) as those
+    order by id`.execute(db)
+  return {untold: rows.filter(({told}) => !Number(told)).map(({id}) => id), last: rows.at(-1)?.id}
+}
+
+/** Which of these events had their payload deleted with a record of it. */
+export async function disposedAmong(db: Reader, ids: string[]): Promise<Set<string>> {
+  if (ids.length === 0) return new Set()
+  const rows = await db
+    .selectFrom('event')
+    .select('subjectId')
+    .where('subject', '=', 'Event')
+    .where('type', '=', 'trail.payload.disposed')
+    .where('subjectId', 'in', ids)
+    .execute()
+  return new Set(rows.map(({subjectId}) => subjectId))
+}

@@ -1,0 +1,159 @@
+// Puts the trail into words. A field or value without words is not shown: nobody should have to read a database here.
+import {type RecordKind, readAreas, type Translate, translator} from '#core'
+import {idPattern, once} from '#lib'
+import {kindWord} from '#lib/file-kinds'
+import {formatBaht, formatDay, formatInstant, isDay, type Lang} from '#thai'
+
+const pathsOf = (words: unknown, before = ''): string[] =>
+  typeof words === 'object' && words !== null
+    ? Object.entries(words).flatMap(([name, more]) => pathsOf(more, before ? `${before}.${name}` : name))
+    : [before]
+
+type TrailWords = {field?: object; fieldOf?: object; value?: object}
+
+/** All event types, fields and values that have words. */
+const known = once(() => {
+  const areas = readAreas('th')
+  const {event, trail} = areas
+  const {field, fieldOf, value} = (trail ?? {}) as TrailWords
+  const fields = new Set([
+    ...pathsOf(field).map((path) => `field.${path}`),
+    ...pathsOf(fieldOf).map((path) => `fieldOf.${path}`),
+  ])
+  return {areas, types: new Set(pathsOf(event)), fields, values: new Set(pathsOf(value))}
+})
+
+/** The event types that a filter offers, without those of which nobody can find an event. */
+export function eventTypes(kinds: Iterable<Pick<RecordKind, 'personal' | 'event'>>): string[] {
+  const all = [...kinds]
+  const personal = new Set(all.map((kind) => kind.personal))
+  const types = [...known().types]
+  const told = types.filter((type) => type.split('.').length === 3 && !personal.has(type.split('.')[1]))
+  const untold = all.flatMap(({event}) => (event && !types.some((type) => type.startsWith(`${event}.`)) ? [event] : []))
+  return [...told, ...untold.flatMap((event) => everyday.map((verb) => `${event}.${verb}`))]
+}
+
+const readingVerbs =
+  /[.-](viewed|revealed|downloaded|exported|printed|found-by-person|complainant-opened)$|(paper\.|answers-|file-)read$/
+
+/** The event types which say that somebody looked at something or took a copy of it. */
+export const readingTypes = once(() => [...known().types].filter((type) => readingVerbs.test(type)))
+
+/** What can happen to any kind of record needs words only for the record: its message `one`. */
+const everyday = ['added', 'changed', 'removed']
+
+/** What happened, by the event's type. */
+export function eventWords(type: string, t: Translate): string {
+  if (known().types.has(type)) return t(`event.${type}`)
+  const [, noun = '', verb = ''] = type.split('.')
+  const named = typeof (known().areas[noun] as Tree | undefined)?.one === 'string'
+  return named && everyday.includes(verb) ? t(`trail.everyday.${verb}`, {what: t(`${noun}.one`)}) : t('event.other')
+}
+
+/** A field that is stored encrypted: its name says so, or it always is. */
+const isSealed = (field: string) => field.endsWith('Sealed') || field === 'nationalId'
+
+const stemOf = (field: string) => field.replace(/Sealed$/, '')
+
+/** Whether pages of this kind of record have words for it, in their own file of messages: `field.title`, `state.open`. */
+function hasOwn({words}: Worded, group: string, name: unknown): boolean {
+  const own = words === undefined ? undefined : (known().areas[words] as Tree | undefined)?.[group]
+  return typeof own === 'object' && typeof (own as Tree)[String(name)] === 'string'
+}
+
+type Tree = Record<string, unknown>
+type Worded = Pick<RecordKind, 'words'>
+
+/** The name of a field: the one for its subject, the one on its pages, or else the one that all subjects share. */
+export function fieldLabel(subject: string, field: string, t: Translate, kind: Worded = {}): string | null {
+  const stem = stemOf(field)
+  if (known().fields.has(`fieldOf.${subject}.${stem}`)) return t(`trail.fieldOf.${subject}.${stem}`)
+  if (hasOwn(kind, 'field', stem)) return t(`${kind.words}.field.${stem}`)
+  return known().fields.has(`field.${stem}`) ? t(`trail.field.${stem}`) : null
+}
+
+const moneyFields = /(^|[a-z])(salary|amount|amountLimit|budget|ceiling|cost|returned|disbursed)$/i
+/** The database keeps yes and no as 1 and 0. */
+const yesOrNo = new Set([
+  'closureVerified',
+  'awaitsSecond',
+  'carried',
+  'localExecutive',
+  'electronic',
+  'announcedBefore',
+  'recallStated',
+  'withSalary',
+  'frozen',
+  'secret',
+  'delegationCited',
+  'consent',
+  'lowerLevel',
+  'politicalOrElection',
+])
+const plainNumbers = /years?$/i
+const instantForm = /^\d{4}-\d\d-\d\dT/
+
+/** Units under another name. */
+const unitFields = new Set(['agencyId', 'parentId', 'reportsToId', 'mergedIntoId'])
+const matterFields = new Set(['joinedToId', 'aboutId'])
+
+/** Gives the name of a record by subject and id, for fields that hold an id: `unitId` names a Unit. */
+export type RecordNames = (subject: string, id: string) => string | null
+
+export const subjectOfField = (field: string): string | null => {
+  if (unitFields.has(field)) return 'Unit'
+  if (matterFields.has(field)) return 'Matter'
+  return field.endsWith('Id') ? field.charAt(0).toUpperCase() + field.slice(1, -2) : null
+}
+
+/** The ids of records in the fields of a payload, by subject. */
+export function idsIn(fields: Record<string, unknown>): [subject: string, id: string][] {
+  return Object.entries(fields).flatMap(([field, value]): [string, string][] => {
+    const subject = subjectOfField(field)
+    const ids = [value].flat().filter((each) => typeof each === 'string' && idPattern.test(each))
+    return subject ? ids.map((id) => [subject, String(id)]) : []
+  })
+}
+
+/** Some stored events hold an empty list as its JSON. */
+const isNothing = (value: unknown): boolean =>
+  Array.isArray(value) ? value.length === 0 : value === null || value === undefined || value === '' || value === '[]'
+
+/** A value as people read it: undefined when there are no words for it, null when there is no value. */
+export function sayValue(
+  field: string,
+  value: unknown,
+  lang: Lang,
+  names: RecordNames,
+  kind: Worded = {},
+): string | null | undefined {
+  const t = translator(lang)
+  if (isNothing(value)) return null
+  if (hasOwn(kind, field, value)) return t(`${kind.words}.${field}.${value}`)
+  if (isSealed(field)) return t('trail.sealed')
+  if (Array.isArray(value)) return sayList(field, value, lang, names, kind)
+  if (typeof value === 'boolean' || yesOrNo.has(field)) return t(value ? 'layout.yes' : 'layout.no')
+  if (typeof value === 'number') return sayNumber(field, value, lang)
+  return typeof value === 'string' ? sayText(field, value, lang, names) : undefined
+}
+
+function sayList(field: string, values: unknown[], lang: Lang, names: RecordNames, kind: Worded): string | undefined {
+  const said = values
+    .map((value) => sayValue(field, value, lang, names, kind))
+    .filter((each) => typeof each === 'string')
+  return said.length === values.length ? said.join(', ') : undefined
+}
+
+function sayNumber(field: string, value: number, lang: Lang): string {
+  if (moneyFields.test(field)) return `${formatBaht(value)} ${translator(lang)('form.moneyUnit')}`
+  return plainNumbers.test(field) ? String(value) : value.toLocaleString('en')
+}
+
+function sayText(field: string, value: string, lang: Lang, names: RecordNames): string | undefined {
+  if (isDay(value)) return formatDay(value, lang, 'long')
+  if (instantForm.test(value) && !Number.isNaN(Date.parse(value))) return formatInstant(value, lang)
+  if (idPattern.test(value)) return names(subjectOfField(field) ?? '', value) ?? undefined
+  if (field === 'mediaType') return kindWord(value)
+  const key = `${field}.${value}`
+  return known().values.has(key) ? translator(lang)(`trail.value.${key}`) : value
+}

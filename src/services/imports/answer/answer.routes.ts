@@ -1,0 +1,104 @@
+// The words and headings that an office has explained: to look at, to change, and to forget.
+import {z} from 'zod'
+import {canSome, inWork, type Parts} from '#core'
+import {forbidden, invalidField, notFound} from '#lib'
+import {type Choice, ways} from '#lib/tables'
+import {inThaiOrder} from '#thai'
+import {
+  type Ctx,
+  callerOf,
+  type Done,
+  formPage,
+  formRoute,
+  type Given,
+  listPage,
+  type Routes,
+  show,
+  wordsFor,
+} from '#web'
+import {readForm, requiredText} from '#web/fields'
+import {type AnswerTable, answerAddress, answersAddress, meaningOf, optionsOf, tableAnswers} from './answer.ts'
+
+const forget = 'forget'
+const input = z.object({answer: requiredText(255), version: z.coerce.number().int().catch(0)})
+const choicesOf = ({choices}: AnswerTable): Choice[] => [...ways(forget), ...JSON.parse(choices)]
+
+export function answerRoutes(router: Routes, parts: Parts): void {
+  router.get(answersAddress, (ctx) => showList(ctx as Ctx, parts))
+  formRoute(router, {
+    path: answerAddress(':id'),
+    show: (ctx, given) => showForm(ctx, parts, given),
+    submit: (ctx) => submitForm(ctx, parts),
+  })
+}
+
+async function showList(ctx: Ctx, parts: Parts): Promise<void> {
+  const {ability} = ctx.state.caller
+  if (!canSome(ability, 'read', 'TableAnswer')) throw forbidden()
+  const t = wordsFor(ctx)
+  const rows = await tableAnswers.all(parts.db, ability).execute()
+  const units = parts.slices.map(({records}) => records?.Unit).find(Boolean)
+  const unitIds = [...new Set(rows.flatMap(({unitId}) => unitId ?? []))]
+  const offices = unitIds.length > 0 ? await units?.names?.(parts.db, unitIds, ctx.state.lang) : undefined
+  const items = rows
+    .sort((one, other) => inThaiOrder(one.written, other.written))
+    .map((row) => ({
+      href: answerAddress(row.id),
+      name: row.written,
+      under: row.heading ?? t('table.answer.isHeading'),
+      means: meaningOf(row, t),
+      office: offices?.get(row.unitId ?? '') ?? null,
+      by: row.recordedByName,
+    }))
+  const title = t('table.answer.many')
+  const place = {
+    title,
+    crumbs: [{label: title, href: null}],
+    lead: t('table.answer.lead'),
+    empty: {why: t('table.answer.none'), todo: t('table.answer.noneTodo'), action: null},
+  }
+  const page = listPage(
+    place,
+    'table.field.written',
+    items,
+    [
+      {label: 'table.field.answer', of: ({means}) => means},
+      {label: 'table.answer.office', of: ({office}) => office},
+      {label: 'table.answer.by', of: ({by}) => by},
+    ],
+    t,
+  )
+  show(ctx, parts, 'list', page)
+}
+
+async function showForm(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const row = await tableAnswers.one(parts.db, ctx.state.caller.ability, String(ctx.params.id))
+  if (!row) throw notFound()
+  const t = wordsFor(ctx)
+  const place = {
+    title: row.written,
+    above: [{label: t('table.answer.many'), href: answersAddress}],
+    lead: t('table.answer.changeLead'),
+    verb: t('table.answer.save'),
+    action: answerAddress(row.id),
+    back: answersAddress,
+    version: row.version,
+  }
+  const options = optionsOf(choicesOf(row), t)
+  const field = {name: 'answer', kind: 'select', label: 'table.field.answer', blank: null, options} as const
+  show(ctx, parts, 'form', formPage(place, [field], given, t, {answer: row.answer}), given.status)
+}
+
+async function submitForm(ctx: Ctx, parts: Parts): Promise<Done> {
+  const id = String(ctx.params.id)
+  if (!(await tableAnswers.one(parts.db, ctx.state.caller.ability, id))) throw notFound()
+  const {answer, version} = readForm(input, ctx.state.body)
+  const location = await inWork(parts, callerOf(ctx), async (work) => {
+    const row = await tableAnswers.held(work, id, 'keep', version)
+    if (!choicesOf(row).some(({value}) => value === answer)) throw invalidField('answer', 'form.choiceRequired')
+    if (answer === forget) await tableAnswers.remove(work, row)
+    else await tableAnswers.change(work, row, {answer, recordedAt: work.now, recordedByName: work.actor.name})
+    return answersAddress
+  })
+  return {location, said: {key: `table.answer.${answer === forget ? 'forgotten' : 'saved'}`}}
+}

@@ -1,0 +1,81 @@
+// What an office said once about a word or a heading, and is not asked again.
+import {createHash} from 'node:crypto'
+import {isDuplicate, noun, type Reader, type Translate, translator, type Work} from '#core'
+import {conflict} from '#lib'
+import type {Answers, Choice, Question} from '#lib/tables'
+
+declare module '#core' {
+  interface Database {
+    tableAnswer: AnswerTable
+  }
+}
+
+/** Whose answers hold. `area` is a slice: the auditors' words are not those of HR. */
+export type Office = {area: string; unitId: string | null}
+
+/** `written` is a word under `heading`, or a heading itself where that is null. `choices` are JSON. */
+export type AnswerTable = Office & {
+  id: string
+  mark: string
+  question: string
+  heading: string | null
+  written: string
+  answer: string
+  choices: string
+  recordedAt: string
+  recordedByName: string
+  version: number
+}
+
+export const answersAddress = '/settings/words'
+export const answerAddress = (id: string): string => `${answersAddress}/${id}`
+
+export const optionsOf = (choices: readonly Choice[], t: Translate) =>
+  choices.map(({value, label}) => ({value, label: typeof label === 'string' ? label : t(label.key, label.values)}))
+
+export const meaningOf = ({answer, choices}: AnswerTable, t: Translate): string =>
+  optionsOf(JSON.parse(choices), t).find(({value}) => value === answer)?.label ?? answer
+
+/** Each slice allows `read` and `keep` for its own area. */
+export const tableAnswers = noun('tableAnswer', {
+  subject: 'TableAnswer',
+  event: 'table.answer',
+  name: 'written',
+  known: ['written'],
+  say: {answer: (_, row) => meaningOf(row, translator('th'))},
+  // they follow from the word and from who answered
+  untold: ['area', 'mark', 'question', 'choices'],
+  page: {label: 'table.answer.one', words: 'table', href: answerAddress},
+})
+
+export async function answersOf(db: Reader, {area, unitId}: Office): Promise<Answers> {
+  const rows = await db
+    .selectFrom('tableAnswer')
+    .select(['question', 'answer'])
+    .where('area', '=', area)
+    .where('unitId', unitId === null ? 'is' : '=', unitId)
+    .execute()
+  return Object.fromEntries(rows.map(({question, answer}) => [question, answer]))
+}
+
+export const markOf = (text: string): string => createHash('sha256').update(text).digest('hex')
+
+/** That a column under its declared heading is not to be read is meant for one file. */
+export const isLasting = ({lasting, answer, column, choices}: Question): boolean =>
+  lasting === true && !(answer === 'unread' && choices.some(({label}) => label === column))
+
+/** Keeps those answers that hold for later files. @throws Refusal conflict: a colleague answered at the same moment */
+export async function remember(work: Work, {area, unitId}: Office, answered: readonly Question[]): Promise<void> {
+  for (const {id, column = '', value, answer, choices} of answered.filter(isLasting)) {
+    if (answer === null) continue
+    const mark = markOf(`${area} ${unitId} ${id}`)
+    const there = await work.db.selectFrom('tableAnswer').selectAll().where('mark', '=', mark).executeTakeFirst()
+    const isPlain = value === undefined && choices.some((each) => each.value === answer && each.label === column)
+    if (there ? there.answer === answer : isPlain) continue
+    const about = {question: id, heading: value === undefined ? null : column, written: value ?? column}
+    const row = {area, unitId, mark, ...about, answer, choices: JSON.stringify(choices)}
+    await tableAnswers.put(work, there, row, there ? 'changed' : 'added').catch((error) => {
+      throw isDuplicate(error) ? conflict('refusal.changed') : error
+    })
+  }
+}

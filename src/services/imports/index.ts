@@ -1,0 +1,37 @@
+import type {Slice} from '#core'
+import {tableAnswers} from './answer/answer.ts'
+import {sentTables} from './sent/sent.ts'
+
+export {answersOf, markOf, type Office, remember} from './answer/answer.ts'
+export {type AtColumn, atColumns, saidAt, versionSeen} from './previewed.ts'
+export {refusedWorkbook} from './refused-workbook.ts'
+export {dropTable, keepReading, keptTable, keptUntil, receiveTable, refuseUnread, tableIn} from './sent/sent.actions.ts'
+export type {Intake, Taken} from './sent/sent.intake.ts'
+export {readingPanel, tableField} from './sent/sent.page.ts'
+export {type About, sentOf} from './sent/sent.ts'
+export {answeredBy, type ToldQuestion, toldQuestions} from './told-questions.ts'
+
+declare module '#core' {
+  interface Permissions {
+    SentTable: 'read'
+    TableAnswer: 'read' | 'keep'
+  }
+}
+
+export const tables: Slice = {
+  name: 'tables',
+  pages: {
+    under: ['settings', 'tables'],
+    async read() {
+      const [{answerRoutes}, {sentRoutes}] = await Promise.all([
+        import('./answer/answer.routes.ts'),
+        import('./sent/sent.routes.ts'),
+      ])
+      return (router, parts) => {
+        answerRoutes(router, parts)
+        sentRoutes(router, parts)
+      }
+    },
+  },
+  records: {...sentTables.record, ...tableAnswers.record},
+}

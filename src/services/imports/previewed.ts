@@ -1,0 +1,33 @@
+// What the previews share that check each row as the form of a single record would.
+import {z} from 'zod'
+import type {Translate} from '#core'
+import type {Message, Problem} from '#lib'
+import type {Column, TableRow} from '#lib/tables'
+import type {State} from '#web'
+import {optionalWholeNumber, readForm} from '#web/fields'
+
+export type AtColumn = {column: string; message: Message; hint?: Message | null}
+
+/** The problems of a row's cells, then those that were found at its fields. No column gets a second one. */
+export function atColumns(
+  row: Pick<TableRow, 'problems'>,
+  columns: readonly Pick<Column, 'field' | 'heading'>[],
+  found: readonly Problem[],
+): AtColumn[] {
+  const all = [
+    ...row.problems.map(({column, problem, hint}) => ({column, message: problem, hint})),
+    ...found.map(({field, message}) => ({
+      column: columns.find((each) => each.field === field)?.heading ?? '',
+      message,
+    })),
+  ]
+  return all.filter((one, at) => all.findIndex(({column}) => column === one.column) === at)
+}
+
+export const saidAt = ({column, message, hint}: AtColumn, t: Translate): string =>
+  `${column}: ${t(message.key, message.values)}${hint ? ` · ${t(hint.key, hint.values)}` : ''}`
+
+const seen = z.object({version: optionalWholeNumber(0, 1_000_000)})
+
+/** The version of the preview whose button was pressed. A program need not send one. */
+export const versionSeen = (body: State['body']): number | null => readForm(seen, {version: body.version ?? ''}).version

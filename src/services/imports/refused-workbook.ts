@@ -1,0 +1,74 @@
+// Writes the refused rows to a workbook, to be corrected and sent again: the cells as they were, with the reasons
+// beside them.
+
+import {langs, type Translate, translator} from '#core'
+import {type WrittenCell, writeWorkbook} from '#lib/sheets'
+import {type CellProblem, type PlainTable, rowsNamed} from '#lib/tables'
+import type {Lang} from '#thai'
+
+type Reason = Pick<CellProblem, 'column' | 'problem' | 'hint'>
+
+/** `row` is a place. */
+export type RefusedRow = {row: number; problems: readonly Reason[]}
+
+const reasonWidth = 48
+const cellWidth = 18
+
+/** A column to write: one from the file, or the reasons for one of them. */
+type Written = {heading: string; width: number; cell(row: RefusedRow): WrittenCell}
+
+/**
+ * The bytes of an `.xlsx`. Every cell is text, so that formulas and scripts in it are never run. The headings are
+ * those of the file, so that it can be sent again after correction; the columns with reasons are ignored then.
+ */
+export function refusedWorkbook(table: PlainTable, refused: readonly RefusedRow[], lang: Lang): Promise<Uint8Array> {
+  const say = translator(lang)
+  const columns = writtenColumns(table, refused, say)
+  return writeWorkbook({
+    sheet: say('workbook.refused.sheet'),
+    headings: columns.map(({heading}) => heading),
+    widths: columns.map(({width}) => width),
+    wrap: true,
+    rows: refused.values().map((row) => columns.map(({cell}) => cell(row))),
+  })
+}
+
+/** The columns of the file and the former row number. Each column with problems is followed by one with the reasons. */
+function writtenColumns(
+  {headings, columns, cells, sheets}: PlainTable,
+  refused: readonly RefusedRow[],
+  say: Translate,
+): Written[] {
+  const withReasons = new Set(refused.flatMap(({problems}) => problems.map(({column}) => column)))
+  const reasons = (column: string): Written => ({
+    heading: say('workbook.refused.reason', {column}),
+    width: reasonWidth,
+    cell: ({problems}) => reasonsAt(problems, column, say),
+  })
+  const written = headings.flatMap((heading, at): Written[] => {
+    if (isOurs(heading)) return []
+    const cell: Written = {heading, width: cellWidth, cell: ({row}) => cells.get(row)?.[at] ?? null}
+    const column = columns[at]
+    return column && withReasons.delete(column) ? [cell, reasons(column)] : [cell]
+  })
+  const number: Written = {
+    heading: say('workbook.refused.row'),
+    width: cellWidth,
+    cell: ({row}) => (sheets.length > 1 ? rowsNamed([row], sheets) : row),
+  }
+  return [...written, ...[...withReasons].map(reasons), number]
+}
+
+const reasonsAt = (problems: readonly Reason[], column: string, say: Translate): WrittenCell =>
+  problems
+    .filter((problem) => problem.column === column)
+    .map(({problem, hint}) => [problem, hint].flatMap((each) => (each ? [say(each.key, each.values)] : [])).join('\n'))
+    .join('\n') || null
+
+/** Whether an earlier workbook of refused rows added this column. These are written anew. */
+const isOurs = (heading: string): boolean =>
+  langs.some((lang) => {
+    const say = translator(lang)
+    const [before = ''] = say('workbook.refused.reason', {column: '\n'}).split('\n')
+    return heading === say('workbook.refused.row') || heading.startsWith(before)
+  })

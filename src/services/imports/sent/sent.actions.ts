@@ -1,0 +1,184 @@
+// Takes a table from a form, and takes it again when its questions were answered.
+import {type Caller, can, inWork, type Parts, type Work} from '#core'
+import {invalid, invalidField, type Keys, newId, notFound, Refusal} from '#lib'
+import {tidyName} from '#lib/file-kinds'
+import {checkFileSize, limits, mediaTypes, readSheets, rowsBeside, sheetKind, tooManyRows} from '#lib/sheets'
+import {
+  type Answers,
+  isOfExtraColumn,
+  openQuestions,
+  type Question,
+  type Reading,
+  readTable,
+  type Table,
+  type TableForm,
+} from '#lib/tables'
+import {removeFile, storeFile, wholeFile} from '#services/files'
+import {readSetting} from '#services/settings'
+import {type Ctx, callerOf, type Done, wantsJson} from '#web'
+import {answersOf, isLasting, remember} from '../answer/answer.ts'
+import type {Intake, Led} from './sent.intake.ts'
+import {type About, type Sent, sealContent, sentAddress, sentOf, sentTables} from './sent.ts'
+
+/** @throws Refusal as the slice does when the caller may not send such a table now */
+export function intakeOf(parts: Parts, caller: Caller, {kind, about}: Pick<Sent, 'kind' | 'about'>): Promise<Intake> {
+  const open = parts.slices.map(({tables}) => tables?.[kind]).find(Boolean)
+  if (!open) throw notFound()
+  return open(parts, caller, about)
+}
+
+/** When a file that is sent now will be deleted. */
+export async function keptUntil({db, now, today}: Pick<Work, 'db' | 'now' | 'today'>): Promise<string> {
+  const keptDays = await readSetting(db, 'imports.keptDays', today)
+  return new Date(Date.parse(now) + keptDays * 86_400_000).toISOString()
+}
+
+/**
+ * Takes the table in the field `file`. It leads to the slice's preview, or to its reading if somebody has to look at that
+ * first. A program is refused instead. @throws Refusal invalid at `file`
+ */
+export async function receiveTable(ctx: Ctx, parts: Parts, kind: string, about: About = {}): Promise<Done> {
+  const intake = await intakeOf(parts, ctx.state.caller, {kind, about})
+  const {name, ...file} = await fileSent(ctx)
+  const answers = await answersOf(parts.db, intake.office)
+  const table = 'form' in intake ? await atFile(() => tableIn(parts, file.bytes, intake.form, answers)) : null
+  const waits = table !== null && !wantsJson(ctx) && needsLook(table, 'atOnce' in intake)
+  if (table && !waits) refuseUnread(table)
+  const id = newId()
+  const led = await leading(parts, callerOf(ctx), async (work) => {
+    if (table && !waits && 'atOnce' in intake) return intake.take(work, {id, name, again: false}, table)
+    const owner = intake.keptWith?.(id) ?? {subject: 'SentTable', subjectId: id, unitId: intake.office.unitId}
+    await storeFile(work, {
+      ...file,
+      ...owner,
+      id,
+      name: file.kept,
+      sealWith: parts.keys,
+      ...(!intake.isEvidence && {expiresAt: await keptUntil(work)}),
+    })
+    const taken = waits ? null : await take(work, intake, {id, name, location: null}, table)
+    const contentSealed = sealContent(parts.keys, {name, about, answers: {}, reading: table?.reading ?? null})
+    const {accountId} = work.actor
+    await sentTables.insert(
+      work,
+      {...intake.office, kind, accountId, contentSealed, location: taken?.location ?? null},
+      id,
+    )
+    return taken ?? {location: sentAddress(id)}
+  })
+  return 'atOnce' in intake ? led : {...led, created: true}
+}
+
+function needsLook({reading, rows}: Table, atOnce: boolean): boolean {
+  const open = openQuestions(reading)
+  // a value for the whole table does not help one that lacks other columns too
+  const isAsked = open.some(({id}) => !id.startsWith('whole:') || open.length >= reading.problems.length)
+  if (rows.length === 0)
+    return isAsked || reading.remarks.some(({problem}) => /unreadColumn|answered/.test(problem.key))
+  return atOnce && (isAsked || !reading.remarks.every(isOfExtraColumn))
+}
+
+/** @throws Refusal invalid at `file` when it has no rows to take */
+export function refuseUnread({reading: {problems}, rows}: Table): void {
+  const missing = problems.filter(({value}) => value === '').map(({column}) => column)
+  if (missing.length > 0) throw invalidField('file', 'table.problem.headings', {headings: missing.join(', ')})
+  if (problems.length > 0) throw invalid(problems.map(({problem}) => ({field: 'file', message: problem})))
+  if (rows.length === 0) throw invalidField('file', 'table.problem.empty')
+}
+
+/** Keeps the answers and reads the file with them. @throws Refusal conflict: answered meanwhile, or too late */
+export async function answerTable(
+  parts: Parts,
+  caller: Caller,
+  sent: Sent,
+  answered: readonly Question[],
+): Promise<Led> {
+  const intake = await intakeOf(parts, caller, sent)
+  const byId = (some: readonly Question[]) => Object.fromEntries(some.map(({id, answer}) => [id, answer ?? '']))
+  const {bytes, answers} = await keptTable(parts, sent.id)
+  const table = 'form' in intake ? await tableIn(parts, bytes, intake.form, {...answers, ...byId(answered)}) : null
+  const waits = table && (table.rows.length === 0 || ('atOnce' in intake && openQuestions(table.reading).length > 0))
+  return leading(parts, caller, async (work) => {
+    const row = await sentTables.held(work, sent.id, 'read', sent.version)
+    const forOffice = can(work.ability, 'keep', 'TableAnswer', row)
+    if (forOffice) await remember(work, row, answered)
+    // a preview that exists must not go on showing what an earlier reading gave
+    const taken = waits && row.location === null ? null : await take(work, intake, sent, table)
+    const own = {
+      ...sent.answers,
+      ...byId(answered.filter((each) => each.id in sent.answers || !(isLasting(each) && forOffice))),
+    }
+    const contentSealed = sealContent(parts.keys, {...sent, answers: own, reading: table?.reading ?? sent.reading})
+    await sentTables.change(work, row, {contentSealed, draft: null, location: taken?.location ?? null}, 'answered')
+    if (taken && 'atOnce' in intake) await removeFile(work, row.id)
+    return taken ?? {location: sentAddress(row.id)}
+  })
+}
+
+function take(work: Work, intake: Intake, sent: Pick<Sent, 'id' | 'name' | 'location'>, table: Table | null) {
+  const taken = {id: sent.id, name: sent.name, again: sent.location !== null}
+  return 'later' in intake ? intake.later(work, taken) : intake.take(work, taken, table as Table)
+}
+
+/** A form that is sent twice leads to the same place. */
+async function leading(parts: Parts, caller: Caller, act: (work: Work) => Promise<Led>): Promise<Led> {
+  let led: Led = {location: ''}
+  await inWork(parts, caller, async (work) => {
+    led = await act(work)
+    return led.location
+  })
+  return led
+}
+
+/** A file that is kept, with all answers that hold for it. */
+export async function keptTable(parts: Parts, id: string): Promise<{bytes: Uint8Array<ArrayBuffer>; answers: Answers}> {
+  const sent = await sentOf(parts, id)
+  const bytes = await wholeFile(parts, id)
+  return {bytes, answers: sent ? {...(await answersOf(parts.db, sent)), ...sent.answers} : {}}
+}
+
+/** @throws Refusal too-large, invalid */
+export async function tableIn<F extends string>(
+  {clock}: Pick<Parts, 'clock'>,
+  bytes: Uint8Array,
+  form: TableForm<F>,
+  answers: Answers,
+): Promise<Table<F>> {
+  const {mostRows = limits.rows} = form
+  const sheets = await readSheets(bytes, {rows: Math.min(limits.rows, mostRows + rowsBeside)}).catch((error) => {
+    throw error.told?.key === 'sheet.tooManyRows' ? tooManyRows(mostRows) : error
+  })
+  return readTable(sheets, form, {answers, today: clock.today()})
+}
+
+/** Keeps how a job read the file. */
+export async function keepReading(work: Work, keys: Keys, id: string, reading: Reading): Promise<void> {
+  const sent = await sentOf({db: work.db, keys}, id)
+  if (sent) await sentTables.update(work, sent, {contentSealed: sealContent(keys, {...sent, reading})})
+}
+
+/** Deletes the file of a preview that is discarded, unless it is gone already. */
+export const dropTable = (work: Work, id: string): Promise<void> =>
+  removeFile(work, id).catch((error) => {
+    if (error.kind !== 'not-found') throw error
+  })
+
+/** Its kind is found from its content, so that a program disguised as a workbook is never kept. */
+async function fileSent(ctx: Ctx) {
+  const [file, ...others] = ctx.state.uploads.filter(({field}) => field === 'file')
+  if (!file) throw invalidField('file', 'table.problem.noFile')
+  if (others.length > 0) throw invalidField('file', 'table.problem.severalFiles')
+  const kind = await atFile(async () => {
+    checkFileSize(file.bytes)
+    return sheetKind(file.bytes)
+  })
+  const name = tidyName(file.name)
+  const kept = name.toLowerCase().endsWith(`.${kind}`) ? name : `${name.replace(/\.[^.]{1,5}$/, '')}.${kind}`
+  return {name, kept, bytes: file.bytes, mediaType: mediaTypes[kind]}
+}
+
+/** Shows problems with the whole file at its field. */
+const atFile = <T>(read: () => Promise<T>): Promise<T> =>
+  read().catch((error) => {
+    throw error instanceof Refusal ? invalidField('file', error.told.key, error.told.values) : error
+  })

@@ -1,0 +1,41 @@
+// What a slice does with the tables that it takes.
+
+import type {Caller, Parts, Work} from '#core'
+import type {Message} from '#lib'
+import type {Table, TableForm} from '#lib/tables'
+import type {Office} from '../answer/answer.ts'
+import type {About} from './sent.ts'
+
+/** `id` serves as that of the preview too. `again`: it was taken before, and is to be replaced. */
+export type Taken = {id: string; name: string; again: boolean}
+
+export type Led = {location: string; said?: Message}
+
+export type Intake<F extends string = string> = {
+  office: Office
+  /** The page on which such files are sent; `label` is a message key. */
+  from: {label: string; href: string}
+  /** The record whose readers may read the file; by default only its sender may. */
+  keptWith?(id: string): {subject: string; subjectId: string; unitId: string | null}
+  /** The file stays for as long as that record does. */
+  isEvidence?: true
+} & (
+  | {
+      form: TableForm<F>
+      /** It has no preview, so it is taken only when its sender has seen whatever is unusual about it. */
+      atOnce?: true
+      /** @throws Refusal conflict when it is too late to read it again */
+      take(work: Work, taken: Taken, table: Table<F>): Promise<Led>
+    }
+  | {
+      /** Plans a job that reads it, and that calls `keepReading`. */
+      later(work: Work, taken: Taken): Promise<Led>
+    }
+)
+
+declare module '#core' {
+  interface Slice {
+    /** Tables that it imports, by kind. @throws Refusal when the caller may not upload such a one now */
+    tables?: Record<string, (parts: Parts, caller: Caller, about: About) => Promise<Intake>>
+  }
+}

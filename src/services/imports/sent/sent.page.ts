@@ -1,0 +1,95 @@
+// Shows how a table was read, with a choice wherever its sender may say otherwise (partial `table/reading`).
+
+import {can, type Translate} from '#core'
+import {type Message, newId} from '#lib'
+import {acceptedSheets, limitsSaid} from '#lib/sheets'
+import {isOfExtraColumn, openQuestions, type Question, type Reading, said} from '#lib/tables'
+import {type Ctx, type FieldDefinition, formModel, type Given, wordsFor} from '#web'
+import {markOf, optionsOf} from '../answer/answer.ts'
+import {type Sent, sentAddress} from './sent.ts'
+
+/** The field in which a table is sent, with its limits. */
+export function tableField(label: string, mostRows?: number): FieldDefinition {
+  const {key: help, values = {}} = limitsSaid(mostRows)
+  const limits = {mb: Number(values.mb), binaryMb: Number(values.binaryMb)}
+  return {name: 'file', kind: 'file', label, help, values, limits, accept: acceptedSheets}
+}
+
+export const fieldName = ({id}: Question): string => `a-${markOf(id).slice(0, 12)}`
+
+const fewChoices = 4
+
+function fieldOf(question: Question, t: Translate): FieldDefinition {
+  const {asks, choices, answer, samples} = question
+  const kind = choices.length <= fewChoices && !samples ? 'radios' : 'select'
+  const field = {name: fieldName(question), kind, label: asks.key, values: asks.values ?? {}} as const
+  return {...field, options: optionsOf(choices, t), ...(answer !== null && {blank: null})}
+}
+
+const callout = (tone: string, title: string, lines: readonly (Message | null)[][], t: Translate) => {
+  const texts = lines.map((some) => some.flatMap((each) => (each ? t(each.key, each.values) : [])).join(' '))
+  return texts.length === 0
+    ? null
+    : {tone, title: t(title), text: null, items: texts.map((text) => ({text, href: null}))}
+}
+
+/** The columns that are not read are named in one sentence. */
+function remarksCallout(remarks: Reading['remarks'], t: Translate) {
+  const names = remarks
+    .filter(isOfExtraColumn)
+    .map(({column}) => column)
+    .join(', ')
+  const others = remarks.filter((each) => !isOfExtraColumn(each)).map(({problem}) => [problem])
+  return callout('info', 'table.remarks', names ? [...others, [said('remark.extraColumns', {names})]] : others, t)
+}
+
+/** `open`: nothing was applied yet, so that it can be read again. */
+export function readingPanel(ctx: Ctx, sent: Sent | null, open: boolean, given?: Given) {
+  if (!sent?.reading?.questions.length) return null
+  const t = wordsFor(ctx)
+  const {questions, remarks, problems} = sent.reading
+  const may = open && can(ctx.state.caller.ability, 'read', 'SentTable', sent)
+  const forOffice = can(ctx.state.caller.ability, 'keep', 'TableAnswer', sent)
+  const answers = Object.fromEntries(questions.map((each) => [fieldName(each), each.answer]))
+  const draft = may && sent.draft !== null ? JSON.parse(sent.draft) : {}
+  const fields = questions.map((each) => fieldOf(each, t))
+  const definition = {fields, submission: newId(), version: sent.version}
+  const values = {...answers, ...draft, ...(given?.refused ? {} : given?.values)}
+  const {list, fields: _, ...form} = formModel(definition, values, given?.problems ?? [], t)
+  const all = questions.map(({id, column = null, value = null, rows, answer, samples = null, lasting}, at) => {
+    const field = list[at]!
+    const waits = [
+      samples ? t('table.samples', {values: samples.join(' · ')}) : t('table.waiting', {count: rows}),
+      lasting && forOffice && t('table.lasting'),
+    ]
+    const help = answer === null ? {help: waits.filter(Boolean).join(' · '), describedBy: `${field.id}-help`} : {}
+    const means = field.options.find((option) => option.value === answer)?.label ?? null
+    return {id, column, value, rows, answer, means, samples, field: {...field, ...help}}
+  })
+  const columns = all.filter(({answer, samples}) => answer !== null && samples)
+  const isPlain = ({column, means}: (typeof all)[number]) => column === means
+  // whoever turns to the rows has seen the columns
+  const isFirstLook = ctx.querystring === ''
+  return {
+    action: sentAddress(sent.id),
+    can: {answer: may},
+    form,
+    unsent: Object.keys(draft).length > 0,
+    questions: may ? all.filter(({answer}) => answer === null) : [],
+    asked: t('table.questions', {count: openQuestions(sent.reading).length}),
+    columns,
+    settled: all.filter(({answer, samples}) => answer !== null && !samples),
+    summary: t('table.columns', {read: columns.filter(({answer}) => answer !== 'unread').length, all: columns.length}),
+    unfolded:
+      may && ((isFirstLook && !columns.every(isPlain)) || Object.keys(draft).length > 0 || sent.location === null),
+    confirms: sent.location === null && openQuestions(sent.reading).length + problems.length === 0,
+    submit: t(sent.location === null ? 'table.goOn' : 'table.readAgain'),
+    remarks: remarksCallout(remarks, t),
+    problems: callout(
+      'attention',
+      'table.unread',
+      problems.map(({problem, hint}) => [problem, hint]),
+      t,
+    ),
+  }
+}

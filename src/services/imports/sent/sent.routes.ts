@@ -1,0 +1,106 @@
+// The tables that the reader sent, and his answers to their questions.
+import {decodeTime} from 'ulid'
+import {inWork, type Parts} from '#core'
+import {conflict, invalid, notFound} from '#lib'
+import {openQuestions, type Question} from '#lib/tables'
+import {formatInstant} from '#thai'
+import {type Ctx, callerOf, type Done, formRoute, type Given, listPage, type Routes, show, wordsFor} from '#web'
+import {answerTable, intakeOf} from './sent.actions.ts'
+import {fieldName, readingPanel} from './sent.page.ts'
+import {opened, type Sent, sentAddress, sentTables, sentTablesAddress} from './sent.ts'
+
+const mostListed = 50
+
+export function sentRoutes(router: Routes, parts: Parts): void {
+  router.get(sentTablesAddress, (ctx) => showList(ctx as Ctx, parts))
+  formRoute(router, {
+    path: sentAddress(':id'),
+    show: (ctx, given) => showReading(ctx, parts, given),
+    submit: (ctx) => submitAnswers(ctx, parts),
+  })
+  router.post(`${sentAddress(':id')}/draft`, (ctx) => keepDraft(ctx as Ctx, parts))
+}
+
+async function showList(ctx: Ctx, parts: Parts): Promise<void> {
+  const t = wordsFor(ctx)
+  const rows = await sentTables
+    .all(parts.db, ctx.state.caller.ability)
+    .orderBy('id', 'desc')
+    .limit(mostListed)
+    .execute()
+  const items = rows
+    .flatMap((row) => opened(parts.keys, row) ?? [])
+    .map(({id, name, location, reading}) => ({
+      href: location ?? sentAddress(id),
+      name,
+      under: [
+        formatInstant(new Date(decodeTime(id)).toISOString(), ctx.state.lang),
+        reading?.problems[0] && t('table.unread'),
+      ]
+        .filter(Boolean)
+        .join(' · '),
+      questions: reading ? openQuestions(reading).length : 0,
+    }))
+  const title = t('table.sent.many')
+  const empty = {why: t('table.sent.none'), todo: null, action: null}
+  const place = {title, crumbs: [{label: title, href: null}], lead: t('table.sent.lead'), empty}
+  const open = {
+    label: 'table.sent.open',
+    of: ({questions}: {questions: number}) => String(questions),
+    as: 'number',
+  } as const
+  show(ctx, parts, 'list', listPage(place, 'table.sent.one', items, [open], t))
+}
+
+async function sentAt(ctx: Ctx, parts: Parts): Promise<Sent> {
+  const row = await sentTables.one(parts.db, ctx.state.caller.ability, String(ctx.params.id))
+  const sent = row && opened(parts.keys, row)
+  if (!sent) throw notFound()
+  return sent
+}
+
+async function showReading(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const sent = await sentAt(ctx, parts)
+  const {from} = await intakeOf(parts, ctx.state.caller, sent)
+  const t = wordsFor(ctx)
+  const {refused} = given
+  const page = {
+    title: sent.name,
+    crumbs: [
+      {label: t(from.label), href: from.href},
+      {label: sent.name, href: null},
+    ],
+    back: from.href,
+    result: sent.location,
+    refused: refused && {tone: 'attention', title: t(refused.key, refused.values), text: null, items: []},
+    reading: readingPanel(ctx, sent, true, given),
+  }
+  show(ctx, parts, 'table', page, given.status)
+}
+
+/** The questions that the form answers otherwise than before. @throws Refusal conflict; invalid */
+function answeredIn({state: {body}}: Ctx, {reading, version}: Sent): Question[] {
+  if (Number(body.version) !== version) throw conflict('table.problem.answeredMeanwhile')
+  const answered = (reading?.questions ?? []).flatMap((question) => {
+    const answer = String(body[fieldName(question)] ?? '')
+    return answer === '' || answer === question.answer ? [] : {...question, answer}
+  })
+  const wrong = answered.filter(({choices, answer}) => !choices.some(({value}) => value === answer))
+  if (wrong.length === 0) return answered
+  throw invalid(wrong.map((each) => ({field: fieldName(each), message: {key: 'form.choiceRequired'}})))
+}
+
+async function submitAnswers(ctx: Ctx, parts: Parts): Promise<Done> {
+  const sent = await sentAt(ctx, parts)
+  return {said: {key: 'table.sent.answered'}, ...(await answerTable(parts, callerOf(ctx), sent, answeredIn(ctx, sent)))}
+}
+
+/** What is chosen on the page is kept at once, and takes effect when the form is sent. */
+async function keepDraft(ctx: Ctx, parts: Parts): Promise<void> {
+  const sent = await sentAt(ctx, parts)
+  const draft = JSON.stringify(Object.fromEntries(answeredIn(ctx, sent).map((each) => [fieldName(each), each.answer])))
+  await inWork(parts, ctx.state.caller, ({db}) =>
+    db.updateTable('sentTable').set({draft}).where('id', '=', sent.id).where('version', '=', sent.version).execute(),
+  )
+  ctx.status = 204
+}

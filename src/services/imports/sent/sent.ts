@@ -1,0 +1,67 @@
+// A table that somebody sent. Its file is kept for some days, so that it can be read again with his answers.
+import {noun, type Reader} from '#core'
+import {type Keys, seal, unseal} from '#lib'
+import type {Answers, Reading} from '#lib/tables'
+import type {Office} from '../answer/answer.ts'
+
+declare module '#core' {
+  interface Database {
+    sentTable: SentTable
+  }
+}
+
+/**
+ * `id` is that of the file, with which it is deleted. `location` shows what came of it. `draft`: what was chosen on the
+ * page and not sent yet, as JSON.
+ */
+export type SentTable = Office & {
+  id: string
+  kind: string
+  accountId: string | null
+  location: string | null
+  contentSealed: string
+  draft: string | null
+  version: number
+}
+
+/** What a table is for, as the form that sent it said: a year, an order. */
+export type About = Readonly<Record<string, string>>
+
+/** `answers` are those for this file alone. */
+export type Content = {name: string; about: About; answers: Answers; reading: Reading | null}
+
+export type Sent = SentTable & Content
+
+export const sentTablesAddress = '/tables'
+export const sentAddress = (id: string): string => `${sentTablesAddress}/${id}`
+
+/** Each slice lets senders `read` their own in its area, for as long as they may send such tables. */
+export const sentTables = noun('sentTable', {
+  subject: 'SentTable',
+  event: 'table.sent',
+  own: ['version'],
+  name: null,
+  // names and values from the file
+  untold: 'all',
+  page: {label: 'table.sent.one', href: sentAddress, confidential: true},
+})
+
+const purpose = 'sent_table.content'
+
+export const sealContent = (keys: Keys, {name, about, answers, reading}: Content): string =>
+  seal(keys, purpose, JSON.stringify({name, about, answers, reading}))
+
+/** Null when its key is lost. */
+export function opened(keys: Keys, row: SentTable): Sent | null {
+  try {
+    return {...row, ...JSON.parse(unseal(keys, purpose, row.contentSealed))}
+  } catch {
+    return null
+  }
+}
+
+/** For a record that the reader may see. Null when the file is gone, or was sent before answers were kept. */
+export async function sentOf({db, keys}: {db: Reader; keys: Keys}, id: string | null): Promise<Sent | null> {
+  const row = id === null ? null : await db.selectFrom('sentTable').selectAll().where('id', '=', id).executeTakeFirst()
+  return row ? opened(keys, row) : null
+}

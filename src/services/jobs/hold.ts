@@ -1,0 +1,68 @@
+// Holds a job while it runs: renews its lease and stores its progress outside the job's own transaction.
+
+import type {Parts} from '#core'
+import type {Message} from '#lib'
+import {type Lease, renewLease} from './job.store.ts'
+
+export type Progress = {thousandths: number; said: Message | null}
+
+/**
+ * The progress of this process's jobs. On the embedded database a job's transaction holds the only writing connection,
+ * so until it is over the progress is known only here. Ids are never reused, so one map serves all jobs.
+ */
+const underWay = new Map<string, Progress>()
+
+/** The progress of a job of this process; null for one that runs elsewhere, or not at all. */
+export const progressHere = (id: string): Progress | null => underWay.get(id) ?? null
+
+export type Hold = {
+  progress(done: number, said?: Message): void
+  /** Aborted when the program closes, or when another one has taken the job over. */
+  signal: AbortSignal
+  release(): Promise<void>
+}
+
+const beat = 1000
+
+/** Progress is stored at most once a second; the lease is renewed when a third of it has passed. */
+export function holdJob(parts: Parts, lease: Lease, leaseMs: number, closing: AbortSignal): Hold {
+  const lost = new AbortController()
+  let told: Progress = {thousandths: 0, said: null}
+  let written = told
+  let renewed = Date.now()
+  let writing: Promise<void> | null = null
+  underWay.set(lease.id, told)
+
+  const write = async () => {
+    const now = Date.now()
+    const progress = told
+    try {
+      const until = new Date(now + leaseMs).toISOString()
+      if (!(await renewLease(parts.db, lease, until, progress))) lost.abort()
+      renewed = now
+      written = progress
+    } catch (error) {
+      parts.log.warn({err: error, job: lease.id}, 'lease not renewed')
+      if (Date.now() - renewed > leaseMs) lost.abort()
+    }
+    writing = null
+  }
+
+  const timer = setInterval(() => {
+    if (writing || (told === written && Date.now() - renewed < leaseMs / 3)) return
+    writing = write()
+  }, beat)
+
+  return {
+    progress(done, said) {
+      told = {thousandths: Math.round(Math.min(1, Math.max(0, done)) * 1000), said: said ?? told.said}
+      underWay.set(lease.id, told)
+    },
+    signal: AbortSignal.any([closing, lost.signal]),
+    async release() {
+      clearInterval(timer)
+      await writing
+      underWay.delete(lease.id)
+    },
+  }
+}

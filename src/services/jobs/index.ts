@@ -1,0 +1,36 @@
+import {hasRole, type Slice} from '#core'
+import {forgetJobs} from './job.store.ts'
+import type {JobRunner} from './job.ts'
+
+declare module '#core' {
+  interface Permissions {
+    Job: 'read' | 'oversee'
+  }
+}
+
+export {jobRow, type SeenJob} from './job.page.ts'
+export {jobCounts, jobsInTrouble, planJob, unfinishedJobs} from './job.store.ts'
+export type {JobPlan, JobResult, JobRun, JobRunner} from './job.ts'
+export {type JobProgress, jobProgress} from './job-progress.ts'
+export {type HoldTable, holdsOn, unlessCopiesHeld} from './legal-hold.store.ts'
+export {renewKeys} from './renew-keys.ts'
+export {type Jobs, runJobs, startJobs} from './start-jobs.ts'
+
+const keptDays = 90
+
+/** A job's payload and result may name people, so they are not kept for ever. */
+const forgetOldJobs: JobRunner = async (parts) => {
+  const before = new Date(Date.parse(parts.clock.now()) - keptDays * 86_400_000).toISOString()
+  return {forgotten: await forgetJobs(parts.db, before)}
+}
+
+export const jobs: Slice = {
+  name: 'jobs',
+  pages: {under: ['jobs'], read: async () => (await import('./job.routes.ts')).jobRoutes},
+  abilities({actor, allow}) {
+    if (actor.accountId) allow('read', 'Job', {accountId: actor.accountId})
+    if (hasRole(actor, 'administrator')) allow('oversee', 'Job')
+  },
+  tiles: async () => [{label: {key: 'job.list'}, count: null, href: '/jobs', tone: 'neutral', icon: 'clock'}],
+  jobs: {'jobs.forget': forgetOldJobs},
+}

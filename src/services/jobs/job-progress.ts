@@ -1,0 +1,24 @@
+import type {Reader} from '#core'
+import type {Message} from '#lib'
+import {progressHere} from './hold.ts'
+import {jobStanding} from './job.store.ts'
+import type {JobState} from './job.ts'
+
+export type JobProgress = {state: JobState; percent: number; said: Message | null; error: Message | null}
+
+/**
+ * A job's progress, for the page of the record it works on. Whether the reader may see it is for that page to check.
+ */
+export async function jobProgress(db: Reader, id: string): Promise<JobProgress | null> {
+  const job = await jobStanding(db, id)
+  if (!job) return null
+  const here = job.state === 'running' ? progressHere(id) : null
+  return {
+    state: job.state,
+    percent: Math.floor((here?.thousandths ?? job.progress) / 10),
+    said: here?.said ?? read(job.said),
+    error: read(job.error),
+  }
+}
+
+const read = (json: string | null): Message | null => (json === null ? null : (JSON.parse(json) as Message))

@@ -1,0 +1,219 @@
+// All queries on the table of jobs. A job belongs to whoever got it by the latest conditional update.
+import type {Kysely} from 'kysely'
+import {sql} from 'kysely'
+import {decodeTime} from 'ulid'
+import {type Ability, type Database, isDuplicate, type Reader, tryAgain, visible, type Writer} from '#core'
+import {type Message, newId} from '#lib'
+import type {JobPlan, JobResult} from './job.ts'
+import type {JobTable} from './tables.ts'
+
+type Planner = Pick<Kysely<Database>, 'insertInto' | 'selectFrom' | 'updateTable'>
+
+/**
+ * Plans a job, which starts after the transaction is committed. If a job with the same slot is waiting, its id is
+ * returned, and it runs at the earlier of the two instants.
+ */
+export async function planJob(db: Planner, plan: JobPlan): Promise<string> {
+  for (;;) {
+    const id = newId()
+    try {
+      await db.insertInto('job').values(rowOf(id, plan)).execute()
+      return id
+    } catch (error) {
+      if (!plan.slot || !isDuplicate(error)) throw error
+    }
+    const waiting = await hastened(db, plan.slot, plan.runAt ?? instantOf(id))
+    if (waiting) return waiting
+  }
+}
+
+/** An id contains the instant at which it was made. */
+const instantOf = (id: string): string => new Date(decodeTime(id)).toISOString()
+
+const rowOf = (id: string, {kind, payload = {}, accountId = null, slot, runAt}: JobPlan): JobTable => ({
+  id,
+  kind,
+  state: 'waiting',
+  payload: JSON.stringify(payload),
+  result: null,
+  error: null,
+  progress: 0,
+  said: null,
+  accountId,
+  slot: slot ?? null,
+  createdAt: instantOf(id),
+  runAt: runAt ?? instantOf(id),
+  leaseUntil: null,
+  leasedBy: null,
+  attempts: 0,
+  finishedAt: null,
+})
+
+async function hastened(db: Planner, slot: string, runAt: string): Promise<string | null> {
+  const waiting = await db.selectFrom('job').select(['id', 'runAt']).where('slot', '=', slot).executeTakeFirst()
+  if (!waiting) return null
+  if (waiting.runAt > runAt)
+    await db.updateTable('job').set({runAt}).where('id', '=', waiting.id).where('state', '=', 'waiting').execute()
+  return waiting.id
+}
+
+/** Who holds a job: only his statements about it count. */
+export type Lease = Pick<JobTable, 'id' | 'attempts'> & {holder: string}
+
+export type TakenJob = Pick<JobTable, 'id' | 'kind' | 'payload' | 'accountId' | 'attempts'>
+
+type Db = Kysely<Database>
+
+/** Takes the next job of these kinds that is due, or whose holder's lease has expired; null when there is none. */
+export async function takeJob(
+  db: Db,
+  kinds: string[],
+  lease: {holder: string; now: string; until: string},
+): Promise<TakenJob | null> {
+  if (kinds.length === 0) return null
+  for (;;) {
+    const next = await nextJob(db, kinds, lease.now)
+    if (!next) return null
+    const attempts = next.attempts + 1
+    const {numUpdatedRows} = await tryAgain(() =>
+      db
+        .updateTable('job')
+        .set({state: 'running', leasedBy: lease.holder, leaseUntil: lease.until, attempts, slot: null})
+        .where('id', '=', next.id)
+        .where('state', '=', next.state)
+        .where('attempts', '=', next.attempts)
+        .executeTakeFirst(),
+    )
+    if (numUpdatedRows === 1n) return {...next, attempts}
+  }
+}
+
+const nextJob = (db: Reader, kinds: string[], now: string) =>
+  db
+    .selectFrom('job')
+    .select(['id', 'kind', 'payload', 'accountId', 'attempts', 'state'])
+    .where((where) =>
+      where.or([
+        where.and([where('state', '=', 'waiting'), where('runAt', '<=', now)]),
+        where.and([where('state', '=', 'running'), where('leaseUntil', '<', now)]),
+      ]),
+    )
+    .where('kind', 'in', kinds)
+    .orderBy('runAt')
+    .orderBy('id')
+    .limit(sql.lit(1))
+    .executeTakeFirst()
+
+/** Updates a job that one holds; false when somebody else has taken it, or when it is over. */
+async function update(
+  db: Pick<Writer, 'updateTable'>,
+  {id, attempts, holder}: Lease,
+  changes: Partial<JobTable>,
+): Promise<boolean> {
+  const {numUpdatedRows} = await db
+    .updateTable('job')
+    .set(changes)
+    .where('id', '=', id)
+    .where('state', '=', 'running')
+    .where('leasedBy', '=', holder)
+    .where('attempts', '=', attempts)
+    .executeTakeFirst()
+  return numUpdatedRows === 1n
+}
+
+/** Renews the lease and stores the progress. */
+export const renewLease = (
+  db: Db,
+  lease: Lease,
+  until: string,
+  progress: {thousandths: number; said: Message | null},
+) =>
+  update(db, lease, {
+    leaseUntil: until,
+    progress: progress.thousandths,
+    said: progress.said && JSON.stringify(progress.said),
+  })
+
+const over = {leaseUntil: null, leasedBy: null, said: null}
+
+export const finishJob = (db: Pick<Writer, 'updateTable'>, lease: Lease, result: JobResult, now: string) =>
+  update(db, lease, {...over, state: 'done', progress: 1000, result: JSON.stringify(result), finishedAt: now})
+
+export const failJob = (db: Db, lease: Lease, error: Message, now: string) =>
+  update(db, lease, {...over, state: 'failed', error: JSON.stringify(error), finishedAt: now})
+
+/** Returns a job, to be taken again from `runAt` on. */
+export const returnJob = (db: Db, lease: Lease, runAt: string, attempts: number) =>
+  update(db, lease, {...over, state: 'waiting', runAt, attempts})
+
+const shown = ['id', 'kind', 'state', 'accountId', 'progress', 'createdAt', 'runAt', 'finishedAt'] as const
+
+/** A job, if this reader may see it; its payload, result and messages only for the person who asked. */
+export const jobForReader = (db: Reader, ability: Ability, id: string) =>
+  db
+    .selectFrom('job')
+    .select([...shown, 'attempts', 'result', 'error', 'said'])
+    .where('id', '=', id)
+    .where((where) => where.or([visible(ability, 'read', 'Job', 'job'), visible(ability, 'oversee', 'Job', 'job')]))
+    .executeTakeFirst()
+
+/** The state of a job, whoever asked for it. */
+export const jobStanding = (db: Reader, id: string) =>
+  db.selectFrom('job').select(['id', 'state', 'progress', 'said', 'error']).where('id', '=', id).executeTakeFirst()
+
+/** One's own jobs, newest first, from below the id `before`. */
+export const jobsOf = (db: Reader, ability: Ability, before: string | null, limit: number) =>
+  db
+    .selectFrom('job')
+    .select([...shown])
+    .where(visible(ability, 'read', 'Job', 'job'))
+    .$if(before !== null, (query) => query.where('id', '<', before ?? ''))
+    .orderBy('id', 'desc')
+    .limit(sql.lit(limit))
+    .execute()
+
+/** A job whose kind ends so would tell that a secret record has changed: the administrator is not shown it. */
+const openJobs = (db: Reader) => db.selectFrom('job').where('kind', 'not like', '%-secret')
+
+/** Jobs due before `late` that nobody has taken, and jobs that failed since an instant. */
+export async function jobsInTrouble(db: Reader, {late, since}: {late: string; since: string}) {
+  const overdue = await openJobs(db)
+    .select((select) => select.fn.countAll<number | string>().as('count'))
+    .where('state', '=', 'waiting')
+    .where('runAt', '<', late)
+    .executeTakeFirstOrThrow()
+  const failed = await openJobs(db)
+    .select((select) => select.fn.countAll<number | string>().as('count'))
+    .where('state', '=', 'failed')
+    .where('finishedAt', '>=', since)
+    .executeTakeFirstOrThrow()
+  return {overdue: Number(overdue.count), failed: Number(failed.count)}
+}
+
+/** The newest jobs that are not done, whoever asked for them: their kind and state, for the administrator. */
+export const unfinishedJobs = (db: Reader) =>
+  openJobs(db)
+    .select([...shown])
+    .where('state', 'in', ['waiting', 'running', 'failed'])
+    .orderBy('id', 'desc')
+    .limit(sql.lit(20))
+    .execute()
+
+/** How many jobs are in each state. */
+export async function jobCounts(db: Reader) {
+  const counts = await openJobs(db)
+    .select(['state', (select) => select.fn.countAll<number | string>().as('count')])
+    .groupBy('state')
+    .execute()
+  return Object.fromEntries(counts.map(({state, count}) => [state, Number(count)]))
+}
+
+/** Deletes jobs that ended before an instant; returns how many. */
+export async function forgetJobs(db: Db, before: string): Promise<number> {
+  const {numDeletedRows} = await db
+    .deleteFrom('job')
+    .where('state', 'in', ['done', 'failed'])
+    .where('finishedAt', '<', before)
+    .executeTakeFirst()
+  return Number(numDeletedRows)
+}

@@ -1,0 +1,71 @@
+// Long work is a row with a lease: any program may do it, the job of a program that died is taken over, and everybody
+// sees its progress.
+
+import type {Caller, Parts, Work} from '#core'
+import type {Message} from '#lib'
+
+export const jobStates = ['waiting', 'running', 'done', 'failed'] as const
+export type JobState = (typeof jobStates)[number]
+
+/**
+ * `location` (an address of this installation, with `open` as the text of the link) and `said` are shown on the job's
+ * page; the rest is for the job itself.
+ */
+export type JobResult = {location?: string; open?: Message; said?: Message; [more: string]: unknown}
+
+/**
+ * What a runner is given. `progress` is 0..1; it may be reported as often as one likes and is stored at most once a
+ * second.
+ */
+export type JobRun = {
+  id: string
+  payload: Record<string, unknown>
+  /** The account that asked, with its ability of today; the system for work that nobody asked for. */
+  caller: Caller
+  progress(done: number, said?: Message): void
+  /**
+   * Ends the job within the runner's own transaction, so that the work and its result are committed together: after a
+   * crash the work is neither done twice nor reported wrongly. @throws Error when another program has taken the job
+   * over
+   */
+  conclude(work: Pick<Work, 'db'>, result: JobResult): Promise<void>
+  /** Aborted when the program closes, or has lost the job: finish the present step and return null. */
+  signal: AbortSignal
+}
+
+/**
+ * Does the work of one job. What it returns is stored as the job's result; null means that it stopped early and wants
+ * to run again. It must tolerate being run again after a crash. A refusal fails the job with its own message; after any
+ * other error the job is tried again, three times in all.
+ */
+export type JobRunner = (parts: Parts, run: JobRun) => Promise<JobResult | null>
+
+/** What `planJob` is given. The name of each kind is the message `job.kind.<kind>`. */
+export type JobPlan = {
+  kind: string
+  payload?: Record<string, unknown>
+  /** The account that asked; absent for work that nobody asked for. */
+  accountId?: string | null
+  /** Only one job waits in each slot; whoever plans another gets the id of the waiting one. */
+  slot?: string
+  /** Not before this instant. */
+  runAt?: string
+}
+
+export const mostAttempts = 3
+
+/** How long a job waits before it is tried again after a fault, in milliseconds. */
+export const pauseAfter = (attempts: number): number => attempts * 30_000
+
+/** The next 01:00 in Bangkok (18:00 UTC) after an instant. */
+export function nextNight(now: string): string {
+  const tonight = `${now.slice(0, 10)}T18:00:00.000Z`
+  return now < tonight ? tonight : new Date(Date.parse(tonight) + 86_400_000).toISOString()
+}
+
+declare module '#core' {
+  interface Slice {
+    /** By job name, which is stored with each planned job. */
+    jobs?: Record<string, JobRunner>
+  }
+}

@@ -1,0 +1,43 @@
+// Holds, as far as the nightly jobs have to know them.
+import type {Reader} from '#core'
+import type {Day} from '#thai'
+import type {JobRunner} from './job.ts'
+
+declare module '#core' {
+  interface Database {
+    legalHold: HoldTable
+  }
+}
+
+/** A hold on a `person` has no kind; one on a `record` has its id and number too. */
+export type HoldTable = {
+  id: string
+  unitId: string
+  scope: 'record' | 'person' | 'kind'
+  kind: string | null
+  recordId: string | null
+  reference: string | null
+  person: string | null
+  reason: string
+  placedBy: string | null
+  releasedOn: Day | null
+  releaseReason: string | null
+  recordedAt: string
+  recordedByName: string
+  version: number
+}
+
+/** Those that may concern records of a kind, whoever placed them. */
+export const holdsOn = (db: Reader, kind: string): Promise<HoldTable[]> =>
+  db
+    .selectFrom('legalHold')
+    .selectAll()
+    .where('releasedOn', 'is', null)
+    .where((where) => where('kind', '=', kind).or('scope', '=', 'person'))
+    .execute()
+
+/** A job that deletes uploaded tables and exports does nothing while these are held. */
+export const unlessCopiesHeld =
+  (job: JobRunner): JobRunner =>
+  async (parts, run) =>
+    (await holdsOn(parts.db, 'working-copy')).some(({scope}) => scope === 'kind') ? {held: true} : job(parts, run)

@@ -1,0 +1,54 @@
+// A live page: what a slice knows about a year, drawn whenever it is asked for, to serve as evidence or to be published.
+
+import type {Parts, Reader, Translate} from '#core'
+import {type RecordSource, unrecordedOf} from '#services/settings'
+import {type Day, fiscalYearEnd, fiscalYearStart} from '#thai'
+
+/** A heading, a text, a table, or several of them in this order. All is written out, in Thai. */
+export type Block = {heading?: string; text?: string; table?: {head: string[]; rows: string[][]}}
+
+/** `on` is today; a page about a year that is over tells how things stood at its end, where that is known. */
+export type LiveAsked = {parts: Parts; db: Reader; provinceId: string; fiscalYear: number; on: Day; t: Translate}
+
+/**
+ * It is drawn without a reader, for all who work in the province and perhaps for the public: it holds counts and what
+ * was issued to all, never a person's data or a secret. Null where there is nothing to tell of that year yet. Its title
+ * is the message `live.<name>`.
+ */
+export type LivePage = ((asked: LiveAsked) => Promise<Block[] | null>) & {counts?: RecordSource}
+
+/** A page that counts these records: of a year before they begin, it says so in place of its figures. */
+export const counting = (counts: RecordSource, page: LivePage): LivePage =>
+  Object.assign(
+    async (asked: LiveAsked) => {
+      const blocks = await page(asked)
+      return blocks && asFarAsRecorded(asked, counts, blocks)
+    },
+    {counts},
+  )
+
+/** The blocks of a year with what has to be said of the time before its records. */
+export async function asFarAsRecorded(
+  {db, fiscalYear, on, t}: Pick<LiveAsked, 'db' | 'fiscalYear' | 'on' | 't'>,
+  counts: RecordSource,
+  blocks: Block[],
+): Promise<Block[]> {
+  const year = {from: fiscalYearStart(fiscalYear), until: fiscalYearEnd(fiscalYear), today: on}
+  const unrecorded = await unrecordedOf(db, counts, year, t)
+  if (!unrecorded) return blocks
+  return [{text: unrecorded.text}, ...(unrecorded.isWhole ? [] : blocks.filter(({text}) => text !== unrecorded.text))]
+}
+
+export const livePagesOf = ({slices}: Pick<Parts, 'slices'>): Map<string, LivePage> =>
+  new Map(slices.flatMap(({live = {}}) => Object.entries(live)))
+
+/** For the partial `paper/blocks`. */
+export const blocksModel = (blocks: readonly Block[]) =>
+  blocks.map(({heading = null, text = null, table = null}) => ({heading, text, table}))
+
+declare module '#core' {
+  interface Slice {
+    /** By names such as `hr-report`. */
+    live?: Record<string, LivePage>
+  }
+}

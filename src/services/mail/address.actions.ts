@@ -1,0 +1,93 @@
+// Only its owner sets an account's address: he asks for a link, and opens it while he is signed in.
+
+import {type Parts, type Translate, translator, type Work} from '#core'
+import {conflict, hashToken, hinted, invalidField, newToken, notFound, Refusal} from '#lib'
+import {addressesOf, addWish, endWishes, lockAccount, mailAccount, putAddress, wishesSince} from './address.store.ts'
+import {forgetMailAbout, queueMail} from './mail.store.ts'
+import {after, dayMs, mailLink} from './mail.ts'
+import {tryAgainFor} from './trouble.store.ts'
+
+export const linksPerDay = 5
+export const confirmationPath = '/account/mail/confirmation'
+export const aboutWish = (accountId: string) => ({subject: 'MailConfirmation', id: accountId})
+
+/** The address whose link can still be used. */
+export const openWish = async (db: Parameters<typeof wishesSince>[0], accountId: string, now: string) =>
+  (await wishesSince(db, accountId, after(now, -dayMs))).find(({tokenHash}) => tokenHash !== null) ?? null
+
+/** @throws Refusal conflict: used, replaced, too old, or another account's */
+export async function wishOfToken(
+  db: Parameters<typeof wishesSince>[0],
+  accountId: string,
+  now: string,
+  token: string,
+) {
+  const wish = await openWish(db, accountId, now)
+  if (wish?.tokenHash !== hashToken(token)) throw conflict('mail.link.gone')
+  return wish
+}
+
+async function own(work: Work) {
+  const id = work.actor.accountId ?? ''
+  await lockAccount(work.db, id)
+  const account = await mailAccount(work.db, id)
+  if (!account) throw notFound()
+  work.require('settle', 'Account', account)
+  return {...account, address: (await addressesOf(work.db, [id])).get(id) ?? null, t: translator(account.lang)}
+}
+
+type Own = Awaited<ReturnType<typeof own>>
+
+const letter = (t: Translate, name: string, values: Record<string, string>) => ({
+  subject: t(`mail.letter.${name}.subject`),
+  text: t(`mail.letter.${name}.text`, values),
+})
+
+async function endWish(work: Work, accountId: string): Promise<void> {
+  await endWishes(work.db, accountId)
+  await forgetMailAbout(work.db, aboutWish(accountId).subject, [accountId])
+}
+
+/** Until the link is used, mail goes to the address he has. @throws Refusal invalid; too-many */
+export async function askForAddress(work: Work, parts: Parts, address: string): Promise<void> {
+  const {id, address: present, t} = await own(work)
+  if (address === present) throw invalidField('email', 'mail.problem.same')
+  const asked = await wishesSince(work.db, id, after(work.now, -dayMs))
+  if (asked.length >= linksPerDay) {
+    const at = after(asked[0]?.askedAt ?? work.now, dayMs)
+    throw new Refusal('too-many', {key: 'mail.problem.tooOften', values: {most: linksPerDay, at}})
+  }
+  const token = newToken()
+  await endWish(work, id)
+  await addWish(work.db, {accountId: id, address, tokenHash: hashToken(token), askedAt: work.now})
+  // it names nobody: the address may be mistyped
+  const words = letter(t, 'confirm', {link: mailLink(parts, `${confirmationPath}?token=${token}`)})
+  await queueMail(work, parts, {
+    to: {accountId: id, address},
+    about: aboutWish(id),
+    until: after(work.now, dayMs),
+    ...words,
+  })
+  work.record({type: 'identity.account.mail-asked', subject: 'Account', subjectId: id, after: {email: address}})
+}
+
+export async function confirmAddress(work: Work, parts: Parts, token: string): Promise<void> {
+  const account = await own(work)
+  const {address} = await wishOfToken(work.db, account.id, work.now, token)
+  await change(work, parts, account, address)
+  await tryAgainFor(work.db, work.now, account.id)
+}
+
+/** Also takes back a link that is not used yet. */
+export const removeAddress = async (work: Work, parts: Parts) => change(work, parts, await own(work), null)
+
+async function change(work: Work, parts: Parts, {id, address: old, t}: Own, address: string | null): Promise<void> {
+  await endWish(work, id)
+  await putAddress(work.db, id, address, work.now)
+  const type = `identity.account.mail-${address ? 'confirmed' : 'removed'}`
+  work.record({type, subject: 'Account', subjectId: id, before: {email: old}, after: {email: address}})
+  if (!old) return
+  const values = {at: work.now, address: hinted(address ?? old), link: mailLink(parts, '/account/mail')}
+  // to the address and not the account, so that closing the account does not keep it back
+  await queueMail(work, parts, {to: {address: old}, ...letter(t, address ? 'changed' : 'removed', values)})
+}

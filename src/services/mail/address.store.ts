@@ -1,0 +1,78 @@
+// The addresses that people have confirmed, and those they have asked for.
+import {type Database, inBatches, lockRow, type Reader, type Writer} from '#core'
+import {newId} from '#lib'
+
+const confirmed = (db: Reader) =>
+  db
+    .selectFrom('mailAddress')
+    .innerJoin('account', 'account.id', 'mailAddress.accountId')
+    .select(['accountId', 'address'])
+    .where('closedAt', 'is', null)
+
+/** By account, for those of the open accounts that have one; for all of them where none are named. */
+export async function addressesOf(db: Reader, accountIds?: readonly string[]): Promise<Map<string, string>> {
+  const rows = accountIds ? [] : await confirmed(db).execute()
+  await inBatches([...(accountIds ?? [])], async (some) =>
+    rows.push(...(await confirmed(db).where('accountId', 'in', some).execute())),
+  )
+  return new Map(rows.map(({accountId, address}) => [accountId, address]))
+}
+
+/** The id of the open account that has confirmed this address; null when none has, or several share it. */
+export async function accountOfConfirmedAddress(db: Reader, address: string): Promise<string | null> {
+  // only ASCII is folded: the Kelvin sign must not become somebody's k
+  const folded = address.trim().replace(/[A-Z]/g, (letter) => letter.toLowerCase())
+  const [one, other] = await confirmed(db).where('address', '=', folded).limit(2).execute()
+  return one && !other ? one.accountId : null
+}
+
+export async function putAddress(db: Writer, accountId: string, address: string | null, confirmedAt: string) {
+  await db.deleteFrom('mailAddress').where('accountId', '=', accountId).execute()
+  if (address) await db.insertInto('mailAddress').values({accountId, address, confirmedAt}).execute()
+}
+
+export const lockAccount = (db: Writer, id: string) =>
+  lockRow(db, db.selectFrom('account').select('id').where('id', '=', id)).execute()
+
+/** The address in the personnel file of the account's official. */
+export async function addressOnFile(db: Reader, accountId: string): Promise<string | null> {
+  const file = db.selectFrom('account').innerJoin('official', 'official.id', 'account.officialId')
+  return (await file.select('official.email').where('account.id', '=', accountId).executeTakeFirst())?.email ?? null
+}
+
+/** Oldest first. */
+export const wishesSince = (db: Reader, accountId: string, since: string) =>
+  db
+    .selectFrom('mailConfirmation')
+    .selectAll()
+    .where('accountId', '=', accountId)
+    .where('askedAt', '>', since)
+    .orderBy('id')
+    .execute()
+
+export const addWish = (db: Writer, wish: Omit<Database['mailConfirmation'], 'id'>) =>
+  db
+    .insertInto('mailConfirmation')
+    .values({...wish, id: newId()})
+    .execute()
+
+export const endWishes = (db: Writer, accountId: string) =>
+  db.updateTable('mailConfirmation').set({tokenHash: null}).where('accountId', '=', accountId).execute()
+
+/** Open accounts without an address, by account name. */
+export async function withoutAddress(db: Reader, afterName: string, most: number) {
+  const all = db
+    .selectFrom('account')
+    .where('closedAt', 'is', null)
+    .where('id', 'not in', db.selectFrom('mailAddress').select('accountId'))
+  const {count} = await all.select(({fn}) => fn.countAll<number | string>().as('count')).executeTakeFirstOrThrow()
+  const some = all.select(['id', 'name', 'accountName']).where('accountName', '>', afterName).orderBy('accountName')
+  return {count: Number(count), rows: await some.limit(most).execute()}
+}
+
+export const mailAccount = (db: Reader, id: string) =>
+  db
+    .selectFrom('account')
+    .select(['id', 'name', 'accountName', 'lang', 'officialId', 'closedAt'])
+    .where('id', '=', id)
+    .executeTakeFirst()

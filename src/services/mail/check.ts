@@ -1,0 +1,14 @@
+// How mail stands, for the health page and the administrator's first page.
+
+import type {Parts} from '#core'
+import type {Message} from '#lib'
+import {isOfServer} from './mail.ts'
+import {presentWhys} from './trouble.store.ts'
+
+export async function mailCheck({db, clock, config}: Parts): Promise<{ok: boolean; message: Message}> {
+  const whys = await presentWhys(db, clock.now())
+  const why = whys.find(isOfServer)
+  if (why) return {ok: false, message: {key: 'mail.check.server', values: {why}}}
+  if (whys.length > 0) return {ok: false, message: {key: 'mail.check.unreached'}}
+  return {ok: true, message: {key: config.mail ? 'mail.check.ok' : 'mail.check.demo'}}
+}

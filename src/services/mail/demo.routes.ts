@@ -1,0 +1,55 @@
+// In the demo nothing is sent: each person reads here what he would have got.
+
+import type {Parts} from '#core'
+import {notFound} from '#lib'
+import {type Ctx, type Routes, show, wordsFor} from '#web'
+import {ownId} from './address.routes.ts'
+import {contentOf} from './content.store.ts'
+import {openAddress, sentTo} from './mail.store.ts'
+import {type Content, mailLink} from './mail.ts'
+
+const path = '/account/mail/inbox'
+
+async function ownMail(ctx: Ctx, parts: Parts) {
+  if (!parts.config.demo) throw notFound()
+  const found = []
+  for (const row of await sentTo(parts.db, ownId(ctx, parts))) {
+    const content = await contentOf(parts.db, parts.keys, row.id)
+    if (content) found.push({...row, ...content})
+  }
+  return found
+}
+
+const filesOf = ({attachments = [], calendar}: Content) => [
+  ...attachments,
+  ...(calendar ? [{name: 'invite.ics', type: 'text/calendar', bytes: Buffer.from(calendar.text)}] : []),
+]
+
+export function demoRoutes(router: Routes, parts: Parts): void {
+  router.get(path, async (asked) => {
+    const ctx = asked as Ctx
+    const t = wordsFor(ctx)
+    const site = mailLink(parts, '/')
+    const word = (text: string) => ({text, href: text.startsWith(site) ? `/${text.slice(site.length)}` : null})
+    const mails = (await ownMail(ctx, parts)).map((mail) => ({
+      subject: mail.subject,
+      to: openAddress(parts.keys, mail.sentTo),
+      at: mail.queuedAt,
+      lines: mail.text.split('\n').map((line) => ({words: line.split(/(http:\/\/\S+)/).map(word)})),
+      files: filesOf(mail).map(({name}, place) => ({name, href: `${path}/${mail.id}/${place}`})),
+    }))
+    const title = t('mail.inbox.title')
+    const crumbs = [
+      {label: t('layout.account'), href: '/account'},
+      {label: title, href: null},
+    ]
+    show(ctx, parts, 'mail/inbox', {title, crumbs, mails})
+  })
+  router.get(`${path}/:id/:place`, async (ctx) => {
+    const mail = (await ownMail(ctx as Ctx, parts)).find(({id}) => id === ctx.params.id)
+    const file = mail && filesOf(mail)[Number(ctx.params.place)]
+    if (!file) throw notFound()
+    ctx.attachment(file.name)
+    ctx.body = Buffer.from(file.bytes)
+  })
+}

@@ -1,0 +1,34 @@
+// Looks into the outbox every second while the program serves.
+import {setTimeout as pause} from 'node:timers/promises'
+import {isNoTable, type Parts} from '#core'
+import {later} from '#lib'
+import {dueMail} from './outbox.store.ts'
+
+export const sendDue = later(async () => (await import('./send.ts')).sendDue)
+
+/** Pages come first: 5,000 mails take four minutes. */
+export const apartMs = 48
+
+/** Returns what stops it. */
+export function keepSending(parts: Parts, pollMs = 1000): () => Promise<void> {
+  const stop = new AbortController()
+  const closing = stop.signal
+  const wait = (ms: number) => pause(ms, true, {signal: closing}).catch(() => false)
+  const loop = async () => {
+    while (await wait(pollMs)) {
+      try {
+        if ((await dueMail(parts.db, parts.clock.now())).length > 0)
+          await sendDue(parts, {closing, apartMs: parts.config.mail ? apartMs : 0})
+      } catch (error) {
+        // on the first run a backup may just be taking the place of all tables
+        if (!isNoTable(error)) parts.log.error({err: error}, 'mail')
+        await wait(10 * pollMs)
+      }
+    }
+  }
+  const ended = loop()
+  return () => {
+    stop.abort()
+    return ended
+  }
+}

@@ -1,0 +1,81 @@
+// Mail as the other parts see it: queued with their work, and asked after.
+import {isDuplicate, type Parts, type Reader, type Work, type Writer} from '#core'
+import {blindIndex, type Keys, newId, seal, unseal} from '#lib'
+import {keepContent} from './content.store.ts'
+import {after, hasMail, type Mail, triedForMs} from './mail.ts'
+
+export const sealAddress = (keys: Keys, address: string): string => seal(keys, 'mail.address', address)
+
+/** Null for none, and for one that was sealed with another key. */
+export function openAddress(keys: Keys, sealed: string | null): string | null {
+  try {
+    return sealed === null ? null : unseal(keys, 'mail.address', sealed)
+  } catch {
+    return null
+  }
+}
+
+/** Returns its id; null where the office has no mail, or where it was queued `once` before. */
+export async function queueMail(
+  {db, now}: Pick<Work, 'db' | 'now'>,
+  parts: Pick<Parts, 'config' | 'keys'>,
+  {to, once, about, secret, until, ...content}: Mail,
+): Promise<string | null> {
+  if (!hasMail(parts)) return null
+  const {keys} = parts
+  const id = newId()
+  const row = {
+    id,
+    accountId: to.accountId ?? null,
+    address: to.address === undefined ? null : sealAddress(keys, to.address),
+    once: once ? blindIndex(keys, 'mail.once', `${to.accountId ?? to.address.toLowerCase()} ${once}`) : null,
+    aboutSubject: about?.subject ?? null,
+    aboutId: about?.id ?? null,
+    secret: secret ? 1 : 0,
+    state: 'waiting' as const,
+    attempts: 0,
+    queuedAt: now,
+    dueAt: now,
+    giveUpAt: after(now, triedForMs),
+    usefulUntil: until ?? null,
+  }
+  try {
+    await db.insertInto('mail').values(row).execute()
+  } catch (error) {
+    if (isDuplicate(error)) return null
+    throw error
+  }
+  await keepContent(db, keys, id, content)
+  return id
+}
+
+/** What became of the mail about a record, oldest first. Ask only for records that the reader may read. */
+export async function mailAbout(db: Reader, keys: Keys, about: {subject: string; id: string}) {
+  const rows = await db
+    .selectFrom('mail')
+    .select(['id', 'accountId', 'address', 'sentTo', 'state', 'why', 'answer', 'queuedAt', 'endedAt'])
+    .where('aboutId', '=', about.id)
+    .where('aboutSubject', '=', about.subject)
+    .orderBy('id')
+    .execute()
+  return rows.map(({sentTo, ...row}) => ({...row, address: openAddress(keys, sentTo ?? row.address)}))
+}
+
+/** For records that are destroyed or hidden: what has not gone yet never goes. */
+export async function forgetMailAbout(db: Writer, subject: string, ids: readonly string[]): Promise<void> {
+  if (ids.length === 0) return
+  const rows = db.selectFrom('mail').select('id').where('aboutId', 'in', ids).where('aboutSubject', '=', subject)
+  await db.deleteFrom('mailPiece').where('mailId', 'in', rows).execute()
+  await db.deleteFrom('mail').where('aboutId', 'in', ids).where('aboutSubject', '=', subject).execute()
+}
+
+/** The newest that went to an account. */
+export const sentTo = (db: Reader, accountId: string) =>
+  db
+    .selectFrom('mail')
+    .select(['id', 'sentTo', 'queuedAt'])
+    .where('accountId', '=', accountId)
+    .where('state', '=', 'sent')
+    .orderBy('id', 'desc')
+    .limit(50)
+    .execute()

@@ -1,0 +1,62 @@
+// A mail is a row, written with what it tells of and sent afterwards.
+import type {Config} from '#core'
+
+export type Content = {
+  subject: string
+  text: string
+  attachments?: {name: string; type: string; bytes: Uint8Array}[]
+  /** An entry that mail programs offer to put into the calendar; `method` as in its text. */
+  calendar?: {method: 'PUBLISH' | 'REQUEST' | 'CANCEL'; text: string}
+}
+
+export type Mail = Content & {
+  /** An account's address is looked up when the mail is sent, unless another is named with it. */
+  to: {accountId: string; address?: string} | {accountId?: undefined; address: string}
+  /** A second mail with this key to the same addressee is not queued. */
+  once?: string
+  /** The record whose page tells what became of it. Such rows stay until `forgetMailAbout`, others 90 days. */
+  about?: {subject: string; id: string}
+  /** Even that it exists is secret: the administrator's pages neither show nor count it. */
+  secret?: boolean
+  /** The instant after which it is of no use, and never goes. */
+  until?: string
+}
+
+/** `sent`: the server took it. `failed` can be tried again; `dropped` never goes. */
+export type MailState = 'waiting' | 'sent' | 'failed' | 'dropped'
+
+/** What holds up all mail. */
+export const serverWhys = ['down', 'silent', 'tls', 'signIn', 'sender'] as const
+
+/** Why a mail has not gone; in words `mail.why.<why>`. */
+export type Why =
+  | (typeof serverWhys)[number]
+  | ('refused' | 'later' | 'content' | 'noAddress' | 'closed' | 'restored' | 'unreadable' | 'stale')
+
+export const isOfServer = (why: Why | null): boolean => serverWhys.some((one) => one === why)
+
+/** In the demo mail is shown on a page instead of being sent. */
+export const hasMail = ({config}: {config: Config}): boolean => config.mail !== null || config.demo
+
+/** The whole address of a page, for a mail. */
+export const mailLink = ({config}: {config: Config}, path: string): string =>
+  (config.mail?.site ?? config.publicUrl ?? `http://127.0.0.1:${config.port}`) + path
+
+/** Of all attachments of one mail; few servers take more. */
+export const mostMailBytes = 15 * 1024 * 1024
+
+export const minute = 60_000
+export const dayMs = 86_400_000
+export const after = (instant: string, ms: number): string => new Date(Date.parse(instant) + ms).toISOString()
+
+/** Outlasts a long weekend. */
+export const triedForMs = 5 * dayMs
+
+/** One minute, two, four, up to an hour. */
+export const pauseAfter = (attempts: number): number => Math.min(2 ** (attempts - 1), 60) * minute
+
+/** A row of a backup, under the names of the database. What waited when it was made has probably gone since. */
+export const asRestored = <Row extends Record<string, unknown>>(row: Row, madeAt: string): Row =>
+  row.state === 'waiting' || row.state === 'failed'
+    ? {...row, state: 'dropped', why: 'restored', held_by: null, ended_at: madeAt}
+    : row

@@ -1,0 +1,157 @@
+// The administrator's page: who could not be reached and who has no address. It shows nothing of what a mail says.
+import {can, inWork, type Parts, type Translate, type Work} from '#core'
+import {forbidden, hinted, newId} from '#lib'
+import {
+  actionRoute,
+  type Ctx,
+  callerOf,
+  formModel,
+  formRoute,
+  type Given,
+  queryOf,
+  type Routes,
+  show,
+  wordsFor,
+} from '#web'
+import {readForm} from '#web/fields'
+import {addressField, addressInput, ownId} from './address.routes.ts'
+import {addressesOf, withoutAddress} from './address.store.ts'
+import {mailCheck} from './check.ts'
+import {forgetMailAbout, mailAbout, openAddress, queueMail} from './mail.store.ts'
+import {after, mailLink, minute} from './mail.ts'
+import {tryAgainFor, unreached} from './trouble.store.ts'
+
+const path = '/health/mail'
+const most = 100
+const aboutTest = (id: string) => ({subject: 'MailTest', id})
+
+function administrator(ctx: Ctx, parts: Parts): string {
+  if (!can(ctx.state.caller.ability, 'read', 'Health', {})) throw forbidden()
+  return ownId(ctx, parts)
+}
+
+export function outboxRoutes(router: Routes, parts: Parts): void {
+  const doing =
+    (verb: string, act: (work: Work, ctx: Ctx, id: string) => Promise<{email: string} | null>) => async (ctx: Ctx) => {
+      const id = administrator(ctx, parts)
+      const location = await inWork(parts, callerOf(ctx), async (work) => {
+        const told = await act(work, ctx, id)
+        work.record({
+          type: `identity.account.mail-${verb}`,
+          subject: 'Account',
+          subjectId: id,
+          ...(told && {after: told}),
+        })
+        return path
+      })
+      return {location, said: {key: `mail.said.${verb}`}}
+    }
+  formRoute(router, {
+    path,
+    action: `${path}/test`,
+    show: (ctx, given) => showOutbox(ctx, parts, given),
+    submit: doing('tested', async (work, ctx, accountId) => {
+      const {email} = readForm(addressInput, ctx.state.body)
+      const t = wordsFor(ctx)
+      const about = aboutTest(accountId)
+      await forgetMailAbout(work.db, about.subject, [accountId])
+      const words = {
+        subject: t('mail.letter.test.subject'),
+        text: t('mail.letter.test.text', {link: mailLink(parts, '/')}),
+      }
+      // its fate stands beside the form, not among those who could not be reached
+      await queueMail(work, parts, {
+        to: {accountId, address: email},
+        about,
+        secret: true,
+        until: after(work.now, 10 * minute),
+        ...words,
+      })
+      return {email}
+    }),
+  })
+  actionRoute(
+    router,
+    `${path}/retry`,
+    doing('retried', (work) => tryAgainFor(work.db, work.now).then(() => null)),
+  )
+}
+
+async function showOutbox(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const id = administrator(ctx, parts)
+  const {db, keys, config} = parts
+  const t = wordsFor(ctx)
+  const {after: from = ''} = queryOf(ctx)
+  const {message} = await mailCheck(parts)
+  const troubles = await unreached(db, most + 1)
+  const without = await withoutAddress(db, from, most + 1)
+  const last = without.rows.length > most ? without.rows[most - 1] : undefined
+  const [test] = await mailAbout(db, keys, aboutTest(id))
+  const email = test?.address ?? (await addressesOf(db, [id])).get(id) ?? ''
+  const fact = (name: string, value: string) => ({label: t(`mail.fact.${name}`), value, href: null, note: null})
+  const model = {
+    title: t('mail.title'),
+    crumbs: [
+      {label: t('health.title'), href: '/health'},
+      {label: t('mail.title'), href: null},
+    ],
+    lead: t(message.key, message.values),
+    unreached: unreachedRows(parts, troubles.slice(0, most), t),
+    moreUnreached: troubles.length > most,
+    retry: formModel({fields: [], submission: newId()}, {}, [], t),
+    withoutCount: without.count,
+    without: without.rows.slice(0, most).map(({id, ...names}) => ({...names, href: `/accounts/${id}`})),
+    pager: {
+      more: Boolean(last || from),
+      first: from ? path : null,
+      next: last ? `${path}?after=${encodeURIComponent(last.accountName)}` : null,
+    },
+    facts: config.mail
+      ? [
+          fact('server', `${config.mail.host}:${config.mail.port}`),
+          fact('tls', {'at-once': 'TLS', demanded: 'STARTTLS', none: t('mail.fact.plain')}[config.mail.tls]),
+          fact('from', config.mail.from.address),
+        ]
+      : [],
+    test: test ? testNotice(test, !config.mail, t) : null,
+    form: formModel({fields: [addressField], submission: newId()}, given.values ?? {email}, given.problems, t),
+  }
+  show(ctx, parts, 'mail/outbox', model, given.status)
+}
+
+/** Where to look. */
+const settings: Record<string, string> = {
+  down: 'SMTP_URL',
+  tls: 'SMTP_URL, SMTP_CA',
+  signIn: 'SMTP_URL',
+  sender: 'MAIL_FROM',
+}
+
+function reason({why, answer}: {why: string | null; answer: string | null}, t: Translate): string {
+  const more = [answer, settings[why ?? '']].filter(Boolean).join(', ')
+  return t(`mail.why.${why}`) + (more && ` (${more})`)
+}
+
+function unreachedRows({keys}: Parts, rows: Awaited<ReturnType<typeof unreached>>, t: Translate) {
+  const shown = rows.map((row) => ({
+    name: row.name ?? hinted(openAddress(keys, row.address) ?? ''),
+    href: row.accountId ? `/accounts/${row.accountId}` : null,
+    why: reason(row, t),
+    since: row.since,
+    state: {label: t(`mail.state.${row.state}`), tone: row.state === 'failed' ? 'attention' : 'info'},
+    next: row.state === 'waiting' ? row.dueAt : null,
+  }))
+  const said = shown.map(({name, href, why, state}) => [name, href, why, state.label].join())
+  return shown.filter((_, at) => said.indexOf(said[at] ?? '') === at)
+}
+
+function testNotice(test: Awaited<ReturnType<typeof mailAbout>>[number], demo: boolean, t: Translate) {
+  const fate = test.state === 'sent' ? (demo ? 'shown' : 'sent') : test.why ? 'unsent' : 'underWay'
+  return {
+    underWay: fate === 'underWay',
+    tone: {sent: 'good', shown: 'good', unsent: 'attention', underWay: 'info'}[fate],
+    title: t(`mail.test.${fate}`, {address: test.address ?? '', at: test.endedAt ?? test.queuedAt}),
+    text: test.why ? reason(test, t) : null,
+    items: [],
+  }
+}

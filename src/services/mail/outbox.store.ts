@@ -1,0 +1,78 @@
+// The outbox as its sender sees it. A mail belongs to whoever got it by the latest conditional update.
+import type {Kysely} from 'kysely'
+import {type Database, type Reader, tryAgain} from '#core'
+import {after, dayMs, pauseAfter, serverWhys, type Why} from './mail.ts'
+import type {MailTable} from './tables.ts'
+
+type Db = Kysely<Database>
+
+export const dueMail = (db: Reader, now: string) =>
+  db
+    .selectFrom('mail')
+    .select(['id', 'accountId', 'address', 'once', 'attempts', 'why', 'queuedAt', 'dueAt', 'giveUpAt', 'usefulUntil'])
+    .where('state', '=', 'waiting')
+    .where('dueAt', '<=', now)
+    .orderBy('dueAt')
+    .limit(200)
+    .execute()
+
+export type Due = Awaited<ReturnType<typeof dueMail>>[number]
+
+const waiting = (db: Db) => db.updateTable('mail').where('state', '=', 'waiting')
+
+/** False when another program was first. */
+export async function holdMail(db: Db, {id, dueAt}: Due, heldBy: string, until: string): Promise<boolean> {
+  const hold = waiting(db).set({heldBy, dueAt: until}).where('id', '=', id).where('dueAt', '=', dueAt)
+  return (await tryAgain(() => hold.executeTakeFirst())).numUpdatedRows === 1n
+}
+
+export async function releaseMail(db: Db, id: string, heldBy: string, changes: Partial<MailTable>): Promise<void> {
+  const release = waiting(db).set({...changes, heldBy: null})
+  await tryAgain(() => release.where('id', '=', id).where('heldBy', '=', heldBy).execute())
+}
+
+/** The account as it is now. */
+export const addressee = (db: Reader, accountId: string) =>
+  db
+    .selectFrom('account')
+    .leftJoin('mailAddress', 'mailAddress.accountId', 'account.id')
+    .select(['closedAt', 'address'])
+    .where('account.id', '=', accountId)
+    .executeTakeFirst()
+
+/** The server takes nothing: what is due waits without being offered one by one. */
+export async function putOff(db: Db, now: string, trouble: {why: Why; answer: string | null}): Promise<void> {
+  const due = db.selectFrom('mail').where('state', '=', 'waiting').where('dueAt', '<=', now)
+  for (const {attempts} of await due.select('attempts').distinct().execute()) {
+    const later = {...trouble, attempts: attempts + 1, heldBy: null, dueAt: after(now, pauseAfter(attempts + 1))}
+    const these = waiting(db).set(later).where('dueAt', '<=', now).where('attempts', '=', attempts)
+    await tryAgain(() => these.where('giveUpAt', '>=', now).execute())
+  }
+}
+
+/** A mail that got no answer may have arrived, and keeps its pause. */
+const quick = serverWhys.filter((why) => why !== 'silent')
+
+/** The server is back: what waited for it waits no longer. */
+export const wake = (db: Db, now: string) =>
+  tryAgain(() => waiting(db).set({dueAt: now}).where('why', 'in', quick).where('heldBy', 'is', null).execute())
+
+export const forgetContents = (db: Db, ids: string[]) =>
+  tryAgain(() => db.deleteFrom('mailPiece').where('mailId', 'in', ids).execute())
+
+/** What failed can be tried again for two weeks. */
+export async function forgetOldMail(db: Db, now: string): Promise<{forgotten: number}> {
+  const ago = (days: number) => after(now, -days * dayMs)
+  const old = db
+    .updateTable('mail')
+    .where('state', 'in', ['waiting', 'failed'])
+    .where((where) => where.or([where('endedAt', '<', ago(14)), where('giveUpAt', '<', ago(14))]))
+  await old
+    .set((set) => ({state: 'dropped', why: set.fn.coalesce('why', set.val('stale' as const)), endedAt: now}))
+    .execute()
+  const needed = db.selectFrom('mail').select('id').where('state', 'in', ['waiting', 'failed'])
+  await db.deleteFrom('mailPiece').where('mailId', 'not in', needed).execute()
+  await db.deleteFrom('mailConfirmation').where('askedAt', '<', ago(7)).execute()
+  const gone = db.deleteFrom('mail').where('aboutId', 'is', null).where('endedAt', '<', ago(90))
+  return {forgotten: Number((await gone.executeTakeFirst()).numDeletedRows)}
+}

@@ -1,0 +1,102 @@
+// Sends what is due. It is no job: a server that hangs must hold up nothing else.
+import {setTimeout as pause} from 'node:timers/promises'
+import {allDone, type Parts} from '#core'
+import {isMailAddress, newId} from '#lib'
+import {contentOf} from './content.store.ts'
+import {openAddress, sealAddress} from './mail.store.ts'
+import {after, hasMail, isOfServer, minute, pauseAfter, type Why} from './mail.ts'
+import {addressee, type Due, dueMail, forgetContents, holdMail, putOff, releaseMail, wake} from './outbox.store.ts'
+import {connections, type Line, openLine, type Trouble} from './smtp.ts'
+
+/** `apartMs`: the least time from one mail to the next. */
+export type Sending = {closing?: AbortSignal; patienceMs?: number; apartMs?: number}
+
+/** An attempt is broken off well before another program may take the mail over. */
+const [attemptMs, leaseMs] = [3 * minute, 5 * minute]
+
+/** When the program closes, a mail on its way may still arrive. */
+const graceMs = 5000
+
+const nowhere: Line = {send: async () => null, close() {}}
+
+/** Returns how many the server took. */
+export async function sendDue(parts: Parts, sending: Sending = {}): Promise<number> {
+  const {closing, patienceMs = minute} = sending
+  if (!hasMail(parts)) return 0
+  const {db, clock, config} = parts
+  const line = config.mail ? openLine(config.mail, patienceMs) : nowhere
+  const cut = new AbortController()
+  const cutSoon = () => setTimeout(() => cut.abort(), graceMs).unref()
+  closing?.addEventListener('abort', cutSoon)
+  let taken = 0
+  try {
+    for (let due = await dueMail(db, clock.now()); due.length > 0; due = await dueMail(db, clock.now())) {
+      const {sent, trouble} = await round(due, (mail) => attempt(parts, line, mail, cut.signal), sending)
+      if (sent.length > 0 && config.mail) await forgetContents(db, sent)
+      if (sent.length > 0 && taken === 0 && !trouble) await wake(db, clock.now())
+      taken += sent.length
+      if (closing?.aborted) break
+      if (!trouble || sent.length > 0) continue
+      parts.log.warn(trouble, 'the mail server takes nothing')
+      await putOff(db, clock.now(), trouble)
+    }
+    return taken
+  } finally {
+    closing?.removeEventListener('abort', cutSoon)
+    line.close()
+  }
+}
+
+/** Several at a time, until the server itself is in trouble. */
+async function round(
+  due: Due[],
+  one: (mail: Due) => Promise<Trouble | 'sent' | null>,
+  {closing, apartMs = 0}: Sending,
+) {
+  let turn = 0
+  const made = {sent: [] as string[], trouble: null as Trouble | null}
+  const work = async () => {
+    for (let mail = due.shift(); mail && !made.trouble && !closing?.aborted; mail = due.shift()) {
+      const now = performance.now()
+      turn = Math.max(turn + apartMs, now)
+      if (turn > now) await pause(turn - now)
+      const outcome = await one(mail)
+      if (outcome === 'sent') made.sent.push(mail.id)
+      else if (outcome && isOfServer(outcome.why)) made.trouble = outcome
+    }
+  }
+  await allDone(Array.from({length: connections}, work))
+  return made
+}
+
+async function attempt(parts: Parts, line: Line, mail: Due, cut: AbortSignal): Promise<Trouble | 'sent' | null> {
+  const {db, clock, keys} = parts
+  const holder = newId()
+  if (!(await holdMail(db, mail, holder, after(clock.now(), leaseMs)))) return null
+  const end = async (state: 'failed' | 'dropped', why: Why) => {
+    await releaseMail(db, mail.id, holder, {state, why, endedAt: clock.now()})
+    return null
+  }
+  const account = mail.accountId ? await addressee(db, mail.accountId) : null
+  if (account === undefined || account?.closedAt) return end('dropped', 'closed')
+  if (mail.usefulUntil && mail.usefulUntil < clock.now()) return end('dropped', mail.why ?? 'stale')
+  if (mail.giveUpAt < clock.now()) return end('failed', mail.why ?? 'stale')
+  const content = await contentOf(db, keys, mail.id)
+  if (!content) return end('dropped', 'unreadable')
+  const to = mail.address ? openAddress(keys, mail.address) : account?.address
+  if (!to) return end('dropped', 'noAddress')
+  if (!isMailAddress(to)) return end('failed', 'refused')
+  const signal = AbortSignal.any([cut, AbortSignal.timeout(attemptMs)])
+  const trouble = await line.send(
+    {...content, to, key: mail.once?.slice(0, 32) ?? mail.id, date: mail.queuedAt},
+    signal,
+  )
+  const now = clock.now()
+  const tried = {attempts: mail.attempts + 1, sentTo: sealAddress(keys, to), why: null, answer: null, ...trouble}
+  const over = !trouble || trouble.why === 'refused' || trouble.why === 'content'
+  const next = over
+    ? ({state: trouble ? 'failed' : 'sent', endedAt: now} as const)
+    : {dueAt: after(now, pauseAfter(tried.attempts))}
+  await releaseMail(db, mail.id, holder, {...tried, ...next})
+  return trouble ?? 'sent'
+}

@@ -1,0 +1,64 @@
+// Mail that has not gone, without anything of what it says.
+import type {Reader, Writer} from '#core'
+import {after, dayMs, triedForMs} from './mail.ts'
+
+const unsent = (db: Reader) =>
+  db.selectFrom('mail').where('mail.state', 'in', ['waiting', 'failed']).where('mail.why', 'is not', null)
+
+const open = (db: Reader) => unsent(db).where('mail.secret', '=', 0)
+
+/** One row for an account and a reason, however many mails it is about; those that failed for good come first. */
+export const unreached = (db: Reader, most: number) =>
+  open(db)
+    .leftJoin('account', 'account.id', 'mail.accountId')
+    .where('account.closedAt', 'is', null)
+    .select(['mail.accountId', 'account.name', 'mail.address', 'mail.state', 'mail.why', 'mail.answer'])
+    .select(({fn}) => [fn.min('mail.queuedAt').as('since'), fn.min('mail.dueAt').as('dueAt')])
+    .groupBy(['mail.accountId', 'account.name', 'mail.address', 'mail.state', 'mail.why', 'mail.answer'])
+    .orderBy('mail.state')
+    .orderBy('since')
+    .orderBy(({fn}) => fn.min('mail.id'))
+    .limit(most)
+    .execute()
+
+/** Why mail waits, or has failed within a day. */
+export async function presentWhys(db: Reader, now: string) {
+  const rows = await open(db)
+    .select('mail.why')
+    .distinct()
+    .where((where) => where.or([where('mail.state', '=', 'waiting'), where('mail.endedAt', '>', after(now, -dayMs))]))
+    .execute()
+  return rows.map(({why}) => why)
+}
+
+/** Why the newest mail that was tried for an account has not gone; for its owner. */
+export async function ownTrouble(db: Reader, accountId: string) {
+  const last = await db
+    .selectFrom('mail')
+    .select(['state', 'why'])
+    .where('accountId', '=', accountId)
+    .where('address', 'is', null)
+    .where('attempts', '>', 0)
+    .orderBy('id', 'desc')
+    .limit(1)
+    .executeTakeFirst()
+  return last && last.state !== 'dropped' ? last.why : null
+}
+
+/** What waits is due at once and what failed has its days anew: everybody's, or what goes to one account's address. */
+export async function tryAgainFor(db: Writer, now: string, accountId?: string): Promise<void> {
+  const all = db
+    .updateTable('mail')
+    .set({
+      state: 'waiting',
+      why: null,
+      answer: null,
+      attempts: 0,
+      dueAt: now,
+      endedAt: null,
+      giveUpAt: after(now, triedForMs),
+    })
+    .where('state', 'in', ['waiting', 'failed'])
+    .where('heldBy', 'is', null)
+  await (accountId ? all.where('accountId', '=', accountId).where('address', 'is', null) : all).execute()
+}

@@ -1,0 +1,37 @@
+import {type DefineAbilities, offices, type Role} from '#core'
+
+declare module '#core' {
+  interface Permissions {
+    Mandate: 'read' | 'record' | 'end' | 'give' | 'confirm'
+  }
+}
+
+/** Those who may confirm a mandate. */
+const confirming = ['governor', 'deputy-governor', 'head-of-office'] as const
+const recording = ['governor', 'front-office', 'head-of-office'] as const
+
+/**
+ * The front office records orders; they take effect when the governor, a deputy or the Chief of the Provincial Office
+ * has confirmed them. What the holder of an office records about his own authority needs no confirmation. The Chief
+ * also keeps the orders of the province, because somebody must while the governor is away. Nobody records or confirms
+ * authority for himself.
+ */
+export const abilities: DefineAbilities = ({actor, allow, forbid, has, units, provinces}) => {
+  if (actor.kind !== 'account') return
+  const me = actor.accountId
+  const chief = provinces('head-of-office')
+  const within = (...roles: Role[]) => ({unitId: {$in: [...new Set([...units(...roles), ...chief])]}})
+  allow('read', 'Mandate', {accountId: me})
+  if (has(...confirming, ...recording)) allow('read', 'Mandate', within(...confirming, ...recording))
+  if (has(...recording)) allow(['record', 'end'], 'Mandate', within(...recording))
+  for (const office of offices) if (has(office)) allow('give', 'Mandate', {office, unitId: {$in: units(office)}})
+  if (has(...confirming))
+    allow('confirm', 'Mandate', {
+      ...within(...confirming),
+      awaitsSecond: true,
+      confirmedAt: null,
+      endedOn: null,
+      recordedBy: {$ne: me},
+    })
+  forbid(['record', 'confirm'], 'Mandate', {accountId: me})
+}

@@ -1,0 +1,32 @@
+// Orders by which people decide in another's place: delegated, acting for, acting in.
+import {canSome, type Slice} from '#core'
+import {abilities} from './abilities.ts'
+import {mandates as allMandates, visibleMandates} from './mandate.store.ts'
+import {mandateState, mandatesAddress} from './mandate.ts'
+
+export {confirmMandate, reachOf, recordMandate} from './mandate.actions.ts'
+export {type MandateRow, mandatesOf} from './mandate.store.ts'
+export {lastDayOf, type MandateState, mandateAddress, mandateState} from './mandate.ts'
+export {citeAnew, endByLines, endByOrder, endOfOfficials, giveByOrder, mandatesBetween} from './mandate-by-order.ts'
+
+export const mandates: Slice = {
+  name: 'mandates',
+  pages: {under: ['mandates'], read: async () => (await import('./mandate.routes.ts')).mandateRoutes},
+  abilities,
+  async tiles({db, clock}, {ability}) {
+    if (!canSome(ability, 'confirm', 'Mandate')) return []
+    const rows = await visibleMandates(db, ability)
+    const count = rows.filter((row) => mandateState(row, clock.today()) === 'waiting').length
+    return count > 0 ? [{label: {key: 'mandate.tile'}, count, href: mandatesAddress, tone: 'due'}] : []
+  },
+  nav: [
+    {
+      label: 'mandate.nav',
+      href: mandatesAddress,
+      icon: 'link',
+      seldom: () => true,
+      shows: (ability) => canSome(ability, 'record', 'Mandate') || canSome(ability, 'confirm', 'Mandate'),
+    },
+  ],
+  records: allMandates.record,
+}

@@ -1,0 +1,88 @@
+import {type Action, can, type Parts, type Work} from '#core'
+import {conflict, invalid, notFound, type Problem} from '#lib'
+import {type MandateTable, openUnits} from '#services/accounts'
+import {orderRegister, typedNumberProblem} from '#services/registers'
+import {mandates, openAccounts, renewAbility} from './mandate.store.ts'
+import type {NewMandate} from './mandate.ts'
+
+/**
+ * Records an order. It takes effect at once when the holder of the office records it himself, otherwise when a second
+ * person confirms it.
+ * @throws Refusal invalid: an unknown or closed account, oneself, or agencies beyond the office; forbidden
+ */
+export async function recordMandate(work: Work, parts: Pick<Parts, 'slices'>, given: NewMandate): Promise<string> {
+  await assertKnown(work, parts, given)
+  const {matters, agencies, limit, ...rest} = given
+  const drawn = {
+    ...rest,
+    matters: matters.length === 0 ? null : JSON.stringify(matters),
+    amountLimit: limit,
+    agencies: JSON.stringify(agencies.length === 0 ? [given.unitId] : agencies),
+    recordedBy: work.actor.accountId,
+  }
+  const own = work.actor.kind === 'account' && can(work.ability, 'give', 'Mandate', drawn)
+  const id = await mandates.add(work, 'record', {...drawn, awaitsSecond: own ? 0 : 1}, 'recorded')
+  await renewAbility(work.db, given.accountId)
+  return id
+}
+
+async function assertKnown(work: Work, parts: Pick<Parts, 'slices'>, given: NewMandate): Promise<void> {
+  const units = new Set((await openUnits(work.db, work.today)).map(({id}) => id))
+  const accounts = new Set((await openAccounts(work.db)).map(({id}) => id))
+  const problems: Problem[] = []
+  const wrong = (field: string, key: string) => problems.push({field, message: {key}})
+  if (!units.has(given.unitId)) wrong('unitId', 'form.choiceUnknown')
+  if (!accounts.has(given.accountId)) wrong('accountId', 'form.choiceUnknown')
+  const reached = await reachOf(work, parts, given.unitId)
+  if (given.agencies.some((id) => !units.has(id) || !reached.has(id))) wrong('agencies', 'mandate.problem.beyondOffice')
+  if (given.accountId === work.actor.accountId) wrong('accountId', 'mandate.problem.oneself')
+  // the holder of a lower office may have issued the order from a book of his own
+  if (given.office === 'governor') {
+    const typed = {text: given.orderNumber, on: given.orderedOn, cited: true} as const
+    const message = await typedNumberProblem(work.db, {provinceId: given.unitId, code: orderRegister}, typed)
+    if (message) problems.push({field: 'orderNumber', message})
+  }
+  if (problems.length > 0) throw invalid(problems)
+}
+
+/** The units whose papers reach an office of this unit: the unit itself and those that report to it. */
+export async function reachOf(
+  {db, today}: Work,
+  {slices}: Pick<Parts, 'slices'>,
+  unitId: string,
+): Promise<Set<string>> {
+  const resolve = slices.map(({scopes}) => scopes?.unit).find(Boolean)
+  const reached = await resolve?.(db, [{id: unitId, scopeKind: 'unit', scopeId: unitId}], today)
+  return new Set(reached?.get(unitId))
+}
+
+async function mandateFor(work: Work, id: string, version: number, action: Action<'Mandate'>): Promise<MandateTable> {
+  if (!(await mandates.one(work.db, work.ability, id))) throw notFound()
+  const row = await mandates.locked(work, id, null)
+  if (row.version !== version || row.endedOn !== null) throw conflict('mandate.problem.changed')
+  work.require(action, 'Mandate', row)
+  return row
+}
+
+export async function confirmMandate(work: Work, id: string, {version}: {version: number}): Promise<void> {
+  const row = await mandateFor(work, id, version, 'confirm')
+  const {accountId, name} = work.actor
+  const confirmed = {confirmedAt: work.now, confirmedBy: accountId, confirmedByName: name}
+  await mandates.change(work, row, confirmed, 'confirmed')
+  await renewAbility(work.db, row.accountId)
+}
+
+/** Revokes the order. What was signed under it remains valid. */
+export async function endMandate(
+  work: Work,
+  id: string,
+  {version, reason}: {version: number; reason: string | null},
+): Promise<void> {
+  const row = await mandateFor(work, id, version, 'end')
+  if (row.orderId !== null) throw conflict('mandate.problem.endedByOrder')
+  await mandates.change(work, row, {endedOn: work.today}, 'ended', reason === null ? {} : {reason})
+  await renewAbility(work.db, row.accountId)
+}
+
+export const mayRecord = (ability: Work['ability'], unitId: string): boolean =>
+  can(ability, 'record', 'Mandate', {unitId, accountId: null})

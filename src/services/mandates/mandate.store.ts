@@ -1,0 +1,87 @@
+import {type Ability, noun, type Reader, visible, type Writer} from '#core'
+import type {MandateTable} from '#services/accounts'
+import {inThaiOrder} from '#thai'
+import {mandateAddress} from './mandate.ts'
+
+export const mandates = noun('mandate', {
+  subject: 'Mandate',
+  event: 'mandate.mandate',
+  name: 'orderNumber',
+  page: {label: 'mandate.one', table: 'mandate', href: mandateAddress},
+  as: {kind: 'mandateKind', agencies: 'agencyId', endedOn: 'day'},
+  lists: ['agencies'],
+  // who recorded and confirmed it, their events say; the papers it is for never change, and stand on its page
+  untold: ['matters', 'orderId', 'awaitsSecond', 'recordedBy', 'confirmedBy', 'confirmedByName', 'confirmedAt'],
+})
+
+const withName = (db: Reader) =>
+  db
+    .selectFrom('mandate')
+    .innerJoin('account', 'account.id', 'mandate.accountId')
+    .selectAll('mandate')
+    .select('account.name as accountOwner')
+
+export type MandateRow = MandateTable & {accountOwner: string}
+
+/** All mandates over the offices of a unit, or given to an official; latest first. */
+export const mandatesOf = (
+  db: Reader,
+  {unitId, officialId}: {unitId?: string; officialId?: string},
+): Promise<MandateRow[]> =>
+  withName(db)
+    .$if(unitId !== undefined, (query) => query.where('mandate.unitId', '=', unitId ?? ''))
+    .$if(officialId !== undefined, (query) => query.where('account.officialId', '=', officialId ?? ''))
+    .orderBy('mandate.fromDay', 'desc')
+    .orderBy('mandate.id', 'desc')
+    .execute()
+
+/** The latest first. */
+export const visibleMandates = (db: Reader, ability: Ability): Promise<MandateRow[]> =>
+  withName(db)
+    .where(visible(ability, 'read', 'Mandate', 'mandate'))
+    .orderBy('mandate.fromDay', 'desc')
+    .orderBy('mandate.id', 'desc')
+    .execute()
+
+export const visibleMandate = (db: Reader, ability: Ability, id: string): Promise<MandateRow | undefined> =>
+  withName(db)
+    .where('mandate.id', '=', id)
+    .where(visible(ability, 'read', 'Mandate', 'mandate'))
+    .executeTakeFirst()
+
+/** Makes the account's ability be built anew at its next request. */
+export const renewAbility = (db: Writer, accountId: string) =>
+  db
+    .updateTable('account')
+    .set((account) => ({accessVersion: account('accessVersion', '+', 1)}))
+    .where('id', '=', accountId)
+    .execute()
+
+export type OfficeUnit = {id: string; label: string; province: boolean}
+
+/** Units open on a day: the province first, then agencies, then their parts, each with its agency's name. */
+export async function officeUnits(db: Reader, day: string): Promise<OfficeUnit[]> {
+  const rows = await db
+    .selectFrom('unit')
+    .leftJoin('unit as above', 'above.id', 'unit.parentId')
+    .select(['unit.id', 'unit.name', 'unit.provinceId', 'above.id as aboveId', 'above.name as aboveName'])
+    .where((where) => where.or([where('unit.closedOn', 'is', null), where('unit.closedOn', '>', day)]))
+    .execute()
+  const depth = (row: (typeof rows)[number]) => (row.aboveId === null ? 0 : row.aboveId === row.provinceId ? 1 : 2)
+  return rows
+    .sort((a, b) => depth(a) - depth(b) || inThaiOrder(a.name, b.name))
+    .map((row) => ({
+      id: row.id,
+      label: depth(row) === 2 ? `${row.name} ${row.aboveName}` : row.name,
+      province: depth(row) === 0,
+    }))
+}
+
+/** Accounts to which a mandate may be given: the open ones, by name. */
+export const openAccounts = (db: Reader): Promise<{id: string; name: string; accountName: string}[]> =>
+  db
+    .selectFrom('account')
+    .select(['id', 'name', 'accountName'])
+    .where('closedAt', 'is', null)
+    .orderBy('accountName')
+    .execute()

@@ -1,0 +1,71 @@
+// Whom changes may concern. Too many cost time, too few a delay until the morning: each is asked with his own ability.
+import {anyTable, columnsOfTable, historyOf, inBatches, type Parts, type Reader, type Role} from '#core'
+import {allGrantsInForce} from '#services/accounts'
+import {recordKinds} from '#services/history'
+
+type Change = {id: string; subject: string; subjectId: string}
+
+export const changesMade = (db: Reader): Promise<Change[]> => db.selectFrom('noticeChange').selectAll().execute()
+
+export const forgetChanges = (db: Parts['db'], changes: readonly Change[]) =>
+  inBatches(
+    changes.map(({id}) => id),
+    (ids) => db.deleteFrom('noticeChange').where('id', 'in', ids).execute(),
+  )
+
+/** Each agency or committee has its own holders of these. Those of other roles are few, and looked at every time. */
+const rolesOfMany: readonly Role[] = [
+  'unit-head',
+  'agency-hr-clerk',
+  'auditee-contact',
+  'centre-contact',
+  'control-contact',
+  'committee-member',
+]
+
+/** Beyond so many records it is cheaper to look at everybody who has a role. */
+const mostRecords = 500
+
+/** Those whom the records or their last events name, or whose role reaches a unit or committee that they name. */
+export async function concernedBy(parts: Parts, changes: readonly Change[]): Promise<string[]> {
+  const {db} = parts
+  const today = parts.clock.today()
+  const records = [...new Map(changes.map((it) => [`${it.subject} ${it.subjectId}`, it])).values()]
+  const named = new Set<string>()
+  for (const record of records.slice(0, mostRecords)) for (const id of await idsIn(parts, record)) named.add(id)
+  const grants = await allGrantsInForce(db, today)
+  const reach = new Map<string, string[]>()
+  for (const [kind, resolve] of parts.slices.flatMap(({scopes = {}}) => Object.entries(scopes))) {
+    const some = grants.filter(({role, scopeKind}) => scopeKind === kind && rolesOfMany.includes(role))
+    if (some.length > 0) for (const [id, ids] of await resolve(db, some, today)) reach.set(id, ids)
+  }
+  const holders = grants.filter(
+    ({id}) => records.length > mostRecords || (reach.get(id)?.some((it) => named.has(it)) ?? true),
+  )
+  const found = new Set(holders.map(({accountId}) => accountId))
+  const standIns = db
+    .selectFrom('mandate')
+    .select('accountId')
+    .where((where) => where.or([where('toDay', 'is', null), where('toDay', '>=', today)]))
+    .where((where) => where.or([where('endedOn', 'is', null), where('endedOn', '>=', today)]))
+  for (const {accountId} of await standIns.execute()) found.add(accountId)
+  await inBatches([...named], async (ids) => {
+    const people = db
+      .selectFrom('account')
+      .select('id')
+      .where((where) => where.or([where('id', 'in', ids), where('officialId', 'in', ids)]))
+    for (const {id} of await people.execute()) found.add(id)
+  })
+  return [...found]
+}
+
+async function idsIn(parts: Parts, {subject, subjectId}: Change): Promise<string[]> {
+  const table = recordKinds(parts).get(subject)?.table ?? subject.replace(/(?<=.)[A-Z]/g, '_$&').toLowerCase()
+  const columns = columnsOfTable(table) ?? []
+  const own = anyTable(parts.db)
+    .selectFrom(table as 'any')
+    .select(columns.filter((name) => /(^id|_id|_by)$/.test(name)))
+  const row = columns.includes('id') ? await own.where('id', '=', subjectId).execute() : []
+  const events = await historyOf(parts.db, subject, subjectId, 5)
+  return JSON.stringify([row, events]).match(/\b[0-9A-HJKMNP-TV-Z]{26}\b/g) ?? []
+}

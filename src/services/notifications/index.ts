@@ -1,0 +1,27 @@
+// Notices: what stands on 'my work' reaches its person by mail, or as two lines for LINE.
+
+import type {Slice} from '#core'
+import {later} from '#lib'
+import {hasMail} from '#services/mail'
+import {choices} from './notice.store.ts'
+import {linesAddress} from './notice.ts'
+import {digestJob, lookJob, noteChanges, planDigests} from './planning.ts'
+
+export {lineAddress} from './notice.ts'
+
+export const notice: Slice = {
+  name: 'notice',
+  pages: {under: ['account', 'line'], read: async () => (await import('./notice.routes.ts')).noticeRoutes},
+  records: choices.record,
+  tiles: async () => [
+    {label: {key: 'notice.line.own'}, count: null, href: linesAddress, tone: 'neutral', icon: 'link'},
+  ],
+  panels: async (parts, _caller, {subject}) =>
+    subject === 'OwnAccount' && hasMail(parts) ? [{view: 'notifications/_card', model: {}}] : [],
+  listeners: (parts) => [noteChanges(parts)],
+  jobs: {
+    [lookJob]: later(async () => (await import('./tell.ts')).tellOfChanges),
+    [digestJob]: later(async () => (await import('./tell.ts')).sendDigests),
+  },
+  start: planDigests,
+}

@@ -1,0 +1,112 @@
+import {z} from 'zod'
+import {differs, inWork, type Parts, unlessThere} from '#core'
+import {conflict, notFound} from '#lib'
+import {ownerOf} from '#services/accounts'
+import {qrPicture} from '#services/documents'
+import {addressesOf, hasMail} from '#services/mail'
+import {isDay} from '#thai'
+import {
+  type Ctx,
+  callerOf,
+  type Done,
+  type FieldDefinition,
+  formPage,
+  formRoute,
+  type Given,
+  queryOf,
+  type Routes,
+  show,
+  wordsFor,
+} from '#web'
+import {choice, readForm} from '#web/fields'
+import {choices, choicesOf} from './notice.store.ts'
+import {kinds, type Line, linesAddress, noticesAddress, occasions, paces, usual} from './notice.ts'
+import {waitingFor} from './waiting.ts'
+import {linesOf} from './words.ts'
+
+export function noticeRoutes(router: Routes, parts: Parts): void {
+  formRoute(router, {
+    path: noticesAddress,
+    show: (ctx, given) => showChoices(ctx, parts, given),
+    submit: (ctx) => choose(ctx, parts),
+  })
+  router.get(linesAddress, (ctx) => showLines(ctx as Ctx, parts))
+}
+
+const pace = choice(paces)
+const chosen = z.object({
+  ...{meeting: pace, decide: pace, returned: pace, asked: pace, deadline: pace, other: pace},
+  version: z.coerce.number().int().catch(0),
+})
+
+async function showChoices(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const [t, {id}] = [wordsFor(ctx), ownerOf(ctx)]
+  const [[row], addresses] = await Promise.all([choicesOf(parts.db, [id]), addressesOf(parts.db, [id])])
+  const address = hasMail(parts) ? (addresses.get(id) ?? null) : null
+  const options = paces.map((value) => ({value, label: t(`notice.pace.${value}`)}))
+  const fields = kinds.map(
+    (name): FieldDefinition => ({
+      name,
+      kind: 'radios',
+      label: `notice.field.${name}`,
+      help: `notice.help.${name}`,
+      options,
+    }),
+  )
+  const place = {
+    title: t('notice.one'),
+    above: [{label: t('layout.account'), href: '/account'}],
+    lead: address ? t('notice.lead', {address}) : t(hasMail(parts) ? 'notice.noAddress' : 'notice.noMail'),
+    verb: t('form.save'),
+    action: noticesAddress,
+    back: '/account',
+    version: row?.version ?? 0,
+  }
+  const values = Object.fromEntries(kinds.map((kind) => [kind, (row ?? usual)[kind]]))
+  const page = {...formPage(place, fields, given, t, values), address}
+  show(ctx, parts, hasMail(parts) ? 'notifications/choices' : 'notifications/none', page, given.status)
+}
+
+async function choose(ctx: Ctx, parts: Parts): Promise<Done> {
+  const {version, ...given} = readForm(chosen, ctx.state.body)
+  const accountId = ownerOf(ctx).id
+  const location = await inWork(parts, callerOf(ctx), async (work) => {
+    const [there] = await choicesOf(work.db, [accountId])
+    const row = there && (await choices.held(work, there.id, 'keep', version))
+    const add = {execute: () => choices.add(work, 'keep', {...given, accountId})}
+    if (!row) await unlessThere(add, () => conflict('refusal.changed'))
+    else if (differs(row, given)) await choices.change(work, row, given)
+    return noticesAddress
+  })
+  return {location, said: {key: 'notice.said'}}
+}
+
+/** The page says only what its address says, and reads no record: whoever gets the lines must still sign in. */
+function lineAsked(query: Record<string, string>): Line {
+  const {to: href = '', on: day = null} = query
+  const occasion = occasions.find((it) => it === query.for)
+  if (!occasion || !/^\/(?!\/)[\w/-]{0,120}$/.test(href) || (day !== null && !isDay(day))) throw notFound()
+  return {label: `notice.for.${occasion}`, href, day, when: null}
+}
+
+const mostLines = 30
+
+async function showLines(ctx: Ctx, parts: Parts): Promise<void> {
+  const [t, query, {caller, lang}] = [wordsFor(ctx), queryOf(ctx), ctx.state]
+  const own = query.for === undefined
+  const lines = linesOf(own ? await waitingFor(parts, caller) : [lineAsked(query)], lang)
+  const site = parts.config.publicUrl ?? `${parts.config.tls ? 'https' : 'http'}://${ctx.host}`
+  const title = t(own ? 'notice.line.own' : 'notice.line.other')
+  show(ctx, parts, 'notifications/lines', {
+    title,
+    crumbs: [{label: title, href: null}],
+    lead: t(own ? 'notice.line.ownLead' : 'notice.line.otherLead'),
+    lines: lines.slice(0, mostLines).map(({words, href}, at) => ({
+      id: `line-${at}`,
+      words,
+      text: `${words}\n${site}${href}`,
+      qr: qrPicture(site + href),
+    })),
+    more: lines.length > mostLines,
+  })
+}

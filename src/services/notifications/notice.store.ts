@@ -1,0 +1,58 @@
+import {lockRow, noun, type Reader, type Writer} from '#core'
+import type {Day} from '#thai'
+import type {NoticeToldTable} from './tables.ts'
+
+declare module '#core' {
+  interface Permissions {
+    NoticeChoice: 'read' | 'keep'
+  }
+}
+
+export const choices = noun('noticeChoice', {
+  subject: 'NoticeChoice',
+  event: 'account.notice',
+  name: null,
+  own: ['version'],
+  untold: ['accountId'],
+  page: {
+    label: 'notice.one',
+    words: 'notice',
+    personal: 'notice',
+    abilities({actor: {accountId}, allow}) {
+      if (accountId) allow(['read', 'keep'], 'NoticeChoice', {accountId})
+    },
+  },
+})
+
+export const choicesOf = (db: Reader, accountIds: string[]) =>
+  db.selectFrom('noticeChoice').selectAll().where('accountId', 'in', accountIds).execute()
+
+/** Open accounts with a confirmed address. */
+const reachable = (db: Reader) =>
+  db
+    .selectFrom('account')
+    .innerJoin('mailAddress', 'mailAddress.accountId', 'account.id')
+    .where('closedAt', 'is', null)
+    .select(['account.id', 'name', 'officialId', 'lang'])
+
+export type Addressee = Awaited<ReturnType<typeof reachableOf>>[number]
+
+export const reachableOf = (db: Reader, ids: string[]) => reachable(db).where('account.id', 'in', ids).execute()
+
+/** Those who have not been looked at for this day's digest. */
+export const withoutDigest = (db: Reader, day: Day, most: number) =>
+  reachable(db)
+    .leftJoin('noticeTold', 'noticeTold.accountId', 'account.id')
+    .where((where) => where.or([where('digestOn', 'is', null), where('digestOn', '<', day)]))
+    .orderBy('account.id')
+    .limit(most)
+    .execute()
+
+export const heldTold = (db: Writer, accountIds: string[]): Promise<NoticeToldTable[]> =>
+  lockRow(db, db.selectFrom('noticeTold').selectAll().where('accountId', 'in', accountIds)).execute()
+
+/** Of two programs that tell somebody for the first time, one fails here, and its mail with it. */
+export const keepTold = (db: Writer, row: NoticeToldTable, isThere: boolean) =>
+  isThere
+    ? db.updateTable('noticeTold').set(row).where('accountId', '=', row.accountId).execute()
+    : db.insertInto('noticeTold').values(row).execute()

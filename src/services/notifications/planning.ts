@@ -1,0 +1,44 @@
+// When people are looked at. A change only notes which records it was about: whom they concern is found afterwards.
+
+import {insertMany, type Listener, type Parts} from '#core'
+import {dayBegan, idPattern, newId} from '#lib'
+import {planJob} from '#services/jobs'
+import {hasMail} from '#services/mail'
+
+/** Any change plans it, a secret one too, so the administrator is not shown it. */
+export const lookJob = 'notice.look-secret'
+export const digestJob = 'notice.digest'
+
+const hour = 3_600_000
+const instant = (ms: number) => new Date(ms).toISOString()
+
+/** What is entered in one go is one mail. */
+const gatherMs = 30_000
+
+/** What a larger change brings to people without a role in the office is told the next morning. */
+const mostRecords = 100
+
+const changesNothing = /\.(viewed|read|revealed|exported|printed|downloaded)$/
+const concernsNobody = ['SignIn', 'Account', 'NoticeChoice']
+
+export const noteChanges = (parts: Parts): Listener => ({
+  async listen({db, now}, events) {
+    if (!hasMail(parts)) return
+    const records = new Map<string, string>()
+    for (const {type, subject, subjectId} of events)
+      if (records.size < mostRecords && idPattern.test(subjectId))
+        if (!changesNothing.test(type) && !concernsNobody.includes(subject)) records.set(subjectId, subject)
+    if (records.size === 0) return
+    const rows = [...records].map(([subjectId, subject]) => ({id: newId(), subject, subjectId}))
+    await insertMany(db, 'noticeChange', rows)
+    await planJob(db, {kind: lookJob, slot: lookJob, runAt: instant(Date.parse(now) + gatherMs)})
+  },
+})
+
+/** For the next 07:00 in Bangkok. */
+export async function planDigests(parts: Parts): Promise<void> {
+  if (!hasMail(parts)) return
+  const now = Date.parse(parts.clock.now())
+  const seven = Date.parse(dayBegan(instant(now))) + 7 * hour
+  await planJob(parts.db, {kind: digestJob, slot: digestJob, runAt: instant(now < seven ? seven : seven + 24 * hour)})
+}

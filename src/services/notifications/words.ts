@@ -1,0 +1,55 @@
+// The words of a notice. They are made of messages and days alone: no value of a record can come into them.
+
+import {readAreas, translator} from '#core'
+import {once} from '#lib'
+import {endOfTime, type Lang} from '#thai'
+import {type Line, noticesAddress} from './notice.ts'
+
+type Tree = Record<string, unknown> | undefined
+
+const areas = {th: once(() => readAreas('th')), en: once(() => readAreas('en'))}
+
+const messageAt = (key: string, lang: Lang): unknown =>
+  key.split('.').reduce<unknown>((tree, name) => (tree as Tree)?.[name], areas[lang]())
+
+/** A label up to its first value, unless `notice.bare` has better words for it. */
+function bare(key: string, lang: Lang): string {
+  const message = messageAt(`notice.bare.${key}`, lang) ?? messageAt(key, lang) ?? messageAt(`${key}_other`, lang)
+  if (typeof message !== 'string') return ''
+  return message.replace(/\s*(\$t\(|\{\{).*/s, ' …').replace(/(^|[:·]) …$/, '')
+}
+
+export function wordsOf({label, day, when}: Omit<Line, 'href'>, lang: Lang): string {
+  const t = translator(lang)
+  const what = (label && bare(label, lang)) || t('notice.for.something')
+  return day === null ? what : t(`notice.day.${when ?? 'plain'}`, {what, day})
+}
+
+/** The earliest day first. Things that read alike are one line, which leads to 'my work'; so are all secrets. */
+export function linesOf(all: readonly Line[], lang: Lang): {words: string; href: string}[] {
+  const sorted = all.toSorted((one, other) => (one.day ?? endOfTime).localeCompare(other.day ?? endOfTime))
+  const secret = sorted.find(({label}) => label === null)
+  return [...Map.groupBy(sorted, (it) => wordsOf((it.label === null && secret) || it, lang))].map(([words, alike]) => {
+    const [href = '/', other] = new Set(alike.map((it) => it.href))
+    return {words, href: other ? '/' : href}
+  })
+}
+
+const mostLines = 12
+
+/** @param link makes a whole address of a path */
+export function letterOf(told: {news: Line[]; still: Line[]}, lang: Lang, link: (path: string) => string) {
+  const t = translator(lang)
+  const news = linesOf(told.news, lang)
+  const still = linesOf(told.still, lang).filter(({words}) => !news.some((it) => it.words === words))
+  const list = (heading: string, lines: typeof news) => [
+    ...(lines.length > 0 ? [t(`notice.mail.${heading}`)] : []),
+    ...lines.slice(0, mostLines).map(({words, href}) => `${words}\n${link(href)}`),
+    ...(lines.length > mostLines ? [`${t('notice.mail.more')}\n${link('/')}`] : []),
+  ]
+  const foot = `${t('notice.mail.foot')}\n${link(noticesAddress)}`
+  return {
+    subject: t(news.length > 1 ? 'notice.mail.several' : 'notice.mail.one', {what: news[0]?.words ?? ''}),
+    text: [...list('news', news), ...list('still', still), foot].join('\n\n'),
+  }
+}

@@ -1,0 +1,67 @@
+// Somebody without an account who follows what he sent, and the forms he is shown.
+import {z} from 'zod'
+import {type Caller, nobody, type Translate} from '#core'
+import {newId} from '#lib'
+import {acceptedFiles} from '#lib/file-kinds'
+import {refusedNotice} from '#services/accounts'
+import type {CleanedUpload} from '#services/files'
+import {type FieldDefinition, formModel, type Given, type State} from '#web'
+import {flag, readForm} from '#web/fields'
+import {mostAtOnce} from './strangers-files.ts'
+import type {Visit} from './visit.ts'
+
+/** `reference`: the number under which he knows what he sent. */
+export type Sender = {id: string; reference: string}
+
+export type Following<S extends Sender> = {sender: S; visit: Visit; megabytes: number}
+
+/** Which of the forms on the page of the progress came back. */
+export type Sent = {form: string | null; given: Given}
+
+/** In the trail he is the complainant, and nothing more. */
+export const asSender = (caller: Caller): Caller => ({...caller, actor: {...nobody, name: 'ผู้ร้อง'}})
+
+export const strangersForm = (fields: FieldDefinition[], given: Given, t: Translate) =>
+  formModel({fields, submission: null}, given.values ?? {}, given.problems, t)
+
+/** One of the forms on the page of the progress. */
+export function addingForm(name: string, fields: FieldDefinition[], {form, given}: Sent, t: Translate) {
+  const own = form === name ? given : null
+  return formModel({fields, submission: newId()}, own?.values ?? {}, own?.problems ?? [], t)
+}
+
+export const filesField = (megabytes: number): FieldDefinition => ({
+  name: 'files',
+  kind: 'file',
+  label: 'door.files',
+  help: 'door.filesHelp',
+  values: {together: mostAtOnce(megabytes)},
+  multiple: true,
+  accept: acceptedFiles(),
+})
+
+export const showsWriterField: FieldDefinition = {
+  name: 'showsWriter',
+  kind: 'checkbox',
+  label: 'publicReport.field.showsWriter',
+  optional: true,
+}
+
+/** The files of somebody who must stay unknown, with what he is answered. Those that he says show him are not clean. */
+export function secretFiles(body: State['body'], sent: readonly CleanedUpload[]) {
+  const {showsWriter} = readForm(z.object({showsWriter: flag()}), body)
+  const files = sent.map((file) => ({...file, isClean: file.isClean && !showsWriter}))
+  const values = {count: files.length, sealed: files.filter(({isClean}) => !isClean).length}
+  return {files, said: {key: values.sealed > 0 ? 'publicReport.said.sealed' : 'door.said.files', values}}
+}
+
+export const codePage = (area: string, path: string, given: Given, t: Translate) => ({
+  title: t(`${area}.follow`),
+  crumbs: [],
+  path,
+  form: strangersForm([{name: 'code', kind: 'text', label: 'door.code.one', max: 60, autocomplete: 'off'}], given, t),
+  refused: refusedNotice(given, t),
+  unsent: typeof given.values?.words === 'string' ? given.values.words : null,
+  lost: [t(`${area}.lost.signed`), t(`${area}.lost.anonymous`)],
+  another: t(`${area}.another`),
+})

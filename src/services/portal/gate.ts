@@ -1,0 +1,86 @@
+// Lets the letters of strangers in, as many as the office can bear. A person opens the form and takes time to write;
+// a flood does not. Each has a lane of its own, so that a flood uses up nothing of what people need.
+import {randomUUID} from 'node:crypto'
+import {setTimeout as pause} from 'node:timers/promises'
+import type {Parts} from '#core'
+import {Refusal, seal, unseal} from '#lib'
+import type {Ctx} from '#web'
+import {limit} from './allowance.ts'
+
+const writingMs = 20_000
+const longestRestMs = 300
+const validMs = 86_400_000
+
+/** @throws Refusal too-many, unless there is nothing to wait for */
+export function refuseFor(ctx: Ctx, seconds: number): void {
+  if (seconds === 0) return
+  ctx.set('Retry-After', String(seconds))
+  throw new Refusal('too-many', {key: 'door.wait', values: {count: Math.ceil(seconds / 60)}})
+}
+
+/** One after another, each followed by a rest nine times as long: together they take a tenth of the time. */
+function paced() {
+  let free: Promise<unknown> = Promise.resolve()
+  return <T>(act: () => Promise<T>): Promise<T> => {
+    let began = 0
+    const done = free.then(() => {
+      began = performance.now()
+      return act()
+    })
+    const rest = () => pause(Math.min(9 * (performance.now() - began), longestRestMs))
+    free = done.then(rest, rest)
+    return done
+  }
+}
+
+export function gateOf({keys, clock}: Pick<Parts, 'keys' | 'clock'>) {
+  const patient = limit({most: 10, seconds: 300}, {most: 200, seconds: 10})
+  const hasty = limit({most: 5, seconds: 600}, {most: 20, seconds: 180})
+  const inTurn = paced()
+  /** Tickets that let a letter in, each until it is no longer valid anyway. */
+  const spent = new Map<string, number>()
+
+  function ticketIn({state: {body}}: Ctx, now: number) {
+    try {
+      const [id = '', made] = unseal(keys, 'door ticket', String(body.ticket ?? '')).split(' ')
+      const age = now - Number(made)
+      return age < validMs && !spent.has(id) ? {id, age} : null
+    } catch {
+      return null
+    }
+  }
+
+  function standing(ctx: Ctx) {
+    const now = Date.parse(clock.now())
+    const ticket = ctx.state.body.ticket ? ticketIn(ctx, now) : null
+    const lane = ticket && ticket.age >= writingMs ? patient : hasty
+    return {now, ticket, lane, wait: lane.wait(ctx.state.address, now)}
+  }
+
+  return {
+    /** For the form: it tells when it was opened, and nothing else. A form that comes back keeps its own. */
+    ticketFor: (ctx: Ctx): string =>
+      standing(ctx).ticket
+        ? String(ctx.state.body.ticket)
+        : seal(keys, 'door ticket', `${randomUUID()} ${Date.parse(clock.now())}`),
+
+    /** The seconds to wait for one who did not come by a fresh form, and so has none to get back. */
+    turnsAway(ctx: Ctx): number {
+      const {ticket, wait} = standing(ctx)
+      return ticket ? 0 : wait
+    },
+
+    /** Counts a letter, and has it kept when its turn comes. @throws Refusal too-many */
+    pass<T>(ctx: Ctx, keep: () => Promise<T>): Promise<T> {
+      const {now, ticket, lane, wait} = standing(ctx)
+      refuseFor(ctx, ticket && lane === hasty ? Math.min(wait, writingMs / 1000) : wait)
+      lane.take(ctx.state.address, now)
+      for (const [id, until] of spent) {
+        if (until > now) break
+        spent.delete(id)
+      }
+      if (ticket) spent.set(ticket.id, now + validMs)
+      return inTurn(keep)
+    },
+  }
+}

@@ -1,0 +1,21 @@
+// What is sent electronically outside office hours counts as received when the office next opens.
+
+import type {Reader} from '#core'
+import {type Clock, dayBegan} from '#lib'
+import {holidayCalendar, readSettings} from '#services/settings'
+import {type Calendar, type Day, dayNumber, isWorkingDay, numberedDay} from '#thai'
+
+/** Times are `HH:MM`. In a year without a table of holidays every weekday counts: no clock then starts too late. */
+export function dayOfReceipt(day: Day, time: string, closesAt: string, calendar: Calendar): Day {
+  let count = dayNumber(day) + (time >= closesAt ? 1 : 0)
+  while (isWorkingDay(numberedDay(count), calendar) === false) count += 1
+  return numberedDay(count)
+}
+
+/** The day of receipt of what arrives now. */
+export async function receivedNow(db: Reader, clock: Clock): Promise<Day> {
+  const [now, today] = [clock.now(), clock.today()]
+  const time = new Date(Date.parse(now) - Date.parse(dayBegan(now))).toISOString().slice(11, 16)
+  const setting = await readSettings(db, ['office.closesAt'], today)
+  return dayOfReceipt(today, time, setting('office.closesAt'), await holidayCalendar(db))
+}

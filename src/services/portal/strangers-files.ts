@@ -1,0 +1,55 @@
+// Files from somebody without an account. They are held in memory while they travel, so there is room for only so many.
+
+import type {Parts} from '#core'
+import {invalidField, Refusal} from '#lib'
+import {type Ctx, readFiles} from '#web'
+import {limit} from './allowance.ts'
+import {refuseFor} from './gate.ts'
+
+const megabyte = 1024 * 1024
+const roomMegabytes = 128
+const silentMs = 60_000
+
+/** The most that travels at once, where one file may have `megabytes`. */
+export const mostAtOnce = (megabytes: number): number => Math.max(megabytes, 40)
+
+export function strangersFiles({clock}: Pick<Parts, 'clock'>) {
+  // in megabytes: about 300 a day from one network, and 2,000 from all
+  const kept = limit({most: 300, seconds: 288}, {most: 2000, seconds: 43})
+  const travelling = new Map<Ctx, {sender: string; size: number}>()
+
+  /** Whoever sends again has lost his line, of which this side may not have heard. */
+  function cutEarlier(sender: string): void {
+    for (const [ctx, earlier] of travelling)
+      if (earlier.sender === sender && !ctx.req.complete) {
+        ctx.req.destroy()
+        travelling.delete(ctx)
+      }
+  }
+
+  /**
+   * Reads the files of a request into `state.uploads`, and holds their room until `keep` has stored them.
+   * @throws Refusal invalid: too large; too-many; bad-request: the line broke
+   */
+  return async function take<T>(ctx: Ctx, sender: string, megabytes: number, keep: () => Promise<T>): Promise<T> {
+    const size = ctx.request.length / megabyte
+    if (!(size > 0) || !ctx.is('multipart')) throw new Refusal('bad-request', {key: 'refusal.bodyMultipart'})
+    if (size > mostAtOnce(megabytes) + 1)
+      throw invalidField('files', 'door.tooMuch', {megabytes, together: mostAtOnce(megabytes)})
+    cutEarlier(sender)
+    refuseFor(ctx, kept.wait(ctx.state.address, Date.parse(clock.now()), size))
+    const taken = [...travelling.values()].reduce((sum, each) => sum + each.size, 0)
+    refuseFor(ctx, taken + size > roomMegabytes ? 60 : 0)
+    travelling.set(ctx, {sender, size})
+    try {
+      ctx.req.setTimeout(silentMs)
+      await readFiles(ctx, megabytes)
+      ctx.req.setTimeout(0)
+      if (ctx.state.unread) throw new Refusal('invalid', ctx.state.unread.told, ctx.state.unread.problems)
+      kept.take(ctx.state.address, Date.parse(clock.now()), size)
+      return await keep()
+    } finally {
+      travelling.delete(ctx)
+    }
+  }
+}

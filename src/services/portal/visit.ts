@@ -1,0 +1,32 @@
+// Whoever gave his receipt code stays in for a while, by a sealed cookie. The server keeps nothing of it.
+
+import type {Parts} from '#core'
+import {seal, unseal} from '#lib'
+import {type Ctx, cookieOf} from '#web'
+
+const name = 'mukda_visit'
+const idleMs = 30 * 60_000
+
+/** `isNew`: the code was made in this visit, and is still shown. */
+export type Visit = {code: string; isNew: boolean}
+
+/** Visits to the pages under `path`. */
+export function visitsAt({keys, clock, config}: Pick<Parts, 'keys' | 'clock' | 'config'>, path: string) {
+  const secure = config.tls || config.publicUrl?.startsWith('https:') ? '; Secure' : ''
+  const set = (ctx: Ctx, value: string) =>
+    ctx.append('Set-Cookie', `${name}=${value}; Path=${path}; HttpOnly; SameSite=Strict${secure}`)
+  return {
+    keep(ctx: Ctx, {code, isNew}: Visit): void {
+      set(ctx, seal(keys, `visit ${path}`, JSON.stringify({code, isNew, until: Date.parse(clock.now()) + idleMs})))
+    },
+    end: (ctx: Ctx): void => set(ctx, '; Max-Age=0'),
+    of(ctx: Ctx): Visit | null {
+      try {
+        const {until, ...visit} = JSON.parse(unseal(keys, `visit ${path}`, cookieOf(ctx, name) ?? ''))
+        return until > Date.parse(clock.now()) ? visit : null
+      } catch {
+        return null
+      }
+    },
+  }
+}

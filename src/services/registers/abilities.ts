@@ -1,0 +1,15 @@
+import type {DefineAbilities, Role} from '#core'
+
+declare module '#core' {
+  interface Permissions {
+    Register: 'read' | 'keep'
+  }
+}
+
+/** HR keeps the registers of its province, and the Chief of the Provincial Office may read them. */
+export const abilities: DefineAbilities = ({actor, allow, has, provinces}) => {
+  if (actor.kind !== 'account') return
+  const keeping: Role[] = ['hr-head', 'hr-officer']
+  if (has(...keeping)) allow(['read', 'keep'], 'Register', {unitId: {$in: provinces(...keeping)}})
+  if (has('head-of-office')) allow('read', 'Register', {unitId: {$in: provinces('head-of-office')}})
+}

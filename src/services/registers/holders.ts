@@ -1,0 +1,31 @@
+// Which paper has a number, shown only to those who may read that paper.
+import type {Ability, Parts, Reader} from '#core'
+import {readableAmong, readableOf} from '#services/history'
+import type {RegisterNumberTable} from './tables.ts'
+
+type Held = Pick<RegisterNumberTable, 'id' | 'subject' | 'subjectId'>
+
+/**
+ * The addresses of the records that have these numbers, by the id of the number's row; only those the reader may read.
+ */
+export async function readableHolders(
+  {db, slices}: {db: Reader; slices: Parts['slices']},
+  ability: Ability,
+  numbers: readonly Held[],
+): Promise<Map<string, string>> {
+  const kinds = new Map(slices.flatMap(({records}) => Object.entries(records ?? {})))
+  const bySubject = Map.groupBy(
+    numbers.filter(({subject}) => subject !== null),
+    ({subject}) => subject ?? '',
+  )
+  const asked = [...bySubject].flatMap(([subject, rows]) => {
+    const readable = readableOf(db, ability, kinds.get(subject))
+    return readable ? [{subject, ids: rows.map(({subjectId}) => subjectId ?? ''), readable}] : []
+  })
+  const seen = new Set((await readableAmong(db, asked)).map(({subject, subjectId}) => `${subject} ${subjectId}`))
+  return new Map(
+    numbers
+      .filter(({subject, subjectId}) => seen.has(`${subject} ${subjectId}`))
+      .map(({id, subject, subjectId}) => [id, kinds.get(subject ?? '')?.href?.(subjectId ?? '') ?? '']),
+  )
+}

@@ -1,0 +1,51 @@
+// Registers of numbers, shared by all slices that issue papers or keep the numbers of other offices.
+import {canSome, type Slice} from '#core'
+import {abilities} from './abilities.ts'
+import {registerNames, visibleRegisterIds} from './register.store.ts'
+import {registerAddress} from './register.ts'
+
+export {
+  freeOutsideNumber,
+  type Given,
+  type Holder,
+  keepOutsideNumber,
+  takeNumber,
+  type WantedNumber,
+} from './number.actions.ts'
+export {beginYear} from './register.actions.ts'
+export {nextOrderNumber} from './register.store.ts'
+export {
+  announcementRegister,
+  certificateRegister,
+  letterRegister,
+  orderRegister,
+  paperYears,
+  readPaperNumber,
+  registersAddress,
+  registerYear,
+  writtenNumber,
+} from './register.ts'
+export {keepTypedOrderNumber, typedNumberProblem} from './typed-number.ts'
+
+export const registers: Slice = {
+  name: 'registers',
+  abilities,
+  pages: {under: ['registers'], read: async () => (await import('./register.routes.ts')).registerRoutes},
+  search: {hears: ['Register'], sources: async () => (await import('./search.store.ts')).sources},
+  records: {
+    Register: {
+      label: 'register.one',
+      readable: (db, ability) => (canSome(ability, 'read', 'Register') ? visibleRegisterIds(db, ability) : null),
+      href: registerAddress,
+      names: async (db, ids, lang) =>
+        new Map(
+          (await registerNames(db, ids)).map(({id, nameTh, nameEn, year}) => [
+            id,
+            `${lang === 'th' ? nameTh : nameEn} ${year}`,
+          ]),
+        ),
+      // what has a number is shown on the register's page, to those who may read that paper
+      fields: () => (field) => field !== 'label',
+    },
+  },
+}

@@ -1,0 +1,165 @@
+// A number is given within the unit of work of its paper: no number without a paper, and no paper with two.
+import {isDuplicate, type Parts, type Work} from '#core'
+import {invalidField, newId, type Refusal} from '#lib'
+import type {Day} from '#thai'
+import {readableHolders} from './holders.ts'
+import {deleteOutside, insertOutside, outsideNumber, ownPapers, papersIn} from './outside.store.ts'
+import {heldRegister, insertNumbers, numberIn, settledKind, updateNumber, updateRegister} from './register.store.ts'
+import {firstKinds, orderRegister, registerYear, writtenNumber} from './register.ts'
+import type {NumberManner, RegisterKindTable, RegisterNumberTable, RegisterTable} from './tables.ts'
+
+/** What has a number: a record, or a paper kept elsewhere (`subject` is null). */
+export type Holder = {subject: string | null; subjectId: string | null; label: string; on: Day}
+
+export type Given = {number: number; year: number}
+
+/** Which number is wanted: the next one, a reserved one, or one that was skipped, with the reason. */
+export type WantedNumber =
+  | {manner: 'next'}
+  | {manner: 'reserved' | 'back-filled'; number: number; reason: string | null}
+
+export type Which = {provinceId: string; code: string}
+
+export const told = (verb: string, {id, unitId}: Pick<RegisterTable, 'id' | 'unitId'>) => ({
+  type: `registers.register.${verb}`,
+  subject: 'Register',
+  subjectId: id,
+  unitId,
+})
+
+/**
+ * Gives a number from the province's register for the calendar year of the holder's day. Whether that is allowed is for
+ * the paper's own slice to check.
+ * @throws Refusal invalid at `number`: it is taken (naming the paper to those who may see it), or was never skipped
+ */
+export async function takeNumber(
+  work: Work,
+  parts: Pick<Parts, 'slices'>,
+  which: Which,
+  wanted: WantedNumber,
+  holder: Holder,
+): Promise<Given> {
+  const kind = await kindOf(work, which)
+  const register = await heldRegister(work.db, kind, registerYear(holder.on))
+  return takeFrom(work, parts, register, wanted, holder)
+}
+
+/** The kind with this code, created if the province does not have it yet. */
+export async function kindOf(work: Work, {provinceId, code}: Which): Promise<RegisterKindTable> {
+  const first = firstKinds.find((kind) => kind.code === code)
+  const named = first ?? {code, nameTh: code, nameEn: code}
+  return settledKind(work.db, {...named, unitId: provinceId, recordedAt: work.now})
+}
+
+/** The same, from a register whose row is locked. */
+export async function takeFrom(
+  work: Work,
+  parts: Pick<Parts, 'slices'>,
+  register: RegisterTable,
+  wanted: WantedNumber,
+  holder: Holder,
+): Promise<Given> {
+  const number = wanted.manner === 'next' ? register.lastNumber + 1 : wanted.number
+  const known = wanted.manner === 'next' ? undefined : await numberIn(work.db, register.id, number)
+  if (known?.state === 'taken') throw await usedBy(work, parts, known, register.year)
+  const paper = wanted.manner === 'next' ? undefined : (await papersIn(work.db, register)).get(number)
+  if (paper) throw await usedBy(work, parts, paper, register.year)
+  if (wanted.manner === 'reserved' && known?.state !== 'reserved')
+    throw invalidField('number', 'register.problem.notReserved', {number})
+  if (wanted.manner === 'back-filled') assertPassedOver(register, known, number)
+  const {on, ...given} = holder
+  const recorded = {...given, takenOn: on, recordedAt: work.now, recordedByName: work.actor.name}
+  const reason = wanted.manner === 'next' ? null : wanted.reason
+  if (known) await updateNumber(work.db, known, {...recorded, state: 'taken', manner: wanted.manner, reason})
+  else
+    await insertNumbers(work.db, [
+      {...numberRow(register, number, wanted.manner), ...recorded, state: 'taken', reason, reservedBy: null},
+    ])
+  if (number > register.lastNumber) await updateRegister(work.db, register, {lastNumber: number})
+  work.record({
+    ...told('given', register),
+    after: {number: writtenNumber({number, year: register.year}), numberManner: wanted.manner, label: holder.label},
+    ...(reason === null ? {} : {reason}),
+  })
+  return {number, year: register.year}
+}
+
+export const numberRow = ({id, unitId}: RegisterTable, number: number, manner: NumberManner) => ({
+  id: newId(),
+  registerId: id,
+  unitId,
+  number,
+  manner,
+  version: 1,
+})
+
+/** A number can be given late only if it was skipped while this register was kept. */
+function assertPassedOver(register: RegisterTable, known: RegisterNumberTable | undefined, number: number): void {
+  if (known?.state === 'reserved')
+    throw invalidField('number', 'register.problem.reservedFor', {number, label: known.label})
+  if (number > register.lastNumber)
+    throw invalidField('number', 'register.problem.notPassed', {number, last: register.lastNumber})
+  if (number <= register.begunAfter)
+    throw invalidField('number', 'register.problem.beforeBegun', {number, last: register.begunAfter})
+}
+
+/** The refusal of a number that is taken; it names the paper to those who may see it. */
+async function usedBy(
+  work: Work,
+  {slices}: Pick<Parts, 'slices'>,
+  {
+    number,
+    subject,
+    subjectId,
+    label,
+    takenOn,
+  }: Pick<RegisterNumberTable, 'subject' | 'subjectId' | 'label' | 'takenOn'> & {
+    number: number | string
+  },
+  year: number,
+): Promise<Refusal> {
+  const written = writtenNumber({number, year})
+  const {db, ability} = work
+  const shown =
+    subject === null || (await readableHolders({db, slices}, ability, [{id: '', subject, subjectId}])).size > 0
+  return shown
+    ? invalidField('number', 'register.problem.usedBy', {number: written, label, day: takenOn})
+    : invalidField('number', 'register.problem.used', {number: written})
+}
+
+/**
+ * Stores a number of another office's register, as typed from its paper.
+ * @throws Refusal invalid at `number`: a paper with that number is here already
+ */
+export async function keepOutsideNumber(
+  work: Work,
+  parts: Pick<Parts, 'slices'>,
+  from: {provinceId: string; issuer: string; year: number; number: string},
+  {on, ...holder}: Holder,
+): Promise<void> {
+  const {provinceId: unitId, ...place} = from
+  const known = await outsideNumber(work.db, {unitId, ...place})
+  if (known) throw await usedBy(work, parts, known, place.year)
+  const recorded = {takenOn: on, recordedAt: work.now, recordedByName: work.actor.name}
+  try {
+    await insertOutside(work.db, {id: newId(), unitId, ...place, ...holder, ...recorded}).execute()
+  } catch (error) {
+    if (!isDuplicate(error)) throw error
+    throw invalidField('number', 'register.problem.used', {number: writtenNumber(place)})
+  }
+  const running = Number(place.number)
+  if ((await ownPapers(work.db, unitId, place.year)).get(running)?.subjectId !== holder.subjectId) return
+  // the province's own paper cannot have a number that its register gave to another record
+  const register = await heldRegister(
+    work.db,
+    await kindOf(work, {provinceId: unitId, code: orderRegister}),
+    place.year,
+  )
+  const given = await numberIn(work.db, register.id, running)
+  if (given?.subject) throw await usedBy(work, parts, given, place.year)
+}
+
+/** Releases another office's number when its paper was never put in force, or has another one. */
+export async function freeOutsideNumber(work: Work, subject: string, subjectId: string): Promise<void> {
+  await deleteOutside(work.db, subject, subjectId)
+}

@@ -1,0 +1,58 @@
+// Numbers typed from papers. Orders that the province itself issued on paper count in its register of orders. That is
+// worked out when the register is read, so that a mistyped number holds nothing back once it is corrected.
+import type {Reader, Writer} from '#core'
+import {numberKey} from '#thai'
+import {orderRegister, sameIssuer, writtenNumber} from './register.ts'
+import type {RegisterOutsideTable, RegisterTable} from './tables.ts'
+
+type Place = Pick<RegisterOutsideTable, 'unitId' | 'issuer' | 'year' | 'number'>
+
+/** The paper with this number, however issuer and number were written. */
+export async function outsideNumber(db: Reader, place: Place): Promise<RegisterOutsideTable | undefined> {
+  const rows = await db
+    .selectFrom('registerOutside')
+    .selectAll()
+    .where('unitId', '=', place.unitId)
+    .where('year', '=', place.year)
+    .execute()
+  const key = numberKey(writtenNumber(place))
+  return rows.find((row) => numberKey(writtenNumber(row)) === key && sameIssuer(row.issuer, place.issuer))
+}
+
+export const insertOutside = (db: Writer, row: RegisterOutsideTable) => db.insertInto('registerOutside').values(row)
+
+export const deleteOutside = (db: Writer, subject: string, subjectId: string) =>
+  db.deleteFrom('registerOutside').where('subject', '=', subject).where('subjectId', '=', subjectId).execute()
+
+/** The province's own papers of a year, by their running number. */
+export async function ownPapers(db: Reader, unitId: string, year: number): Promise<Map<number, RegisterOutsideTable>> {
+  const rows = await db
+    .selectFrom('registerOutside')
+    .innerJoin('unit', 'unit.id', 'registerOutside.unitId')
+    .selectAll('registerOutside')
+    .select('unit.name as province')
+    .where('unitId', '=', unitId)
+    .where('year', '=', year)
+    .execute()
+  return new Map(
+    rows.flatMap((row) => {
+      const [, running] = /^(\d{1,6})\/\d{4}$/.exec(writtenNumber(row)) ?? []
+      return running && sameIssuer(row.issuer, row.province) ? [[Number(running), row] as const] : []
+    }),
+  )
+}
+
+type Register = RegisterTable & {code?: string}
+
+/** Those that count in a register. */
+export async function papersIn(db: Reader, {kindId, code, unitId, year}: Register): ReturnType<typeof ownPapers> {
+  const kind =
+    code ?? (await db.selectFrom('registerKind').select('code').where('id', '=', kindId).executeTakeFirst())?.code
+  return kind === orderRegister ? ownPapers(db, unitId, year) : new Map()
+}
+
+/** The register standing at least at the highest of them. If it has given no number yet, it begins after that. */
+export async function withPapers<R extends Register>(db: Reader, register: R): Promise<R> {
+  const lastNumber = Math.max(register.lastNumber, ...(await papersIn(db, register)).keys())
+  return {...register, lastNumber, ...(register.lastNumber === register.begunAfter && {begunAfter: lastNumber})}
+}

@@ -1,0 +1,169 @@
+import {type Ability, lockRow, type Reader, upsert, visible, type Writer} from '#core'
+import {newId} from '#lib'
+import {ownPapers, withPapers} from './outside.store.ts'
+import {orderRegister} from './register.ts'
+import type {NumberState, RegisterKindTable, RegisterNumberTable, RegisterTable} from './tables.ts'
+
+export type RegisterRow = RegisterTable & Pick<RegisterKindTable, 'code' | 'nameTh' | 'nameEn'>
+
+const withKind = (db: Reader) =>
+  db
+    .selectFrom('register')
+    .innerJoin('registerKind', 'registerKind.id', 'register.kindId')
+    .selectAll('register')
+    .select(['registerKind.code', 'registerKind.nameTh', 'registerKind.nameEn'])
+
+/** Registers the reader may see, latest year first. */
+export const visibleRegisters = (db: Reader, ability: Ability): Promise<RegisterRow[]> =>
+  withKind(db)
+    .where(visible(ability, 'read', 'Register', 'register'))
+    .orderBy('register.year', 'desc')
+    .orderBy('registerKind.id')
+    .execute()
+    .then((rows) => Promise.all(rows.map((row) => withPapers(db, row))))
+
+export const visibleRegister = (db: Reader, ability: Ability, id: string): Promise<RegisterRow | undefined> =>
+  withKind(db)
+    .where('register.id', '=', id)
+    .where(visible(ability, 'read', 'Register', 'register'))
+    .executeTakeFirst()
+    .then((row) => row && withPapers(db, row))
+
+export const visibleRegisterIds = (db: Reader, ability: Ability) =>
+  db
+    .selectFrom('register')
+    .select('register.id')
+    .where(visible(ability, 'read', 'Register', 'register'))
+
+export const kindsOf = (db: Reader, unitId: string): Promise<RegisterKindTable[]> =>
+  db.selectFrom('registerKind').selectAll().where('unitId', '=', unitId).orderBy('id').execute()
+
+export const insertKind = (db: Writer, row: RegisterKindTable) => db.insertInto('registerKind').values(row)
+
+/**
+ * The kind with this code, created if the province has none yet. When two people create it at once, one finds the
+ * other's.
+ */
+export async function settledKind(
+  db: Writer,
+  row: Omit<RegisterKindTable, 'id' | 'closed' | 'version'>,
+): Promise<RegisterKindTable> {
+  const {unitId, code} = row
+  const find = () =>
+    db.selectFrom('registerKind').selectAll().where('unitId', '=', unitId).where('code', '=', code).executeTakeFirst()
+  const known = await find()
+  if (known) return known
+  await upsert(db, 'registerKind', {...row, id: newId(), closed: 0, version: 1}, ['unitId', 'code'], {
+    code,
+  }).execute()
+  return (await find()) as RegisterKindTable
+}
+
+/**
+ * The register of a kind and year, created if there is none, and locked so that numbers are given one after another.
+ */
+export async function heldRegister(
+  db: Writer,
+  {id, unitId, code}: RegisterKindTable,
+  year: number,
+): Promise<RegisterTable> {
+  const row = {id: newId(), kindId: id, unitId, year, begunAfter: 0, lastNumber: 0, version: 1}
+  await upsert(db, 'register', row, ['kindId', 'year'], {year}).execute()
+  const held = await lockRow(
+    db,
+    db.selectFrom('register').selectAll().where('kindId', '=', id).where('year', '=', year),
+  ).executeTakeFirstOrThrow()
+  return withPapers(db, {...held, code})
+}
+
+export const lockedRegister = (db: Writer, id: string): Promise<RegisterTable | undefined> =>
+  lockRow(db, db.selectFrom('register').selectAll().where('id', '=', id))
+    .executeTakeFirst()
+    .then((row) => row && withPapers(db, row))
+
+export const updateRegister = (db: Writer, {id, version, begunAfter}: RegisterTable, changes: Partial<RegisterTable>) =>
+  db
+    .updateTable('register')
+    .set({begunAfter, ...changes, version: version + 1})
+    .where('id', '=', id)
+    .execute()
+
+export const numberIn = (db: Reader, registerId: string, number: number): Promise<RegisterNumberTable | undefined> =>
+  db
+    .selectFrom('registerNumber')
+    .selectAll()
+    .where('registerId', '=', registerId)
+    .where('number', '=', number)
+    .executeTakeFirst()
+
+export const insertNumbers = (db: Writer, rows: RegisterNumberTable[]) =>
+  db.insertInto('registerNumber').values(rows).execute()
+
+export const updateNumber = (db: Writer, {id, version}: RegisterNumberTable, changes: Partial<RegisterNumberTable>) =>
+  db
+    .updateTable('registerNumber')
+    .set({...changes, version: version + 1})
+    .where('id', '=', id)
+    .execute()
+
+type Wanted = {state: NumberState | null; below: number | null; limit: number}
+
+/** Numbers below `below`, highest first. */
+export function numbersOf(db: Reader, registerId: string, {state, below, limit}: Wanted) {
+  let query = db.selectFrom('registerNumber').selectAll().where('registerId', '=', registerId)
+  if (state !== null) query = query.where('state', '=', state)
+  if (below !== null) query = query.where('number', '<', below)
+  return query.orderBy('number', 'desc').limit(limit).execute()
+}
+
+/** How many numbers are in each state, by register. */
+export async function countsOf(db: Reader, ids: string[]): Promise<Map<string, Map<string, number>>> {
+  const counts = new Map<string, Map<string, number>>()
+  if (ids.length === 0) return counts
+  const rows = await db
+    .selectFrom('registerNumber')
+    .select(({fn}) => ['registerId', 'state', fn.countAll().as('count')])
+    .where('registerId', 'in', ids)
+    .groupBy(['registerId', 'state'])
+    .execute()
+  for (const {registerId, state, count} of rows)
+    counts.set(registerId, (counts.get(registerId) ?? new Map()).set(state, Number(count)))
+  return counts
+}
+
+export const registerOf = (db: Reader, {provinceId, code}: {provinceId: string; code: string}, year: number) =>
+  withKind(db)
+    .where('register.unitId', '=', provinceId)
+    .where('code', '=', code)
+    .where('year', '=', year)
+    .executeTakeFirst()
+    .then((row) => row && withPapers(db, row))
+
+export const provinceName = async (db: Reader, id: string): Promise<string> =>
+  (await db.selectFrom('unit').select('name').where('id', '=', id).executeTakeFirstOrThrow()).name
+
+/** The number that the province's next order of a year would get. */
+export async function nextOrderNumber(db: Reader, unitId: string, year: number): Promise<number> {
+  const register = await registerOf(db, {provinceId: unitId, code: orderRegister}, year)
+  return Math.max(register?.lastNumber ?? 0, ...(await ownPapers(db, unitId, year)).keys()) + 1
+}
+
+/** The province whose registers an ability keeps; null where there is none. */
+export async function keptProvince(db: Reader, ability: Ability): Promise<string | null> {
+  const provinces = db
+    .selectFrom('unit')
+    .select('id as unitId')
+    .where('parentId', 'is', null)
+    .whereRef('id', '=', 'provinceId')
+    .as('register')
+  const found = await db
+    .selectFrom(provinces)
+    .select('register.unitId')
+    .where(visible(ability, 'keep', 'Register', 'register'))
+    .orderBy('register.unitId')
+    .executeTakeFirst()
+  return found?.unitId ?? null
+}
+
+export const registerNames = async (db: Reader, ids: string[]): Promise<RegisterRow[]> =>
+  ids.length === 0 ? [] : withKind(db).where('register.id', 'in', ids).execute()

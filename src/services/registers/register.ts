@@ -1,0 +1,86 @@
+// Registers of numbers (ทะเบียน): one for each kind of paper and calendar year, starting at 1 in January.
+import {z} from 'zod'
+import {buddhistOffset, type Day, plainNumber, searchText, yearOf} from '#thai'
+import {optionalText, requiredText, thaiDate, wholeNumber} from '#web/fields'
+
+export const registersAddress = '/registers'
+export const registerAddress = (id: string): string => `${registersAddress}/${id}`
+
+/** The kinds every province starts with; an office can add its own. */
+export const firstKinds = [
+  {code: 'order', nameTh: 'คำสั่งจังหวัด', nameEn: 'Orders of the province'},
+  {code: 'announcement', nameTh: 'ประกาศจังหวัด', nameEn: 'Announcements of the province'},
+  {code: 'letter', nameTh: 'หนังสือส่งออก', nameEn: 'Outgoing letters'},
+  {code: 'certificate', nameTh: 'หนังสือรับรอง', nameEn: 'Certificates'},
+] as const
+
+/** The register of orders of the province. */
+export const orderRegister = 'order'
+
+export const announcementRegister = 'announcement'
+
+/** The register of certificates (หนังสือรับรอง), which have numbers of their own. */
+export const certificateRegister = 'certificate'
+
+/** The register of outgoing letters (หนังสือส่งออก). */
+export const letterRegister = 'letter'
+
+const highest = 999_999
+
+/** The year whose register a day belongs to: the calendar year, in the Buddhist Era. */
+export const registerYear = (day: Day): number => yearOf(day) + buddhistOffset
+
+/** The number as written on the paper: `12/2570`. Earlier versions stored some numbers together with their year. */
+export const writtenNumber = ({number, year}: {number: number | string; year: number}): string =>
+  String(number).endsWith(`/${year}`) ? String(number) : `${number}/${year}`
+
+/** The years that a paper's number may be of. */
+export const paperYears = {from: 2480, to: 2700}
+
+/**
+ * A number as typed from a paper, `ที่ ๒๔๕/๒๕๗๐`, taken apart. What follows the last stroke belongs to the number unless
+ * it can be a year, as in `มท 0208/145`.
+ */
+export function readPaperNumber(text: string): {number: string; year: number | null} {
+  const typed = plainNumber(text)
+    .replace(/^(?:เลข)?ที่ ?(?=.)/, '')
+    .replace(/ ?\/ ?/g, '/')
+  const [, number = '', end = ''] = /^(.+)\/(?:พ\.ศ\. ?)?(\d{4}|\d{2})$/.exec(typed) ?? []
+  // after a plain number, a year may also have two digits or be of the Christian era
+  const offsets = /^\d+$/.test(number) ? [0, buddhistOffset, 2500] : [0]
+  const year = offsets
+    .map((offset) => Number(end) + offset)
+    .find((each) => each >= paperYears.from && each <= paperYears.to)
+  return year === undefined ? {number: typed, year: null} : {number, year}
+}
+
+const bareIssuer = (name: string): string => searchText(name).replace(/^(คำสั่ง)?(ผู้ว่าราชการ)?(จังหวัด|จ\.)?/, '')
+
+/** Whether two papers come from the same office. The governor's are those of his province. */
+export const sameIssuer = (a: string, b: string): boolean => bareIssuer(a) === bareIssuer(b)
+
+export const newReservation = z.object({
+  count: wholeNumber(1, 50),
+  label: requiredText(200),
+})
+
+export const newEntry = z.object({
+  label: requiredText(200),
+  takenOn: thaiDate(),
+})
+
+export const lateEntry = z.object({
+  number: wholeNumber(1, highest),
+  label: requiredText(200),
+  takenOn: thaiDate(),
+  reason: requiredText(1000),
+})
+
+export const standingOf = z.object({
+  lastNumber: wholeNumber(0, highest),
+  version: z.coerce.number().int().catch(0),
+})
+
+export const newKind = z.object({nameTh: requiredText(120), nameEn: requiredText(120)})
+
+export const release = z.object({version: z.coerce.number().int().catch(0), reason: optionalText(1000)})

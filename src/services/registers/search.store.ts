@@ -1,0 +1,31 @@
+// Numbers that were entered or reserved by hand. One that a record of the program holds is found as that record.
+import {canSome, type Reader, visible} from '#core'
+import {indexed} from '#services/search'
+import {registerAddress, writtenNumber} from './register.ts'
+
+const numbers = indexed({
+  kind: 'letters',
+  part: 1,
+  table: 'registerNumber',
+  rows: (db: Reader) =>
+    db
+      .selectFrom('registerNumber')
+      .innerJoin('register', 'register.id', 'registerNumber.registerId')
+      .innerJoin('registerKind', 'registerKind.id', 'register.kindId')
+      .select(['registerNumber.id', 'registerId', 'number', 'year', 'label', 'takenOn', 'nameTh', 'nameEn'])
+      .where('registerNumber.subject', 'is', null)
+      .where('registerNumber.state', '<>', 'released'),
+  follows: {Register: 'registerNumber.registerId'},
+  writtenAt: 'registerNumber.recordedAt',
+  texts: (row) => [writtenNumber(row), row.label],
+  day: ({takenOn}) => takenOn,
+  may: (ability) => canSome(ability, 'read', 'Register'),
+  readable: (ability) => visible(ability, 'read', 'Register', 'register'),
+  show: (row, _, lang) => ({
+    href: `${registerAddress(row.registerId)}?below=${row.number + 1}`,
+    title: `${writtenNumber(row)} ${row.label}`,
+    under: lang === 'th' ? row.nameTh : row.nameEn,
+  }),
+})
+
+export const sources = [numbers]

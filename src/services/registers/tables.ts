@@ -1,0 +1,67 @@
+import type {Day} from '#thai'
+
+declare module '#core' {
+  interface Database {
+    registerKind: RegisterKindTable
+    register: RegisterTable
+    registerNumber: RegisterNumberTable
+    registerOutside: RegisterOutsideTable
+  }
+}
+
+/** A kind of numbered paper of one province: คำสั่งจังหวัด, ประกาศ, หนังสือ. */
+export type RegisterKindTable = {
+  id: string
+  unitId: string
+  code: string
+  nameTh: string
+  nameEn: string
+  closed: number
+  recordedAt: string
+  version: number
+}
+
+/**
+ * The register of one kind in one calendar year (Buddhist Era). Numbers up to `begunAfter` were given before this
+ * program kept it.
+ */
+export type RegisterTable = {
+  id: string
+  kindId: string
+  unitId: string
+  year: number
+  begunAfter: number
+  lastNumber: number
+  version: number
+}
+
+/** `released`: it was reserved and is free again; it may be given later, with a reason. */
+export type NumberState = 'taken' | 'reserved' | 'released'
+
+/** How a number was given: as the next one, from a reservation, or afterwards because it had been skipped. */
+export type NumberManner = 'next' | 'reserved' | 'back-filled'
+
+type Taken = {
+  subject: string | null
+  subjectId: string | null
+  /** What has the number, in words: the subject of the paper, or the purpose of the reservation. */
+  label: string
+  takenOn: Day
+  recordedAt: string
+  recordedByName: string
+}
+
+export type RegisterNumberTable = Taken & {
+  id: string
+  registerId: string
+  unitId: string
+  number: number
+  state: NumberState
+  manner: NumberManner
+  reason: string | null
+  reservedBy: string | null
+  version: number
+}
+
+/** A number of another office's register, as written on its paper. */
+export type RegisterOutsideTable = Taken & {id: string; unitId: string; issuer: string; year: number; number: string}

@@ -1,0 +1,226 @@
+// The index for records that have none of their own. A record's entry is written in its transaction and lies `loose`,
+// where every search looks, until a job puts it on the shelf of its day. So a writer pays for one row, not for one in
+// every list of a trigram.
+import {type Expression, type SelectQueryBuilder, type SqlBool, sql} from 'kysely'
+import {
+  type Ability,
+  amongFew,
+  changeMany,
+  inBatches,
+  keptQuery,
+  lockRow,
+  overwriteMany,
+  type Reader,
+  shelvesIn,
+  type TrigramTable,
+  type Writer,
+} from '#core'
+import {keptFor} from '#lib'
+import {type Day, type Lang, searchText} from '#thai'
+import {leadingOf, startOf} from './search.ts'
+import {firstDay, loose, lotsOf, shelfOf} from './shelf.ts'
+import type {Hit, Index, Kind, Source} from './source.ts'
+
+declare module '#core' {
+  interface Database {
+    searchEntry: {id: string; part: number; shelf: number; onDay: Day; searchText: string}
+    searchTrigram: TrigramTable
+  }
+}
+
+// biome-ignore lint/suspicious/noExplicitAny: each source joins tables of its own
+type Rows<R> = SelectQueryBuilder<any, any, R>
+
+export type Indexed<R> = {
+  kind: Kind
+  /** Its part of the index, from 1 to 127. It is stored, so it never changes and no other source has it. */
+  part: number
+  table: string
+  /** The records that can be found at all, with what is searched and shown. */
+  rows(db: Reader): Rows<R>
+  /** By the subject of an event, the column that holds its id in the rows that may have changed. */
+  follows: Record<string, string>
+  /** Where an event is about very many rows: the column with the instant at which each was written. */
+  writtenAt?: string
+  /** Only fields that everybody who may read the record may read. */
+  texts(row: R): (string | null)[]
+  /** A column in which the record has a search key already. It is searched there, and not copied. */
+  key?: string
+  /** Whether its texts can be hidden or destroyed. */
+  erasable?: true
+  day(row: R): Day | null
+  may(ability: Ability): boolean
+  readable(ability: Ability): Expression<SqlBool>
+  show(row: R, ability: Ability, lang: Lang): Pick<Hit, 'href' | 'title' | 'under'>
+}
+
+type Values = Record<string, string | number>
+type Entry = {id: string; onDay: Day}
+
+const atOnce = 500
+const shelvedAtOnce = 2000
+
+/** A source whose records are kept in the platform's index. */
+export function indexed<R extends {id: string}>(about: Indexed<R>): Source {
+  const {kind, may, part, table, rows} = about
+  const shelves = shelvesIn('searchTrigram', part)
+  const queryFor = (ability: Ability) => keptQuery((db, values: Values) => entriesQuery(db, about, ability, values))
+  const withIds = keptQuery((db, ids: Values) => rows(db).where(`${table}.id`, 'in', Object.values(ids)))
+  const kept = keptFor<Ability, ReturnType<typeof queryFor>>(1)
+  return {
+    kind,
+    may,
+    index: indexOf(about, shelves),
+    async find(db, ability, question) {
+      const {words, limit, lang} = question
+      const asked = {...startOf(question), from: question.from ?? '', limit, ...numbered('word', words)}
+      const query = kept(ability, '', () => queryFor(ability))
+      const on = (lot: Iterable<number>) => query(db, {...asked, ...numbered('shelf', lot)})
+      // the loose ones first, so that one which is shelved meanwhile is seen twice rather than never
+      const fresh = await on([loose])
+      const shelved: Entry[] = []
+      const lists = await Promise.all(leadingOf(words).map((word) => shelves.listsOf(db, word)))
+      for (const lot of lotsOf(lists, question.from, asked.day)) {
+        shelved.push(...(await on(lot)))
+        if (shelved.length >= limit) break
+      }
+      const places = new Map([...fresh, ...shelved].map(({id, onDay}) => [onDay + id, id]))
+      const first = [...places].sort(([a], [b]) => (a < b ? 1 : -1)).slice(0, limit)
+      if (first.length === 0) return []
+      const found = await withIds(
+        db,
+        numbered(
+          'id',
+          first.map(([, id]) => id),
+        ),
+      )
+      const byId = new Map((found as R[]).map((row) => [row.id, row]))
+      return first.flatMap(([place, id]) => {
+        const row = byId.get(id)
+        return row ? {...about.show(row, ability, lang), day: about.day(row), place, texts: about.texts(row)} : []
+      })
+    },
+  }
+}
+
+function numbered(name: string, all: Iterable<string | number>): Values {
+  const values: Values = {}
+  let at = 0
+  for (const each of all) values[name + at++] = each
+  return values
+}
+
+function entriesQuery<R>(db: Reader, {part, table, rows, key, readable}: Indexed<R>, ability: Ability, values: Values) {
+  const all = (name: string) => Object.entries(values).flatMap(([each, is]) => (each.startsWith(name) ? [is] : []))
+  const columns = ['searchEntry.searchText', ...(key ? [key] : [])]
+  const has = (word: unknown) =>
+    sql.join(
+      columns.map((column) => sql`instr(${sql.ref(column)}, ${word}) > 0`),
+      sql` or `,
+    )
+  const hasAll = sql<SqlBool>`(${sql.join(all('word').map(has), sql`) and (`)})`
+  const record = rows(db)
+    .clearSelect()
+    .select(`${table}.id`)
+    .whereRef(`${table}.id`, '=', 'searchEntry.id')
+    .where(amongFew(readable(ability)))
+    .$if(key !== undefined, (query) => query.where(hasAll))
+  const {day, id, from, limit} = values as {day: Day; id: string; from: Day; limit: number}
+  return db
+    .selectFrom('searchEntry')
+    .select(['id', 'onDay'])
+    .where('part', '=', sql.lit(part))
+    .where('shelf', 'in', all('shelf') as number[])
+    .where('onDay', '>=', from)
+    .where(amongFew(sql`on_day < ${day} or on_day = ${day} and id < ${id}`))
+    .$if(key === undefined, (query) => query.where(hasAll))
+    .where(amongFew(sql`exists ${record}`))
+    .orderBy('onDay', 'desc')
+    .orderBy('id', 'desc')
+    .limit(limit)
+}
+
+function indexOf<R extends {id: string}>(about: Indexed<R>, shelves: ReturnType<typeof shelvesIn>): Index {
+  const {part, table, rows, key, writtenAt} = about
+  const id = `${table}.id`
+  // keys have no spaces, so no word is found across two fields
+  const textOf = (row: R) =>
+    about
+      .texts(row)
+      .flatMap((text) => (text && searchText(text)) || [])
+      .join(' ')
+  const enter = (db: Writer, found: R[]) =>
+    overwriteMany(
+      db,
+      'searchEntry',
+      found.map((row) => ({
+        id: row.id,
+        part,
+        shelf: loose,
+        onDay: about.day(row) ?? firstDay,
+        searchText: textOf(row),
+      })),
+    )
+  const follows = Object.entries(about.follows).map(([subject, column]) => {
+    const of = (db: Reader, ids: string[], now: string) =>
+      rows(db)
+        .where(column, 'in', ids)
+        .$if(writtenAt !== undefined, (query) => query.where(writtenAt ?? '', '=', now)) as Rows<R>
+    return {subject, column, of, ofOne: keptQuery((db, {one, now}: {one: string; now: string}) => of(db, [one], now))}
+  })
+  return {
+    part,
+    async follow({db, now}, events) {
+      for (const {subject, column, of, ofOne} of follows) {
+        const ids = new Set(events.flatMap((event) => (event.subject === subject && event.subjectId) || []))
+        await inBatches([...ids], async (some) => {
+          const [one = ''] = some
+          const found = (await (some.length === 1 ? ofOne(db, {one, now}) : of(db, some, now).execute())) as R[]
+          await enter(db, found)
+          const gone = column === id ? some.filter((each) => !found.some((row) => row.id === each)) : []
+          if (gone.length > 0) await db.deleteFrom('searchEntry').where('id', 'in', gone).execute()
+        })
+      }
+    },
+    async forget(db) {
+      if (!about.erasable) return
+      // whoever read a record while it was being destroyed has entered it again
+      const there = rows(db).clearSelect().select(id)
+      await db.deleteFrom('searchEntry').where('part', '=', part).where('id', 'not in', there).execute()
+      await db.updateTable('searchEntry').set({shelf: loose}).where('part', '=', part).execute()
+      await shelves.clear(db)
+    },
+    async enterMissing(db, after) {
+      const missing = rows(db)
+        .where(id, '>', after)
+        .where(amongFew(sql`not exists (select 1 from search_entry where search_entry.id = ${sql.ref(id)})`))
+        .orderBy(id)
+        .limit(atOnce)
+      const found = (await lockRow(db, missing).execute()) as R[]
+      await enter(db, found)
+      return found.at(-1)?.id ?? null
+    },
+    async shelve(db) {
+      const waiting = db.selectFrom('searchEntry').selectAll().where('part', '=', part).where('shelf', '=', loose)
+      const entries = await lockRow(db, waiting.limit(shelvedAtOnce)).execute()
+      const keys = new Map<string, string>()
+      if (key)
+        await inBatches(entries, async (some) => {
+          const own = rows(db)
+            .clearSelect()
+            .select([id, `${key} as text`])
+            .where(
+              id,
+              'in',
+              some.map((it) => it.id),
+            )
+          for (const row of (await own.execute()) as {id: string; text: string}[]) keys.set(row.id, row.text)
+        })
+      const changes = entries.map((row) => ({row, next: {...row, shelf: shelfOf(row.onDay, row.id)}}))
+      for (const {next} of changes) await shelves.note(db, next.shelf, `${next.searchText} ${keys.get(next.id) ?? ''}`)
+      await shelves.write({db})
+      await changeMany(db, 'searchEntry', changes)
+      return entries.length
+    },
+  }
+}

@@ -1,0 +1,27 @@
+// One search over the records of all slices, each of which says what of its own can be found, and by whom.
+
+import type {Listener, Slice} from '#core'
+import {later, once} from '#lib'
+
+export {indexed} from './entry.store.ts'
+export {leadingOf, startOf} from './search.ts'
+export type {Question, Source} from './source.ts'
+
+const listenersOf = (slices: Slice[]): Listener[] =>
+  slices.flatMap(({search}) => {
+    if (!search?.hears) return []
+    const sources = once(() => search.sources(slices))
+    return {
+      hears: search.hears,
+      async listen(work, events) {
+        for (const {index} of await sources()) await index?.follow(work, events)
+      },
+    } satisfies Listener
+  })
+
+export const search: Slice = {
+  name: 'search',
+  pages: {under: ['search'], read: async () => (await import('./search.routes.ts')).searchRoutes},
+  listeners: ({slices}) => listenersOf(slices),
+  jobs: {'search.index': later(async () => (await import('./sources.ts')).indexAll)},
+}

@@ -1,0 +1,62 @@
+import type {Translate} from '#core'
+import type {Problem} from '#lib'
+import {type FieldDefinition, formModel} from '#web'
+import {type Asked, excerptOf, longestQuestion, searchAddress} from './search.ts'
+import type {Hit, Kind} from './source.ts'
+
+export type Found = {asked: Asked; words: string[]; groups: {kind: Kind; hits: Hit[]; more: boolean}[]}
+
+type Typed = Record<string, string>
+
+function addressOf({q = '', from = '', to = ''}: Typed, more: Typed = {}): string {
+  return `${searchAddress}?${new URLSearchParams(Object.entries({q, from, to, ...more}).filter(([, is]) => is !== ''))}`
+}
+
+const mostSuggested = 8
+
+/** Every kind gets its first hit before any gets a second. */
+export function suggestions({groups}: Found, typed: Typed, t: Translate) {
+  const all = groups.flatMap(({kind, hits}) =>
+    hits.map(({href, title, under, day}, rank) => ({href, title, under, day, rank, kind: t(`search.kind.${kind}`)})),
+  )
+  const best = new Set(all.toSorted((a, b) => a.rank - b.rank).slice(0, mostSuggested))
+  return {items: all.filter((item) => best.has(item)), all: addressOf(typed)}
+}
+
+type Shown = {typed: Typed; problems: Problem[]; offered: Kind[]; found: Found | null}
+
+export function searchPage({typed, problems, offered, found}: Shown, t: Translate) {
+  const title = t('search.title')
+  const options = offered.map((value) => ({value, label: t(`search.kind.${value}`)}))
+  const fields: FieldDefinition[] = [
+    {name: 'q', kind: 'text', label: 'search.field.q', max: longestQuestion, autocomplete: 'off'},
+    {name: 'kind', kind: 'select', label: 'search.field.kind', blank: 'search.allKinds', options},
+    {name: 'from', kind: 'date', label: 'search.field.from', optional: true},
+    {name: 'to', kind: 'date', label: 'search.field.to', optional: true},
+  ]
+  const {kind: only = null, from = null, to = null, after = null} = found?.asked ?? {}
+  const groups = (found?.groups ?? []).map(({kind, hits, more}) => ({
+    kind,
+    label: t(`search.kind.${kind}`),
+    items: hits.map((hit) => {
+      const {href, title, under, day} = hit
+      return {href, title, under, day, excerpt: excerptOf(hit, found?.words ?? [])}
+    }),
+    more: more && !only ? addressOf(typed, {kind}) : null,
+  }))
+  const [group] = found?.groups ?? []
+  const next = only && group?.more ? addressOf(typed, {kind: only, after: group.hits.at(-1)?.place ?? ''}) : null
+  const first = only && after ? addressOf(typed, {kind: only}) : null
+  const everywhere = only || from || to ? {label: t('search.everywhere'), href: addressOf({q: typed.q ?? ''})} : null
+  return {
+    title,
+    crumbs: [{label: title, href: null}],
+    lead: found ? t(from || to ? 'search.leadDated' : 'search.lead', {q: found.asked.q ?? ''}) : t('search.hint'),
+    form: formModel({fields, submission: null}, typed, problems, t),
+    narrowed: Boolean(typed.kind || typed.from || typed.to),
+    groups,
+    pager: {more: Boolean(first ?? next), first, next},
+    empty:
+      found && groups.length === 0 ? {why: t('search.none'), todo: t('search.noneTodo'), action: everywhere} : null,
+  }
+}

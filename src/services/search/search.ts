@@ -1,0 +1,72 @@
+// A question to the search, as it is typed, and how its words are shown in what was found.
+import {z} from 'zod'
+import {arabicDigits, cleanText, type Day, endOfTime, isDay, searchText} from '#thai'
+import {alsoBetween, optionalChoice, optionalText, optionalThaiDate, problemAt} from '#web/fields'
+import {type Hit, kinds, type Question} from './source.ts'
+
+export const searchAddress = '/search'
+export const longestQuestion = 200
+const mostWords = 12
+
+/** The words of a text as search keys, each once, the longest first. `12 / 2570` is one word. */
+export const wordsOf = (text: string): string[] =>
+  [
+    ...new Set(
+      cleanText(text.replace(/\p{Cc}/gu, ' '))
+        .replace(/ ?\/ ?/g, '/')
+        .split(' ')
+        .map((word) => searchText(word)),
+    ),
+  ]
+    .filter(Boolean)
+    .sort((a, b) => b.length - a.length)
+
+/** A single letter is in nearly everything. */
+export const isEnough = (words: readonly string[]): boolean => (words[0]?.length ?? 0) > 1
+
+/** The words by which shelves are looked up: those that hold a whole trigram, or else the longest. */
+export const leadingOf = (words: readonly string[]): string[] =>
+  words.filter((word, at) => at === 0 || word.length > 2).slice(0, 3)
+
+export const searchForm = alsoBetween(
+  z.object({
+    q: optionalText(longestQuestion),
+    kind: optionalChoice(kinds),
+    from: optionalThaiDate(),
+    to: optionalThaiDate(),
+    after: z
+      .string()
+      .regex(/^[ -~]{1,300}$/)
+      .nullable()
+      .catch(null),
+  }),
+  ({q, from, to}) => [
+    ...(q && wordsOf(q).length > mostWords ? [problemAt('q', 'search.problem.manyWords', {most: mostWords})] : []),
+    ...(from && to && to < from ? [problemAt('to', 'search.problem.beforeFrom')] : []),
+  ],
+)
+export type Asked = z.output<typeof searchForm>
+
+/** For records with the latest first: all that are wanted come before this day and id. */
+export function startOf({after, to}: Pick<Question, 'after' | 'to'>): {day: Day; id: string} {
+  const [day, last] = [after?.slice(0, 10) ?? '', to ?? endOfTime]
+  return after && isDay(day) && day <= last ? {day, id: after.slice(10)} : {day: last, id: '~'}
+}
+
+const around = 40
+const escaped = (letter: string) => letter.replace(/[$()*+.?[\\\]^{|}]/, '\\$&')
+
+/** The passage with the first word that the hit's own lines do not show. */
+export function excerptOf({title, under, texts = []}: Hit, words: readonly string[]): string | null {
+  const shown = searchText(title, under ?? '')
+  const word = words.find((each) => !shown.includes(each))
+  if (!word) return null
+  const sought = new RegExp([...word].map(escaped).join(' ?'), 'iu')
+  for (const text of texts.map((each) => cleanText(each ?? ''))) {
+    const found = sought.exec(arabicDigits(text))
+    if (!found) continue
+    const [from, to] = [Math.max(0, found.index - around), found.index + found[0].length + around]
+    return `${from > 0 ? '…' : ''}${text.slice(from, to).replace(/^\p{M}+/u, '')}${to < text.length ? '…' : ''}`
+  }
+  return null
+}

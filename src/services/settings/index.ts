@@ -1,0 +1,59 @@
+import {canSome, hasRole, type Slice, translator} from '#core'
+import {formatDay, isDay} from '#thai'
+import {settingLabel} from './setting.page.ts'
+import {isSettingKey} from './setting.ts'
+
+declare module '#core' {
+  interface Permissions {
+    Setting: 'read' | 'change'
+    Holiday: 'read' | 'change'
+  }
+}
+
+export {firstDaysIn} from './first-days.store.ts'
+export {holidayCalendar} from './holiday.store.ts'
+export {type RecordSource, type Unrecorded, unrecordedOf} from './records-begin.ts'
+export {changeSetting} from './setting.actions.ts'
+export {refusedCallout} from './setting.page.ts'
+export {isSettingSaid, readSetting, readSettings, saidOf, settingFrom} from './setting.store.ts'
+export type {SettingKey, SettingValue} from './setting.ts'
+export {wrongDays} from './setting.ts'
+
+export const settings: Slice = {
+  name: 'settings',
+  pages: {under: ['settings'], read: async () => (await import('./routes.ts')).routes},
+  abilities({actor, allow}) {
+    allow('read', 'Holiday')
+    if (hasRole(actor, 'administrator', 'hr-head')) allow('change', 'Holiday')
+    if (hasRole(actor, 'administrator') || actor.kind === 'console') allow(['read', 'change'], 'Setting')
+  },
+  nav: [
+    {
+      label: 'setting.title',
+      href: '/settings',
+      icon: 'settings',
+      place: 'end',
+      shows: (ability) => canSome(ability, 'read', 'Setting'),
+    },
+  ],
+  tiles: async () => [
+    {label: {key: 'setting.holiday.title'}, count: null, href: '/settings/holidays', tone: 'neutral', icon: 'calendar'},
+  ],
+  records: {
+    Setting: {
+      label: 'setting.title',
+      readable: (db, ability) =>
+        canSome(ability, 'read', 'Setting') ? db.selectFrom('setting').select('settingKey').distinct() : null,
+      href: (key) => `/settings/${key}`,
+      names: async (_, keys, lang) =>
+        new Map(keys.map((key) => [key, isSettingKey(key) ? settingLabel(key, translator(lang)) : key])),
+    },
+    Holiday: {
+      label: 'setting.holiday.title',
+      readable: (db) => db.selectFrom('event').select('subjectId').where('subject', '=', 'Holiday').distinct(),
+      href: (day) => (isDay(day) ? `/settings/holidays/${day}` : `/settings/holidays?year=${day}`),
+      names: async (_, days, lang) =>
+        new Map(days.map((day) => [day, isDay(day) ? formatDay(day, lang, 'short') : day])),
+    },
+  },
+}

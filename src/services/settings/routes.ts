@@ -1,0 +1,9 @@
+import type {DefinePages} from '#web'
+import {holidayRoutes} from './holiday.routes.ts'
+import {settingRoutes} from './setting.routes.ts'
+
+/** All pages of this part, in the order in which addresses are matched. */
+export const routes: DefinePages = (router, parts) => {
+  holidayRoutes(router, parts)
+  settingRoutes(router, parts)
+}

@@ -1,0 +1,53 @@
+import {can, inWork, type Parts} from '#core'
+import {forbidden, notFound} from '#lib'
+import {type Ctx, callerOf, type Done, formRoute, type Given, type Routes, show, wordsFor} from '#web'
+import {readForm} from '#web/fields'
+import {changeSetting} from './setting.actions.ts'
+import {settingLabel, settingPage, settingsPage} from './setting.page.ts'
+import {settingRows} from './setting.store.ts'
+import {changeOf, definitionOf, isSettingKey, type SettingKey} from './setting.ts'
+
+/** `/settings` and `/settings/<key>`, for the administrator. */
+export function settingRoutes(router: Routes, parts: Parts): void {
+  router.get('/settings', (ctx) => listSettings(ctx as Ctx, parts))
+  formRoute(router, {
+    path: '/settings/:key',
+    show: (ctx, given) => showSetting(ctx, parts, given),
+    submit: (ctx) => submitSetting(ctx, parts),
+  })
+}
+
+function mayRead(ctx: Ctx): void {
+  if (!can(ctx.state.caller.ability, 'read', 'Setting', {})) throw forbidden()
+}
+
+async function listSettings(ctx: Ctx, parts: Parts): Promise<void> {
+  mayRead(ctx)
+  const model = settingsPage(await settingRows(parts.db), parts.clock.today(), wordsFor(ctx))
+  show(ctx, parts, 'settings/setting/index', model)
+}
+
+function keyOf(ctx: Ctx): SettingKey {
+  mayRead(ctx)
+  const key = String(ctx.params.key)
+  if (!isSettingKey(key)) throw notFound()
+  return key
+}
+
+async function showSetting(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+  const key = keyOf(ctx)
+  const rows = await settingRows(parts.db, key)
+  const model = settingPage(key, rows, parts.clock.today(), given, wordsFor(ctx))
+  show(ctx, parts, 'settings/setting/show', model, given.status)
+}
+
+async function submitSetting(ctx: Ctx, parts: Parts): Promise<Done> {
+  const key = keyOf(ctx)
+  const change = readForm(changeOf(definitionOf(key)), ctx.state.body)
+  const location = `/settings/${key}`
+  await inWork(parts, callerOf(ctx), async (work) => {
+    await changeSetting(work, key, change)
+    return location
+  })
+  return {location, said: {key: 'setting.changed', values: {label: settingLabel(key, wordsFor(ctx))}}}
+}

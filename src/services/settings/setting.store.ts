@@ -1,0 +1,55 @@
+// Settings are rows that are only ever added. Of those in force on a day, the latest counts.
+import {sql} from 'kysely'
+import type {Reader, Writer} from '#core'
+import type {Day} from '#thai'
+import {knownSettings, type SettingKey, type SettingValue} from './setting.ts'
+import type {SettingTable} from './tables.ts'
+
+const inForce = (db: Reader, day: Day) =>
+  db
+    .selectFrom('setting')
+    .where('fromDay', '<=', day)
+    .where((where) => where.or([where('toDay', 'is', null), where('toDay', '>=', day)]))
+
+/**
+ * The office's value of a setting on a day, as a query that may be part of another one; `settingFrom` reads the result.
+ */
+export const saidOf = (db: Reader, key: SettingKey, day: Day) =>
+  inForce(db, day).select('value').where('settingKey', '=', key).orderBy('version', 'desc').limit(sql.lit(1))
+
+/** A setting's value: the office's own, or the shipped one if there is none. */
+export const settingFrom = <K extends SettingKey>(key: K, said: string | null | undefined): SettingValue<K> =>
+  (said == null ? knownSettings[key].default : JSON.parse(said)) as SettingValue<K>
+
+/** A setting's value on a day: the office's own, or else the shipped one. */
+export async function readSetting<K extends SettingKey>(db: Reader, key: K, day: Day): Promise<SettingValue<K>> {
+  return settingFrom(key, (await saidOf(db, key, day).executeTakeFirst())?.value)
+}
+
+/** Several settings on a day, in one query. */
+export async function readSettings(db: Reader, keys: readonly SettingKey[], day: Day) {
+  const rows = await inForce(db, day)
+    .select(['settingKey', 'value'])
+    .where('settingKey', 'in', keys)
+    .orderBy('version')
+    .execute()
+  const said = new Map(rows.map(({settingKey, value}) => [settingKey, value]))
+  return <K extends SettingKey>(key: K): SettingValue<K> => settingFrom(key, said.get(key))
+}
+
+/** All rows of one setting or of all, latest first. */
+export const settingRows = (db: Reader, key?: SettingKey): Promise<SettingTable[]> =>
+  db
+    .selectFrom('setting')
+    .selectAll()
+    .$if(key !== undefined, (query) => query.where('settingKey', '=', key ?? ''))
+    .orderBy('settingKey')
+    .orderBy('version', 'desc')
+    .execute()
+
+/** @throws a duplicate error when somebody else changed the setting meanwhile, because versions are consecutive */
+export const addSetting = (db: Writer, row: SettingTable) => db.insertInto('setting').values(row).execute()
+
+/** Whether the office has ever set it. */
+export const isSettingSaid = async (db: Reader, key: SettingKey): Promise<boolean> =>
+  (await settingRows(db, key)).length > 0

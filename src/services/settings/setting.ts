@@ -1,0 +1,144 @@
+// The settings that an office may change. Only what the program really uses belongs here.
+import {z} from 'zod'
+import {type Role, roles} from '#core'
+import {type Day, readClockTime} from '#thai'
+import {choice, choices, optionalThaiDate, optionalWholeNumber, requiredText, wholeNumber, words} from '#web/fields'
+import {centreSettings} from './centre-settings.ts'
+
+type NumberSetting = {kind: 'number'; default: number; min: number; max: number}
+type TextSetting = {kind: 'text'; default: string; max: number}
+/** Lines of text in order, of at most `max` characters each. */
+type ListSetting = {kind: 'list'; default: string[]; max: number}
+/** `switch`: `on` or `off`. `time`: of the day, `HH:MM`. `day`: or empty. */
+type WordSetting = {kind: 'switch' | 'time' | 'day'; default: string}
+type RolesSetting = {kind: 'roles'; default: Role[]}
+export type SettingDefinition = RolesSetting | NumberSetting | TextSetting | ListSetting | WordSetting
+
+/** All settings by key. Their texts are the messages `setting.known.<key>`: label, help, and a unit for numbers. */
+export const knownSettings = {
+  'office.name': {kind: 'text', default: 'สำนักงานจังหวัด', max: 120},
+  'office.closesAt': {kind: 'time', default: '16:30'},
+  'report.open': {kind: 'switch', default: 'off'},
+  ...centreSettings,
+  // aims that slides on individual plans give, not read in the law (DV-02)
+  'development.daysPerPerson': {kind: 'number', default: 10, min: 1, max: 60},
+  'development.budgetPercent': {kind: 'number', default: 3, min: 1, max: 20},
+  // no law sets these
+  'development.hoursPerDay': {kind: 'number', default: 6, min: 1, max: 12},
+  'development.gapBelow': {kind: 'number', default: 3, min: 1, max: 5},
+  // since when these records are complete; empty: since the first of them
+  'records.personnel': {kind: 'day', default: ''},
+  'records.audit': {kind: 'day', default: ''},
+  'records.committee': {kind: 'day', default: ''},
+  'records.complaints': {kind: 'day', default: ''},
+  'records.gifts': {kind: 'day', default: ''},
+  'records.centre': {kind: 'day', default: ''},
+  'records.development': {kind: 'day', default: ''},
+  'records.privacy': {kind: 'day', default: ''},
+  'files.megabytes': {kind: 'number', default: 25, min: 1, max: 60},
+  'imports.keptDays': {kind: 'number', default: 30, min: 1, max: 365},
+  'imports.movedRows': {kind: 'number', default: 50, min: 0, max: 100_000},
+  // the number is known from practice only, not read in the law (PS-10)
+  'probation.firstMonths': {kind: 'number', default: 3, min: 1, max: 12},
+  'exports.keptDays': {kind: 'number', default: 7, min: 1, max: 30},
+  // no fewer than the law asks (LG-01)
+  'traffic.keptDays': {kind: 'number', default: 90, min: 90, max: 730},
+  'backup.kept': {kind: 'number', default: 7, min: 1, max: 365},
+  'sessions.idleHours': {kind: 'number', default: 2, min: 1, max: 8},
+  'sessions.absoluteHours': {kind: 'number', default: 12, min: 1, max: 24},
+  'signOn.passwords': {kind: 'switch', default: 'on'},
+  'factor.roles': {kind: 'roles', default: []},
+  'audit.secondLookDays': {kind: 'number', default: 3, min: 1, max: 60},
+  // no law sets it
+  'audit.answerAnewDays': {kind: 'number', default: 15, min: 1, max: 90},
+  // in baht, for tests of ledgers; the office's own number, not read in the law
+  'audit.procurementLimit': {kind: 'number', default: 500_000, min: 1, max: 1_000_000_000},
+  // the most serious first: a finding of that level is reported to the governor at once
+  'audit.severities': {kind: 'list', default: ['ร้ายแรง', 'สูง', 'ปานกลาง', 'ต่ำ'], max: 60},
+  // the overall ratings in a report, best first
+  'audit.ratings': {kind: 'list', default: ['ดี', 'พอใช้', 'ควรปรับปรุง', 'ต้องปรับปรุงโดยเร็ว'], max: 60},
+  // the usual recipients of each kind of paper, which the office chooses itself
+  'audit.distribution.notice': {kind: 'list', default: ['หน่วยรับตรวจ'], max: 240},
+  'audit.distribution.draft-report': {kind: 'list', default: ['หน่วยรับตรวจ'], max: 240},
+  'audit.distribution.report': {
+    kind: 'list',
+    default: [
+      'หน่วยรับตรวจ',
+      'กลุ่มตรวจสอบภายใน สำนักงานปลัดกระทรวงมหาดไทย',
+      'กรมบัญชีกลาง',
+      'สำนักงานการตรวจเงินแผ่นดิน',
+      'สำนักงานคลังจังหวัด',
+    ],
+    max: 240,
+  },
+  'audit.distribution.follow-up-report': {kind: 'list', default: ['หน่วยรับตรวจ'], max: 240},
+  // tort liability: none of these was read in the law, so pages show them as the office's own
+  'audit.tort.reportDays': {kind: 'number', default: 7, min: 1, max: 730},
+  'audit.tort.committeeDays': {kind: 'number', default: 15, min: 1, max: 730},
+  'audit.tort.inquiryDays': {kind: 'number', default: 60, min: 1, max: 730},
+  'audit.tort.rulingDays': {kind: 'number', default: 15, min: 1, max: 730},
+  'audit.tort.sendingDays': {kind: 'number', default: 7, min: 1, max: 730},
+  'audit.tort.opinionDays': {kind: 'number', default: 180, min: 1, max: 730},
+  'audit.tort.orderDays': {kind: 'number', default: 15, min: 1, max: 730},
+  'audit.tort.paymentDays': {kind: 'number', default: 30, min: 1, max: 730},
+  'audit.tort.rulingYears': {kind: 'number', default: 2, min: 1, max: 30},
+  'audit.tort.opinionYears': {kind: 'number', default: 1, min: 1, max: 30},
+  'audit.tort.occurredYears': {kind: 'number', default: 10, min: 1, max: 30},
+  // no number was found in the law; this is the length of one cycle of assessments
+  'quality.independenceYears': {kind: 'number', default: 5, min: 1, max: 20},
+  // no law sets it
+  'integrity.smallestShown': {kind: 'number', default: 5, min: 3, max: 20},
+  'integrity.tieMonths': {kind: 'number', default: 12, min: 1, max: 120},
+  // the sections on offences were not read, so the office lists them
+  'integrity.offenceSections': {kind: 'list', default: [] as string[], max: 120},
+  // the notices of ป.ป.ช. that list the posts were not read
+  'integrity.declaringPosts': {kind: 'list', default: ['บริหาร', 'อำนวยการ'], max: 120},
+  // known from practice only (EC-03)
+  'ethics.ownReport': {kind: 'switch', default: 'on'},
+} satisfies Record<string, SettingDefinition>
+
+export type SettingKey = keyof typeof knownSettings
+type Kind<K extends SettingKey> = (typeof knownSettings)[K]['kind']
+export type SettingValue<K extends SettingKey> =
+  Kind<K> extends 'number' ? number : Kind<K> extends 'list' | 'roles' ? string[] : string
+
+export const settingKeys = Object.keys(knownSettings) as SettingKey[]
+
+export const isSettingKey = (key: string): key is SettingKey => Object.hasOwn(knownSettings, key)
+
+export const definitionOf = (key: SettingKey): SettingDefinition => knownSettings[key]
+
+/** The version a person saw; the form of a setting that was never changed sends none. */
+export const seenVersion = () => optionalWholeNumber(0, Number.MAX_SAFE_INTEGER).transform((version) => version ?? 0)
+
+export const switched = ['on', 'off'] as const
+
+const saidValue = (definition: SettingDefinition) => {
+  if (definition.kind === 'number') return wholeNumber(definition.min, definition.max)
+  if (definition.kind === 'list') return words(definition.max)
+  if (definition.kind === 'roles')
+    return choices(roles).transform((ticked) => roles.filter((role) => ticked.includes(role)))
+  if (definition.kind === 'text') return requiredText(definition.max)
+  if (definition.kind === 'switch') return choice(switched)
+  if (definition.kind === 'day') return optionalThaiDate().transform((day) => day ?? '')
+  return requiredText(20).transform(readClockTime).pipe(z.string('setting.problem.time'))
+}
+
+/** The schema for the form of a setting. */
+export const changeOf = (definition: SettingDefinition) =>
+  z.object({
+    value: saidValue(definition),
+    from: optionalThaiDate(),
+    to: optionalThaiDate(),
+    reason: requiredText(1000),
+    version: seenVersion(),
+  })
+
+export type SettingChange = z.output<ReturnType<typeof changeOf>>
+
+/** Checks the days of a change: it cannot begin in the past or end before it begins. Returns the problem, or null. */
+export function wrongDays(from: Day, to: Day | null, today: Day): {field: 'from' | 'to'; key: string} | null {
+  if (from < today) return {field: 'from', key: 'setting.problem.past'}
+  if (to !== null && to < from) return {field: 'to', key: 'setting.problem.endsBeforeBegin'}
+  return null
+}

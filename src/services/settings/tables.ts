@@ -1,0 +1,31 @@
+declare module '#core' {
+  interface Database {
+    setting: SettingTable
+    holidayChange: HolidayChangeTable
+    holidayYear: Said & {id: string; year: number}
+  }
+}
+
+/** Who made the change, when and why. */
+type Said = {setBy: string | null; setByName: string; setAt: string; reason: string | null}
+
+/** `value` is JSON, in force between two days, both included. A row is never changed; a new version follows it. */
+export type SettingTable = Said & {
+  id: string
+  settingKey: string
+  value: string
+  fromDay: string
+  toDay: string | null
+  version: number
+}
+
+export type HolidayVerb = 'added' | 'removed' | 'restored'
+
+/** The office's change of a single day in the shipped table; the highest version of a day counts. */
+export type HolidayChangeTable = Said & {
+  id: string
+  day: string
+  verb: HolidayVerb
+  name: string | null
+  version: number
+}

@@ -1,0 +1,133 @@
+// Zod schemas for the fields of forms: they clean and read what people type, and report problems by the messages of
+// `form.*`.
+import {z} from 'zod'
+import type {Message} from '#lib'
+import {arabicDigits, cleanLines, plainNumber, readBaht, readThaiDate} from '#thai'
+
+/** What was typed, cleaned. A missing field counts as an empty one. */
+const typed = z
+  .string('form.unreadable')
+  .nullish()
+  .transform((text) => cleanLines(text ?? ''))
+
+const refuse = (context: z.RefinementCtx, {key, values}: Message) => {
+  context.addIssue({code: 'custom', message: key, params: values})
+  return z.NEVER
+}
+
+/** Text that must be there, at most `max` characters. */
+export const requiredText = (max: number) => typed.pipe(z.string().min(1, 'form.required').max(max, 'form.tooLong'))
+
+/** Text or null, at most `max` characters. */
+export const optionalText = (max: number) =>
+  typed.pipe(z.string().max(max, 'form.tooLong')).transform((text) => text || null)
+
+/** A number that is a name, such as that of a post. */
+export const numberText = (max: number) => requiredText(max).transform(plainNumber)
+
+/** The same, or null when nothing was typed. */
+export const optionalNumberText = (max: number) => optionalText(max).transform((text) => text && plainNumber(text))
+
+/** Words typed one per line, in their order and without duplicates: at least one, each of at most `max` characters. */
+export const words = (max: number) =>
+  typed.transform((text, context) => {
+    const lines = [...new Set(text.split('\n'))].filter(Boolean)
+    const long = lines.find((line) => line.length > max)
+    if (long) return refuse(context, {key: 'form.lineTooLong', values: {line: long.slice(0, 30), max}})
+    return lines.length > 0 ? lines : refuse(context, {key: 'form.required'})
+  })
+
+function readDay(text: string, context: z.RefinementCtx) {
+  const read = readThaiDate(text)
+  return read.ok ? read.day : refuse(context, read.problem)
+}
+
+/** A day in any form that Thai officials write, returned as `YYYY-MM-DD`. */
+export const thaiDate = () =>
+  typed.transform((text, context) => (text ? readDay(text, context) : refuse(context, {key: 'form.required'})))
+
+/** The same, or null when nothing was typed. */
+export const optionalThaiDate = () => typed.transform((text, context) => (text ? readDay(text, context) : null))
+
+/** `zero`: zero is allowed. */
+type Amount = {zero?: boolean}
+
+function readSatang(text: string, amount: Amount, context: z.RefinementCtx) {
+  const read = readBaht(text, amount)
+  return read.ok ? read.satang : refuse(context, read.problem)
+}
+
+/** An amount typed in baht, returned in satang. */
+export const baht = (amount: Amount = {}) =>
+  typed.transform((text, context) => readSatang(text, amount, context) ?? refuse(context, {key: 'form.required'}))
+
+/** The same, or null when nothing was typed. */
+export const optionalBaht = (amount: Amount = {}) =>
+  typed.transform((text, context) => readSatang(text, amount, context))
+
+function readWhole(text: string, context: z.RefinementCtx) {
+  const digits = arabicDigits(text).replaceAll(',', '')
+  if (/^-?\d{1,15}(\.0+)?$/.test(digits)) return Number(digits)
+  return refuse(context, {key: /^-?\d*\.\d+$/.test(digits) ? 'form.wholeNumber' : 'form.numberUnreadable'})
+}
+
+const between = (min: number, max: number) => z.number().min(min, 'form.tooSmall').max(max, 'form.tooLarge')
+const written = z.preprocess((value) => (typeof value === 'number' ? String(value) : value), typed)
+
+/** A whole number, in Arabic or Thai digits. */
+export const wholeNumber = (min: number, max: number) =>
+  written
+    .transform((text, context) => (text ? readWhole(text, context) : refuse(context, {key: 'form.required'})))
+    .pipe(between(min, max))
+
+/** The same, or null when nothing was typed. */
+export const optionalWholeNumber = (min: number, max: number) =>
+  written.transform((text, context) => (text ? readWhole(text, context) : null)).pipe(between(min, max).nullable())
+
+const chosen = <const V extends string>(values: readonly V[], text: string, context: z.RefinementCtx): V =>
+  values.find((value) => value === text) ?? refuse(context, {key: text ? 'form.choiceUnknown' : 'form.choiceRequired'})
+
+/** One of the values. */
+export const choice = <const V extends string>(values: readonly V[]) =>
+  typed.transform((text, context) => chosen(values, text, context))
+
+/** One of the values, or null when none was chosen. */
+export const optionalChoice = <const V extends string>(values: readonly V[]) =>
+  typed.transform((text, context) => (text ? chosen(values, text, context) : null))
+
+/** Any number of the values, from checkboxes. */
+export const choices = <const V extends string>(values: readonly V[]) =>
+  z
+    .union([z.string(), z.array(z.string())])
+    .nullish()
+    .transform((given, context) => [given ?? []].flat().map((text) => chosen(values, text, context)))
+
+/** No page offers more at once, and no database takes any number of values in one question. */
+const mostTicked = 1000
+
+/** Ids of what was ticked, each once; at least one. */
+export const ticked = () =>
+  z
+    .union([z.string(), z.array(z.string())])
+    .nullish()
+    .transform((given) => [...new Set([given ?? []].flat())])
+    .pipe(z.array(z.string()).min(1, 'form.choiceRequired').max(mostTicked, 'form.tooMany'))
+
+/** A checkbox: ticked or not. */
+export const flag = () =>
+  z
+    .union([z.boolean(), z.string()])
+    .nullish()
+    .transform((given) => given === true || given === 'yes' || given === 'on' || given === 'true')
+
+const answers: Readonly<Record<string, boolean>> = {yes: true, true: true, on: true, no: false, false: false}
+
+/** Yes, no, or null when unknown. */
+export const answer = () =>
+  z.preprocess(
+    (given) => (typeof given === 'boolean' ? String(given) : given),
+    typed.transform((text, context) => {
+      if (text === '') return null
+      return answers[text] ?? refuse(context, {key: 'form.choiceUnknown'})
+    }),
+  )

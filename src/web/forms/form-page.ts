@@ -1,0 +1,105 @@
+// A page with a single form (view `form`), and a button that asks for confirmation (partial `confirm`).
+
+import type {Translate} from '#core'
+import {newId} from '#lib'
+import type {Crumb} from '../rendering/page.ts'
+import {type FieldDefinition, type FormValues, formModel} from './form.ts'
+import type {Given} from './form-route.ts'
+
+export type FormPlace = {
+  title: string
+  /** The pages above this one; its own title is added. */
+  above: Crumb[]
+  lead: string
+  /** The label of its button. */
+  verb: string
+  action: string
+  back: string
+  /** The version of the row the person saw. */
+  version?: number
+  /** Hidden fields. */
+  hidden?: {name: string; value: string}[]
+  /** The action cannot be undone. */
+  grave?: true
+}
+
+/** The view model of the form. Values in `given` take precedence over `values`, which are those of the record. */
+export function formPage(
+  place: FormPlace,
+  fields: readonly FieldDefinition[],
+  given: Given,
+  t: Translate,
+  values: FormValues | null = {},
+) {
+  const {title, above, lead, verb, action, back, version, hidden = [], grave} = place
+  const others = meanwhile(version, fields, given, values ?? {}, t)
+  const definition = {submission: newId(), fields, ...(version === undefined ? {} : {version})}
+  return {
+    title,
+    crumbs: [...above, {label: title, href: null}],
+    lead,
+    verb,
+    action,
+    back,
+    hidden,
+    grave: grave ?? false,
+    refused: given.refused && {
+      tone: 'attention',
+      title: t(given.refused.key, given.refused.values),
+      text: others.length > 0 ? t('form.theirs') : null,
+      items: others,
+    },
+    form: formModel(definition, given.values ?? values ?? {}, given.problems, t),
+  }
+}
+
+/**
+ * Somebody else has changed the record meanwhile: lists the present value of every field that differs from what the
+ * person typed. Nothing is lost, and whoever submits again sees both before deciding.
+ */
+function meanwhile(
+  version: number | undefined,
+  fields: readonly FieldDefinition[],
+  given: Given,
+  now: FormValues,
+  t: Translate,
+): {text: string; href: null}[] {
+  if (version === undefined || given.values === null || Number(given.values.version) === version) return []
+  const typed = given.values
+  const say = ({options = []}: FieldDefinition, value: FormValues[string]) =>
+    [value ?? []]
+      .flat()
+      .map((each) => options.find((option) => option.value === each)?.label ?? each)
+      .join(', ') || t('layout.none')
+  return fields
+    .filter(({name}) => name in now && String(now[name] ?? '') !== String(typed[name] ?? ''))
+    .map((field) => ({
+      text: `${t(field.label, field.values)}${t('layout.colon')}${say(field, now[field.name])}`,
+      href: null,
+    }))
+}
+
+type Button = {
+  action: string
+  label: string
+  what: string
+  follows?: string[]
+  /** The label of the confirming button; by default that of the first. */
+  submit?: string
+  danger?: true
+  version?: number
+}
+
+/** A button that first says what it will do, and then does it once. */
+export const confirmButton = (
+  {action, label, what, follows = [], submit = label, danger, version}: Button,
+  t: Translate,
+) => ({
+  action,
+  label,
+  what,
+  follows,
+  submit,
+  danger: danger ?? false,
+  form: formModel({fields: [], submission: newId(), ...(version === undefined ? {} : {version})}, {}, [], t),
+})

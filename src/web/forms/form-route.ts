@@ -1,0 +1,106 @@
+// The two routes of a form: GET shows it, POST acts on it. A refused form comes back with everything the person typed.
+
+import {type Caller, inWork, type Parts, type Work} from '#core'
+import {idPattern, type Message, type Problem, Refusal, type RefusalKind, statusOf} from '#lib'
+import {wrongKinds} from '#lib/file-kinds'
+import type {Ctx} from '../http/context.ts'
+import type {Routes} from '../module-routes.ts'
+import {done, wantsJson} from '../rendering/page.ts'
+
+/** What a form is shown with: nothing at first, later what was submitted and why it was refused. */
+export type Given = {
+  /** As typed; null when the form is first shown. */
+  values: Ctx['state']['body'] | null
+  problems: Problem[]
+  /** Why the action was refused, shown above the form: a conflict, or a state that does not allow it. */
+  refused: Message | null
+  /** What the refusal carries, such as the other person's version. */
+  detail: Record<string, unknown>
+  status: number
+}
+
+/** Where to go after the change, what to say there, and whether a new record was created. */
+export type Done = {location: string; said?: Message; created?: true}
+
+export type FormRoute = {
+  /** Where the form is shown. */
+  path: string
+  /** Where the form is submitted, if that is another address. */
+  action?: string
+  show(ctx: Ctx, given: Given): Promise<void>
+  /** Null when the answer was sent already: something shown once, which no address shows again. */
+  submit(ctx: Ctx): Promise<Done | null>
+}
+
+export const fresh: Given = {values: null, problems: [], refused: null, detail: {}, status: 200}
+
+const shownAt = new WeakMap<Routes, Map<string, string>>()
+
+/** The address of the form that is sent to `action`. */
+export const formShownAt = (router: Routes, action: string): string | undefined => shownAt.get(router)?.get(action)
+
+export function formRoute(router: Routes, route: FormRoute): void {
+  shownAt.set(router, (shownAt.get(router) ?? new Map()).set(route.action ?? route.path, route.path))
+  router.get(route.path, (ctx) => route.show(ctx as Ctx, fresh))
+  router.post(route.action ?? route.path, (ctx) => sendForm(ctx as Ctx, route))
+}
+
+/** A POST whose form is on another page, or is only a button. */
+export function actionRoute(router: Routes, path: string, submit: FormRoute['submit']): void {
+  router.post(path, (ctx) => sendForm(ctx as Ctx, {submit}))
+}
+
+/** Refusals of no single field that the person can do something about in the form itself. */
+const shownOverForm = new Set<RefusalKind>(['conflict', 'too-many', 'busy'])
+
+async function sendForm(ctx: Ctx, {show, submit}: Pick<FormRoute, 'submit'> & Partial<Pick<FormRoute, 'show'>>) {
+  try {
+    if (ctx.state.unread) throw ctx.state.unread
+    const after = await submit(ctx)
+    if (after) await done(ctx, after.location, after.said, after.created)
+  } catch (error) {
+    if (!(error instanceof Refusal)) throw error
+    if (typeof error.detail.location === 'string') return done(ctx, error.detail.location)
+    const atFields = error.kind === 'invalid' || error === ctx.state.unread
+    if (!show || !(atFields || shownOverForm.has(error.kind)) || wantsJson(ctx)) throw error
+    await show(ctx, {
+      values: ctx.state.body,
+      problems: [...error.problems, ...(error.kind === 'invalid' ? await wrongAttachments(ctx, error.problems) : [])],
+      refused: atFields ? null : error.told,
+      detail: error.detail,
+      status: statusOf[error.kind],
+    })
+  }
+}
+
+/** Attachments are looked at one by one as they are stored, so a refused form has not come to all of them. */
+async function wrongAttachments({state}: Ctx, found: readonly Problem[]): Promise<Problem[]> {
+  if (!state.account) return []
+  const named = new Set(found.map(({field, message}) => field === 'files' && message.values?.name))
+  const wrong = await wrongKinds(state.uploads.filter(({field}) => field === 'files'))
+  return wrong.filter(({message}) => !named.has(message.values?.name))
+}
+
+/** The caller of this request, with the one-time id of the submitted form. */
+export function callerOf(ctx: Ctx): Caller {
+  const submission = ctx.state.body.submission
+  return typeof submission === 'string' && idPattern.test(submission)
+    ? {...ctx.state.caller, submission}
+    : ctx.state.caller
+}
+
+/**
+ * Builds the `submit` of forms that change the record of their address. `of` finds the record as far as the reader may
+ * see it; the change runs in one unit of work; `leadsTo` is the address afterwards; `words` is the prefix of the
+ * message shown there.
+ */
+export const changing =
+  (of: (ctx: Ctx, parts: Parts) => Promise<{id: string}>, leadsTo: (id: string) => string, words = '') =>
+  async (ctx: Ctx, parts: Parts, said: string, act: (work: Work, id: string) => Promise<unknown>): Promise<Done> => {
+    const {id} = await of(ctx, parts)
+    const location = await inWork(parts, callerOf(ctx), async (work) => {
+      await act(work, id)
+      return leadsTo(id)
+    })
+    return {location, said: {key: words + said}}
+  }

@@ -1,0 +1,211 @@
+// The view model of a form: each field with its label, what the person typed, and what is wrong with it.
+import type {Translate} from '#core'
+import type {Problem} from '#lib'
+import {mostFiles, uploadMegabytes} from '../http/sent.ts'
+
+export type FieldKind =
+  | 'text'
+  | 'email'
+  | 'tel'
+  | 'number'
+  | 'password'
+  | 'date'
+  | 'money'
+  | 'select'
+  | 'radios'
+  | 'checkbox'
+  | 'checkboxes'
+  | 'textarea'
+  | 'file'
+
+/** A choice, with its label in the reader's language. `fixed`: ticked, and cannot be unticked. */
+export type Option = {value: string; label: string; help?: string; fixed?: boolean}
+
+/** One field as a page declares it: `label`, `help` and `blank` are message keys. */
+export type FieldDefinition = {
+  name: string
+  kind: FieldKind
+  label: string
+  /** Values for the messages of label and help. */
+  values?: Readonly<Record<string, string | number>>
+  help?: string
+  optional?: boolean
+  options?: readonly Option[]
+  /** The label of a select's empty choice: `form.choose` by default, null for none. */
+  blank?: string | null
+  /** The maximum number of characters. */
+  max?: number
+  /** `figure`: narrow enough for several beside each other. */
+  width?: 'figure' | 'short' | 'medium'
+  rows?: number
+  autocomplete?: string
+  accept?: string
+  multiple?: boolean
+  /** For a file that is no attachment: its own limits in MB, which its help says. `binaryMb` is for .xls and .xlsb. */
+  limits?: {mb: number; binaryMb: number}
+  /** For a text field: suggestions, beside which anything else may be typed. */
+  suggestions?: readonly string[]
+  /** For a select: by option, the values that a script puts into other fields. The server must do so too. */
+  fills?: Readonly<Record<string, Record<string, string>>>
+}
+
+/** Makes the fields whose labels are `<words>.field.<name>`; `help: true` is `<words>.help.<name>`. */
+export const fieldsIn =
+  (words: string) =>
+  (
+    name: string,
+    kind: FieldDefinition['kind'],
+    {help, ...more}: Partial<Omit<FieldDefinition, 'help'>> & {help?: string | true} = {},
+  ): FieldDefinition => ({
+    name,
+    kind,
+    label: `${words}.field.${name}`,
+    ...(help && {help: help === true ? `${words}.help.${name}` : help}),
+    ...more,
+  })
+
+/** Choices whose labels are `<words>.<value>`. */
+export const optionsOf = (values: readonly string[], words: string, t: Translate): Option[] =>
+  values.map((value) => ({value, label: t(`${words}.${value}`)}))
+
+/**
+ * `submission` is a new one-time id. `version` is the version of the row that the person saw; absent for a new record.
+ */
+export type FormDefinition = {fields: readonly FieldDefinition[]; submission: string | null; version?: number}
+
+/** What the person typed, by field name; a list for checkboxes. */
+export type FormValues = Readonly<Record<string, string | readonly string[] | null | undefined>>
+
+export type FormModel = ReturnType<typeof formModel>
+
+// not type=email: browsers would report that field alone, in their own language, before the form is sent
+const keyboards: Partial<Record<FieldKind, string>> = {email: 'email', number: 'decimal', tel: 'tel'}
+const oneLine = new Set<FieldKind>(['text', 'email', 'tel', 'number'])
+/** A select with more options than this gets a search box. */
+const manyOptions = 7
+
+const idOf = (name: string) => `f-${name.replace(/[^\w-]/g, '-')}`
+
+/** The element that a link in the error summary leads to: a group of choices has no input of its own. */
+const targetOf = ({name, kind, options}: FieldDefinition) =>
+  (kind === 'radios' || kind === 'checkboxes') && options?.length ? `${idOf(name)}-0` : idOf(name)
+
+function helpOf(field: FieldDefinition, t: Translate): string | null {
+  if (field.help) return t(field.help, field.values)
+  return field.kind === 'date' ? t('form.dateHelp') : null
+}
+
+function shownOptions(field: FieldDefinition, chosen: readonly string[]) {
+  return (field.options ?? []).map(({value, label, help, fixed}, index) => ({
+    id: `${idOf(field.name)}-${index}`,
+    value,
+    label,
+    help: help ?? null,
+    selected: fixed === true || chosen.includes(value),
+    fixed: fixed ?? false,
+  }))
+}
+
+const blankOf = ({kind, blank}: FieldDefinition, t: Translate) =>
+  kind === 'select' && blank !== null ? t(blank ?? 'form.choose') : null
+
+/** Lets the browser refuse a file before it is sent. The office's limit for attachments is added by `sayFileLimit`. */
+function limitOf({kind, limits}: FieldDefinition, t: Translate) {
+  if (kind !== 'file') return null
+  const megabytes = limits?.mb ?? uploadMegabytes
+  return {
+    isAttachment: !limits,
+    mostBytes: megabytes * 1024 * 1024,
+    binaryBytes: limits ? limits.binaryMb * 1024 * 1024 : null,
+    mostFiles,
+    tooLarge: t('refusal.tooLarge', {megabytes}),
+    binaryTooLarge: limits ? t('sheet.binaryTooLarge', {mb: limits.binaryMb}) : null,
+  }
+}
+
+function fieldModel(field: FieldDefinition, typed: FormValues[string], problem: Problem | undefined, t: Translate) {
+  const id = idOf(field.name)
+  const chosen = typed === null || typed === undefined ? [] : typeof typed === 'string' ? [typed] : typed
+  const help = helpOf(field, t)
+  const error = problem ? t(problem.message.key, problem.message.values) : null
+  const limit = limitOf(field, t)
+  const describing = [help && 'help', limit?.isAttachment && 'limit', error && 'error'].filter(Boolean)
+  return {
+    id,
+    name: field.name,
+    kind: oneLine.has(field.kind) ? 'text' : field.kind,
+    type: field.kind === 'tel' ? 'tel' : 'text',
+    inputmode: keyboards[field.kind] ?? null,
+    label: t(field.label, field.values),
+    help,
+    error,
+    describedBy: describing.map((part) => `${id}-${part}`).join(' '),
+    optional: field.optional ?? false,
+    value: chosen[0] ?? '',
+    checked: chosen.length > 0 && chosen[0] !== 'no' && chosen[0] !== '',
+    options: shownOptions(field, chosen),
+    searchable: (field.options?.length ?? 0) > manyOptions,
+    blank: blankOf(field, t),
+    max: field.max ?? null,
+    width: field.width ?? (field.kind === 'number' ? 'short' : null),
+    rows: field.rows ?? 4,
+    autocomplete: field.autocomplete ?? null,
+    accept: field.accept ?? null,
+    ...limit,
+    multiple: field.multiple ?? false,
+    suggestions: field.suggestions ?? [],
+    fills: field.fills ? JSON.stringify(field.fills) : null,
+  }
+}
+
+function errorOf(problem: Problem, fields: readonly FieldDefinition[], t: Translate) {
+  const field = fields.find(({name}) => name === problem.field)
+  const text = t(problem.message.key, problem.message.values)
+  if (!field) return {href: null, text}
+  return {href: `#${targetOf(field)}`, text: `${t(field.label, field.values)}${t('layout.colon')}${text}`}
+}
+
+/** In the order of the fields, with problems of the whole form last. */
+function inOrder(problems: readonly Problem[], fields: readonly FieldDefinition[]): Problem[] {
+  const names = fields.map(({name}) => name)
+  const place = ({field}: Problem) => (names.includes(field) ? names.indexOf(field) : names.length)
+  return [...problems].sort((a, b) => place(a) - place(b))
+}
+
+/** The summary above the form. A single problem of the whole form is its own title. */
+function summaryOf(errors: ReturnType<typeof errorOf>[], t: Translate) {
+  const [only] = errors
+  if (!only) return null
+  if (errors.length === 1 && only.href === null) return {title: only.text, items: []}
+  return {title: t('form.errors', {count: errors.length}), items: errors}
+}
+
+/**
+ * The fields by name (`fields`) and in order (`list`), the problems as links (`errors`) with their `summary`, and the
+ * hidden `submission` and `version`. Values are shown exactly as they were typed.
+ */
+export function formModel(
+  {fields, submission, version}: FormDefinition,
+  values: FormValues,
+  problems: readonly Problem[],
+  t: Translate,
+) {
+  const list = fields.map((field) =>
+    fieldModel(
+      field,
+      values[field.name],
+      problems.find((one) => one.field === field.name),
+      t,
+    ),
+  )
+  const errors = inOrder(problems, fields).map((problem) => errorOf(problem, fields, t))
+  return {
+    list,
+    fields: Object.fromEntries(list.map((field) => [field.name, field])),
+    errors,
+    summary: summaryOf(errors, t),
+    submission,
+    version: version ?? null,
+    multipart: fields.some(({kind}) => kind === 'file'),
+  }
+}

@@ -1,0 +1,89 @@
+// A list whose rows are ticked, and a form beneath it that acts on them or on all (view `ticks`).
+import {z} from 'zod'
+import type {Translate} from '#core'
+import {conflict, newId} from '#lib'
+import {flag, readForm, ticked} from '#web/fields'
+import type {Ctx} from '../http/context.ts'
+import {queryOf} from '../http/query.ts'
+import type {Page} from '../rendering/page.ts'
+import {type FieldDefinition, formModel} from './form.ts'
+import type {Given} from './form-route.ts'
+
+export const ticksShown = 50
+
+/** A row without an id cannot be ticked. */
+export type TickRow = {id: string | null; name: string; href: string | null; under: string | null; cells: string[]}
+
+type Tab = {label: string; href: string; current: boolean}
+
+type Place = Page & {
+  lead: string
+  /** Of this list, with its query, but without the place in it. */
+  address: string
+  tabs: {label: string; tabs: Tab[]}[]
+  /** Message keys: over the names, then over the cells. */
+  heads: string[]
+  none: string
+  /** `total`: how many rows of all pages can be ticked. Null for those who only read. */
+  act: {verb: string; total: number; fields?: FieldDefinition[]} | null
+}
+
+/** How many rows come before those of the page that is asked for. */
+export const rowsBefore = (ctx: Ctx): number => Number(/^\d{1,7}$/.exec(queryOf(ctx).from ?? '') ?? 0)
+
+/** `rows`: from `before` on; more than are shown mean that a page follows. */
+export function tickPage<P extends Place>(
+  {act, heads, ...place}: P,
+  rows: readonly TickRow[],
+  before: number,
+  given: Given,
+  t: Translate,
+) {
+  const from = (count: number) => `${place.address}${place.address.includes('?') ? '&' : '?'}from=${count}`
+  const next = rows.length > ticksShown ? from(before + ticksShown) : null
+  const [head, ...columns] = heads.map((key) => t(key))
+  const chosen = new Set([given.values?.ids ?? []].flat())
+  const all: FieldDefinition = {name: 'all', kind: 'checkbox', label: 'list.tickAll', values: {count: act?.total ?? 0}}
+  const fields = [all, ...(act?.fields ?? [])]
+  return {
+    ...place,
+    head,
+    columns,
+    act: act && act.total > 0 ? {verb: act.verb, total: act.total, action: from(before)} : null,
+    items: rows.slice(0, ticksShown).map((row) => ({
+      ...row,
+      checked: chosen.has(row.id ?? ''),
+      cells: row.cells.map((text, at) => ({label: columns[at], text})),
+    })),
+    pager: {more: next !== null || before > 0, first: before > 0 ? place.address : null, next},
+    refused: given.refused && {
+      tone: 'attention',
+      title: t(given.refused.key, given.refused.values),
+      text: null,
+      items: [],
+    },
+    form: formModel({fields, submission: newId()}, given.values ?? {}, given.problems, t),
+  }
+}
+
+/** `total`: how many rows the list had for whoever asks for all of them. */
+export type Ticks = {ids: string[]} | {total: number}
+
+/** What was ticked, with the other fields of the form. @throws Refusal invalid */
+export function readTicks<S extends z.ZodType>(schema: S, body: Ctx['state']['body']): z.output<S> & {ticks: Ticks} {
+  const isAll = flag().catch(false).parse(body.all)
+  const ids = ticked().catch([]).parse(body.ids)
+  const none = isAll || ids.length > 0 ? [] : [{field: '', message: {key: 'list.tickSome'}}]
+  return {...(readForm(schema, body, none) as object), ticks: isAll ? {total: Number(body.total)} : {ids}} as never
+}
+
+export const nothingElse = z.object({})
+
+/** Those of the list's rows that are meant. @throws Refusal conflict: the list is not the one that was seen */
+export function tickedAmong<Row extends {id: string}>(rows: readonly Row[], ticks: Ticks): Row[] {
+  const ids = new Set('ids' in ticks ? ticks.ids : rows.map(({id}) => id))
+  const meant = rows.filter(({id}) => ids.has(id))
+  if (meant.length === 0 || meant.length !== ('ids' in ticks ? ids.size : ticks.total))
+    throw conflict('list.tickChanged')
+  return meant
+}

@@ -1,0 +1,74 @@
+// Reads forms, JSON and files as they were sent, and stops at the limits while reading.
+import {parse} from 'node:querystring'
+import type {Context, Middleware, ParameterizedContext} from 'koa'
+import {Refusal, release} from '#lib'
+import type {State} from './context.ts'
+import {add, textLimit, tooLarge} from './sent.ts'
+
+type Limits = {fileMegabytes: number}
+
+/** Reads the body of a POST into `state.body` and `state.uploads`. @throws Refusal too-large, bad-request, unauthenticated */
+export const body = ({fileMegabytes}: Limits): Middleware<State> =>
+  function readBody(ctx, next) {
+    return ctx.method === 'POST' ? read(ctx, fileMegabytes).then(next) : next()
+  }
+
+async function read(ctx: ParameterizedContext<State>, fileMegabytes: number): Promise<void> {
+  if (!ctx.is('multipart')) return readFields(ctx)
+  // files are held in memory while they are read: strangers send them only through a door, which has room for a few
+  if (!ctx.state.account) throw new Refusal('unauthenticated', {key: 'refusal.unauthenticated'})
+  await readFiles(ctx, fileMegabytes)
+}
+
+export async function readFiles(ctx: ParameterizedContext<State>, megabytes: number): Promise<void> {
+  const {readMultipart} = await import('./multipart.ts')
+  Object.assign(ctx.state, await readMultipart(ctx, megabytes))
+  ctx.res.once('finish', () => {
+    for (const {bytes} of ctx.state.uploads) release(bytes)
+  })
+}
+
+export async function readFields(ctx: ParameterizedContext<State>): Promise<void> {
+  const kind = ctx.is('urlencoded', 'json')
+  if (kind === 'json') ctx.state.body = fromJson(await readText(ctx))
+  else if (kind === 'urlencoded') ctx.state.body = fromForm(await readText(ctx))
+  else if (ctx.request.length) throw new Refusal('bad-request', {key: 'refusal.bodyKind'})
+}
+
+async function readText(ctx: Context): Promise<string> {
+  const chunks: Buffer[] = []
+  let size = 0
+  try {
+    for await (const chunk of ctx.req as AsyncIterable<Buffer>) {
+      size += chunk.length
+      if (size > textLimit) throw tooLarge(1)
+      chunks.push(chunk)
+    }
+  } catch (error) {
+    // a line that breaks is no fault of the program
+    throw error instanceof Refusal ? error : new Refusal('bad-request', {key: 'refusal.badRequest'})
+  }
+  return Buffer.concat(chunks).toString('utf8')
+}
+
+/** URLSearchParams would take seconds for the half a million fields that fit into a body. */
+const fromForm = (text: string): State['body'] => parse(text, '&', '=', {maxKeys: 0}) as State['body']
+
+/** The names are those of the form; numbers and flags are read as text. */
+function fromJson(text: string): State['body'] {
+  const fields: State['body'] = Object.create(null)
+  for (const [name, value] of Object.entries(parseObject(text)))
+    for (const each of Array.isArray(value) ? value : [value])
+      if (each !== null && each !== undefined) add(fields, name, typeof each === 'string' ? each : JSON.stringify(each))
+  return fields
+}
+
+function parseObject(text: string): object {
+  try {
+    const parsed: unknown = JSON.parse(text || '{}')
+    if (typeof parsed === 'object' && parsed !== null && !Array.isArray(parsed)) return parsed
+  } catch {
+    // refused below
+  }
+  throw new Refusal('bad-request', {key: 'refusal.bodyJson'})
+}

@@ -1,0 +1,37 @@
+// What every middleware and route finds in `ctx.state`.
+
+import type {RouterContext} from '@koa/router'
+import type {Middleware as KoaMiddleware} from 'koa'
+import type {Caller} from '#core'
+import type {Refusal} from '#lib'
+import type {Lang} from '#thai'
+
+/** An uploaded file. The name is only what the sender says; the kind is found from the content. */
+export type Upload = {field: string; name: string; bytes: Buffer}
+
+export type SignedIn = {id: string; name: string; lang: Lang; sessionId: string; officialId: string | null}
+
+export type State = {
+  requestId: string
+  address: string
+  lang: Lang
+  caller: Caller
+  account: SignedIn | null
+  /** The id of a session that has yet to pass the second factor. Until then nobody is signed in. */
+  sessionAtGate?: string
+  /** The fields that were sent; a field sent several times is a list. */
+  body: Record<string, string | string[]>
+  uploads: Upload[]
+  /** Why the files that were sent were not read. The fields were, so that the form can be shown with them. */
+  unread?: Refusal
+  /** It came with a token, whether or not that works. */
+  byProgram?: true
+  /** For a request with a token: whether the token may read this path. */
+  reaches?(path: string): boolean
+  /** Answers a GET of another address within the same request. */
+  dispatch(ctx: Ctx): Promise<void>
+}
+
+export type Ctx = RouterContext<State>
+
+export type Middleware = KoaMiddleware<State>

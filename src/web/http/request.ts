@@ -1,0 +1,92 @@
+// The first steps of a request: its id, the sender's address, its line in the log.
+import {randomUUID} from 'node:crypto'
+import type {Middleware, Next, ParameterizedContext} from 'koa'
+import {buildAbility, type Config, langs, nobody, type Parts} from '#core'
+import type {Lang} from '#thai'
+import type {Ctx, State} from './context.ts'
+import {cookieOf} from './cookie.ts'
+
+const nobodys = buildAbility([], nobody, new Map())
+
+const langCookie = 'mukda_lang'
+
+const langIn = (value: unknown): Lang | null => langs.find((lang) => lang === value) ?? null
+
+/** The language chosen in the address or, for the rest of the visit, in the head of a page; null if none was. */
+export function chosenLang(ctx: Pick<ParameterizedContext, 'get' | 'querystring' | 'query'>): Lang | null {
+  const asked = ctx.querystring.includes('lang=') ? langIn(ctx.query.lang) : null
+  return asked ?? langIn(cookieOf(ctx, langCookie))
+}
+
+/** A language chosen on a page holds until the browser is closed or the account's own language is changed. */
+export function keepLang(ctx: ParameterizedContext<State>, lang: Lang | null): void {
+  ctx.cookies.set(langCookie, lang, {httpOnly: true, sameSite: 'lax', path: '/'})
+}
+
+/** Sets up the state that all later steps rely on: nobody signed in, Thai, an empty body. */
+export const begin = (config: Config): Middleware<State> =>
+  function beginRequest(ctx, next) {
+    const requestId = randomUUID()
+    const address = senderOf(config, ctx.ip, ctx.get('X-Forwarded-For'))
+    ctx.state = {
+      requestId,
+      address,
+      lang: chosenLang(ctx) ?? 'th',
+      account: null,
+      body: {},
+      uploads: [],
+      caller: {actor: nobody, ability: nobodys, address, requestId},
+      dispatch: answerLocation,
+    }
+    if (ctx.querystring.includes('lang=') && ctx.accepts('html') === 'html') keepLang(ctx, langIn(ctx.query.lang))
+    ctx.set('X-Request-Id', requestId)
+    ctx.set('Cache-Control', 'no-store')
+    ctx.set('Vary', 'Accept, HX-Request, Cookie')
+    return next()
+  }
+
+/** Before signing in there is no page to show after a change, so the answer is where to go. */
+const answerLocation = async (again: Ctx): Promise<void> => {
+  again.body = {location: again.url}
+}
+
+/**
+ * The sender's address. Forwarded addresses count only when they come through proxies named in the settings: the last
+ * one that is not such a proxy is the sender.
+ */
+export function senderOf(config: Pick<Config, 'trustedProxies'>, socket: string, forwarded: string): string {
+  if (forwarded === '') return plain(socket)
+  const trusted = new Set(config.trustedProxies.map(plain))
+  const chain = [...forwarded.split(',').map(plain).filter(Boolean), plain(socket)]
+  while (chain.length > 1 && trusted.has(chain.at(-1) ?? '')) chain.pop()
+  return chain.at(-1) ?? ''
+}
+
+const plain = (address: string) => address.trim().replace(/^::ffff:/, '')
+
+/** The path for the log: an address that is itself a secret shows only its kind. */
+export const loggedPath = (path: string): string => path.replace(/^\/(links|calendar)\/.+/i, '/$1/...')
+
+/** One log line per request, without query, body, names or tokens. */
+export function logged(parts: Pick<Parts, 'log'>): Middleware<State> {
+  return function logRequest(ctx, next) {
+    return parts.log.isLevelEnabled('debug') ? timed(ctx, next) : next()
+  }
+  async function timed(ctx: ParameterizedContext<State>, next: Next): Promise<void> {
+    const start = performance.now()
+    try {
+      await next()
+    } finally {
+      const ms = Math.round(performance.now() - start)
+      // a stranger's request has no id, and no line
+      if (ctx.state.requestId)
+        parts.log.debug({
+          id: ctx.state.requestId,
+          method: ctx.method,
+          path: loggedPath(ctx.path),
+          status: ctx.status,
+          ms,
+        })
+    }
+  }
+}

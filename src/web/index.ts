@@ -1,0 +1,54 @@
+export {
+  type FieldDefinition,
+  type FieldKind,
+  type FormModel,
+  type FormValues,
+  fieldsIn,
+  formModel,
+  type Option,
+  optionsOf,
+} from './forms/form.ts'
+export {confirmButton, type FormPlace, formPage} from './forms/form-page.ts'
+export {
+  actionRoute,
+  callerOf,
+  changing,
+  type Done,
+  type FormRoute,
+  formRoute,
+  formShownAt,
+  fresh,
+  type Given,
+} from './forms/form-route.ts'
+export {
+  nothingElse,
+  readTicks,
+  rowsBefore,
+  type TickRow,
+  type Ticks,
+  tickedAmong,
+  tickPage,
+  ticksShown,
+} from './forms/tick-page.ts'
+export {body, readFiles} from './http/body.ts'
+export type {Ctx, Middleware, SignedIn, State, Upload} from './http/context.ts'
+export {cookieOf} from './http/cookie.ts'
+export {health} from './http/health.ts'
+export {counted, pagesFirst} from './http/pages-first.ts'
+export {queryOf} from './http/query.ts'
+export {begin, chosenLang, keepLang, logged} from './http/request.ts'
+export {Router} from './http/router.ts'
+export {onlyHere, sameOrigin, securityHeaders} from './http/security.ts'
+export {uploadMegabytes} from './http/sent.ts'
+export {type Filtered, filtersPage, isFetched} from './lists/filters-page.ts'
+export {listPage} from './lists/list-page.ts'
+export {sendWorkbook} from './lists/send-workbook.ts'
+export {type DefinePages, pages, publicRoutesOf, type Routes, routesOf} from './module-routes.ts'
+export {type Panel, type PanelsFor, panelsOf} from './panels.ts'
+export {type Door, doors, doorsOf, routesBehind} from './portals.ts'
+export {assets} from './rendering/assets.ts'
+export {failures} from './rendering/failures.ts'
+export {entriesFor, layoutModel} from './rendering/layout.ts'
+export type {NavEntry} from './rendering/navigation.ts'
+export {type Crumb, done, type Page, show, wantsJson, wordsFor} from './rendering/page.ts'
+export {createRenderer} from './rendering/render.ts'

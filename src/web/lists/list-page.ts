@@ -1,0 +1,45 @@
+// A page with one list (view `list`): each row has a name, which leads to its page, and a cell for each column.
+import type {Translate} from '#core'
+
+type Badge = {tone: string; label: string}
+type Named = {href: string; name: string; under?: string | null}
+
+/** `label` is a message key. What `of` gives stands in the row's cell; null: nothing there yet. */
+type Column<Item> = {label: string; of: (item: Item) => string | Badge | null; as?: 'nowrap' | 'number'}
+
+type Place = {
+  title: string
+  lead?: string
+  /** The address of the form for a new one, for those who may add any. */
+  add?: string | null
+  addLabel?: string
+  tabs?: object[] | null
+  tabsLabel?: string
+  empty: {why: string; todo: string | null; action: {label: string; href: string} | null}
+}
+
+const nothing = {lead: null, add: null, addLabel: null, tabs: null, tabsLabel: null, next: null, pager: null}
+
+/** `head` is the message key over the names. Items keep their own fields, for programs. */
+export const listPage = <P extends Place, Item extends Named>(
+  place: P,
+  head: string,
+  items: readonly Item[],
+  columns: readonly Column<Item>[],
+  t: Translate,
+) => ({
+  ...nothing,
+  ...place,
+  head: t(head),
+  columns: columns.map(({label, as}) => ({label: t(label), as: as === 'number' ? as : null})),
+  items: items.map((item) => ({
+    ...item,
+    under: item.under ?? null,
+    cells: columns.map(({label, of, as = null}) => {
+      const given = of(item)
+      const [text, badge] = typeof given === 'string' ? [given, null] : [null, given]
+      return {label: t(label), as, text, badge}
+    }),
+  })),
+  total: items.length,
+})

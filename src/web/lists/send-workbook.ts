@@ -1,0 +1,8 @@
+// Sends a workbook as a download with a Thai file name.
+import type {Ctx} from '../http/context.ts'
+
+export function sendWorkbook(ctx: Ctx, name: string, bytes: Uint8Array): void {
+  ctx.attachment(`${name}.xlsx`, {fallback: 'workbook.xlsx'})
+  ctx.type = 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet'
+  ctx.body = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength)
+}

@@ -1,0 +1,77 @@
+import type {Middleware} from 'koa'
+import type {Parts} from '#core'
+import {once} from '#lib'
+import type {Ctx, State} from './http/context.ts'
+import {Router} from './http/router.ts'
+
+export type Routes = Router
+
+export type DefinePages = (router: Routes, parts: Parts) => void
+
+declare module '#core' {
+  interface Slice {
+    /** Middleware for every request, after the caller is known and before any route is looked up. */
+    passes?(parts: Parts): Middleware<State>
+    /** Routes that can be used without signing in. */
+    publicRoutes?: DefinePages
+    /**
+     * Pages for people who are signed in, by the first segment of their paths. Their code is loaded when one of them is
+     * first opened, so that it delays no start and takes no memory until then.
+     */
+    pages?: {under: readonly string[]; read(): Promise<DefinePages>}
+  }
+}
+
+declare module '#core' {
+  interface RecordKind {
+    /** Its pages, where they are not among those of its module. */
+    pages?(): Promise<DefinePages>
+  }
+}
+
+/** The routes that can be used without signing in. */
+export function publicRoutesOf(parts: Parts): Router {
+  const router = new Router()
+  for (const {publicRoutes} of parts.slices) publicRoutes?.(router, parts)
+  return router
+}
+
+/** The routes of these slices' pages, with their code loaded. */
+export async function routesOf(parts: Parts, slices = parts.slices): Promise<Router> {
+  const router = new Router()
+  for (const {pages, records = {}} of slices) {
+    for (const kind of Object.values(records)) (await kind.pages?.())?.(router, parts)
+    ;(await pages?.read())?.(router, parts)
+  }
+  return router
+}
+
+/** For the first word of an address, the pages below it. Words that belong to the same slices share them. */
+function pagesByWord(parts: Parts): Map<string, () => Promise<Middleware<State>>> {
+  const bySlices = new Map<string, () => Promise<Middleware<State>>>()
+  const byWord = new Map<string, () => Promise<Middleware<State>>>()
+  for (const word of parts.slices.flatMap(({pages}) => pages?.under ?? [])) {
+    const slices = parts.slices.filter(({pages}) => pages?.under.includes(word))
+    const names = slices.map(({name}) => name).join()
+    const pages = bySlices.get(names) ?? once(async () => (await routesOf(parts, slices)).routes() as Middleware<State>)
+    bySlices.set(names, pages)
+    byWord.set(word, pages)
+  }
+  return byWord
+}
+
+/** The pages for people who are signed in. A change may answer a program with the page it leads to. */
+export function pages(parts: Parts): Middleware<State> {
+  const byWord = pagesByWord(parts)
+  const answer = async (ctx: Ctx, next: () => Promise<void>) => {
+    const read = byWord.get(ctx.path.split('/', 2)[1]?.toLowerCase() ?? '')
+    if (!read) return next()
+    const found = await read()
+    return found(ctx as never, next)
+  }
+  const again = (ctx: Ctx) => answer(ctx, async () => {})
+  return (ctx, next) => {
+    ctx.state.dispatch = again
+    return answer(ctx as Ctx, next)
+  }
+}

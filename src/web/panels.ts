@@ -1,0 +1,28 @@
+// What the slices add to the page of one record.
+import type {Caller, Parts} from '#core'
+import type {Lang} from '#thai'
+
+/** What a higher slice adds to the page of a lower one's record: `view` is the partial that shows `model`. */
+export type Panel = {view: string; model: object}
+
+/**
+ * Panels for one record (`subject` is its name in abilities), for this caller; none where he may see nothing of them.
+ */
+export type PanelsFor = (
+  parts: Parts,
+  caller: Caller,
+  of: {subject: string; id: string},
+  lang: Lang,
+) => Promise<Panel[]>
+
+/** The panels of all slices, in their order. */
+export const panelsOf: PanelsFor = async (parts, ...asked) => {
+  const panels = parts.slices.map((slice) => slice.panels?.(parts, ...asked) ?? [])
+  return (await Promise.all(panels)).flat()
+}
+
+declare module '#core' {
+  interface Slice {
+    panels?: PanelsFor
+  }
+}

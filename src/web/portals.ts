@@ -1,0 +1,51 @@
+// Pages for strangers. They are answered before anybody is looked up, so that one who is signed in is a stranger too.
+import {createHmac, randomBytes} from 'node:crypto'
+import type {Middleware} from 'koa'
+import type {Parts} from '#core'
+import {networkOf, once} from '#lib'
+import {readFields} from './http/body.ts'
+import type {State} from './http/context.ts'
+import {Router} from './http/router.ts'
+import type {DefinePages} from './module-routes.ts'
+
+/** Pages under one word for people without an account, of whom nothing is kept. `label` is a message key. */
+export type Door = {under: string; label: string; isOpen(parts: Parts): Promise<boolean>; read(): Promise<DefinePages>}
+
+export const doorsOf = ({slices}: Pick<Parts, 'slices'>): Door[] => slices.flatMap(({door}) => door ?? [])
+
+export async function routesBehind(door: Door, parts: Parts): Promise<Router> {
+  const router = new Router()
+  ;(await door.read())(router, parts)
+  return router
+}
+
+/** Behind a door `state.address` only tells one network from another, by a secret that ends with the process. */
+export function doors(parts: Parts, withLimit: Middleware<State>): Middleware<State> {
+  const secret = randomBytes(32)
+  const behind = new Map(
+    doorsOf(parts).map((door) => [
+      door.under,
+      once(async () => (await routesBehind(door, parts)).routes() as Middleware<State>),
+    ]),
+  )
+  return function answerStrangers(ctx, next) {
+    const read = behind.get(ctx.path.split('/', 2)[1]?.toLowerCase() ?? '')
+    if (!read) return next()
+    const {state} = ctx
+    state.address = createHmac('sha256', secret).update(networkOf(state.address)).digest('base64url')
+    state.requestId = ''
+    state.caller = {...state.caller, address: null, requestId: null}
+    ctx.remove('X-Request-Id')
+    return withLimit(ctx, async () => {
+      // files are read only by a route that takes them
+      if (ctx.method === 'POST' && !ctx.is('multipart')) await readFields(ctx)
+      await (await read())(ctx, async () => {})
+    })
+  }
+}
+
+declare module '#core' {
+  interface Slice {
+    door?: Door
+  }
+}

@@ -1,0 +1,125 @@
+// Static files: compressed when first asked for, under addresses that contain a hash of the content, so that a browser
+// fetches each version only once.
+import {createHash} from 'node:crypto'
+import {readdirSync, readFileSync} from 'node:fs'
+import {extname} from 'node:path'
+import {promisify} from 'node:util'
+import {brotliCompress, constants, gzip} from 'node:zlib'
+import type {Context, Middleware, Next} from 'koa'
+import {once} from '#lib'
+import {readViews, viewsFolder} from './read-views.ts'
+import {fonts, stylesheet} from './stylesheet.ts'
+
+const ownDir = new URL('../../../views/assets/', import.meta.url)
+const htmx = new URL(import.meta.resolve('htmx.org/dist/htmx.min.js'))
+
+const types: Record<string, string> = {
+  '.css': 'text/css; charset=utf-8',
+  '.js': 'text/javascript; charset=utf-8',
+  '.svg': 'image/svg+xml',
+  '.png': 'image/png',
+  '.woff2': 'font/woff2',
+}
+const alreadyCompressed = new Set(['.woff2', '.png'])
+
+type Asset = {
+  path: string
+  type: string
+  hash: string
+  encodings: {br(): Promise<Buffer>; gzip(): Promise<Buffer>} | null
+  body: Buffer
+}
+
+/** Runs in zlib's own threads. The highest quality would save 4 KB more, but cost a second and more memory. */
+const encode = (body: Buffer): Asset['encodings'] => ({
+  br: once(() =>
+    promisify(brotliCompress)(body, {
+      params: {[constants.BROTLI_PARAM_QUALITY]: 6, [constants.BROTLI_PARAM_SIZE_HINT]: body.length},
+    }),
+  ),
+  gzip: once(() => promisify(gzip)(body, {level: 9})),
+})
+
+function asset(name: string, body: Buffer): Asset {
+  const extension = extname(name)
+  const type = types[extension]
+  if (!type) throw new Error(`No content type for ${name}`)
+  const hash = createHash('sha256').update(body).digest('hex').slice(0, 12)
+  const path = `/assets/${name.slice(0, -extension.length)}.${hash}${extension}`
+  return {path, type, hash, body, encodings: alreadyCompressed.has(extension) ? null : encode(body)}
+}
+
+const commentLines = /^ *(\/\/.*|\/\*\*[\s\S]*?\*\/)\n/gm
+const shared = ['notice.js', 'sought.js']
+
+const standsAlone = (name: string) => name === 'theme.js' || /\.(worker|page)\.js$/.test(name)
+
+/**
+ * The scripts of all pages as one module, each in a block of its own so that names cannot clash. `theme.js` alone runs
+ * before the first paint, a worker runs apart from the page, a `.page.js` is fetched only by the pages that name it,
+ * and the `shared` ones come first, for all.
+ */
+function script(names: readonly string[]): string {
+  const scripts = names.filter((name) => name.endsWith('.js') && !standsAlone(name) && !shared.includes(name))
+  const read = (name: string) => readFileSync(new URL(name, ownDir), 'utf8').replace(commentLines, '')
+  return shared.map(read).join('') + scripts.map((name) => `{\n${read(name)}}\n`).join('')
+}
+
+type Collection = {byName: Map<string, Asset>; byPath: Map<string, Asset>}
+
+function collect(): Collection {
+  const byName = new Map<string, Asset>()
+  for (const {name, file} of fonts) byName.set(name, asset(name, readFileSync(file)))
+  byName.set(
+    'htmx.js',
+    asset('htmx.js', Buffer.from(readFileSync(htmx, 'utf8').replace(/\n\/\/# sourceMappingURL.*/, ''))),
+  )
+  const names = readdirSync(ownDir)
+  for (const name of names.filter((name) => standsAlone(name) || /\.(svg|png)$/.test(name))) {
+    byName.set(name, asset(name, readFileSync(new URL(name, ownDir))))
+  }
+  const js = script(names)
+  byName.set('mukda.js', asset('mukda.js', Buffer.from(js)))
+  const pages = [...readViews(viewsFolder).values(), js]
+  const css = stylesheet(pages, ownDir, (name) => byName.get(name)?.path ?? '')
+  byName.set('mukda.css', asset('mukda.css', Buffer.from(css)))
+  return {byName, byPath: new Map([...byName.values()].map((one) => [one.path, one]))}
+}
+
+const collected = once(collect)
+
+/** The address of a static file by its plain name, such as `mukda.css`. */
+export function assetUrl(name: string): string {
+  const found = collected().byName.get(name)
+  if (!found) throw new Error(`No such asset: ${name}`)
+  return found.path
+}
+
+async function send(ctx: Context, found: Asset): Promise<void> {
+  const encoding = found.encodings && (['br', 'gzip'] as const).find((one) => ctx.acceptsEncodings(one))
+  ctx.set('Cache-Control', 'public, max-age=31536000, immutable')
+  ctx.set('X-Content-Type-Options', 'nosniff')
+  if (found.path.includes('.worker.')) ctx.set('Service-Worker-Allowed', '/')
+  ctx.set('ETag', `"${found.hash}${encoding ? `-${encoding}` : ''}"`)
+  if (found.encodings) ctx.vary('Accept-Encoding')
+  ctx.status = 200
+  ctx.type = found.type
+  if (ctx.fresh) {
+    ctx.status = 304
+    return
+  }
+  if (found.encodings && encoding) {
+    ctx.set('Content-Encoding', encoding)
+    ctx.body = await found.encodings[encoding]()
+  } else ctx.body = found.body
+}
+
+/** Answers GET and HEAD under `/assets/` and passes everything else on. Comes before sessions and abilities. */
+export function assets(): Middleware {
+  const {byPath} = collected()
+  return (ctx: Context, next: Next) => {
+    if (!ctx.path.startsWith('/assets/') || (ctx.method !== 'GET' && ctx.method !== 'HEAD')) return next()
+    const found = byPath.get(ctx.path)
+    return found ? send(ctx, found) : undefined
+  }
+}

@@ -1,0 +1,65 @@
+// Assembles each template once, so that a page costs only what varies: slots, plain partials and fixed words are
+// written in beforehand.
+import Handlebars from 'handlebars'
+import type {Translate} from '#core'
+import {assetUrl} from './assets.ts'
+
+type Sources = ReadonlyMap<string, string>
+
+const slot = /\{\{#\*inline "(\w+)"\}\}([\s\S]*?)\{\{\/inline\}\}\n?/g
+const layoutCall = /\{\{> (layouts\/[\w-]+)\}\}/
+const slotPlace = /\{\{#> (\w+)\}\}([\s\S]*?)\{\{\/\1\}\}|\{\{> (\w+)\}\}/g
+const plainPart = /\{\{> ([\w-]+(?:\/[\w-]+)+)\}\}/g
+const fixedWord = /\{\{t "([^"]+)"\}\}/g
+const staticFile = /\{\{asset "([^"]+)"\}\}/g
+
+const lastCall = /\{\{> ([\w-]+(?:\/[\w-]+)*)\}\}\s*$/
+
+/** A view may extend another one: it defines some slots and, in place of a layout, calls the other view last. */
+function withOther(source: string, sources: Sources): string {
+  const [call, path] = lastCall.exec(source) ?? []
+  const other = call && path && source.startsWith('{{#*inline') ? sources.get(path) : undefined
+  const [layout] = (other && layoutCall.exec(other)) ?? []
+  return call && other && layout ? other.replace(layout, () => `${source.slice(0, -call.length)}${layout}`) : source
+}
+
+/** Puts a view's slots into its layout: what `{{#*inline}}` and a layout's `{{> main}}` would do at every rendering. */
+function inLayout(source: string, sources: Sources): string {
+  const [call, path] = layoutCall.exec(source) ?? []
+  const layout = path && sources.get(path)
+  if (!call || !layout) return source
+  const slots = new Map([...source.matchAll(slot)].map(([, name, content]) => [name, content?.trim()]))
+  const rest = source.replace(slot, '')
+  const filled = layout.replace(slotPlace, (place, optional, otherwise, required) => {
+    const content = slots.get(optional ?? required)
+    return content ?? (optional ? otherwise : place)
+  })
+  return rest.replace(call, () => filled)
+}
+
+/** Replaces each call of a partial that takes the context as it is by the partial's source, to the given depth. */
+function withParts(source: string, sources: Sources, depth: number): string {
+  if (depth === 0) return source
+  return source.replace(plainPart, (call, path) => {
+    const part = sources.get(path)
+    return part === undefined ? call : withParts(part, sources, depth - 1)
+  })
+}
+
+const smallPart = /\{\{> ([\w-]+(?:\/[\w-]+)+) (\w+(?:\.\w+)*)\}\}/g
+const value = /\{\{(\w+)\}\}/g
+
+/** Writes out partials that only show values of one object, such as a badge, because every row of a list has one. */
+const withSmallParts = (source: string, sources: Sources): string =>
+  source.replace(smallPart, (call, path, name) => {
+    const part = sources.get(path)
+    if (name === 'this' || part === undefined || part.replace(value, '').includes('{{') || part.includes('{{this}}'))
+      return call
+    return part.replace(value, (_, field) => `{{${name}.${field}}}`)
+  })
+
+/** The source of one template in one language, ready to compile. */
+export const compose = (source: string, sources: Sources, t: Translate): string =>
+  withSmallParts(withParts(inLayout(withOther(source, sources), sources), sources, 5), sources)
+    .replace(fixedWord, (_, key) => Handlebars.escapeExpression(t(key)))
+    .replace(staticFile, (_, name) => assetUrl(name))

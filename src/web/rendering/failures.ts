@@ -1,0 +1,81 @@
+// Turns errors into answers that help: a refusal by its kind, a fault of the program with a request id and nothing
+// else.
+import type {Middleware} from 'koa'
+import {isAway, isFull, isNoTable, type Parts, translator} from '#core'
+import {Refusal, statusOf} from '#lib'
+import type {Ctx, State} from '../http/context.ts'
+import {loggedPath} from '../http/request.ts'
+import {shownUrl} from './layout.ts'
+import {show, wantsJson} from './page.ts'
+
+/** `problems`: everything that is wrong, in the order it was found. */
+type Failure = {status: number; kind: string; message: string; fields: Record<string, string>; problems: string[]}
+
+export const failures = (parts: Parts): Middleware<State> =>
+  async function answerFailures(context, next) {
+    const ctx = context as unknown as Ctx
+    try {
+      await next()
+      if (ctx.status === 404 && ctx.body == null) throw new Refusal('not-found', {key: 'refusal.notFound'})
+    } catch (error) {
+      answer(ctx, parts, failureOf(ctx, parts, error))
+    }
+  }
+
+function failureOf(ctx: Ctx, parts: Parts, error: unknown): Failure {
+  const t = translator(ctx.state.lang)
+  if (error instanceof Refusal) {
+    const said = error.problems.map(({field, message}) => ({field, text: t(message.key, message.values)}))
+    const fields: Record<string, string> = {}
+    // several problems may concern no single field
+    for (const {field, text} of said) fields[field] = field === '' && fields[''] ? `${fields['']} ${text}` : text
+    const problems = [...new Set(said.map(({text}) => text))]
+    return {
+      status: statusOf[error.kind],
+      kind: error.kind,
+      message: t(error.told.key, error.told.values),
+      fields,
+      problems,
+    }
+  }
+  const {status} = error as {status?: number}
+  if (status === 400 || status === 404 || status === 413)
+    return {status, kind: 'bad-request', message: t('refusal.badRequest'), fields: {}, problems: []}
+  parts.log.error({err: error, id: ctx.state.requestId, path: loggedPath(ctx.path)})
+  // without tables, a backup is just taking the place of a new installation
+  if (isAway(error) || isNoTable(error))
+    return {status: 503, kind: 'unavailable', message: t('refusal.databaseAway'), fields: {}, problems: []}
+  if (isFull(error)) return {status: 507, kind: 'full', message: t('refusal.diskFull'), fields: {}, problems: []}
+  return {status: 500, kind: 'fault', message: t('refusal.fault', {id: ctx.state.requestId}), fields: {}, problems: []}
+}
+
+/** Signing in leads back to the page asked for, or to the form that was not saved. */
+function signInUrl(ctx: Ctx): string {
+  const back = `/sign-in?to=${encodeURIComponent(shownUrl(ctx))}`
+  if (ctx.method === 'POST') return ctx.get('Referer') ? `${back}&unsaved=yes` : '/sign-in'
+  return ctx.path === '/' ? '/sign-in' : back
+}
+
+function answer(ctx: Ctx, parts: Parts, failure: Failure): void {
+  const {status, kind, message, fields, problems} = failure
+  if (status === 503) ctx.set('Retry-After', '5')
+  if (wantsJson(ctx)) {
+    ctx.status = status
+    ctx.body = {error: {kind, message, fields}}
+    return
+  }
+  if (kind === 'unauthenticated') {
+    ctx.status = 303
+    ctx.redirect(signInUrl(ctx))
+    return
+  }
+  const t = translator(ctx.state.lang)
+  const title = t(`refusal.title.${status}`)
+  show(
+    ctx,
+    parts,
+    'error',
+    {title, crumbs: [], status, message, problems, requestId: ctx.state.requestId, retry: status === 503},
+    status,
+  )
+}

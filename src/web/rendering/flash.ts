@@ -1,0 +1,35 @@
+// What is said once after a change, on the next page. A cookie carries it there.
+import {translator} from '#core'
+import type {Message} from '#lib'
+import type {Ctx} from '../http/context.ts'
+import {cookieOf} from '../http/cookie.ts'
+
+const said = 'mukda_said'
+
+/** For a change without a message. It is a cookie of its own, so that a second click erases no message of the first. */
+const saved = 'mukda_saved'
+
+export const sayOnce = (ctx: Ctx, message?: Message): unknown =>
+  message
+    ? ctx.cookies.set(said, Buffer.from(JSON.stringify(message)).toString('base64url'), {sameSite: 'lax'})
+    : ctx.cookies.set(saved, 'yes', {sameSite: 'lax'})
+
+/** Whether this page follows a form that was accepted, whose draft the browser may then forget. It is true once. */
+export function takeSaved(ctx: Ctx): boolean {
+  const isMarked = Boolean(cookieOf(ctx, saved))
+  if (isMarked) ctx.cookies.set(saved, null)
+  return ctx.method === 'POST' ? ctx.status < 400 : isMarked || Boolean(cookieOf(ctx, said))
+}
+
+/** The message to show once, taken from its cookie. */
+export function takeSaid(ctx: Ctx): string | null {
+  const kept = cookieOf(ctx, said)
+  if (!kept) return null
+  ctx.cookies.set(said, null)
+  try {
+    const {key, values} = JSON.parse(Buffer.from(kept, 'base64url').toString()) as Message
+    return translator(ctx.state.lang)(key, values)
+  } catch {
+    return null
+  }
+}

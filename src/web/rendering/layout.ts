@@ -1,0 +1,99 @@
+// The frame around every page: navigation, the reader's name, and a message after a change.
+import {type Ability, type Caller, langs, type Parts, translator} from '#core'
+import {keptFor} from '#lib'
+import type {Ctx} from '../http/context.ts'
+import {takeSaid, takeSaved} from './flash.ts'
+import type {NavEntry} from './navigation.ts'
+
+const mostEntries = 7
+
+export function layoutModel(ctx: Ctx, parts: Parts) {
+  const {lang, account, caller} = ctx.state
+  const t = translator(lang)
+  const other = lang === 'th' ? 'en' : 'th'
+  const roleKeys = [...new Set(caller.actor.grants.map((grant) => `role.${grant.role}`))]
+  return {
+    lang,
+    otherLang: {label: t(`layout.language.${other}`), href: withLang(ctx, other)},
+    product: t('layout.product'),
+    banner: parts.config.demo ? t('layout.demoBanner', {today: parts.clock.today()}) : null,
+    nav: account ? navigation(ctx, parts) : [],
+    user: account ? {name: account.name, roleNames: roleKeys.map((key) => t(key))} : null,
+    path: ctx.path,
+    saved: takeSaved(ctx),
+    formPage: ctx.method === 'POST' && ctx.status >= 400 && ctx.status < 500 ? shownUrl(ctx) : null,
+    flash: takeSaid(ctx),
+  }
+}
+
+/** A refused form is shown at the address it was sent to, which may have no page; the browser tells where it stood. */
+function shownAt(ctx: Ctx): {path: string; querystring: string} {
+  const from = ctx.method === 'POST' ? URL.parse(ctx.get('Referer')) : null
+  return from ? {path: from.pathname, querystring: from.search.slice(1)} : ctx
+}
+
+/** The page on which the request was made: that of its form, or the one asked for. */
+export function shownUrl(ctx: Ctx): string {
+  const {path, querystring} = shownAt(ctx)
+  return querystring === '' ? path : `${path}?${querystring}`
+}
+
+function withLang(ctx: Ctx, lang: string): string {
+  const {path, querystring} = shownAt(ctx)
+  if (querystring === '') return `${path}?lang=${lang}`
+  if (!querystring.includes('lang=')) return `${path}?${querystring}&lang=${lang}`
+  const query = new URLSearchParams(querystring)
+  query.set('lang', lang)
+  return `${path}?${query}`
+}
+
+/** `addresses`: its own address and those under it. */
+type Entry = {label: string; href: string; icon: string; addresses: string[]}
+
+type Rail = {label: string; href: string; icon: string; current: boolean}[]
+
+/** The menu of an ability, kept as long as the ability itself. */
+const keptMenu = keptFor<Ability, Entry[]>(langs.length)
+const keptRail = keptFor<Ability, Rail>(50)
+
+function navigation(ctx: Ctx, parts: Parts): Rail {
+  const {lang, caller} = ctx.state
+  const menu = keptMenu(caller.ability, lang, () => menuOf(ctx, parts))
+  const at = placeOf(ctx.path, menu)
+  const make = () => menu.map(({label, href, icon}) => ({label, href, icon, current: href === at}))
+  return keptRail(caller.ability, `${lang} ${at}`, make)
+}
+
+function menuOf(ctx: Ctx, parts: Parts): Entry[] {
+  const t = translator(ctx.state.lang)
+  return entriesFor(parts, ctx.state.caller).rail.map(({label, href, icon, under = []}) => ({
+    label: t(label),
+    href,
+    icon,
+    addresses: [href, ...under],
+  }))
+}
+
+/** The navigation entries of a caller: those on the rail, and the rest, for which it has no room. */
+export function entriesFor({slices}: Pick<Parts, 'slices'>, {ability, actor}: Pick<Caller, 'ability' | 'actor'>) {
+  const mine = slices.flatMap((slice) => slice.nav ?? []).filter((entry) => entry.shows(ability, actor, slices))
+  const last = mine.filter(({place}) => place === 'end')
+  const first = mine.filter(({place}) => place !== 'end')
+  const room = Math.max(0, mostEntries - last.length)
+  const seldom = (entry: NavEntry) => entry.seldom?.(ability) ?? false
+  const byNeed = [...first.filter((entry) => !seldom(entry)), ...first.filter(seldom)]
+  const kept = new Set(byNeed.slice(0, room))
+  return {rail: [...first.filter((entry) => kept.has(entry)), ...last], rest: first.filter((entry) => !kept.has(entry))}
+}
+
+/** The entry that matches a path best, by its own address or by one of those under it. */
+function placeOf(path: string, entries: readonly Entry[]): string | null {
+  let [place, longest]: [string | null, number] = [null, 0]
+  for (const {href, addresses} of entries)
+    for (const address of addresses)
+      if (address.length > longest && isUnder(path, address)) [place, longest] = [href, address.length]
+  return place
+}
+
+const isUnder = (path: string, href: string) =>
+  href === '/' ? path === '/' : path === href || path.startsWith(`${href}/`)

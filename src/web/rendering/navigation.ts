@@ -1,0 +1,21 @@
+import type {Ability, Actor, Slice} from '#core'
+/**
+ * `place: 'end'` puts an entry after those of the departments. An entry that its reader needs only `seldom` makes room
+ * when the rail is full, and stands on the first page instead.
+ */
+export type NavEntry = {
+  label: string
+  href: string
+  icon: string
+  /** Further addresses that belong to this entry, where they do not begin with its own. */
+  under?: string[]
+  place?: 'end'
+  seldom?: (ability: Ability) => boolean
+  shows(ability: Ability, actor: Actor, slices: readonly Slice[]): boolean
+}
+
+declare module '#core' {
+  interface Slice {
+    nav?: NavEntry[]
+  }
+}

@@ -1,0 +1,53 @@
+// One page in two forms: HTML for people, its view model as JSON for programs. Also what follows a change.
+import {type Parts, translator} from '#core'
+import type {Message} from '#lib'
+import type {Ctx} from '../http/context.ts'
+import {sayOnce} from './flash.ts'
+import {layoutModel} from './layout.ts'
+
+export type Crumb = {label: string; href: string | null}
+
+/** What every page has; the rest is its own. */
+export type Page = {title: string; crumbs: Crumb[]}
+
+/** Browsers ask for neither, so their Accept header needs no parsing. */
+const mayBeJson = /json|application\/\*/i
+
+export const wantsJson = (ctx: Pick<Ctx, 'accepts' | 'get'>): boolean =>
+  mayBeJson.test(ctx.get('Accept')) && ctx.accepts('html', 'json') === 'json'
+
+/** Answers with the view, or with its model when JSON is asked for. */
+export function show<Model extends Page>(ctx: Ctx, parts: Parts, view: string, model: Model, status = 200): void {
+  ctx.status = status
+  if (wantsJson(ctx)) {
+    ctx.body = model
+    return
+  }
+  const layout = layoutModel(ctx, parts)
+  ctx.type = 'html'
+  ctx.body = parts.render(view, {...model, layout}, ctx.state.lang)
+}
+
+/** Translates into the language of this request. */
+export const wordsFor = (ctx: Ctx) => translator(ctx.state.lang)
+
+/**
+ * After a change, browsers are sent to `location`, where `message` is shown once. Programs get the view model of that
+ * address, with status 201 when something new was created.
+ */
+export async function done(ctx: Ctx, location: string, message?: Message, created = false): Promise<void> {
+  if (wantsJson(ctx)) {
+    const {routerPath} = ctx
+    ctx.method = 'GET'
+    ctx.url = location
+    if (ctx.state.reaches?.(ctx.path) === false) ctx.body = {location}
+    else await ctx.state.dispatch(ctx)
+    Object.assign(ctx, {routerPath})
+    ctx.set('Location', location)
+    if (ctx.status === 200 && created) ctx.status = 201
+    return
+  }
+  sayOnce(ctx, message)
+  ctx.status = 303
+  ctx.redirect(location)
+}

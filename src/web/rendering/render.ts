@@ -1,0 +1,68 @@
+// Renders pages from Handlebars templates: strict, compiled once per language, with no computation in them.
+import Handlebars from 'handlebars'
+import {langs, translator} from '#core'
+import {once} from '#lib'
+import type {Lang} from '#thai'
+import {compose} from './compose.ts'
+import {readViews, viewsFolder} from './read-views.ts'
+import {present, viewWords} from './view-words.ts'
+
+/**
+ * Fills a view, named by its path under `views/` without `.hbs`. Throws when the model lacks a name that the view uses.
+ */
+export type Render = (view: string, model: object, lang: Lang) => string
+
+/** Built-in helpers that our templates may not use. */
+const refused = ['with', 'lookup', 'log', 'helperMissing', 'blockHelperMissing']
+
+/** What Handlebars calls a partial with; `hash` holds the values given by name. */
+type Given = Handlebars.RuntimeOptions & {hash?: Record<string, unknown>}
+
+/** The templates in one language. Each is assembled and compiled when it is first shown. */
+function templatesIn(lang: Lang, sources: ReadonlyMap<string, string>): Map<string, Handlebars.TemplateDelegate> {
+  const handlebars = Handlebars.create()
+  const words = viewWords(lang)
+  for (const name of refused) handlebars.unregisterHelper(name)
+  handlebars.registerHelper(words)
+  const known = [...refused.map((name) => [name, false]), ...Object.keys(words).map((name) => [name, true])]
+  const options = {
+    strict: true,
+    assumeObjects: true,
+    knownHelpersOnly: true,
+    knownHelpers: Object.fromEntries(known),
+    data: false,
+    preventIndent: true,
+  }
+  const t = translator(lang)
+  const templates = new Map<string, Handlebars.TemplateDelegate>()
+  for (const [path, source] of sources) {
+    const template = once(() => handlebars.compile(compose(source, sources, t), options))
+    templates.set(path, (model, given: Given = {}) => {
+      for (const name in given.hash) present(given.hash[name], `> ${path} ${name}`)
+      return template()(model, given)
+    })
+  }
+  handlebars.registerPartial(Object.fromEntries(templates))
+  return templates
+}
+
+/** Reads every template once. Each is compiled for a language when it is first shown in it. */
+export function createRenderer(viewsDir: string = viewsFolder): Render {
+  const sources = readViews(viewsDir)
+  const byLang = new Map(langs.map((lang) => [lang, templatesIn(lang, sources)]))
+  return (view, model, lang) => {
+    const template = byLang.get(lang)?.get(view)
+    if (!template) throw new Error(`No such view: ${view}`)
+    try {
+      return template(model)
+    } catch (error) {
+      throw new Error(`View ${view}: ${(error as Error).message}`, {cause: error})
+    }
+  }
+}
+
+declare module '#core' {
+  interface Parts {
+    render: Render
+  }
+}

@@ -1,0 +1,132 @@
+// The stylesheet of all pages: Sarabun, the part of Tabler that our views use, and our own rules.
+import {readFileSync} from 'node:fs'
+import {keptText} from './cached-text.ts'
+
+const tabler = new URL(import.meta.resolve('@tabler/core/dist/css/tabler.min.css'))
+
+/** Our own rules, in the order in which they apply. */
+export const own = [
+  'colours',
+  'ground',
+  'controls',
+  'tones',
+  'shell',
+  'topbar',
+  'page',
+  'menus',
+  'list-tools',
+  'lists',
+  'number-table',
+  'open',
+  'record',
+  'tiles',
+  'notices',
+  'forms',
+  'calendar',
+  'search',
+  'plain',
+  'identity',
+  'compliance',
+  'personnel',
+  'official',
+  'import',
+  'ledger',
+  'analysis',
+  'rooms',
+  'audit',
+  'scoring',
+  'way',
+  'engagement',
+  'matrix',
+  'schedule',
+  'quality',
+  'assessment',
+  'meeting',
+  'appraisal',
+  'calibration',
+  'performance',
+  'centre',
+  'sheet',
+  'paper',
+]
+
+/** The font files, by the name under which they are served, each with the characters it holds. */
+export const fonts = ['thai', 'latin'].flatMap((script) =>
+  [400, 700].map((weight) => ({
+    name: `sarabun-${script}-${weight}.woff2`,
+    file: new URL(import.meta.resolve(`@fontsource/sarabun/files/sarabun-${script}-${weight}-normal.woff2`)),
+    weight,
+    range:
+      script === 'thai'
+        ? 'U+02D7,U+0303,U+0331,U+0E01-0E5B,U+200C-200D,U+25CC'
+        : 'U+0000-00FF,U+0131,U+0152-0153,U+02BB-02BC,U+02C6,U+02DA,U+02DC,U+2000-200B,U+200E-206F,U+20AC,U+2122,U+2191,U+2193,U+2212,U+2215,U+FEFF,U+FFFD',
+  })),
+)
+
+/** All words in the views and their scripts. A class that is not among them cannot be on a page. */
+const wordsOf = (texts: readonly string[]) => new Set(texts.flatMap((text) => text.match(/[\w-]+/g) ?? []))
+
+const marks = /\\.|"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|[{};]/g
+
+/** The rules of one level as `[prelude, body]`. A statement such as `@charset` has no body. */
+function* rulesOf(css: string): Generator<[string, string | null]> {
+  let start = 0
+  let depth = 0
+  let open = 0
+  for (const {0: mark, index: at} of css.matchAll(marks)) {
+    if (mark === '{') {
+      if (depth++ === 0) open = at
+    } else if (mark === '}' && --depth === 0) {
+      yield [css.slice(start, open), css.slice(open + 1, at)]
+      start = at + 1
+    } else if (mark === ';' && depth === 0) {
+      yield [css.slice(start, at), null]
+      start = at + 1
+    }
+  }
+}
+
+const classNames = (selector: string) =>
+  (selector.replace(/:not\([^)]*\)/g, '').match(/\.(?:[\w-]|\\.)+/g) ?? []).map((name) =>
+    name.slice(1).replaceAll('\\', ''),
+  )
+
+function usable(selectors: string, words: Set<string>): string {
+  const kept = selectors.split(/,(?![^(]*\))/).filter((one) => classNames(one).every((name) => words.has(name)))
+  return kept.join(',')
+}
+
+/** Keeps the rules whose classes are all among the words, and rules without a class. */
+export function subset(css: string, words: Set<string>): string {
+  let out = ''
+  for (const [prelude, body] of rulesOf(css)) {
+    if (body === null) continue
+    if (/^@(media|supports|layer|container)/.test(prelude)) {
+      const inner = subset(body, words)
+      if (inner) out += `${prelude}{${inner}}`
+    } else if (prelude.startsWith('@')) out += `${prelude}{${body}}`
+    else {
+      const selectors = usable(prelude, words)
+      if (selectors) out += `${selectors}{${body}}`
+    }
+  }
+  return out
+}
+
+const comments = /\/\*[\s\S]*?\*\//g
+
+/**
+ * The whole stylesheet. `pages`: the texts of the views and their scripts; `ownDir`: the folder of our own rules;
+ * `urlOf` gives the address of a font by its name.
+ */
+export function stylesheet(pages: readonly string[], ownDir: URL, urlOf: (name: string) => string): string {
+  const faces = fonts.map(
+    ({name, weight, range}) =>
+      `@font-face{font-family:Sarabun;font-weight:${weight};font-display:swap;src:url(${urlOf(name)}) format("woff2");unicode-range:${range}}`,
+  )
+  const css = readFileSync(tabler, 'utf8')
+  const make = () => subset(css.replace(comments, ''), wordsOf(pages))
+  const theirs = keptText('tabler.css', import.meta.url, [css, ...pages], make)
+  const ours = own.map((name) => readFileSync(new URL(`${name}.css`, ownDir), 'utf8').replace(comments, ''))
+  return [...faces, theirs, ...ours].join('')
+}

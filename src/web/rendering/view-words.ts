@@ -1,0 +1,63 @@
+// The helpers of our templates: words, dates and money in one language. All refuse undefined, so that a misspelt name
+// is reported.
+import type {HelperOptions} from 'handlebars'
+import {translator} from '#core'
+import {formatBaht, formatDay, formatInstant, formatNumber, type Lang} from '#thai'
+import {assetUrl} from './assets.ts'
+
+/** @throws Error naming the tag that was given undefined */
+export function present<T>(value: T | undefined, name: string): T {
+  if (value === undefined) throw new Error(`{{${name}}} was given undefined`)
+  return value
+}
+
+/**
+ * A helper that formats one value and shows null as nothing. Called without a value (because a field has the same name
+ * as the helper) it throws.
+ */
+const one =
+  <T>(name: string, format: (value: T) => string) =>
+  (value: T | null | undefined, options?: HelperOptions) => {
+    const given = present(options && value, name)
+    return given === null ? '' : format(given)
+  }
+
+function each(this: unknown, list: unknown, options: HelperOptions): string {
+  if (!Array.isArray(list)) throw new Error(`{{#each}} was given ${list === null ? 'null' : typeof list}, not a list`)
+  if (list.length === 0) return options.inverse(this)
+  let out = ''
+  for (const item of list) out += options.fn(item)
+  return out
+}
+
+/** Handlebars' own `if` and `unless` take a misspelt condition for one that does not hold. */
+function holds(condition: unknown, block: string): boolean {
+  const given = present(condition, `#${block}`)
+  return Array.isArray(given) ? given.length > 0 : Boolean(given)
+}
+
+/** The helpers of one language by their names in templates. */
+export function viewWords(lang: Lang) {
+  const t = translator(lang)
+  return {
+    each,
+    if(this: unknown, condition: unknown, {fn, inverse}: HelperOptions): string {
+      return holds(condition, 'if') ? fn(this) : inverse(this)
+    },
+    unless(this: unknown, condition: unknown, {fn, inverse}: HelperOptions): string {
+      return holds(condition, 'unless') ? inverse(this) : fn(this)
+    },
+    t(key: string | undefined, {hash}: HelperOptions): string {
+      for (const name in hash) present(hash[name], `t "${key}" ${name}`)
+      return t(present(key, 't'), hash)
+    },
+    day: one<string>('day', (day) => formatDay(day, lang, 'short')),
+    longDay: one<string>('longDay', (day) => formatDay(day, lang, 'long')),
+    instant: one<string>('instant', (iso) => formatInstant(iso, lang)),
+    baht: one<number>('baht', (satang) => formatBaht(satang)),
+    number: one<number>('number', formatNumber),
+    /** The path of a partial whose last word comes from the model: `{{> (partial "partials/icon/" icon)}}`. */
+    partial: (folder: string, name: string | undefined) => `${folder}${present(name, 'partial')}`,
+    asset: (name: string) => assetUrl(name),
+  }
+}

@@ -1,0 +1,196 @@
+import {spawn} from 'node:child_process'
+import {mkdtempSync, rmSync, writeFileSync} from 'node:fs'
+import {tmpdir} from 'node:os'
+import {join, resolve} from 'node:path'
+import {pathToFileURL} from 'node:url'
+import test, {type ExecutionContext} from 'ava'
+import {freshAddress, onceOf} from '../support/database.ts'
+import {fileOf, person} from '../support/personnel-file.ts'
+
+/** As `npm run mukda` starts it: half as long as without. */
+const asStarted = ['--max-semi-space-size=8', `--import=${pathToFileURL('src/quick-start.js')}`]
+
+type Outcome = {code: number | null; out: string; err: string; json: () => Record<string, unknown> & unknown[]}
+
+/** The command line on an installation of this test's own. */
+async function commandLine(t: ExecutionContext) {
+  const folder = mkdtempSync(join(tmpdir(), 'mukda-cli-'))
+  t.teardown(() => rmSync(folder, {recursive: true, force: true}))
+  const own = {DATA_DIR: folder, DATABASE_URL: await freshAddress()}
+  const env = {...process.env, NODE_ENV: 'production', ...own}
+  const runIn = (cwd: string, ...args: string[]): Promise<Outcome> =>
+    new Promise((settle) => {
+      const child = spawn(process.execPath, [...asStarted, resolve('src/cli.ts'), ...args], {
+        cwd,
+        env,
+        stdio: ['ignore', 'pipe', 'pipe'],
+      })
+      const said = {out: '', err: ''}
+      child.stdout.on('data', (chunk) => {
+        said.out += chunk
+      })
+      child.stderr.on('data', (chunk) => {
+        said.err += chunk
+      })
+      child.on('close', (code) => settle({code, ...said, json: () => JSON.parse(said.out)}))
+    })
+  return {run: (...args: string[]) => runIn('.', ...args), runIn, folder}
+}
+
+/** What a command says does not depend on the database. */
+const once = onceOf(test)
+
+const workbook = 'src/example/data/officials-mukdahan.xlsx'
+
+once('a token is made for an account, and its owner is said to be told', async (t) => {
+  const {run} = await commandLine(t)
+  await run('account', 'add', 'somsri', '--called', 'นางสมศรี ใจดี')
+  const add = (areas: string) => run('token', 'add', 'somsri', '--name', 'รายงาน', '--areas', areas, '--json')
+  const {json, err} = await add('personnel,audit')
+  t.like(json(), {account: 'somsri', name: 'รายงาน', areas: ['personnel', 'audit'], access: 'read'})
+  t.regex(String(json().token), /^mukda_[\w-]{43}$/)
+  t.regex(err, /somsri จะเห็นในหน้าแรก/)
+  t.like(await add('integrity'), {code: 2, out: ''})
+})
+
+test.serial('an office takes in its units and its workbook, and is checked against the law', async (t) => {
+  const {run, folder} = await commandLine(t)
+  t.like((await run('seed', '--json')).json(), {added: 51, known: 0})
+  t.like((await run('seed', '--json')).json(), {added: 0, known: 51})
+  t.regex((await run('seed')).out, /มีอยู่แล้ว 51 หน่วย/)
+  const imported = await run('import', 'officials', workbook, '--json')
+  t.is(imported.code, 1)
+  t.like(imported.json(), {read: 420, created: 390, changed: 0, unchanged: 0, refused: 30})
+  const again = await run('import', 'officials', workbook, '--dry-run', '--json')
+  t.like(again.json(), {read: 420, created: 0, changed: 0, unchanged: 390, refused: 30})
+  const checked = await run('check', '--as-of', '2027-01-15', '--json')
+  // a new audit unit has confirmed, assessed and reported nothing yet, nor have its three auditors acknowledged the code of ethics
+  t.is(checked.code, 1)
+  t.like(checked.json(), {
+    asOf: '2027-01-15',
+    subjects: 395,
+    evaluations: 390 * 4 + 3 * 4 + 2 + 3,
+    outcomes: {breached: 6},
+  })
+  // one of them entered service after that day
+  const before = await run('check', '--as-of', '2026-09-30', '--json')
+  t.like(before.json(), {asOf: '2026-09-30', standing: false, evaluations: 389 * 4 + 3 * 4 + 2 + 3})
+  t.regex(before.err, /30 กันยายน พ\.ศ\. 2569/)
+  t.like((await run('trail', 'verify', '--json')).json(), {ok: true, problems: []})
+  const file = join(folder, 'out.xlsx')
+  t.is((await run('export', 'officials', file)).code, 0)
+  t.like((await run('import', 'officials', file, '--dry-run', '--json')).json(), {
+    read: 390,
+    unchanged: 390,
+    refused: 0,
+  })
+})
+
+once(
+  'open questions end an import with 1; a file answers them, and words are remembered unless it is a dry run',
+  async (t) => {
+    const {run, folder} = await commandLine(t)
+    await run('seed')
+    const [file, answers] = [join(folder, 'people.xlsx'), join(folder, 'answers.json')]
+    writeFileSync(file, await fileOf([person(1, {unit: 'สสจ.'}), person(2, {unit: 'สสจ.'})]))
+    const bring = (...more: string[]) => run('import', 'officials', file, '--json', ...more)
+    const health = 'สำนักงานสาธารณสุขจังหวัดมุกดาหาร'
+    writeFileSync(answers, '{')
+    t.is((await bring('--answers', answers)).code, 2)
+    writeFileSync(answers, JSON.stringify({'unit:สสจ': health}))
+    t.is((await bring('--dry-run', '--answers', answers)).code, 0)
+    const asked = await bring()
+    t.is(asked.code, 1)
+    t.like(asked.json(), {questions: [{id: 'unit:สสจ', column: 'หน่วยงาน', value: 'สสจ.', choices: [health], rows: 2}]})
+    t.like((await bring('--answers', answers)).json(), {created: 2})
+    t.like((await bring()).json(), {unchanged: 2, questions: {length: 0}})
+  },
+)
+
+once('the law answers without a database, one question or many, in the order asked', async (t) => {
+  const {run, folder} = await commandLine(t)
+  const facts = join(folder, 'facts.json')
+  writeFileSync(facts, JSON.stringify({birthDate: '1967-10-02', retiresOn: '2027-10-01'}))
+  const one = await run(
+    'rules',
+    'eval',
+    'civil-service/retirement-date',
+    '--as-of',
+    '2027-01-15',
+    '--facts',
+    facts,
+    '--json',
+  )
+  t.is(one.code, 1)
+  t.like(one.json(), {rule: 'civil-service/retirement-date', outcome: 'breached'})
+  const many = join(folder, 'many.json')
+  const asOf = '2027-01-15'
+  const id = 'interior/national-id-valid'
+  writeFileSync(
+    many,
+    JSON.stringify([
+      {rule: id, asOf, facts: {nationalId: '1234567890121'}},
+      {rule: 'no/such', asOf, facts: {}},
+    ]),
+  )
+  const answered = await run('rules', 'eval', '--facts', many, '--json')
+  t.is(answered.code, 2)
+  t.is(answered.json().length, 2)
+  t.like(answered.json()[0], {rule: id, outcome: 'met'})
+  t.like(answered.json()[1], {rule: 'no/such'})
+  t.is((await run('rules', 'test')).code, 0)
+})
+
+once('wrong use is told with what is right, and changes nothing', async (t) => {
+  const {run} = await commandLine(t)
+  for (const args of [
+    ['nonsense'],
+    ['rules', 'eval'],
+    ['check', '--as-of', 'tomorrow'],
+    ['check', '--as-of', '2570-01-15'],
+    ['import', 'people', 'x'],
+    ['seed', 'no-such-file.csv'],
+  ]) {
+    const {code, err, out} = await run(...args)
+    t.is(code, 2, args.join(' '))
+    t.is(out, '')
+    t.regex(err, /npm run -s mukda --/)
+  }
+  t.is((await run('import', 'officials', 'no-such-file.xlsx')).code, 2)
+})
+
+once('an account is opened with a link shown once, and given a role over a unit', async (t) => {
+  const {run} = await commandLine(t)
+  await run('seed')
+  const added = await run('account', 'add', 'somchai', '--called', 'สมชาย ใจดี', '--json')
+  t.is(added.code, 0)
+  t.regex(String(added.json().link), /\/links\/[\w-]{40,}$/)
+  t.is((await run('account', 'add', 'Some Body', '--called', '')).code, 1)
+  const granted = await run('account', 'grant', 'somchai', '--role', 'hr-officer', '--unit', 'จ.มห', '--json')
+  t.like(granted.json(), {account: 'somchai', role: 'hr-officer', unit: 'จังหวัดมุกดาหาร'})
+})
+
+once('the command line speaks Thai, and English where the settings beside it say so', async (t) => {
+  const {runIn, folder} = await commandLine(t)
+  t.regex((await runIn(folder, 'doctor')).out, /ฐานข้อมูล/)
+  t.regex((await runIn(folder, 'trail', 'verify')).out, /^ตรวจ \d+ เหตุการณ์ พบที่ไม่ตรง 0 รายการ\n$/)
+  const help = await runIn(folder, 'trail', '--help')
+  t.regex(help.out, /^วิธีใช้: npm run -s mukda -- <คำสั่ง>.*\n {2}trail verify\n {6}ตรวจว่าประวัติการดำเนินการ/)
+  t.regex((await runIn(folder, 'check', '--all')).err, /^ใช้ตัวเลือก --all ไม่ถูกต้อง\n/)
+  writeFileSync(join(folder, '.env'), 'MUKDA_LANG=en\n')
+  const {out} = await runIn(folder, 'doctor')
+  t.regex(out, /database/i)
+  t.notRegex(out, /ฐานข้อมูล/)
+})
+
+once('units wait for the answer to an unknown word, which is given in a file and remembered', async (t) => {
+  const {run, folder} = await commandLine(t)
+  const [units, answers] = [join(folder, 'units.csv'), join(folder, 'answers.json')]
+  writeFileSync(units, 'ชื่อหน่วยงาน,สังกัด,กระทรวง,ประเภท\nจังหวัดก,,มท,จังหวัด\nคลังก,จังหวัดก,กค,ภูมิภาค\n')
+  const asked = await run('seed', units, '--json')
+  t.is(asked.code, 1)
+  t.like(asked.json(), {added: 0, questions: [{id: 'unitKind:ภูมิภาค', rows: 1}]})
+  writeFileSync(answers, JSON.stringify({'unitKind:ภูมิภาค': 'agency'}))
+  t.like((await run('seed', units, '--answers', answers, '--json')).json(), {added: 2})
+  t.is((await run('seed', units)).code, 0)
+})

@@ -1,0 +1,66 @@
+import {DatabaseSync} from 'node:sqlite'
+import {setTimeout as pause} from 'node:timers/promises'
+import test from 'ava'
+import {sql} from 'kysely'
+import type {Parts} from '#core'
+import {serve, testParts} from '../../support/app.ts'
+import {onceOf} from '../../support/database.ts'
+import {officialIn} from '../../support/official-form.ts'
+import {person} from '../../support/people.ts'
+import {office} from '../../support/personnel-file.ts'
+import {province} from '../../support/province.ts'
+
+/** Another program on the same file, which writes and does not end. */
+async function writerBeside({db}: Parts): Promise<DatabaseSync> {
+  const {rows} = await sql<{file: string}>`select file from pragma_database_list where name = 'main'`.execute(db)
+  const other = new DatabaseSync(rows[0]?.file ?? '')
+  other.exec('begin immediate')
+  return other
+}
+
+onceOf(test)('while another program writes, pages are read, and a change waits for it or says so', async (t) => {
+  t.timeout(30_000)
+  const parts = await testParts(t)
+  const {id, units} = await province(parts)
+  const nobody = await serve(t, parts)
+  const {cookie} = await person(parts, {roles: ['hr-head'], unitId: units[0]?.provinceId ?? null})
+  const hr = nobody.as(cookie)
+  const official = await officialIn(parts, 1, id(office))
+  const file = `/personnel/officials/${official.id}`
+
+  const other = await writerBeside(parts)
+  const began = Date.now()
+  for (const path of ['/', '/personnel/officials', file]) t.is((await hr.get(path)).status, 200, path)
+  t.true(Date.now() - began < 5000, 'nobody who reads waits')
+  const change = {kind: 'salary', subject: 'เลื่อนเงินเดือน', effectiveOn: '1/2/2570'}
+  const waiting = hr.post('/personnel/orders', change)
+  await pause(300)
+  other.exec('rollback')
+  t.is((await waiting).status, 303)
+  const viewed = () =>
+    parts.db.selectFrom('event').select('id').where('type', '=', 'personnel.official.viewed').execute()
+  for (let waited = 0; (await viewed()).length === 0 && waited < 50; waited++) await pause(50)
+  t.is((await viewed()).length, 1, 'who opened the file is on record')
+
+  other.exec('begin immediate')
+  const refused = await hr.post('/personnel/orders', {...change, subject: 'คำสั่งที่ยังไม่ได้บันทึก'})
+  t.is(refused.status, 503)
+  t.regex(refused.text, /ยังไม่ได้บันทึก และไม่มีข้อมูลใดหายไป[\s\S]*คำสั่งที่ยังไม่ได้บันทึก/, 'with what was typed')
+  other.exec('rollback')
+  other.close()
+})
+
+onceOf(test)('a change waits behind a large one of the same program, but not for ever', async (t) => {
+  t.timeout(30_000)
+  const parts = await testParts(t)
+  const {units} = await province(parts)
+  const {cookie} = await person(parts, {roles: ['hr-head'], unitId: units[0]?.provinceId ?? null})
+  const hr = (await serve(t, parts)).as(cookie)
+  const change = {kind: 'salary', subject: 'เลื่อนเงินเดือน', effectiveOn: '1/2/2570'}
+  const large = parts.db.transaction().execute(() => pause(11_000))
+  await pause(50)
+  t.is((await hr.get('/')).status, 200)
+  t.is((await hr.post('/personnel/orders', change)).status, 503)
+  await large
+  t.is((await hr.post('/personnel/orders', change)).status, 303)
+})

@@ -1,0 +1,48 @@
+import test from 'ava'
+import fc from 'fast-check'
+import {together} from '#core'
+
+test('what is asked at the same moment is asked once, and everybody gets his own answer', async (t) => {
+  const asked: string[][] = []
+  const lengthOf = together(async (words: string[]) => {
+    asked.push(words)
+    return new Map(words.filter((word) => word !== 'unknown').map((word) => [word, word.length]))
+  })
+  t.deepEqual(await Promise.all(['one', 'three', 'one', 'unknown'].map(lengthOf)), [3, 5, 3, null])
+  t.is(await lengthOf('one'), 3)
+  t.deepEqual(asked, [['one', 'three', 'unknown'], ['one']])
+})
+
+test('an error reaches everybody who asked, and the next question is asked anew', async (t) => {
+  let away = true
+  const same = together(async (words: string[]) => {
+    if (away) throw new Error('away')
+    return new Map(words.map((word) => [word, word]))
+  })
+  const answers = await Promise.allSettled(['a', 'b'].map(same))
+  t.deepEqual(
+    answers.map(({status}) => status),
+    ['rejected', 'rejected'],
+  )
+  away = false
+  t.is(await same('a'), 'a')
+})
+
+test('an answer is never older than its question', (t) =>
+  fc.assert(
+    fc.asyncProperty(fc.array(fc.integer({min: 0, max: 3}), {maxLength: 30}), async (pauses) => {
+      let now = 0
+      const moment = together(async (keys: string[]) => {
+        const read = now
+        await new Promise(setImmediate)
+        return new Map(keys.map((key) => [key, read]))
+      })
+      const answers: Promise<boolean>[] = []
+      for (const pause of pauses) {
+        const asked = ++now
+        answers.push(moment('a').then((read) => read !== null && read >= asked))
+        for (let turn = 0; turn < pause; turn++) await new Promise(setImmediate)
+      }
+      t.true((await Promise.all(answers)).every(Boolean))
+    }),
+  ))

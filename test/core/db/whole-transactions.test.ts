@@ -1,0 +1,84 @@
+import test, {type ExecutionContext} from 'ava'
+import fc from 'fast-check'
+import {sql} from 'kysely'
+import {isDuplicate, isServer, openDatabase, type Writer} from '#core'
+import {freshAddress, runs} from '../../support/database.ts'
+
+const row = (id: string, location: string | null = null) => ({
+  id: id.padEnd(26, '-'),
+  accountId: null,
+  at: '2027-01-15T00:00:00.000Z',
+  location,
+})
+
+type Open = ReturnType<typeof openDatabase>
+
+/** Makes the database undo a transaction by itself: the disk is full, or a server ends a deadlock. */
+async function breakOff(work: Writer, other: Open): Promise<void> {
+  if (!isServer(work)) {
+    const {rows} = await sql<{pages: number}>`select page_count as pages from pragma_page_count`.execute(work)
+    await sql.raw(`pragma max_page_count = ${rows[0]?.pages}`).execute(work)
+    const many = Array.from({length: 500}, (_, at) => row(`large${at}`, 'x'.repeat(255)))
+    await work.insertInto('submission').values(many).execute()
+    return
+  }
+  const change = (db: Pick<Writer, 'updateTable'>, id: string) =>
+    db.updateTable('submission').set({location: 'there'}).where('id', '=', row(id).id).execute()
+  await change(work, 'one')
+  await other.transaction().execute(async (rival) => {
+    // whoever changed more rows is not the one that is undone
+    await rival.updateTable('submission').set({location: 'before'}).where('id', 'like', 'many%').execute()
+    await change(rival, 'two')
+    const waits = change(rival, 'one')
+    await change(work, 'two').finally(() => waits)
+  })
+}
+
+async function opened(t: ExecutionContext): Promise<[Open, Open]> {
+  const address = await freshAddress()
+  const both: [Open, Open] = [openDatabase(address), openDatabase(address)]
+  t.teardown(() => Promise.all(both.map((db) => db.destroy())))
+  const there = ['one', 'two', ...Array.from({length: 40}, (_, at) => `many${at}`)]
+  await both[0]
+    .insertInto('submission')
+    .values(there.map((id) => row(id)))
+    .execute()
+  return both
+}
+
+test('work that the database broke off at any statement leaves nothing, even if the program goes on', async (t) => {
+  const [db, other] = await opened(t)
+  const count = async () =>
+    (
+      await db
+        .selectFrom('submission')
+        .select(({fn}) => fn.countAll().as('count'))
+        .execute()
+    )[0]?.count
+  const before = await count()
+  const story = fc.record({steps: fc.integer({min: 1, max: 8}), at: fc.nat(7)})
+  const holds = fc.asyncProperty(story, async ({steps, at}) => {
+    const errors: unknown[] = []
+    const work = db.transaction().execute(async (work) => {
+      const careless = (done: Promise<unknown>) => done.catch((error) => errors.push(error))
+      for (let step = 0; step <= steps; step++) {
+        if (step === at % (steps + 1)) await careless(breakOff(work, other))
+        await careless(
+          work
+            .insertInto('submission')
+            .values(row(`n${step}`))
+            .execute(),
+        )
+      }
+    })
+    const reported = await work.then(
+      () => null,
+      (error: unknown) => error,
+    )
+    t.false(isDuplicate(errors[0]) || errors[0] === undefined)
+    t.is(reported, errors[0], 'the first error, not what followed from it')
+    if (!isServer(db)) await sql`pragma max_page_count = 1073741823`.execute(db)
+    t.is(await count(), before)
+  })
+  await fc.assert(holds, {numRuns: runs(30), seed: 25})
+})

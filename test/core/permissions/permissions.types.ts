@@ -1,0 +1,38 @@
+// Never run: the type check fails if one of these mistakes compiles.
+
+import {type Abilities, type Ability, can, canOn, canSome, type TiesOf, visible, type Work} from '#core'
+import {gifts} from '#modules/integrity/gift/gift.store.ts'
+
+export function misspeltRules({allow, forbid, tied}: Abilities): void {
+  allow(['read', 'correct'], 'Official')
+  // @ts-expect-error a misspelt action
+  forbid('corect', 'Official')
+  // @ts-expect-error a misspelt action among others
+  forbid(['decide', 'corect'], 'Gift')
+  // @ts-expect-error a misspelt subject
+  forbid('correct', 'Oficial')
+  // @ts-expect-error an action of another subject
+  forbid('decide', 'Official')
+  // @ts-expect-error a misspelt tie
+  forbid('correct', 'Official', {id: {$in: tied('committee.bared-items')}})
+}
+
+export function misspeltQuestions(ability: Ability, work: Work): void {
+  // @ts-expect-error an action of another subject
+  can(ability, 'decide', 'Official', {})
+  // @ts-expect-error an action of another subject
+  canOn(ability, 'decide', 'Official', {})
+  // @ts-expect-error an action of another subject
+  canSome(ability, 'decide', 'Official')
+  // @ts-expect-error an action of another subject
+  visible(ability, 'decide', 'Official', 'official')
+  // @ts-expect-error an action of another subject
+  ability.can('decide', 'Official')
+  // @ts-expect-error an action of another subject
+  work.require('decide', 'Official', {})
+  // @ts-expect-error an action of another subject
+  gifts.held(work, 'a', 'correct', null)
+}
+
+// @ts-expect-error a misspelt tie
+export const misspeltTies: TiesOf = async () => ({'committee.bared-items': []})

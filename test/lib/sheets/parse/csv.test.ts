@@ -1,0 +1,119 @@
+import test from 'ava'
+import * as fc from 'fast-check'
+import {limits} from '#lib/sheets'
+import {csvSheets} from '#lib/sheets/parse'
+import {writeCsv} from '#lib/sheets/write-csv.ts'
+import {windows874} from './written-as.ts'
+
+const parse = (bytes: Uint8Array | string, most = {}) => csvSheets(Buffer.from(bytes), {...limits, ...most})[0]!
+
+test('the separator is the one that splits the first lines alike', (t) => {
+  for (const separator of [',', ';', '\t']) {
+    const {rows} = parse(`ชื่อ${separator}นามสกุล\nก,ข;ค${separator}ง\n`)
+    t.deepEqual(rows[0]?.cells, ['ชื่อ', 'นามสกุล'])
+  }
+  t.deepEqual(parse('"ชื่อ";"นามสกุล, (เดิม)";วันเกิด\na;b;c').rows[1]?.cells, ['a', 'b', 'c'])
+})
+
+test('UTF-8 is read with and without its mark, other bytes as Windows-874', (t) => {
+  const text = 'ชื่อ;นามสกุล\r\nน้ำฝน;ใจดี\r\n'
+  const expected = ['น้ำฝน', 'ใจดี']
+  t.deepEqual(parse(text).rows[1]?.cells, expected)
+  t.deepEqual(parse(`\ufeff${text}`).rows, parse(text).rows)
+  t.deepEqual(parse(windows874(text)).rows, parse(text).rows)
+})
+
+test('a row has the number a spreadsheet shows: empty lines count, line breaks in quotes do not', (t) => {
+  const {rows} = parse('ชื่อ,นามสกุล\n\n"สม\nชาย","ก ""ข"""\r\n,\r\nจ,\n')
+  t.deepEqual(rows, [
+    {row: 1, cells: ['ชื่อ', 'นามสกุล']},
+    {row: 3, cells: ['สม\nชาย', 'ก "ข"']},
+    {row: 5, cells: ['จ']},
+  ])
+})
+
+test('a quote that is never closed is refused by its row instead of swallowing the rest', (t) => {
+  const error = t.throws(() => parse('ชื่อ,นามสกุล\nก,ข\nค,"ง\nจ,ฉ\n'))
+  t.is(error?.message, 'invalid: sheet.quoteOpen')
+})
+
+test('limits hold for text too', (t) => {
+  t.throws(() => parse('a\nb\nc', {rows: 2, columns: 2}), {message: /tooManyRows/})
+  t.throws(() => parse('a,b,c', {rows: 2, columns: 2}), {message: /tooManyColumns/})
+  t.is(parse('a,b,,,', {rows: 2, columns: 2}).rows.length, 1)
+})
+
+test('what is written is read back the same, and holds no formula', async (t) => {
+  const text = fc.oneof(
+    // U+FFFD stands for a damaged byte
+    fc.string({unit: 'grapheme', minLength: 1}).filter((each) => !each.includes('\ufffd')),
+    fc.constantFrom('=1+1', "'=1+1", "'", 'a,=b', '+66', '-', '@x', '\ta', '"', 'a\r\nb'),
+  )
+  await fc.assert(
+    fc.asyncProperty(fc.array(fc.tuple(text, text), {minLength: 1, maxLength: 5}), async (rows) => {
+      const bytes = await writeCsv({headings: ['ชื่อ', 'นามสกุล'], rows})
+      t.deepEqual(
+        parse(bytes)
+          .rows.slice(1)
+          .map(({cells}) => cells),
+        rows,
+      )
+      const text = Buffer.from(bytes).toString()
+      for (const cell of rows.flat().filter((each) => /^[=+\-@\t\r]/.test(each)))
+        t.true(text.includes(`'${cell.replaceAll('"', '""')}`))
+    }),
+  )
+})
+
+test('numbers and days stand in text as people read them', async (t) => {
+  const bytes = await writeCsv({headings: ['a'], rows: [[-5, {date: '1988-03-05'}, null, 'x']]})
+  t.is(Buffer.from(bytes).toString(), '\ufeffa\r\n-5,5 มี.ค. 2531,,x\r\n')
+})
+
+const cellsOf = (bytes: Uint8Array | string) => parse(bytes).rows.map(({cells}) => cells)
+
+test('a table is read the same with any separator and encoding, under any title', (t) => {
+  const value = fc.constantFrom('25,470', 'น้ำฝน', 'เธอ', '12 ม.3, ต.มุก, อ.เมือง', 'ก; ข', '11', '123', 'สอง\nบรรทัด')
+  const table = fc
+    .integer({min: 2, max: 5})
+    .chain((width) => fc.array(fc.array(value, {minLength: width, maxLength: width}), {minLength: 1}))
+  const titles = fc.subarray(['บัญชีรายชื่อ', 'ณ 1 ต.ค., 2569', 'รวม 1,250 คน'])
+  const encoding = fc.constantFrom<(text: string) => Uint8Array>(
+    (text) => Buffer.from(text),
+    windows874,
+    (text) => Buffer.from(text, 'utf16le'),
+    (text) => Buffer.from(`\ufeff${text}`, 'utf16le'),
+    (text) => Buffer.from(`\ufeff${text}`, 'utf16le').swap16(),
+  )
+  const property = fc.property(
+    table,
+    titles,
+    fc.constantFrom(...',;\t|'),
+    encoding,
+    (rows, above, separator, encode) => {
+      const all = [...above.map((title) => [title]), rows[0]!.map(() => 'หัว'), ...rows]
+      const field = (text: string) => (text.includes(separator) || text.includes('\n') ? `"${text}"` : text)
+      t.deepEqual(cellsOf(encode(all.map((row) => row.map(field).join(separator)).join('\r\n'))), all)
+    },
+  )
+  fc.assert(property, {seed: 1, numRuns: 400})
+})
+
+test('one column stays one, with commas in its amounts and sentences', (t) => {
+  for (const lines of [
+    ['เงิน', '25,470', '1,250,000.50'],
+    ['ชื่อ', 'ก, ข', 'ค, ง'],
+    ['ชื่อ', 'ก', 'ข;ค'],
+  ])
+    t.deepEqual(cellsOf(lines.join('\n')).flat(), lines)
+})
+
+test('a first line may name the separator, and a formula that only keeps zeros is its text', (t) => {
+  t.deepEqual(parse('sep=;\r\na,b,c;d').rows, [{row: 1, cells: ['a,b,c', 'd']}])
+  t.deepEqual(cellsOf('="0011","=""0012""",="1,5",=A1'), [['0011', '0012', '1,5', '=A1']])
+})
+
+test('a bad byte in UTF-8 spoils its cell and no other', (t) => {
+  const bytes = Buffer.concat([Buffer.from('ชื่อ,นามสกุล\nสม'), Buffer.from([0xff]), Buffer.from(',ใจดี')])
+  t.deepEqual(cellsOf(bytes)[1], [{bad: 'bytes', text: 'สม\ufffd'}, 'ใจดี'])
+})

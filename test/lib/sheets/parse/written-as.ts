@@ -1,0 +1,18 @@
+// Writes small files of the kinds that offices bring beside .xlsx.
+import {zipOf} from '../../../support/zip.ts'
+
+/** Thai text in the old code page, one byte per letter. */
+export const windows874 = (text: string) =>
+  Buffer.from([...text].map((letter) => (letter >= 'ก' ? letter.charCodeAt(0) - 0x0e00 + 0xa0 : letter.charCodeAt(0))))
+
+export const ods = (tables: string, styles = '', manifest = '') =>
+  zipOf({
+    'META-INF/manifest.xml': `<manifest:manifest>${manifest}</manifest:manifest>`,
+    'styles.xml': `<office:styles>${styles}</office:styles>`,
+    'content.xml': `<office:spreadsheet>${tables}</office:spreadsheet>`,
+  })
+
+export const xml2003 = (content: string) =>
+  Buffer.from(
+    `<?xml version="1.0"?><Workbook xmlns="urn:schemas-microsoft-com:office:spreadsheet">${content}</Workbook>`,
+  )

@@ -1,0 +1,19 @@
+import test from 'ava'
+import {bahtWords} from '#thai'
+
+test('an amount is written in words as on official papers', (t) => {
+  const words: Record<number, string> = {
+    0: 'ศูนย์บาทถ้วน',
+    1: 'หนึ่งบาทถ้วน',
+    10: 'สิบบาทถ้วน',
+    11: 'สิบเอ็ดบาทถ้วน',
+    21: 'ยี่สิบเอ็ดบาทถ้วน',
+    101: 'หนึ่งร้อยเอ็ดบาทถ้วน',
+    25470: 'สองหมื่นห้าพันสี่ร้อยเจ็ดสิบบาทถ้วน',
+    1000001: 'หนึ่งล้านเอ็ดบาทถ้วน',
+    12500000: 'สิบสองล้านห้าแสนบาทถ้วน',
+  }
+  for (const [baht, said] of Object.entries(words)) t.is(bahtWords(Number(baht) * 100), said)
+  t.is(bahtWords(15_025), 'หนึ่งร้อยห้าสิบบาทยี่สิบห้าสตางค์')
+  t.is(bahtWords(50), 'ห้าสิบสตางค์')
+})

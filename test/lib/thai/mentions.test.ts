@@ -1,0 +1,67 @@
+import test from 'ava'
+import fc from 'fast-check'
+import type {Person} from '#lib/thai/mentions.ts'
+import {mentionsOf, thaiDigits, withoutMentions} from '#thai'
+
+const nobody = {name: null, address: null, phone: null, email: null}
+const found = (text: string, person: Partial<Person>) => mentionsOf(text, {...nobody, ...person}).length > 0
+
+test('a first name or surname counts where the words around it make it a name', (t) => {
+  const name = 'นางบัวลา ผาสุข'
+  for (const text of [
+    'บัวลา  ผาสุข แจ้งว่า',
+    'คุณบัวลาแจ้งว่า',
+    'น.ส. บัวลา',
+    'บัวลาเล่าว่า',
+    'ที่ดินของบัวลาถูกรุก',
+    'นามสกุลผาสุข',
+    '(บัวลา)',
+  ])
+    t.true(found(text, {name}), text)
+  t.true(found('นายกมลถูกไล่ที่', {name: 'กมล ใจดี'}))
+})
+
+test('a name that is an everyday word can still be written as that word', (t) => {
+  for (const [name, text] of [
+    ['นางบัวลา ผาสุข', 'ผู้ร้องขอให้อยู่อย่างผาสุข'],
+    ['นางน้ำฝน ใจดี', 'น้ำฝนท่วมถนน เจ้าหน้าที่ใจดีมาก'],
+    ['นายสมบูรณ์ มีสุข', 'เอกสารไม่สมบูรณ์'],
+    ['นางน้ำ แสงใส', 'แม่น้ำโขงล้นตลิ่ง'],
+    ['นายอำ แสงใส', 'นายอำเภอมาดูแล้ว'],
+    ['นางคำมี ทองดี', 'ทองคำมีราคา'],
+  ] as const)
+    t.false(found(text, {name}), text)
+})
+
+test('his house counts, and his village only as where somebody lives', (t) => {
+  const address = 'บ้านเลขที่ 12 ม.3 บ้านนาทดลอง ต.ป่าไร่'
+  for (const text of ['บ้านเลขที่ ๑๒', 'หน้า 12 หมู่ที่ 3', 'อาศัยอยู่ที่บ้านนาทดลอง']) t.true(found(text, {address}), text)
+  for (const text of ['บ้านเลขที่ 120', '112 หมู่ 3', 'หนังสือเลขที่ 12', 'บ้าน 12 หลัง', 'ฝายบ้านนาทดลอง หมู่ 3 ต.ป่าไร่'])
+    t.false(found(text, {address}), text)
+})
+
+test('each of his numbers is found however it is written', (t) => {
+  const mobile = fc.stringMatching(/^[689]\d{8}$/)
+  const gaps = fc.array(fc.constantFrom('', ' ', '-', '.', ') '), {minLength: 9, maxLength: 9})
+  const written = fc.property(
+    mobile,
+    gaps,
+    fc.constantFrom('0', '+66', ''),
+    fc.boolean(),
+    (number, between, first, isThai) => {
+      const typed = first + [...number].map((digit, at) => (at === 0 ? '' : between[at]) + digit).join('')
+      const text = `โทร ${isThai ? thaiDigits(typed) : typed} ได้`
+      const mentions = mentionsOf(text, {...nobody, phone: `042-611-000, 0${number}`})
+      return withoutMentions(text, mentions) === 'โทร [ปกปิด] ได้'
+    },
+  )
+  t.notThrows(() => fc.assert(written, {seed: 1, numRuns: 100}))
+})
+
+test('whatever is typed as name, address or number is searched for without a fault', (t) => {
+  const typed = fc.string({unit: fc.constantFrom(...'นาย ก.1๒/-([\\*+$\n')})
+  const any = fc.property(typed, typed, typed, typed, (text, name, address, phone) =>
+    mentionsOf(text + name + address, {name, address, phone, email: name}).every(({start, end}) => start < end),
+  )
+  t.notThrows(() => fc.assert(any, {seed: 1, numRuns: 200}))
+})

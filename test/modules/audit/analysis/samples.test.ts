@@ -1,0 +1,67 @@
+// Samples from a ledger against docs/sampling.md, read anew.
+import {createHash} from 'node:crypto'
+import test from 'ava'
+import fc from 'fast-check'
+import {drawSample} from '#modules/audit'
+import type {SampleKind, Terms} from '#modules/audit/analysis/analysis.ts'
+import {emptyBook} from '#modules/audit/analysis/book.ts'
+import {drawFrom} from '#modules/audit/analysis/samples.ts'
+
+function drawn(amounts: number[], kind: SampleKind, terms: Partial<Terms>) {
+  const book = emptyBook(amounts.length, ['amount'])
+  book.amount.set(amounts, 1)
+  const {hits, parts = []} = drawFrom(book, kind, terms as Terms)
+  return {hits: [...hits].map(({lines, note}) => ({line: lines[0] ?? 0, ...note})), parts}
+}
+
+const amounts = fc.array(fc.oneof(fc.integer({min: -5000, max: 5000}), fc.integer({min: 0, max: 1e13})), {
+  minLength: 12,
+  maxLength: 60,
+})
+const drawing = {size: fc.integer({min: 3, max: 12}), seed: fc.string()}
+
+test('a sample by money value takes the rows of evenly spaced satang, however large the total', (t) => {
+  const agrees = fc.property(amounts, fc.record(drawing), (given, {size, seed}) => {
+    const all = [...given, 2 ** 33]
+    const ends = all.map((_, at) => all.slice(0, at + 1).reduce((sum, amount) => sum + BigInt(Math.abs(amount)), 0n))
+    const total = ends.at(-1) ?? 0n
+    const begin = createHash('sha256').update(`${seed}:0`).digest().readBigUInt64BE() % total
+    const satang = Array.from({length: size}, (_, step) => (begin + BigInt(step) * total) / BigInt(size) + 1n)
+    const lines = satang.map((each) => ends.findIndex((end) => each <= end) + 1)
+    const {hits} = drawn(all, 'monetary', {size, seed})
+    t.deepEqual(
+      hits.flatMap(({line, count = 1}: {line: number; count?: number}) => Array(count).fill(line)),
+      lines,
+    )
+  })
+  fc.assert(agrees, {numRuns: 60, seed: 28})
+})
+
+test('a sample by strata has its size, something of each stratum, and in each a plain random sample', (t) => {
+  const bounds = [1000, 5000]
+  const agrees = fc.property(amounts, fc.record(drawing), (all, {size, seed}) => {
+    const {hits, parts} = drawn(all, 'strata', {size, seed, bounds})
+    const stratumOf = (amount: number) => (Math.abs(amount) <= 1000 ? 1 : Math.abs(amount) <= 5000 ? 2 : 3)
+    const expected = parts.flatMap(({drawn = 0}, at) => {
+      const lines = all.flatMap((amount, place) => (stratumOf(amount) === at + 1 ? place + 1 : []))
+      t.true(drawn <= lines.length && drawn >= Math.min(lines.length, 1))
+      const places = drawSample({count: lines.length, size: drawn, seed: `${seed}/${at + 1}`, method: 'random'})
+      return places.map((place) => ({line: lines[place - 1] ?? 0, stratum: at + 1}))
+    })
+    t.is(hits.length, size)
+    t.deepEqual(
+      hits,
+      expected.sort((a, b) => a.line - b.line),
+    )
+  })
+  fc.assert(agrees, {numRuns: 60, seed: 28})
+})
+
+test('strata share a sample by their money', (t) => {
+  const all = [...Array(100).fill(10), ...Array(40).fill(100), ...Array(2).fill(5000)]
+  const {parts} = drawn(all, 'strata', {size: 12, seed: '1', bounds: [10, 100]})
+  t.deepEqual(
+    parts.map(({drawn}) => drawn),
+    [2, 8, 2],
+  )
+})

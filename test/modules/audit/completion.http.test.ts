@@ -1,0 +1,98 @@
+import test, {type ExecutionContext} from 'ava'
+import {isHeaded} from '#modules/audit/auditee/agency-head.store.ts'
+import {read, send} from '../../support/audit-plans.ts'
+import {past} from '../../support/findings.ts'
+import {auditedAgency} from '../../support/follow-up.ts'
+
+const done = {words: 'เรียกใบสำคัญครบแล้ว', percent: '100'}
+
+/** An agency whose contact has reported a finding as put right, after half of it. */
+async function reported(t: ExecutionContext) {
+  const office = await auditedAgency(t)
+  const {contact, issued, answered, rowOf} = office
+  const finding = await issued()
+  await answered(finding)
+  const agency = `/audits/findings/${finding}`
+  await send(t, contact, `${agency}/progress`, {words: 'ครึ่งหนึ่ง', percent: '50'})
+  await send(t, contact, `${agency}/progress`, done)
+  const row = () => rowOf(finding)
+  const version = async () => ({version: String((await row()).version)})
+  return {...office, finding, agency, audit: `/audit/findings/${finding}`, row, version}
+}
+
+const tile = 'ผลการแก้ไขรอท่านยืนยัน'
+
+test('what a contact reports as put right waits for the head, and the auditors are asked once he confirms it', async (t) => {
+  const {auditor, contact, head, stranger, agency, audit, row, version} = await reported(t)
+  t.like(await row(), {doneReportedOn: null, doneAwaitsHeadOn: '2027-01-15', percent: 50})
+  const toVerify = async () => (await read(auditor, '/audit/findings?what=verification')).items.length
+  t.is(await toVerify(), 0)
+  t.regex((await contact.client.get(agency)).text, /รอหัวหน้าหน่วยงานยืนยัน จึงยังไม่ได้ขอ/)
+  t.notRegex((await contact.client.get(agency)).text, /ยืนยันว่าแก้ไขแล้วเสร็จ/)
+  t.is((await read(head, '/audits')).findings[0].badge.label, 'รอหัวหน้ายืนยันผล')
+  t.true((await head.client.get('/')).text.includes(tile))
+  t.false((await contact.client.get('/')).text.includes(tile))
+  t.regex((await head.client.get(agency)).text, /ยืนยันว่าแก้ไขแล้วเสร็จ/)
+  t.is((await contact.client.post(`${agency}/completion`, await version())).status, 403)
+  t.is((await stranger.client.post(`${agency}/completion`, await version())).status, 404)
+  t.is((await head.client.post(`${agency}/completion`, {version: '1'})).status, 409, 'he saw an earlier state')
+  await send(t, head, `${agency}/completion`, await version())
+  t.like(await row(), {doneReportedOn: '2027-01-15', doneAwaitsHeadOn: null, percent: 100})
+  t.is(await toVerify(), 1)
+  t.regex((await auditor.client.get(audit)).text, /หน่วยรับตรวจยืนยันว่าแก้ไขแล้วเสร็จ/)
+  t.false((await head.client.get('/')).text.includes(tile))
+  t.is((await head.client.post(`${agency}/completion`, await version())).status, 409)
+  await send(t, contact, `${agency}/progress`, done)
+  t.like(await row(), {doneReportedOn: '2027-01-15', doneAwaitsHeadOn: null}, 'a contact only adds to it')
+})
+
+test('the head returns a completion with a reason that his own people see and the auditors do not', async (t) => {
+  const {auditor, chief, contact, head, address, agency, audit, row, version} = await reported(t)
+  const reason = 'ยังขาดใบสำคัญเดือนธันวาคม'
+  const way = `${agency}/completion/return`
+  t.is((await contact.client.get(way)).status, 403)
+  t.is((await head.client.get(way)).status, 200)
+  t.is((await head.client.post(way, {words: '', ...(await version())})).status, 422)
+  await send(t, head, way, {words: reason, ...(await version())})
+  t.like(await row(), {doneReportedOn: null, doneAwaitsHeadOn: null, percent: 50})
+  t.is((await read(contact, agency)).completion.returned.words, reason)
+  t.true((await contact.client.get(agency)).text.includes(reason))
+  for (const who of [auditor, chief])
+    for (const page of [audit, '/audit/findings', `${address}/follow-up/print`, '/trail']) {
+      // the trail offers every kind of event as a filter
+      const {status, text: all} = await who.client.get(page)
+      t.is(status, 200, page)
+      const text = all.replaceAll(/<option.*?<\/option>/g, '')
+      t.false(text.includes(reason), page)
+      t.false(text.includes('ส่งผลการแก้ไขกลับ'), page)
+    }
+  t.is((await head.client.get(way)).status, 409)
+  await send(t, contact, `${agency}/progress`, done)
+  t.is((await read(contact, agency)).completion.returned, null)
+  await send(t, contact, `${agency}/progress`, {words: 'ยังไม่ครบ', percent: '80'})
+  t.like(await row(), {doneAwaitsHeadOn: null, percent: 80})
+})
+
+test('a finding that waits for the head is still overdue', async (t) => {
+  const {contact, parts, finding} = await reported(t)
+  await past(parts, (db) => db.updateTable('finding').set({dueOn: '2027-01-14'}).where('id', '=', finding).execute())
+  t.true((await contact.client.get('/')).text.includes('การแก้ไขข้อตรวจพบที่เกินกำหนด'))
+  t.true((await read(contact, '/audits')).findings[0].late)
+})
+
+test('an agency without a head is told who can go on, and an auditor verifies without him', async (t) => {
+  const {auditor, contact, head, parts, agency, audit, row, version, merge, id} = await reported(t)
+  const treasury = (await row()).agencyId
+  const headed = (unit = treasury) => isHeaded(parts.db, unit, '2027-01-15')
+  t.true(await headed())
+  t.false(await headed(id('จังหวัดมุกดาหาร')))
+  await parts.db.updateTable('account').set({closedAt: parts.clock.now()}).where('id', '=', head.accountId).execute()
+  t.false(await headed())
+  t.regex((await contact.client.get(agency)).text, /ยังไม่มีหัวหน้าที่มีบัญชีผู้ใช้/)
+  const seen = {outcome: 'verified', onDay: '15/1/2570', words: 'ตรวจครบ', returned: '', ...(await version())}
+  const evidence = {field: 'files', name: 'หลักฐาน.txt', bytes: Buffer.from('ใบสำคัญ')}
+  t.is((await auditor.client.upload(`${audit}/verification`, seen, evidence)).status, 303)
+  t.like(await row(), {verifiedOn: '2027-01-15', doneAwaitsHeadOn: null})
+  await merge('สำนักงานคลังจังหวัดมุกดาหาร', 'สำนักงานที่ดินจังหวัดมุกดาหาร')
+  t.true(await headed(), 'the head of its successor')
+})

@@ -1,0 +1,160 @@
+import test from 'ava'
+import {tablesOf, translator} from '#core'
+import {auditResults} from '#modules/audit/annual-report/live.ts'
+import {belongings} from '#modules/audit/disposal/belongings.store.ts'
+import {readTrackRecords} from '#modules/audit/universe/track-record.store.ts'
+import {verifyTrail} from '#services/history'
+import {planJob, runJobs} from '#services/jobs'
+import {serve, testParts} from '../../../support/app.ts'
+import {onceOf} from '../../../support/database.ts'
+import {at, disposalsIn} from '../../../support/disposals.ts'
+import {exampleProvince, seeded} from '../../../support/example.ts'
+import {signedIn} from '../../../support/people.ts'
+import {everyRow} from '../../../support/remains.ts'
+
+const inSql = (name: string) => name.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`)
+const going = belongings.map(({table}) => inSql(table))
+
+onceOf(test)('every table that points into an engagement goes with it, or is known to stay', async (t) => {
+  const {db} = await testParts(t)
+  const short = ['paper', 'procedure', 'case', 'row', 'result', 'response', 'step', 'objective']
+  const points = new RegExp(`(^|_)(${['engagement', ...going, ...short].join('|')})_id$`)
+  const staying = (await tablesOf(db))
+    .map((line) => line.split(' '))
+    .filter(([table = '']) => !going.includes(table))
+    .flatMap(([table, ...columns]) => columns.filter((name) => points.test(name)).map((name) => `${table}.${name}`))
+  t.deepEqual(staying, ['audit_tie.engagement_id', 'control_row.finding_id', 'sampled_engagement.engagement_id'])
+})
+
+test('the engagements of the example go one without the other, and then all; what is left is true', async (t) => {
+  t.timeout(240_000)
+  const parts = await seeded(t, exampleProvince)
+  const {db} = parts
+  const nobody = await serve(t, parts)
+  const as = (account: string) => signedIn(parts, nobody, account)
+  const [auditor, chief, governor] = [await as('chief-auditor'), await as('head-of-office'), await as('governor')]
+  const {listed, offered, hold} = disposalsIn(t, parts, {chief, governor})
+  const ended = '2027-01-15'
+  await db
+    .updateTable('engagement')
+    .set({state: 'closed', closedOn: ended})
+    .where('state', 'not in', ['closed', 'cancelled'])
+    .execute()
+  await db
+    .updateTable('finding')
+    .set({state: 'closed', closedOn: ended})
+    .where('engagementId', 'is not', null)
+    .where('closedOn', 'is', null)
+    .execute()
+  await db.updateTable('tortCase').set({closedOn: ended}).where('closedOn', 'is', null).execute()
+  await db.updateTable('qualityAssessment').set({completedOn: ended}).where('completedOn', 'is', null).execute()
+  Object.assign(parts.clock, {today: () => '2038-01-16'})
+  const free = await offered(auditor, 'audit')
+  await db.updateTable('agendaOffer').set({state: 'refused'}).where('state', '=', 'waiting').execute()
+  t.true((await offered(auditor, 'audit')).length > free.length, 'a finding waited for a committee')
+  const all = await db.selectFrom('engagement').selectAll().orderBy('id').execute()
+  const {unitId = '', provinceId = ''} = all[0] ?? {}
+  const things = await db.selectFrom('auditable').selectAll().execute()
+  const lastAudited = async () =>
+    things.map(await readTrackRecords(db, unitId)).flatMap((it) => (it.audits.length > 0 ? [it.lastAuditedOn] : []))
+  async function destroy() {
+    const list = await listed(auditor, 'audit')
+    t.is(await list.sign(governor, {outcome: 'approve'}), 200)
+    t.deepEqual(new Set(await list.destroy()), new Set(['destroyed']))
+  }
+  const [audited, first] = [await lastAudited(), await everyRow(parts)]
+  const findings = await db.selectFrom('finding').selectAll().where('engagementId', 'is not', null).execute()
+
+  const {engagementId} = await db.selectFrom('ledger').select('engagementId').executeTakeFirstOrThrow()
+  const {number, fiscalYear} = all.find(({id}) => id === engagementId) ?? {}
+  const held = await hold(auditor, 'record', {kind: 'audit', reference: `${number}/${fiscalYear}`})
+  const idOf = (row: string): string => JSON.parse(row).id ?? '-'
+  const own = new Set([engagementId])
+  const isOwn = (row: string) => row.match(/\b\w{26}\b/g)?.some((id) => own.has(id))
+  for (const table of [...going, 'decision', 'file', 'issued_paper', 'event'])
+    for (const row of first.get(table)?.filter(isOwn) ?? []) own.add(idOf(row))
+  const kept = [
+    ...going,
+    'engagement',
+    'decision',
+    'decision_step',
+    'file',
+    'file_chunk',
+    'issued_paper',
+    'event_payload',
+    'search_entry',
+  ]
+  const ofNeighbour = (rows: typeof first) => kept.flatMap((table) => rows.get(table)?.filter(isOwn) ?? [])
+  await destroy()
+  const second = new Set(ofNeighbour(await everyRow(parts)))
+  t.true(second.size > 100)
+  t.deepEqual(
+    ofNeighbour(first).filter((row) => !second.has(row)),
+    [],
+  )
+
+  await held.release()
+  while ((await offered(auditor, 'audit')).length > 0) await destroy()
+  for (const kind of ['compliance.check', 'search.index']) await planJob(db, {kind})
+  await runJobs(parts)
+  const last = await everyRow(parts)
+  const tablesWhere = (holds: (row: string) => unknown) =>
+    [...last].flatMap(([name, rows]) => (rows.some(holds) ? name : [])).sort()
+  const left = new Set(going.flatMap((table) => last.get(table) ?? []))
+  const gone = new Set(
+    going
+      .flatMap((table) => first.get(table) ?? [])
+      .filter((row) => !left.has(row))
+      .map(idOf),
+  )
+  t.deepEqual(
+    going.filter((table) => last.get(table)?.length),
+    ['finding', 'source_reply', 'tort_case', 'tort_step'],
+    'of other bodies',
+  )
+  t.deepEqual(
+    tablesWhere((row) => row.match(/\b\w{26}\b/g)?.some((id) => gone.has(id))),
+    ['agenda_offer', 'event'],
+  )
+  const words = findings.flatMap(({title, conditionFound, cause}) => [title, conditionFound ?? title, cause ?? title])
+  t.deepEqual(
+    tablesWhere((row) => words.some((each) => row.includes(each))),
+    ['agenda_offer'],
+    'what a committee was told',
+  )
+  const about = db.selectFrom('event').innerJoin('eventPayload', 'eventId', 'event.id').select(['type', 'subjectId'])
+  t.deepEqual(
+    (await about.execute()).filter(({subjectId}) => gone.has(subjectId) || all.some(({id}) => id === subjectId)),
+    [],
+  )
+  t.true(audited.some(Boolean))
+  t.deepEqual(await lastAudited(), audited)
+  t.deepEqual((await verifyTrail(db, parts.slices)).problems, [])
+  const told = await auditResults({parts, db, provinceId, fiscalYear: 2569, on: ended, t: translator('th')})
+  t.regex(JSON.stringify(told), /ถูกทำลายแล้ว/)
+
+  const under = async (
+    table: 'meeting' | 'annualAuditPlan' | 'annualAuditReport' | 'qualityAssessment',
+    address: string,
+  ) => (await db.selectFrom(table).select('id').execute()).map(({id}) => address.replace(':id', id))
+  const pages = [
+    ...[
+      '/',
+      '/trail',
+      '/decisions',
+      '/compliance',
+      '/audit',
+      '/audits',
+      '/audit/findings',
+      '/audit/torts',
+      `${at}/disposals`,
+    ],
+    ...['engagements', 'schedule', 'universe', 'risk'].map((page) => `/audit/${page}?year=2570`),
+    ...(await under('meeting', '/meetings/:id')),
+    ...(await under('annualAuditPlan', '/audit/plans/:id')),
+    ...(await under('annualAuditReport', '/audit/annual-reports/:id')),
+    ...(await under('qualityAssessment', '/audit/quality/assessments/:id/sample')),
+  ]
+  for (const who of [auditor, governor, await as('secretary'), await as('unit-contact')])
+    for (const page of pages) t.true((await who.get(page)).status < 500, page)
+})

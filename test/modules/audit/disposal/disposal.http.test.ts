@@ -1,0 +1,281 @@
+import test from 'ava'
+import {inWork} from '#core'
+import {newId} from '#lib'
+import {conductOn, conductRows} from '#modules/audit'
+import {distribute} from '#modules/audit/report/distribution.actions.ts'
+import {verifyTrail} from '#services/history'
+import {planJob, runJobs} from '#services/jobs'
+import {routesOf} from '#web'
+import {sentFile} from '../../../support/answers.ts'
+import {draw, invited} from '../../../support/assessors.ts'
+import {listsOf, runOut} from '../../../support/audit-disposals.ts'
+import {idIn, read, send} from '../../../support/audit-plans.ts'
+import {at} from '../../../support/disposals.ts'
+import {engagementOffice, fill, stages, today} from '../../../support/engagement-walk.ts'
+import {audited, past} from '../../../support/findings.ts'
+import {auditedAgency} from '../../../support/follow-up.ts'
+import {htmlProblems} from '../../../support/html.ts'
+import {ledgerOf} from '../../../support/ledgers.ts'
+import {step} from '../../../support/others.ts'
+import {everyRow, tablesWith} from '../../../support/remains.ts'
+import {fileIn} from '../../../support/sent-tables.ts'
+import {engagementAt, written} from '../../../support/working-papers.ts'
+
+const word = 'ควายเผือก'
+const closed = {state: 'closed', closedOn: '2027-01-15'} as const
+const gone = /ถูกทำลายตามบัญชีที่ได้รับอนุมัติเมื่อวันที่ 16 ม.ค. 2580/
+
+/** What people write on the usual course of an audit. */
+const typed = [
+  'ซื้อซ้ำ',
+  'ตรวจรับครบถ้วน',
+  'มห 0017.6/',
+  'สัญญาจ้าง',
+  'ตรวจสัญญา',
+  'ใบสำคัญ',
+  'ก.pdf',
+  'เรียกเงินคืน',
+  'ระบุจำนวนเงิน',
+  'ควรปรับปรุง',
+  'หัวหน้ากลุ่มงานบัญชี',
+]
+
+test('an audit goes with all that was written in it, also what was deleted by hand, and nothing reaches it', async (t) => {
+  t.timeout(60_000)
+  const office = await engagementOffice(t)
+  const {parts, people, engagement, made} = office
+  const {chief, auditor, contact, peer, hr} = people
+  for (const {state, come} of stages) {
+    await come(t, office)
+    if (state !== 'fieldwork') continue
+    await fill(t, auditor, `${engagement}/team/impairments/new`, {what: word, declaredOn: '1/1/2570'})
+    const {id} = await parts.db.selectFrom('impairment').select('id').executeTakeFirstOrThrow()
+    await fill(t, auditor, `${engagement}/team/impairments/${id}/end`, {endedOn: '2/1/2570', endReason: word})
+    const paper = await send(t, auditor, `${engagement}/papers`, {...written, title: word, reference: 'Z-1'})
+    await send(t, auditor, `${paper}/removal`, {})
+    const bytes = fileIn({
+      headings: ['เลขที่เอกสาร', 'วันที่', 'ผู้รับเงิน', 'จำนวนเงิน'],
+      rows: [['ฎ.1', {date: '2026-10-05'}, word, 1]],
+    })
+    const file = {field: 'file', name: `${word}.xlsx`, bytes}
+    const upload = () => auditor.client.upload(`${engagement}/ledgers/new`, {kind: 'payments', title: word}, file)
+    const [, mistaken] = [await upload(), await upload()]
+    await runJobs(parts)
+    await send(t, auditor, `${mistaken.location}/removal`, {})
+  }
+  await runJobs(parts)
+  for (const each of [word, ...typed]) t.notDeepEqual(await tablesWith(parts, each), [], each)
+  for (const table of ['signOff', 'followUp'] as const)
+    await t.throwsAsync(parts.db.deleteFrom(table).execute(), {message: /append-only/})
+  const {on, offered, destroyed} = await listsOf(t, office)
+  on('2037-01-15')
+  t.deepEqual(await offered(), [])
+  on(runOut)
+  t.deepEqual(await destroyed(), ['destroyed'])
+
+  for (const each of [word, ...typed]) t.deepEqual(await tablesWith(parts, each), [], each)
+  for (const table of ['file', 'fileChunk', 'sentTable', 'ledgerRow', 'searchEntry'] as const)
+    t.deepEqual(await parts.db.selectFrom(table).selectAll().execute(), [], table)
+  t.deepEqual((await verifyTrail(parts.db)).problems, [])
+  t.deepEqual(await offered(), [])
+
+  const notice = `/audits/${idIn(engagement)}`
+  for (const [who, address] of [
+    [auditor, engagement],
+    [contact, notice],
+  ] as const) {
+    const {text} = await who.client.get(address)
+    t.regex(text, gone)
+    t.is(text.includes('หัวหน้าตรวจสอบ'), who === auditor, 'its history')
+    t.deepEqual(await htmlProblems(text), [])
+  }
+  for (const who of [contact, peer, hr]) t.is((await who.client.get(engagement)).status, 404)
+  t.is((await hr.client.get(notice)).status, 404)
+
+  const before = (await everyRow(parts)).get('event')
+  const below = (await routesOf(parts)).stack.filter(({path}) =>
+    /^\/audit\/(engagements\/:id\/|findings\/:id)/.test(String(path)),
+  )
+  t.true(below.length > 150)
+  for (const {path, methods} of below) {
+    const id = String(path).includes('engagements') ? idIn(engagement) : (made.finding ?? '')
+    const address = String(path).replace(':paper/', 'report/').replace(/:\w+/g, id)
+    const {status} = await (methods.includes('GET') ? chief.client.get(address) : chief.client.post(address, {}))
+    t.true([404, 409, 422].includes(status), `${methods} ${path} ${status}`)
+  }
+  const sent = {recipients: [], others: word, letter: 'ก', sentOn: runOut, way: 'letter'} as never
+  await t.throwsAsync(
+    inWork(parts, chief.caller, (work) => distribute(work, idIn(engagement), 'follow-up-report', sent)),
+    {message: /distribution.problem.over/},
+  )
+  t.deepEqual((await everyRow(parts)).get('event'), before)
+
+  const report = await send(t, chief, '/audit/annual-reports', {year: '2570'})
+  const period = `/audit/findings/report?from=${today}&to=${today}`
+  const past = [
+    '/audit/schedule?year=2570',
+    '/audit/schedule/comparison?year=2570',
+    '/audit/quality/monitoring/2570-2',
+    '/audit/quality?on=2027-01-15',
+  ]
+  for (const page of [report, `${report}/print`, period, ...past])
+    t.regex((await chief.client.get(page)).text, /ถูกทำลายแล้ว ตัวเลขนี้จึงไม่รวม/, page)
+  t.notRegex((await chief.client.get('/audit/quality')).text, /ตัวเลขนี้จึงไม่รวม/)
+  const measured = async (quarter: string, name: string) =>
+    (await read(chief, `/audit/quality/monitoring/${quarter}`)).measures.find(({id}: {id: string}) => id === name)
+      .groups
+  t.like(await measured('2571-1', 'planCarriedOut'), [{tone: 'good'}])
+  t.deepEqual(await measured('2570-2', 'papersReviewed'), [])
+  const {begun} = conductOn(await conductRows(parts.db, office.unit, '2027-01-01', runOut), '2027-01-01', runOut)
+  t.deepEqual(begun, [])
+  for (const kind of ['compliance.check', 'search.index']) await planJob(parts.db, {kind})
+  await runJobs(parts)
+  for (const table of ['ruleResult', 'ruleResultPast'] as const)
+    t.deepEqual(
+      await parts.db
+        .selectFrom(table)
+        .select('id')
+        .where('subjectId', 'in', [idIn(engagement), made.finding ?? ''])
+        .execute(),
+      [],
+    )
+})
+
+test('a cancelled audit ends with the last of its findings and tort cases', async (t) => {
+  const office = await auditedAgency(t)
+  const {parts, chief, engagementId, issued, bring} = office
+  const {on, offered, approved} = await listsOf(t, office)
+  const id = await issued({damage: '100'})
+  const finding = `/audit/findings/${id}`
+  await bring({state: 'cancelled', cancelledOn: '2027-01-15'})
+  const end = (changes: object) => past(parts, (db) => db.updateTable('finding').set(changes).execute())
+  on('2047-01-01')
+  t.deepEqual(await offered(), [], 'its finding is open')
+  await step(t, chief, finding, 'reported', {onDay: '15/1/2570', amount: '100', occurredOn: '1/3/2569'})
+  await end({state: 'closed', closedOn: '2028-01-15'})
+  t.deepEqual(await offered(), [], 'its tort case is open')
+  on('2029-01-15')
+  await step(t, chief, finding, 'closed', {onDay: '15/1/2572', words: word})
+  on('2039-01-15')
+  t.deepEqual(await offered(), [])
+  on('2039-01-16')
+  t.deepEqual(await offered(), [engagementId])
+  const list = await approved()
+  await fill(t, chief, `${finding}/tort/withdrawal`, {reason: 'บันทึกผิด'})
+  t.deepEqual(await list.destroy(), ['changed'])
+  t.is((await chief.client.get(finding)).status, 200)
+})
+
+test('an audit is held by its number, its kind, and anybody who is named in it or worked on it', async (t) => {
+  const office = await audited(t)
+  const {parts, chief, auditor, staff, unit, engagementId, add, bring} = office
+  const {on, offered, hold} = await listsOf(t, office)
+  const dpo = await staff('privacy-officer', 'ผู้คุ้มครองข้อมูล')
+  await add({owner: 'นายบุญมา ดีงาม'})
+  await ledgerOf(parts, {id: engagementId, unitId: unit}, 'payments', [{party: 'นางบัว ริมโขง', amount: 1}])
+  await bring({state: 'cancelled', cancelledOn: '2027-01-15'})
+  on(runOut)
+  const {firstName, surname} = await parts.db
+    .selectFrom('official')
+    .selectAll()
+    .where('id', '=', auditor.caller.actor.officialId ?? '')
+    .executeTakeFirstOrThrow()
+  for (const [who, scope, fields] of [
+    [chief, 'record', {kind: 'audit', reference: '๑/2570'}],
+    [dpo, 'kind', {kind: 'audit'}],
+    [dpo, 'person', {person: 'บุญมา ดีงาม'}],
+    [dpo, 'person', {person: 'บัว ริมโขง'}],
+    [dpo, 'person', {person: `${firstName} ${surname}`}],
+  ] as const) {
+    const held = await hold(who.client, scope, fields)
+    t.deepEqual(await offered(), [], JSON.stringify(fields))
+    await held.release()
+  }
+  await hold(dpo.client, 'person', {person: 'คนอื่น ไม่เกี่ยว'})
+  t.deepEqual(await offered(), [engagementId])
+  for (const who of [auditor, dpo]) t.is((await who.client.get(`${at}/retention/audit/list`)).status, 404)
+  const asked = (reference: string) =>
+    dpo.client.postJson(`${at}/holds/new/record`, {kind: 'audit', reference, reason: 'ก'})
+  t.deepEqual((await asked('1/2570')).text, (await asked('9/2570')).text)
+})
+
+test('the Chief, who is audited, neither signs nor sees the lists and holds of audits', async (t) => {
+  const office = await audited(t)
+  const {chief, governor, bring} = office
+  const {on, listed, hold, head} = await listsOf(t, office)
+  await bring({state: 'cancelled', cancelledOn: '2027-01-15'})
+  on(runOut)
+  const list = await listed()
+  const held = await hold(chief.client, 'record', {kind: 'audit', reference: '1/2570'})
+  for (const {address} of [list, held])
+    t.deepEqual([(await head.get(address)).status, (await governor.client.get(address)).status], [404, 200])
+  t.is(await list.sign(head, {outcome: 'agree'}), 404)
+})
+
+test('an audit stays until the one that holds its file as evidence is gone', async (t) => {
+  const office = await auditedAgency(t)
+  const {parts, unit, agency, chief, contact, address, engagementId, bring} = office
+  const {on, offered, destroyed} = await listsOf(t, office)
+  await send(t, chief, `${address}/requests`, {what: 'สัญญา', letter: 'ก', askedOn: today, dueOn: '30/1/2570'})
+  const [asked] = (await read(contact, '/audits')).requests
+  await contact.client.upload(`${asked.href}/delivery`, {note: ''}, sentFile('สัญญา.txt'))
+  const later = await engagementAt(parts, unit, agency, 'fieldwork')
+  const paper = await send(t, chief, `/audit/engagements/${later}/papers`, {...written, reference: 'A-1'})
+  const files = async () => (await parts.db.selectFrom('file').select('id').execute()).map(({id}) => id)
+  await send(t, chief, `${paper}/evidence/sent`, {sent: await files()})
+  await bring(closed)
+  await past(parts, (db) => db.updateTable('engagement').set(closed).execute())
+  on(runOut)
+  t.deepEqual([await offered(), await destroyed(), (await files()).length], [[later], ['destroyed'], 1])
+  t.deepEqual([await offered(), await destroyed(), await files()], [[engagementId], ['destroyed'], []])
+})
+
+test('advice stays while an audit is under way whose independence it bears on', async (t) => {
+  const office = await audited(t, {kind: 'consulting', ...closed})
+  const {parts, unit, agency, engagementId} = office
+  const {on, offered} = await listsOf(t, office)
+  const audit = await engagementAt(parts, unit, agency, 'fieldwork')
+  const begun = (startedOn: string) =>
+    past(parts, (db) => db.updateTable('engagement').set({startedOn}).where('id', '=', audit).execute())
+  on(runOut)
+  await begun('2028-01-15')
+  t.deepEqual(await offered(), [])
+  await begun('2028-01-16')
+  t.deepEqual(await offered(), [engagementId])
+})
+
+test('a deleted paper whose audit no event names goes with the last that it may have belonged to', async (t) => {
+  const office = await audited(t, closed)
+  const {parts, unit, agency, chief} = office
+  const {on, destroyed} = await listsOf(t, office)
+  await engagementAt(parts, unit, agency, 'fieldwork')
+  const removed = {type: 'audit.working-paper.removed', subject: 'WorkingPaper', subjectId: newId(), unitId: unit}
+  await inWork(parts, chief.caller, async (work) => work.record({...removed, before: {paperTitle: word}}))
+  on(runOut)
+  await destroyed()
+  t.deepEqual(await tablesWith(parts, word), ['event_payload'])
+  await past(parts, (db) => db.updateTable('engagement').set(closed).execute())
+  await destroyed()
+  t.deepEqual(await tablesWith(parts, word), [])
+})
+
+test('what assessors are looking into stays, and what was destroyed is not sampled', async (t) => {
+  const office = await invited(t)
+  const {parts, chief, assessment, sampled, others} = office
+  const {on, offered, destroyed} = await listsOf(t, office)
+  await past(parts, async (db, work) => {
+    await db.updateTable('engagement').set(closed).execute()
+    for (const subjectId of others) work.record({type: 'audit.engagement.closed', subject: 'Engagement', subjectId})
+  })
+  on(runOut)
+  t.deepEqual((await offered()).sort(), others.toSorted())
+  await destroyed()
+  const sample = `${assessment}/sample`
+  t.is((await chief.client.post(`${sample}/engagements`, {engagementId: others[0] ?? '', reason: 'ก'})).status, 422)
+  for (const {replace} of (await read(chief, sample)).items)
+    t.is((await chief.client.post(replace, {reason: 'ก'})).status, 409)
+  await send(t, chief, sample, draw({size: '7', reason: 'ก', version: '1'}))
+  t.is((await read(chief, sample)).items.length, sampled.length)
+  await past(parts, (db) => db.updateTable('qualityAssessment').set({completedOn: runOut}).execute())
+  t.deepEqual((await offered()).sort(), sampled.toSorted())
+})

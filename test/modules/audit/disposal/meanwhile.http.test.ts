@@ -1,0 +1,46 @@
+import {setTimeout as pause} from 'node:timers/promises'
+import test from 'ava'
+import {inWork} from '#core'
+import {planJob, runJobs} from '#services/jobs'
+import {listsOf, runOut} from '../../../support/audit-disposals.ts'
+import {idIn} from '../../../support/audit-plans.ts'
+import {onServer} from '../../../support/database.ts'
+import {engagementOffice, stages} from '../../../support/engagement-walk.ts'
+import {withMail} from '../../../support/smtp.ts'
+
+onServer(test)(
+  'an audit’s mail and search entries go, also when people send and read as it is destroyed',
+  async (t) => {
+    t.timeout(60_000)
+    const office = await engagementOffice(t)
+    const {parts, people, made} = office
+    for (const {come} of stages) await come(t, office)
+    await withMail(t, parts)
+    const send = (paper: string) =>
+      people.chief.client.post(`/dispatch/Engagement/${idIn(office.engagement)}/${paper}`, {
+        addresses: 'a@example.go.th',
+      })
+    const read = {type: 'files.file.downloaded', subject: 'Finding', subjectId: made.finding ?? ''}
+    t.is((await send('notice')).status, 303)
+
+    let meanwhile: Promise<[{status: number}, unknown]> | undefined
+    parts.listeners.push({
+      hears: ['Engagement'],
+      async listen(_, events) {
+        if (meanwhile || !events.some(({type}) => type === 'trail.record.destroyed')) return
+        meanwhile = Promise.all([send('report'), inWork(parts, people.chief.caller, async (work) => work.record(read))])
+        await pause(1000)
+      },
+    })
+    const {on, destroyed} = await listsOf(t, office)
+    on(runOut)
+    t.deepEqual(await destroyed(), ['destroyed'])
+    const [sent] = (await meanwhile) ?? []
+    await planJob(parts.db, {kind: 'search.index'})
+    await runJobs(parts)
+    const left = []
+    for (const table of ['dispatch', 'mail', 'mailPiece', 'searchEntry'] as const)
+      if (await parts.db.selectFrom(table).selectAll().executeTakeFirst()) left.push(table)
+    t.deepEqual([sent?.status, left], [404, []])
+  },
+)

@@ -1,0 +1,144 @@
+import test from 'ava'
+import {conductOn, conductRows} from '#modules/audit'
+import {findingCollectors} from '#modules/quality/readiness/finding-collectors.ts'
+import {disagreement, hearing, sentFile, wordsOf} from '../../../../support/answers.ts'
+import {problemsOf, read, send, takenNote} from '../../../../support/audit-plans.ts'
+import {samples} from '../../../../support/files.ts'
+import {answer} from '../../../../support/follow-up.ts'
+import {documentOf} from '../../../../support/word.ts'
+
+const bare = (words: string) => words.replace(/<[^>]+>|[\s\u200b\u2060]/g, '')
+
+test('the governor reads under each finding what the agency said and the reply, on his page, in print and in Word', async (t) => {
+  const office = await hearing(t)
+  const {governor, report, answers} = office
+  const [agreed = '', disputed = ''] = await office.several('เรื่องหนึ่ง', 'เรื่องสอง', 'เรื่องสาม')
+  await answers(agreed)
+  await answers(disputed, disagreement, 'หนังสืออำเภอ.txt')
+  await office.replies(disputed)
+  t.regex(await wordsOf(governor, `${report}/print`), /ข้อตรวจพบที่ 3: ยังไม่ได้ชี้แจง/, 'it still has time')
+  await office.bring({responseDueOn: '2027-01-14'})
+  const paper = await office.sendsUp()
+  const word = await fetch(`${governor.client.url}${report}/print?as=word`, {headers: {cookie: governor.cookie}})
+  const forms = {
+    page: await wordsOf(governor, paper),
+    slip: await wordsOf(governor, `${paper}/print`),
+    print: await wordsOf(governor, `${report}/print`),
+    word: await documentOf(new Uint8Array(await word.arrayBuffer())),
+  }
+  const inOrder = [
+    'หน่วยรับตรวจไม่เห็นด้วย 1 ข้อ (ข้อที่ 2)',
+    'ข้อตรวจพบที่ 1 เรื่องหนึ่ง',
+    'ข้อตรวจพบที่ 1: เห็นด้วย',
+    'เรียกใบสำคัญครบแล้ว',
+    '28 กุมภาพันธ์ พ.ศ. 2570',
+    'ข้อตรวจพบที่ 2 เรื่องสอง',
+    'ข้อตรวจพบที่ 2: ไม่เห็นด้วย',
+    'ใบสำคัญมีครบ เก็บไว้ที่อำเภอ',
+    'หนังสืออำเภอ.txt',
+    'ตรวจที่อำเภอแล้วไม่พบใบสำคัญ',
+    'ข้อตรวจพบที่ 3 เรื่องสาม',
+    'ข้อตรวจพบที่ 3: ไม่ได้ชี้แจง',
+    '14 มกราคม พ.ศ. 2570',
+  ]
+  for (const [form, words] of Object.entries(forms)) {
+    let rest = bare(words)
+    for (const each of inOrder) {
+      t.true(rest.includes(bare(each)), `${form}: ${each}`)
+      rest = rest.slice(rest.indexOf(bare(each)))
+    }
+  }
+})
+
+test('an objection holds the report up until the auditors reply, and the agency reads the reply', async (t) => {
+  const office = await hearing(t)
+  const {auditor, chief, contact, governor, report, blocks} = office
+  const id = await office.issued()
+  const reply = `/audit/findings/${id}/reply`
+  await send(t, contact, `/audits/findings/${id}/response`, disagreement)
+  t.is((await auditor.client.get(reply)).status, 409, 'its head has not confirmed it')
+  await send(t, office.head, `/audits/findings/${id}/confirmation`, {version: '1'})
+  t.regex(await blocks(), /ยังไม่ได้ตอบคำชี้แจง/)
+  t.is((await chief.client.post(`${report}/proposal`, {route: 'governor', note: ''})).status, 409)
+  t.is((await governor.client.get(reply)).status, 403)
+  const {hidden, form} = await read(auditor, reply)
+  await office.answers(id, {...disagreement, reasons: 'เหตุผลใหม่'})
+  const late = await auditor.client.post(reply, {reply: 'ตอบของเก่า', answer: hidden[0].value, version: form.version})
+  t.is(late.status, 409)
+  t.regex(late.text, /ส่งคำชี้แจงใหม่แล้ว.*เหตุผลใหม่.*ตอบของเก่า/s)
+  await office.replies(id, '<b>คงข้อตรวจพบ</b>')
+  t.is(await blocks(), '')
+  t.regex((await contact.client.get(`/audits/findings/${id}`)).text, /&lt;b&gt;คงข้อตรวจพบ/)
+  t.regex(await wordsOf(contact, '/audits'), /ผู้ตรวจสอบตอบคำชี้แจงเมื่อ/)
+  await office.sendsUp()
+  const now = await read(auditor, reply)
+  const changed = await auditor.client.post(reply, {
+    reply: 'อื่น',
+    answer: now.hidden[0].value,
+    version: now.form.version,
+  })
+  t.regex(problemsOf(changed.text), /อยู่ในรายงานที่เสนอแล้ว/)
+})
+
+test('an answer that comes while the report waits stands beside it, and the report stays as it went up', async (t) => {
+  const office = await hearing(t)
+  const {governor, report} = office
+  const id = await office.issued()
+  await office.bring({responseDueOn: '2027-01-14'})
+  const paper = await office.sendsUp()
+  const {document} = await read(governor, paper)
+  t.notRegex(await wordsOf(governor, paper), /ไม่อยู่ในรายงาน/)
+  await office.answers(id, disagreement)
+  await office.replies(id)
+  t.regex(await wordsOf(governor, paper), /คำชี้แจงที่ไม่อยู่ในรายงาน.*ไม่เห็นด้วย.*เก็บไว้ที่อำเภอ.*ตรวจที่อำเภอแล้ว/)
+  t.deepEqual((await read(governor, paper)).document, document)
+  await send(t, governor, `${paper}/signature`, takenNote)
+  t.regex(await wordsOf(governor, `${report}/print`), /มีคำชี้แจงที่ไม่อยู่ในรายงานนี้: ไม่เห็นด้วย/)
+  t.deepEqual((await read(governor, `${report}/print`)).document, document)
+})
+
+test('quality counts an objection as reported only if the report had it', async (t) => {
+  const office = await hearing(t)
+  const {db} = office.parts
+  const id = await office.issued()
+  await office.answers(id, disagreement)
+  await office.replies(id)
+  await office.sendsUp()
+  const seen = async () => {
+    const conduct = conductOn(
+      await conductRows(db, office.unit, '2026-10-01', '2027-01-15'),
+      '2026-10-01',
+      '2027-01-15',
+    )
+    return findingCollectors.disagreementReported({conduct} as never)
+  }
+  t.like(await seen(), {shows: [{id}]})
+  // as a report was written before it had answers
+  await db.updateTable('findingResponse').set({reportedOn: null, confirmedOn: '2027-01-12'}).execute()
+  t.like(await seen(), {against: [{id}]})
+})
+
+test('the files of an answer reach the auditors with its confirmation, and stay from then on', async (t) => {
+  const {issued, auditor, governor, contact, head, stranger} = await hearing(t)
+  const id = await issued()
+  const address = `/audits/findings/${id}`
+  const program = {field: 'files', name: 'ก.pdf', bytes: samples.exe}
+  const refused = await contact.client.upload(`${address}/response`, answer(), [sentFile('หนึ่ง.txt'), program])
+  t.is(refused.status, 422)
+  t.regex(refused.text, /เรียกใบสำคัญครบแล้ว/)
+  t.is((await read(contact, address)).waiting, null, 'nothing of it stays')
+  await contact.client.upload(`${address}/response`, answer(), [sentFile('หนึ่ง.txt'), sentFile('ผิด.txt')])
+  const {waiting, removals} = await read(head, address)
+  const [kept, wrong] = waiting.files
+  const opens = (href: string) =>
+    Promise.all([head, auditor, governor, stranger].map(async ({client}) => (await client.get(href)).status))
+  t.deepEqual(await opens(kept.href), [200, 404, 404, 404])
+  t.notRegex((await auditor.client.get('/trail')).text, /หนึ่ง\.txt/)
+  await send(t, contact, removals[1].action)
+  t.is((await head.client.get(wrong.href)).status, 404)
+  t.is((await head.client.post(`${address}/confirmation`, {version: '1'})).status, 409, 'it is not what he read')
+  await send(t, head, `${address}/confirmation`, {version: '2'})
+  t.deepEqual(await opens(kept.href), [200, 200, 200, 404])
+  t.regex(await wordsOf(auditor, `/audit/findings/${id}`), /หนึ่ง\.txt/)
+  t.is((await contact.client.post(removals[0].action)).status, 409)
+})

@@ -1,0 +1,58 @@
+import test from 'ava'
+import {disagreement, hearing, wordsOf} from '../../../../support/answers.ts'
+import {approval, ordered, read, send} from '../../../../support/audit-plans.ts'
+
+test('a withdrawal after the governor’s order stands beside that order, and its letter gets its number', async (t) => {
+  const office = await hearing(t)
+  const {auditor, chief, contact, governor, report, agency, engagementId} = office
+  const id = await office.issued()
+  await office.answers(id)
+  await send(t, auditor, `${report}/orders`, {agencyId: agency, what: 'ให้เรียกเงินคืน', byWhen: ''})
+  const paper = await office.sendsUp()
+  await send(t, governor, `${paper}/signature`, ordered)
+  const edition = await office.withdraws(id)
+  const notice = `/audits/${engagementId}`
+  t.notRegex(await wordsOf(contact, notice), /ถอนภายหลัง/)
+  const asked = await send(t, chief, `${edition}/proposal`, {route: 'governor', note: ''})
+  t.regex(await wordsOf(governor, asked), /ข้อสั่งการที่ให้ไว้.*ให้เรียกเงินคืน.*เฉพาะส่วนที่เกี่ยวกับข้อตรวจพบนี้/)
+  const numbered = (who: typeof chief, letter: string, version: number) =>
+    who.client.post(`${edition}/letter`, {letter, version: String(version)})
+  t.is((await numbered(chief, 'ก', 2)).status, 409, 'not approved yet')
+  await send(t, governor, `${asked}/signature`, approval)
+  t.regex(await wordsOf(governor, paper), /ข้อตรวจพบที่ 1 ถอนภายหลัง.*ให้เรียกเงินคืน/)
+  t.regex(await wordsOf(governor, `${paper}/print`), /ข้อตรวจพบที่ 1 ถอนภายหลัง/)
+  t.regex(await wordsOf(contact, notice), /ข้อตรวจพบที่ 1 ถอนภายหลัง.*ให้เรียกเงินคืน/)
+
+  const {version} = (await read(chief, `${edition}/letter`)).form
+  t.is((await numbered(governor, 'ก', version)).status, 403)
+  t.is((await numbered(chief, '', version)).status, 422)
+  t.is((await numbered(chief, 'มห 0017.6/77', version)).status, 303)
+  t.is((await numbered(chief, 'มห 0017.6/78', version)).status, 409, 'in a second tab')
+  t.regex(await wordsOf(chief, `${edition}/print`), /มห 0017\.6\/77/)
+  t.regex(await wordsOf(contact, `/audits/findings/${id}`), /มห 0017\.6\/77/)
+})
+
+test('the days to answer an amendment are the office’s own, and the form says so', async (t) => {
+  const office = await hearing(t)
+  const form = `/audit/findings/${await office.issued()}/editions/amendment`
+  const offered = async () => (await read(office.auditor, form)).form.fields.answerDays
+  t.is((await offered()).value, '15')
+  t.regex((await offered()).help, /สำนักงานกำหนดเอง/)
+  const administrator = await office.staff('administrator', 'ผู้ดูแลระบบ')
+  await send(t, administrator, '/settings/audit.answerAnewDays', {value: '7', reason: 'ตามบันทึก'})
+  t.is((await offered()).value, '7')
+})
+
+test('the sheet of a finding prints the answer, the reply and why it was amended or withdrawn', async (t) => {
+  const office = await hearing(t)
+  const id = await office.issued()
+  const sheet = () => wordsOf(office.governor, `/audit/findings/${id}/print`)
+  await office.issues(await office.amends(id))
+  t.regex(await sheet(), /พบใบสำคัญเพิ่ม 3 รายการ.*ยังไม่ได้ชี้แจง/)
+  await office.answers(id, disagreement)
+  await office.replies(id)
+  await office.issues(await office.withdraws(id))
+  t.regex(await sheet(), /ไม่เห็นด้วย.*เก็บไว้ที่อำเภอ.*ตรวจที่อำเภอแล้ว.*ถอนเมื่อวันที่.*ได้รับยกเว้นแล้ว/)
+  t.notRegex(await sheet(), /ไม่ได้ชี้แจง/)
+  t.is((await read(office.contact, `/audits/findings/${id}`)).badge.label, 'ถอนแล้ว')
+})

@@ -1,0 +1,28 @@
+import test from 'ava'
+import {audited, finding} from '../../../support/findings.ts'
+
+/** Not columns of the finding, or with a record of their own. */
+const apart = ['papers', 'agencyId']
+
+const amounts = {damage: '9,999', wronglyPaid: '8,888', toReturn: '7,777', returned: '6,666'}
+
+test('every field of a finding that changes is in its history, with what stood there before', async (t) => {
+  const {parts, auditor, agency, add} = await audited(t)
+  const address = await add()
+  const {list} = (await auditor.client.getJson(`${address}/edit`)).json().form
+  const typed: string[] = list.map(({name}: {name: string}) => name).filter((name: string) => !apart.includes(name))
+  const given: Record<string, string> = {severity: 'ต่ำ', seriousNotedOn: '', dueOn: '30/4/2570', ...amounts}
+  const changed = Object.fromEntries(typed.map((name) => [name, given[name] ?? `${name} ใหม่`]))
+  t.is((await auditor.client.post(address, finding(agency, {...changed, version: '1'}))).status, 303)
+  const {body} = await parts.db
+    .selectFrom('event')
+    .innerJoin('eventPayload', 'eventPayload.eventId', 'event.id')
+    .select('body')
+    .where('type', '=', 'audit.finding.changed')
+    .executeTakeFirstOrThrow()
+  const {before, after} = JSON.parse(body) as Record<'before' | 'after', Record<string, unknown>>
+  const told = Object.keys(after).map((name) => name.replace(/Amount$/, ''))
+  // it was not serious before, and is not now
+  t.deepEqual(told.sort(), typed.filter((name) => name !== 'seriousNotedOn').sort())
+  t.deepEqual(Object.keys(before).sort(), Object.keys(after).sort())
+})

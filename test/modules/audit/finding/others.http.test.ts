@@ -1,0 +1,119 @@
+import test from 'ava'
+import {wordsOf} from '../../../support/answers.ts'
+import {idIn, problemsOf, read, send} from '../../../support/audit-plans.ts'
+import {auditedAgency} from '../../../support/follow-up.ts'
+import {letter, upload} from '../../../support/others.ts'
+
+const others = '/audit/findings/others'
+
+test('a letter stands on the board with its number, its money and the reply that is overdue', async (t) => {
+  const {auditor, governor, head, agency} = await auditedAgency(t)
+  const finding = (await upload(auditor, others, letter(agency, {toReturn: '40,000'}), 'หนังสือ.txt')).location ?? ''
+  await send(t, auditor, `${finding}/follow-ups`, {onDay: '5/1/2570', words: 'ก', returned: '1,500', version: '1'})
+  await send(t, auditor, others, letter(agency, {sourceLetter: 'ตผ 2', replyDueOn: '', damage: ''}))
+  const board = await read(governor, '/audit/findings?what=reply')
+  t.is(board.items.length, 1)
+  t.like(board.items[0], {
+    letter: 'ตผ 0056/12',
+    reply: {late: true, label: 'เกินกำหนดตอบ 11 วัน (4 ม.ค. 2570)'},
+    money: 'เสียหาย 100,000 บาท · ต้องส่งคืน 40,000 บาท · ส่งคืนแล้ว 1,500 บาท',
+  })
+  t.like(board.tiles.at(-2), {value: '1', note: 'เกินกำหนด 1 ข้อ'})
+  t.true((await read(governor, '/')).awaits.some(({href}: {href: string}) => href === '/audit/findings?what=reply'))
+  for (const page of ['/audit/findings?lang=en', '/audit/findings?lang=th', finding])
+    t.is((await governor.client.get(page)).status, 200)
+  t.regex((await head.client.get(`/audits/findings/${idIn(finding)}`)).text, /กำหนดตอบหนังสือ<\/dt><dd>4 มกราคม/)
+  const [scan] = (await read(auditor, finding)).files
+  t.deepEqual([(await governor.client.get(scan.href)).status, (await head.client.get(scan.href)).status], [200, 404])
+  const less = await auditor.client.post(
+    `${finding}/correction`,
+    letter(agency, {toReturn: '1,000', reason: 'ก', version: '2'}),
+  )
+  t.regex(problemsOf(less.text), /ไม่น้อยกว่าที่ส่งคืนแล้ว/)
+  t.regex(
+    (await auditor.client.get(`${finding}/print`)).text.replace(/<[^>]*>|\u200b/g, ''),
+    /ข้อตรวจพบของสำนักงานการตรวจเงินแผ่นดิน/,
+  )
+})
+
+test('a further finding of a letter shows its scan, and one of another letter does not', async (t) => {
+  const {auditor, agency} = await auditedAgency(t)
+  await upload(auditor, others, letter(agency), 'หนังสือ.txt')
+  const second = await send(t, auditor, others, letter(agency, {title: 'ข้อสอง'}))
+  t.like(await read(auditor, second), {filesOfLetter: true, files: [{name: 'หนังสือ.txt', removal: null}]})
+  const foreign = await send(t, auditor, others, letter(agency, {sourceLetter: 'ตผ 9'}))
+  t.deepEqual((await read(auditor, foreign)).files, [])
+})
+
+test('one reply answers the findings of a letter, may leave another owed, and can be withdrawn', async (t) => {
+  const {auditor, governor, agency, rowOf, issued} = await auditedAgency(t)
+  const first = await send(t, auditor, others, letter(agency))
+  const typed = (await read(auditor, `${others}/new?letterOf=${idIn(first)}`)).form.fields
+  t.like(typed, {sourceLetter: {value: 'ตผ 0056/12'}, title: {value: ''}})
+  const second = await send(t, auditor, others, letter(agency, {title: 'ข้อสอง'}))
+  const foreign = await send(t, auditor, others, letter(agency, {sourceLetter: 'ตผ 9'}))
+  const form = `${first}/source-reply`
+  const reply = {letter: 'มห 0017.6/9', sentOn: '8/1/2570', nextDueOn: '8/3/2570', also: idIn(second), version: '1'}
+  const wrong = await auditor.client.post(form, {...reply, letter: '', sentOn: '1/11/2569', nextDueOn: '1/11/2569'})
+  t.is(problemsOf(wrong.text).split('; ').length, 3)
+  t.is((await auditor.client.post(form, {...reply, also: idIn(foreign)})).status, 422)
+  t.is((await governor.client.post(form, reply)).status, 403)
+  t.is((await auditor.client.get(`/audit/findings/${await issued()}/source-reply`)).status, 404)
+  t.is((await upload(auditor, form, reply, 'ตอบ.txt')).status, 303)
+  t.is((await auditor.client.post(form, reply)).status, 409)
+  const due = () => Promise.all([first, second, foreign].map(async (each) => (await rowOf(each)).replyDueOn))
+  t.deepEqual(await due(), ['2027-03-08', '2027-03-08', '2027-01-04'])
+  const [shown] = (await read(governor, second)).sections[0].model.replies
+  t.like(shown, {letter: 'มห 0017.6/9', sentOn: '2027-01-08', late: 'ช้ากว่ากำหนด 4 วัน'})
+  t.is((await governor.client.get(shown.files[0].href)).status, 200)
+  await send(t, auditor, form, {letter: 'มห 0017.6/20', sentOn: '15/1/2570', version: '2'})
+  await send(t, auditor, `${second}/source-reply/withdrawal`, {reason: 'ไม่ได้ตอบข้อนี้', version: '2'})
+  t.deepEqual(await due(), [null, '2027-01-04', '2027-01-04'])
+  const row = (await read(auditor, '/audit/findings')).items.find(({href}: {href: string}) => href === first)
+  t.is(row.reply.label, 'ตอบแล้วเมื่อ 15 ม.ค. 2570')
+  t.is((await auditor.client.get('/audit/findings/export.xlsx')).status, 200)
+})
+
+test('a reply is still owed when its finding is closed', async (t) => {
+  const {auditor, agency} = await auditedAgency(t)
+  const finding = await send(t, auditor, others, letter(agency, {damage: ''}))
+  await upload(
+    auditor,
+    `${finding}/verification`,
+    {outcome: 'verified', onDay: '15/1/2570', words: 'ก', version: '1'},
+    'ก.txt',
+  )
+  await send(t, auditor, `${finding}/closure`, {words: 'แก้ไขแล้ว', version: '2'})
+  t.like((await read(auditor, '/audit/findings?what=reply')).items, [{href: finding}])
+  await send(t, auditor, `${finding}/source-reply`, {letter: 'มห 1', sentOn: '15/1/2570', version: '3'})
+  t.deepEqual((await read(auditor, '/audit/findings?what=reply')).items, [])
+})
+
+test('a finding of others names a subject of its own agency, and days that can be', async (t) => {
+  const {auditor, agency, id, rowOf} = await auditedAgency(t)
+  const subject = idIn(
+    await send(t, auditor, '/audit/universe', {year: '2570', agencyId: agency, kind: 'vehicles', name: 'ถนน'}),
+  )
+  const problems = async (more: Record<string, string>) =>
+    problemsOf((await auditor.client.post(others, letter(agency, more))).text)
+  t.regex(await problems({auditableId: subject, agencyId: id('สำนักงานที่ดินจังหวัดมุกดาหาร')}), /เป็นของหน่วยงานอื่น/)
+  t.is((await problems({auditableId: agency, receivedOn: '16/1/2570'})).split('; ').length, 2)
+  t.is((await problems({receivedOn: '1/11/2569', replyDueOn: '1/11/2569', title: ''})).split('; ').length, 3)
+  t.regex((await auditor.client.get(`${others}/new`)).text, new RegExp(`<option value="${subject}"`))
+  const finding = await send(t, auditor, others, letter(agency, {auditableId: subject}))
+  t.like(await rowOf(finding), {auditableId: subject, receivedOn: '2026-11-05'})
+})
+
+test('on paper a finding of others names its letter and its replies, and the governor reads whose it is', async (t) => {
+  const {auditor, governor, agency} = await auditedAgency(t)
+  const finding = await send(t, auditor, others, letter(agency))
+  const reply = {letter: 'มห 0017.6/9', sentOn: '20/12/2569', nextDueOn: '10/1/2570', version: '1'}
+  await send(t, auditor, `${finding}/source-reply`, reply)
+  const sheet = await wordsOf(governor, `${finding}/print`)
+  t.regex(sheet, /ตผ 0056\/12 ลงวันที่ 2 พฤศจิกายน.*5 พฤศจิกายน.*มห 0017\.6\/9 ลงวันที่ 20 ธันวาคม.*10 มกราคม.*ถนนสั้นกว่าแบบ/)
+  t.notRegex(sheet, /แจ้งหน่วยรับตรวจเมื่อ|กระดาษทำการ|สาเหตุ|ข้อตรวจพบที่ 0/)
+  t.regex(
+    await wordsOf(governor, '/audit/findings/report?from=1/10/2569&to=15/1/2570'),
+    /ตรวจรับงานไม่ครบตามสัญญา \(ข้อตรวจพบของสำนักงานการตรวจเงินแผ่นดิน ตามหนังสือที่ ตผ 0056\/12\).*เกินกำหนดตอบ 5 วัน/,
+  )
+})

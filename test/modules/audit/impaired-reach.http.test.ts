@@ -1,0 +1,100 @@
+import test, {type ExecutionContext} from 'ava'
+import {runJobs} from '#services/jobs'
+import {ledgerInFieldwork} from '../../support/analysis.ts'
+import {wordsOf} from '../../support/answers.ts'
+import {read, send} from '../../support/audit-plans.ts'
+import {auditedAgency} from '../../support/follow-up.ts'
+import {officialIn} from '../../support/officials.ts'
+import {letter, upload} from '../../support/others.ts'
+
+const others = '/audit/findings/others'
+
+/** An auditor in charge of a case with a file, who is about to record a relative at its agency. */
+async function inCharge(t: ExecutionContext) {
+  const office = await auditedAgency(t)
+  const {auditor, agency} = office
+  const finding = await send(t, auditor, others, letter(agency))
+  const tort = `${finding}/tort`
+  const reported = {onDay: '14/1/2570', letter: 'มห 77/4321', amount: '5,000', words: 'สงสัยผู้ควบคุมงาน', version: '0'}
+  t.is((await upload(auditor, `${tort}/steps/new/reported`, reported, 'สำนวน.txt')).status, 303)
+  const kin = {relation: 'spouse', name: 'นางคู่ สมรส', agencyId: agency}
+  const impair = () => send(t, auditor, `/audit/auditors/${auditor.caller.actor.officialId}/kin`, kin)
+  return {...office, finding, tort, impair}
+}
+
+test('an impaired auditor reaches his tort case by no way, also after it was handed over', async (t) => {
+  const {parts, unit, staff, auditor, chief, tort, impair} = await inCharge(t)
+  const {id} = await parts.db.selectFrom('tortCase').select('id').executeTakeFirstOrThrow()
+  const file = (await read(auditor, tort)).steps[0].files[0].href
+  const reach = async () => {
+    const {client} = auditor
+    await runJobs(parts)
+    const shows = async (path: string, words: string) => (await client.get(path)).text.includes(words)
+    return {
+      page: await shows(tort, '77/4321'),
+      file: (await client.get(file)).status === 200,
+      events: (await client.getJson(`/trail?subject=TortCase&id=${id}`)).json().items?.length > 0,
+      list: await shows('/audit/torts', tort),
+      board: (await read(auditor, '/audit/findings')).items.some((item: {tort: unknown}) => item.tort),
+      task: await shows('/', tort),
+      search: await shows(`/search?q=${encodeURIComponent('มห 77/4321')}`, tort),
+    }
+  }
+  const reached = async () => Object.entries(await reach()).flatMap(([way, is]) => (is ? way : []))
+  t.deepEqual(await reached(), ['page', 'file', 'events', 'list', 'board', 'task', 'search'])
+  const isChiefs = async () => (await chief.client.get('/')).text.includes(tort)
+  t.false(await isChiefs())
+  await impair()
+  t.deepEqual(await reached(), [])
+  t.regex(await wordsOf(auditor, tort), /บั่นทอนความเป็นอิสระ/)
+  t.true(await isChiefs(), 'somebody has to hand it over')
+  const auditorId = await officialIn(parts, unit, {firstName: 'สาม'})
+  const second = await staff('auditor', 'ผู้ตรวจสอบอีกคน', {officialId: auditorId})
+  await send(t, chief, `${tort}/handover`, {auditorId, reason: 'มีญาติ', version: '2'})
+  t.deepEqual(await reached(), [])
+  t.false(await isChiefs())
+  t.is((await second.client.get(file)).status, 200)
+})
+
+test('damage that is found later at that agency is neither in his list nor his task', async (t) => {
+  const {auditor, chief, agency, impair} = await inCharge(t)
+  await impair()
+  await read(auditor, '/audit/torts')
+  const later = await send(t, chief, others, letter(agency, {sourceLetter: 'ตผ 2'}))
+  for (const page of ['/', '/audit/torts']) {
+    t.false((await auditor.client.get(page)).text.includes(`${later}/tort`), page)
+    t.true((await chief.client.get(page)).text.includes(`${later}/tort`), page)
+  }
+})
+
+test('he neither registers, corrects, follows up nor answers what others found at that agency', async (t) => {
+  const {auditor, chief, agency, finding, impair} = await inCharge(t)
+  await impair()
+  const version = '1'
+  const followed = {onDay: '5/1/2570', words: 'คืนครบแล้ว', returned: '100,000', version}
+  const answers = [
+    await auditor.client.post(others, letter(agency, {sourceLetter: 'ตผ 2'})),
+    await auditor.client.post(`${finding}/correction`, letter(agency, {damage: '1', reason: 'ก', version})),
+    await auditor.client.post(`${finding}/follow-ups`, followed),
+    await auditor.client.post(`${finding}/source-reply`, {letter: 'มห 1/9', sentOn: '5/1/2570', version}),
+    await auditor.client.upload(`${finding}/files`, {}, {field: 'file', name: 'ก.txt', bytes: Buffer.from('ก')}),
+  ]
+  t.deepEqual(
+    answers.map(({status}) => status),
+    [403, 403, 403, 403, 403],
+  )
+  await send(t, chief, `${finding}/follow-ups`, followed)
+})
+
+test('an impaired member of a team brings in no ledger and writes no working paper', async (t) => {
+  const {auditor, engagementId} = await ledgerInFieldwork(t, 'payments', [{day: '2026-03-02', amount: 1}])
+  const base = `/audit/engagements/${engagementId}`
+  const file = {field: 'file', name: 'จ่าย.csv', bytes: Buffer.from('วันที่,จำนวนเงิน\n2/3/2569,5\n')}
+  const writes = async (reference: string) => [
+    (await auditor.client.upload(`${base}/ledgers/new`, {kind: 'payments', title: reference}, file)).status,
+    (await auditor.client.post(`${base}/papers`, {reference, title: 'เงินสด', purpose: 'ตรวจนับ'})).status,
+  ]
+  t.deepEqual(await writes('A-1'), [303, 303])
+  await send(t, auditor, `${base}/team/impairments`, {what: 'เคยเป็นกรรมการตรวจรับ', declaredOn: '15/1/2570'})
+  t.deepEqual(await writes('A-2'), [403, 403])
+})

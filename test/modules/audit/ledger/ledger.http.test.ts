@@ -1,0 +1,133 @@
+import {hash} from 'node:crypto'
+import test, {type ExecutionContext} from 'ava'
+import {runJobs} from '#services/jobs'
+import {onceOf} from '../../../support/database.ts'
+import {fileIn, reworded} from '../../../support/sent-tables.ts'
+import {answerAt} from '../../../support/table-answers.ts'
+import type {CleanTable} from '../../../support/table-forms.ts'
+import {comeTo, engagementAt, fieldwork, peer} from '../../../support/working-papers.ts'
+
+const once = onceOf(test)
+
+/** Payments of 1, 2, 3 … baht. */
+const payments = (count: number): CleanTable => ({
+  headings: ['เลขที่เอกสาร', 'วันที่', 'ผู้รับเงิน', 'จำนวนเงิน'],
+  rows: Array.from({length: count}, (_, at) => [`ฎ.${at + 1}`, {date: '2026-10-05'}, '<b>ร้านริมโขง</b>', at + 1]),
+})
+
+async function desk(t: ExecutionContext) {
+  const office = await fieldwork(t)
+  const {parts, auditor, engagementId} = office
+  const ledgers = `/audit/engagements/${engagementId}/ledgers`
+  const {client} = auditor
+  const page = (address: string) => office.read(auditor, address)
+  const upload = (bytes: Uint8Array, more = {}) =>
+    client.upload(
+      `${ledgers}/new`,
+      {kind: 'payments', title: 'รายการจ่าย', ...more},
+      {field: 'file', name: 'ก.xlsx', bytes},
+    )
+  async function send(bytes: Uint8Array) {
+    const {location} = await upload(bytes)
+    await runJobs(parts)
+    return location ?? ''
+  }
+  async function tie(address: string, fields: Record<string, string>) {
+    const version = String((await page(`${address}/confirmation`)).form.version)
+    return client.post(`${address}/confirmation`, {version, ...fields})
+  }
+  const stored = async () => (await parts.db.selectFrom('ledgerRow').select('line').execute()).length
+  return {...office, ledgers, client, page, upload, send, tie, stored}
+}
+
+test.serial('a workbook becomes a ledger that is tied to its control total and then stays as it is', async (t) => {
+  const {parts, client, page, send, tie, ledgers} = await desk(t)
+  const bytes = fileIn(payments(2100), 'title', 'repeated', 'total')
+  const address = await send(bytes)
+  const read = await page(address)
+  t.like(read, {state: 'read', rowCount: 2100, total: 220_605_000, tests: null, hashes: {file: hash('sha256', bytes)}})
+  const lines = payments(2100).rows.map(([number, , party, baht]) => `${number}\t2026-10-05\t${party}\t${baht}00\n`)
+  t.is(read.hashes.rows, hash('sha256', lines.join('')))
+  t.is((await page(read.rows.pager.next)).rows.items[0].line, 51)
+  t.false((await client.get(address)).text.includes('<b>ร้าน'))
+
+  const differs = await tie(address, {controlTotal: '2,206,000'})
+  t.is(differs.status, 422)
+  t.regex(differs.text, /ต่างจากยอดคุม 50 บาท/)
+  t.regex(differs.text, /ยอดคุมมาจากเอกสารใด/)
+  t.regex((await tie(address, {})).text, /เหตุใดจึงไม่มียอดคุม/)
+  const control = {controlTotal: '2,206,050', controlSource: 'งบทดลอง'}
+  t.regex((await tie(address, {...control, controlCount: '2099'})).text, /ไฟล์มี 2,100 รายการ/)
+  t.is((await tie(address, control)).location, address)
+  t.like(await page(address), {state: 'confirmed', badge: {tone: 'good'}, tests: `${address}/tests`, removal: null})
+  t.like((await page(ledgers)).items, [{name: 'รายการจ่าย', count: 2100}])
+
+  t.is((await client.post(`${address}/removal`, {})).status, 409)
+  t.is((await client.post(read.reading.action, {version: String(read.reading.form.version)})).status, 409)
+  t.deepEqual(await parts.db.selectFrom('file').select('expiresAt').execute(), [{expiresAt: null}])
+})
+
+test.serial('a ledger waits for its answers, is read again with them, and can be deleted whole', async (t) => {
+  const {parts, client, page, send, stored} = await desk(t)
+  const address = await send(fileIn(reworded(payments(3), {จำนวนเงิน: 'ที่จ่ายไป'})))
+  t.like(await page(address), {state: 'reading', tie: null, progress: null})
+  t.is(await stored(), 0)
+  t.is((await answerAt(client, address, {ที่จ่ายไป: 'amount'})).location, address)
+  t.is((await client.post(`${address}/removal`, {})).status, 409)
+  await runJobs(parts)
+  t.like(await page(address), {state: 'read', total: 600})
+
+  const seen = String((await page(`${address}/confirmation`)).form.version)
+  const {action, form, columns} = (await page(address)).reading
+  await client.post(`${action}/draft`, {version: String(form.version), [columns[2].field.name]: 'description'})
+  const early = await client.post(`${address}/confirmation`, {version: seen, differenceReason: 'ไม่มียอดคุม'})
+  t.regex(early.text, /ยังไม่ได้ใช้/)
+  await answerAt(client, address, {ผู้รับเงิน: 'description'})
+  await runJobs(parts)
+  t.is(await stored(), 3)
+  const late = await client.post(`${address}/confirmation`, {version: seen, differenceReason: 'ไม่มียอดคุม'})
+  t.regex(late.text, /ถูกอ่านใหม่/)
+
+  t.is((await client.post(`${address}/removal`, {})).status, 303)
+  t.is((await client.get(address)).status, 404)
+  t.deepEqual([await stored(), await parts.db.selectFrom('file').select('id').execute()], [0, []])
+})
+
+once('a ledger that does not agree is confirmed with its reason, and says so', async (t) => {
+  const {page, send, tie} = await desk(t)
+  const {headings, rows} = payments(3)
+  const address = await send(fileIn({headings, rows: [...rows, ['ฎ.4', 'ต.ค.', 'ร้าน', 4]]}))
+  await tie(address, {controlTotal: '12', controlSource: 'งบทดลอง', differenceReason: 'รายการปรับปรุงอยู่นอกไฟล์'})
+  const {badge, facts, rows: unread} = await page(`${address}?unread=yes`)
+  t.is(badge.tone, 'attention')
+  t.true(facts.some(({value}: {value: string}) => value === '-2 บาท'))
+  t.like(unread.items, [{line: 4, cells: [{text: '5'}, {text: 'ฎ.4'}, {text: 'อ่านไม่ได้: ต.ค.'}]}])
+})
+
+once('what is no ledger is refused with its reason', async (t) => {
+  const {client, ledgers, page, upload, send} = await desk(t)
+  const nothing = await client.post(`${ledgers}/new`, {kind: 'other', title: ''})
+  t.is(nothing.status, 422)
+  for (const field of ['kind', 'title', 'file']) t.regex(nothing.text, new RegExp(`id="[^"]*${field}-error"`))
+  t.is((await upload(Buffer.from('%PDF-1.7 ...'))).status, 422)
+  t.regex((await page(await send(fileIn(payments(3)).subarray(0, 900)))).failed.text, /เสียหาย/)
+  t.regex((await page(await send(fileIn(payments(0))))).failed.text, /ไม่มี/)
+})
+
+once('a peer reads the ledgers of his engagement only, and nobody sends one after fieldwork', async (t) => {
+  const {parts, unit, id, engagementId, client, send, upload} = await desk(t)
+  const address = await send(fileIn(payments(3)))
+  const file = `/files/${address.split('/').at(-1)}`
+  const other = await engagementAt(parts, unit, id('สำนักงานคลังจังหวัดมุกดาหาร'), 'fieldwork')
+  const statuses = async (of: string) => {
+    const {client: his} = await peer(parts, of, client)
+    return [await his.get(address), await his.get(file), await his.post(`${address}/removal`, {})].map(
+      (it) => it.status,
+    )
+  }
+  t.deepEqual(await statuses(engagementId), [200, 200, 403])
+  t.deepEqual(await statuses(other), [404, 404, 404])
+  t.is((await client.get(address.replace(engagementId, other))).status, 404)
+  await comeTo(parts, engagementId, 'follow-up')
+  t.is((await upload(fileIn(payments(3)))).status, 409)
+})

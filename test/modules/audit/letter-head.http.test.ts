@@ -1,0 +1,49 @@
+import test from 'ava'
+import {inWork} from '#core'
+import {createPosition} from '#modules/personnel/position/position.actions.ts'
+import {officeNames, postOf} from '#services/approvals'
+import {auditOffice} from '../../support/audit-office.ts'
+import {consoleCaller} from '../../support/console.ts'
+import {engagementOffice, stages} from '../../support/engagement-walk.ts'
+import {officialIn} from '../../support/officials.ts'
+import {positionInput} from '../../support/positions.ts'
+
+type Office = Pick<Awaited<ReturnType<typeof auditOffice>>, 'parts'>
+
+const directing = {positionType: 'อำนวยการ', levelLow: 'สูง', levelHigh: null} as const
+
+const post = async ({parts}: Office, unitId: string, title: string) =>
+  inWork(parts, await consoleCaller(parts), (work) =>
+    createPosition(work, {...positionInput(unitId, {...directing, title}), since: null}),
+  )
+
+test('the letters of an audit have room for the garuda, their number, and the title of the head', async (t) => {
+  const office = await engagementOffice(t)
+  await post(office, office.agency, 'คลังจังหวัด')
+  for (const {state, come} of stages) {
+    await come(t, office)
+    if (state === 'response') break
+  }
+  for (const [path, number] of [
+    ['notice/print', 'มห 0017.6/1'],
+    ['report/draft-letter', 'มห 0017.6/3'],
+  ]) {
+    const {text} = await office.people.chief.client.get(`${office.engagement}/${path}`)
+    t.true(text.includes('<strong>เรียน</strong> คลังจังหวัดมุกดาหาร</p>'), `title in ${path}`)
+    t.true(text.includes(`<span>ที่ ${number}</span>`), `number in ${path}`)
+    t.true(text.includes('<div class="garuda-room"></div>'), `room in ${path}`)
+  }
+})
+
+test('a head is called after the register of posts, or else after the files of the staff', async (t) => {
+  const office = await auditOffice(t)
+  const {parts, id, unit} = office
+  const called = async (unitId: string) => postOf('unit-head', await officeNames(parts, parts.db, unitId))
+  const health = id('สำนักงานสาธารณสุขจังหวัดมุกดาหาร')
+  t.is(await called(health), 'หัวหน้าสำนักงานสาธารณสุขจังหวัดมุกดาหาร')
+  await officialIn(parts, health, {positionTitle: 'สาธารณสุขจังหวัด', positionType: 'อำนวยการ', positionLevel: 'สูง'})
+  t.is(await called(health), 'สาธารณสุขจังหวัดมุกดาหาร')
+  await post(office, health, 'นายแพทย์สาธารณสุขจังหวัด')
+  t.is(await called(health), 'นายแพทย์สาธารณสุขจังหวัดมุกดาหาร', 'although the post is vacant')
+  t.is(await called(unit), 'หัวหน้าหน่วยงานตรวจสอบภายใน')
+})

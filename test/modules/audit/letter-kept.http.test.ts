@@ -1,0 +1,44 @@
+import test from 'ava'
+import {newId} from '#lib'
+import {keepEarlier} from '#services/documents/keep-earlier.ts'
+import type {JobRun} from '#services/jobs'
+import {consoleCaller} from '../../support/console.ts'
+import {engagementOffice, stages} from '../../support/engagement-walk.ts'
+
+const sheetOf = (html: string) => /<main[\s\S]*<\/main>/.exec(html)?.[0] ?? ''
+
+test('the letters of an audit stay as they were sent, whatever is moved, reworded or renamed later', async (t) => {
+  const office = await engagementOffice(t)
+  const {parts, people, engagement, made} = office
+  for (const {state, come} of stages) {
+    await come(t, office)
+    if (state === 'response') break
+  }
+  const letters = [`${engagement}/notice/print`, `${engagement}/report/draft-letter`]
+  const read = async () => Promise.all(letters.map(async (path) => sheetOf((await people.chief.client.get(path)).text)))
+  const before = await read()
+  for (const path of letters) t.notRegex((await people.chief.client.get(path)).text, /sheet-notes/, path)
+  t.true(before.every((text) => text.length > 500))
+  await parts.db
+    .updateTable('engagement')
+    .set({title: 'เรื่องอื่น', scope: 'ขอบเขตใหม่', responseDueOn: '2027-03-31'})
+    .execute()
+  await parts.db
+    .updateTable('finding')
+    .set({title: 'ข้อตรวจพบใหม่'})
+    .where('id', '=', made.finding ?? '')
+    .execute()
+  await parts.db.updateTable('unit').set({name: 'หน่วยงานใหม่'}).execute()
+  t.deepEqual(await read(), before)
+  t.regex((await people.chief.client.get(letters[0] ?? '')).text, /ปัจจุบันชื่อ หน่วยงานใหม่/)
+})
+
+test('a notice sent before letters were kept is drawn by the job after an upgrade', async (t) => {
+  const {parts, people, engagement} = await engagementOffice(t)
+  await parts.db.updateTable('engagement').set({notifiedOn: '2027-01-10', noticeLetter: 'มห 9'}).execute()
+  const run = {id: newId(), caller: await consoleCaller(parts), signal: new AbortController().signal} as JobRun
+  t.deepEqual(await keepEarlier(parts, run), {kept: 1})
+  const page = (await people.chief.client.get(`${engagement}/notice/print`)).text
+  t.regex(page, /มห 9/)
+  t.regex(page, /จัดทำขึ้นภายหลังจากข้อมูลของวันนั้น/)
+})

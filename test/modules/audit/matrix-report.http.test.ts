@@ -1,0 +1,109 @@
+import test from 'ava'
+import {startingRows} from '#modules/audit/matrix/library/library.ts'
+import {templateForm, wordsOf} from '#modules/audit/matrix/matrix.ts'
+import {wordsOf as pageWords} from '../../support/answers.ts'
+import {read, send} from '../../support/audit-plans.ts'
+import {engagementOffice, fill, type Office, stages} from '../../support/engagement-walk.ts'
+import {row, rowsOf, uncontrolled} from '../../support/matrices.ts'
+import {documentOf} from '../../support/word.ts'
+
+const rows = [
+  row({risk: 'เสี่ยงที่คุมได้', test: 'วิธีลับหนึ่ง'}),
+  row({risk: 'เสี่ยงที่ยังค้าง', test: 'วิธีลับสอง', likelihood: '1'}),
+  row({risk: 'เสี่ยงที่คุมไม่ได้', test: 'วิธีลับสาม'}),
+  row({risk: 'เสี่ยงที่ไม่มีใครคุม', test: 'วิธีลับสี่', impact: '5', ...uncontrolled}),
+]
+
+const gaps =
+  /ความเสี่ยง 4 ข้อ.*เสี่ยงที่ไม่มีใครคุม.*ไม่มีการควบคุม.*เสี่ยงที่คุมไม่ได้.*ไม่มีประสิทธิผล.*พบผิด.*ข้อตรวจพบที่.1.*เสี่ยงที่ยังค้าง.*ไม่ได้ทดสอบ/s
+
+async function inWord({people}: Office, address: string): Promise<string> {
+  const {url, cookie} = people.chief.client
+  const file = await fetch(`${url}${address}?as=word`, {headers: {cookie: cookie ?? ''}})
+  return (await documentOf(await file.bytes())).replace(/<[^>]*>|[\u200b\u2060]/g, '')
+}
+
+test('the plan prints the matrix; the draft and the report tell its gaps, the gravest first, and nothing else', async (t) => {
+  const office = await engagementOffice(t)
+  const {engagement, people, made} = office
+  const {auditor, chief, governor, contact, head, hr, administrator} = people
+  const matrix = `${engagement}/matrix`
+  for (const {state, come} of stages.slice(0, -1)) {
+    await come(t, office)
+    if (state === 'notified') for (const each of rows) await send(t, auditor, `${matrix}/rows`, each)
+    if (state !== 'draft-report') continue
+    const [good, , bad] = await rowsOf(auditor, matrix)
+    await fill(t, auditor, good?.record ?? null, {result: 'effective', resultNote: 'พบถูก'})
+    await fill(t, auditor, bad?.record ?? null, {result: 'failed', resultNote: 'พบผิด'})
+    await send(t, auditor, `${matrix}/findings`, {rowId: bad?.id ?? '', findingId: made.finding ?? ''})
+  }
+  const plan = `${engagement}/plan/print`
+  for (const text of [(await chief.client.get(plan)).text, await inWord(office, plan)]) {
+    t.regex(text, /ซื้อซ้ำ.*ลงนามในระบบ.*เสี่ยงที่คุมได้.*สูง.\(12\)\s*3×4.*หัวหน้าพัสดุ.·.ทุกครั้ง.·.แบบป้องกัน.*วิธีลับหนึ่ง/s)
+    t.notRegex(text, /พบผิด/, 'results came after the signatures')
+  }
+  t.regex(await inWord(office, `${matrix}/print`), /พบถูก.*พบผิด/s)
+  const told = [
+    (await chief.client.get(`${engagement}/report/draft-letter`)).text,
+    (await governor.client.get(made.decision ?? '')).text,
+    (await governor.client.get(`${engagement}/report`)).text,
+    (await governor.client.get(`${engagement}/report/print`)).text,
+    await inWord(office, `${engagement}/report/print`),
+  ]
+  for (const text of told) {
+    t.regex(text, gaps)
+    t.notRegex(text, /เสี่ยงที่คุมได้|วิธีลับ|พบถูก/)
+  }
+  const [first] = await rowsOf(governor, matrix)
+  for (const {client} of [contact, head, hr, administrator]) {
+    for (const page of [matrix, `${matrix}/print`, first?.href ?? '', plan, '/audit/matrix-library'])
+      t.is((await client.get(page)).status, 404, page)
+    for (const page of ['/', '/audits', `/audits/findings/${made.finding}`, '/trail'])
+      t.notRegex((await client.get(page)).text, /เสี่ยงที่|วิธีลับ|\/matrix/, page)
+  }
+})
+
+test('a result is judged again when its finding is withdrawn, and the report says what the draft did not have', async (t) => {
+  const office = await engagementOffice(t)
+  const {engagement, people, made} = office
+  const {auditor, chief, governor} = people
+  const [matrix, report] = [`${engagement}/matrix`, `${engagement}/report`]
+  const record = async (at: number, result: string, resultNote: string) =>
+    fill(t, auditor, (await rowsOf(auditor, matrix))[at]?.record ?? null, {result, resultNote})
+  for (const {state, come} of stages.slice(0, 6)) {
+    await come(t, office)
+    if (state === 'notified') for (const each of rows) await send(t, auditor, `${matrix}/rows`, each)
+    if (state !== 'draft-report') continue
+    for (const at of [0, 1, 2]) await record(at, 'failed', `พบผิด ${at}`)
+    const [, , bad, bare] = await rowsOf(auditor, matrix)
+    for (const each of [bad, bare])
+      await send(t, auditor, `${matrix}/findings`, {rowId: each?.id ?? '', findingId: made.finding ?? ''})
+  }
+  await fill(t, auditor, `${report}/edit`, {summary: 'สรุป', rating: ''})
+  const blocks = async () => JSON.stringify((await read(chief, report)).blocks)
+  const edition = await fill(t, auditor, `/audit/findings/${made.finding}/editions/withdrawal`, {reason: 'พบเอกสาร'})
+  await send(t, chief, `${edition}/issue`, {letter: '', version: '1'})
+  t.regex(await blocks(), /ทบทวนผลการทดสอบ/)
+  await record(0, 'failed', 'พบผิด 0')
+  t.notRegex(await pageWords(chief, `${report}/print`), /ไม่อยู่ในร่างรายงาน/, 'the same again is no change')
+  await record(1, 'in-part', 'พบผิดเพิ่ม')
+  await record(2, 'effective', 'เอกสารครบ')
+  t.notRegex(await blocks(), /ทบทวนผลการทดสอบ/)
+  for (const page of [report, `${report}/print`]) {
+    const text = await pageWords(governor, page)
+    t.regex(text, /เสี่ยงที่ไม่มีใครคุม.*ข้อตรวจพบที่ 1 ถอนแล้ว.*พบผิดเพิ่ม.*ไม่อยู่ในร่างรายงาน/, page)
+    t.is(text.match(/ไม่อยู่ในร่างรายงาน/g)?.length, 1)
+    t.regex(text, /ภายหลังส่งร่างรายงาน ได้บันทึกว่าการควบคุมมีประสิทธิผลสำหรับความเสี่ยง “เสี่ยงที่คุมไม่ได้”/)
+  }
+})
+
+test('every starting row is one that the form would take as it is, and cites no law', (t) => {
+  const all = startingRows()
+  t.is(new Set(all.map(({id}) => id)).size, all.length)
+  t.is(new Set(all.map(({risk}) => risk)).size, all.length)
+  for (const each of all) {
+    t.deepEqual(wordsOf(templateForm.parse(each)), wordsOf(each))
+    t.false(Object.values(wordsOf(each)).includes(null), each.id)
+    t.notRegex(JSON.stringify(each), /พ\.ศ\.|มาตรา|พระราช|ข้อ \d/, each.id)
+  }
+})

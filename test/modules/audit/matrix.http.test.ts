@@ -1,0 +1,291 @@
+import test from 'ava'
+import {newId} from '#lib'
+import {conductRows} from '#modules/audit'
+import {mostRows} from '#modules/audit/matrix/matrix.ts'
+import type {Answer} from '../../support/app.ts'
+import {idIn, read, send} from '../../support/audit-plans.ts'
+import {onceOf} from '../../support/database.ts'
+import {fill} from '../../support/engagement-walk.ts'
+import {row, rowsOf, uncontrolled, withMatrix} from '../../support/matrices.ts'
+import {officialIn} from '../../support/officials.ts'
+import {opened, peerOf, procedure, set} from '../../support/programmes.ts'
+import {countQueries} from '../../support/queries.ts'
+
+const fieldsIn = (answer: Answer): string[] => Object.keys(answer.json().error.fields)
+
+const inFieldwork = {state: 'fieldwork', notifiedOn: '2027-01-04', startedOn: '2027-01-11'} as const
+const failed = {result: 'failed', resultNote: 'พบการแบ่งซื้อ 4 ครั้ง'}
+
+test('what is wrong in a row is told at once, and a risk has its controls or none, never both', async (t) => {
+  const {aide, matrix, add, rows} = await withMatrix(t)
+  const wrong = async (more: Record<string, string | string[]>) =>
+    fieldsIn(await aide.client.postJson(`${matrix}/rows`, row(more))).sort()
+  t.deepEqual(await wrong({risk: '', likelihood: '6', control: '', frequency: 'x'}), [
+    'control',
+    'frequency',
+    'likelihood',
+    'risk',
+  ])
+  await add()
+  await add({subject: 'เงินยืม', risk: '<b>ส่งใช้ช้า</b>', ...uncontrolled})
+  t.deepEqual(await wrong({procedures: [newId()]}), ['control', 'procedures'])
+  t.deepEqual(await wrong(uncontrolled), ['control'])
+  t.deepEqual(await wrong({subject: 'เงินยืม', risk: '<b>ส่งใช้ช้า</b>'}), ['control'])
+  await add({control: 'ตรวจซ้ำรายเดือน'})
+  t.deepEqual(
+    (await rows()).map(({control}) => control),
+    ['สอบทานกับแผน', 'ตรวจซ้ำรายเดือน', null],
+  )
+  const {text} = await aide.client.get(matrix)
+  t.true(text.includes('&lt;b&gt;ส่งใช้ช้า') && text.includes('ซื้อซ้ำ'), 'the free text stands beside the rows')
+})
+
+test('two who edit one row at once both find their words', async (t) => {
+  const {head, aide, add} = await withMatrix(t)
+  const one = await add()
+  await send(t, aide, `${one}/edit`, row({test: 'ของปิติ', version: '1'}))
+  const {status, text} = await head.client.post(`${one}/edit`, row({test: 'ของนภา', version: '1'}))
+  t.true(status === 409 && text.includes('ของปิติ') && text.includes('ของนภา'))
+})
+
+test('procedures hang on rows, seen from both sides, and either can go without the other', async (t) => {
+  const {aide, base, add, rows, programme} = await withMatrix(t)
+  const [one, other] = [await add(), await add({risk: 'ราคาสูง'})]
+  await programme()
+  const [made, ...more] = (await read(aide, base)).items
+  t.deepEqual(more, [], 'the same test makes one procedure')
+  t.like(made, {what: 'เรียงใบสั่งซื้อ', purpose: 'จัดซื้อถูกต้อง', dueOn: '2027-01-28', risks: [{href: one}, {href: other}]})
+  t.regex(made.who, /ปิติ/)
+  await send(t, aide, `${other}/removal`)
+  t.is((await read(aide, base)).items[0].risks.length, 1)
+  await send(t, aide, `${base}/procedures/${made.id}/removal`)
+  t.like(await rows(), [{procedures: []}])
+  t.is((await rows())[0]?.procedures.length, 0)
+})
+
+test('the signatures of the programme cover the matrix, but not its results and findings', async (t) => {
+  const {head, aide, base, address, add, programme, approve, bring} = await withMatrix(t)
+  const state = async () => (await read(head, base)).state.label
+  const one = await add()
+  await programme()
+  await approve()
+  await bring(inFieldwork)
+  await fill(t, head, `${one}/result`, failed)
+  await fill(t, head, `${one}/findings/new`, {title: 'แบ่งซื้อ', severity: 'สูง'})
+  t.is(await state(), 'อนุมัติแล้ว')
+  const procedures = (await read(aide, base)).items.map(({id}: {id: string}) => id)
+  await fill(t, aide, `${one}/edit`, {...row({impact: '1', procedures}), version: '3'})
+  t.is(await state(), 'แก้ไขหลังลงนาม')
+  t.false((await head.client.get(`${address}/plan/print`)).text.includes('ลงนามในระบบ'))
+  await bring({state: 'draft-report'})
+  const blocked = async () => /ตารางความเสี่ยง/.test(JSON.stringify((await read(head, address)).gate.blocks))
+  t.true(await blocked())
+  await bring({state: 'response'})
+  t.true(await blocked())
+  await send(t, aide, `${base}/submission`)
+  t.regex((await head.client.get('/')).text, /แนวการตรวจสอบรอท่านสอบทาน/)
+  await fill(t, head, `${base}/review`, {note: ''})
+  t.false(await blocked(), 'who recorded a result has written no word of it')
+})
+
+test('a matrix that was approved does not get out of the report by being emptied', async (t) => {
+  const {head, aide, address, add, programme, approve, bring} = await withMatrix(t)
+  const one = await add(uncontrolled)
+  await programme()
+  await approve()
+  await bring({...inFieldwork, state: 'draft-report'})
+  await send(t, aide, `${one}/removal`)
+  t.regex(JSON.stringify((await read(head, address)).gate.blocks), /ตารางความเสี่ยง/)
+})
+
+test('a programme signed without a matrix stays signed, and no gate asks for one', async (t) => {
+  const {parts, head, aide, aideId, base, address, approve, bring} = await withMatrix(t)
+  await send(t, aide, `${base}/procedures`, procedure({officialId: aideId}))
+  await approve()
+  const {content} = await parts.db.selectFrom('signOff').select('content').executeTakeFirstOrThrow()
+  t.regex(
+    content,
+    /^\[\{"id":"\w+","subject":"[^"]+","purpose":"[^"]+","what":"[^"]+","population":"[^"]+","sample":"[^"]+"\}\]$/,
+  )
+  await send(t, aide, `${base}/procedures`, procedure({what: 'เพิ่มภายหลัง'}))
+  for (const state of ['draft-report', 'response'] as const) {
+    await bring({...inFieldwork, state})
+    t.notRegex(JSON.stringify((await read(head, address)).gate.blocks), /ตารางความเสี่ยง/)
+  }
+  await send(t, aide, `${address}/report/edit`, {summary: 'สรุป', rating: '', version: '0'})
+  t.notRegex((await head.client.get(`${address}/report/print`)).text, /ความเสี่ยง/)
+})
+
+test('who wrote a row does not approve the programme; a peer does, and learns nothing of findings', async (t) => {
+  const {parts, head, aide, base, address, matrix, engagement, add, programme, bring} = await withMatrix(t)
+  const one = await add({}, head)
+  await programme()
+  await send(t, aide, `${base}/submission`)
+  t.not((await head.client.get(`${base}/review`)).status, 200)
+  const peer = await peerOf(parts, head.client, engagement)
+  t.regex((await read(peer, `${base}/review`)).lead, /ตารางความเสี่ยงและการควบคุม 1 ข้อ/)
+  await fill(t, peer, `${base}/review`, {note: ''})
+  await bring(inFieldwork)
+  await fill(t, aide, `${one}/findings/new`, {title: 'เรื่องลับ', severity: 'สูง'})
+  for (const page of [matrix, one, `${matrix}/print`, address]) {
+    const [theirs, ours] = [await peer.client.get(page), await head.client.get(page)]
+    t.is(theirs.status, 200, page)
+    t.notRegex(theirs.text + JSON.stringify(await read(peer, page)), /เรื่องลับ|ข้อตรวจพบที่ 1/, page)
+    if (page !== address) t.regex(ours.text, /ข้อตรวจพบที่ 1/, page)
+  }
+  t.is((await peer.client.post(`${one}/result`, {...failed, version: '2'})).status, 403)
+  t.is((await peer.client.post(`${matrix}/rows`, row({risk: 'อื่น'}))).status, 403)
+  t.is((await peer.client.get('/audit/matrix-library')).status, 404)
+})
+
+test('a result is recorded in fieldwork, by the team and unimpaired, and holds for the control that was tested', async (t) => {
+  const {parts, staff, unit, head, aide, address, add, rows, bring} = await withMatrix(t)
+  const [one, bare] = [await add(), await add({risk: 'ราคาสูง', ...uncontrolled})]
+  const record = async (who: typeof aide, at = one) =>
+    (await who.client.post(`${at}/result`, {...failed, version: '1'})).status
+  t.is(await record(aide), 409)
+  await bring(inFieldwork)
+  t.is(await record(aide, bare), 409)
+  t.is(
+    await record(await staff('auditor', 'นอกคณะ', {unitId: unit, officialId: await officialIn(parts, unit, {})})),
+    403,
+  )
+  await send(t, head, `${address}/team/impairments`, {what: 'ญาติเป็นผู้ขาย', declaredOn: '15/1/2570'})
+  t.is(await record(head), 403)
+  t.like(await rows(), [{record: null}])
+  t.is(await record(aide), 303)
+  t.is((await aide.client.post(`${one}/removal`)).status, 409)
+  await send(t, aide, `${one}/edit`, row({likelihood: '5', version: '2'}))
+  t.like(await rows(), [{standing: {label: 'ไม่มีประสิทธิผล'}, note: failed.resultNote}])
+  await send(t, aide, `${one}/edit`, row({control: 'การควบคุมอื่น', version: '3'}))
+  t.like(await rows(), [{standing: {label: 'รอผลการทดสอบ'}, note: null}])
+  t.is((await read(aide, `${one}/result`)).form.fields.resultNote.value, failed.resultNote)
+  for (const state of ['final-report', 'cancelled'] as const) {
+    await bring({state})
+    t.is((await aide.client.postJson(`${one}/result`, {...failed, version: 4})).status, 409)
+    t.like(await read(aide, one), {edit: null, record: null, removal: null})
+  }
+})
+
+test('findings hang on rows, seen from both sides, and only those of the same engagement', async (t) => {
+  const {parts, head, aide, unit, agency, matrix, add, rows, bring} = await withMatrix(t)
+  const [one, other] = [await add(), await add({risk: 'ราคาสูง'})]
+  await bring(inFieldwork)
+  await fill(t, aide, `${one}/result`, failed)
+  t.regex(JSON.stringify((await read(aide, matrix)).notices), /ยังไม่มีข้อตรวจพบ/)
+  const finding = await fill(t, aide, `${one}/findings/new`, {title: 'แบ่งซื้อยา', severity: 'สูง'})
+  t.notRegex(JSON.stringify((await read(aide, matrix)).notices), /ยังไม่มีข้อตรวจพบ/)
+  const {text} = await aide.client.get(finding)
+  for (const said of [one, failed.resultNote, 'สอบทานกับแผน']) t.true(text.includes(said), said)
+  const link = {rowId: idIn(other), findingId: idIn(finding)}
+  await send(t, aide, `${matrix}/findings`, link)
+  t.is((await aide.client.post(`${matrix}/findings`, link)).status, 422)
+  t.is((await aide.client.post(`${other}/removal`)).status, 409)
+  await send(t, aide, `${one}/findings/${idIn(finding)}/removal`)
+  t.deepEqual(
+    (await rows()).map(({findings}) => findings.map(({href}) => href)),
+    [[], [finding]],
+  )
+  const next = `/audit/engagements/${await opened(parts, head.caller, unit, agency)}/matrix`
+  t.deepEqual(fieldsIn(await head.client.postJson(`${next}/findings`, link)).sort(), ['findingId', 'rowId'])
+  t.is((await head.client.post(`${next}/rows/${idIn(one)}/removal`)).status, 404)
+})
+
+test('last time is copied with its procedures and new days, without its results, and never a cancelled one', async (t) => {
+  const {parts, head, aide, unit, agency, id, add, programme, bring} = await withMatrix(t)
+  const one = await add()
+  await add({risk: 'ราคาสูง', test: 'เทียบราคา'})
+  await programme()
+  await bring(inFieldwork)
+  await fill(t, aide, `${one}/result`, failed)
+  const open = async (agencyId: string, title: string) =>
+    `/audit/engagements/${await opened(parts, head.caller, unit, agencyId, title)}`
+  const elsewhere = id('สำนักงานจังหวัดมุกดาหาร')
+  const offeredAt = async (page: string) => (await read(head, page)).form.fields.ids.options.length
+  t.is(await offeredAt(`${await open(elsewhere, 'ตรวจการจัดซื้อ')}/matrix/earlier`), 2, 'the same subject')
+  const apart = await open(elsewhere, 'เรื่องอื่น')
+  t.is(await offeredAt(`${apart}/matrix/earlier`), 0)
+  const [{href: chosen}] = (await read(head, `${apart}/matrix/earlier`)).choices
+  await fill(t, head, chosen, {ids: [idIn(one)]})
+  t.deepEqual([await offeredAt(chosen), (await read(head, `${apart}/programme`)).total], [1, 0])
+  const [next, last] = [await open(agency, 'ครั้งต่อไป'), await open(agency, 'ครั้งสุดท้าย')]
+  await send(t, head, `${next}/matrix/earlier`, {ids: [idIn(one)], withProcedures: 'yes'})
+  const copied = await rowsOf(head, `${next}/matrix`)
+  t.is(copied.length, 1)
+  t.like(copied, [{risk: 'แบ่งซื้อ', standing: {label: 'รอผลการทดสอบ'}, note: null}])
+  t.regex(copied[0]?.before ?? '', /2570.*ไม่มีประสิทธิผล/)
+  const {items} = await read(head, `${next}/programme`)
+  t.is(items.length, 1)
+  t.like(items, [{what: 'เรียงใบสั่งซื้อ', dueOn: '2027-02-11', risks: [{href: copied[0]?.href}]}])
+  t.is((await head.client.post(`${next}/matrix/earlier`, {ids: [idIn(one)]})).status, 409)
+  t.is((await head.client.post(`${next}/matrix/earlier`, {ids: [newId()]})).status, 422)
+  const peer = await peerOf(parts, head.client, idIn(next))
+  t.like(await rowsOf(peer, `${next}/matrix`), [{before: null}], 'he reads this engagement alone')
+  const offered = () => offeredAt(`${last}/matrix/earlier`)
+  t.is(await offered(), 1)
+  await bring({state: 'cancelled'}, idIn(next))
+  t.is(await offered(), 2)
+})
+
+test('the library has starting rows by subject, which the unit adapts and adds to', async (t) => {
+  const {head, aide, staff, matrix, add, rows} = await withMatrix(t)
+  const [library, subject] = ['/audit/matrix-library', 'เงินยืมราชการ']
+  const asked = `?subject=${encodeURIComponent(subject)}`
+  const offered = async (): Promise<{value: string; label: string; help: string}[]> =>
+    (await read(aide, `${matrix}/library${asked}`)).form.fields.ids.options
+  const [first] = await offered()
+  const own = await send(t, aide, library, row({subject, risk: first?.label ?? '', control: 'ของเรา'}))
+  t.is((await aide.client.post(library, row({subject, risk: first?.label ?? '', control: 'ของเรา'}))).status, 409)
+  t.deepEqual(
+    (await offered()).filter(({label}) => label === first?.label).map(({help}) => help),
+    ['การควบคุม: ของเรา'],
+  )
+  await send(t, head, `${own}/withdrawal`)
+  t.deepEqual((await offered())[0], first)
+  t.is((await aide.client.post(`${matrix}/library`, {ids: [idIn(own)]})).status, 422)
+  await send(t, head, `${own}/restoration`)
+  await send(t, aide, `${matrix}/library`, {ids: (await offered()).map(({value}) => value)})
+  await fill(t, head, `${own}/edit`, {...row({subject, risk: first?.label ?? '', control: 'แก้แล้ว'}), version: '3'})
+  t.deepEqual([(await rows()).length, (await rows()).at(-1)?.control, await offered()], [3, 'ของเรา', []])
+  await send(t, aide, `${await add()}/library`)
+  const governor = await staff('governor', 'ผู้ว่าฯ')
+  t.like((await read(governor, `${library}?subject=${encodeURIComponent('การจัดซื้อ')}`)).items, [
+    {risk: 'แบ่งซื้อ', edit: null},
+  ])
+  t.is((await governor.client.post(`${own}/withdrawal`)).status, 403)
+})
+
+test('a matrix shows that the risks of an engagement were assessed, as the free text does; consulting has none', async (t) => {
+  const {parts, head, unit, matrix, add, bring} = await withMatrix(t)
+  const assessed = async () =>
+    Number((await conductRows(parts.db, unit, '2026-10-01', '2027-01-15')).engagements[0]?.risks)
+  t.is(await assessed(), 1)
+  await bring({risks: null})
+  t.is(await assessed(), 0)
+  await add()
+  t.is(await assessed(), 1)
+  await bring({kind: 'consulting'})
+  t.is((await head.client.get(matrix)).status, 404)
+  t.is((await head.client.post(`${matrix}/rows`, row({risk: 'อื่น'}))).status, 404)
+})
+
+onceOf(test)('a full matrix asks as much of the database as one row, and takes no more', async (t) => {
+  const {parts, aide, matrix, add} = await withMatrix(t)
+  await add()
+  const counted = countQueries(parts)
+  const asked = async () => {
+    counted.reset()
+    await read(aide, matrix)
+    return counted.count()
+  }
+  const few = await asked()
+  await set(parts, async ({db}) => {
+    const first = await db.selectFrom('matrixRow').selectAll().executeTakeFirstOrThrow()
+    const more = Array.from({length: mostRows - 1}, (_, at) => ({...first, id: newId(), risk: `ข้อ ${at}`}))
+    await db.insertInto('matrixRow').values(more).execute()
+  })
+  await asked()
+  t.is(await asked(), few)
+  const {status, text} = await aide.client.post(`${matrix}/rows`, row({risk: 'เกินมา'}))
+  t.true(status === 422 && text.includes('ไม่เกิน 200 ข้อ') && text.includes('เกินมา'))
+})

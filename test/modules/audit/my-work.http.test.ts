@@ -1,0 +1,130 @@
+import test from 'ava'
+import fc from 'fast-check'
+import {byDay} from '#app/home-days.ts'
+import {translator} from '#core'
+import {newId} from '#lib'
+import {addDays} from '#thai'
+import type {Staff} from '../../support/audit-office.ts'
+import {read, send} from '../../support/audit-plans.ts'
+import {onceOf} from '../../support/database.ts'
+import {paperOf, past} from '../../support/findings.ts'
+import {answer, auditedAgency} from '../../support/follow-up.ts'
+import {officialIn} from '../../support/officials.ts'
+import {letter, step, versionAt} from '../../support/others.ts'
+
+type Group = {id: string; items: {label: string}[]}
+
+/** The tasks whose label matches, each with the group it stands in. */
+const listed = async (who: Staff, what: RegExp): Promise<string[]> =>
+  (await read(who, '/')).days.flatMap(({id, items}: Group) =>
+    items.filter(({label}) => what.test(label)).map(({label}) => `${id} ${label}`),
+  )
+
+test("an auditor's procedures stand by day, today's first, until their papers are signed", async (t) => {
+  const {parts, auditor, chief, governor, engagementId, engagement} = await auditedAgency(t)
+  const procedure = async (subject: string, dueOn: string | null, more: object = {}) => {
+    const row = {id: newId(), engagementId, position: 1, subject, purpose: 'ก', what: 'ก', dueOn, version: 1}
+    const {officialId} = auditor.caller.actor
+    await past(parts, (db) =>
+      db
+        .insertInto('auditProcedure')
+        .values({...row, officialId, ...more})
+        .execute(),
+    )
+    return row.id
+  }
+  await procedure('ไม่มีวัน', null)
+  await procedure('เดือนหน้า', '2027-02-15')
+  await procedure('วันจันทร์', '2027-01-18')
+  await procedure('ปีก่อน', '2025-01-15')
+  await procedure('วันนี้', '2027-01-15')
+  await procedure('งดแล้ว', '2027-01-15', {notDoneReason: 'ไม่มีรายการ'})
+  await procedure('ของหัวหน้า', '2027-01-15', {officialId: chief.caller.actor.officialId})
+  await paperOf(parts, await engagement(), 'A-1', {procedureId: await procedure('ร่างอยู่', '2027-01-14')})
+  await paperOf(parts, await engagement(), 'A-2', {
+    procedureId: await procedure('ลงชื่อแล้ว', '2027-01-14'),
+    state: 'prepared',
+  })
+  t.deepEqual(
+    (await listed(auditor, /^วิธีการ/)).map((line) => line.replace('วิธีการตรวจสอบ: ', '')),
+    ['today วันนี้', 'overdue ปีก่อน', 'overdue ร่างอยู่', 'on-2027-01-18 วันจันทร์', 'later เดือนหน้า', 'undated ไม่มีวัน'],
+  )
+  t.regex((await auditor.client.get('/')).text, /href="#overdue">เกินกำหนด 2 รายการ/)
+  t.is((await auditor.client.get('/?lang=en')).status, 200)
+  t.deepEqual((await read(governor, '/')).days, [])
+})
+
+test('an engagement stands with whoever leads it, until it is over', async (t) => {
+  const {auditor, chief, bring} = await auditedAgency(t)
+  const led = (who: Staff) => listed(who, /หัวหน้าคณะ/)
+  t.deepEqual([await led(chief), await led(auditor)], [['undated งานที่ท่านเป็นหัวหน้าคณะ: ตรวจสอบการเบิกจ่าย'], []])
+  await bring({state: 'response', responseDueOn: '2027-01-20'})
+  t.regex((await led(chief)).join(), /^on-2027-01-20/)
+  await bring({state: 'cancelled'})
+  t.deepEqual(await led(chief), [])
+})
+
+test('a review note waits for the preparer, and its answer for the reviewer', async (t) => {
+  const {parts, auditor, chief, address, engagement} = await auditedAgency(t)
+  const {accountId} = auditor.caller.actor
+  const paper = await paperOf(parts, await engagement(), 'A-1', {
+    preparerId: accountId,
+    hands: JSON.stringify([accountId]),
+  })
+  const notes = `${address}/papers/${paper}/notes`
+  const both = async () => [(await listed(auditor, /A-1/)).length, (await listed(chief, /A-1/)).length]
+  await send(t, chief, notes, {note: 'ยอดไม่ตรง'})
+  t.deepEqual(await both(), [1, 0])
+  const {id} = await parts.db.selectFrom('reviewNote').select('id').executeTakeFirstOrThrow()
+  await send(t, auditor, `${notes}/${id}/answer`, {answer: 'แก้แล้ว', version: '1'})
+  t.deepEqual(await both(), [0, 1])
+  await send(t, chief, `${notes}/${id}/clearing`, {version: '2'})
+  t.deepEqual(await both(), [0, 0])
+})
+
+test("an agency's answer comes to the team once its head has confirmed it, until the auditors reply", async (t) => {
+  const {parts, unit, staff, auditor, contact, head, issued} = await auditedAgency(t)
+  const outside = await staff('auditor', 'นอกคณะ', {officialId: await officialIn(parts, unit, {firstName: 'สาม'})})
+  const id = await issued()
+  const came = (who: Staff) => listed(who, /ไม่มีใบสำคัญ/)
+  await send(t, contact, `/audits/findings/${id}/response`, answer({stance: 'disagree', reasons: 'มีใบสำคัญครบ'}))
+  t.deepEqual(await came(auditor), [])
+  await send(t, head, `/audits/findings/${id}/confirmation`, {version: '1'})
+  t.regex((await came(auditor)).join(), /^today หน่วยรับตรวจโต้แย้ง/)
+  t.deepEqual(await came(outside), [])
+  const reply = `/audit/findings/${id}/reply`
+  const given = await parts.db.selectFrom('findingResponse').select('id').executeTakeFirstOrThrow()
+  await send(t, auditor, reply, {reply: 'ยืนยันตามเดิม', answer: given.id, version: await versionAt(auditor, reply)})
+  t.deepEqual(await came(auditor), [])
+})
+
+test('a reply is owed by all auditors, a tort case by the one in charge, and by the head when it is overdue', async (t) => {
+  const {auditor, chief, agency} = await auditedAgency(t)
+  const finding = await send(
+    t,
+    auditor,
+    '/audit/findings/others',
+    letter(agency, {title: 'ถนน', replyDueOn: '15/1/2570'}),
+  )
+  const untaken = ['today ตอบหนังสือ: ถนน', 'overdue ความรับผิดทางละเมิด: ถนน']
+  for (const who of [auditor, chief]) t.deepEqual(await listed(who, /ถนน/), untaken)
+  await send(t, chief, `${finding}/source-reply`, {letter: 'มห 1', sentOn: '15/1/2570', version: '1'})
+  await step(t, auditor, finding, 'reported', {onDay: '6/11/2569', amount: '100,000'})
+  t.deepEqual(await listed(chief, /ถนน/), untaken.slice(1))
+  await step(t, auditor, finding, 'committee', {onDay: '14/1/2570'})
+  t.deepEqual([await listed(auditor, /ถนน/), await listed(chief, /ถนน/)], [['later ความรับผิดทางละเมิด: ถนน'], []])
+})
+
+onceOf(test)('every task stands in the list exactly once, whatever its day', (t) => {
+  const today = '2027-01-15'
+  const days = fc.option(fc.integer({min: -20, max: 20}).map((count) => addDays(today, count)))
+  fc.assert(
+    fc.property(fc.array(fc.tuple(days, days), {maxLength: 12}), (all) => {
+      const words = {label: {key: 'home.title'}, about: {key: 'home.title'}}
+      const tasks = all.map(([dueOn, cameOn], at) => ({...words, href: `/${at}`, dueOn, ...(cameOn && {cameOn})}))
+      const shown = byDay(tasks, [], today, 'th', translator('th')).flatMap(({items}) => items)
+      t.deepEqual(shown.map(({href}) => href).sort(), tasks.map(({href}) => href).sort())
+    }),
+    {seed: 51, numRuns: 100},
+  )
+})

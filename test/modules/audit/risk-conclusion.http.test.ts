@@ -1,0 +1,100 @@
+import test, {type ExecutionContext} from 'ava'
+import {checkAll} from '#modules/compliance'
+import {auditOffice} from '../../support/audit-office.ts'
+import {approval, idIn, item, planned, problemsOf, read, send} from '../../support/audit-plans.ts'
+import {manyThings, scores, thing} from '../../support/auditables.ts'
+
+const risk = '/audit/risk'
+const conclusion = {year: '2572', summary: 'ภาพรวม'}
+
+/** Two things scored in 2571 and copied to 2572, where a third is new. */
+async function nextYear(t: ExecutionContext) {
+  const office = await planned(t)
+  const {chief, agency} = office
+  await send(t, chief, '/audit/universe/copies/2572')
+  const [well, road] = (await read(chief, '/audit/universe?year=2572')).items.map(({href}: {href: string}) => href)
+  const fresh = await send(t, chief, '/audit/universe', thing(agency, {year: '2572', name: 'โครงการใหม่'}))
+  const carry = (addresses: string[], reason = 'ไม่มีอะไรเปลี่ยน') => ({year: '2572', things: addresses.map(idIn), reason})
+  return {...office, road, well, fresh, carry}
+}
+
+test('an assessment is concluded only when every subject is scored or its last score is carried on', async (t) => {
+  const {chief, auditor, road, well, fresh, carry} = await nextYear(t)
+  await send(t, auditor, `${road}/risk`, scores('1'))
+  const early = await chief.client.post(`${risk}/conclusion`, conclusion)
+  t.is(early.status, 409)
+  t.regex(early.text, /ยังไม่มีคะแนน 2 จาก 3 เรื่อง/)
+  t.regex(early.text, /ภาพรวม<\/textarea>/)
+  const {options} = (await read(chief, `${risk}/carry?year=2572`)).form.fields.things
+  t.deepEqual(
+    options.map(({value}: {value: string}) => value),
+    [idIn(well)],
+  )
+  t.is((await auditor.client.post(`${risk}/carry`, carry([well]))).status, 403)
+  const wrong = await chief.client.post(`${risk}/carry`, carry([], ''))
+  for (const field of ['things-0', 'reason']) t.regex(wrong.text, new RegExp(`href="#f-${field}"`))
+  t.regex(problemsOf((await chief.client.post(`${risk}/carry`, carry([well, fresh]))).text), /ไม่มีคะแนนครั้งก่อน/)
+  t.regex(problemsOf((await chief.client.post(`${risk}/carry`, carry([road]))).text), /มีคะแนนแล้ว/)
+  await send(t, chief, `${risk}/carry`, carry([well]))
+  t.is((await read(chief, well)).risk.label, '3.00 สูง')
+  for (const page of [well, `${risk}/print?year=2572`]) t.regex((await chief.client.get(page)).text, /ไม่มีอะไรเปลี่ยน/)
+  t.is((await chief.client.post(`${risk}/conclusion`, conclusion)).status, 409)
+  await send(t, chief, `${fresh}/risk`, scores('2'))
+  await send(t, chief, `${risk}/conclusion`, conclusion)
+})
+
+test('a score takes the place of one carried on, and a copy carries nothing on by itself', async (t) => {
+  const {chief, road, well, carry} = await nextYear(t)
+  await send(t, chief, `${risk}/carry`, carry([road, well]))
+  await send(t, chief, `${road}/risk`, scores('1'))
+  t.like(await read(chief, road), {risk: {label: '1.00 ต่ำ'}, carried: null})
+  await send(t, chief, '/audit/universe/copies/2573')
+  const [{href}] = (await read(chief, '/audit/universe?year=2573')).items
+  t.like(await read(chief, href), {risk: null, carried: null})
+  await send(t, chief, `${risk}/carry`, {...carry([href]), year: '2573'})
+  t.regex((await read(chief, href)).carried.words, /2571/, 'from the year in which it was given')
+})
+
+test('a score of another scale is not carried on, and an empty year is not concluded', async (t) => {
+  const {chief, road, carry} = await nextYear(t)
+  const weights = {strategy: '0.20', operations: '0.20', finance: '0.20', compliance: '0.20', knowledge: '0.20'}
+  await send(t, chief, `${risk}/basis`, {...weights, fromYear: '2572', scale: '5', highFrom: '3.5', reason: 'ห้าระดับ'})
+  t.is((await chief.client.post(`${risk}/carry`, carry([road]))).status, 422)
+  t.is((await chief.client.post(`${risk}/conclusion`, {...conclusion, year: '2580'})).status, 409)
+})
+
+type Line = {outcome: string; said: string; rule: {title: string}}
+
+test('the rule on high risks is not met by an assessment that was concluded with one of thirteen', async (t) => {
+  const {parts, unit, chief, id} = await auditOffice(t)
+  const plan = await send(t, chief, '/audit/plans', {year: '2571'})
+  const line = async (): Promise<Line> => {
+    await checkAll(parts, {full: true})
+    const [{model}] = (await read(chief, plan)).panels
+    return model.lines.find(({rule}: Line) => /ความเสี่ยงสูง/.test(rule.title))
+  }
+  t.is((await line()).outcome, 'breached', 'nor by an empty universe')
+  await manyThings(parts, unit, 13, (at) => (at === 0 ? {risk: 100, assessors: 1} : {}))
+  // as an earlier version allowed
+  await parts.db.updateTable('riskAssessment').set({completedOn: '2027-01-10', completedByName: 'หัวหน้า'}).execute()
+  t.is((await line()).outcome, 'breached')
+  t.regex((await line()).said, /12 เรื่อง/)
+  const auditors = (await read(chief, '/audit/auditors')).items.map((each: {id: string}) => each.id)
+  await send(t, chief, `${plan}/items`, item({agency: id('สำนักงานคลังจังหวัดมุกดาหาร'), auditors}))
+  for (const page of [plan, `${plan}/print`, `${risk}?year=2571`, `${risk}/print?year=2571`, '/audit?year=2571'])
+    t.regex((await chief.client.get(page)).text, /ยังไม่มีคะแนน 12 จาก 13 เรื่อง/, page)
+})
+
+test('the governor signs a plan that tells of unscored subjects, and one that went up without telling', async (t) => {
+  const office = await planned(t)
+  const {parts, chief, governor, plan, propose} = office
+  await send(t, chief, `${plan}/items`, item(office))
+  const silent = await propose()
+  // as an earlier version proposed it
+  await parts.db.updateTable('riskAssessment').set({things: 3}).execute()
+  await send(t, governor, `${silent}/signature`, approval)
+  await send(t, chief, `${plan}/editions`, {reason: 'เลื่อนเดือน'})
+  const telling = await propose()
+  t.regex((await governor.client.get(telling)).text, /การประเมินยังไม่ครบ/)
+  await send(t, governor, `${telling}/signature`, approval)
+})

@@ -1,0 +1,165 @@
+import test, {type ExecutionContext} from 'ava'
+import {inWork} from '#core'
+import {findings} from '#modules/audit/finding/finding.store.ts'
+import {factorKeys} from '#modules/audit/plan/planning-basis.ts'
+import type {FindingTable} from '#modules/audit/tables.ts'
+import {auditOffice, type Staff} from '../../support/audit-office.ts'
+import {idIn, planned, problemsOf, read, send} from '../../support/audit-plans.ts'
+import {manyThings, scores, thing} from '../../support/auditables.ts'
+import {countQueries} from '../../support/queries.ts'
+
+const grid = '/audit/risk/grid'
+const page = `${grid}?year=2571`
+
+type Line = {kind: string; label: string; cells: {text: string; differs: boolean}[]}
+type Row = {id: string; name: string; notes: string; track: string; lines: Line[]; own: {was: {value: string}}}
+
+const row = (id: string, digits: string, more: {was?: string; reason?: string} = {}): Record<string, string> => ({
+  year: '2571',
+  ...Object.fromEntries(factorKeys.map((key, at) => [`${id}.${key}`, digits[at] ?? ''])),
+  [`${id}.was`]: more.was ?? '',
+  [`${id}.reason`]: more.reason ?? '',
+})
+
+const rowOf = async (who: Staff, id: string, year = 2571): Promise<Row> =>
+  (await read(who, `${grid}?year=${year}&thing=${id}`)).items[0]
+const said = ({lines}: Row, kind: string) =>
+  lines
+    .find((line) => line.kind === kind)
+    ?.cells.map(({text, differs}) => (differs ? `≠${text}` : text))
+    .join(' ')
+
+async function universe(t: ExecutionContext, count = 3) {
+  const office = await auditOffice(t)
+  const ids = await manyThings(office.parts, office.unit, count, (at) => ({name: `เรื่องที่ ${1000 + at}`}))
+  const [a = '', b = '', c = ''] = ids
+  const stored = () => office.parts.db.selectFrom('auditable').select(['risk', 'assessors']).orderBy('name').execute()
+  return {...office, ids, a, b, c, stored}
+}
+
+test('one form scores many subjects, and shows each auditor the other’s scores and where they differ', async (t) => {
+  const {chief, auditor, governor, a, b, c, stored} = await universe(t)
+  await send(t, auditor, page, {...row(a, '๓2321', {reason: '<b>วงเงินสูง</b>'}), ...row(b, '11111'), ...row(c, '')})
+  await send(t, chief, page, {...row(a, '32121'), ...row(b, '11111')})
+  t.deepEqual(await stored(), [
+    {risk: 200, assessors: 2},
+    {risk: 100, assessors: 2},
+    {risk: null, assessors: 0},
+  ])
+  t.is(said(await rowOf(chief, a), 'colleague'), '3 2 ≠3 2 1')
+  t.like((await read(chief, `${page}&show=differs`)).items, [{id: a, notes: 'เห็นต่างกัน 1 ด้าน'}])
+  t.like((await read(chief, `${page}&show=mine`)).items, [{id: c}])
+  t.like((await read(chief, `${page}&q=${encodeURIComponent('๑๐๐๑')}`)).items, [{id: b}])
+  t.regex((await auditor.client.get(page)).text, /&lt;b&gt;วงเงินสูง/)
+  t.like(await rowOf(governor, a), {own: null, lines: [{kind: 'colleague'}, {kind: 'colleague'}]})
+  t.is((await governor.client.post(page, row(c, '11111'))).status, 403)
+})
+
+test('a grid with wrong cells is refused whole, with each at its cell and all that was typed', async (t) => {
+  const {chief, a, b, c, stored} = await universe(t)
+  const refused = await chief.client.post(page, {
+    ...row(a, '12x41'),
+    ...row(b, '333'),
+    ...row(c, '22222', {reason: 'ครบ'}),
+  })
+  t.is(refused.status, 422)
+  t.deepEqual(
+    [...refused.text.matchAll(/href="#f-([^"]+)"/g)].map(([, id]) => id),
+    [`${a}-finance`, `${a}-compliance`, `${b}-compliance`, `${b}-knowledge`],
+  )
+  t.regex(refused.text, /value="x"[^>]*aria-invalid/)
+  t.regex(refused.text, /ครบ<\/textarea>/)
+  t.true((await stored()).every(({risk}) => risk === null))
+  for (const odd of [
+    {...row(a, '11111'), year: '2572'},
+    {...row(a, '11111'), year: 'x'},
+    {year: '2571', [`${a}.finance`]: ['1', '2']},
+  ])
+    t.is((await chief.client.post(page, odd)).status, 422)
+})
+
+test('two auditors who save at once lose nothing', async (t) => {
+  const {chief, auditor, ids, stored} = await universe(t, 6)
+  const all = (digits: string, of: string[]) => Object.assign({}, ...of.map((id) => row(id, digits)))
+  await Promise.all([
+    send(t, chief, page, all('33333', ids)),
+    ...ids.toReversed().map((id) => send(t, auditor, page, row(id, '11111'))),
+  ])
+  t.deepEqual(await stored(), Array(6).fill({risk: 200, assessors: 2}))
+})
+
+test('a second tab leaves alone what it did not change, and is told of what both changed', async (t) => {
+  const {chief, a, b, stored} = await universe(t)
+  await send(t, chief, `/audit/universe/${a}/risk`, scores('1', {reason: 'บรรทัดแรก\r\nบรรทัดสอง', evidence: 'รายงาน'}))
+  const old = {was: (await rowOf(chief, a)).own.was.value, reason: 'บรรทัดแรก\r\nบรรทัดสอง'}
+  await send(t, chief, page, row(a, '22222', old))
+  await send(t, chief, page, {...row(a, '11111', old), ...row(b, '33333')})
+  t.like(await stored(), [{risk: 200}, {risk: 300}])
+  t.like((await read(chief, `/audit/universe/${a}`)).opinions, [{evidence: 'รายงาน'}])
+  const second = await chief.client.post(page, row(a, '33333', old))
+  t.regex(problemsOf(second.text), /2 2 2 2 2/)
+  const [, was = ''] = /\.was" value="([^"]+)"/.exec(second.text) ?? []
+  await send(t, chief, page, row(a, '33333', {...old, was}))
+  t.like(await stored(), [{risk: 300}])
+})
+
+test('what is concluded is shown without fields, and a grid sent too late comes back as typed', async (t) => {
+  const {auditor, road} = await planned(t)
+  t.notRegex((await auditor.client.get(page)).text, /class="scoring-score"/)
+  const late = await auditor.client.post(page, row(idIn(road), '12121', {reason: 'มาช้า'}))
+  t.is(late.status, 409)
+  t.regex(late.text, /มาช้า<\/textarea>/)
+})
+
+test('300 subjects come in three pages, each once, with as many queries as three', async (t) => {
+  const {parts, unit, chief} = await universe(t)
+  const queries = countQueries(parts)
+  const cost = async () => {
+    await chief.client.get(page)
+    queries.reset()
+    await chief.client.get(page)
+    return queries.count()
+  }
+  const few = await cost()
+  await manyThings(parts, unit, 297, (at) => ({name: `อีกเรื่อง ${at}`}))
+  t.is(await cost(), few)
+  const seen: string[] = []
+  for (let next: string | null = `${page}&show=mine`; next !== null; ) {
+    const {items, action, last} = await read(chief, next)
+    seen.push(...items.map(({id}: Row) => id))
+    const filled = Object.assign({}, ...items.map(({id}: Row) => row(id, '12321')), last && {after: last})
+    const onward = await send(t, chief, action, filled)
+    next = last && onward
+  }
+  t.is(new Set(seen).size, 300)
+  t.truthy((await read(chief, page)).conclude)
+})
+
+test('last year stands beside the scores, and what others found raises the suggested ones', async (t) => {
+  const {parts, chief, agency, road, id} = await planned(t)
+  await send(t, chief, '/audit/universe/copies/2572')
+  const elsewhere = thing(id('สำนักงานที่ดินจังหวัดมุกดาหาร'), {year: '2572', lastAuditedOn: '1/1/2570'})
+  const land = idIn(await send(t, chief, '/audit/universe', elsewhere))
+  const [well = '', copy = ''] = (await read(chief, `/audit/universe?year=2572&agency=${agency}`)).items.map(
+    (it: Row) => it.id,
+  )
+  const suggested = async (of: string) => said(await rowOf(chief, of, 2572), 'suggested')
+  t.is(said(await rowOf(chief, copy, 2572), 'last'), '3 3 3 3 3')
+  t.deepEqual([await suggested(copy), await suggested(land)], ['3 3 1 3 3', '– 2 1 1 –'])
+  const found = await send(t, chief, '/audit/findings/others', {
+    ...{source: 'state-audit-office', sourceLetter: 'ตผ 1', issuedOn: '4/1/2570', dueOn: '4/3/2570', severity: 'สูง'},
+    ...{title: 'ถนนบางกว่าแบบ', conditionFound: 'บางกว่าแบบ', recommendation: 'เรียกเงินคืน'},
+    ...{agencyId: agency, auditableId: idIn(road), damage: '250,000', toReturn: '200,000'},
+  })
+  const amend = (changes: Partial<FindingTable>) =>
+    inWork(parts, chief.caller, async (work) =>
+      findings.change(work, await findings.locked(work, idIn(found), null), changes),
+    )
+  t.regex((await rowOf(chief, copy, 2572)).track, /หน่วยตรวจอื่นพบในเรื่องนี้ 1 ข้อ \(250,000 บาท\)$/)
+  t.regex((await rowOf(chief, well, 2572)).track, /หน่วยตรวจอื่นพบทั้งหน่วยงาน 1 ข้อ \(250,000 บาท\)$/)
+  t.deepEqual(await Promise.all([copy, well, land].map(suggested)), ['3 3 3 3 3', '3 3 2 3 3', '– 2 1 1 –'])
+  t.like((await read(chief, `/audit/universe/${copy}`)).others, [{href: found, money: '250,000'}])
+  t.regex((await chief.client.get(`/audit/universe/${copy}/risk`)).text, /250,000 บาท/)
+  await amend({state: 'closed'})
+  t.is(await suggested(copy), '3 3 1 3 3')
+})

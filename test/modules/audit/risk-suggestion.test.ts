@@ -1,0 +1,46 @@
+import test from 'ava'
+import fc from 'fast-check'
+import {sizesAmong, suggestionOf} from '#modules/audit/risk/risk-suggestion.ts'
+
+const seeded = {seed: 2571, numRuns: 200}
+const clean = {lastAuditedOn: null, openFindings: 0, followed: 0, audits: [], others: [], othersAtAgency: []}
+const plain = {fiscalYear: 2571, scale: 5, size: null, last: null}
+
+test('the years since the last audit are fiscal years', (t) => {
+  const of = (lastAuditedOn: string | null) => suggestionOf({...plain, track: {...clean, lastAuditedOn}}).operations
+  t.deepEqual([null, '2025-09-30', '2025-10-01', '2026-09-30', '2026-10-01'].map(of), [5, 5, 3, 3, 1])
+})
+
+test('budgets fall into thirds, and equal ones into the same', (t) => {
+  const budgets = [60, 10, null, 30, 20, 50, 40]
+  t.deepEqual(budgets.map(sizesAmong(budgets)), [2, 0, null, 1, 0, 2, 1])
+  t.deepEqual([7, 7, 7].map(sizesAmong([7, 7, 7])), [0, 0, 0])
+  t.is(sizesAmong([1, 2])(2), null)
+})
+
+test('one more finding never lowers a suggestion, which stays on the scale', (t) => {
+  const score = fc.integer({min: 1, max: 3})
+  const grounds = fc.record({
+    scale: fc.constantFrom(3, 5),
+    size: fc.constantFrom(null, 0, 1, 2),
+    last: fc.option(
+      fc.record({strategy: score, operations: score, finance: score, compliance: score, knowledge: score}),
+    ),
+    lastAuditedOn: fc.constantFrom(null, '2026-12-01'),
+    openFindings: fc.nat(4),
+    money: fc.nat(2),
+  })
+  const holds = fc.property(grounds, ({lastAuditedOn, openFindings, money, ...rest}) => {
+    const found = [{id: '', title: '', source: '', agencyId: '', money}]
+    const of = (more: object) =>
+      suggestionOf({...plain, ...rest, track: {...clean, lastAuditedOn, openFindings, ...more}})
+    const worse = [{openFindings: openFindings + 1}, {othersAtAgency: found}, {others: found, othersAtAgency: found}]
+    return worse.every((more) =>
+      (['finance', 'compliance'] as const).every((key) => {
+        const [was, is] = [of({})[key] ?? 0, of(more)[key] ?? 0]
+        return is >= was && is <= rest.scale
+      }),
+    )
+  })
+  t.notThrows(() => fc.assert(holds, seeded))
+})

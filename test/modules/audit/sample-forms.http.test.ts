@@ -1,0 +1,110 @@
+import test, {type ExecutionContext} from 'ava'
+import {readTable} from '#lib/tables'
+import {populationForm, populationIn} from '#modules/audit/paper/sample-asked.ts'
+import {onceOf} from '../../support/database.ts'
+import {answerAt, mixtures} from '../../support/table-answers.ts'
+import {type CleanTable, type Layout, laidOut, layouts, workbookOf} from '../../support/table-forms.ts'
+import {fieldwork} from '../../support/working-papers.ts'
+
+const once = onceOf(test)
+const items = Array.from({length: 12}, (_, at) => `ฎ.${at + 1}/2570`)
+const register: CleanTable = {
+  headings: ['เลขที่ฎีกา', 'รายการ', 'จำนวนเงิน'],
+  rows: items.map((item, at) => [item, 'ค่าวัสดุ', 500 + at]),
+}
+
+async function desk(t: ExecutionContext) {
+  const {auditor, paper, read} = await fieldwork(t)
+  const address = await paper()
+  const {client} = auditor
+  async function send(table: CleanTable, forms: Layout[], more = {}) {
+    const version = String((await read(auditor, address)).version)
+    const fields = {population: 'workbook', method: 'random', size: '4', seed: '7', version, ...more}
+    return client.upload(`${address}/sample`, fields, {
+      field: 'file',
+      name: 'ก.xlsx',
+      bytes: workbookOf(laidOut(table, forms)),
+    })
+  }
+  return {client, address, send, sample: async () => (await read(auditor, address)).sample}
+}
+
+const linesOf = (table: CleanTable, forms: Layout[], heading: string) =>
+  populationIn(readTable(laidOut(table, forms), populationForm(heading), {today: '2026-12-01'}), '').lines
+
+once('a register gives the sample of its pasted items in every layout, once what is left out was seen', async (t) => {
+  const {client, address, send, sample} = await desk(t)
+  await send(register, [], {population: 'list', lines: items.join('\n')})
+  const {drawn} = await sample()
+  t.is((await send(register, [])).location, address)
+  t.like(await sample(), {drawn, source: 'ก.xlsx · เลขที่ฎีกา'})
+  for (const layout of layouts) {
+    const {location} = await send(register, [layout], {column: 'เลขที่ฎีกา'})
+    if (layout === 'total' || location !== address) t.is((await answerAt(client, location)).location, address, layout)
+    t.deepEqual((await sample()).drawn, drawn, layout)
+  }
+})
+
+test('titles, totals, signatures and repeated headings are no items in any mixture', (t) => {
+  const second = {headings: ['ผู้เบิก', ...register.headings], rows: register.rows.map((cells) => ['คลัง', ...cells])}
+  for (const forms of mixtures) {
+    for (const table of [register, second]) t.deepEqual(linesOf(table, forms, 'เลขที่ฎีกา'), items, forms.join())
+    if (!forms.includes('counted')) t.deepEqual(linesOf(register, forms, ''), items, forms.join())
+  }
+})
+
+test('items that only look like notes or totals stay in the population', (t) => {
+  const odd = [
+    '1',
+    '#12',
+    '(3) ค่าน้ำ',
+    '* ด่วน',
+    'วันที่ 5 ค่าไฟ',
+    'ผู้ตรวจการ',
+    'นายสมชาย',
+    'รวมมิตร',
+    'Total Access',
+    'SUM001',
+    '-',
+    'หมายเหตุประกอบงบ',
+  ]
+  for (const beside of [[], [null], [2], ['ร้าน', 20]]) {
+    const table = {headings: ['ชื่อ', 'ก', 'ข'].slice(0, beside.length + 1), rows: odd.map((item) => [item, ...beside])}
+    for (const heading of ['', 'ชื่อ'])
+      for (const forms of [[], ['total', 'repeated']] as Layout[][]) t.deepEqual(linesOf(table, forms, heading), odd)
+  }
+  t.deepEqual(linesOf({headings: ['ชื่อ'], rows: odd.map((item) => [item])}, ['title', 'repeated'], 'ชื่อ'), odd)
+  t.is(linesOf({...register, rows: [['#1'], ['(2) ค่าน้ำ'], ...register.rows]}, [], '')?.length, 14)
+})
+
+test('a list of one column is not passed over for a wider sheet after it, which is named', (t) => {
+  const list = laidOut({headings: ['ฎีกา'], rows: items.map((item) => [item])}, [])
+  const table = readTable([...list, ...laidOut(register, [])], populationForm(''), {today: '2026-12-01'})
+  t.is(populationIn(table, 'ก').source, 'ก · ฎีกา')
+  t.like(table.reading.remarks, [{problem: {key: 'table.remark.otherSheet'}}])
+})
+
+test('an unknown heading is asked and remembered, and changes no other heading', async (t) => {
+  const {client, address, send, sample} = await desk(t)
+  const {location} = await send(register, [], {column: 'เรื่อง'})
+  t.is((await answerAt(client, location, {รายการ: 'item'})).location, address)
+  t.is((await client.get(location ?? '')).status, 404)
+  t.is((await send(register, [], {column: 'เรื่อง'})).location, address)
+  t.is((await sample()).source, 'ก.xlsx · รายการ')
+  await send(register, [])
+  t.is((await sample()).source, 'ก.xlsx · เลขที่ฎีกา')
+})
+
+once('nothing is drawn from a population with an error cell, or from too small a one', async (t) => {
+  const {client, send, sample} = await desk(t)
+  const broken = {...register, rows: [...register.rows, ['#N/A']]}
+  for (const {status, text} of [
+    await send(broken, []),
+    await answerAt(client, (await send(broken, ['total'])).location),
+  ]) {
+    t.is(status, 422)
+    t.regex(text, /แถว 14 อ่านไม่ได้/)
+  }
+  t.regex((await answerAt(client, (await send(register, ['total'], {size: '13'})).location)).text, /ซึ่งมี 12 รายการ/)
+  t.is(await sample(), null)
+})

@@ -1,0 +1,123 @@
+import test, {type ExecutionContext} from 'ava'
+import {inWork} from '#core'
+import {engagements} from '#modules/audit/engagement/engagement.store.ts'
+import {findings} from '#modules/audit/finding/finding.store.ts'
+import type {EngagementTable, FindingState} from '#modules/audit/tables.ts'
+import {idIn, read, send} from '../../support/audit-plans.ts'
+import {thing} from '../../support/auditables.ts'
+import {opened} from '../../support/engagements.ts'
+import {audited} from '../../support/findings.ts'
+
+const list = '/audit/universe'
+const road = 'โครงการปรับปรุงถนน'
+type Listed = {href: string; name: string; lastAuditedOn: string | null}
+
+/** An engagement for the road of 2571, whose course a test sets. */
+async function underWay(t: ExecutionContext) {
+  const office = await opened(t)
+  const {parts, chief, engagement, agency} = office
+  const bring = (changes: Partial<EngagementTable>) =>
+    inWork(parts, chief.caller, async (work) =>
+      engagements.change(work, await engagements.locked(work, idIn(engagement), null), changes),
+    )
+  const found = (...states: FindingState[]) =>
+    inWork(parts, chief.caller, async (work) => {
+      const {id: engagementId, unitId, provinceId} = await engagements.locked(work, idIn(engagement), null)
+      const row = {
+        unitId,
+        provinceId,
+        engagementId,
+        agencyId: agency,
+        source: 'own',
+        severity: 'สูง',
+        closureVerified: 0,
+      }
+      return findings.addAll(
+        work,
+        states.map((state, number) => ({...row, number, state, title: `ข้อ ${number}`})),
+      )
+    })
+  const listed = async (year: number, name = road): Promise<Listed> =>
+    (await read(chief, `${list}?year=${year}`)).items.find((each: Listed) => each.name === name)
+  const said = async (address: string): Promise<string[]> =>
+    (await read(chief, address)).facts.slice(5, 7).map(({value}: {value: string}) => value)
+  return {...office, bring, found, listed, said}
+}
+
+const ended = {state: 'follow-up', fieldworkEndedOn: '2026-12-18'} as const
+
+test('a thing was last audited when the fieldwork of its engagement ended', async (t) => {
+  const {bring, listed, chief, engagement, road: address} = await underWay(t)
+  t.is((await listed(2571)).lastAuditedOn, null, 'planned is not audited')
+  await bring(ended)
+  t.like(await listed(2571), {lastAuditedOn: '2026-12-18', never: ''})
+  t.is((await listed(2571, 'โครงการขุดบ่อบาดาล')).lastAuditedOn, null)
+  const page = (await chief.client.get(address)).text
+  t.regex(page, /18 ธันวาคม พ\.ศ\. 2569/)
+  t.true(page.includes(`href="${engagement}"`))
+  await bring({kind: 'consulting'})
+  t.is((await listed(2571)).lastAuditedOn, null, 'advice is no audit')
+  await bring({kind: 'compliance', state: 'cancelled'})
+  t.is((await listed(2571)).lastAuditedOn, null)
+})
+
+test('a thing is the same in the next years, copied, renamed or typed anew, and what was typed counts too', async (t) => {
+  const {bring, found, listed, said, chief, agency} = await underWay(t)
+  await send(t, chief, `${list}/copies/2572`)
+  await bring(ended)
+  await found('issued', 'responded', 'in-progress', 'draft', 'closed', 'withdrawn')
+  const {href} = await listed(2572)
+  t.deepEqual(await said(href), ['18 ธันวาคม พ.ศ. 2569', '3'])
+  const renamed = {name: 'ถนนสายใหม่', lastAuditedOn: '1/3/2565', openFindings: '2'}
+  await send(t, chief, href, {...thing(agency, renamed), version: '1'})
+  t.deepEqual(await said(href), ['18 ธันวาคม พ.ศ. 2569', '5'])
+  t.is((await read(chief, `${href}/edit`)).form.fields.openFindings.value, '2', 'the form keeps what was typed')
+  await send(t, chief, `${list}/copies/2573`)
+  await send(t, chief, `${href}/removal`)
+  t.deepEqual(await said((await listed(2573, 'ถนนสายใหม่')).href), ['18 ธันวาคม พ.ศ. 2569', '5'])
+  const anew = await send(t, chief, list, thing(agency, {year: '2574', name: 'ถนน สายใหม่', lastAuditedOn: '5/1/2570'}))
+  t.deepEqual(await said(anew), ['5 มกราคม พ.ศ. 2570', '3'])
+  const plan = await send(t, chief, '/audit/long-term-plans', {fromYear: '2572', toYear: '2575', strategy: 'ครบ'})
+  await send(t, chief, `${plan}/items`, {what: 'ถนนสายใหม่', agencyId: agency, kind: 'compliance', years: ['2572']})
+  t.regex((await read(chief, plan)).matrix.rows[0].track, /5 ม\.ค\. 2570 · ข้อตรวจพบค้าง 3 ข้อ/)
+})
+
+test('the sheet has the same facts, and brought into another year it counts no finding twice', async (t) => {
+  const {bring, found, listed, said, chief, agency} = await underWay(t)
+  await bring(ended)
+  await found('issued', 'issued')
+  await send(t, chief, list, thing(agency, {year: '2572', openFindings: '1'}))
+  const {client, cookie} = chief
+  const bytes = Buffer.from(
+    await (await fetch(`${client.url}${list}/export.xlsx?year=2572`, {headers: {cookie}})).arrayBuffer(),
+  )
+  const {location} = await client.upload(`${list}/import`, {year: '2573'}, {field: 'file', name: 'ขอบเขต.xlsx', bytes})
+  await send(t, chief, `${location}/application`)
+  const {href} = await listed(2573)
+  t.deepEqual(await said(href), ['18 ธันวาคม พ.ศ. 2569', '3'])
+  t.like((await read(chief, `${href}/edit`)).form.fields, {
+    lastAuditedOn: {value: '18/12/2569'},
+    openFindings: {value: '1'},
+  })
+})
+
+test('an engagement outside the plan counts for the thing it is tied to, until it is untied', async (t) => {
+  const {chief, auditor, governor, agency, engagementId, id} = await audited(t, ended)
+  const address = await send(t, chief, list, thing(agency))
+  const other = await send(t, chief, list, thing(id('สำนักงานที่ดินจังหวัดมุกดาหาร')))
+  const last = async () => (await read(chief, `${list}?year=2571&agency=${agency}`)).items[0].lastAuditedOn
+  t.is(await last(), null)
+  t.is((await read(auditor, `${address}/audits`)).form.fields.engagements.options[0].value, engagementId)
+  t.is((await governor.client.post(`${address}/audits`, {engagements: engagementId})).status, 403)
+  t.is((await auditor.client.post(`${other}/audits`, {engagements: engagementId})).status, 422, 'of another agency')
+  await send(t, auditor, `${address}/audits`, {engagements: engagementId})
+  t.is(await last(), '2026-12-18')
+  t.is((await chief.client.post(`${address}/removal`, {})).status, 409)
+  await send(t, chief, `${list}/copies/2572`)
+  const [{href}] = (await read(chief, `${list}?year=2572&agency=${agency}`)).items
+  await send(t, chief, `${href}/audits`, {})
+  t.is(await last(), '2026-12-18', 'a form that did not show the tie leaves it')
+  await send(t, chief, `${href}/audits`, {was: engagementId})
+  t.is(await last(), null)
+  t.regex((await chief.client.get(href)).text, /ตรวจสอบการเบิกจ่าย/, 'its history names the engagement')
+})

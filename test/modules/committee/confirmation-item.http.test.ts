@@ -1,0 +1,37 @@
+import test from 'ava'
+import {heldMeeting, send} from '../../support/meetings.ts'
+
+const confirms = (number: number) => `รับรองรายงานการประชุม ครั้งที่ ${number}/2570`
+
+test('an agenda confirms the minutes that wait when its meeting comes, also when it was sent before an urgent one', async (t) => {
+  const {secretary, members, committeeId, meeting} = await heldMeeting(t, {items: []})
+  const plan = (heldOn: string) =>
+    send(t, secretary, '/meetings', {committeeId, heldOn, startsAt: '13:30', place: 'ห้องเดิม'})
+  const second = await plan('15/1/2570')
+  const [third, sent] = [await plan('26/2/2570'), await plan('26/3/2570')]
+  const titles = async (of: string) =>
+    (await secretary.getJson(of)).json().agenda[1].items.map(({title}: {title: string}) => title)
+  t.deepEqual(await titles(third), [], 'no meeting was held before')
+
+  await send(t, secretary, `${meeting}/opening`)
+  await send(t, secretary, `${meeting}/ending`)
+  t.deepEqual(await titles(second), [confirms(1)])
+  t.deepEqual(await titles(third), [confirms(1)])
+
+  const notice = {letter: 'มห 0017/ว 13', sentOn: '6/1/2570', version: '1'}
+  await send(t, secretary, `${sent}/notice`, notice)
+  await send(t, secretary, `${second}/notice`, notice)
+  await send(t, secretary, `${meeting}/minutes`)
+  await send(t, secretary, `${meeting}/minutes/sending`)
+  for (const {id} of members) await send(t, secretary, `${second}/arrivals`, {memberId: id})
+  await send(t, secretary, `${second}/opening`)
+  const [{href}] = (await secretary.getJson(second)).json().agenda[1].items
+  await send(t, secretary, `${href}/opening`)
+  await send(t, secretary, `${href}/resolution`, {way: 'assent', text: 'รับรองรายงานการประชุม'})
+  t.deepEqual(await titles(third), [], 'they are confirmed')
+  await send(t, secretary, `${second}/ending`)
+  t.deepEqual(await titles(third), [confirms(2)])
+  t.deepEqual(await titles(sent), [confirms(1), confirms(2)], 'what was taken off it stays readable')
+  const changes = (await members[0]?.client.get(sent))?.text ?? ''
+  t.regex(changes, /รับรองรายงานการประชุม ครั้งที่ 2/, 'members who have the agenda are told')
+})

@@ -1,0 +1,88 @@
+import test from 'ava'
+import fc from 'fast-check'
+import {movedInto} from '#modules/committee/correction/correction.ts'
+import {htmlProblems} from '../../support/html.ts'
+import {heldMeeting, matter, problemsIn, send} from '../../support/meetings.ts'
+
+const text = (html: string) =>
+  (/<main[\s\S]*<\/main>/.exec(html)?.[0] ?? '').replace(/<[^>]+>/g, ' ').replace(/\s+/g, ' ')
+
+test('what was recorded in the room is corrected with a reason, also in minutes that were sent, until they are confirmed', async (t) => {
+  const {parts, secretary, members, meeting, items} = await heldMeeting(t, {there: 5, items: [matter()]})
+  const [item = ''] = items
+  const record = `${meeting}/record`
+  t.is((await secretary.get(record)).status, 409, 'it is not over')
+  await send(t, secretary, `${meeting}/opening`)
+  await send(t, secretary, `${item}/opening`)
+  const vote = {way: 'show', for: '3', against: '2', text: 'เห็นชอบให้ย้าย'}
+  await send(t, secretary, `${item}/resolution`, vote)
+  await send(t, secretary, `${meeting}/ending`)
+  await send(t, secretary, `${meeting}/minutes`)
+  await send(t, secretary, `${meeting}/minutes/sending`)
+
+  const came = members.filter((_, at) => at !== 1).map(({id}) => id)
+  const {version: seen} = await parts.db
+    .selectFrom('meeting')
+    .select('version')
+    .where('id', '=', meeting.split('/').at(-1) ?? '')
+    .executeTakeFirstOrThrow()
+  const real = {opened: '๐๗:๓๐', ended: '08.15 น.', reason: 'บันทึกย้อนหลัง', version: String(seen)}
+  const form = await secretary.get(record)
+  t.deepEqual(await htmlProblems(form.text), [])
+  t.regex(problemsIn((await secretary.post(record, {...real, came, ended: '07:00'})).text), /เวลาเลิกต้องอยู่หลังเวลาเริ่ม/)
+  t.regex(problemsIn((await secretary.post(record, {...real, came: came.slice(0, 1)})).text), /องค์ประชุม/)
+  t.regex(problemsIn((await secretary.post(record, {...real, came, reason: ''})).text), /เหตุผล/)
+  t.is((await secretary.post(record, {...real, came})).status, 303)
+  t.is(
+    (await secretary.post(record, {...real, came, opened: '08:00'})).status,
+    409,
+    'another window showed it as it was',
+  )
+  const minutes = text((await secretary.get(`${meeting}/minutes/print`)).text)
+  t.regex(minutes, /เริ่มประชุมเวลา 07\.30 น\./)
+  t.regex(minutes, /เลิกประชุมเวลา 08\.15 น\./)
+  t.regex(minutes, new RegExp(`ผู้ไม่มาประชุม[\\s\\S]*${members[1]?.name}`))
+
+  const correction = `${item}/vote`
+  const {version} = await parts.db
+    .selectFrom('agendaItem')
+    .select('version')
+    .where('part', '=', 4)
+    .executeTakeFirstOrThrow()
+  const counted = {way: 'show', for: '2', against: '3', text: 'เห็นชอบให้ย้าย', version: String(version)}
+  t.deepEqual(await htmlProblems((await secretary.get(correction)).text), [])
+  t.regex(problemsIn((await secretary.post(correction, {...counted, for: '9', reason: 'นับผิด'})).text), /คะแนน|เสียง/)
+  await send(t, secretary, correction, {...counted, reason: 'นับผิด'})
+  t.regex(text((await secretary.get(`${meeting}/minutes/print`)).text), /ไม่เห็นชอบ/)
+
+  const next = await send(t, secretary, '/meetings', {
+    committeeId: (await parts.db.selectFrom('committee').select('id').executeTakeFirstOrThrow()).id,
+    ...{heldOn: '15/1/2570', startsAt: '13:30', place: 'ห้องเดิม'},
+  })
+  await parts.db
+    .updateTable('meeting')
+    .set({state: 'ended'})
+    .where('id', '=', next.split('/').at(-1) ?? '')
+    .execute()
+  const sent = await parts.db.selectFrom('minutes').select('version').executeTakeFirstOrThrow()
+  const confirmed = {meetingId: next.split('/').at(-1) ?? '', corrections: '', version: String(sent.version)}
+  await send(t, secretary, `${meeting}/minutes/confirmation`, confirmed)
+  for (const path of [record, correction]) t.is((await secretary.get(path)).status, 409, path)
+  t.is((await secretary.post(record, {...real, came})).status, 409)
+})
+
+test('whatever times a meeting really had, what happened in it keeps its order', (t) => {
+  const at = fc.integer({min: 0, max: 10_000}).map((minutes) => new Date(minutes * 60_000).toISOString())
+  const span = fc.tuple(at, at).map((pair) => {
+    const [from = '', to = ''] = pair.toSorted()
+    return {from, to}
+  })
+  fc.assert(
+    fc.property(fc.array(at), span, span, (moments, was, is) => {
+      const moved = moments.toSorted().map((each) => movedInto(each, was, is))
+      t.deepEqual(moved, moved.toSorted())
+      t.true(moved.every((each) => each >= is.from && each <= is.to))
+    }),
+    {seed: 24, numRuns: 300},
+  )
+})

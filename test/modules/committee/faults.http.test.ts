@@ -1,0 +1,78 @@
+import test from 'ava'
+import {committeeOf, heldMeeting, matter, problemsIn, send} from '../../support/meetings.ts'
+
+test('where the quorum is lost in the middle of an item, it can be put off and nothing else', async (t) => {
+  const {
+    meeting,
+    secretary,
+    members,
+    items: [item = ''],
+  } = await heldMeeting(t, {there: 3})
+  await send(t, secretary, `${meeting}/opening`)
+  await send(t, secretary, `${item}/opening`)
+  await send(t, secretary, `${item}/discussion`, {discussion: 'อภิปรายไปแล้ว', version: '2'})
+  await send(t, secretary, `${meeting}/departures`, {memberId: members[2]?.id ?? ''})
+  t.regex((await secretary.get(`${meeting}/room`)).text, /ไม่ครบองค์ประชุม/)
+  const noted = await secretary.post(`${item}/closing`, {as: 'noted'})
+  t.is(noted.status, 409)
+  t.regex(problemsIn(noted.text), /ผู้มีสิทธิอยู่ในห้อง 2 คน ต้องมีอย่างน้อย 3 คน/)
+  await send(t, secretary, `${item}/closing`, {as: 'deferred'})
+  t.regex((await secretary.get(`${item}/discussion`)).text, /อภิปรายไปแล้ว/, 'what was said is kept')
+})
+
+test('of two secretaries who record the vote at once one does, and the other is told; whoever opens the room anew finds it as it was', async (t) => {
+  const {
+    parts,
+    meeting,
+    secretary,
+    items: [item = ''],
+  } = await heldMeeting(t)
+  await send(t, secretary, `${meeting}/opening`)
+  await send(t, secretary, `${item}/opening`)
+  const before = (await secretary.getJson(`${meeting}/room`)).json()
+  t.is(before.current.title, matter().title)
+  const votes = await Promise.all(
+    ['5', '4'].map((count) =>
+      secretary.post(`${item}/resolution`, {way: 'show', for: count, against: '1', text: `ได้ ${count} เสียง`}),
+    ),
+  )
+  t.deepEqual(votes.map(({status}) => status).sort(), [303, 409])
+  const late = votes.find(({status}) => status === 409)
+  t.regex(late?.text ?? '', /<textarea[^>]*>\s*ได้ \d เสียง/, 'what was typed stays')
+  t.is((await parts.db.selectFrom('resolution').select('id').execute()).length, 1)
+  t.is((await secretary.getJson(`${meeting}/room`)).json().members.length, before.members.length)
+})
+
+test('who comes while somebody sits for him is told that his substitute must leave first', async (t) => {
+  const {meeting, secretary, members} = await heldMeeting(t, {kind: 'working-group', items: [], there: 0})
+  const memberId = members[1]?.id ?? ''
+  await send(t, secretary, `${meeting}/substitutes`, {memberId, substitute: 'นายแทน ขยัน'})
+  const himself = await secretary.post(`${meeting}/arrivals`, {memberId})
+  t.is(himself.status, 409)
+  t.regex(problemsIn(himself.text), /นายแทน ขยัน เข้าประชุมแทน นายวีระ กล้าหาญ อยู่/)
+  await send(t, secretary, `${meeting}/departures`, {memberId})
+  await send(t, secretary, `${meeting}/arrivals`, {memberId})
+})
+
+test('an agenda changed after the notice says so to its members, who read both versions, and which paper was withdrawn', async (t) => {
+  const {committeeId, secretary, members} = await committeeOf(t)
+  const plan = {committeeId, heldOn: '25/1/2570', startsAt: '09:30', place: 'ห้องประชุมแก้วมุกดา'}
+  const meeting = await send(t, secretary, '/meetings', plan)
+  const item = await send(t, secretary, `${meeting}/items`, matter({title: 'แผนพัฒนา', proposal: 'ข้อเสนอเดิม'}))
+  const file = {field: 'files', name: 'บัญชีเก่า.txt', bytes: Buffer.from('รายชื่อ')}
+  t.is((await secretary.upload(`${item}/papers`, {}, file)).status, 303)
+  await send(t, secretary, `${meeting}/notice`, {letter: 'มห 0017/ว 12', sentOn: '15/1/2570', version: '1'})
+  const member = members[0]?.client ?? secretary
+  const [paper] = (await member.getJson(item)).json().papers
+  await send(t, secretary, `${item}/papers/${paper.id}/removal`)
+  await send(t, secretary, `${item}/edit`, matter({title: 'แผนพัฒนา', proposal: 'ข้อเสนอใหม่', version: '1'}))
+  const {changes} = (await member.getJson(meeting)).json()
+  t.deepEqual(
+    changes.map(({what}: {what: string}) => what),
+    ['แก้ไขรายละเอียดของเรื่อง แผนพัฒนา', 'ถอนเอกสาร บัญชีเก่า.txt ของเรื่อง แผนพัฒนา'],
+  )
+  t.is((await member.get(paper.href)).status, 404)
+  t.regex((await member.get(item)).text, /ข้อเสนอใหม่/)
+  const [told] = (await member.getJson(`/trail?subject=AgendaItem&id=${item.split('/').at(-1)}`)).json().items
+  t.regex((await member.get(told.href)).text, /ข้อเสนอเดิม/, 'as the notice had it')
+})

@@ -1,0 +1,86 @@
+import test from 'ava'
+import type {Client} from '../../support/app.ts'
+import {committeeOf, heldMeeting, matter, send} from '../../support/meetings.ts'
+
+type Change = {label: string; before: string | null; after: string | null}
+
+/** What the latest event of a record says to this reader: each field by its name, with what it was and is. */
+async function latest(client: Client, subject: string, address: string): Promise<string[]> {
+  const id = address.split('/').at(-1)
+  const [event] = (await client.getJson(`/trail?subject=${subject}&id=${id}`)).json().items
+  const {changes} = (await client.getJson(event.href)).json()
+  return changes.map(({label, before, after}: Change) => `${label}: ${before} → ${after}`).sort()
+}
+
+test('the history of a meeting tells every field that was changed, as people know it', async (t) => {
+  const {committeeId, secretary} = await committeeOf(t)
+  const plan = {committeeId, heldOn: '25/1/2570', startsAt: '09:30', place: 'ห้องเดิม'}
+  const meeting = await send(t, secretary, '/meetings', plan)
+  const changed = {heldOn: '26/1/2570', startsAt: '13:00', place: '', number: '7', electronic: 'on', controls: 'voting'}
+  await send(t, secretary, `${meeting}/edit`, {...changed, version: '1'})
+  t.deepEqual(await latest(secretary, 'Meeting', meeting), [
+    'ครั้งที่: 1 → 7',
+    'ประชุมผ่านสื่ออิเล็กทรอนิกส์: ไม่ใช่ → ใช่',
+    'วันที่: 25 มกราคม พ.ศ. 2570 → 26 มกราคม พ.ศ. 2570',
+    'สถานที่: ห้องเดิม → null',
+    'สิ่งที่จัดไว้แล้ว: null → ลงคะแนนได้ทั้งเปิดเผยและลับ',
+    'เวลา: 09:30 → 13:00',
+  ])
+})
+
+test('whom an item concerns and what was said stand in its history for whoever keeps it alone', async (t) => {
+  const {secretary, members, items} = await heldMeeting(t)
+  const [item = ''] = items
+  const changed = matter({secrecy: 'secret', parties: 'นายคนนอก ไกลบ้าน', version: '1'})
+  await send(t, secretary, `${item}/edit`, changed)
+  const secrecy = 'ชั้นความลับ: ปกติ → ลับ'
+  const concerned = 'ผู้ที่เรื่องนี้เกี่ยวข้อง: null → นายคนนอก ไกลบ้าน'
+  t.deepEqual(await latest(secretary, 'AgendaItem', item), [secrecy, concerned])
+  t.deepEqual(await latest(members[2]?.client ?? secretary, 'AgendaItem', item), [secrecy])
+})
+
+test('the history of a resolution tells how it was decided, and what a correction changed', async (t) => {
+  const {parts, secretary, meeting, items} = await heldMeeting(t)
+  const [item = ''] = items
+  await send(t, secretary, `${meeting}/opening`)
+  await send(t, secretary, `${item}/opening`)
+  await send(t, secretary, `${item}/resolution`, {way: 'show', for: '4', against: '2', text: 'เห็นชอบ'})
+  await send(t, secretary, `${meeting}/ending`)
+  const {id} = await parts.db.selectFrom('resolution').select('id').executeTakeFirstOrThrow()
+  t.deepEqual(await latest(secretary, 'Resolution', id), [
+    'งดออกเสียง: null → 0',
+    'ผ่าน: null → ใช่',
+    'มติ: null → เห็นชอบ',
+    'วิธีลงมติ: null → ยกมือ',
+    'เห็นชอบ: null → 4',
+    'ไม่เห็นชอบ: null → 2',
+  ])
+  const counted = {way: 'show', for: '2', against: '4', text: 'เห็นชอบ', reason: 'นับผิด'}
+  const {version} = await parts.db
+    .selectFrom('agendaItem')
+    .select('version')
+    .where('part', '=', 4)
+    .executeTakeFirstOrThrow()
+  await send(t, secretary, `${item}/vote`, {...counted, version: String(version)})
+  t.deepEqual(await latest(secretary, 'Resolution', id), ['ผ่าน: ใช่ → ไม่ใช่', 'เห็นชอบ: 4 → 2', 'ไม่เห็นชอบ: 2 → 4'])
+})
+
+test('the history of minutes tells what was written in them', async (t) => {
+  const {parts, secretary, meeting} = await heldMeeting(t)
+  await send(t, secretary, `${meeting}/opening`)
+  await send(t, secretary, `${meeting}/ending`)
+  await send(t, secretary, `${meeting}/minutes`)
+  const words = {
+    opening: 'ประธานกล่าวเปิด',
+    closing: '',
+    takenBy: 'นางเลขา ถนัดจด',
+    checkedBy: 'นายตรวจ ทาน',
+    version: '1',
+  }
+  await send(t, secretary, `${meeting}/minutes/edit`, words)
+  const {id} = await parts.db.selectFrom('minutes').select('id').executeTakeFirstOrThrow()
+  t.deepEqual(await latest(secretary, 'Minutes', id), [
+    'ข้อความเมื่อเริ่มประชุม: null → ประธานกล่าวเปิด',
+    'ผู้ตรวจรายงานการประชุม: null → นายตรวจ ทาน',
+  ])
+})

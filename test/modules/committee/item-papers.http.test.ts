@@ -1,0 +1,201 @@
+import {randomBytes} from 'node:crypto'
+import test, {type ExecutionContext} from 'ava'
+import {verifyTrail} from '#services/history'
+import type {Client} from '../../support/app.ts'
+import {committeeOf, heldMeeting, matter, send} from '../../support/meetings.ts'
+import {person} from '../../support/people.ts'
+import {isStoredPlain, pdfNamed, trailOf} from '../../support/stored-files.ts'
+
+type Paper = {id: string; href: string; name: string; sealed: string | null; by: string}
+
+const papersOf = async (client: Client, item: string): Promise<Paper[]> => (await client.getJson(item)).json().papers
+const namesOf = async (client: Client, item: string) => (await papersOf(client, item)).map(({name}) => name)
+
+async function attach(t: ExecutionContext, client: Client, item: string, ...names: string[]) {
+  const files = names.map((name) => pdfNamed(name))
+  t.is((await client.upload(`${item}/papers`, {}, files)).status, 303)
+}
+
+const plan = (committeeId: string, heldOn: string) => ({committeeId, heldOn, startsAt: '09:30', place: 'ห้องประชุม'})
+
+/** Calls a meeting off, and plans the next. @returns that meeting and the items that were carried to it */
+async function putOff(t: ExecutionContext, secretary: Client, meeting: string, next: Record<string, string>) {
+  const {form} = (await secretary.getJson(`${meeting}/cancellation`)).json()
+  await send(t, secretary, `${meeting}/cancellation`, {reason: 'น้ำท่วม', version: String(form.version)})
+  const address = await send(t, secretary, '/meetings', next)
+  const {agenda} = (await secretary.getJson(address)).json()
+  return {meeting: address, items: (agenda[2].items as {href: string}[]).map(({href}) => href)}
+}
+
+/** All that the trail says of an item, with every event opened. */
+async function wholeHistory(client: Client, item: string): Promise<string> {
+  const texts = [JSON.stringify((await client.getJson(item)).json().history)]
+  for (const {href} of await trailOf(client, 'AgendaItem', item)) texts.push((await client.getJson(href)).text)
+  return texts.join('\n')
+}
+
+test('papers are encrypted when their item becomes secret, and the history names them no more', async (t) => {
+  const {parts, secretary, members, meeting, items} = await heldMeeting(t, {items: [matter(), matter()], there: 0})
+  const [item = '', other = ''] = items
+  const member = members[2]?.client ?? secretary
+  const large = pdfNamed('สำนวนสอบสวน.pdf')
+  large.bytes = Buffer.concat([large.bytes, Buffer.from(randomBytes(300_000).toString('hex'))])
+  await secretary.upload(`${item}/papers`, {}, [large, pdfNamed('สำนวนที่ถอน.pdf')])
+  await attach(t, secretary, other, 'แนวทาง.pdf')
+  const [paper, wrong] = await papersOf(secretary, item)
+  await member.get(paper?.href ?? '')
+  await send(t, secretary, `${item}/papers/${wrong?.id}/removal`)
+  t.regex(await wholeHistory(member, item), /สำนวนที่ถอน/)
+
+  await send(t, secretary, `${item}/edit`, matter({secrecy: 'secret', version: '1'}))
+  t.false(await isStoredPlain(parts, 'สำนวน'))
+  t.true(await isStoredPlain(parts, 'แนวทาง'), 'the other item is open')
+  t.like(await papersOf(member, item), [{href: paper?.href, name: 'สำนวนสอบสวน.pdf', sealed: 'เข้ารหัสไว้'}])
+  t.true((await member.get(paper?.href ?? '')).text === large.bytes.toString())
+  for (const reader of [member, secretary]) t.notRegex(await wholeHistory(reader, item), /สำนวน/)
+  t.regex(await wholeHistory(member, other), /แนวทาง\.pdf/)
+  t.notRegex((await member.get(meeting)).text, /สำนวนที่ถอน/)
+  t.deepEqual((await verifyTrail(parts.db)).problems, [])
+})
+
+test('a paper that was withdrawn is named nowhere once its item is secret', async (t) => {
+  const {parts, secretary, meeting, items} = await heldMeeting(t, {there: 0})
+  const [item = ''] = items
+  const withdrawn = async (name: string) => {
+    await attach(t, secretary, item, name)
+    await send(t, secretary, `${item}/papers/${(await papersOf(secretary, item))[0]?.id}/removal`)
+  }
+  await withdrawn('สำนวนแรก.pdf')
+  await send(t, secretary, `${item}/edit`, matter({secrecy: 'secret', version: '1'}))
+  await withdrawn('สำนวนที่สอง.pdf')
+  t.notRegex(await wholeHistory(secretary, item), /สำนวน/)
+  t.notRegex(JSON.stringify(await parts.db.selectFrom('agendaChange').selectAll().execute()), /สำนวน/)
+  t.regex((await secretary.get(meeting)).text, /ถอนเอกสารลับฉบับหนึ่ง/)
+})
+
+test('who downloaded a paper is shown to himself and the secretary, and to no other member', async (t) => {
+  const {secretary, members, items} = await heldMeeting(t, {there: 0})
+  const [item = ''] = items
+  const [chair, , reader] = members
+  if (!chair || !reader) return t.fail()
+  await attach(t, secretary, item, 'แนวทาง.pdf')
+  await reader.client.get((await papersOf(secretary, item))[0]?.href ?? '')
+  const [download] = await trailOf(secretary, 'AgendaItem', item)
+  t.like(download, {who: reader.name, what: 'ดาวน์โหลดไฟล์แนบ'})
+  t.like((await reader.client.getJson(item)).json().history[0], {who: reader.name})
+  const byType = '/trail?type=files.file.downloaded'
+  for (const path of [item, '/trail', byType, `/trail?account=${reader.accountId}`])
+    for (const answer of [await chair.client.get(path), await chair.client.getJson(path)])
+      t.false(answer.text.includes(reader.name), path)
+  t.is((await chair.client.get(download?.href ?? '')).status, 404)
+})
+
+test('an item that is deferred takes its papers to the next meeting, and secret ones stay encrypted', async (t) => {
+  const {parts, committeeId, secretary, members, meeting, items} = await heldMeeting(t, {
+    items: [matter(), matter({secrecy: 'secret', parties: 'ปิติ ยินดี'})],
+  })
+  const [open = '', secret = ''] = items
+  await attach(t, secretary, open, 'แนวทาง 1.pdf', 'แนวทาง 2.pdf')
+  await attach(t, secretary, secret, 'สำนวน.pdf')
+  const next = await send(t, secretary, '/meetings', plan(committeeId, '15/2/2570'))
+  await send(t, secretary, `${meeting}/opening`)
+  await send(t, secretary, `${open}/opening`)
+  await send(t, secretary, `${open}/closing`, {as: 'deferred'})
+  await send(t, secretary, `${meeting}/ending`)
+  await send(t, secretary, `${next}/notice`, {letter: 'มห 2', sentOn: '15/1/2570', version: '1'})
+  const member = members[2]?.client ?? secretary
+  const [first, second] = (await member.getJson(next)).json().agenda[2].items
+  t.deepEqual(await namesOf(member, first.href), ['แนวทาง 1.pdf', 'แนวทาง 2.pdf'])
+  t.like(second.papers, [{name: 'สำนวน.pdf', sealed: 'เข้ารหัสไว้'}])
+  t.regex((await member.get(second.papers[0].href)).text, /% สำนวน\.pdf/)
+  t.false(await isStoredPlain(parts, 'สำนวน'))
+  t.is((await members[3]?.client.get(second.papers[0].href))?.status, 404, 'it concerns him')
+  t.deepEqual(await namesOf(member, open), ['แนวทาง 1.pdf', 'แนวทาง 2.pdf'], 'the earlier meeting keeps its own')
+})
+
+test('a paper that is attached after its item was deferred reaches the next meeting too', async (t) => {
+  const {parts, committeeId, secretary, meeting, items} = await heldMeeting(t)
+  const [item = ''] = items
+  const next = await send(t, secretary, '/meetings', plan(committeeId, '15/2/2570'))
+  await send(t, secretary, `${meeting}/opening`)
+  await send(t, secretary, `${item}/opening`)
+  await send(t, secretary, `${item}/closing`, {as: 'deferred'})
+  const [{href: carried}] = (await secretary.getJson(next)).json().agenda[2].items
+  await attach(t, secretary, item, 'แนวทาง.pdf')
+  t.deepEqual(await namesOf(secretary, carried), ['แนวทาง.pdf'])
+  await send(t, secretary, `${carried}/edit`, matter({part: '3', secrecy: 'secret', version: '1'}))
+  await attach(t, secretary, item, 'สำนวน.pdf')
+  for (const each of [item, carried]) t.deepEqual(await namesOf(secretary, each), ['แนวทาง.pdf', 'สำนวน.pdf'])
+  t.false(await isStoredPlain(parts, 'สำนวน'))
+})
+
+test('a paper withdrawn from a carried item stays away, and secrecy reaches the earlier copies', async (t) => {
+  const {parts, unitId, committeeId, secretary} = await committeeOf(t)
+  const meeting = await send(t, secretary, '/meetings', plan(committeeId, '20/1/2570'))
+  await attach(t, secretary, await send(t, secretary, `${meeting}/items`, matter()), 'สำนวนเก่า.pdf', 'สำนวนใหม่.pdf')
+  const other = secretary.as((await person(parts, {roles: ['committee-secretary'], unitId})).cookie)
+  const second = await putOff(t, other, meeting, plan(committeeId, '20/2/2570'))
+  const [carried = ''] = second.items
+  await send(t, other, `${carried}/papers/${(await papersOf(other, carried))[0]?.id}/removal`)
+  const [last = ''] = (await putOff(t, other, second.meeting, plan(committeeId, '20/3/2570'))).items
+  t.deepEqual(
+    (await papersOf(other, last)).map(({name, by}) => [name, by]),
+    [['สำนวนใหม่.pdf', 'นางเลขา ถนัดจด']],
+  )
+  await send(t, other, `${last}/edit`, matter({part: '3', secrecy: 'secret', version: '1'}))
+  t.false(await isStoredPlain(parts, 'สำนวน'))
+})
+
+test('a damaged paper stops neither carrying nor encrypting, and does not pass for whole', async (t) => {
+  const {parts, committeeId, secretary} = await committeeOf(t)
+  const meeting = await send(t, secretary, '/meetings', plan(committeeId, '20/1/2570'))
+  const item = await send(t, secretary, `${meeting}/items`, matter())
+  await attach(t, secretary, item, 'เสีย.pdf', 'ดี.pdf')
+  const [damaged] = await papersOf(secretary, item)
+  const bytes = Buffer.from('%PDF')
+  await parts.db
+    .updateTable('fileChunk')
+    .set({bytes})
+    .where('fileId', '=', damaged?.id ?? '')
+    .execute()
+  await send(t, secretary, `${item}/edit`, matter({secrecy: 'secret', version: '1'}))
+  const [carried = ''] = (await putOff(t, secretary, meeting, plan(committeeId, '20/2/2570'))).items
+  t.deepEqual(await namesOf(secretary, carried), ['ดี.pdf'])
+  t.regex(await wholeHistory(secretary, carried), /ไม่ได้นำมาด้วย/)
+})
+
+async function offeredOrder(t: ExecutionContext, fields: Record<string, string>) {
+  const {parts, unitId, committeeId, secretary} = await committeeOf(t)
+  const hr = secretary.as((await person(parts, {roles: ['hr-head'], unitId})).cookie)
+  const head = {kind: 'relocate', subject: 'ย้ายข้าราชการ', effectiveOn: '1/4/2570'}
+  const order = await send(t, hr, '/personnel/orders', head)
+  await hr.upload(`${order}/scans`, {}, pdfNamed('บัญชีย้าย.pdf', 'file'))
+  await send(t, hr, '/meetings/offers', {subject: 'Order', ids: order.split('/').at(-1) ?? '', committeeId, ...fields})
+  const meeting = await send(t, secretary, '/meetings', plan(committeeId, '20/1/2570'))
+  const place = async () => {
+    const [offer] = (await secretary.getJson('/meetings/offers')).json().items
+    const {form} = (await secretary.getJson(offer.place)).json()
+    const placed = {meetingId: meeting.split('/').at(-1) ?? '', part: '4', version: String(form.version)}
+    return send(t, secretary, offer.place, placed)
+  }
+  const makeSecret = () => send(t, hr, `${order}/heading`, {...head, secret: 'yes', version: '1'})
+  return {parts, secretary, place, makeSecret}
+}
+
+test('an offered record brings its attachments if whoever offers it says so', async (t) => {
+  const chosen = await offeredOrder(t, {withFiles: 'yes'})
+  t.deepEqual(await namesOf(chosen.secretary, await chosen.place()), ['บัญชีย้าย.pdf'])
+  const without = await offeredOrder(t, {})
+  t.deepEqual(await namesOf(without.secretary, await without.place()), [])
+})
+
+for (const when of ['before', 'after'])
+  test(`an order that becomes secret ${when} it is put on the agenda is secret there too`, async (t) => {
+    const {parts, secretary, place, makeSecret} = await offeredOrder(t, {withFiles: 'yes'})
+    if (when === 'before') await makeSecret()
+    const item = await place()
+    if (when === 'after') await makeSecret()
+    t.regex((await secretary.getJson(item)).json().lead, /ชั้นความลับ ลับ/)
+    t.deepEqual(await namesOf(secretary, item), ['บัญชีย้าย.pdf'])
+    t.false(await isStoredPlain(parts, 'บัญชีย้าย'))
+  })

@@ -1,0 +1,72 @@
+import test from 'ava'
+import {heldMeeting, matter, send} from '../../support/meetings.ts'
+
+const sheetOf = (html: string) => /<main[\s\S]*<\/main>/.exec(html)?.[0] ?? ''
+
+test('an invitation keeps the name under which the committee called; a postponement is a further edition of it', async (t) => {
+  const {parts, secretary, meeting} = await heldMeeting(t, {there: 0, items: [matter({secrecy: 'secret'})]})
+  const letter = `${meeting}/invitation`
+  const before = sheetOf((await secretary.get(letter)).text)
+  t.regex(before, /<strong>ลับ<\/strong>/, 'it bears the mark of what it encloses')
+  await parts.db.updateTable('committee').set({name: 'อ.ก.พ.จังหวัด (ชื่อใหม่)'}).execute()
+  const page = (await secretary.get(letter)).text
+  t.is(sheetOf(page), before)
+  t.regex(page, /ปัจจุบันชื่อ อ\.ก\.พ\.จังหวัด \(ชื่อใหม่\)/)
+  const put = {heldOn: '1/2/2570', startsAt: '09:30', place: 'ห้องประชุม', reason: 'ประธานติดราชการ'}
+  await send(t, secretary, `${meeting}/postponement`, {...put, letter: 'มห 2', sentOn: '15/1/2570', version: '2'})
+  const later = (await secretary.get(letter)).text
+  t.regex(later, /ขอเลื่อนการประชุม/)
+  t.regex(later, /ประธานติดราชการ/)
+  t.is(sheetOf((await secretary.get(`${letter}?edition=1`)).text), before)
+})
+
+test('the agenda for everybody tells nothing of a secret item; its papers go out as numbered copies', async (t) => {
+  const secret = matter({title: 'สอบสวนนายปิติ', background: 'ถูกกล่าวหาว่าทุจริต', secrecy: 'secret'})
+  const {secretary, members, meeting, items} = await heldMeeting(t, {there: 0, items: [secret, matter()]})
+  const agenda = await secretary.get(`${meeting}/print`)
+  const program = await secretary.getJson(`${meeting}/print`)
+  for (const {text} of [agenda, program]) {
+    t.notRegex(text, /สอบสวนนายปิติ|ทุจริต/)
+    t.regex(text, /เรื่องลับ ตามเอกสารแยกชุด/)
+  }
+  const copies = `${items[0]}/copies`
+  t.is((await secretary.get(`${copies}/print`)).status, 409, 'nobody has been given one')
+  const [one, other] = members
+  t.is((await secretary.post(copies, {memberIds: [one?.id ?? '', other?.id ?? ''], givenOn: '15/1/2570'})).status, 303)
+  const enclosure = (await secretary.get(`${copies}/print`)).text
+  for (const words of ['ฉบับที่ 1 จาก 2 ฉบับ', one?.name ?? '', other?.name ?? '', 'ทุจริต'])
+    t.true(enclosure.includes(words), words)
+  t.is(enclosure.match(/<strong>ลับ<\/strong>/g)?.length, 4, 'above and below each copy')
+  t.is((await one?.client.get(`${copies}/print`))?.status, 403)
+})
+
+test('minutes that were sent keep who was there, whatever is recorded of the members afterwards', async (t) => {
+  const {parts, secretary, members, meeting, items} = await heldMeeting(t)
+  const [item = ''] = items
+  const dissenter = members[2]
+  await send(t, secretary, `${meeting}/opening`)
+  await send(t, secretary, `${item}/opening`)
+  await send(t, secretary, `${item}/resolution`, {way: 'assent', text: 'เห็นชอบตามที่เสนอ'})
+  await send(t, secretary, `${meeting}/ending`)
+  await send(t, secretary, `${meeting}/minutes`)
+  const minutes = `${meeting}/minutes/print`
+  const draft = sheetOf((await secretary.get(minutes)).text)
+  const ended = {endedOn: '2027-01-10', name: 'ชื่อใหม่'}
+  await parts.db
+    .updateTable('committeeMember')
+    .set({endedOn: ended.endedOn})
+    .where('id', '=', dissenter?.id ?? '')
+    .execute()
+  t.is(sheetOf((await secretary.get(minutes)).text), draft, 'who came was a member')
+  await send(t, secretary, `${meeting}/minutes/sending`)
+  await parts.db.updateTable('committeeMember').set({name: ended.name}).execute()
+  await parts.db.updateTable('committee').set({name: ended.name}).execute()
+  const sent = sheetOf((await secretary.get(minutes)).text)
+  t.true(sent.includes(dissenter?.name ?? '-'))
+  t.false(sent.includes(ended.name))
+  await send(t, secretary, `${item}/tasks`, {what: 'ทำคำสั่ง', who: 'สำนักงานจังหวัด', dueOn: ''})
+  const later = sheetOf((await secretary.get(minutes)).text)
+  t.regex(later, /มอบหมาย สำนักงานจังหวัด: ทำคำสั่ง/, 'what the meeting gave to do is added')
+  t.true(later.includes(dissenter?.name ?? '-'))
+  t.false(later.includes(ended.name))
+})

@@ -1,0 +1,89 @@
+import test from 'ava'
+import {wordType} from '#services/documents'
+import {htmlProblems} from '../../support/html.ts'
+import {heldMeeting, matter, send} from '../../support/meetings.ts'
+import {countQueries} from '../../support/queries.ts'
+
+test('every page and form of a meeting is valid HTML in both languages, before, during and after it', async (t) => {
+  const items = [matter({parties: 'ปิติ ยินดี', secrecy: 'secret'}), matter({title: 'เรื่องที่สอง'})]
+  const {
+    committeeId,
+    meeting,
+    secretary,
+    members,
+    items: [first = '', second = ''],
+  } = await heldMeeting(t, {items})
+  const member = members[0]?.client ?? secretary
+  const draft = await send(t, secretary, '/meetings', {
+    committeeId,
+    heldOn: '1/3/2570',
+    startsAt: '9:30',
+    place: 'ที่เดิม',
+  })
+  const look = async (client: typeof secretary, pages: string[]) => {
+    for (const page of pages)
+      for (const lang of ['th', 'en']) {
+        const {status, text} = await client.get(`${page}${page.includes('?') ? '&' : '?'}lang=${lang}`)
+        t.is(status, 200, page)
+        t.deepEqual(await htmlProblems(text), [], `${page} ${lang}`)
+      }
+  }
+  await look(secretary, [
+    '/',
+    '/meetings',
+    `/meetings?committee=${committeeId}&year=2570`,
+    '/meetings/new',
+    ...['', '/edit', '/notice', '/cancellation', '/items/new?part=3'].map((page) => draft + page),
+    ...['', '/room', '/now', '/attendance', '/substitutes', `/members/${members[0]?.id}/reply`].map(
+      (page) => meeting + page,
+    ),
+    ...['', '/edit', '/withdrawal', '/papers', '/recusals'].map((page) => first + page),
+  ])
+  await look(member, ['/', '/meetings', meeting, first, `${first}/note`, `${meeting}/members/${members[0]?.id}/reply`])
+  await send(t, secretary, `${meeting}/opening`)
+  await send(t, secretary, `${second}/opening`)
+  const ways = ['assent', 'show', 'by-name', 'secret'].map((way) => `${second}/resolution?way=${way}`)
+  await look(secretary, [`${meeting}/room`, `${second}/discussion`, ...ways])
+  await look(member, [meeting, `${meeting}/now`])
+  await send(t, secretary, `${second}/resolution`, {way: 'show', for: '4', against: '2', text: 'เห็นชอบ'})
+  await look(secretary, [`${second}/dissents`, `${second}/tasks`])
+  await send(t, secretary, `${meeting}/ending`)
+  await look(secretary, [meeting, second, `${meeting}/room`])
+  await look(member, [meeting, second])
+  const word = await member.get(`${meeting}/print?as=word&digits=thai`)
+  t.is(word.status, 200)
+  t.regex(word.headers.get('content-type') ?? '', new RegExp(wordType.replace(/[.+]/g, '.')))
+})
+
+test('a long agenda asks the database as often as a short one, for members who follow and in the room', async (t) => {
+  const {parts, meeting, secretary, members} = await heldMeeting(t, {items: [matter(), matter()]})
+  const queries = countQueries(parts)
+  const asked = async () => {
+    const counts: number[] = []
+    for (const [client, path] of [
+      [secretary, `${meeting}/room`],
+      [secretary, meeting],
+      [members[0]?.client ?? secretary, `${meeting}/now`],
+    ] as const) {
+      await client.get(path)
+      queries.reset()
+      t.is((await client.get(path)).status, 200)
+      counts.push(queries.count())
+    }
+    return counts
+  }
+  const few = await asked()
+  for (let at = 0; at < 12; at++) await send(t, secretary, `${meeting}/items`, matter({title: `เรื่องที่ ${at}`}))
+  t.deepEqual(await asked(), few)
+})
+
+test('the list says of a meeting that it is today, and of a later one in how many days', async (t) => {
+  const {committeeId, secretary} = await heldMeeting(t, {items: []})
+  const plan = {committeeId, heldOn: '18/1/2570', startsAt: '09:30', place: 'ที่เดิม'}
+  await send(t, secretary, '/meetings', plan)
+  const {coming} = (await secretary.getJson('/meetings')).json()
+  t.deepEqual(
+    coming.map(({days}: {days: string}) => days),
+    ['วันนี้', 'อีก 3 วัน'],
+  )
+})

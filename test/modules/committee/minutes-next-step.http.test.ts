@@ -1,0 +1,24 @@
+import test from 'ava'
+import {heldMeeting, send} from '../../support/meetings.ts'
+
+test('minutes sent to the members are confirmed by a later meeting: until one is held, their page says what comes next', async (t) => {
+  const {secretary, members, meeting, committeeId} = await heldMeeting(t, {items: []})
+  const minutes = `${meeting}/minutes`
+  await send(t, secretary, `${meeting}/opening`)
+  await send(t, secretary, `${meeting}/ending`)
+  await send(t, secretary, minutes)
+  await send(t, secretary, `${minutes}/sending`)
+  const step = async () => {
+    const {confirm, notices} = (await secretary.getJson(minutes)).json()
+    return {confirm, leads: notices.map(({items}: {items: {href: string}[]}) => items[0]?.href)}
+  }
+  t.deepEqual(await step(), {confirm: null, leads: [`/meetings/new?committee=${committeeId}`]})
+  t.deepEqual((await members[0]?.client.getJson(minutes))?.json().notices, [], 'the secretary’s affair')
+  const plan = {committeeId, heldOn: '15/1/2570', startsAt: '13:30', place: 'ห้องเดิม'}
+  const next = await send(t, secretary, '/meetings', plan)
+  t.deepEqual(await step(), {confirm: null, leads: [next]})
+  await send(t, secretary, `${next}/notice`, {letter: 'มห 0017/ว 13', sentOn: '6/1/2570', version: '1'})
+  for (const {id} of members) await send(t, secretary, `${next}/arrivals`, {memberId: id})
+  await send(t, secretary, `${next}/opening`)
+  t.deepEqual(await step(), {confirm: `${minutes}/confirmation`, leads: []})
+})

@@ -1,0 +1,38 @@
+import test from 'ava'
+import {heldMeeting, matter, send} from '../../support/meetings.ts'
+
+test('the secretary finds a remark on minutes on his first page until he has answered it', async (t) => {
+  const {secretary, members, meeting} = await heldMeeting(t, {items: []})
+  const [chair, vice] = members
+  if (!chair || !vice) return t.fail()
+  const minutes = `${meeting}/minutes`
+  await send(t, secretary, `${meeting}/opening`)
+  await send(t, secretary, `${meeting}/ending`)
+  await send(t, secretary, minutes)
+  await send(t, secretary, `${minutes}/sending`)
+  const waits = async ({client}: {client: typeof secretary}) =>
+    (await client.get('/')).text.includes(`href="${minutes}#remarks"`)
+  await send(t, vice.client, `${minutes}/remarks`, {text: 'ไม่มีข้อแก้ไข'})
+  t.false(await waits({client: secretary}), 'nothing to answer')
+  await send(t, chair.client, `${minutes}/remarks`, {text: 'ขอให้เพิ่มเหตุผล'})
+  t.true(await waits({client: secretary}))
+  t.false(await waits(vice), 'the secretary’s affair')
+  const remark = (await secretary.getJson(minutes)).json().remarks.find(({reply}: {reply: string | null}) => reply)
+  await send(t, secretary, remark.reply, {answer: 'เพิ่มแล้ว', version: '1'})
+  t.false(await waits({client: secretary}))
+})
+
+test('a remark on an item that concerns the secretary does not wait for him, because he may not read it', async (t) => {
+  const {secretary, members, meeting} = await heldMeeting(t, {items: []})
+  const [chair] = members
+  if (!chair) return t.fail()
+  const minutes = `${meeting}/minutes`
+  await secretary.post(`${meeting}/items`, matter({title: 'ให้เลขานุการไปช่วยราชการ', parties: 'เลขา ถนัดจด'}))
+  await send(t, secretary, `${meeting}/opening`)
+  await send(t, secretary, `${meeting}/ending`)
+  await send(t, secretary, minutes)
+  await send(t, secretary, `${minutes}/sending`)
+  const itemId = (await chair.client.getJson(minutes)).json().document.parts[3].items[0].itemId
+  await send(t, chair.client, `${minutes}/remarks`, {itemId, text: 'ขอให้เพิ่มเหตุผล'})
+  t.false((await secretary.get('/')).text.includes('#remarks'))
+})

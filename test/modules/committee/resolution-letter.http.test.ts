@@ -1,0 +1,95 @@
+import test from 'ava'
+import {heldMeeting, matter, problemsIn, send} from '../../support/meetings.ts'
+
+test('a letter tells a resolution in its own words to whom it names or charges, and gets its number as it leaves', async (t) => {
+  const {
+    parts,
+    meeting,
+    secretary,
+    members,
+    items: [item = ''],
+  } = await heldMeeting(t, {items: [matter({title: 'ย้ายนายปิติ', parties: 'นายปิติ ยินดี', secrecy: 'secret'})]})
+  await send(t, secretary, `${meeting}/opening`)
+  await send(t, secretary, `${item}/opening`)
+  await send(t, secretary, `${item}/resolution`, {way: 'assent', text: 'เห็นชอบให้ย้าย'})
+  await send(t, secretary, `${item}/tasks`, {what: 'ทำคำสั่งย้าย', who: 'สำนักงานจังหวัด', dueOn: '31/1/2570'})
+  const {id} = await parts.db.selectFrom('resolution').select('id').executeTakeFirstOrThrow()
+  const letters = `/resolutions/${id}/letters`
+
+  const panel = async () =>
+    (await secretary.getJson(item)).json().panels.find(({view}: {view: string}) => view.endsWith('_letters')).model
+  const {untold} = await panel()
+  t.deepEqual(
+    untold.map(({name}: {name: string}) => name),
+    ['นายปิติ ยินดี', 'สำนักงานจังหวัด'],
+  )
+  const {list} = (await secretary.getJson(untold[1].href)).json().form
+  const drafted = Object.fromEntries(list.map(({name, value}: {name: string; value: string}) => [name, value]))
+  t.regex(drafted.text, /^ขอให้ทำคำสั่งย้าย ภายในวันที่ 31 มกราคม พ\.ศ\. 2570\nจึงเรียนมาเพื่อโปรดดำเนินการ/)
+  t.regex(drafted.signer, /^ประธาน อ\.ก\.พ\./)
+  const {name} = await parts.db
+    .selectFrom('unit')
+    .select('name')
+    .where('kind', '=', 'district-office')
+    .executeTakeFirstOrThrow()
+  const {form} = (await secretary.getJson(`${letters}/new?to=${encodeURIComponent(name)}`)).json()
+  t.regex(form.fields.addressee.value, /^นายอำเภอ/, 'a letter to an agency goes to its head')
+
+  const given = {...drafted, concerned: 'สำนักงานจังหวัด', addressee: 'หัวหน้าสำนักงานจังหวัด'}
+  const early = await secretary.post(letters, {...given, letter: 'มห 0017.2/55', sentOn: '14/1/2570'})
+  t.is(early.status, 422)
+  t.regex(problemsIn(early.text), /ต้องไม่ก่อนวันที่มีมติ/)
+  t.regex(problemsIn((await secretary.post(letters, {...given, letter: 'มห 1'})).text), /ใส่วันที่ของหนังสือด้วย/)
+  await send(t, secretary, letters, given)
+  const {letters: written, untold: left} = await panel()
+  t.is(left.length, 1)
+  t.is(written[0].sent, null)
+  const page = `${letters}/${written[0].edit.split('/').at(-1)}`
+  await send(t, secretary, page, {...given, letter: 'มห 0017.2/55', sentOn: '15/1/2570', version: '1'})
+  t.is((await secretary.post(page, {...given, version: '1'})).status, 409, 'changed meanwhile')
+
+  const print = await secretary.get(`${page}/print`)
+  for (const words of ['ลับ', 'มห 0017.2/55', '15 มกราคม พ.ศ. 2570', 'หัวหน้าสำนักงานจังหวัด', 'เห็นชอบให้ย้าย'])
+    t.true(print.text.includes(words), words)
+  t.is((await secretary.get(`${page}/print?as=word`)).status, 200)
+  const sent = {...given, letter: 'มห 0017.2/55', sentOn: '15/1/2570', version: '2'}
+  await send(t, secretary, page, {...sent, text: 'โปรดรายงานตัวภายในสิบวัน', reason: 'ลืมบอกวันรายงานตัว'})
+  const corrected = (await secretary.get(`${page}/print`)).text
+  t.regex(corrected, /sheet-notes[\s\S]*ลืมบอกวันรายงานตัว[\s\S]*โปรดรายงานตัวภายในสิบวัน/)
+  t.false((await secretary.get(`${page}/print?edition=1`)).text.includes('โปรดรายงานตัวภายในสิบวัน'))
+  t.is((await members[0]?.client.get(page))?.status, 403)
+  t.is((await members[3]?.client.get(page))?.status, 404, 'whom it concerns hears of it by the letter alone')
+})
+
+test('a motion that was voted down is told as one: to whom it concerned, in the minutes, their extract and the register', async (t) => {
+  const motion = 'ลงโทษปลดออกจากราชการ'
+  const {
+    parts,
+    meeting,
+    secretary,
+    items: [item = ''],
+  } = await heldMeeting(t, {items: [matter({title: 'การลงโทษทางวินัย', proposal: motion})]})
+  await send(t, secretary, `${meeting}/opening`)
+  await send(t, secretary, `${item}/opening`)
+  await send(t, secretary, `${item}/resolution`, {way: 'show', for: '2', against: '4', text: motion})
+  const defeated = `ไม่เห็นชอบข้อเสนอต่อไปนี้: ${motion}`
+  const vote = 'เห็นชอบ 2 ไม่เห็นชอบ 4 งดออกเสียง 0: ไม่ผ่าน'
+
+  const {id} = await parts.db.selectFrom('resolution').select('id').executeTakeFirstOrThrow()
+  const written = {concerned: 'ปิติ ยินดี', addressee: 'ปิติ ยินดี', text: 'จึงเรียนมาเพื่อโปรดทราบ', signer: 'ประธาน'}
+  await send(t, secretary, `/resolutions/${id}/letters`, written)
+  const letter = await parts.db.selectFrom('resolutionLetter').select('id').executeTakeFirstOrThrow()
+  await send(t, secretary, `${meeting}/ending`)
+  await send(t, secretary, `${meeting}/minutes`)
+  const papers = [
+    `/resolutions/${id}/letters/${letter.id}/print`,
+    `${meeting}/minutes/print`,
+    `${meeting}/minutes/items/${item.split('/').at(-1)}/extract`,
+  ]
+  for (const address of [...papers, item, '/resolutions']) {
+    const {status, text} = await secretary.get(address)
+    t.is(status, 200, address)
+    t.true(text.includes(defeated), address)
+    if (address !== '/resolutions') t.true(text.includes(vote), address)
+  }
+})

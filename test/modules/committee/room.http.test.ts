@@ -1,0 +1,200 @@
+import test from 'ava'
+import {committeeOf, heldMeeting, matter, problemsIn, send} from '../../support/meetings.ts'
+
+test('a recusal changes the quorum of its item alone, and a quorum lost stops the vote', async (t) => {
+  const items = [matter({parties: 'ปิติ ยินดี'}), matter({title: 'เรื่องอื่น'})]
+  const {
+    meeting,
+    secretary,
+    members,
+    items: [first = '', second = ''],
+  } = await heldMeeting(t, {items, there: 4})
+  await send(t, secretary, `${meeting}/opening`)
+  await send(t, secretary, `${first}/opening`)
+  const room = async () => (await secretary.getJson(`${meeting}/room`)).json()
+  t.regex((await room()).quorum.title, /^ครบองค์ประชุม: อยู่ 3 จากผู้มีสิทธิ 5 คน \(ต้องมีอย่างน้อย 3\)/)
+  await send(t, secretary, `${meeting}/departures`, {memberId: members[2]?.id ?? ''})
+  const vote = {way: 'assent', text: 'เห็นชอบ', version: '1'}
+  const stopped = await secretary.post(`${first}/resolution`, vote)
+  t.is(stopped.status, 409)
+  t.regex(problemsIn(stopped.text), /ผู้มีสิทธิอยู่ในห้อง 2 คน ต้องมีอย่างน้อย 3 คน/)
+  t.regex(stopped.text, /<textarea[^>]*>\s*เห็นชอบ/, 'what was typed stays')
+  await send(t, secretary, `${meeting}/arrivals`, {memberId: members[2]?.id ?? ''})
+  await send(t, secretary, `${first}/resolution`, vote)
+  t.is((await secretary.post(`${first}/resolution`, vote)).status, 409, 'a vote after closing')
+  await send(t, secretary, `${second}/opening`)
+  t.regex((await room()).quorum.title, /อยู่ 4 จากผู้มีสิทธิ 6 คน/)
+})
+
+test('a tie is decided by the casting vote, and whoever voted against says why', async (t) => {
+  const {
+    meeting,
+    secretary,
+    members,
+    items: [item = ''],
+  } = await heldMeeting(t)
+  await send(t, secretary, `${meeting}/opening`)
+  await send(t, secretary, `${item}/opening`)
+  const votes = {way: 'show', for: '3', against: '3', text: 'เห็นชอบตามที่เสนอ'}
+  const tied = await secretary.post(`${item}/resolution`, votes)
+  t.is(tied.status, 422)
+  t.regex(problemsIn(tied.text), /ประธานต้องออกเสียงชี้ขาด/)
+  t.is((await secretary.post(`${item}/resolution`, {...votes, for: '4'})).status, 422, 'more votes than members')
+  t.is((await secretary.post(`${item}/resolution`, {...votes, for: '2', casting: 'for'})).status, 422, 'no tie')
+  await send(t, secretary, `${item}/resolution`, {...votes, casting: 'for'})
+  const reason = 'ยังไม่มีข้อมูลเพียงพอ'
+  await send(t, secretary, `${item}/dissents`, {memberId: members[4]?.id ?? '', reason})
+  await send(t, secretary, `${item}/tasks`, {what: 'แจ้งส่วนราชการ', who: 'สำนักงานจังหวัด', dueOn: '31/1/2570'})
+  const {decision} = (await members[0]?.client.getJson(item))?.json() ?? {}
+  t.regex(decision.how, /ชี้ขาดเห็นชอบ: ผ่าน/)
+  t.is(decision.ballots[0].reason, reason)
+  t.is(decision.tasks[0].dueOn, '2027-01-31')
+})
+
+test('by name each says how he votes; nobody who takes part is left out', async (t) => {
+  const {
+    meeting,
+    secretary,
+    members,
+    items: [item = ''],
+  } = await heldMeeting(t, {members: 3})
+  await send(t, secretary, `${meeting}/opening`)
+  await send(t, secretary, `${item}/opening`)
+  const [a, b, c] = members.map(({id}) => `choice-${id}`)
+  const vote = {way: 'by-name', text: 'ไม่เห็นชอบ', [`${a}`]: 'for', [`${b}`]: 'against'}
+  t.is((await secretary.post(`${item}/resolution`, vote)).status, 422)
+  await send(t, secretary, `${item}/resolution`, {...vote, [`${c}`]: 'against'})
+  t.regex((await secretary.getJson(item)).json().decision.how, /ไม่ผ่าน/)
+  const notHe = await secretary.post(`${item}/dissents`, {memberId: members[0]?.id ?? '', reason: 'x'})
+  t.is(notHe.status, 422, 'he voted for it')
+})
+
+test('a challenged member stays with two thirds of all others in a secret ballot, else the item is gone for him', async (t) => {
+  const {
+    meeting,
+    secretary,
+    members,
+    items: [item = ''],
+  } = await heldMeeting(t)
+  await send(t, secretary, `${meeting}/opening`)
+  await send(t, secretary, `${item}/opening`)
+  const challenged = (at: number, keepVotesFor: string) => ({
+    memberId: members[at]?.id ?? '',
+    way: 'challenged',
+    ground: 'creditor-debtor-employer',
+    keepVotesFor,
+  })
+  await send(t, secretary, `${item}/recusals`, challenged(2, '4'))
+  t.is((await members[2]?.client.get(item))?.status, 200, '4 of 5')
+  await send(t, secretary, `${item}/recusals`, challenged(3, '3'))
+  t.is((await members[3]?.client.get(item))?.status, 404, '3 of 5')
+  t.is((await members[3]?.client.get(meeting))?.status, 200)
+  await send(t, secretary, `${item}/recusals`, {memberId: members[4]?.id ?? '', way: 'declared', ground: 'kin'})
+  const {concerned} = (await secretary.getJson(item)).json()
+  t.is(concerned.recusals.length, 3)
+  await send(t, secretary, concerned.recusals[2].lift.action)
+  t.is((await members[4]?.client.get(item))?.status, 200)
+})
+
+test('nobody is there twice, nor has a substitute while he is there', async (t) => {
+  const {meeting, secretary, members} = await heldMeeting(t, {kind: 'working-group', items: [], there: 1})
+  const [here, away] = members.map(({id}) => id)
+  const both = await Promise.all([1, 2].map(() => secretary.post(`${meeting}/arrivals`, {memberId: away ?? ''})))
+  t.deepEqual(both.map(({status}) => status).sort(), [303, 409], 'two secretaries at once')
+  const twice = await secretary.post(`${meeting}/arrivals`, {memberId: here ?? ''})
+  t.regex(problemsIn(twice.text), /อยู่ในห้องแล้วตั้งแต่/)
+  const instead = {memberId: here ?? '', substitute: 'นายแทน ขยัน'}
+  t.regex(problemsIn((await secretary.post(`${meeting}/substitutes`, instead)).text), /ผู้อื่นเข้าประชุมแทนไม่ได้/)
+  await send(t, secretary, `${meeting}/substitutes`, {...instead, memberId: members[2]?.id ?? ''})
+})
+
+test('where the committee has no substitutes, nobody sits for another', async (t) => {
+  const {meeting, secretary, members} = await heldMeeting(t, {items: [], there: 0})
+  const instead = {memberId: members[0]?.id ?? '', substitute: 'นายแทน ขยัน'}
+  const refused = await secretary.post(`${meeting}/substitutes`, instead)
+  t.is(refused.status, 409)
+  t.regex(problemsIn(refused.text), /ให้ผู้อื่นเข้าประชุมแทนไม่ได้/)
+})
+
+test('what a meeting leaves undecided stands on the next agenda, still hidden from whom it concerns', async (t) => {
+  const items = [matter({title: 'เรื่องค้าง', parties: 'ปิติ ยินดี'})]
+  const {
+    committeeId,
+    meeting,
+    secretary,
+    members,
+    items: [item = ''],
+  } = await heldMeeting(t, {items})
+  await send(t, secretary, `${meeting}/opening`)
+  await send(t, secretary, `${item}/opening`)
+  await send(t, secretary, `${item}/discussion`, {discussion: 'ขอข้อมูลเพิ่ม', version: '2'})
+  const late = await secretary.post(`${item}/discussion`, {discussion: 'อีกคนพิมพ์', version: '2'})
+  t.is(late.status, 409)
+  t.regex(late.text, /ขอข้อมูลเพิ่ม/)
+  t.regex(await send(t, secretary, `${meeting}/ending`), /^\/meetings\/\w+$/)
+  const next = await send(t, secretary, '/meetings', {
+    committeeId,
+    heldOn: '26/2/2570',
+    startsAt: '09:30',
+    place: 'ที่เดิม',
+  })
+  const {agenda, title} = (await secretary.getJson(next)).json()
+  t.regex(title, /2\/2570/)
+  t.is(agenda[1].items[0].title, 'รับรองรายงานการประชุม ครั้งที่ 1/2570')
+  t.is(agenda[2].items[0].title, 'เรื่องค้าง')
+  await send(t, secretary, `${next}/notice`, {letter: 'มห 0017/ว 20', sentOn: '15/1/2570', version: '1'})
+  t.regex((await members[0]?.client.get(next))?.text ?? '', /เรื่องค้าง/)
+  t.notRegex((await members[3]?.client.get(next))?.text ?? '', /เรื่องค้าง/)
+})
+
+test('too few came: the meeting is given up and called again, when a third is enough', async (t) => {
+  const {committeeId, meeting, secretary, members} = await heldMeeting(t, {there: 2})
+  t.is((await secretary.post(`${meeting}/opening`)).status, 409)
+  await send(t, secretary, `${meeting}/failure`)
+  const recallOf = meeting.split('/').at(-1) ?? ''
+  const again = {committeeId, recallOf, startsAt: '09:30', place: 'ที่เดิม'}
+  t.is((await secretary.post('/meetings', {...again, heldOn: '15/1/2570'})).status, 422, 'the same day')
+  const next = await send(t, secretary, '/meetings', {...again, heldOn: '29/1/2570'})
+  t.is((await secretary.getJson(next)).json().agenda[3].items.length, 1, 'the same agenda')
+  const letters = [await secretary.getJson(`${meeting}/invitation`), await secretary.getJson(`${next}/invitation`)]
+  t.deepEqual(
+    letters.map((letter) => letter.json().resolved.some((said: string) => said.includes('หนึ่งในสาม'))),
+    [false, true],
+    'a third is enough only where the letter says so',
+  )
+  const notice = {letter: 'มห 0017/ว 20', sentOn: '15/1/2570', version: '1', recallStated: 'yes'}
+  await send(t, secretary, `${next}/notice`, notice)
+  t.regex((await secretary.getJson(`${next}/room`)).json().quorum.title, /ต้องมีอย่างน้อย 2\)/)
+  t.is((await secretary.post(`${next}/arrivals`, {memberId: members[0]?.id ?? ''})).status, 409, 'not today')
+})
+
+test('papers prepared for a meeting that was called off are read with the next notice, by all but whom it concerns', async (t) => {
+  const {committeeId, secretary, members} = await committeeOf(t)
+  const plan = {committeeId, startsAt: '09:30', place: 'ที่เดิม'}
+  const draft = await send(t, secretary, '/meetings', {...plan, heldOn: '1/2/2570'})
+  const item = await send(t, secretary, `${draft}/items`, matter({parties: 'ปิติ ยินดี'}))
+  const file = {field: 'files', name: 'บัญชี.txt', bytes: Buffer.from('รายชื่อ')}
+  t.is((await secretary.upload(`${item}/papers`, {}, file)).status, 303)
+  await send(t, secretary, `${draft}/cancellation`, {reason: 'ประธานติดราชการ', version: '1'})
+  t.is((await members[0]?.client.get(item))?.status, 404)
+  const next = await send(t, secretary, '/meetings', {...plan, heldOn: '8/2/2570'})
+  await send(t, secretary, `${next}/notice`, {letter: 'มห 0017/ว 21', sentOn: '15/1/2570', version: '1'})
+  t.is((await members[0]?.client.getJson(item))?.json().papers.length, 1)
+  t.is((await members[3]?.client.get(item))?.status, 404)
+})
+
+test('a matter that comes up while the meeting goes on is put on the agenda from the room, and dealt with there', async (t) => {
+  const {meeting, secretary} = await heldMeeting(t, {items: []})
+  await send(t, secretary, `${meeting}/opening`)
+  const {add} = (await secretary.getJson(`${meeting}/room`)).json()
+  const {form, back} = (await secretary.getJson(add)).json()
+  t.is(form.fields.part.value, '5')
+  t.is(back, `${meeting}/room`)
+  const other = {part: '5', title: 'กำหนดการประชุมครั้งต่อไป', secrecy: 'open', from: 'room'}
+  t.is(await send(t, secretary, `${meeting}/items`, other), `${meeting}/room`)
+  const [item] = (await secretary.getJson(`${meeting}/room`)).json().items
+  t.is(item.title, 'กำหนดการประชุมครั้งต่อไป')
+  t.truthy(item.open)
+  await send(t, secretary, `${meeting}/ending`)
+  t.is((await secretary.getJson(`${meeting}/room`)).json().add, null)
+})

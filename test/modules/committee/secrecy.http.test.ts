@@ -1,0 +1,169 @@
+import test from 'ava'
+import {checkAll} from '#modules/compliance'
+import {heldMeeting, matter, send} from '../../support/meetings.ts'
+import {person} from '../../support/people.ts'
+
+/** All pages and files on which an agenda item could leave a trace. */
+const wherever = (meeting: string, word: string) => [
+  '/',
+  '/meetings',
+  meeting,
+  `${meeting}/now`,
+  `${meeting}/print`,
+  `${meeting}/print?as=word`,
+  `${meeting}/minutes`,
+  `${meeting}/minutes/print`,
+  '/resolutions',
+  `/resolutions?${new URLSearchParams({q: word})}`,
+  '/resolutions/tasks',
+  '/trail',
+  '/compliance',
+  '/compliance/results',
+  `/compliance/results?${new URLSearchParams({q: word})}`,
+  '/compliance/results/export.xlsx',
+]
+
+test('once it is decided and judged, whom an item concerned still finds nothing of it anywhere', async (t) => {
+  const secret = 'ย้ายปิติไปต่างอำเภอ'
+  const {
+    parts,
+    meeting,
+    secretary,
+    members,
+    items: [item = ''],
+  } = await heldMeeting(t, {
+    items: [matter({title: secret, parties: 'นายปิติ ยินดี'})],
+  })
+  await send(t, secretary, `${meeting}/opening`)
+  await send(t, secretary, `${item}/opening`)
+  await send(t, secretary, `${item}/resolution`, {way: 'show', for: '4', against: '1', text: secret})
+  await send(t, secretary, `${meeting}/ending`)
+  await checkAll(parts, {full: true})
+  const resolution = await parts.db.selectFrom('resolution').select('id').executeTakeFirstOrThrow()
+  await send(t, secretary, `${meeting}/minutes`)
+  await send(t, secretary, `${meeting}/minutes/sending`)
+  const [chair, , , concerned] = members
+  for (const path of wherever(meeting, 'ปิติ'))
+    for (const answer of [await concerned?.client.get(path), await concerned?.client.getJson(path)])
+      t.false(answer?.text.includes(secret), path)
+  for (const path of [item, `/resolutions/${resolution.id}`, `/trail?subject=Resolution&id=${resolution.id}`]) {
+    const answer = await concerned?.client.get(path)
+    t.true(answer?.status === 404 || !answer?.text.includes(secret), path)
+  }
+  t.regex((await chair?.client.get('/compliance/results'))?.text ?? '', new RegExp(secret), 'the others read it')
+  t.is((await chair?.client.get(`/resolutions/${resolution.id}`))?.location, item)
+})
+
+test('another term gives nobody back the item for which he left the room, now or when it comes up again', async (t) => {
+  const {
+    parts,
+    committeeId,
+    meeting,
+    secretary,
+    members,
+    items: [item = ''],
+  } = await heldMeeting(t)
+  const concerned = members[3]
+  await send(t, secretary, `${item}/recusals`, {memberId: concerned?.id ?? '', way: 'declared', ground: 'kin'})
+  await send(t, secretary, `${meeting}/opening`)
+  await send(t, secretary, `${meeting}/ending`)
+  const renewal = {fromDay: '15/1/2570', toDay: '', letter: 'คำสั่งที่ 7/2570', version: '1'}
+  await send(t, secretary, `/committees/${committeeId}/members/${concerned?.id}/renewal`, renewal)
+  t.is((await concerned?.client.get(meeting))?.status, 200, 'he is a member still')
+  t.is((await concerned?.client.get(item))?.status, 404)
+  await send(t, secretary, '/meetings', {committeeId, heldOn: '26/2/2570', startsAt: '09:30', place: 'ที่เดิม'})
+  const out = await parts.db
+    .selectFrom('recusal')
+    .innerJoin('committeeMember', 'committeeMember.id', 'recusal.memberId')
+    .select('committeeMember.replacesId')
+    .orderBy('recusal.id')
+    .execute()
+  t.deepEqual(out, [{replacesId: null}, {replacesId: concerned?.id ?? ''}], 'his new seat neither counts nor votes')
+})
+
+test('who leaves the room when an item comes up again finds nothing of where it stood before', async (t) => {
+  const {
+    committeeId,
+    meeting,
+    secretary,
+    members,
+    items: [item = ''],
+  } = await heldMeeting(t)
+  await send(t, secretary, `${meeting}/opening`)
+  await send(t, secretary, `${meeting}/ending`)
+  const plan = {committeeId, heldOn: '26/2/2570', startsAt: '09:30', place: 'ที่เดิม'}
+  const next = await send(t, secretary, '/meetings', plan)
+  const again = (await secretary.getJson(next)).json().agenda[2].items[0].href
+  const [, , , concerned] = members
+  t.is((await concerned?.client.get(item))?.status, 200)
+  const recusal = {memberId: concerned?.id ?? '', way: 'declared', ground: 'kin'}
+  await send(t, secretary, `${again}/recusals`, recusal)
+  t.is((await concerned?.client.get(item))?.status, 404)
+  t.is((await members[0]?.client.get(item))?.status, 200)
+})
+
+test('a secretary whom an item concerns neither sees nor keeps it: another one does, or the chair', async (t) => {
+  const {parts, unitId, meeting, secretary, members, items} = await heldMeeting(t)
+  const name = 'ให้เลขานุการไปช่วยราชการ'
+  const sent = await secretary.post(`${meeting}/items`, matter({title: name, parties: 'เลขา ถนัดจด'}))
+  t.is(sent.location, meeting)
+  const [, said = ''] = /mukda_said=([\w-]+)/.exec(sent.headers.getSetCookie().join()) ?? []
+  t.is(JSON.parse(Buffer.from(said, 'base64url').toString()).key, 'agenda.said.concernsYou')
+  const other = secretary.as(
+    (await person(parts, {roles: ['committee-secretary'], unitId, name: 'นายช่วย งานดี'})).cookie,
+  )
+  const item = (await other.getJson(meeting)).json().agenda[3].items[1].href
+  t.regex((await other.get(item)).text, /นางเลขา ถนัดจด เป็นเลขานุการที่เรื่องนี้เกี่ยวข้อง/)
+  for (const path of [meeting, `${meeting}/room`, `${meeting}/print`, '/trail', '/resolutions'])
+    t.false((await secretary.get(path)).text.includes(name), path)
+  for (const path of ['', '/edit', '/papers', '/recusals', '/resolution'])
+    t.is((await secretary.get(item + path)).status, 404, path)
+  t.is((await secretary.post(`${item}/withdrawal`, {reason: 'ถอน', version: '1'})).status, 404)
+
+  const [chair, vice] = members
+  if (!chair || !vice) return t.fail()
+  await send(t, secretary, `${meeting}/opening`)
+  t.is((await vice.client.get(`${meeting}/room`)).status, 403)
+  const room = (await chair.client.getJson(`${meeting}/room`)).json()
+  t.deepEqual(
+    room.items.map(({open}: {open: object | null}) => open !== null),
+    [false, true],
+    'he deals with this one alone',
+  )
+  t.is((await chair.client.post(`${items[0]}/opening`)).status, 403)
+  await send(t, chair.client, `${item}/opening`)
+  await send(t, chair.client, `${item}/resolution`, {way: 'assent', text: `เห็นชอบ${name}`})
+  await send(t, other, `${item}/tasks`, {what: `ทำคำสั่ง${name}`, who: 'สำนักงานจังหวัด'})
+  await send(t, secretary, `${meeting}/ending`)
+  await send(t, secretary, `${meeting}/minutes`)
+  await checkAll(parts, {full: true})
+  const resolution = await parts.db.selectFrom('resolution').select('id').executeTakeFirstOrThrow()
+  for (const path of [...wherever(meeting, 'ช่วยราชการ'), `/trail?subject=AgendaItem&id=${item.split('/').at(-1)}`])
+    for (const answer of [await secretary.get(path), await secretary.getJson(path)])
+      t.false(answer.text.includes(name), path)
+  t.is((await secretary.get(`/resolutions/${resolution.id}`)).status, 404)
+  t.is((await secretary.get(`${meeting}/minutes/items/${item.split('/').at(-1)}/extract`)).status, 404)
+  for (const path of ['/resolutions', '/resolutions/tasks', `${meeting}/minutes`, '/compliance/results'])
+    t.regex((await other.get(path)).text, new RegExp(name), path)
+})
+
+test('a chair who kept an item in place of the secretary keeps it no more once the minutes are confirmed', async (t) => {
+  const {committeeId, meeting, secretary, members} = await heldMeeting(t)
+  const [chair] = members
+  if (!chair) return t.fail()
+  await secretary.post(`${meeting}/items`, matter({title: 'ให้เลขานุการไปช่วยราชการ', parties: 'เลขา ถนัดจด'}))
+  await send(t, secretary, `${meeting}/opening`)
+  await send(t, secretary, `${meeting}/ending`)
+  await send(t, secretary, `${meeting}/minutes`)
+  await send(t, secretary, `${meeting}/minutes/sending`)
+  const plan = {committeeId, heldOn: '15/1/2570', startsAt: '13:30', place: 'ห้องเดิม'}
+  const next = await send(t, secretary, '/meetings', plan)
+  await send(t, secretary, `${next}/notice`, {letter: 'มห 0017/ว 13', sentOn: '6/1/2570', version: '1'})
+  for (const {id} of members) await send(t, secretary, `${next}/arrivals`, {memberId: id})
+  await send(t, secretary, `${next}/opening`)
+  const version = String((await secretary.getJson(`${meeting}/minutes/confirmation`)).json().form.version)
+  const confirmation = {meetingId: next.split('/').at(-1) ?? '', version}
+  t.is((await chair.client.get(`${meeting}/room`)).status, 200)
+  await send(t, secretary, `${meeting}/minutes/confirmation`, confirmation)
+  t.is((await chair.client.get(`${meeting}/room`)).status, 403)
+})

@@ -1,0 +1,73 @@
+import test from 'ava'
+import {standingOf} from '#modules/committee/statistics/statistics.ts'
+import {heldMeeting, matter, send} from '../../support/meetings.ts'
+import {person} from '../../support/people.ts'
+import {countQueries} from '../../support/queries.ts'
+
+type Row = {name: string; cells: {text: string; value: number | null}[]}
+
+test('a year of a committee in figures: who came, what was dealt with, and whether its tasks were done in time', async (t) => {
+  const {
+    parts,
+    unitId,
+    committeeId,
+    meeting,
+    secretary,
+    members,
+    items: [first = '', second = ''],
+  } = await heldMeeting(t, {items: [matter({parties: 'ปิติ ยินดี'}), matter({title: 'อีกเรื่อง', kind: ''})], there: 5})
+  await send(t, secretary, `${meeting}/opening`)
+  await send(t, secretary, `${first}/opening`)
+  await send(t, secretary, `${first}/resolution`, {way: 'show', for: '2', against: '2', casting: 'for', text: 'เห็นชอบ'})
+  await send(t, secretary, `${first}/tasks`, {what: 'แจ้ง', who: 'สำนักงานจังหวัด', dueOn: '31/1/2570'})
+  await send(t, secretary, `${meeting}/departures`, {memberId: members[1]?.id ?? ''})
+  await send(t, secretary, `${meeting}/arrivals`, {memberId: members[1]?.id ?? ''})
+  await send(t, secretary, `${second}/opening`)
+  await send(t, secretary, `${second}/closing`, {as: 'deferred'})
+  await send(t, secretary, `${meeting}/ending`)
+
+  const address = `/committees/${committeeId}/statistics`
+  const queries = countQueries(parts)
+  const {tables, lead} = (await secretary.getJson(address)).json()
+  const asked = queries.count()
+  t.regex(lead, /พ\.ศ\. 2570 ประชุม 1 ครั้ง มีมติ 1 เรื่อง/)
+  const rows = (at: number): Row[] => tables[at].rows
+  const valuesOf = (row: Row | undefined) => row && [row.name, ...row.cells.map(({value, text}) => value ?? text)]
+  t.deepEqual(valuesOf(rows(1)[1]), ['นายวีระ กล้าหาญ', 'รองประธาน', 1, 0, 0, 100], 'once, though he went and came back')
+  t.deepEqual(valuesOf(rows(1)[5]), ['นายมานะ อดทน', 'ข้าราชการที่ได้รับเลือก', 0, 0, 1, 0])
+  t.deepEqual(rows(2).map(valuesOf), [
+    ['กำหนดแนวทางการบริหารทรัพยากรบุคคล', 1, 1, 0],
+    ['เรื่องเสนอเพื่อพิจารณา', 1, 0, 1],
+  ])
+  t.deepEqual(
+    rows(3).map((row) => row.cells[0]?.value),
+    [1, 0, 1, 1],
+  )
+  t.deepEqual(
+    rows(4).map((row) => row.cells[0]?.value),
+    [0, 0, 0, 1],
+  )
+
+  const recused = (await members[3]?.client.getJson(address))?.json().tables
+  t.is(recused[2].rows.length, 1, 'whom an item concerns does not find it among the figures either')
+  t.is((await secretary.get(`${address}/print?as=word`)).status, 200)
+  t.regex((await secretary.get(`${address}/print`)).text, /นายมานะ อดทน/)
+  t.is((await secretary.get(`${address}/export.xlsx`)).status, 200)
+  const governor = await person(parts, {roles: ['governor'], unitId})
+  t.is((await secretary.as(governor.cookie).get(`/committees/${committeeId}`)).status, 200)
+  t.is((await secretary.as(governor.cookie).get(address)).status, 404, 'he does not follow its meetings')
+
+  await send(t, secretary, '/meetings', {committeeId, heldOn: '26/2/2570', startsAt: '09:30', place: 'ที่เดิม'})
+  queries.reset()
+  await secretary.getJson(address)
+  t.is(queries.count(), asked, 'as many questions whatever happened')
+})
+
+test('a task is done in time on its last day, and overdue from the next', (t) => {
+  const dueOn = '2027-01-15'
+  t.is(standingOf({dueOn, doneOn: '2027-01-15'}, '2027-03-01'), 'inTime')
+  t.is(standingOf({dueOn, doneOn: '2027-01-16'}, '2027-03-01'), 'late')
+  t.is(standingOf({dueOn, doneOn: null}, '2027-01-15'), 'open')
+  t.is(standingOf({dueOn, doneOn: null}, '2027-01-16'), 'overdue')
+  t.is(standingOf({dueOn: null, doneOn: null}, '2030-01-01'), 'open')
+})

@@ -1,0 +1,47 @@
+import test from 'ava'
+import {heldMeeting, matter, send} from '../../support/meetings.ts'
+
+test('whoever left the room for an item is told that it is withheld, not that there was none, and nothing else of it', async (t) => {
+  const title = 'ย้ายนายปิติไปต่างอำเภอ'
+  const office = await heldMeeting(t, {items: [matter({title, parties: 'ปิติ ยินดี'})]})
+  const {
+    secretary,
+    members,
+    meeting,
+    items: [item = ''],
+  } = office
+  const [chair, , , concerned] = members
+  if (!chair || !concerned) return t.fail()
+  await send(t, secretary, `${meeting}/opening`)
+  await send(t, secretary, `${item}/opening`)
+  await send(t, secretary, `${item}/resolution`, {way: 'assent', text: 'เห็นชอบ'})
+  await send(t, secretary, `${meeting}/ending`)
+  await send(t, secretary, `${meeting}/minutes`)
+  await send(t, secretary, `${meeting}/minutes/sending`)
+  const said = 'เรื่องที่ 4.1 ไม่แสดงให้ท่าน เพราะท่านไม่มีส่วนร่วมในเรื่องนั้น'
+  const sheet = (await concerned.client.get(`${meeting}/print`)).text
+  t.regex(sheet, /4\.1 ไม่แสดง/)
+  t.false(sheet.includes(title))
+  t.true((await chair.client.get(`${meeting}/print`)).text.includes(title))
+  for (const path of [meeting, `${meeting}/minutes`, `${meeting}/minutes/print`]) {
+    const [his, hers] = [await concerned.client.get(path), await chair.client.get(path)]
+    t.true(his.text.includes(said), path)
+    t.false(his.text.includes(title), path)
+    t.false(hers.text.includes('ไม่แสดงให้ท่าน'), path)
+  }
+  const parts = (await concerned.client.getJson(`${meeting}/minutes`)).json().document.parts
+  t.deepEqual(
+    parts.map(({none}: {none: string | null}) => none),
+    ['ไม่มีข้อมูล', 'ไม่มีข้อมูล', 'ไม่มีข้อมูล', said, 'ไม่มีข้อมูล'],
+  )
+})
+
+test('items of a meeting called off before its notice are not said to be withheld from the members', async (t) => {
+  const {secretary, members, committeeId} = await heldMeeting(t, {items: []})
+  const plan = {committeeId, heldOn: '26/2/2570', startsAt: '09:30', place: 'ที่เดิม'}
+  const draft = await send(t, secretary, '/meetings', plan)
+  await send(t, secretary, `${draft}/items`, matter())
+  await send(t, secretary, `${draft}/cancellation`, {reason: 'ประธานติดราชการ', version: '1'})
+  const {agenda} = (await members[0]?.client.getJson(draft))?.json() ?? {}
+  t.is(agenda[3].withheld, null)
+})

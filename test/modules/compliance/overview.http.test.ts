@@ -1,0 +1,34 @@
+import test, {type ExecutionContext} from 'ava'
+import {checkAll} from '#modules/compliance'
+import {serve, testParts} from '../../support/app.ts'
+import {person} from '../../support/people.ts'
+import {officialIn, unitIn} from './support.ts'
+
+/** The page of the checks as HR sees it, in an office with these officials. */
+async function overview(t: ExecutionContext, officials: Parameters<typeof officialIn>[2][]) {
+  const parts = await testParts(t)
+  const unitId = await unitIn(parts, 'จังหวัดมุกดาหาร')
+  for (const own of officials) await officialIn(parts, unitId, own)
+  await checkAll(parts, {full: true})
+  const client = (await serve(t, parts)).as((await person(parts, {roles: ['hr-head'], unitId})).cookie)
+  return {model: (await client.getJson('/compliance')).json(), html: (await client.get('/compliance')).text}
+}
+
+test('rules that need somebody come first, the most breached on top; all others are folded and counted', async (t) => {
+  const absent = {absentSince: '2026-12-01', absenceExcused: 0}
+  const {model, html} = await overview(t, [{retiresOn: '2050-10-01'}, absent, absent])
+  const ids = (rules: {id: string}[]) => rules.map(({id}) => id)
+  t.deepEqual(ids(model.pressedRules), ['civil-service/absence-over-15-days', 'civil-service/retirement-date'])
+  t.deepEqual([...ids(model.pressedRules), ...ids(model.calmRules)].sort(), ids(model.rules).sort())
+  const folded = html.slice(html.indexOf('id="calm-rules"'))
+  t.true(folded.includes(`<span class="count">${model.calmRules.length}</span>`))
+  for (const {href} of model.calmRules) t.is(html.indexOf(`"${href}"`), html.lastIndexOf(`"${href}"`))
+  t.false(folded.includes('"/compliance/rules/civil-service/retirement-date"'))
+  t.is(model.calm, null)
+})
+
+test('when nothing needs anybody, the page says so', async (t) => {
+  const {model, html} = await overview(t, [{}])
+  t.deepEqual([model.pressedRules, model.units], [[], []])
+  t.true(html.includes('ขณะนี้ไม่มีเรื่องที่ต้องดูแล'))
+})

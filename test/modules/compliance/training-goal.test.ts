@@ -1,0 +1,12 @@
+import test from 'ava'
+import rule from '../../../rules/internal-auditors/auditor-training-hours.json' with {type: 'json'}
+
+test("an auditor's training hours are the office's own goal, and no duty of law", (t) => {
+  t.is(rule.severity, 'low')
+  const {met, due, breached} = rule.sentences
+  for (const {th, en} of [rule.title, met, due, breached]) {
+    t.regex(th, /เป้าหมาย/)
+    t.notRegex(th, /ต้อง|เกณฑ์|ครบกำหนด/)
+    t.regex(en, /goal/i)
+  }
+})

@@ -1,0 +1,64 @@
+import test from 'ava'
+import {judgedPlan} from '#modules/control/judged.ts'
+import {auditOffice} from '../../support/audit-office.ts'
+import {controlOffice, fill, sectionOf} from '../../support/control.ts'
+
+const risk = {
+  ...{kind: 'corruption', process: 'การจัดซื้อ', risk: 'เอื้อผู้ขาย', likelihood: '3', impact: '4'},
+  ...{response: 'reduce', measure: 'หมุนเวียนกรรมการ', owner: 'นางสมใจ พัสดุ', dueOn: '30/6/2570'},
+}
+const result = {progress: 'done', progressWords: 'หมุนเวียนแล้ว', likelihoodAfter: '1', impactAfter: '4'}
+
+test('a risk plan is approved, reported on and revised, and only what the governor saw is published', async (t) => {
+  const {secretary, auditor, send, decide, live, parts} = await controlOffice(t, await auditOffice(t))
+  const plan = await send(secretary, '/duties/control/plans/new', {fiscalYear: '2570'})
+  t.regex(
+    (await secretary.client.get('/')).text,
+    /30 ธ\.ค\. 2569|30 ธันวาคม/,
+    'the day of the plan is the office’s setting',
+  )
+  t.is((await fill(secretary, `${plan}/proposal`)).status, 409)
+  t.is((await fill(auditor, `${plan}/risks/new`, risk)).status, 403)
+  t.is((await fill(secretary, `${plan}/risks/new`, {...risk, dueOn: ''})).status, 422)
+  await send(secretary, `${plan}/risks/new`, {...risk, kind: 'technology', risk: 'ไฟดับ', likelihood: '1'})
+  await send(secretary, `${plan}/risks/new`, risk)
+  const paper = await send(secretary, `${plan}/proposal`)
+  t.is((await fill(secretary, `${plan}/risks/new`, risk)).status, 409)
+  t.is(await live('risk-plan', 2570), null)
+  t.notRegex((await secretary.client.get(`${plan}/print`)).text, /\(ร่าง\)/, 'it may be signed with a pen')
+  await decide(paper, 'approve')
+  t.regex((await live('risk-plan', 2570)) ?? '', /เอื้อผู้ขาย","สูง \(3 × 4 = 12\).*ไฟดับ/)
+  t.notRegex((await live('corruption-risks', 2570)) ?? 'สมใจ', /ไฟดับ|สมใจ/)
+
+  t.is((await fill(secretary, `${plan}/results`)).status, 409)
+  for (const {ways} of (await sectionOf(secretary, plan, 'risks')).entries) await send(secretary, ways[0].href, result)
+  t.is(await live('corruption-risk-report', 2570), null)
+  t.regex((await auditor.client.get(`${plan}/results/print`)).text, /\(ร่าง\)/)
+  await decide(await send(secretary, `${plan}/results`), 'note')
+  t.regex((await live('corruption-risk-report', 2570)) ?? '', /หมุนเวียนแล้ว","ต่ำ \(1 × 4 = 4\)/)
+  t.regex((await auditor.client.get(`${plan}/results/print`)).text, /หมุนเวียนแล้ว.*\(ผู้ว่า\)/s)
+  const [judged] = await judgedPlan.facts(parts, {after: null, limit: 5})
+  t.deepEqual(judged?.facts, {
+    plannedOn: '2027-01-15',
+    fiscalYearStartsOn: '2026-10-01',
+    firstReportedOn: '2027-01-15',
+    lastReportedOn: '2027-01-15',
+  })
+
+  await send(secretary, `${plan}/revision`, {reason: 'มีภารกิจใหม่'})
+  await send(secretary, `${plan}/risks/new`, {...risk, risk: 'สินบน'})
+  t.notRegex((await live('risk-plan', 2570)) ?? 'สินบน', /สินบน/)
+  await decide(await send(secretary, `${plan}/proposal`), 'approve')
+  t.regex((await live('risk-plan', 2570)) ?? '', /สินบน/)
+  t.notRegex((await auditor.client.get(`${plan}/print?edition=1`)).text, /สินบน/)
+
+  const next = await send(secretary, '/duties/control/plans/new', {fiscalYear: '2571', copy: 'yes'})
+  const {entries} = await sectionOf(secretary, next, 'risks')
+  t.deepEqual(
+    entries.map(({badge}: {badge: {label: string}}) => badge.label),
+    ['สูง (3 × 4 = 12)', 'ต่ำ (1 × 4 = 4)', 'ต่ำ (1 × 4 = 4)'],
+  )
+  t.regex(JSON.stringify(entries), /30 มิ.ย. 2571/)
+  await decide(await send(secretary, `${next}/proposal`), 'approve')
+  t.is((await fill(secretary, `${entries[0].ways[0].href}/result`, result)).status, 409, 'its year has not begun')
+})

@@ -1,0 +1,297 @@
+import test, {type ExecutionContext} from 'ava'
+import {inWork} from '#core'
+import {judgedReport} from '#modules/control/judged.ts'
+import {dutyAddress, openDuty} from '#modules/duties'
+import {auditOffice} from '../../support/audit-office.ts'
+import {agencyNames, components, controlOffice, fill, pageOf, row, sectionOf} from '../../support/control.ts'
+import {onceOf} from '../../support/database.ts'
+import {samples} from '../../support/files.ts'
+import {audited, past} from '../../support/findings.ts'
+import {person} from '../../support/people.ts'
+import {documentOf} from '../../support/word.ts'
+
+const officeOf = async (t: ExecutionContext) => controlOffice(t, await auditOffice(t, {today: '2026-12-10'}))
+const fieldsOf = (html: string) => [...html.matchAll(/href="#f-(\w+)/g)].map(([, name]) => name)
+
+test('the report is signed with its four forms, names who did not send, and is sent with its letter', async (t) => {
+  const {call, secretary, send, decide, parts, live} = await officeOf(t)
+  const {report, reviewed, first, second, state} = await call()
+  t.regex((await secretary.client.get('/')).text, /รวมผลการประเมินของหน่วยงาน/)
+  t.regex((await first.head.client.get('/')).text, /จัดทำและส่ง ปค.4 และ ปค.5/)
+  t.is((await pageOf(secretary, report)).lead, 'จังหวัดต้องส่งรายงานภายใน 29 ธ.ค. 2569')
+  await reviewed()
+  const listed = (await sectionOf(secretary, report, 'agencies')).entries
+  t.is(listed[0].badge.label, 'ร่าง · ช้า 10 วัน')
+  t.is(listed[2].name, agencyNames[0])
+  t.is((await fill(secretary, `${report}/sending`, {letter: '1', sentOn: '10/12/2569'})).status, 409)
+
+  await decide(await send(secretary, `${report}/proposal`), 'return', {returnTo: '0', words: 'ขอดูอีกครั้ง'})
+  t.is((await pageOf(secretary, report)).notices[0].text, 'ขอดูอีกครั้ง')
+  const paper = await send(secretary, `${report}/proposal`)
+  t.is((await fill(second.head, `${second.own}/components`, components)).status, 409)
+  t.is((await fill(secretary, `${first.own}/return`, {returnedWords: 'แก้'})).status, 409)
+  await decide(paper, 'sign')
+  t.deepEqual(fieldsOf((await fill(secretary, `${report}/sending`, {sentOn: '9/12/2569'})).text), ['letter', 'sentOn'])
+  await send(secretary, `${report}/sending`, {letter: 'มห 0017/1', sentOn: '10/12/2569'})
+  t.is(await state(), 'ส่งรายงานแล้ว')
+  t.like((await judgedReport.facts(parts, {after: null, limit: 5}))[0]?.facts, {filedOn: '2026-12-10'})
+
+  const says = {
+    1: /ยังไม่ได้ส่งผลการประเมิน ได้แก่ สำนักงานที่ดิน.*1\.1 ยังมีลูกหนี้ค้าง.*2\.1 เตือนก่อนครบกำหนด.*\(ผู้ว่า\)/s,
+    4: /สภาพแวดล้อมการควบคุม.*มีคำสั่งมอบหมายงาน.*\(ผู้ว่า\)/s,
+    5: /ส่งใช้เงินยืมช้า &lt;b&gt;.*\(ผู้ว่า\)/s,
+    6: /ควรรายงานทุกเดือน.*\(หัวหน้าตรวจสอบ\)/s,
+  }
+  const {url, cookie} = secretary.client
+  for (const [form, words] of Object.entries(says)) {
+    t.regex((await secretary.client.get(`${report}/print/${form}`)).text, words)
+    const word = await fetch(`${url}${report}/print/${form}?as=word`, {headers: {cookie: cookie ?? ''}})
+    t.regex((await documentOf(await word.bytes())).replace(/<[^>]*>|\u200b/g, ''), words)
+  }
+  t.regex((await live('control-report', 2569)) ?? '', /"หน่วยงานที่แจ้งให้ประเมิน","3".*"ส่งรายงาน","10 ธันวาคม/)
+  t.notRegex((await live('control-report', 2569)) ?? '', /เงินยืม|สมใจ/)
+  t.is(await live('control-report', 2570), null)
+})
+
+test('a head sends only the rows that he saw', async (t) => {
+  const {call, send, parts} = await officeOf(t)
+  const {head, own, write} = (await call()).first
+  await write()
+  const rowAddress = async () =>
+    `${own}/rows/${(await parts.db.selectFrom('controlRow').select('id').orderBy('id', 'desc').execute())[0]?.id}`
+  const changes = {
+    added: () => send(head, `${own}/rows/new`, {...row, risk: 'แถวที่เพิ่มภายหลัง'}),
+    changed: async () => send(head, await rowAddress(), {...row, risk: 'แถวที่แก้ภายหลัง'}),
+    removed: async () => send(head, `${await rowAddress()}/removal`),
+  }
+  for (const [name, change] of Object.entries(changes)) {
+    const version = /name="version" value="(\d+)"/.exec((await head.client.get(`${own}/submission`)).text)?.[1] ?? ''
+    await change()
+    t.is((await head.client.post(`${own}/submission`, {version})).status, 409, name)
+  }
+  await send(head, `${own}/submission`)
+})
+
+test('the Monday page names the agencies whose assessment is late', async (t) => {
+  const {call, governor} = await officeOf(t)
+  const {first} = await call()
+  await first.write()
+  await first.submit()
+  const late = (await pageOf(governor, '/monday')).parts[1].items.map(({label}: {label: string}) => label)
+  t.deepEqual(
+    late.sort(),
+    agencyNames
+      .slice(1)
+      .map((name) => `ปค.4 และ ปค.5: ${name}`)
+      .sort(),
+  )
+})
+
+test('the governor is told first that the auditors found the control inadequate', async (t) => {
+  const {call, secretary, send, decide, auditor, chief, governor} = await officeOf(t)
+  const {report, reviewed} = await call()
+  await reviewed()
+  const first = await send(secretary, `${report}/proposal`)
+  t.notRegex((await governor.client.get(first)).text, /ต่างจากคำรับรอง/)
+  await decide(first, 'return', {returnTo: '0', words: 'ขอดูอีกครั้ง'})
+  await send(auditor, `${report}/review`, {opinion: 'inadequate', observations: 'ไม่มีการแบ่งแยกหน้าที่'})
+  await send(chief, `${report}/review/signature`)
+  const second = await send(secretary, `${report}/proposal`)
+  t.regex((await governor.client.get(second)).text, /ยังไม่เพียงพอ ซึ่งต่างจากคำรับรองในแบบ ปค\.1.*หนังสือรับรอง/s)
+})
+
+test('ปค.1 certifies what management found, and says when the auditors signed something worse', async (t) => {
+  const {call, secretary, send, decide, auditor, chief, governor} = await officeOf(t)
+  const {report, reviewed, merge} = await call()
+  const certificate = async () => (await secretary.client.get(`${report}/print/1`)).text
+  await reviewed()
+  await send(auditor, `${report}/review`, {opinion: 'inadequate', observations: 'ไม่มีการแบ่งแยกหน้าที่'})
+  t.notRegex(await certificate(), /ยังไม่เพียงพอ/, 'the draft of ปค.6 is the auditors’ own')
+  await send(chief, `${report}/review/signature`)
+  t.regex(await certificate(), /มีความเพียงพอ.*ผู้ตรวจสอบภายในสอบทานแล้วเห็นว่าการควบคุมภายในยังไม่เพียงพอ/s)
+  await merge({verdict: 'inadequate', conclusion: 'ยังไม่แบ่งแยกหน้าที่'})
+  await send(chief, `${report}/review/signature`)
+  const paper = await send(secretary, `${report}/proposal`)
+  t.notRegex((await governor.client.get(paper)).text, /ต่างจากคำรับรอง|มีความเพียงพอ/)
+  await decide(paper, 'sign')
+  t.regex(await certificate(), /ของหน่วยงานยังไม่เพียงพอตาม.*ยังไม่แบ่งแยกหน้าที่.*\(ผู้ว่า\)/s)
+})
+
+onceOf(test)('the words of an agency that sends late are offered at the next merge', async (t) => {
+  const {call, secretary} = await officeOf(t)
+  const {report, reviewed, second} = await call()
+  await reviewed()
+  await second.write()
+  await second.submit()
+  const {environment} = (await pageOf(secretary, `${report}/merge`)).form.fields
+  t.is(environment.value, `${components.environment}\n${agencyNames[1]}: ${components.environment}`)
+})
+
+onceOf(test)('wherever a form is read, its wording is said to be recalled, but not on the sheet itself', async (t) => {
+  const {call, secretary, send, governor} = await officeOf(t)
+  const {report, reviewed, first, second} = await call()
+  await reviewed()
+  const paper = await send(secretary, `${report}/proposal`)
+  for (const address of [report, paper, first.own, `${second.own}/print`, `${report}/print/1`, `${report}/print/6`]) {
+    const {text} = await governor.client.get(address)
+    t.regex(text.replace(/<main class="sheet".*/s, ''), /ยังไม่ได้ตรวจสอบกับต้นฉบับ/, address)
+  }
+})
+
+test('any change after the review voids it, and saving the same words does not', async (t) => {
+  const {call, secretary, send, chief} = await officeOf(t)
+  const {report, reviewed, merge, review, first, second, state} = await call()
+  await reviewed()
+  await merge()
+  t.is(await state(), 'สอบทานแล้ว')
+  await second.write()
+  const changes = [
+    () => merge({conclusion: 'ดีมาก'}),
+    () => second.submit(),
+    () => send(secretary, `${first.own}/return`, {returnedWords: 'ขาดงานพัสดุ'}),
+    () => send(secretary, `${report}/call`, {dueOn: '30/11/2569'}),
+  ]
+  for (const change of changes) {
+    await change()
+    t.is((await fill(secretary, `${report}/proposal`)).status, 409)
+    t.regex((await secretary.client.get(`${report}/print/6`)).text, /ต้องสอบทานและลงนามใหม่/)
+    await merge()
+    await review()
+    t.is(await state(), 'สอบทานแล้ว')
+  }
+  t.is((await pageOf(first.head, first.own)).notices[0].text, 'ขาดงานพัสดุ')
+
+  await merge({conclusion: 'หนึ่ง'})
+  const version = /name="version" value="(\d+)"/.exec((await chief.client.get(`${report}/review/signature`)).text)?.[1]
+  await merge({conclusion: 'สอง'})
+  t.is((await chief.client.post(`${report}/review/signature`, {version: version ?? ''})).status, 409)
+})
+
+test('agencies, secretary and auditors each write their own part alone', async (t) => {
+  const {call, secretary, send, auditor, governor, staff, id, parts} = await officeOf(t)
+  const {report, first, second, merge} = await call()
+  const contact = await staff('control-contact', 'ผู้ประสานงาน', {unitId: id(agencyNames[0] ?? '')})
+  const made = await person(parts, {roles: ['auditor', 'control-secretary', 'unit-head'], unitId: id('จังหวัดมุกดาหาร')})
+  const both = {...made, client: secretary.client.as(made.cookie)}
+  await send(contact, `${first.own}/components`, components)
+  await send(contact, `${first.own}/rows/new`, row)
+  const refused = [
+    [403, `${first.own}/submission`, contact, secretary, auditor, both],
+    [403, `${first.own}/components`, secretary, auditor, governor, both],
+    [404, `${first.own}/components`, second.head],
+    [403, `${first.own}/return`, first.head, auditor, both],
+    [403, `${report}/merge`, auditor, governor, both],
+    [403, `${report}/review`, secretary, governor],
+    [403, `${report}/review/signature`, secretary, auditor, governor],
+    [404, `${report}/review`, first.head, contact],
+  ] as const
+  for (const [status, address, ...people] of refused)
+    for (const who of people)
+      t.is((await fill(who, address, {...components, opinion: 'adequate'})).status, status, address)
+  await first.submit()
+  t.is((await fill(contact, `${first.own}/rows/new`, row)).status, 409)
+  await merge()
+  await send(auditor, `${report}/review`, {opinion: 'inadequate', observations: 'ยังเป็นความลับ'})
+  t.regex((await auditor.client.get(`${report}/print/6`)).text, /\(ร่าง\).*ยังไม่เพียงพอตาม.*ยังเป็นความลับ/s)
+  for (const address of [report, `${report}/print/6`, '/trail'])
+    t.notRegex((await secretary.client.get(address)).text, /ยังเป็นความลับ/)
+})
+
+test('a row says all that is wrong at once, and a second tab loses nothing', async (t) => {
+  const {call, secretary} = await officeOf(t)
+  const {first} = await call()
+  const wrong = await fill(first.head, `${first.own}/rows/new`, {risk: 'พิมพ์ไว้', remaining: 'ยังมี', dueOn: '31/2/2570'})
+  t.deepEqual(fieldsOf(wrong.text).sort(), ['control', 'dueOn', 'evaluation', 'improvement', 'owner', 'process'])
+  t.is((await fill(first.head, `${first.own}/submission`)).status, 409)
+  await first.write()
+  const late = await first.head.client.post(`${first.own}/components`, {
+    ...components,
+    conclusion: 'อีกแท็บ',
+    version: '1',
+  })
+  t.is(late.status, 409)
+  t.regex(late.text, /ผลการประเมินโดยรวม: ?เพียงพอ.*อีกแท็บ/s)
+  const again = await fill(secretary, '/duties/control/reports/new', {
+    fiscalYear: '2569',
+    dueOn: '1/12/2569',
+    agencies: 'x',
+  })
+  t.deepEqual(fieldsOf(again.text), ['fiscalYear'])
+})
+
+test("last year's rows are evaluated anew and their improvements followed up", async (t) => {
+  const {call, send, secretary} = await officeOf(t)
+  await (await call()).reviewed()
+  const {first, report, merge, review} = await call('2570')
+  const {head, own} = first
+  await first.write()
+  t.is((await fill(head, `${own}/submission`)).status, 409)
+  await send(head, `${own}/copy`)
+  t.is((await fill(head, `${own}/copy`)).status, 409)
+  t.is((await fill(head, `${own}/submission`)).status, 409)
+  const [added, copied] = (await sectionOf(head, own, 'rows')).entries
+  await send(head, added.ways[1].href)
+  t.is((await fill(head, `${copied.ways[0].href}/removal`)).status, 409)
+  t.deepEqual(fieldsOf((await fill(head, copied.ways[0].href, row)).text), ['progress', 'progressWords'])
+  await send(head, copied.ways[0].href, {...row, progress: 'done', progressWords: 'เตือนครบทุกราย'})
+  await first.submit()
+  t.regex((await head.client.get(`${own}/print`)).text, /ของปีก่อน.*เตือนก่อนครบกำหนด.*แล้วเสร็จ.*เตือนครบทุกราย.*\(หัวหน้า 1\)/s)
+  await merge()
+  await review()
+  t.deepEqual((await pageOf(secretary, report)).next, [])
+  t.regex((await fill(secretary, `${report}/proposal`)).text, /เสนอได้เมื่อสิ้นปีงบประมาณแล้ว/)
+})
+
+test('open findings are offered once, and only to who may read them', async (t) => {
+  const engagement = await audited(t)
+  const {call, send, staff, parts, secretary} = await controlOffice(t, engagement)
+  const {first, second} = await call()
+  const {id} = await engagement.rowOf(await engagement.add())
+  await engagement.add({title: 'ยังเป็นร่าง'})
+  await past(parts, (db) =>
+    db.updateTable('finding').set({state: 'issued', issuedOn: '2026-12-01'}).where('id', '=', id).execute(),
+  )
+  const contact = await staff('control-contact', 'ผู้ประสานงาน', {unitId: engagement.agency})
+  for (const who of [contact, secretary]) t.is(await sectionOf(who, first.own, 'findings'), undefined)
+  t.is(await sectionOf(second.head, second.own, 'findings'), undefined)
+  const address = `${first.own}/findings/${id}`
+  t.is((await contact.client.get(address)).status, 404)
+  t.notRegex((await fill(contact, address, {})).text, /ใบสำคัญ/)
+  t.is((await fill(contact, address, row)).status, 409)
+  t.is((await sectionOf(first.head, first.own, 'findings')).entries.length, 1)
+  t.regex((await first.head.client.get(address)).text, /ให้เรียกใบสำคัญและเรียกเงินคืน.*31\/0?3\/2570/s)
+  await send(first.head, address, row)
+  t.is(await sectionOf(first.head, first.own, 'findings'), undefined)
+})
+
+test('a signature with a pen is recorded by the front office, and the year of the duty leads to the report', async (t) => {
+  const {call, send, secretary, governor, staff, parts, id} = await officeOf(t)
+  const {report, reviewed, state} = await call()
+  await reviewed()
+  t.regex((await secretary.client.get(`${report}/print/1`)).text, /\(ร่าง\)/)
+  const paper = await send(secretary, `${report}/proposal`)
+  for (const form of [1, 4, 5]) t.notRegex((await secretary.client.get(`${report}/print/${form}`)).text, /\(ร่าง\)/)
+  const pen = {outcome: 'sign', signer: governor.accountId, signedOn: '10/12/2569', version: '1'}
+  const {client} = await staff('front-office', 'หน้าห้อง')
+  await client.upload(`${paper}/paper`, pen, {field: 'scan', name: 'a.pdf', bytes: samples.pdf})
+  t.is(await state(), 'ลงนามแล้ว')
+  t.regex((await secretary.client.get(`${report}/print/1`)).text, /\(ผู้ว่า\).*10 ธันวาคม พ.ศ. 2569/s)
+  const year = {unitId: id('จังหวัดมุกดาหาร'), kind: 'control', fiscalYear: 2569, copy: false} as const
+  const duty = dutyAddress(await inWork(parts, secretary.caller, (work) => openDuty(work, parts, year)))
+  t.true((await secretary.client.get(duty)).text.includes(`href="${report}"`))
+  t.false((await (await staff('hr-officer', 'บุคคล')).client.get(duty)).text.includes(report))
+})
+
+test('a call for the wrong year is withdrawn with its tasks, until an agency has begun', async (t) => {
+  const {call, secretary, send} = await officeOf(t)
+  const {report, first} = await call('2568')
+  t.regex((await secretary.client.get(report)).text, /\/withdrawal"/)
+  t.is(await send(secretary, `${report}/withdrawal`), '/duties/control')
+  t.is((await secretary.client.get(report)).status, 404)
+  t.notRegex((await first.head.client.get('/')).text, /จัดทำและส่ง ปค.4 และ ปค.5/)
+
+  const right = await call()
+  await send(right.first.head, `${right.first.own}/components`, components)
+  t.notRegex((await secretary.client.get(right.report)).text, /\/withdrawal"/)
+  t.is((await fill(secretary, `${right.report}/withdrawal`)).status, 409)
+})

@@ -1,0 +1,155 @@
+import test from 'ava'
+import type {Parts} from '#core'
+import {newId} from '#lib'
+import {addNote} from '#modules/damrongtham/matter/matter.actions.ts'
+import {matters, petitionerOf} from '#modules/damrongtham/matter/matter.store.ts'
+import {receiptHash} from '#services/portal'
+import {hiderOf} from '#thai'
+import {centreOffice, villager} from '../../support/centre.ts'
+import {linkOffice} from '../../support/links.ts'
+
+const reason = 'โทรแจ้งความคืบหน้า'
+const trailOf = async ({db}: Parts) => JSON.stringify(await db.selectFrom('eventPayload').selectAll().execute())
+
+type Group = {name: string; items: {number: string; href: string | null; label: string}[]}
+type Page = {sections: Record<string, {model: {groups?: Group[]}}[]>}
+const related = ({sections}: Page, wanted: string) =>
+  Object.values(sections)
+    .flat()
+    .flatMap(({model}) => model.groups ?? [])
+    .find(({name}) => name === wanted)?.items ?? []
+
+test('the petitioner is revealed for a reason, once, on the trail, and only to the centre', async (t) => {
+  const {parts, officer, governor, contact, matter} = await centreOffice(t)
+  const {address, put} = await matter({petitionerKind: 'secret'})
+  const sent = {reason, submission: newId()}
+  const refused = [
+    officer.post(`${address}/reveal`),
+    ...[governor, contact].map((who) => who.post(`${address}/reveal`, sent)),
+  ]
+  t.deepEqual(
+    (await Promise.all(refused)).map(({status}) => status),
+    [422, 403, 404],
+  )
+  const shown = await officer.post(`${address}/reveal`, sent)
+  t.regex(shown.text, /บัวลา[\s\S]*081-000-0012/)
+  t.is(shown.headers.get('cache-control'), 'no-store')
+  t.is((await officer.post(`${address}/reveal`, sent)).location, address)
+  const {text} = await officer.get(address)
+  t.true(text.includes(reason))
+  t.notRegex(text + (await trailOf(parts)), /บัวลา/)
+  await put({state: 'handed-over'})
+  t.is((await officer.post(`${address}/reveal`, {reason})).status, 404)
+})
+
+test('his contact is corrected without being shown, and only the head ends a secrecy', async (t) => {
+  const {parts, officer, head, matter} = await centreOffice(t)
+  const {address} = await matter({petitionerKind: 'secret'})
+  t.notRegex((await officer.get(`${address}/contact`)).text, /บัวลา|0012/)
+  const sent = {phone: '089-999-0000', erase: 'address', petitionerKind: 'person', reason, version: '1'}
+  const {error} = (await officer.postJson(`${address}/contact`, {...sent, replyWay: 'letter'})).json()
+  t.deepEqual(Object.keys(error.fields).sort(), ['address', 'petitionerKind'])
+  t.is((await head.post(`${address}/contact`, sent)).status, 303)
+  t.is((await head.post(`${address}/contact`, sent)).status, 409)
+  const {facts} = (await officer.postJson(`${address}/reveal`, {reason})).json()
+  t.deepEqual(
+    facts.map(({value}: {value: string}) => value),
+    [villager.name, '089-999-0000', null, null],
+  )
+  const found = async (person: unknown) =>
+    (await officer.postJson('/damrongtham/matters', {person})).json().items.length
+  t.deepEqual([await found('+66 89 999 0000'), await found(villager.phone)], [1, 0])
+  t.notRegex(await trailOf(parts), /089-999/)
+})
+
+test('a lost code is replaced, but not for somebody of whom nothing is known', async (t) => {
+  const {parts, officer, matter} = await centreOffice(t)
+  const [known, unnamed] = [await matter(), await matter({petitionerKind: 'unnamed'}, null)]
+  const {code} = (await officer.postJson(`${known.address}/code`, {reason})).json()
+  t.not(code, known.code)
+  t.is((await petitionerOf(parts.db, known.id)).receiptHash, receiptHash(parts.keys, code))
+  t.is((await officer.post(`${unnamed.address}/code`, {reason})).status, 409)
+})
+
+test('forty letters of one person are offered ticked and joined at once, and one is parted again', async (t) => {
+  const {officer, matter} = await centreOffice(t)
+  const [main, second] = [await matter(), await matter()]
+  for (let nth = 3; nth <= 40; nth++) await matter()
+  await matter({title: 'ขอกู้เงิน', what: 'ขอกู้เงินกองทุนหมู่บ้าน', topic: 'หนี้สิน'})
+  await matter({petitionerKind: 'secret'})
+  const {options} = (await officer.getJson(`${main.address}/joining`)).json().form.fields.ids
+  const ids = options.flatMap(({selected, value}: {selected: boolean; value: string}) => (selected ? [value] : []))
+  t.deepEqual([options.length, ids.length], [41, 39])
+  t.is((await officer.post(`${main.address}/joining`, {ids})).status, 303)
+  t.is(related(await main.page(), 'joined').length, 39)
+  t.like(related(await second.page(), 'joinedTo'), [{href: main.address}])
+  t.is((await officer.getJson('/damrongtham')).json().tiles[0].value, '3')
+  t.is((await officer.post(`${second.address}/parting`, {reason})).status, 303)
+  t.is((await second.page()).state, 'new')
+  t.is((await officer.post(`${second.address}/parting`, {reason})).status, 409)
+})
+
+test('joining makes no chain and no circle, and takes all or none', async (t) => {
+  const {officer, head, matter} = await centreOffice(t)
+  const [a, b, c, sent] = [await matter(), await matter(), await matter(), await matter()]
+  await sent.put({state: 'sent'})
+  const join = async ({address}: typeof a, numbers: string, who = officer) =>
+    (await who.post(`${address}/joining`, {numbers})).status
+  for (const numbers of ['', '1/2570', '2/2570 4/2570', '2/2570, 99/2570', '2/2570 x'])
+    t.is(await join(a, numbers), 422)
+  t.is((await b.page()).state, 'new')
+  t.deepEqual((await Promise.all([join(a, '2/2570'), join(b, '1/2570', head)])).sort(), [303, 409])
+  t.is(await join(c, (await a.page()).state === 'new' ? '๑ / ๗๐' : '2/2570'), 303)
+  t.is(related(await c.page(), 'joined').length, 2)
+})
+
+test('a matter about a matter shows on both, and of one handed over only the number', async (t) => {
+  const {officer, matter} = await centreOffice(t)
+  const first = await matter()
+  const sent = {
+    what: 'เรื่องเดิมเงียบไป',
+    channel: 'จดหมาย',
+    nature: 'complaint',
+    petitionerKind: 'person',
+    about: '1/2570',
+  }
+  const {back} = (await officer.postJson('/damrongtham/matters/new', sent)).json()
+  t.like(related(await first.page(), 'later'), [{href: back}])
+  await first.put({state: 'handed-over'})
+  t.like(related((await officer.getJson(back)).json(), 'about'), [{href: first.address, label: '1/2570'}])
+  t.notRegex((await officer.get(back)).text, /ถนนเข้าหมู่บ้าน|ป่าไร่/)
+})
+
+test("the head hides a third person's data in text, notes, joined letters and search, and removes a file", async (t) => {
+  const {parts, officer, head, matter, bySystem} = await centreOffice(t)
+  const what = 'นายคำมี ใจเย็น โทร ๐๘๖-๑๑๑-๒๒๒๒ ป่วยติดเตียง'
+  const [main, joined] = [await matter({title: 'คำมี ใจเย็น', what}), await matter({what})]
+  await joined.put({state: 'joined', joinedToId: main.id})
+  const uploads = [{field: 'files', name: 'ใบรับรองแพทย์.pdf', bytes: Buffer.from('%PDF-1.4\n%%EOF')}]
+  await bySystem(async (work) =>
+    addNote(work, parts, await matters.locked(work, main.id, null), {kind: 'note', words: 'พบคำมีใจเย็นแล้ว', uploads}),
+  )
+  const [file] = (await head.getJson(`${main.address}/hiding`)).json().form.fields.fileIds.options
+  const sent = {phrases: 'คำมี ใจเย็น\n0861112222', fileIds: file.value, reason: 'คำมี ใจเย็น ขอให้ปกปิด'}
+  t.is((await officer.post(`${main.address}/hiding`, sent)).status, 403)
+  for (const phrases of ['คำ', 'สมหญิง', '---'])
+    t.is((await head.post(`${main.address}/hiding`, {...sent, phrases})).status, 422)
+  t.is((await head.post(`${main.address}/hiding`, sent)).status, 303)
+  t.is((await joined.page()).what, 'นาย[ปกปิด] โทร [ปกปิด] ป่วยติดเตียง')
+  t.notRegex((await head.get(main.address)).text + (await trailOf(parts)), /คำมี|๒๒๒๒|ใบรับรองแพทย์/)
+  t.deepEqual((await head.getJson('/damrongtham/matters?q=คำมี')).json().items, [])
+  t.is((await head.get(`/files/${file.value}`)).status, 404)
+})
+
+test('what is hidden is text, whatever signs it has, and the longer phrase goes first', (t) => {
+  t.is(hiderOf(['a.b(', 'คำมี', 'คำมี ใจเย็น'])('A.B( axb( คำมี ใจเย็น'), '[ปกปิด] axb( [ปกปิด]')
+})
+
+test('what is hidden leaves the page of the agency too', async (t) => {
+  const {head, contact, sorted} = await linkOffice(t)
+  const matter = await sorted()
+  const link = await matter.sent({what: 'น้ำเซาะถนนหน้าบ้านนายคำมี ใจเย็น'})
+  t.regex((await contact.get(link.address)).text, /คำมี/)
+  t.is((await head.post(`${matter.address}/hiding`, {phrases: 'คำมี ใจเย็น', reason})).status, 303)
+  t.notRegex((await contact.get(link.address)).text, /คำมี/)
+})

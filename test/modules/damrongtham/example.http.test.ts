@@ -1,0 +1,23 @@
+import test from 'ava'
+import {matterStates} from '#modules/damrongtham/matter/matter.ts'
+import {serve} from '../../support/app.ts'
+import {onceOf} from '../../support/database.ts'
+import {exampleProvince, seeded} from '../../support/example.ts'
+import {signedIn} from '../../support/people.ts'
+
+onceOf(test)(
+  'the example has matters of two years and old ones to destroy, seven districts and every state, which audit finds counted',
+  async (t) => {
+    t.timeout(120_000)
+    const parts = await seeded(t, exampleProvince)
+    const rows = await parts.db.selectFrom('matter').selectAll().execute()
+    t.true(rows.length >= 150)
+    t.deepEqual([...new Set(rows.map(({state}) => state))].sort(), matterStates.toSorted())
+    t.deepEqual([...new Set(rows.map(({fiscalYear}) => fiscalYear))].sort(), [2559, 2569, 2570])
+    t.is(new Set(rows.flatMap(({district}) => district ?? [])).size, 7)
+    const nobody = await serve(t, parts)
+    t.is((await nobody.get('/tell')).status, 200)
+    const auditor = await signedIn(parts, nobody, 'auditor')
+    t.regex((await auditor.get('/audit/risk')).text, /id="centre-matters".*ที่ทำการปกครองอำเภอดอนตาล/s)
+  },
+)

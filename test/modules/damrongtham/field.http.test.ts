@@ -1,0 +1,220 @@
+import test, {type ExecutionContext} from 'ava'
+import {readCoordinates} from '#modules/damrongtham/field/visit.ts'
+import {docketAddress} from '#modules/integrity/docket/docket.ts'
+import type {Client} from '../../support/app.ts'
+import {centreOffice} from '../../support/centre.ts'
+import {committeeIn, memberOf} from '../../support/committees.ts'
+import {samples} from '../../support/files.ts'
+import {htmlProblems} from '../../support/html.ts'
+import {send} from '../../support/meetings.ts'
+import {officialIn} from '../../support/officials.ts'
+import {isStoredPlain, pdfNamed} from '../../support/stored-files.ts'
+import {documentOf} from '../../support/word.ts'
+
+const visit = {visitedOn: '12/1/2570', place: 'สะพานห้วยบังอี่', visitors: 'นายก้อง\nนางแก้ว', found: 'คอสะพานทรุด <b>'}
+const picture = {field: 'files', name: 'สะพาน.png', bytes: samples.png}
+
+type Page = {
+  sections: {main: {model: {visits?: {edit: string; print: string; pictures: {id: string; src: string}[]}[]}}[]}
+}
+const visitsIn = (page: Page) => page.sections.main.flatMap(({model}) => model.visits ?? [])
+
+test('coordinates are read as phones write them, and refused when they are the wrong way round', (t) => {
+  for (const typed of ['16.5453,104.7235', '๑๖.๕๔๕๓ ๑๐๔.๗๒๓๕', '(16.5453° N, 104.7235° E)'])
+    t.is(readCoordinates(typed), '16.545300, 104.723500')
+  for (const typed of ['104.7235, 16.5453', '16.5', '16.5, 181.0', 'ข้างวัด']) t.is(readCoordinates(typed), null)
+})
+
+test('a site visit is recorded with its pictures, corrected once by two tabs, and printed', async (t) => {
+  const {parts, officer, governor, contact, matter} = await centreOffice(t)
+  const {address, page, put} = await matter()
+  const add = `${address}/visits/new`
+  t.deepEqual(await htmlProblems((await officer.get(add)).text), [])
+  const wrong = await officer.postJson(add, {...visit, visitedOn: '3/1/2570', coordinates: '104.7, 16.5', found: ''})
+  t.deepEqual(Object.keys(wrong.json().error.fields).sort(), ['coordinates', 'found', 'visitedOn'])
+  t.is((await governor.post(add, visit)).status, 403)
+  t.is((await officer.upload(add, {...visit, coordinates: '16.5, 104.7'}, picture)).status, 303)
+  const [{edit = '', print = '', pictures: [shown] = []} = {}] = visitsIn(await page())
+  t.deepEqual(await htmlProblems((await officer.get(address)).text), [])
+  t.deepEqual([(await governor.get(shown?.src ?? '')).status, (await contact.get(shown?.src ?? '')).status], [200, 404])
+  const word = await fetch(`${officer.url}${print}?as=word`, {headers: {cookie: officer.cookie ?? ''}})
+  t.regex(await documentOf(new Uint8Array(await word.arrayBuffer())), /16\.500000[\s\S]*คอสะพานทรุด[\s\S]*png/)
+
+  t.regex((await officer.get(edit)).text, /16\.500000, 104\.700000/)
+  await send(t, officer, edit, {...visit, found: 'ตอม่อร้าว', remove: shown?.id ?? '', version: '1'})
+  const second = await officer.post(edit, {...visit, found: 'ราวสะพานหัก', version: '1'})
+  t.is(second.status, 409)
+  t.regex(second.text, /ตอม่อร้าว[\s\S]*ราวสะพานหัก/)
+  t.like(visitsIn(await page())[0], {found: 'ตอม่อร้าว', pictures: {length: 0}})
+  t.regex((await page()).notes[0].words, /คอสะพานทรุด/)
+  t.notRegex(JSON.stringify(await parts.db.selectFrom('eventPayload').selectAll().execute()), /สะพาน|104\.7|นายก้อง/)
+  await put({state: 'closed'})
+  t.is((await officer.post(add, visit)).status, 409)
+})
+
+test("a third person's data are hidden in a site visit too", async (t) => {
+  const {head, matter} = await centreOffice(t)
+  const {address} = await matter()
+  await send(t, head, `${address}/visits/new`, {...visit, found: 'นายสมปอง ทองดี ป่วยติดเตียง'})
+  await send(t, head, `${address}/hiding`, {phrases: 'สมปอง ทองดี', reason: 'เจ้าของข้อมูลขอ'})
+  t.notRegex((await head.get(address)).text, /สมปอง/)
+})
+
+/** A matter that was offered to a fact-finding committee, whose meeting is today. */
+async function offered(t: ExecutionContext) {
+  const office = await centreOffice(t)
+  const {parts, province, officer} = office
+  const one = await office.matter({title: 'นางบัวลาร้องเรื่องถนน', what: 'นางบัวลา ผาสุข แจ้งว่าถนนขาด'})
+  const committeeId = await committeeIn(parts, province, {kind: 'fact-finding'})
+  const seats = []
+  for (const [at, capacity] of ['chair', 'member', 'member'].entries())
+    seats.push(await memberOf(parts, committeeId, {capacity, name: `นายกรรมการ ที่${at}`}))
+  const secretary = await office.as('committee-secretary')
+  const offer = {subject: 'Matter', ids: one.id, committeeId}
+  t.regex((await officer.post('/meetings/offers', {...offer, note: 'นางบัวลาแจ้ง'})).text, /ใช้คำว่า “ผู้ร้อง”/)
+  await send(t, officer, '/meetings/offers', {...offer, note: 'สองหน่วยงานเกี่ยงกันซ่อม'})
+  const meeting = await send(t, secretary, '/meetings', {
+    committeeId,
+    heldOn: '15/1/2570',
+    startsAt: '09:30',
+    place: 'ห้อง 1',
+  })
+  async function place() {
+    const [{place: at}] = (await secretary.getJson('/meetings/offers')).json().items
+    const version = String((await secretary.getJson(at)).json().form.version)
+    return send(t, secretary, at, {meetingId: meeting.split('/').at(-1) ?? '', part: '4', version})
+  }
+  return {...office, ...one, secretary, seats, meeting, place}
+}
+
+const traces = async (who: Client, addresses: string[]) =>
+  (
+    await Promise.all(addresses.map(async (at) => (/เกี่ยงกัน|ป่าไร่|ร่วมกันซ่อม/.test((await who.get(at)).text) ? at : [])))
+  ).flat()
+
+test('a committee decides a hard matter without its petitioner, and keeps nothing readable once HR has it', async (t) => {
+  const {officer, secretary, seats, meeting, place, address, put} = await offered(t)
+  const item = await place()
+  t.notRegex((await secretary.get(item)).text, /บัวลา/)
+  t.is((await secretary.get(address)).status, 404)
+  await send(t, secretary, `${meeting}/notice`, {letter: 'มห 0017/ว 12', sentOn: '5/1/2570', version: '1'})
+  for (const memberId of seats) await send(t, secretary, `${meeting}/arrivals`, {memberId})
+  await send(t, secretary, `${meeting}/opening`)
+  await send(t, secretary, `${item}/opening`)
+  await send(t, secretary, `${item}/resolution`, {way: 'assent', text: 'ให้ร่วมกันซ่อม', version: '1'})
+  await send(t, secretary, `${meeting}/ending`)
+  await send(t, secretary, `${meeting}/minutes`)
+  const discussion = `${meeting}/minutes/items/${item.split('/').at(-1)}`
+  const {version} = (await secretary.getJson(discussion)).json().form
+  await send(t, secretary, discussion, {discussion: 'แขวงรับว่าเป็นถนนของตน', version: String(version)})
+  t.notRegex((await officer.get(address)).text, /แขวงรับว่า/, 'a draft stays with the secretary')
+  await send(t, secretary, `${meeting}/minutes/sending`)
+  t.regex((await officer.get(address)).text, /ร่วมกันซ่อม[\s\S]*ยังไม่รับรอง[\s\S]*แขวงรับว่า/)
+  const pages = [item, meeting, `${meeting}/print`, `${meeting}/minutes`, `${meeting}/minutes/print`, '/resolutions']
+  t.true((await traces(secretary, pages)).length >= 4)
+  await put({state: 'handed-over'})
+  t.deepEqual(await traces(secretary, pages), [])
+})
+
+test('a secretary whom a matter concerns loses its offer, or its item', async (t) => {
+  const nameOf = async (who: Client) => /ผู้ทดสอบ \w{6}/.exec((await who.get('/')).text)?.[0] ?? ''
+  for (const isPlaced of [false, true]) {
+    const {parts, officer, secretary, meeting, place, address, province} = await offered(t)
+    const pages = ['/meetings/offers', meeting, `${meeting}/print`, ...(isPlaced ? [await place()] : [])]
+    const officialId = await officialIn(parts, province, {firstName: 'เลขา', surname: 'ถูกร้อง'})
+    await parts.db
+      .updateTable('account')
+      .set({officialId})
+      .where('name', '=', await nameOf(secretary))
+      .execute()
+    t.notDeepEqual(await traces(secretary, pages), [])
+    await send(t, officer, `${address}/concern`, {accused: 'เลขา ถูกร้อง', version: '1'})
+    t.deepEqual(await traces(secretary, pages), [])
+  }
+})
+
+test('a matter that concerns somebody is offered as a secret one, with his name', async (t) => {
+  const {parts, province, officer, matter} = await centreOffice(t)
+  const {id, address} = await matter()
+  await send(t, officer, `${address}/concern`, {named: 'governor', version: '1'})
+  const committeeId = await committeeIn(parts, province, {kind: 'fact-finding'})
+  await send(t, officer, '/meetings/offers', {subject: 'Matter', ids: id, committeeId, note: 'ตรวจสอบ'})
+  const {secrecy, concerned} = await parts.db.selectFrom('agendaOffer').selectAll().executeTakeFirstOrThrow()
+  t.is(secrecy, 'secret')
+  t.regex(concerned ?? '', /ผู้ทดสอบ/)
+})
+
+for (const form of ['concern', 'handover'])
+  test(`an open item becomes secret, with its papers, after the ${form} form of its matter`, async (t) => {
+    const {parts, officer, secretary, place, address} = await offered(t)
+    await secretary.upload(`${await place()}/papers`, {}, pdfNamed('สำนวน.pdf'))
+    t.true(await isStoredPlain(parts, 'สำนวน'))
+    const fields = {named: 'governor', category: 'corruption', against: 'ผู้ว่าฯ', version: '1'}
+    await send(t, officer, `${address}/${form}`, fields)
+    t.false(await isStoredPlain(parts, 'สำนวน'))
+    t.deepEqual(await parts.db.selectFrom('agendaItem').select('secrecy').execute(), [{secrecy: 'secret'}])
+  })
+
+test('a member leaves the room for a matter that is found to concern him after it was offered', async (t) => {
+  for (const isPlaced of [false, true]) {
+    const {parts, officer, place, address, province, seats} = await offered(t)
+    const officialId = await officialIn(parts, province, {firstName: 'กรรมการ', surname: 'ที่ถูกร้อง'})
+    await parts.db
+      .updateTable('committeeMember')
+      .set({officialId})
+      .where('id', '=', seats[1] ?? '')
+      .execute()
+    if (isPlaced) await place()
+    await send(t, officer, `${address}/concern`, {accused: 'กรรมการ ที่ถูกร้อง', version: '1'})
+    if (!isPlaced) await place()
+    t.deepEqual(await parts.db.selectFrom('recusal').select('personId').execute(), [{personId: officialId}])
+    t.deepEqual(await parts.db.selectFrom('agendaItem').select('secrecy').execute(), [{secrecy: 'secret'}])
+  }
+})
+
+test('a matter that is handed over leaves the secretary, or the agenda', async (t) => {
+  const waiting = await offered(t)
+  await waiting.put({state: 'handed-over'})
+  t.is((await waiting.secretary.getJson('/meetings/offers')).json().total, 0)
+  const {parts, secretary, meeting, place, put} = await offered(t)
+  const item = await place()
+  await put({state: 'handed-over'})
+  t.deepEqual(await traces(secretary, [item, meeting, `${meeting}/print`]), [])
+  t.deepEqual(await parts.db.selectFrom('agendaItem').select('state').execute(), [{state: 'withdrawn'}])
+})
+
+test('the item of a consumer’s dispute is closed to its committee too once HR has the matter', async (t) => {
+  const {parts, secretary, place, put} = await offered(t)
+  const item = await place()
+  await parts.db.updateTable('agendaOffer').set({subject: 'ConsumerDispute'}).execute()
+  await parts.db.updateTable('agendaItem').set({sourceSubject: 'ConsumerDispute'}).execute()
+  t.deepEqual(await traces(secretary, [item]), [item])
+  await put({state: 'handed-over'})
+  t.deepEqual(await traces(secretary, [item]), [])
+  t.deepEqual(await parts.db.selectFrom('agendaItem').select('state').execute(), [{state: 'withdrawn'}])
+})
+
+test('what waits for a committee hides a third person too, and leaves when the matter is withdrawn', async (t) => {
+  const {parts, head, secretary, place, address} = await offered(t)
+  const item = await place()
+  await send(t, head, `${address}/hiding`, {phrases: 'เกี่ยงกัน', reason: 'เจ้าตัวขอ'})
+  t.regex((await secretary.getJson(item)).text, /สองหน่วยงาน\[ปกปิด\]ซ่อม/)
+  await send(t, head, `${address}/closing`, {outcome: 'withdrawn', version: '2'})
+  t.deepEqual(await parts.db.selectFrom('agendaItem').select('state').execute(), [{state: 'withdrawn'}])
+})
+
+test('the visits of a matter go to HR with it', async (t) => {
+  const {parts, officer, as, matter} = await centreOffice(t)
+  const hr = await as('hr-head')
+  const {address} = await matter()
+  await officer.upload(`${address}/visits/new`, visit, picture)
+  await send(t, officer, `${address}/handover`, {category: 'corruption', against: 'ปลัดอำเภอ', version: '1'})
+  t.deepEqual(await parts.db.selectFrom('siteVisit').select('id').execute(), [])
+  const files = await parts.db.selectFrom('file').select('subject').execute()
+  t.deepEqual(
+    files.map(({subject}) => subject === 'SiteVisit'),
+    [false],
+  )
+  const {docketId} = await parts.db.selectFrom('handover').select('docketId').executeTakeFirstOrThrow()
+  t.regex((await hr.get(docketAddress(docketId))).text, /คอสะพานทรุด/)
+})

@@ -1,0 +1,213 @@
+import test, {type ExecutionContext} from 'ava'
+import type {Parts} from '#core'
+import {checkAll} from '#modules/compliance'
+import {identityOf} from '#modules/damrongtham/matter/petitioner.ts'
+import {identityOf as complainantOf} from '#modules/integrity/complainant/complainant.ts'
+import {lockDocket} from '#modules/integrity/docket/held.ts'
+import {atWork, type NewStep, writeStep} from '#modules/integrity/step/step-write.ts'
+import {addDays} from '#thai'
+import type {Client} from '../../support/app.ts'
+import {letter, writer} from '../../support/complaints.ts'
+import {docketOffice} from '../../support/dockets.ts'
+import {byName, petitionsIn} from '../../support/petitions.ts'
+
+const accusation = {...byName, title: 'ปลัดเรียกเงิน', what: `ข้าพเจ้า ${byName.name} ถูกเรียกค่าน้ำชา`}
+const handing = {category: 'corruption', against: 'ปลัดอำเภอ'}
+const toCentre = {kind: 'sent-on', details: {to: 'ศูนย์ดำรงธรรม', route: 'service'}} as const
+
+async function bothGroups(t: ExecutionContext) {
+  const hr = await docketOffice(t)
+  const {parts, bySystem} = hr
+  const clerk = await hr.colleague('ศูนย์ ใจดี', ['centre-officer'])
+  const lastDocket = () => parts.db.selectFrom('docket').selectAll().orderBy('id', 'desc').executeTakeFirstOrThrow()
+  const write = async (step: NewStep) => {
+    const {id} = await lastDocket()
+    return bySystem(async (work) => (await writeStep(work, atWork(work, parts, await lockDocket(work, id)), step)).id)
+  }
+  const matters = () => parts.db.selectFrom('matter').selectAll().orderBy('id').execute()
+  const names = async () =>
+    (await parts.db.selectFrom('petitioner').selectAll().orderBy('id').execute()).map(
+      (row) => identityOf(parts.keys, row)?.name,
+    )
+  return {...hr, ...(await petitionsIn(t, {...hr, officer: clerk})), clerk, lastDocket, write, matters, names}
+}
+
+test('a matter that is handed over is a docket, and the centre keeps number, day and when he was told', async (t) => {
+  const {parts, send, take, follow, clerk, head, chief, governor, lastDocket, matters, names} = await bothGroups(t)
+  const [one, again] = [await send(accusation), await send(accusation)]
+  await clerk.upload(
+    `${one.address}/noting`,
+    {words: 'มีใบโอนเงิน'},
+    {field: 'files', name: 'โอน.txt', bytes: Buffer.from('500')},
+  )
+  const file = (await clerk.getJson(one.address)).json().notes[0].files[0].href
+  await checkAll(parts, {full: true})
+  await take(one, 'handover', {...handing, named: ['head-of-office']})
+
+  const docket = await lastDocket()
+  t.like(docket, {channel: 'damrongtham', letter: one.reference, what: 'ข้าพเจ้า นาย[ผู้ร้อง] ถูกเรียกค่าน้ำชา'})
+  const address = `/integrity/dockets/${docket.id}`
+  const {text} = await head.get(address)
+  t.regex(text, /มีใบโอนเงิน/)
+  t.is((await head.get(/\/files\/\w+/.exec(text)?.[0] ?? '')).text, '500')
+  const sealed = await parts.db.selectFrom('complainant').selectAll().execute()
+  t.deepEqual(
+    sealed.map((row) => complainantOf(parts.keys, row)?.name),
+    [byName.name, byName.name],
+  )
+
+  const left = JSON.stringify([await matters(), await parts.db.selectFrom('matterNote').selectAll().execute()])
+  const secrets = new RegExp(`เรียกเงิน|น้ำชา|ใบโอน|ป่าไร่|ปลัดอำเภอ|${docket.reference}|${docket.id}`)
+  t.notRegex(left, secrets)
+  t.deepEqual(await names(), [undefined, undefined])
+  const pages = [one.address, `${one.address}/handover/print`, '/', '/trail', '/compliance/results']
+  for (const who of [clerk, chief]) for (const page of pages) t.notRegex((await who.get(page)).text, secrets, page)
+  const statuses = (who: Client) =>
+    Promise.all(
+      [one.address, `${one.address}/handover/print?as=word`, `${one.address}/noting`, file, address].map(
+        async (page) => (await who.get(page)).status,
+      ),
+    )
+  t.deepEqual(await statuses(clerk), [200, 200, 404, 404, 404])
+  for (const who of [chief, governor]) t.deepEqual(await statuses(who), [404, 404, 404, 404, 404])
+  t.false((await chief.get('/trail')).text.includes(one.reference))
+
+  const followed = await follow(again.code)
+  t.like(followed, {progress: 'handed-over', reference: again.reference, told: [], words: null})
+  t.is((await follow(one.code, '/report')).reference, docket.reference)
+})
+
+test("'told on' comes back from the docket, and goes when the step is withdrawn", async (t) => {
+  const {parts, send, take, follow, clerk, head, lastDocket} = await bothGroups(t)
+  const one = await send(accusation)
+  await take(one, 'handover', handing)
+  const [{id}, today] = [await lastDocket(), parts.clock.today()]
+  parts.clock.today = () => '2027-01-19'
+  t.not(today, '2027-01-19')
+  const told = await head.postJson(`/integrity/dockets/${id}/steps/new/told`, {
+    onDay: '2027-01-19',
+    what: 'progress',
+    words: 'ลับ',
+  })
+  t.true(told.status < 300, told.text)
+  const toldOn = async () => (await clerk.getJson(one.address)).json().toldOn
+  t.is(await toldOn(), '2027-01-19')
+  t.like(await follow(one.code), {handedOver: {toldOn: '2027-01-19'}, told: []})
+  const step = await parts.db.selectFrom('docketStep').select('id').where('kind', '=', 'told').executeTakeFirstOrThrow()
+  await head.postJson(`/integrity/dockets/${id}/steps/${step.id}/withdrawal`, {reason: 'บันทึกผิดแฟ้ม'})
+  t.is(await toldOn(), null)
+})
+
+test('HR sends a matter back under its number and code, and it can be handed over again', async (t) => {
+  const {send, take, follow, write, matters, names} = await bothGroups(t)
+  const one = await send(accusation)
+  await take(one, 'handover', handing)
+  await write({kind: 'note', details: {}, words: 'พยานปากแรก'})
+  await write(toCentre)
+  await write({kind: 'told', details: {what: 'result'}})
+  t.like(await matters(), [{id: one.id, state: 'new', title: accusation.title, petitionerKind: 'secret'}])
+  t.is((await matters()).length, 1)
+  t.notRegex(JSON.stringify(await matters()), /พยาน/)
+  t.deepEqual(await names(), [byName.name])
+  t.true((await follow(one.code, '/report')).atCentre)
+  await take(one, 'handover', handing)
+  t.is((await follow(one.code, '/report')).progress, 'received')
+})
+
+test('a docket becomes a matter when its sending to the centre is signed, without accused and witnesses', async (t) => {
+  const {docket, matters, clerk} = await bothGroups(t)
+  const one = await docket({witnesses: 'นายพยาน เห็นจริง', against: 'เจ้าหน้าที่การเงิน'})
+  await one.take('screened', {end: 'service', words: 'เป็นเรื่องบริการ'})
+  await one.send('sent-on', {to: 'ศูนย์ดำรงธรรม', words: 'โปรดช่วยเร่งรัด'})
+  t.deepEqual(await matters(), [])
+  await one.sign()
+  const [matter] = await matters()
+  const {text} = await clerk.get(`/damrongtham/matters/${matter?.id}`)
+  t.regex(text, /ขอเงินก่อนเบิกจ่าย[\s\S]*โปรดช่วยเร่งรัด/)
+  t.notRegex(text, new RegExp(`เห็นจริง|จำเลย|การเงิน|${one.reference}`))
+})
+
+test('no name crosses against his wish, and no text where a reader of matters is concerned', async (t) => {
+  const {nobody, write, matters, names, follow} = await bothGroups(t)
+  const codes = []
+  for (const more of [{}, {what: 'สอง', wantsSecrecy: true}, {what: 'สาม', named: ['governor']}]) {
+    codes.push((await nobody.postJson('/report', {...letter, ...writer, ...more})).json().code)
+    await write(toCentre)
+  }
+  t.deepEqual(await names(), [writer.name, undefined, writer.name])
+  const [open, secret, withheld] = await matters()
+  t.like(open, {petitionerKind: 'secret', mayShare: 0, what: letter.what})
+  t.like(secret, {petitionerKind: 'unnamed', replyWay: 'page'})
+  t.notRegex(JSON.stringify(withheld), /สาม|เรียกรับเงิน/)
+  t.is((await follow(codes[1])).reference, '2/2570')
+})
+
+const answerBy = async (parts: Parts, subject: string) => {
+  await checkAll(parts, {full: true})
+  return parts.db
+    .selectFrom('ruleResult')
+    .select('dueOn')
+    .where('subject', '=', subject)
+    .where('ruleId', '=', 'prime-minister/complaint-answered-in-15-days')
+    .where('outcome', 'in', ['due', 'breached'])
+    .execute()
+}
+
+test('a hand-over does not start the 15 days anew, and what the centre told him counts', async (t) => {
+  const {parts, send, take, rowOf, head, lastDocket} = await bothGroups(t)
+  const silent = await send(accusation)
+  const informed = await send({...accusation, title: 'อีกเรื่อง'})
+  const {receivedOn} = await rowOf(silent.id)
+  parts.clock.today = () => addDays(receivedOn, 10)
+  await take(informed, 'telling', {what: 'progress', way: 'phone', words: 'รับเรื่องแล้ว'})
+  for (const one of [informed, silent]) await take(one, 'handover', handing)
+  const dueOn = addDays(receivedOn, 15)
+  t.deepEqual(await answerBy(parts, 'complaint'), [{dueOn}])
+  const {text} = await head.getJson(`/integrity/dockets/${(await lastDocket()).id}`)
+  t.false(text.includes(addDays(receivedOn, 25)))
+  t.true(text.includes(dueOn))
+})
+
+test('nor do they start anew when HR sends a complaint to the centre', async (t) => {
+  const {parts, nobody, write, matters, follow, clerk, lastDocket} = await bothGroups(t)
+  const {code} = (await nobody.postJson('/report', {...letter, ...writer})).json()
+  const {receivedOn} = await lastDocket()
+  parts.clock.today = () => addDays(receivedOn, 10)
+  await write(toCentre)
+  const dueOn = addDays(receivedOn, 15)
+  t.deepEqual(await answerBy(parts, 'centre-matter'), [{dueOn}])
+  t.is((await follow(code)).dueOn, dueOn)
+  for (const page of ['/', `/damrongtham/matters/${(await matters())[0]?.id}`])
+    t.true((await clerk.getJson(page)).text.includes(dueOn), page)
+
+  await nobody.postJson('/report', {...letter, ...writer, what: 'สอง'})
+  parts.clock.today = () => addDays(receivedOn, 12)
+  await write({kind: 'told', details: {what: 'progress'}})
+  await write(toCentre)
+  t.deepEqual(await answerBy(parts, 'centre-matter'), [{dueOn}])
+})
+
+test('whom a matter or a docket is closed to, it stays closed to when it crosses', async (t) => {
+  const {nobody, send, take, write, matters, colleague, chief, governor, lastDocket, parts} = await bothGroups(t)
+  await colleague('รอง รักงาน', ['deputy-governor'])
+  const one = await send(accusation)
+  await take(one, 'concern', {named: ['hr-head', 'head-of-office'], accused: 'รอง รักงาน'})
+  await take(one, 'handover', handing)
+  const docket = await lastDocket()
+  t.is(docket.desk, 'governor')
+  t.is((await parts.db.selectFrom('docketBar').select('id').where('docketId', '=', docket.id).execute()).length, 3)
+
+  await nobody.postJson('/report', {...letter, ...writer, named: ['governor']})
+  await write(toCentre)
+  const address = `/damrongtham/matters/${(await matters()).at(-1)?.id}`
+  t.deepEqual([(await governor.get(address)).status, (await chief.get(address)).status], [404, 200])
+})
+
+test('a matter is closed to a relative of whom it accuses, as a docket is', async (t) => {
+  const {send, take, head, chief, governor, accused} = await bothGroups(t)
+  const entry = {kinship: 'spouse', relative: accused.name, neededFor: 'investigator', basis: 'แจ้งเอง'}
+  await head.post(`/personnel/officials/${chief.officialId}/entries/family`, entry)
+  const one = await send()
+  await take(one, 'sorting', {end: 'ours', nature: 'complaint', topic: 'ที่ทำกิน', accused: accused.name})
+  t.deepEqual([(await chief.get(one.address)).status, (await governor.get(one.address)).status], [404, 200])
+})

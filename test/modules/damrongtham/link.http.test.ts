@@ -1,0 +1,181 @@
+import test from 'ava'
+import type {Client} from '../../support/app.ts'
+import {villager} from '../../support/centre.ts'
+import {samples} from '../../support/files.ts'
+import {letter, linkOffice} from '../../support/links.ts'
+import {unreadable} from '../../support/readable.ts'
+import {documentOf} from '../../support/word.ts'
+
+const words = {words: 'ซ่อมถนนแล้ว'}
+const fieldsOf = (html: string) => [...html.matchAll(/href="#f-(\w+)/g)].map(([, name]) => name)
+
+test('a matter goes to the district, and its answer is checked, sent back and accepted', async (t) => {
+  const {parts, officer, chief, contact, district, sorted} = await linkOffice(t)
+  const matter = await sorted()
+  const link = await matter.proposed()
+  t.deepEqual(await matter.stands(), ['ours', null])
+  t.is((await contact.get(link.address)).status, 404)
+  t.true((await chief.get(`/decisions/${(await link.paper()).id}`)).text.includes(letter.what))
+  await link.sign()
+  t.deepEqual(await matter.stands(), ['sent', district])
+  const {text} = await contact.get(`${link.address}/print`)
+  for (const said of ['มห 0017.1 (ศดธ.)/1', 'นายอำเภอดอนตาล', 'ภายใน 15 วัน', 'ปฏิบัติราชการแทน'])
+    t.true(text.includes(said), said)
+  t.regex((await contact.get('/')).text, /ลงรับเรื่องจากศูนย์ดำรงธรรม/)
+  await link.act(contact, 'receipt')
+  await link.act(contact, 'progress', words)
+  const file = {field: 'files', name: 'ภาพ.pdf', bytes: samples.pdf}
+  const version = String((await link.row()).version)
+  t.is((await contact.upload(`${link.address}/answer`, {...words, version}, file)).status, 303)
+  t.deepEqual(await matter.stands(), ['answered', district])
+  t.regex((await officer.get('/')).text, /ตรวจคำตอบของหน่วยงาน/)
+  t.regex((await officer.get(matter.address)).text, /ซ่อมถนนแล้ว/)
+  t.is((await officer.get((await link.page()).entries[0].files[0].href)).status, 200)
+  t.is((await link.send(contact, 'accepted')).status, 403)
+  await link.act(officer, 'more', {words: 'ขอภาพหลังซ่อม', dueOn: '20/1/2570'})
+  t.like(await link.page(contact), {state: 'sent', dueOn: '2027-01-20', notice: {text: 'ขอภาพหลังซ่อม'}})
+  await link.act(officer, 'answer', words)
+  t.regex((await link.page()).entries[0].by, /บันทึกจากหนังสือ/)
+  await link.act(officer, 'accepted')
+  t.deepEqual(await matter.stands(), ['checked', district])
+  const events = await parts.db
+    .selectFrom('event')
+    .innerJoin('eventPayload', 'eventPayload.eventId', 'event.id')
+    .select(['subject', 'body'])
+    .where('subject', '=', 'Link')
+    .execute()
+  t.deepEqual(
+    events.flatMap(({subject, body}) => unreadable({subject, ...JSON.parse(body)})),
+    [],
+  )
+})
+
+test('letters are numbered as they are signed, without gaps or doubles, anew each year', async (t) => {
+  const {officer, chief, on, sorted} = await linkOffice(t)
+  const all = []
+  for (let count = 0; count < 6; count += 1) all.push(await (await sorted()).proposed())
+  const [givenUp, late, ...others] = all
+  await givenUp?.act(officer, 'ended', words)
+  t.is((await givenUp?.paper())?.state, 'recalled')
+  const ids = await Promise.all(others.slice(2).map(async (link) => (await link.paper()).id))
+  for (const id of ids) await chief.get(`/decisions/${id}`)
+  await Promise.all([chief.post('/decisions/signatures', {ids}), ...others.slice(0, 2).map((link) => link.sign())])
+  t.deepEqual((await Promise.all(others.map(async ({row}) => (await row()).number))).sort(), [1, 2, 3, 4])
+  on('2028-01-04')
+  await late?.sign()
+  t.like(await late?.row(), {year: 2571, number: 1})
+})
+
+test('a returned letter is corrected, and a colleague records its pen signature', async (t) => {
+  const {parts, head, officer, land, on, sorted} = await linkOffice(t)
+  const link = await (await sorted()).proposed()
+  await link.sign({outcome: 'return', returnTo: '0', words: 'ควรส่งที่ดิน'})
+  t.like(await link.page(), {state: 'returned', notice: {text: 'ควรส่งที่ดิน'}})
+  await link.act(officer, 'correct', {...letter, agencyId: land, addressee: 'นายอำเภอดอนตาล'})
+  t.regex((await link.row()).addressee, /ที่ดิน/)
+  on('2027-01-19')
+  const {id, version} = await link.paper()
+  const signer = await parts.db
+    .selectFrom('roleGrant')
+    .select('accountId')
+    .where('role', '=', 'head-of-office')
+    .execute()
+  const pen = {signer: signer[0]?.accountId ?? '', signedOn: '18/1/2570', outcome: 'approve', version: String(version)}
+  const record = (who: Client) =>
+    who.upload(`/decisions/${id}/paper`, pen, {field: 'scan', name: 'a.pdf', bytes: samples.pdf})
+  t.deepEqual([(await record(officer)).status, (await record(head)).status], [403, 303])
+  t.like(await link.row(), {state: 'sent', sentOn: '2027-01-18', number: 1})
+})
+
+test('an agency opens its own letters, and neither the matter nor the history', async (t) => {
+  const {as, contact, governor, district, land, sorted} = await linkOffice(t)
+  const matter = await sorted()
+  const link = await matter.sent()
+  const others = [
+    await as('centre-contact', land),
+    await as('unit-head', land),
+    await as('hr-head'),
+    await as('auditor'),
+  ]
+  for (const who of others)
+    for (const path of ['', '/print', '/answer']) t.is((await who.get(link.address + path)).status, 404)
+  t.deepEqual((await others[0]?.getJson('/damrongtham/links?show=all'))?.json().rows, [])
+  t.is((await (await as('unit-head', district)).get(`${link.address}/answer`)).status, 200)
+  t.is((await contact.get(matter.address)).status, 404)
+  t.like(await link.page(contact), {allHistory: null, facts: [{label: 'หน่วยงาน'}]})
+  t.is((await link.send(governor, 'answer', words)).status, 403)
+})
+
+test('the informant is named to the agency alone, with consent, and is not kept in clear', async (t) => {
+  const {parts, officer, governor, head, contact, on, sorted} = await linkOffice(t)
+  const matter = await sorted({mayShare: 1})
+  const link = await matter.sent()
+  const reads = async (who: Client) => {
+    const answers = [who.get(link.address), who.get(`${link.address}/print`), who.getJson(`${link.address}/print`)]
+    return (await Promise.all(answers)).map(({text}) => text.includes('บัวลา'))
+  }
+  const nothing = [false, false, false]
+  t.deepEqual(await reads(contact), [true, true, true])
+  for (const who of [officer, governor]) t.deepEqual(await reads(who), nothing)
+  const word = await fetch(`${contact.url}${link.address}/print?as=word`, {headers: {cookie: contact.cookie ?? ''}})
+  t.regex(await documentOf(new Uint8Array(await word.arrayBuffer())), /081-000-0012/)
+  await link.act(officer, 'revealed', {words: 'พิมพ์ส่งไปรษณีย์'})
+  t.deepEqual([await reads(officer), await reads(head)], [[false, true, true], nothing])
+  on('2027-01-16')
+  t.deepEqual(await reads(officer), nothing)
+  await matter.put({mayShare: 0})
+  t.deepEqual(await reads(contact), nothing)
+  const tables = ['link', 'linkEntry', 'issuedPaper', 'decision', 'eventPayload'] as const
+  const stored = await Promise.all(tables.map((table) => parts.db.selectFrom(table).selectAll().execute()))
+  t.notRegex(JSON.stringify(stored), /บัวลา|081-000/)
+})
+
+test('without consent only the head names the informant, with a reason, and never a secret one', async (t) => {
+  const {head, officer, contact, sorted} = await linkOffice(t)
+  const needed = {needed: 'ต้องรังวัดที่ดินของผู้ร้อง'}
+  const [one, other, secret] = [await sorted(), await sorted(), await sorted({petitionerKind: 'secret', mayShare: 1})]
+  t.is((await one.write(needed)).status, 403)
+  t.regex((await contact.get(`${(await one.sent(needed, head)).address}/print`)).text, /บัวลา/)
+  const blank = await other.sent()
+  t.is((await blank.page(contact)).informant, null)
+  t.is((await blank.send(officer, 'disclosed', words)).status, 403)
+  await blank.act(head, 'disclosed', words)
+  t.like(await blank.page(contact), {informant: [{value: villager.name}], entries: {length: 0}})
+  t.is((await secret.write(needed, head)).status, 422)
+  const kept = await secret.sent()
+  t.notRegex((await contact.get(`${kept.address}/print`)).text, /บัวลา/)
+  t.is((await kept.send(head, 'disclosed', words)).status, 409)
+})
+
+test('the seven exempt bodies are asked, and others are ordered', async (t) => {
+  const {officer, sorted} = await linkOffice(t)
+  const matter = await sorted()
+  const exempt = [
+    'สำนักพระราชวัง',
+    'มณฑลทหารบกที่ 210',
+    'ศาลจังหวัดมุกดาหาร',
+    'สำนักงานอัยการจังหวัด',
+    'สำนักตรวจเงินแผ่นดินจังหวัด',
+    'สำนักงานคณะกรรมการการเลือกตั้ง',
+    'สำนักงาน ป.ป.ช. ประจำจังหวัด',
+  ]
+  for (const outside of [...exempt, 'ร้านค้าศาลากลาง']) {
+    const {text} = await officer.get(`${(await matter.proposed({outside})).address}/print`)
+    t.is(text.includes('ขอความอนุเคราะห์'), exempt.includes(outside), outside)
+  }
+})
+
+test('all that is wrong with a letter or a report is said at once, and a second tab loses nothing', async (t) => {
+  const {officer, contact, matter: unsorted, district, sorted} = await linkOffice(t)
+  const matter = await sorted()
+  const wrong = await matter.write({agencyId: '', title: '', what: 'นาง บัวลา  ผาสุข แจ้งว่า', spot: 'โทร 0810000012'})
+  t.deepEqual(fieldsOf(wrong.text), ['agencyId', 'title', 'spot', 'what'])
+  t.is((await officer.post(`${(await unsorted()).address}/links/new`, {...letter, agencyId: district})).status, 409)
+  const link = await matter.sent()
+  t.deepEqual(fieldsOf((await matter.write()).text), ['agencyId'])
+  t.deepEqual(fieldsOf((await link.send(officer, 'answer', {onDay: '14/1/2570'})).text), ['onDay', 'words'])
+  t.deepEqual(fieldsOf((await link.send(officer, 'answer', {onDay: 'x'})).text), ['onDay', 'words'])
+  await link.act(officer, 'answer', words)
+  const second = await link.send(contact, 'answer', {words: 'คำตอบที่สอง'})
+  t.true(second.status === 409 && second.text.includes('คำตอบที่สอง'))
+})

@@ -1,0 +1,152 @@
+import test, {type ExecutionContext} from 'ava'
+import {permissionDemo} from '#example/damrongtham/permission.ts'
+import {checkAll} from '#modules/compliance'
+import {manualsAddress, requestsAddress} from '#modules/damrongtham/permission/permission.ts'
+import type {Answer} from '../../support/app.ts'
+import {centreOffice} from '../../support/centre.ts'
+import {officeOn, tasksOf} from '../../support/counter.ts'
+
+const manual = {
+  title: 'ค้าของเก่า',
+  agency: 'ปกครองจังหวัด',
+  steps: 'ยื่น\nพิจารณา',
+  papers: 'คำขอ\nแผนที่\nรูปถ่าย',
+  days: '15',
+  fee: '0',
+}
+const applicant = {applicant: 'นายคำพอง ใจตรง', contact: '089-000-0077', papers: ['คำขอ', 'แผนที่', 'รูปถ่าย']}
+
+const wrong = (answer: Answer) => Object.keys(answer.json().error.fields)
+
+async function counter(t: ExecutionContext) {
+  const office = await centreOffice(t)
+  const first = (await office.officer.post(`${manualsAddress}/new`, manual)).location ?? ''
+  const on = async (today: string) => {
+    const {officer, parts} = await officeOn(t, office, today)
+    return {
+      officer,
+      parts,
+      dues: () => tasksOf(parts, office, 'permission.due.'),
+      async take(address: string, form: Record<string, string | string[]>) {
+        t.is((await officer.get(address)).status, 200, address)
+        const {status, location} = await officer.post(address, form)
+        t.is(status, 303, address)
+        t.is((await officer.get(location ?? '')).status, 200)
+        return location ?? ''
+      },
+    }
+  }
+  return {...office, first, on}
+}
+
+test('complete on 1 March with 15 days: due on 16 March, then a reason by 23 and 30 March', async (t) => {
+  const {first, on} = await counter(t)
+  const at = await (await on('2027-03-01')).take(`${first}/request`, {...applicant, receivedOn: '1/3/2570'})
+  const last = await on('2027-03-16')
+  t.deepEqual(await last.dues(), {decision: '2027-03-16'})
+  t.is((await last.officer.postJson(`${at}/delay`, {why: 'รอ', explainedOn: '16/3/2570'})).status, 409)
+
+  const {officer, parts, take, dues} = await on('2027-03-23')
+  t.deepEqual(await dues(), {decision: '2027-03-16', delay: '2027-03-23'})
+  await take(`${at}/delay`, {why: 'รอตรวจสถานที่', explainedOn: '23/3/2570'})
+  t.is((await dues()).delay, '2027-03-30')
+  t.regex((await officer.get(`${at}/papers/delay?round=1`)).text, /นายคำพอง[\s\S]*รอตรวจสถานที่[\s\S]*เลขาธิการ ก\.พ\.ร\./)
+  await checkAll(parts, {full: true})
+  const results = parts.db.selectFrom('ruleResult').select('outcome').where('subject', '=', 'permission-request')
+  t.deepEqual(await results.orderBy('ruleId').execute(), [{outcome: 'due'}, {outcome: 'breached'}])
+  t.deepEqual(wrong(await officer.postJson(`${at}/decision`, {decision: 'refused', decidedOn: '24/3/2570'})).sort(), [
+    'decidedOn',
+    'grounds',
+  ])
+  await take(`${at}/decision`, {decision: 'granted', decidedOn: '23/3/2570'})
+  t.deepEqual(await dues(), {telling: '2027-03-30'})
+  t.is((await officer.get(`${at}/papers/result`)).status, 404)
+  await take(`${at}/telling`, {toldOn: '23/3/2570'})
+  t.regex((await officer.get(`${at}/papers/result`)).text, /ผลการพิจารณาคือ อนุญาต/)
+  t.deepEqual(await dues(), {})
+})
+
+test('one letter does not wipe out twelve weeks of silence', async (t) => {
+  const {first, on} = await counter(t)
+  const at = await (await on('2027-03-01')).take(`${first}/request`, {...applicant, receivedOn: '1/3/2570'})
+  const {officer, parts, take} = await on('2027-06-10')
+  const result = async () => {
+    await checkAll(parts, {full: true})
+    const list = '/compliance/results?rule=public-sector-development/permission-delay-explained'
+    return (await officer.getJson(list)).json().items[0]
+  }
+  await take(`${at}/delay`, {why: 'รอตรวจสถานที่', explainedOn: '8/6/2570'})
+  t.is((await result()).outcome, 'breached')
+  await take(`${at}/delay`, {why: 'รอลงนาม', explainedOn: '9/6/2570'})
+  await take(`${at}/decision`, {decision: 'granted', decidedOn: '10/6/2570'})
+  const {outcome, sentence} = await result()
+  t.is(outcome, 'breached')
+  t.regex(sentence, /84 วัน/)
+})
+
+test('gaps are noted at once, no other paper is asked for later, and a request keeps its edition', async (t) => {
+  const {first, on, parts, governor, contact} = await counter(t)
+  const {officer, take, dues} = await on('2027-01-15')
+  const form = {...applicant, receivedOn: '11/1/2570', papers: ['คำขอ']}
+  t.deepEqual(wrong(await officer.postJson(`${first}/request`, {...form, contact: ''})), ['contact', 'supplyBy'])
+  const at = await take(`${first}/request`, {...form, supplyBy: '20/1/2570'})
+  const note = async () => /<main[\s\S]*<\/main>/.exec((await officer.get(`${at}/papers/note`)).text)?.[0] ?? ''
+  const signed = await note()
+  t.regex(signed, /ยังขาด[\s\S]*1\. แผนที่[\s\S]*2\. รูปถ่าย[\s\S]*ผู้ยื่นคำขอ[\s\S]*เจ้าหน้าที่ผู้รับคำขอ/)
+
+  await take(`${first}/edition`, {...manual, days: '45', papers: 'คำขอ\nโฉนด'})
+  t.is((await officer.postJson(`${first}/edition`, manual)).status, 409)
+  t.is((await officer.postJson(`${first}/request`, form)).status, 409)
+  t.deepEqual(wrong(await officer.postJson(`${at}/papers`, {brought: ['โฉนด'], broughtOn: '12/1/2570'})), ['brought'])
+  await take(`${at}/papers`, {brought: 'แผนที่', broughtOn: '12/1/2570'})
+  t.deepEqual(await dues(), {papers: '2027-01-20'})
+  await take(`${at}/papers`, {brought: 'รูปถ่าย', broughtOn: '14/1/2570'})
+  t.deepEqual(await dues(), {decision: '2027-01-29'})
+  t.is(await note(), signed)
+
+  t.regex((await officer.get(at)).text, /089-000-0077/)
+  t.notRegex((await governor.get(at)).text, /089-000-0077/)
+  t.is((await governor.postJson(`${at}/withdrawal`)).status, 403)
+  t.is((await contact.get(at)).status, 404)
+  const tables = ['permissionRequest', 'issuedPaper', 'eventPayload'] as const
+  const stored = await Promise.all(tables.map((table) => parts.db.selectFrom(table).selectAll().execute()))
+  t.notRegex(JSON.stringify(stored), /089-000-0077/)
+})
+
+test('anybody reads the current edition of a manual, until it is withdrawn', async (t) => {
+  const {first, officer, nobody} = await counter(t)
+  const {location} = await officer.post(`${first}/edition`, {...manual, days: '45', papers: 'โฉนด'})
+  const {text} = await nobody.get('/tell/manuals')
+  t.regex(text, /ค้าของเก่า[\s\S]*45 วัน[\s\S]*โฉนด/)
+  t.notRegex(text, /รูปถ่าย/)
+  await officer.post(`${location}/withdrawal`)
+  t.deepEqual((await nobody.getJson('/tell/manuals')).json().manuals, [])
+})
+
+test('a request whose papers do not come is returned, but not before its day', async (t) => {
+  const {first, on} = await counter(t)
+  const early = await on('2027-01-20')
+  const at = await early.take(`${first}/request`, {
+    ...applicant,
+    papers: 'คำขอ',
+    receivedOn: '11/1/2570',
+    supplyBy: '20/1/2570',
+  })
+  t.is((await early.officer.postJson(`${at}/return`)).status, 409)
+  const {take, officer} = await on('2027-01-21')
+  await take(`${at}/return`, {})
+  t.regex((await officer.get(`${at}/papers/result`)).text, /ขอคืนคำขอ[\s\S]*แผนที่/)
+})
+
+test('the example has requests under way and ended, and one can be withdrawn', async (t) => {
+  const {parts, bySystem, officer} = await centreOffice(t)
+  await bySystem((work) => permissionDemo(work, parts))
+  const listed = async (query = '') => (await officer.getJson(requestsAddress + query)).json().items
+  const [latest, ...others] = await listed()
+  t.deepEqual(
+    others.map(({badge}: {badge: {label: string}}) => badge.label),
+    ['กำลังพิจารณา', 'ล่าช้า'],
+  )
+  await officer.post(`${latest.href}/withdrawal`, {grounds: 'ขอถอน', withdrawnOn: '15/1/2570'})
+  t.is((await listed('?ended=yes')).length, 2)
+})

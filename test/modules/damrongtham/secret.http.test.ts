@@ -1,0 +1,146 @@
+import test, {type ExecutionContext} from 'ava'
+import {disposableMatters} from '#modules/damrongtham/disposal/matters.store.ts'
+import type {Client} from '../../support/app.ts'
+import {refusedAt} from '../../support/dockets.ts'
+import {letter, linkOffice} from '../../support/links.ts'
+import {byName, petitionsIn} from '../../support/petitions.ts'
+import {jpeg, maker, pdf} from '../../support/telling-files.ts'
+
+const kham = {name: 'นางคำมี ทองดี', address: '45/2 หมู่ 3 บ้านนาทดลอง', phone: '081-000-0045', email: null}
+const commented = {
+  field: 'files',
+  name: `${maker}.pdf`,
+  bytes: pdf(`6 0 obj\n<</Type/Annot/Subtype/Text/T(${maker})>>\nendobj\n`),
+}
+const photo = {field: 'files', name: `${maker}.jpg`, bytes: jpeg()}
+
+async function centre(t: ExecutionContext) {
+  const links = await linkOffice(t)
+  const office = {...links, ...(await petitionsIn(t, links))}
+  /** The page of a matter and every file that it links. */
+  async function reachedBy(who: Client, address: string): Promise<string> {
+    const {text} = await who.get(address)
+    const files = await Promise.all([...new Set(text.match(/\/files\/\w+/g))].map((href) => who.get(href)))
+    return [text, ...files.map((file) => file.text)].join()
+  }
+  const sealed = () => office.parts.db.selectFrom('file').selectAll().where('subject', '=', 'Petitioner').execute()
+  async function secret() {
+    const one = await office.matter({petitionerKind: 'secret'}, kham)
+    await one.put({state: 'ours'})
+    return one
+  }
+  const write = ({address}: {address: string}, fields: object) =>
+    office.officer.postJson(`${address}/links/new`, {...letter, agencyId: office.district, ...fields})
+  return {...office, reachedBy, sealed, secret, write}
+}
+
+test('a file that may tell who an unnamed petitioner is reaches the head alone, after a reason', async (t) => {
+  const {send, officer, head, governor, reachedBy, sealed} = await centre(t)
+  const {visitor, reference, address} = await send()
+  await visitor.upload('/tell/follow/files', {reference}, [commented, photo])
+  for (const who of [officer, head, governor]) t.false((await reachedBy(who, address)).includes(maker))
+  t.regex((await officer.get(address)).text, /ไฟล์-2\.jpg/)
+  const [{id} = {id: ''}] = await sealed()
+  const href = `${address}/reveal/files/${id}`
+  const statuses = async (who: Client) => [(await who.get(`/files/${id}`)).status, (await who.get(href)).status]
+  t.deepEqual(await statuses(head), [404, 403])
+  t.is((await officer.post(`${address}/reveal`, {reason: 'ดูไฟล์'})).status, 409)
+  t.true((await head.post(`${address}/reveal`, {reason: 'ดูไฟล์'})).text.includes(href))
+  t.deepEqual(
+    [await statuses(head), await statuses(officer)],
+    [
+      [404, 200],
+      [404, 403],
+    ],
+  )
+  const other = await send({what: 'อื่น', ...byName})
+  await head.post(`${other.address}/reveal`, {reason: 'ดูไฟล์'})
+  t.is((await head.get(`${other.address}/reveal/files/${id}`)).status, 404)
+})
+
+test('a secret petitioner can have a file sealed that shows him; a named one sends his openly', async (t) => {
+  const {send, sealed} = await centre(t)
+  const named = await send(byName)
+  await named.visitor.upload('/tell/follow/files', {reference: named.reference}, commented)
+  t.is((await sealed()).length, 0)
+  const {visitor, reference} = await send({...byName, petitionerKind: 'secret'})
+  await visitor.upload('/tell/follow/files', {reference, showsWriter: 'yes'}, photo)
+  t.is((await sealed()).length, 1)
+})
+
+test('files of the desk are cleaned or sealed, also when he asks for secrecy later', async (t) => {
+  const {officer, parts, reachedBy, take} = await centre(t)
+  const entry = {what: 'ฝายแตก', channel: 'จดหมาย', nature: 'complaint', name: kham.name}
+  for (const petitionerKind of ['secret', 'person']) {
+    await officer.upload('/damrongtham/matters/new', {...entry, petitionerKind}, [commented, photo])
+    const {id} = await parts.db.selectFrom('matter').select('id').orderBy('id', 'desc').executeTakeFirstOrThrow()
+    if (petitionerKind === 'person') await take({id}, 'contact', {petitionerKind: 'secret', reason: 'ผู้ร้องขอ'})
+    const reached = await reachedBy(officer, `/damrongtham/matters/${id}`)
+    t.deepEqual([reached.includes(maker), /ไฟล์-2\.jpg/.test(reached)], [false, true], petitionerKind)
+  }
+})
+
+test('sealed files stay sealed when the matter goes to HR', async (t) => {
+  const {send, take, parts} = await centre(t)
+  const one = await send()
+  await one.visitor.upload('/tell/follow/files', {reference: one.reference, showsWriter: 'yes'}, photo)
+  await take(one, 'handover', {category: 'corruption', against: 'ปลัดอำเภอ'})
+  t.deepEqual(await parts.db.selectFrom('file').select('subject').execute(), [{subject: 'Complainant'}])
+})
+
+test('sealed files are destroyed with their matter', async (t) => {
+  const {send, sealed, bySystem} = await centre(t)
+  const {id, visitor, reference} = await send()
+  await visitor.upload('/tell/follow/files', {reference}, commented)
+  t.is((await sealed()).length, 1)
+  await bySystem((work) => disposableMatters.destroy(work, id))
+  t.deepEqual(await sealed(), [])
+})
+
+test('a Service Link is refused with his first name, surname, number or house, and says which words', async (t) => {
+  const {secret, write} = await centre(t)
+  const one = await secret()
+  for (const what of ['ดิฉันนางคำมี อยู่บ้านนาทดลอง', 'ครอบครัวทองดีเดือดร้อน', 'โทร +๖๖ ๘๑ ๐๐๐ ๐๐๔๕', 'บ้านเลขที่ ๔๕/๒ น้ำท่วม'])
+    t.deepEqual(refusedAt(await write(one, {what})), ['what'], what)
+  t.regex((await write(one, {what: 'ป้าคำมีแจ้ง'})).text, /“คำมี”/)
+  t.deepEqual(refusedAt(await write(one, {what: 'ดิฉันนางคำมี', namesake: 'yes'})), ['what'])
+  const ordinary = {what: 'ทองคำมีราคา นายสม ทองดี ปิดทางน้ำ', spot: 'ฝายบ้านนาทดลอง'}
+  t.deepEqual(refusedAt(await write(one, ordinary)), ['what'])
+  t.is((await write(one, {...ordinary, namesake: 'yes'})).status, 201)
+})
+
+test('a Service Link asks about the bare first name of a secret petitioner in running text', async (t) => {
+  const {secret, sorted, write} = await centre(t)
+  const one = await secret()
+  const what = 'ที่นาที่คำมีทำกินถูกบุกรุก'
+  t.deepEqual(refusedAt(await write(one, {what})), ['what'])
+  t.is((await write(one, {what, namesake: 'yes'})).status, 201)
+  t.is((await write(await secret(), {what: 'ทองคำมีราคา'})).status, 201)
+  t.is((await write(await sorted(), {what: 'ที่นาที่บัวลาทำกินถูกบุกรุก'})).status, 201, 'she is not secret')
+})
+
+test('neither a letter nor a word to the agency names a secret petitioner who was joined', async (t) => {
+  const {secret, sorted, take, write, officer} = await centre(t)
+  const lead = await sorted()
+  await take(lead, 'joining', {ids: [(await secret()).id]})
+  t.deepEqual(refusedAt(await write(lead, {what: 'นางคำมีแจ้ง'})), ['what'])
+  const link = await lead.sent()
+  t.is((await link.send(officer, 'ended', {words: 'นางคำมีได้น้ำแล้ว'})).status, 422)
+})
+
+test('a letter that went out loses his name when he asks for secrecy', async (t) => {
+  const {sorted, take, contact} = await centre(t)
+  const one = await sorted({mayShare: 1})
+  const link = await one.sent({what: 'นางบัวลาแจ้งว่าถนนขาด'})
+  await take(one, 'contact', {petitionerKind: 'secret', reason: 'ผู้ร้องขอ'})
+  const {text} = await contact.get(link.address)
+  t.deepEqual([/บัวลา/.test(text), /แจ้งว่าถนนขาด/.test(text)], [false, true])
+})
+
+test("a consumer's sheet, which firm and sub-committee read, does not name a secret buyer", async (t) => {
+  const {secret, officer} = await centre(t)
+  const one = await secret()
+  await one.put({nature: 'consumer'})
+  const sheet = {firmName: 'ร้านปุ๋ย', goods: 'ปุ๋ย', damage: 'นางคำมีเสียเงิน', wish: 'คืนเงิน'}
+  t.deepEqual(refusedAt(await officer.postJson(`${one.address}/consumer/sheet`, sheet)), ['damage'])
+})

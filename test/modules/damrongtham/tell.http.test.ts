@@ -1,0 +1,92 @@
+import test from 'ava'
+import {centreOffice} from '../../support/centre.ts'
+import {everythingIn} from '../../support/complaints.ts'
+import {refusedAt} from '../../support/dockets.ts'
+import {byName, openCentre, petitionsIn, trouble} from '../../support/petitions.ts'
+
+test('the public page is not there until it is switched on', async (t) => {
+  const {nobody} = await centreOffice(t)
+  const answers = [await nobody.get('/tell'), await nobody.post('/tell', trouble), await nobody.get('/tell/follow')]
+  t.deepEqual(
+    answers.map(({status}) => status),
+    [404, 404, 404],
+  )
+})
+
+test('a matter from the page gets a code that follows it, and neither code nor name is stored in clear', async (t) => {
+  const {parts, send, follow, rowOf, officer, nobody} = await openCentre(t)
+  const {id, code, reference, visitor, address} = await send({...byName, replyWay: 'phone', mayShare: true})
+  t.like(await rowOf(id), {district: 'ดอนตาล', subdistrict: 'ป่าไร่', replyWay: 'phone', mayShare: 1, channel: 'เว็บไซต์'})
+  t.notRegex(await everythingIn(parts), new RegExp(`คำพัน|${byName.phone}|${code}`))
+  t.like(await follow(code.toLowerCase()), {reference, progress: 'new', code: null})
+  t.deepEqual(refusedAt(await nobody.postJson('/tell/follow', {code: 'AAAA'})), ['code'])
+  await visitor.postJson('/tell/follow/words', {reference, words: 'ตอนนี้ข้าวเริ่มตาย'})
+  await visitor.upload('/tell/follow/files', {reference}, {field: 'files', name: 'คำพัน.txt', bytes: Buffer.from('ภาพ')})
+  const {notes} = (await officer.getJson(address)).json()
+  t.like(notes, [
+    {kind: 'added', files: [{name: 'ไฟล์-1.txt'}]},
+    {words: 'ตอนนี้ข้าวเริ่มตาย', by: 'ผู้ร้อง'},
+  ])
+})
+
+test('what does not fit together is refused at once, each at its field', async (t) => {
+  const {nobody} = await openCentre(t)
+  const refused = async (fields: object) => refusedAt(await nobody.postJson('/tell', {...trouble, ...fields})).sort()
+  const unnamed = {title: '', place: 'ดอนตาล กกตูม', name: 'ก', replyWay: 'phone', mayShare: true}
+  t.deepEqual(await refused(unnamed), ['mayShare', 'name', 'place', 'replyWay', 'title'])
+  t.deepEqual(await refused({petitionerKind: 'secret', replyWay: 'letter', mayShare: true}), [
+    'address',
+    'mayShare',
+    'name',
+  ])
+})
+
+test('sent on Saturday 9 January 2570 at 20:00, it is received on Monday and due on 26 January', async (t) => {
+  const office = await centreOffice(t)
+  const {parts} = office
+  Object.assign(parts.clock, {now: () => '2027-01-09T13:00:00.000Z', today: () => '2027-01-09'})
+  const {send} = await petitionsIn(t, office)
+  t.like(await send(), {receivedOn: '2027-01-11', dueOn: '2027-01-26'})
+})
+
+test('the same letter again is joined and answered once; the same words of another person are not', async (t) => {
+  const {send, follow, take, post, rowOf} = await openCentre(t)
+  const [first, again, other] = [await send(byName), await send(byName), await send({...byName, name: 'นางอื่น ไกล'})]
+  t.deepEqual([(await rowOf(again.id)).joinedToId, (await rowOf(other.id)).joinedToId], [first.id, null])
+  const told = {what: 'progress', way: 'page', words: 'ช่างจะไปดูวันจันทร์'}
+  await take(first, 'telling', told)
+  t.is((await post(again, 'telling', told)).status, 409)
+  t.like(await follow(again.code), {reference: again.reference, isJoined: true, told: [{words: told.words}]})
+  t.not((await rowOf(again.id)).toldOn, null)
+  t.deepEqual((await follow(other.code)).told, [])
+})
+
+test('a flood is turned away, and somebody who takes time to write still comes in', async (t) => {
+  const {parts, nobody} = await openCentre(t)
+  const {ticket} = (await nobody.getJson('/tell')).json()
+  const statuses = []
+  for (let at = 0; at < 8; at += 1) statuses.push((await nobody.postJson('/tell', {...trouble, what: `${at}`})).status)
+  t.deepEqual(statuses, [200, 200, 200, 200, 200, 429, 429, 429])
+  const later = new Date(Date.parse(parts.clock.now()) + 60_000).toISOString()
+  parts.clock.now = () => later
+  t.is((await nobody.postJson('/tell', {...trouble, ticket})).json().reference, '6/2570')
+})
+
+test('he reads why it was not solved and where to go, answers once, and the centre hears of it', async (t) => {
+  const {send, follow, take, head} = await openCentre(t)
+  const matter = await send()
+  const {visitor, reference} = matter
+  const answer = () => visitor.postJson('/tell/follow/helped', {reference, helped: 'no', comment: 'น้ำยังไม่มา'})
+  await take(matter, 'sorting', {end: 'ours', nature: 'complaint', topic: 'ที่ทำกิน', words: 'บันทึกภายใน'})
+  t.is((await answer()).status, 409)
+  await take(matter, 'closing', {outcome: 'not-solved', words: 'ฝายอยู่ในที่เอกชน', elsewhere: 'ศาลจังหวัด'}, head)
+  const page = await follow(matter.code)
+  t.like(page, {progress: 'not-solved', closing: null, words: null})
+  t.regex(page.told[0].words, /ที่เอกชน\n.*ศาลจังหวัด/)
+  t.notRegex(JSON.stringify(page), /บันทึกภายใน/)
+  t.deepEqual([(await answer()).status, (await answer()).status], [200, 409])
+  t.is((await visitor.postJson('/tell/follow/words', {reference, words: 'อีก'})).status, 409)
+  t.regex((await head.get('/')).text, /อ่านและบันทึกตอบ/)
+  await take(matter, 'noting', {words: 'โทรอธิบายแล้ว'})
+  t.notRegex((await head.get('/')).text, /อ่านและบันทึกตอบ/)
+})

@@ -1,0 +1,131 @@
+import test, {type ExecutionContext} from 'ava'
+import {followJob} from '#modules/development/plan/plan.ts'
+import {planJob} from '#services/jobs'
+import type {Client} from '../../support/app.ts'
+import {culture, doJobs, moved, sendNow} from '../../support/appraisals.ts'
+import {appraisedOffice, course, development, read, teamwork} from '../../support/development.ts'
+import {send} from '../../support/meetings.ts'
+
+const activity = {need: teamwork, way: 'ร่วมคณะทำงาน', method: 'work', startsOn: '5/4/2570', endsOn: '5/4/2570'}
+
+async function agree(t: ExecutionContext, client: Client, plan: string) {
+  await send(t, client, `${plan}/agreement`, {version: String((await read(client, plan)).version)})
+}
+
+async function agreedPlan(t: ExecutionContext) {
+  const office = await appraisedOffice(t)
+  await office.tell()
+  const plan = await send(t, office.official.client, office.begin)
+  const [first, second] = (await read(office.hr, plan)).activities.map(({edit}: {edit: string}) => edit)
+  await sendNow(t, office.official.client, first, activity)
+  await agree(t, office.head.client, plan)
+  await agree(t, office.official.client, plan)
+  return {...office, plan, first, second}
+}
+
+test('a gap shows nowhere until the result is told; then it is counted, and begins one plan', async (t) => {
+  const {hr, head, official, colleague, form, begin, tell} = await appraisedOffice(t)
+  t.deepEqual((await read(hr, development)).needs.rows, [])
+  for (const client of [official.client, head.client]) {
+    t.is((await client.post(begin)).status, 404)
+    t.notRegex((await client.get(form)).text, /เริ่มแผนพัฒนา/)
+  }
+  await tell()
+  const counted = (await read(hr, development)).needs.rows.map(({need, people}: never) => [need, people])
+  t.deepEqual(Object.fromEntries(counted), {[teamwork]: 1, การใช้ตารางคำนวณ: 1})
+  t.is((await read(colleague.client, development)).needs, null)
+  t.is((await colleague.client.post(begin)).status, 404)
+  const plan = await send(t, head.client, begin)
+  t.is(await send(t, official.client, begin), plan)
+  const {activities, agree} = await read(official.client, plan)
+  t.deepEqual(
+    activities.map(({need, way}: never) => [need, way]),
+    [
+      [teamwork, null],
+      ['การใช้ตารางคำนวณ', 'เรียนออนไลน์ (พฤษภาคม)'],
+    ],
+  )
+  t.is(agree, null)
+  t.is((await official.client.post(`${plan}/agreement`, {version: '2'})).status, 409)
+  await send(t, hr, `${development}/edit`, {aims: 'พัฒนาทีม', budget: '29,999', staffBudget: '1,000,000'})
+  const paper = (await colleague.client.get(`${development}/plan/print`)).text
+  t.regex(paper, /ร้อยละ 2\.99 ของงบบุคลากร/)
+  t.notRegex(paper, /การทำงานเป็นทีม|ตารางคำนวณ/)
+})
+
+test('a plan is seen by its official, those above him and HR, and goes with him to a new superior', async (t) => {
+  const {parts, plan, id, hr, governor, head, official, colleague, otherHead, clerk, admin} = await agreedPlan(t)
+  const opens = async (...clients: Client[]) => {
+    const answers = clients.flatMap((client) => [client.get(plan), client.get(`${plan}/print`)])
+    return [...new Set((await Promise.all(answers)).map(({status}) => status))]
+  }
+  t.deepEqual(await opens(official.client, head.client, governor, hr), [200])
+  t.deepEqual(await opens(colleague.client, otherHead.client, clerk, admin), [404])
+  t.deepEqual((await read(colleague.client, `${development}/plans`)).items, [])
+  t.is((await governor.get(`${plan}/activities/new`)).status, 403)
+  const {signers} = await read(hr, `${plan}/print`)
+  await moved(parts, official.id, id(culture), '2027-04-05')
+  await planJob(parts.db, {kind: followJob})
+  await doJobs(t, parts)
+  t.deepEqual([await opens(head.client), await opens(otherHead.client)], [[404], [200]])
+  t.deepEqual((await read(hr, `${plan}/print`)).signers, signers, 'who agreed stays on the paper')
+})
+
+test('a change asks both again, and nobody agrees to what he has not seen', async (t) => {
+  const {plan, first, head, official, hr} = await agreedPlan(t)
+  await sendNow(t, official.client, first, {...activity, way: 'ดูงานต่างประเทศ'})
+  await agree(t, official.client, plan)
+  t.regex((await head.client.get('/')).text, /เห็นชอบแผนพัฒนารายบุคคล/)
+  const {version, status} = await read(head.client, plan)
+  t.is(status.label, 'รออีกฝ่ายเห็นชอบ')
+  await sendNow(t, official.client, first, activity)
+  t.is((await head.client.post(`${plan}/agreement`, {version: String(version)})).status, 409)
+  t.is((await hr.post(`${plan}/agreement`, {version: String(version + 1)})).status, 403)
+  const wrong = await official.client.post(first, {
+    startsOn: '1/10/2570',
+    endsOn: '1/5/2570',
+    version: `${version + 1}`,
+  })
+  const fields = [...wrong.text.matchAll(/href="#f-(\w+)"/g)].map(([, name]) => name)
+  t.deepEqual(fields, ['need', 'way', 'startsOn', 'endsOn'])
+  await sendNow(t, hr, `${plan}/paper`, {signedOn: '4/4/2570'})
+  t.is((await read(hr, plan)).status.label, 'ตกลงแล้ว')
+})
+
+test('the superior finds an activity done or moves it into next year, and the days are counted', async (t) => {
+  const {parts, id: unit, plan, first, second, head, otherHead, official, hr} = await agreedPlan(t)
+  t.regex((await head.client.get('/')).text, /ติดตามผลแผนพัฒนารายบุคคล/)
+  const address = await send(t, hr, `${development}/courses/new`, course())
+  const offered = (await hr.get(`${address}/participants`)).text
+  t.true(offered.includes(`value="${official.id}"`))
+  await send(t, hr, `${address}/participants`, {planned: official.id})
+  const [{id}] = (await read(hr, address)).rows
+  await sendNow(t, hr, `${address}/results`, {cost: '0', [`result-${id}`]: 'passed'})
+  await sendNow(t, official.client, `${first}/follow-up`, {progress: 'running', result: 'ประชุมแล้ว'})
+  const done = {progress: 'done', result: 'ทำได้ดี', hours: '48'}
+  const version = String((await read(hr, plan)).version)
+  t.is((await official.client.post(`${first}/follow-up`, {...done, version})).status, 403)
+  await sendNow(t, head.client, `${first}/follow-up`, {...done, hours: '47'})
+  t.is((await read(hr, development)).tiles[3].value, '0')
+  await sendNow(t, head.client, `${first}/follow-up`, done)
+  t.is((await read(hr, development)).tiles[3].value, '1')
+  await sendNow(t, head.client, `${second}/follow-up`, {progress: 'moved', result: 'ติดงานเร่งด่วน'})
+  t.is((await read(hr, plan)).status.label, 'ติดตามผลครบแล้ว')
+  const next = await read(official.client, (await read(official.client, `${development}/plans?year=2571`)).own)
+  t.like(next, {status: {label: 'ร่าง'}, activities: [{need: 'การใช้ตารางคำนวณ', under: '1 ต.ค. 2570 – 30 ก.ย. 2571'}]})
+  await moved(parts, official.id, unit(culture), '2027-04-05')
+  await planJob(parts.db, {kind: followJob})
+  await doJobs(t, parts)
+  const statuses = [(await head.client.get(plan)).status, (await otherHead.client.get(plan)).status]
+  t.deepEqual(statuses, [404, 200], 'a plan that is done goes with him too while its year runs')
+})
+
+test('two who begin the same plan or the same year at once make one, and the second is told', async (t) => {
+  const {hr, head, official, begin, tell} = await appraisedOffice(t)
+  await tell()
+  const begun = await Promise.all([head.client, official.client, hr].map((client) => client.post(begin)))
+  for (const {status} of begun) t.true([303, 409].includes(status), String(status))
+  t.is((await read(hr, `${development}/plans`)).items.length, 1)
+  const aims = await Promise.all(['ก', 'ข', 'ค'].map((aims) => hr.post(`${development}/edit`, {aims, budget: '1'})))
+  t.deepEqual(aims.map(({status}) => status).sort(), [303, 409, 409])
+})

@@ -1,0 +1,273 @@
+import test, {type ExecutionContext} from 'ava'
+import fc from 'fast-check'
+import {addEvidence} from '#modules/duties/evidence/evidence.actions.ts'
+import {dueIn} from '#modules/duties/list/list.ts'
+import type {Block} from '#services/live-pages'
+import {addDays, fiscalYearOf} from '#thai'
+import type {Answer, Client} from '../../support/app.ts'
+import {onceOf} from '../../support/database.ts'
+import {dutyOffice} from '../../support/duties.ts'
+import {samples} from '../../support/files.ts'
+import {person} from '../../support/people.ts'
+import {countQueries} from '../../support/queries.ts'
+
+const first = {code: 'ก', title: 'แผน', demands: ['มีงบประมาณ', 'มีเป้าหมาย'], due: '11-30', page: 'hr-plan'}
+const second = {code: 'ข', title: 'รายงาน', due: '+10-31'}
+const link = {title: 'ประกาศ', url: 'https://www.example.org/a', onDay: '14/1/2570'}
+
+const pageOf = async (who: Client, address: string) => (await who.getJson(address)).json()
+const fieldsOf = (answer: Answer) => Object.keys(answer.json().error.fields)
+
+/** A year with two items, and a live page that says what the test wants. */
+async function office(t: ExecutionContext) {
+  const all = await dutyOffice(t)
+  const live: {blocks: Block[] | null} = {blocks: [{text: 'ข้าราชการ 10 คน'}]}
+  const slice = {name: 'figures', live: {'hr-plan': async () => live.blocks}}
+  all.parts.slices = [...all.parts.slices, slice]
+  all.list('development', 2570, [first, second])
+  const duty = await all.year('development')
+  async function answer(who: Client, code: string, more: object = {}) {
+    const {address, version, demands} = await duty.item(code)
+    const met = (JSON.parse(demands) as string[]).map((_, at) => String(at))
+    return who.postJson(`${address}/answer`, {version, met, done: true, answer: 'ทำแล้ว', ...more})
+  }
+  async function finish(code: string) {
+    await all.hr.postJson(`${(await duty.item(code)).address}/page`, {page: 'hr-plan', fiscalYear: '2570'})
+    await answer(all.hr, code)
+  }
+  const move = async (name: string, more: object = {}) => {
+    const {version} = await all.parts.db.selectFrom('duty').select('version').executeTakeFirstOrThrow()
+    return all.hr.postJson(`${duty.address}/${name}`, {version, ...more})
+  }
+  return {...all, duty, live, answer, finish, move}
+}
+
+onceOf(test)('a due day lies in its fiscal year, or with a plus in the next', (t) => {
+  const holds = fc.property(fc.integer({min: 2560, max: 2600}), fc.nat(364), (year, days) => {
+    const due = addDays('2001-01-01', days).slice(5)
+    t.deepEqual([fiscalYearOf(dueIn(year, due)), fiscalYearOf(dueIn(year, `+${due}`))], [year, year + 1])
+  })
+  fc.assert(holds, {seed: 1, numRuns: 200})
+  t.is(dueIn(2569, '+10-31'), '2026-10-31')
+})
+
+test("a new year's list is a file; the old year keeps its own, and hands on owners, answers and own items", async (t) => {
+  const {hr, head, list, duty, answer} = await office(t)
+  await hr.postJson(`${duty.address}/owners`, {items: [(await duty.item('ก')).id], ownerId: head.accountId})
+  await answer(head, 'ก', {done: false, answer: 'ร่างแรก'})
+  await hr.postJson(`${duty.address}/item`, {title: 'ดูงาน', ownerId: hr.accountId, dueOn: '1/6/2570'})
+  list('development', 2571, [first, {code: 'ค', title: 'ของใหม่', due: '03-31'}])
+  const opened = await hr.post('/duties/years/new', {kind: 'development', fiscalYear: '2571', copy: 'yes'})
+  const next = await pageOf(hr, opened.location ?? '')
+  const said = ({code, owner, dueOn, state}: Record<string, string>) => [code, owner, dueOn, state]
+  t.deepEqual(next.items.map(said), [
+    ['ก', head.caller.actor.name, '2027-11-30', 'open'],
+    ['ค', null, '2028-03-31', 'open'],
+    ['+1', hr.caller.actor.name, '2028-06-01', 'open'],
+  ])
+  t.is((await pageOf(head, next.items[0].href)).answer, 'ร่างแรก')
+  const old = await pageOf(hr, duty.address)
+  t.deepEqual(
+    [old.items.map(({code}: {code: string}) => code), old.next.map(({name}: {name: string}) => name)],
+    [['ก', 'ข', '+1'], ['owners']],
+  )
+  t.deepEqual(fieldsOf(await hr.postJson('/duties/years/new', {kind: 'development', fiscalYear: '2571'})), [
+    'fiscalYear',
+  ])
+})
+
+test('a list that changes within the year is shown first, and taking it over loses nothing', async (t) => {
+  const {hr, list, duty, finish} = await office(t)
+  await finish('ก')
+  await finish('ข')
+  list('development', 2570, [
+    {...first, demands: ['มีเป้าหมาย', 'มีตัวชี้วัด']},
+    {code: 'ค', title: 'ของใหม่', due: '03-31'},
+  ])
+  t.is((await pageOf(hr, duty.address)).items.length, 2)
+  const form = await pageOf(hr, `${duty.address}/list`)
+  t.is(form.refused.items.length, 3)
+  t.is((await hr.postJson(`${duty.address}/list`, {seen: 'another'})).status, 409)
+  await hr.postJson(`${duty.address}/list`, {seen: form.hidden[0].value})
+  t.like(await duty.item('ก'), {state: 'open', met: '["มีเป้าหมาย"]', answer: 'ทำแล้ว'})
+  const dropped = await pageOf(hr, (await duty.item('ข')).address)
+  t.deepEqual([dropped.state, dropped.answer, dropped.evidence.length], ['dropped', 'ทำแล้ว', 1])
+  t.is((await duty.item('ค')).state, 'open')
+})
+
+onceOf(test)('a wrong file is named with its place, and the open year goes on', async (t) => {
+  const {hr, list, duty} = await office(t)
+  list('development', 2570, [{...first, due: '02-30'}])
+  t.regex((await pageOf(hr, duty.address)).notice.text, /development\/2570\.json.*items\.0\.due/)
+  list('development', 2571, '{')
+  const refused = await hr.post('/duties/years/new', {kind: 'development', fiscalYear: '2571'})
+  t.is(refused.status, 409)
+  t.regex(refused.text, /2571\.json/)
+})
+
+test('an item is done with all its demands and evidence, and open again when that is withdrawn', async (t) => {
+  const {hr, duty, answer} = await office(t)
+  const {address} = await duty.item('ก')
+  t.deepEqual(fieldsOf(await answer(hr, 'ก', {met: ['0']})), ['met', 'done'])
+  const wrong = await hr.postJson(`${address}/link`, {title: '', url: 'javascript:alert(1)', onDay: '16/1/2570'})
+  t.deepEqual(fieldsOf(wrong).sort(), ['onDay', 'title', 'url'])
+  await hr.postJson(`${address}/link`, link)
+  await answer(hr, 'ก')
+  t.like(await duty.item('ก'), {state: 'done', doneOn: '2027-01-15', ownerId: hr.accountId})
+  const [{withdraw, title}] = (await pageOf(hr, address)).evidence
+  t.true((await pageOf(hr, withdraw)).form.fields.reason.help.includes(title))
+  t.is((await hr.get(`${address}/withdrawal/x`)).status, 404)
+  await hr.postJson(withdraw, {reason: 'หน้าถูกลบ'})
+  const page = await pageOf(hr, address)
+  t.deepEqual([page.state, page.evidence[0].reason], ['open', 'หน้าถูกลบ'])
+})
+
+test('withdrawn evidence finishes no item', async (t) => {
+  const {hr, duty, answer} = await office(t)
+  const {address} = await duty.item('ก')
+  await hr.postJson(`${address}/link`, link)
+  await hr.postJson((await pageOf(hr, address)).evidence[0].withdraw, {reason: 'หน้าถูกลบ'})
+  const refused = await answer(hr, 'ก')
+  t.is((await duty.item('ก')).state, 'open')
+  t.deepEqual(fieldsOf(refused), ['done'])
+})
+
+test('an item that was not done is neither counted nor coloured as done', async (t) => {
+  const {hr, duty, finish} = await office(t)
+  await finish('ก')
+  const {address, version} = await duty.item('ข')
+  await hr.postJson(`${address}/waiver`, {version, reason: 'ไม่มีงบประมาณ'})
+  t.regex((await pageOf(hr, duty.address)).lead, /^แล้วเสร็จ 1 จาก 2 รายการ · ไม่ได้ดำเนินการ 1/)
+  t.regex((await hr.get('/duties')).text, />1\/2</)
+  const {months} = await pageOf(hr, '/duties/calendar?year=2571')
+  const all = [...(await pageOf(hr, '/duties/calendar')).months, ...months].flatMap(({due}) => due)
+  const line = all.find(({href}) => href === address)
+  t.is(line.tone, 'neutral')
+  t.regex(line.note, /ไม่ได้ดำเนินการ 1/)
+})
+
+test("an item's history tells its demands in words, and nothing where there are none", async (t) => {
+  const {hr, duty, finish} = await office(t)
+  await finish('ก')
+  const notes = async (code: string) =>
+    (await pageOf(hr, (await duty.item(code)).address)).history.map(({note}: never) => note).join(' · ')
+  t.regex(await notes('ก'), /มีงบประมาณ, มีเป้าหมาย/)
+  t.false((await notes('ก')).includes('['))
+  t.notRegex(await notes('ข'), /ข้อกำหนด/)
+})
+
+test('a withdrawn file no longer opens for those who only read the item', async (t) => {
+  const {hr, head, duty} = await office(t)
+  const {address} = await duty.item('ก')
+  await hr.upload(
+    `${address}/file`,
+    {title: 'แนบผิด', onDay: '14/1/2570'},
+    {field: 'files', name: 'a.pdf', bytes: samples.pdf},
+  )
+  const [{withdraw, files}] = (await pageOf(hr, address)).evidence
+  const seenBy = async (who: Client) => [
+    (await pageOf(who, address)).evidence[0].files.length,
+    (await who.get(files[0].href)).status,
+  ]
+  t.deepEqual(await seenBy(head), [1, 200])
+  await hr.postJson(withdraw, {reason: 'มีข้อมูลส่วนบุคคล'})
+  t.deepEqual(await seenBy(head), [0, 404])
+  t.deepEqual(await seenBy(hr), [1, 200])
+})
+
+test('of two who write one answer the second sees both', async (t) => {
+  const {hr, duty, answer} = await office(t)
+  const {address, version} = await duty.item('ข')
+  await answer(hr, 'ข', {done: false, answer: 'ของคนแรก'})
+  const refused = await hr.post(`${address}/answer`, {version: String(version), answer: 'ของคนที่สอง'})
+  t.is(refused.status, 409)
+  t.regex(refused.text, /ของคนแรก[\s\S]*ของคนที่สอง/)
+})
+
+test('a live page follows the records until its year is closed', async (t) => {
+  const {hr, duty, live, finish, move} = await office(t)
+  await finish('ก')
+  const {address} = await duty.item('ก')
+  const read = async (more = '') => (await hr.get((await pageOf(hr, address)).evidence[0].href + more)).text
+  live.blocks = null
+  t.regex((await move('closing')).json().error.fields[''], /ยังไม่เสร็จ: ข .*รายการ ก: หน้า/)
+  live.blocks = [{text: 'ข้าราชการ 11 คน'}]
+  const other = await duty.item('ข')
+  await hr.postJson(`${other.address}/waiver`, {version: other.version, reason: 'ไม่มีงบประมาณ'})
+  await move('closing')
+  live.blocks = [{text: 'ข้าราชการ 12 คน'}]
+  t.regex(await read(), /11 คน/)
+  t.regex((await hr.get(`${duty.address}/print`)).text, /ไม่มีงบประมาณ/)
+  t.is((await hr.postJson(`${address}/link`, link)).status, 409)
+  await move('reopening', {reason: 'ตัวเลขผิด'})
+  await move('closing')
+  t.regex(await read(), /12 คน/)
+  t.regex(await read('?edition=1'), /11 คน/)
+})
+
+test('a page with nothing to tell is no evidence', async (t) => {
+  const {parts, duty, live, bySystem} = await office(t)
+  live.blocks = null
+  const {id} = await duty.item('ก')
+  await t.throwsAsync(
+    bySystem((work) => addEvidence(work, parts, id, {form: 'page', page: 'hr-plan', fiscalYear: 2570})),
+  )
+})
+
+test('all in the province read; only its owner and the keepers of its kind write an item', async (t) => {
+  const {parts, nobody, as, hr, head, duty} = await office(t)
+  const [own, other] = [await duty.item('ก'), await duty.item('ข')]
+  await hr.postJson(`${duty.address}/owners`, {items: [own.id], ownerId: head.accountId})
+  const outsider = nobody.as((await person(parts, {roles: ['administrator']})).cookie)
+  const statuses = async (who: Client) => [
+    (await who.get(duty.address)).status,
+    (await who.post(`${own.address}/link`, link)).status,
+    (await who.post(`${other.address}/link`, link)).status,
+    (await who.get(`${own.address}/waiver`)).status,
+  ]
+  t.deepEqual(await statuses(hr), [200, 303, 303, 200])
+  t.deepEqual(await statuses(head), [200, 303, 403, 403])
+  t.deepEqual(await statuses(await as('privacy-officer')), [200, 403, 403, 403])
+  t.deepEqual(await statuses(outsider), [404, 404, 404, 404])
+})
+
+test('an item waits for its owner, and for its keeper when it is late, has no owner, or he has left', async (t) => {
+  const {parts, hr, head, duty} = await office(t)
+  const {id} = await duty.item('ข')
+  const late = async () => (await pageOf(hr, '/duties/late')).items.map(({owner}: {owner: string}) => owner)
+  t.is((await late()).length, 2)
+  await hr.postJson(`${duty.address}/owners`, {items: [id], ownerId: head.accountId})
+  t.regex((await head.get('/')).text, /ข รายงาน[\s\S]*ปฏิทินงานปีงบประมาณ 2570/)
+  t.is((await late()).length, 1)
+  await parts.db.updateTable('account').set({closedAt: parts.clock.now()}).where('id', '=', head.accountId).execute()
+  t.regex((await late())[1], /พ้นหน้าที่/)
+  t.deepEqual(fieldsOf(await hr.postJson(`${duty.address}/owners`, {items: [id], ownerId: head.accountId})), [
+    'ownerId',
+  ])
+  const {months} = await pageOf(hr, '/duties/calendar')
+  t.deepEqual([months.length, months[1].due[0].label], [12, 'ก แผน'])
+})
+
+test('the page of a year costs the same queries with 500 items as with two, and shows them in parts', async (t) => {
+  const {parts, hr, list, year, duty} = await office(t)
+  list(
+    'development',
+    2571,
+    Array.from({length: 500}, (_, at) => ({...first, code: `ข้อ${at}`})),
+  )
+  const large = await year('development', 2571)
+  await hr.postJson(`${(await large.item('ข้อ7')).address}/page`, {page: 'hr-plan', fiscalYear: '2570'})
+  const queries = countQueries(parts)
+  async function cost(address: string) {
+    await hr.get(address)
+    queries.reset()
+    t.is((await hr.get(address)).status, 200)
+    return queries.count()
+  }
+  t.is(await cost(large.address), await cost(duty.address))
+
+  const codesOn = async (query: string) => (await hr.get(large.address + query)).text.match(/(?<=">ข้อ)\d+(?= [^–])/g)
+  const from = (start: number) => Array.from({length: 50}, (_, at) => String(start + at))
+  t.deepEqual([await codesOn(''), await codesOn('?part=10'), await codesOn('?part=x')], [from(0), from(450), from(0)])
+  t.is((await hr.getJson(large.address)).json().items.length, 500)
+})

@@ -1,0 +1,116 @@
+import test, {type ExecutionContext} from 'ava'
+import {clockOn} from '#lib'
+import {kindOn} from '#modules/committee/committee/committee-kind.ts'
+import {composition} from '#modules/committee/committee/standing.ts'
+import {drawLive} from '#modules/duties/evidence/live.ts'
+import {yearFacts} from '#modules/duties/office-year.store.ts'
+import type {Client} from '../../support/app.ts'
+import {onceOf} from '../../support/database.ts'
+import {dutyOffice} from '../../support/duties.ts'
+import {officialIn} from '../../support/officials.ts'
+import {person} from '../../support/people.ts'
+
+const activity = {kind: 'training', title: 'อบรมจริยธรรม', heldOn: '9/3/2569', staff: '40', citizens: '0'}
+const breach = {
+  standard: 'มุ่งผลสัมฤทธิ์ของงาน',
+  what: 'ละเลยงานที่รับมอบ',
+  measure: 'warning',
+  orderedBy: 'คลังจังหวัด',
+  orderedOn: '1/6/2569',
+}
+
+async function office(t: ExecutionContext) {
+  const all = await dutyOffice(t)
+  const {parts, nobody, agency} = all
+  const duty = await all.year('ethics', 2569)
+  const at = `/duties/ethics/years/${duty.id}`
+  await all.hr.postJson(`${at}/responsible`, {responsible: 'กลุ่มงานบริหารทรัพยากรบุคคล'})
+  async function official(more: Parameters<typeof person>[1] = {}) {
+    const id = await officialIn(parts, agency)
+    return Object.assign(nobody.as((await person(parts, {officialId: id, ...more})).cookie), {id})
+  }
+  return {...all, duty, at, official, report: async () => (await all.head.get(`${at}/report`)).text}
+}
+
+test('the yearly report counts what was recorded, names nobody, and stays as it was sent', async (t) => {
+  const {parts, hr, duty, at, official, report} = await office(t)
+  const [asker, other] = [await official(), await official()]
+  const wrong = await hr.postJson(`${at}/activity`, {...activity, heldOn: '1/10/2569', staff: 'มาก'})
+  t.deepEqual(Object.keys(wrong.json().error.fields), ['heldOn', 'staff'])
+  await hr.postJson(`${at}/activity`, activity)
+  await asker.postJson('/duties/ethics/questions/new', {question: 'ลับเฉพาะ'})
+  await parts.db.updateTable('ethicsQuestion').set({askedOn: '2026-09-30'}).execute()
+  await hr.postJson(`/duties/ethics/breaches/of/${other.id}`, breach)
+  const sent = await report()
+  t.regex(sent, /อบรมจริยธรรม[\s\S]*ขอคำปรึกษา 1 เรื่อง ตอบแล้ว 0[\s\S]*ตักเตือน<\/td><td[^>]*>1</)
+  t.notRegex(sent, /ลับเฉพาะ|ละเลยงาน/)
+  t.regex((await hr.getJson(`${duty.address}/closing`)).text, /ยังไม่ได้บันทึกการส่ง/)
+  await hr.postJson(`${at}/sending`, {sentOn: '30/10/2569', letter: 'มห 0017.5/1'})
+  await hr.postJson(`${at}/activity`, {...activity, title: 'กิจกรรมที่ลืมบันทึก'})
+  t.notRegex(await report(), /ลืมบันทึก/)
+  await hr.postJson(`${at}/sending`, {sentOn: '5/11/2569', letter: 'มห 0017.5/2'})
+  t.regex(await report(), /ลืมบันทึก/)
+  t.like((await hr.getJson(duty.address)).json().sections.main[0].model.year, {
+    sentOn: '2026-10-30',
+    letter: 'มห 0017.5/1',
+  })
+  t.regex((await hr.get(duty.address)).text, /มห 0017\.5\/2/)
+  const [judged] = await yearFacts(parts, {ids: [duty.id]})
+  t.like(judged?.facts, {ethicsReportSentOn: '2026-10-30', fiscalYearEndsOn: '2026-09-30', giftPolicyDeclaredOn: null})
+})
+
+test('what has not happened yet is neither recorded nor told, and a year is not reported before its last month', async (t) => {
+  const {parts, province, hr, year, at} = await office(t)
+  const now = `/duties/ethics/years/${(await year('ethics', 2570, true)).id}`
+  const wrongIn = async (path: string, body: object) =>
+    Object.keys((await hr.postJson(path, body)).json().error?.fields ?? {})
+  t.deepEqual(await wrongIn(`${now}/activity`, {...activity, heldOn: '30/9/2570'}), ['heldOn'])
+  t.deepEqual(await wrongIn(`${at}/sending`, {sentOn: '31/8/2569', letter: '1'}), ['sentOn'])
+  t.deepEqual(await wrongIn(`${at}/sending`, {sentOn: '16/1/2570'}), ['sentOn', 'letter'])
+  t.deepEqual(await wrongIn(`${at}/sending`, {sentOn: '1/9/2569', letter: '1'}), [])
+  await hr.postJson(`${at}/activity`, activity)
+  const told = async (day: string) =>
+    JSON.stringify(
+      await drawLive({...parts, clock: clockOn(day)}, parts.db, province, {page: 'ethics-code', fiscalYear: 2569}),
+    ).includes(activity.title)
+  t.deepEqual([await told('2026-03-08'), await told('2026-03-09')], [false, true])
+})
+
+test('a question is read by who asked and by HR; everybody reads the advice in general words', async (t) => {
+  const {hr, official, province, as} = await office(t)
+  const [asker, other] = [await official({roles: ['hr-officer'], unitId: province}), await official()]
+  await asker.postJson('/duties/ethics/questions/new', {question: 'รับเป็นวิทยากรได้ไหม'})
+  const [{reply}] = (await hr.getJson('/duties/ethics')).json().questions
+  t.regex((await hr.get('/')).text, /คำถามด้านจริยธรรม/)
+  const answer = {answer: 'ต้องขออนุญาตก่อน', forAll: 'งานภายนอกต้องขออนุญาต', version: 1}
+  t.deepEqual([(await asker.postJson(reply, answer)).status, (await other.postJson(reply, answer)).status], [403, 404])
+  await hr.postJson(reply, answer)
+  t.regex((await asker.get('/duties/ethics')).text, /ต้องขออนุญาตก่อน/)
+  for (const reader of [other, await as('governor')])
+    t.like((await reader.getJson('/duties/ethics')).json(), {questions: [], advice: ['งานภายนอกต้องขออนุญาต']})
+})
+
+test('a breach has one of three measures, stands in the file of its official, and is never his to keep', async (t) => {
+  const {hr, head, official, province, report} = await office(t)
+  const own = await official({roles: ['hr-officer'], unitId: province})
+  const address = `/duties/ethics/breaches/of/${own.id}`
+  t.deepEqual(Object.keys((await hr.postJson(address, {...breach, measure: 'fine'})).json().error.fields), ['measure'])
+  t.is((await own.postJson(address, breach)).status, 404)
+  const [{id}] = (await hr.postJson(address, breach)).json().items
+  const reads = async (who: Client) => (await who.get(`/personnel/officials/${own.id}`)).text.includes(breach.what)
+  t.deepEqual([await reads(hr), await reads(own), await reads(head)], [true, true, false])
+  const retraction = {...breach, reason: 'ผิดคน', version: 1}
+  t.is((await own.postJson(`/duties/ethics/breaches/${id}/edit`, retraction)).status, 403)
+  await hr.postJson(`/duties/ethics/breaches/${id}/edit`, retraction)
+  t.regex(await report(), /ตักเตือน<\/td><td[^>]*>ไม่มี</)
+})
+
+onceOf(test)('the ethics committee of local staff has at most twelve members; seats it had before still show', (t) => {
+  const kind = kindOn('ethics', '2027-01-15')
+  const members = kind.seats.filter(({capacity}) => capacity !== 'secretary')
+  t.is(
+    members.reduce((sum, {most}) => sum + Number(most), 0),
+    12,
+  )
+  t.like(composition(['chair', 'member', 'member'], kind).at(-1), {capacity: 'member', have: 2, state: 'over'})
+})

@@ -1,0 +1,281 @@
+import {mkdirSync, writeFileSync} from 'node:fs'
+import {join} from 'node:path'
+import test from 'ava'
+import {checkAll} from '#modules/compliance'
+import {addEvidence} from '#modules/duties/evidence/evidence.actions.ts'
+import {drawLive} from '#modules/duties/evidence/live.ts'
+import {judgedPmqa} from '#modules/duties/pmqa/judged.ts'
+import {profileParts, room} from '#modules/duties/pmqa/pmqa.ts'
+import {formatDay} from '#thai'
+import shipped from '../../../rules/duties/pmqa/2569.json' with {type: 'json'}
+import {sent} from '../../support/agreements.ts'
+import {htmlProblems} from '../../support/html.ts'
+import {officialIn} from '../../support/officials.ts'
+import {formOf, panelOf, pmqaOffice, texts} from '../../support/pmqa.ts'
+import {pdfNamed} from '../../support/stored-files.ts'
+import {inLibreOffice, pagesOf} from '../../support/word.ts'
+
+type Office = Awaited<ReturnType<typeof pmqaOffice>>
+
+const all = [0, 1, 2, 3, 4]
+const today = ({parts}: Office) => formatDay(parts.clock.today(), 'th', 'numeric')
+const factsOf = async ({parts, year}: Office) => (await judgedPmqa.facts(parts, {ids: [year.id]}))[0]?.facts
+
+async function submitted(office: Office) {
+  await office.step('review')
+  await office.decide('approve')
+  await office.step('submission', {submittedOn: today(office)})
+}
+
+test('the profile counts the staff itself, and a category goes to one owner, who alone writes its answers', async (t) => {
+  const {parts, agency, hr, head, year, step, post} = await pmqaOffice(t)
+  await officialIn(parts, agency)
+  await step('profile', {mission: 'พันธกิจ'})
+  t.regex((await head.get(`${year.address}/pmqa/print`)).text, /รวม 1 คน ตามทะเบียนประวัติ/)
+  await step('owners', {'category-3': head.accountId})
+  const {items} = (await hr.getJson(year.address)).json()
+  t.is(items.length, 30)
+  t.deepEqual(await htmlProblems((await head.get(year.address)).text), [])
+  t.deepEqual(
+    items.flatMap(({owner, code}: {owner: string; code: string}) => (owner ? [code] : [])),
+    ['3.1', '3.2', '3.3', '3.4'],
+  )
+  const [own, other] = [await year.item('3.1'), await year.item('1.1')]
+  t.is((await post(head, `${own.address}/pmqa/answer`, texts)).status, 303)
+  t.is((await head.post(`${other.address}/pmqa/answer`, {...texts, version: '0'})).status, 403)
+  t.is((await head.post(`${year.address}/pmqa/review`, {version: '2'})).status, 403)
+  t.is((await panelOf(head, other.address)).score, '0.00')
+})
+
+test('check points above a gate, or without evidence, are shown and not counted', async (t) => {
+  const {hr, answer} = await pmqaOffice(t)
+  const {address, evidenceId} = await answer('1.1', [0, 2, 3, 4])
+  const marks = async () => {
+    const {score, levels} = await panelOf(hr, address)
+    return [score, ...levels.flatMap(({points}: {points: {is: string}[]}) => points.map(({is}) => is))]
+  }
+  t.deepEqual(await marks(), ['150.00', 'met', 'unmet', 'shut', 'shut', 'shut'])
+  await sent(t, hr, `${address}/withdrawal/${evidenceId}`, {reason: 'แนบผิด'})
+  t.deepEqual(await marks(), ['0.00', 'bare', 'unmet', 'bare', 'bare', 'bare'])
+})
+
+test('an offered live page becomes evidence where it is chosen, and another item’s evidence is refused', async (t) => {
+  const {parts, agency, hr, year, post, answer} = await pmqaOffice(t)
+  await officialIn(parts, agency)
+  const {address} = await year.item('5.1')
+  const path = `${address}/pmqa/answer`
+  const {name, options} = (await formOf(hr, path)).list[3]
+  t.true(options.some(({value}: {value: string}) => value === 'page:structure'))
+  t.is((await post(hr, path, {[name]: (await answer('1.1', [])).evidenceId})).status, 422)
+  t.is((await post(hr, path, {[name]: 'page:structure'})).status, 303)
+  t.is((await panelOf(hr, address)).score, '150.00')
+  t.is((await hr.getJson(address)).json().evidence[0].form, 'page')
+})
+
+test('the second of two who write one answer is shown both, and loses nothing', async (t) => {
+  const {hr, as, year} = await pmqaOffice(t)
+  const [path, other] = [`${(await year.item('2.1')).address}/pmqa/answer`, await as('hr-head')]
+  await sent(t, hr, path, {approach: 'ของคนแรก', version: '0'})
+  const second = await other.post(path, {approach: 'ของคนที่สอง', version: '0'})
+  t.is(second.status, 409)
+  t.true(second.text.includes('ของคนแรก') && second.text.includes('ของคนที่สอง'))
+  t.is((await formOf(hr, path)).fields.approach.value, 'ของคนแรก')
+})
+
+test('all that is wrong with an answer is told at once', async (t) => {
+  const {hr, year, post} = await pmqaOffice(t)
+  const path = `${(await year.item('2.1')).address}/pmqa/answer`
+  const {status, text} = await post(hr, path, {approach: 'ก\n'.repeat(room.lines + 1), done: 'yes'})
+  t.is(status, 422)
+  for (const name of Object.keys(texts)) t.true(text.includes(`id="f-${name}-error"`), name)
+})
+
+test('it goes from review to the assessor’s score, each step at its stage', async (t) => {
+  const office = await pmqaOffice(t)
+  const {parts, province, hr, year, step, post, answer, decide} = office
+  const refused = async (name: string, fields = {}) => (await post(hr, `${year.address}/pmqa/${name}`, fields)).status
+  const stands = async () => (await panelOf(hr, year.address)).stage
+  const live = () => drawLive(parts, parts.db, province, {page: 'pmqa-score', fiscalYear: 2570})
+  const {address} = await answer('1.1', all)
+  t.is(await refused('submission', {submittedOn: today(office)}), 409)
+  await step('review')
+  t.is((await post(hr, `${address}/pmqa/answer`, texts)).status, 409)
+  await decide('return', {words: 'เพิ่มหลักฐาน', returnTo: '0'})
+  t.deepEqual([await stands(), await live()], ['drafting', null])
+  await submitted(office)
+  t.deepEqual((await live())?.[0]?.table?.rows.at(-2), ['คะแนนรวม', '17.86'])
+  t.is(await refused('submission', {submittedOn: '1/1/2560'}), 422)
+  t.is(await refused('assessor', {assessedOn: today(office), 'score-1': '500.01'}), 422)
+  await step('assessor', {assessedOn: today(office), 'score-1': '280', 'score-2': '๒๘๐'})
+  t.is(await stands(), 'assessed')
+  t.like(await factsOf(office), {overall: 20, meanOfCategories: 20, itemsIncomplete: 29, itemsScoredPastGate: 0})
+  t.is(await refused('amendment', {reason: 'แก้'}), 409)
+})
+
+test('whoever signs or prints by the shipped check points is told where they come from', async (t) => {
+  const {parts, hr, governor, step, answer} = await pmqaOffice(t)
+  const {address} = await answer('1.1', all)
+  await step('review')
+  const {id} = await parts.db.selectFrom('decision').select('id').executeTakeFirstOrThrow()
+  t.regex((await governor.get(`/decisions/${id}`)).text, /ที่มาของบัญชีรายการ/)
+  t.regex((await hr.get(`${address}/pmqa/print`)).text, /ที่มาของบัญชีรายการ/)
+})
+
+test('evidence withdrawn after approval leaves score and document, and is shown until it is approved anew', async (t) => {
+  const office = await pmqaOffice(t)
+  const {hr, year, step, answer} = office
+  const {address, evidenceId} = await answer('1.1', all)
+  await submitted(office)
+  await sent(t, hr, `${address}/withdrawal/${evidenceId}`, {reason: 'แนบผิด'})
+  t.like(await factsOf(office), {overall: 17.86, meanOfCategories: 0, itemsScoredPastGate: 1})
+  t.regex((await panelOf(hr, year.address)).notice.items[0].text, /ข้อ 1\.1 /)
+  t.regex((await hr.get(`${year.address}/pmqa/print`)).text, /หลักฐาน 1\.1/)
+  await step('amendment', {reason: 'หลักฐานผิด'})
+  await submitted(office)
+  t.like(await factsOf(office), {overall: 0, itemsScoredPastGate: 0})
+  t.regex((await hr.get(`${year.address}/pmqa/print?edition=1`)).text, /หลักฐาน 1\.1/)
+})
+
+test('an item that lost its evidence after the review is finished with other evidence, and its answer stays', async (t) => {
+  const office = await pmqaOffice(t)
+  const {hr, post, answer} = office
+  const {address, evidenceId} = await answer('1.1', all)
+  t.is((await hr.get(`${address}/answer`)).status, 404)
+  await submitted(office)
+  await sent(t, hr, `${address}/withdrawal/${evidenceId}`, {reason: 'แนบผิด'})
+  await sent(t, hr, `${address}/link`, {title: 'ฉบับที่ถูก', url: 'https://www.example.org/1', onDay: today(office)})
+  t.like((await hr.getJson(address)).json(), {state: 'open', next: [{name: 'answer'}]})
+  const {version, demands} = (await hr.getJson(address)).json()
+  await hr.postJson(`${address}/answer`, {version, met: Object.keys(demands), done: 'yes'})
+  t.is((await hr.getJson(address)).json().state, 'done')
+  t.is((await post(hr, `${address}/pmqa/answer`, texts)).status, 409)
+})
+
+test('the rules judge a year, and its page tells what they found', async (t) => {
+  const office = await pmqaOffice(t, 2569)
+  const {parts, hr, year} = office
+  await office.answer('1.1', all)
+  await submitted(office)
+  await checkAll(parts, {full: true})
+  const {text} = await hr.get(year.address)
+  for (const said of ['มี 29 ข้อที่ขาด', 'ไม่ได้ส่งภายใน 31 ', 'คะแนนรวม 17.86 ยังไม่ถึงเป้าหมาย 300', 'ไม่มีข้อใดนับคะแนนข้ามขั้น'])
+    t.true(text.includes(said), said)
+})
+
+test('a new year takes drafts and open actions from the last, and stands beside its score', async (t) => {
+  const office = await pmqaOffice(t, 2569)
+  const {hr, head, year, answer, open} = office
+  const {address} = await answer('1.1', [0, 1, 2])
+  const gap = {opportunity: 'ยังไม่ทบทวน', ownerId: head.accountId, dueOn: '30/9/2572'}
+  for (const action of ['ทบทวนทิศทาง', 'เลิกทำ']) await sent(t, hr, `${address}/pmqa/gap`, {...gap, action})
+  await office.post(hr, `${(await year.item('+2')).address}/waiver`, {reason: 'ซ้ำ'})
+  await submitted(office)
+  const next = await open('pmqa', 2570, true)
+  const {stage, rows, plan} = await panelOf(hr, next.address)
+  t.deepEqual([stage, ...rows[0].cells.map(({text}: {text: string}) => text)], ['profile', '0.00', '87.50'])
+  t.is(plan.length, 1)
+  t.like(await next.item('+1'), {title: 'ทบทวนทิศทาง', dueOn: '2029-09-30', ownerId: head.accountId, state: 'open'})
+  t.is((await year.item('+1')).state, 'waived')
+  const copied = await panelOf(hr, (await next.item('1.1')).address)
+  t.deepEqual([copied.texts[0].text, copied.levels[0].points[0].is], [texts.approach, 'bare'])
+})
+
+test('an open action takes its evidence into the new year, and an answer does not', async (t) => {
+  const {hr, head, year, answer, open} = await pmqaOffice(t, 2569)
+  const {address} = await answer('1.1', [0, 1, 2])
+  const gap = {opportunity: 'ยังไม่ทบทวน', action: 'ทบทวนทิศทาง', ownerId: head.accountId, dueOn: '30/9/2572'}
+  await sent(t, hr, `${address}/pmqa/gap`, gap)
+  for (const item of [address, (await year.item('+1')).address])
+    t.is((await hr.upload(`${item}/file`, {title: 'ร่าง', onDay: '1/1/2569'}, pdfNamed('ร่างทิศทาง.pdf'))).status, 303)
+  const next = await open('pmqa', 2570, true)
+  t.regex((await hr.get((await next.item('+1')).address)).text, /ร่างทิศทาง\.pdf/)
+  t.notRegex((await hr.get((await next.item('1.1')).address)).text, /ร่างทิศทาง\.pdf/)
+})
+
+test('a year’s own file brings its own formula, and one that lacks it is told', async (t) => {
+  const {parts, hr, open, post} = await pmqaOffice(t, 2569)
+  const folder = join(parts.config.dataDir, 'duties', 'pmqa')
+  mkdirSync(folder, {recursive: true})
+  const levels = shipped.more.levels.map((level) => ({...level, name: `ขั้น ${level.name}`}))
+  const items = [shipped.items[0], {code: '9', title: 'ไม่มีจุดตรวจ', due: '01-31'}]
+  writeFileSync(join(folder, '2570.json'), JSON.stringify({...shipped, more: {...shipped.more, levels}, items}))
+  const {address, item} = await open('pmqa', 2570)
+  t.is((await panelOf(hr, (await item('1.1')).address)).levels[0].name, 'ขั้น Basic 0/2')
+  t.regex((await panelOf(hr, address)).notice.items[0].text, /จุดตรวจที่ 9 /)
+  await post(hr, `${address}/pmqa/profile`, {mission: 'พันธกิจ'})
+  t.is((await post(hr, `${address}/pmqa/review`)).status, 422)
+})
+
+test('the score is reported in the province’s agreement without being typed', async (t) => {
+  const office = await pmqaOffice(t)
+  const {parts, province, hr, year, step, answer, decide} = office
+  const agreement = await sent(t, hr, '/agreements', {
+    kind: 'public-sector-development.province',
+    fiscalYear: '2570',
+    unitId: province,
+  })
+  const indicator = (name: string, [target1, target2, target3]: [string, string, string]) =>
+    sent(t, hr, `${agreement}/indicators`, {
+      name,
+      weight: '50',
+      measure: 'คะแนน',
+      direction: 'rising',
+      target1,
+      target2,
+      target3,
+    })
+  await indicator('ร้อยละการเบิกจ่าย', ['80', '90', '100'])
+  await indicator('ระบบราชการ 4.0', ['300', '400', '470'])
+  const {version} = await parts.db.selectFrom('agreement').select('version').executeTakeFirstOrThrow()
+  await sent(t, hr, `${agreement}/proposal`, {version: String(version)})
+  await decide('sign')
+  await answer('1.1', all)
+  await submitted(office)
+  const {options, value: indicatorId} = (await formOf(hr, `${year.address}/pmqa/indicator`)).fields.indicatorId
+  t.is(options.length, 1)
+  const result = () => parts.db.selectFrom('indicatorResult').selectAll().executeTakeFirstOrThrow()
+  await step('indicator', {indicatorId})
+  t.like(await result(), {indicatorId, period: 12, value: 178_600})
+  const scores = Object.fromEntries(shipped.items.map((_, at) => [`score-${at + 1}`, '322.20']))
+  await step('assessor', {assessedOn: today(office), ...scores})
+  t.regex((await panelOf(hr, year.address)).facts[1].note, /17\.86 ต่างจาก/)
+  await step('indicator', {indicatorId})
+  t.like(await result(), {value: 3_222_000, score: 5_555_000})
+})
+
+inLibreOffice(test)('the longest answers keep to two pages in LibreOffice', async (t) => {
+  t.timeout(180_000)
+  const {parts, hr, year, answer, bySystem} = await pmqaOffice(t)
+  const prose = 'จังหวัดกำหนดแนวทางและมอบหมายหน่วยงานรายงานผลการดำเนินงานตามแผนทุกไตรมาส '.repeat(40)
+  const taking = (lines: number) => {
+    const letters = prose.match(/\P{Mn}\p{Mn}*/gu) ?? []
+    return letters.slice(0, lines * room.letters - room.indent).join('')
+  }
+  const cases = {
+    '2.2': taking(room.lines / 3),
+    '7.6': Array(room.lines / 3)
+      .fill(taking(1))
+      .join('\n'),
+  }
+  async function word(address: string) {
+    const file = await fetch(`${hr.url}${address}/pmqa/print?as=word`, {headers: {cookie: hr.cookie}})
+    return new Uint8Array(await file.arrayBuffer())
+  }
+  const files = []
+  for (const [code, text] of Object.entries(cases)) {
+    const link = {form: 'link', title: prose.slice(0, 240), url: 'https://example.org/a'} as const
+    const {id} = await year.item(code)
+    await bySystem((work) => addEvidence(work, parts, id, link))
+    const {address} = await answer(code, all, {
+      approach: text,
+      deployment: text,
+      outcome: text,
+      ties: [...profileParts],
+    })
+    files.push(await word(address))
+  }
+  const [first, second, whole] = pagesOf([...files, await word(year.address)])
+  t.deepEqual([first?.length, second?.length], [2, 2])
+  const pageOf = (code: string) => whole?.findIndex((page) => page.includes(`\n${code} `)) ?? 0
+  t.deepEqual([pageOf('2.3') - pageOf('2.2'), (whole?.length ?? 0) - pageOf('7.6')], [2, 2])
+})

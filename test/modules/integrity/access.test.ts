@@ -1,0 +1,147 @@
+import test from 'ava'
+import fc from 'fast-check'
+import type {Actor, Role} from '#core'
+import {newId} from '#lib'
+import {desks} from '#modules/integrity'
+import {type Action, docketsFor, knownDocket} from '#modules/integrity/docket/access.store.ts'
+import {testDay, testParts} from '../../support/app.ts'
+import {seededUnits} from '../../support/units.ts'
+
+const some = fc.constantFrom
+const [accounts, officials] = [
+  [newId(), newId(), newId()],
+  [newId(), newId(), newId()],
+]
+const somebody = {accountId: some(null, ...accounts), officialId: some(null, ...officials)}
+const seldom = fc.constantFrom(null, null, null, '2027-01-01')
+
+const duty = fc.record({
+  ...somebody,
+  duty: some('officer', 'investigator', 'reader'),
+  untilOn: some(null, null, '2027-01-14', testDay, '2027-01-16'),
+  endedOn: seldom,
+  restedOn: seldom,
+})
+const bar = fc.record({...somebody, why: some('accused', 'named', 'kin', 'recused'), liftedReason: some(null, 'ชื่อพ้อง')})
+const docket = fc.record({
+  desk: some(null, ...desks),
+  state: some('received', 'screening', 'inquiry', 'final'),
+  isHere: some(true, true, true, false),
+  duties: fc.array(duty, {maxLength: 4}),
+  bars: fc.array(bar, {maxLength: 2}),
+})
+const mandate = fc.record({
+  kind: some('delegated', 'acting-for'),
+  office: some('governor', 'governor', 'head-of-office'),
+  matters: some(null, ['discipline'], ['annual-audit-plan']),
+})
+const reader = fc.record({
+  accountId: some(...accounts),
+  officialId: some(null, ...officials),
+  roles: fc.subarray<Role>([...desks, 'hr-officer', 'administrator', 'chief-auditor', 'front-office'], {maxLength: 3}),
+  mandates: fc.array(mandate, {maxLength: 2}),
+})
+
+type Value<A> = A extends fc.Arbitrary<infer V> ? V : never
+
+/** The table of who may see what, read on its own. */
+function mayPlainly(who: Value<typeof reader>, it: Value<typeof docket>, action: Action): boolean {
+  for (const {accountId, officialId, liftedReason} of it.bars) {
+    const isHis = accountId === who.accountId || (officialId !== null && officialId === who.officialId)
+    if (isHis && liftedReason === null) return false
+  }
+  if (it.isHere && it.desk !== null && who.roles.includes(it.desk)) return true
+  const standsIn = who.mandates.some(
+    ({kind, office, matters}) =>
+      office === 'governor' && (matters ? matters[0] === 'discipline' : kind === 'acting-for'),
+  )
+  const commands = who.roles.includes('governor') || standsIn
+  if (action === 'read' && commands && it.isHere && it.state !== 'received') return true
+  const needed = {
+    read: ['officer', 'investigator', 'reader'],
+    inquire: ['officer', 'investigator'],
+    keep: ['officer'],
+    assign: [''],
+  }
+  return it.duties.some(
+    ({accountId, duty, untilOn, endedOn, restedOn}) =>
+      accountId === who.accountId &&
+      needed[action].includes(duty) &&
+      !endedOn &&
+      !restedOn &&
+      (untilOn ?? testDay) >= testDay,
+  )
+}
+
+test('the filter in SQL lets through exactly whom plain code does, for any roles, mandates, duties and bars', async (t) => {
+  const parts = await testParts(t)
+  const {db} = parts
+  const {named} = await seededUnits(parts)
+  const [province, elsewhere] = [named('จังหวัดมุกดาหาร').id, named('สำนักงานคลังจังหวัดมุกดาหาร').id]
+  const all = fc.sample(docket, {numRuns: 80, seed: 56}).map((each) => ({...each, id: newId()}))
+  const recorded = {recordedAt: parts.clock.now(), recordedByName: '-'}
+  const usual = {
+    ...recorded,
+    kind: 'complaint',
+    channel: 'letter',
+    category: 'other',
+    anonymous: 0,
+    version: 1,
+  } as const
+  const written = {receivedOn: testDay, title: '-', what: '-'}
+  const rows = all.map(({id, desk, state, isHere}, at) => ({
+    ...usual,
+    ...written,
+    id,
+    desk,
+    state,
+    reference: String(at),
+    unitId: isHere ? province : elsewhere,
+  }))
+  await db.insertInto('docket').values(rows).execute()
+  const within = <Row>(of: (each: (typeof all)[number]) => Row[]) =>
+    all.flatMap((each) => of(each).map((row) => ({...row, ...recorded, id: newId(), docketId: each.id, name: '-'})))
+  await db
+    .insertInto('docketDuty')
+    .values(within(({duties}) => duties))
+    .execute()
+  await db
+    .insertInto('docketBar')
+    .values(within(({bars}) => bars))
+    .execute()
+
+  const agrees = fc.asyncProperty(reader, some(...all), async (who, one) => {
+    const actor: Actor = {
+      ...who,
+      kind: 'account',
+      name: '-',
+      grants: who.roles.map((role) => ({
+        id: role,
+        role,
+        scopeKind: 'unit',
+        scopeId: province,
+        from: testDay,
+        to: null,
+      })),
+      mandates: who.mandates.map((each, at) => ({
+        ...each,
+        matters: each.matters && [...each.matters],
+        id: String(at),
+        position: '-',
+        limit: null,
+        agencyIds: [province],
+      })),
+    }
+    const ability = await parts.abilityOf(actor)
+    const known = await knownDocket(db, ability, one.id)
+    for (const action of ['read', 'inquire', 'keep', 'assign'] as const) {
+      const listed = await docketsFor(db, ability, action).select('id').orderBy('id').execute()
+      t.deepEqual(
+        listed.map(({id}) => id),
+        all.flatMap((each) => (mayPlainly(who, each, action) ? each.id : [])),
+      )
+      t.is(action === 'read' ? known !== undefined : (known?.allowed[action] ?? false), mayPlainly(who, one, action))
+    }
+  })
+  await fc.assert(agrees, {numRuns: 80, seed: 57})
+})

@@ -1,0 +1,175 @@
+import test from 'ava'
+import {awaitsDecision, basisOf, isCorruption, isSerious, needsResolution} from '#modules/integrity/branch/basis.ts'
+import {lockDocket} from '#modules/integrity/docket/held.ts'
+import {addDays} from '#thai'
+import {refusedAt} from '../../support/dockets.ts'
+import {clerk, nextOn, offeredOn, panelsOn, screeningOffice} from '../../support/triage.ts'
+
+type Office = Awaited<ReturnType<typeof screeningOffice>>
+
+const words = 'ตามเอกสาร'
+const finding = {finder: 'nacc', offence: 'corruption', letter: 'ปช 0026/1', words}
+const serious = {grounds: 'serious', corruption: false} as const
+const away = {...clerk, administration: 'elsewhere', commander: 'ผู้ว่าราชการจังหวัดนครพนม'}
+
+/** What holds of the first accused. */
+async function basisIn({bySystem}: Office, {id}: {id: string}): Promise<string> {
+  const dossier = await bySystem((work) => lockDocket(work, id))
+  const whose = {...dossier, who: dossier.accused[0] ?? null}
+  const holding = [isSerious, isCorruption, needsResolution, awaitsDecision].filter((holds) => holds(whose))
+  return [basisOf(whose), ...holding.map(({name}) => name)].join(' ')
+}
+
+test('a finding needs neither screening nor inquiry, and unusual wealth no resolution', async (t) => {
+  const office = await screeningOffice(t)
+  for (const [finder, offence, holds] of [
+    ['nacc', 'corruption', 'nacc isSerious isCorruption needsResolution awaitsDecision'],
+    ['pacc', 'minor', 'pacc awaitsDecision'],
+    ['nacc-unusual-wealth', 'serious', 'nacc-unusual-wealth isSerious awaitsDecision'],
+  ] as const) {
+    const one = await office.docket({channel: 'nacc'})
+    t.is(nextOn(await one.page()).filter((kind) => kind !== 'told')[0], 'finding-received')
+    await one.take('finding-received', {...finding, finder, offence})
+    t.is(await basisIn(office, one), holds)
+    t.false(offeredOn(await one.page()).includes('screened'))
+  }
+})
+
+test('screening the others does not put back somebody with a finding', async (t) => {
+  const {docket, accused, colleague} = await screeningOffice(t)
+  const {take, page, accusedIds} = await docket({channel: 'nacc'}, [accused, await colleague('ร่วม ด้วยกัน')])
+  await take('finding-received', finding, undefined, accusedIds[0])
+  await take('screened', {end: 'closed', words})
+  t.deepEqual((await page()).accused.map(({state}: {state: string}) => state).sort(), [
+    'closed-no-accusation',
+    'report',
+  ])
+})
+
+test('a review is asked for within thirty days, and nothing is decided until its answer', async (t) => {
+  const office = await screeningOffice(t)
+  const found = async (daysAgo: number) => {
+    const one = await office.docket({channel: 'nacc', receivedOn: '2026-09-01'})
+    await one.take('finding-received', {...finding, onDay: addDays(office.parts.clock.today(), -daysAgo)})
+    return one
+  }
+  t.deepEqual(refusedAt(await (await found(31)).send('review-asked', {words})), ['words'])
+  for (const [answer, state] of [
+    ['stands', 'report'],
+    ['withdrawn', 'no-grounds'],
+  ] as const) {
+    const one = await found(30)
+    await one.take('review-asked', {words})
+    t.regex(await office.paperOf(one, 'review-asked'), /ปช 0026\/1[\s\S]*มาตรา 99/)
+    t.notRegex(await basisIn(office, one), /awaitsDecision/)
+    await one.take('review-answered', {answer, letter: 'ปช 0026/2'})
+    t.is((await one.page()).state, state)
+    t.is(/awaitsDecision/.test(await basisIn(office, one)), answer === 'stands')
+  }
+})
+
+test('an absence is manifest from its sixteenth day, if he never came back', async (t) => {
+  const office = await screeningOffice(t)
+  const one = await office.open()
+  await one.put('grounds-decided', serious, undefined, one.accusedIds[0])
+  const since = (days: number) => addDays(office.parts.clock.today(), 1 - days)
+  const absence = {ground: 'absence', proof: 'บัญชีลงเวลา', words}
+  t.deepEqual(refusedAt(await one.send('manifest', {...absence, absentFrom: since(15)})), ['neverBack', 'absentFrom'])
+  t.regex((await one.send('manifest', {...absence, absentFrom: '4/1/2570'})).text, /19 ม\.ค\. 2570/)
+  await one.take('manifest', {...absence, absentFrom: since(16), neverBack: 'yes'})
+  t.regex(await office.paperOf(one, 'manifest'), /รวม 16 วัน/)
+  t.is(await basisIn(office, one), 'manifest isSerious needsResolution awaitsDecision')
+})
+
+test('a minor offence is manifest by confession alone', async (t) => {
+  const office = await screeningOffice(t)
+  const one = await office.open()
+  await one.take('grounds-decided', {grounds: 'minor', words})
+  t.deepEqual(refusedAt(await one.send('manifest', {ground: 'sentence', proof: words, words})), ['ground'])
+  await one.take('manifest', {ground: 'confession', proof: words, words})
+  t.is(await basisIn(office, one), 'manifest awaitsDecision')
+})
+
+test('a minor charge can turn out serious, but is not dropped without a decision', async (t) => {
+  const office = await screeningOffice(t)
+  const one = await office.open()
+  await one.take('grounds-decided', {grounds: 'minor', words})
+  await one.put('charged', {section: '82 (2)'}, undefined, one.accusedIds[0])
+  await one.put('heard', {answer: 'denies'}, undefined, one.accusedIds[0])
+  t.is(await basisIn(office, one), 'inquiry awaitsDecision')
+  t.deepEqual(refusedAt(await one.send('grounds-decided', {grounds: 'none', words})), ['grounds'])
+  await one.take('grounds-decided', {grounds: 'serious', words})
+  t.is(await basisIn(office, one), 'inquiry isSerious needsResolution')
+})
+
+test('when the accused moves away the old committee finishes, and the new commander gets the file', async (t) => {
+  const office = await screeningOffice(t)
+  const one = await office.open()
+  const {put, take, page, accusedIds} = one
+  await put('grounds-decided', serious, undefined, accusedIds[0])
+  await put('inquiry-ordered', {accusedIds, serious: true, members: [], chairBelowAccused: false})
+  await take('accused-moved', away)
+  t.is((await page()).state, 'inquiry')
+  t.false(offeredOn(await page()).includes('sent-on'))
+  t.regex(panelsOn(await page(), 'aside'), /other-governor/)
+  const opinions = [{accusedId: accusedIds[0] ?? '', guilt: 'serious', section: null, penalty: null} as const]
+  await put('inquiry-reported', {accusedIds, opinions})
+  t.is((await page()).state, 'to-send-on')
+  t.notRegex(await basisIn(office, one), /awaitsDecision/)
+  const {to} = (await office.officer.getJson(`${one.address}/steps/new/sent-on`)).json().form.fields
+  t.is(to.value, away.commander)
+  await take('sent-on', {route: 'other-commander', to: to.value})
+  t.is((await page()).state, 'handed-over')
+})
+
+test('a move within the power changes nothing, and one recorded by mistake is taken back', async (t) => {
+  const {open, officer} = await screeningOffice(t)
+  const {take, page} = await open()
+  await take('accused-moved', {...clerk, post: 'นักวิชาการคลัง'})
+  await take('accused-moved', away)
+  t.is((await page()).state, 'to-send-on')
+  await officer.post((await page(officer)).steps[0].withdraw, {reason: 'ผิดคน'})
+  t.like(await page(), {state: 'investigating', accused: [{post: 'นักวิชาการคลัง'}]})
+})
+
+test('death ends the case of that accused alone', async (t) => {
+  const {open, accused, colleague} = await screeningOffice(t)
+  const {take, page, accusedIds} = await open({}, [accused, await colleague('ร่วม ด้วยกัน')])
+  for (const [at, state] of ['investigating', 'accused-died'].entries()) {
+    await take('accused-died', {letter: 'มรณบัตร 1', onDay: '1/9/2569'}, undefined, accusedIds[at])
+    t.is((await page()).state, state)
+  }
+})
+
+test('the page tells what the register knows, until the docket has it too', async (t) => {
+  const {open, parts, accused, province} = await screeningOffice(t)
+  const {page, take} = await open()
+  const top = async () => panelsOn(await page(), 'top')
+  t.notRegex(await top(), /ทะเบียนประวัติ/)
+  const dated = {officialId: accused.officialId, validFrom: '2026-09-01', pending: 0, recordedAt: parts.clock.now()}
+  await parts.db
+    .insertInto('officialStatus')
+    .values({...dated, id: 'Z'.repeat(26), status: 'พ้นจากราชการ'})
+    .execute()
+  await parts.db
+    .updateTable('officialPosting')
+    .set({unitId: province})
+    .where('officialId', '=', dated.officialId)
+    .execute()
+  t.regex(await top(), /1 ก\.ย\. 2569.*1 ก\.ย\. 2570.*1 ก\.ย\. 2572.*accused-left.*accused-died.*เปลี่ยนตำแหน่ง/)
+  await take('accused-left', {onDay: '1/9/2569', how: 'resigned'})
+  t.notRegex(await top(), /ทะเบียนประวัติ/)
+  t.is((await page()).state, 'investigating')
+})
+
+test('a resignation shows in the docket from its draft on, and the docket nowhere in the register', async (t) => {
+  const {open, head, accused} = await screeningOffice(t)
+  const {page, reference} = await open()
+  const {location} = await head.post('/personnel/orders', {kind: 'resign', subject: 'ลาออก', effectiveOn: '20/2/2570'})
+  t.is((await head.post(`${location}/lines`, {officialId: accused.officialId})).status, 303)
+  const top = panelsOn(await page(), 'top')
+  t.regex(top, /ขอลาออกจากราชการ มีผลวันที่ 20 ก\.พ\. 2570.*20 ก\.พ\. 2573/)
+  t.notRegex(top, /เริ่มสอบสวน/)
+  for (const address of [location ?? '', `/personnel/officials/${accused.officialId}`])
+    t.false((await head.get(address)).text.includes(reference))
+})

@@ -1,0 +1,136 @@
+import assert from 'node:assert/strict'
+import test from 'ava'
+import fc from 'fast-check'
+import {slices} from '#app/modules.ts'
+import {translator} from '#core'
+import {percentRoundedDown} from '#core/rules'
+import {evaluateByClosures, periodsOf, readFacts, ruleOf} from '#core/rules/engine'
+import {catalogueOf} from '#modules/compliance/catalogue.ts'
+import {type ClockName, clockKinds, isOpen, timingOf} from '#modules/integrity/clock/clock.ts'
+import {clocksOf} from '#modules/integrity/clock/clocks.ts'
+import type {Dossier} from '#modules/integrity/docket/dossier.ts'
+import {quorumOf} from '#modules/integrity/inquiry/quorum.ts'
+import {caseFacts} from '#modules/integrity/judged/case-facts.ts'
+import {appealFacts, complaintFacts, penaltyFacts} from '#modules/integrity/judged/facts.ts'
+import {type Law, lawNumbers} from '#modules/integrity/law.ts'
+import {cutOf} from '#modules/integrity/penalty/cut.ts'
+import {shippedCalendar} from '#thai'
+import {type Story, storyOf} from './clock-stories.ts'
+
+const catalogue = catalogueOf({slices})
+const calendar = shippedCalendar()
+const law: Law = (name) =>
+  ruleOf(catalogue, lawNumbers[name].rule).versions[0]?.parameters[lawNumbers[name].name] as number
+
+const stories = fc.array(fc.noBias(fc.nat(9999)), {minLength: 3, maxLength: 60, size: 'max'}).map(storyOf)
+const runs = {seed: 2570, numRuns: 600}
+
+const dossierOf = ({receivedOn, steps}: Story) =>
+  ({
+    docket: {kind: 'complaint', channel: 'letter', anonymous: 0, receivedOn, caseOn: receivedOn, closedOn: null},
+    accused: [{id: 'him', personnelType: 'ข้าราชการ', administration: null}],
+    steps: steps.map((step, at) => ({...step, place: at + 1, accusedId: null})),
+    proposed: [],
+  }) as unknown as Dossier
+
+const timed = (story: Story) =>
+  clocksOf(dossierOf(story), law, story.today).map((clock) => ({...clock, ...timingOf(clock, calendar, story.today)}))
+
+const byName = <T extends {name: string}>(all: T[]) => all.toSorted((one, other) => one.name.localeCompare(other.name))
+
+test('the clocks of any story are those that somebody with the law and a calendar writes down', (t) => {
+  const seen = new Set<string>()
+  fc.assert(
+    fc.property(stories, (story) => {
+      const found = timed(story).map(({name, lastDay, metOn}) => ({name, lastDay, metOn}))
+      for (const {name} of found) seen.add(name)
+      assert.deepEqual(byName(found), byName(story.written))
+    }),
+    runs,
+  )
+  t.deepEqual(
+    Object.keys(clockKinds).filter((name) => !seen.has(name)),
+    ['answerCharge', 'inquireAfterLeaving', 'fileGrievance'],
+  )
+})
+
+const clocksOfRule: Record<string, ClockName[]> = {
+  'prime-minister/complaint-answered-in-15-days': ['tellComplainant'],
+  'civil-service/fact-finding-time': ['findFacts'],
+  'civil-service/minor-case-time': ['decideMinor', 'minorInquiry', 'decideOnReport'],
+  'civil-service/inquiry-time': ['firstMeeting', 'inquiry', 'reportDelay'],
+  'civil-service/objection-decided': ['decideObjection'],
+  'civil-service/inquiry-report-sent': ['sendToCommittee'],
+  'civil-service/decision-reported-up': ['reportUp'],
+  'civil-service/suspension-over-a-year': ['endSuspension'],
+  'civil-service/inquiry-after-leaving': ['inquireAfterLeaving'],
+  'civil-service/penalty-after-leaving': ['punishAfterLeaving'],
+  'civil-service/proceedings-anew': ['finishAnew'],
+  'civil-service/appeal-clock': ['appeal', 'ruleOnAppeal', 'carryOut'],
+  'anti-corruption/inquiry-notified': ['tellNacc'],
+  'anti-corruption/finding-acted-on': ['actOnFinding'],
+}
+
+function judged(story: Story, id: string) {
+  const [rule, dossier, asOf] = [ruleOf(catalogue, id), dossierOf(story), story.today]
+  const whose = {...dossier, who: {id: 'him'}}
+  const given = {
+    complaint: () => complaintFacts(dossier),
+    'disciplinary-case': () => caseFacts(dossier, whose, asOf),
+    'penalty-order': () => penaltyFacts(dossier, whose),
+    appeal: () => appealFacts(whose),
+  }[rule.subject.name as 'appeal']()
+  const read = readFacts(rule.subject, given, asOf)
+  assert.ok(read.ok)
+  return evaluateByClosures(rule, periodsOf(rule, []), {asOf, calendar, facts: read.facts})
+}
+
+test('a rule is breached when one of its clocks was missed, and due on the day of one that runs', (t) => {
+  const seen = new Set<string>()
+  fc.assert(
+    fc.property(stories, (story) => {
+      const all = timed(story)
+      for (const [id, names] of Object.entries(clocksOfRule)) {
+        // a right that is not used yet concerns no rule
+        const clocks = all.filter(({name, whose, metOn}) => names.includes(name) && (whose !== 'person' || metOn))
+        const {outcome, dueOn} = judged(story, id)
+        if (outcome === 'undecided' && clocks.some(({holiday}) => holiday === 'unknown')) continue
+        const open = clocks.filter(({state}) => isOpen(state))
+        const isMissed = clocks.some(({state}) => state === 'overdue' || state === 'late')
+        const expected = isMissed ? 'breached' : open.length > 0 ? 'due' : clocks.length > 0 ? 'met' : 'not-applicable'
+        assert.equal(`${id} ${outcome}`, `${id} ${expected}`)
+        if (outcome === 'due')
+          assert.ok(
+            open.some(({lastDay}) => lastDay === dueOn),
+            id,
+          )
+        seen.add(outcome)
+      }
+    }),
+    runs,
+  )
+  t.deepEqual([...seen].sort(), ['breached', 'due', 'met', 'not-applicable'])
+})
+
+test('every number has its rule, and every clock its words', (t) => {
+  for (const name of Object.keys(lawNumbers)) t.true(law(name as never, '2027-01-01') > 0, name)
+  const say = translator('th')
+  for (const name of Object.keys(clockKinds))
+    for (const part of ['name', 'from', 'missed'])
+      t.notRegex(say(`deadline.${name}.${part}`, {day: '2027-01-01'}), /[a-z]/i)
+})
+
+test('forms and rules count alike: the cut of a salary, and the quorums', (t) => {
+  fc.assert(
+    fc.property(fc.integer({min: 1, max: 200_000_00}), fc.constantFrom(2, 4), (salary, percent) => {
+      assert.equal(percentRoundedDown(salary / 100, percent, 10) * 100, cutOf(salary, percent, 10_00))
+    }),
+    {seed: 2570},
+  )
+  const day = '2027-01-01'
+  for (let members = 3; members < 12; members++) {
+    const share = Math.ceil((members * law('presentPercent', day)) / 100)
+    t.is(quorumOf('questioning', members, law('leastMembers', day)), share)
+    t.is(quorumOf('charge', members, law('leastMembers', day)), Math.max(share, law('leastPresent', day)))
+  }
+})

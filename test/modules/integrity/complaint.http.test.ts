@@ -1,0 +1,140 @@
+import test from 'ava'
+import {wordType} from '#services/documents'
+import type {Client} from '../../support/app.ts'
+import {everythingIn, letter, openOffice, writer} from '../../support/complaints.ts'
+import {refusedAt} from '../../support/dockets.ts'
+import {jpeg, maker} from '../../support/telling-files.ts'
+
+const entry = '/integrity/complaints/new'
+const byPost = {...letter, ...writer, channel: 'letter', receivedOn: '14/1/2570', accused: 'จำเลย สมมุติ'}
+
+const sectionOf = async (who: Client, address: string) =>
+  (await who.getJson(address)).json().sections.aside.find(({view}: {view: string}) => view.includes('complainant'))
+    .model
+
+test('an officer enters a letter and works on it; its writer stands nowhere in clear', async (t) => {
+  const {officer, parts} = await openOffice(t)
+  const what = 'ข้าพเจ้า สมศรี  กล้าพูด โทร 0812345678 ถูกขอเงิน'
+  const {location} = await officer.upload(entry, {...byPost, what, related: '2569-ABC'}, [
+    {field: 'files', name: 'สมศรี.jpg', bytes: jpeg()},
+    {field: 'sealedFiles', name: 'หนังสือของสมศรี.txt', bytes: Buffer.from('ลงชื่อ สมศรี')},
+  ])
+  const page = (await officer.getJson(location ?? '')).json()
+  t.like(page, {accused: [{name: 'นายจำเลย สมมุติ'}], texts: [{value: 'ข้าพเจ้า [ผู้ร้อง] โทร [ผู้ร้อง] ถูกขอเงิน'}]})
+  t.deepEqual(
+    page.files.map(({name}: {name: string}) => name),
+    ['ไฟล์-1.jpg'],
+  )
+  t.false((await officer.get(page.files[0].href)).text.includes(maker))
+  t.notRegex(await everythingIn(parts), /กล้าพูด|ของสมศรี|234-?5678/)
+  for (const lang of ['th', 'en']) t.is((await officer.get(`${location}?lang=${lang}`)).status, 200)
+  t.is((await officer.post(entry, {...byPost, what})).location, location, 'the same letter again')
+})
+
+test('all that is wrong with an entry is said at once, and nothing is kept', async (t) => {
+  const {officer, accused, parts} = await openOffice(t)
+  const wrong = {channel: 'damrongtham', receivedOn: '16/1/2570', accused: 'ไม่มี ตัวตน', what: '', signed: 'no'}
+  const fields = ['accused', 'centreOn', 'handedBy', 'letter', 'name', 'phone', 'receivedOn', 'what']
+  t.deepEqual(refusedAt(await officer.postJson(entry, {...byPost, ...wrong})).sort(), fields)
+  t.deepEqual(refusedAt(await officer.postJson(entry, {...byPost, sender: 'สมศรี', name: ''})).sort(), [
+    'name',
+    'sender',
+  ])
+  const back = await officer.upload(entry, byPost, {field: 'sealedFiles', name: 'a.txt', bytes: jpeg()})
+  t.deepEqual([back.status, back.text.includes(writer.name)], [422, true])
+  t.is((await accused.postJson(entry, byPost)).status, 404)
+  t.deepEqual(await parts.db.selectFrom('docket').select('id').execute(), [])
+})
+
+test('whoever enters a complaint that concerns him is led to the list, and cannot open it', async (t) => {
+  const {officer, head, parts} = await openOffice(t)
+  const own = [
+    [officer, {accused: officer.name}],
+    [officer, {what: `${officer.name} รู้เห็นด้วย`}],
+    [head, {named: 'hr-head'}],
+  ] as const
+  for (const [who, fields] of own) {
+    t.is((await who.post(entry, {...byPost, ...fields})).location, '/integrity/complaints')
+    const {id} = await parts.db.selectFrom('docket').select('id').orderBy('id', 'desc').executeTakeFirstOrThrow()
+    t.is((await who.get(`/integrity/dockets/${id}`)).status, 404)
+  }
+})
+
+test('a matter from the Damrongtham centre has its hand-over record', async (t) => {
+  const {officer} = await openOffice(t)
+  const handed = {channel: 'damrongtham', letter: 'ศดธ. 12/2570', centreOn: '12/1/2570', handedBy: 'นายส่ง มอบดี'}
+  const [{paper}] = (await officer.postJson(entry, {...byPost, ...handed})).json().steps
+  t.regex((await officer.get(paper)).text, /ศดธ. 12\/2570[\s\S]*12 มกราคม[\s\S]*นายส่ง มอบดี[\s\S]*อุทัย รับเรื่อง/)
+})
+
+test('the receipt shows its code once, and the code opens the progress', async (t) => {
+  const {officer, nobody, parts} = await openOffice(t)
+  const {receipt} = await sectionOf(officer, (await officer.post(entry, byPost)).location ?? '')
+  const {text} = await officer.post(receipt)
+  const [code = ''] = /(\w{4}-){4}\w{4}/.exec(text) ?? []
+  t.notRegex(text, /สมศรี|as=word/)
+  t.is((await officer.post(receipt)).status, 409)
+  t.like((await nobody.postJson('/report/follow', {code})).json(), {progress: 'received', code: null})
+  t.false((await everythingIn(parts)).includes(code))
+  const other = await sectionOf(officer, (await officer.post(entry, {...byPost, what: 'อีกเรื่อง'})).location ?? '')
+  t.is((await officer.post(`${other.receipt}?as=word`)).headers.get('content-type'), wordType)
+})
+
+test('only the named custodian opens the seal, with a reason, and the head is told each time', async (t) => {
+  const {officer, head, accused, parts, pass} = await openOffice(t)
+  const file = {field: 'sealedFiles', name: 'หนังสือ.txt', bytes: Buffer.from('ลงชื่อ สมศรี')}
+  const address = (await officer.upload(entry, byPost, file)).location ?? ''
+  const [naming, opening, reason] = [`${address}/complainant/custodian`, `${address}/complainant/opening`, 'นัดให้ถ้อยคำ']
+  const opens = async (who: Client) => (await who.post(opening, {reason})).status
+  t.deepEqual([await opens(officer), await opens(head), await opens(accused)], [403, 403, 404])
+  t.is((await officer.post(naming, {accountId: officer.accountId})).status, 403)
+  t.is((await head.post(naming, {accountId: head.accountId})).status, 422)
+  t.is((await head.post(naming, {accountId: officer.accountId})).status, 303)
+  t.is(await opens(head), 403)
+  t.deepEqual(refusedAt(await officer.postJson(opening, {})), ['reason'])
+
+  const once = {reason, submission: '01ARZ3NDEKTSV4RRFFQ69G5FAV'}
+  const shown = await officer.post(opening, once)
+  t.deepEqual([shown.text.includes(writer.name), shown.headers.get('cache-control')], [true, 'no-store'])
+  t.is((await officer.post(opening, once)).location, address, 'a reload shows nothing')
+  const [, href = '', id] = /href="([^"]*\/files\/(\w+))"/.exec(shown.text) ?? []
+  t.is((await officer.get(href)).text, 'ลงชื่อ สมศรี')
+  t.deepEqual([(await head.get(href)).status, (await officer.get(`/files/${id}`)).status], [403, 404])
+  pass(16 * 60)
+  t.is((await officer.get(href)).status, 403)
+
+  const isTold = async () => (await head.get('/')).text.includes('มีการเปิดผนึกข้อมูลผู้ร้อง')
+  t.true(await isTold())
+  const {openings, note} = await sectionOf(head, address)
+  t.like(openings, [{by: officer.name, reason}])
+  await opens(officer)
+  await head.post(note.action, {latest: note.latest})
+  t.true(await isTold(), 'of the one that he has not seen')
+  await head.post(note.action, {latest: (await sectionOf(head, address)).note.latest})
+  t.false(await isTold())
+  const events = await parts.db
+    .selectFrom('event')
+    .select('actor')
+    .where('type', 'like', '%complainant-opened')
+    .execute()
+  t.deepEqual(events, [{actor: officer.name}, {actor: officer.name}])
+})
+
+test('the custodian replaces the lost code of somebody who signed, and all his earlier ones end', async (t) => {
+  const {officer, head, nobody} = await openOffice(t)
+  const address = (await officer.post(entry, byPost)).location ?? ''
+  const codeOf = async () => (await officer.postJson((await sectionOf(officer, address)).receipt)).json().code
+  const codes = [await codeOf()]
+  await officer.post(entry, byPost)
+  codes.push(await codeOf())
+  await head.post(`${address}/complainant/custodian`, {accountId: officer.accountId})
+  const {people} = (await officer.postJson(`${address}/complainant/opening`, {reason: 'รหัสหาย'})).json()
+  t.is(people.length, 1)
+  t.is((await head.postJson(people[0].replace.action)).status, 403)
+  codes.push((await officer.postJson(people[0].replace.action)).json().code)
+  const answers = await Promise.all(codes.map((code) => nobody.postJson('/report/follow', {code})))
+  t.deepEqual(
+    answers.map(({status}) => status),
+    [422, 422, 200],
+  )
+})

@@ -1,0 +1,20 @@
+import test from 'ava'
+import fc from 'fast-check'
+import {cutOf} from '#modules/integrity/penalty/cut.ts'
+
+test('4 % of 28,455 baht is a cut of 1,130 a month', (t) => {
+  t.is(cutOf(2_845_500, 4, 1000), 113_000)
+})
+
+test('a cut is the most whole tens of baht that the percent of the salary holds', (t) => {
+  const round = fc.integer({min: 1, max: 4000}).map((count) => count * 25_000)
+  const nearRound = fc.tuple(round, fc.integer({min: -1, max: 1})).map(([satang, off]) => satang + off)
+  fc.assert(
+    fc.property(fc.oneof(nearRound, fc.integer({min: 1, max: 10 ** 9})), fc.constantFrom(2, 4), (salary, percent) => {
+      const cut = BigInt(cutOf(salary, percent, 1000))
+      const exact = BigInt(salary) * BigInt(percent)
+      t.true(cut % 1000n === 0n && cut * 100n <= exact && exact < (cut + 1000n) * 100n)
+    }),
+    {seed: 2570, numRuns: 300},
+  )
+})

@@ -1,0 +1,417 @@
+import test, {type ExecutionContext} from 'ava'
+import {allRecorded, inWork, type Parts} from '#core'
+import {newId} from '#lib'
+import {checkAll} from '#modules/compliance'
+import {destroyDockets} from '#modules/integrity/disposal/destroy.store.ts'
+import {lockDocket} from '#modules/integrity/docket/held.ts'
+import {readYear} from '#modules/integrity/statistics/statistics.store.ts'
+import {figuresOf} from '#modules/integrity/statistics/statistics.ts'
+import {atWork, type NewStep, writeStep} from '#modules/integrity/step/step-write.ts'
+import {verifyTrail} from '#services/history'
+import {planJob, runJobs} from '#services/jobs'
+import {changeSetting} from '#services/settings'
+import {serve} from '../../support/app.ts'
+import {consoleCaller} from '../../support/console.ts'
+import {onceOf} from '../../support/database.ts'
+import {act} from '../../support/decided.ts'
+import {at, disposalsIn} from '../../support/disposals.ts'
+import {type Colleague, docketOffice} from '../../support/dockets.ts'
+import {exampleProvince, seeded} from '../../support/example.ts'
+import {samples} from '../../support/files.ts'
+import {htmlProblems} from '../../support/html.ts'
+import {signedIn} from '../../support/people.ts'
+import {byName, petitionsIn} from '../../support/petitions.ts'
+import {rowsWith, tablesWith} from '../../support/remains.ts'
+import {onDay} from '../../support/secrecy.ts'
+import {subcommitteeOffice} from '../../support/subcommittee.ts'
+
+const word = 'ควายเผือก'
+const runOut = '2037-01-16'
+const file = (field: string) => ({field, name: `${word}.pdf`, bytes: Buffer.concat([samples.pdf, Buffer.from(field)])})
+const shelved = {kind: 'screened', details: {end: 'closed', proposedOn: '2027-01-15'}} as const
+
+type Office = Awaited<ReturnType<typeof docketOffice>>
+
+/** What is sent after office hours would be received, and so end, on a later day. */
+async function openAllDay(t: ExecutionContext): Promise<Office> {
+  const office = await docketOffice(t)
+  const late = {value: '24:00', from: null, to: null, reason: 'เปิดทั้งวัน', version: 0}
+  await office.bySystem((work) => changeSetting(work, 'office.closesAt', late))
+  return office
+}
+
+function within(t: ExecutionContext, office: Office) {
+  const {parts, bySystem} = office
+  const write = (id: string, step: NewStep) =>
+    bySystem(async (work) => writeStep(work, atWork(work, parts, await lockDocket(work, id)), step))
+  async function closed(...given: Parameters<Office['docket']>) {
+    const docket = await office.docket(...given)
+    await write(docket.id, shelved)
+    return docket
+  }
+  const lists = disposalsIn(t, parts, office)
+  async function destroyAll() {
+    onDay(parts, runOut)
+    const list = await lists.listed(office.head, 'docket')
+    await list.approve()
+    return list.destroy()
+  }
+  return {...lists, write, closed, destroyAll, offered: () => lists.offered(office.head, 'docket')}
+}
+
+async function night(t: ExecutionContext, parts: Parts): Promise<void> {
+  for (const kind of ['integrity.guard', 'integrity.follow-members', 'compliance.check-all'])
+    await planJob(parts.db, {kind})
+  await runJobs(parts)
+  t.deepEqual(await parts.db.selectFrom('job').select(['kind', 'error']).where('error', 'is not', null).execute(), [])
+}
+
+test('a docket goes with its complainant, files, papers and those joined to it; its figures stay', async (t) => {
+  const office = await openAllDay(t)
+  const {parts, bySystem, head, officer, chief, governor, accused, nobody} = office
+  const {closed, destroyAll, offered} = within(t, office)
+  const open = {value: 'on', from: null, to: null, reason: 'เปิด', version: 0}
+  await bySystem((work) => changeSetting(work, 'report.open', open))
+  const texts = {title: word, what: word, whenWhere: word, evidence: word, witnesses: word, category: 'corruption'}
+  const writer = {signed: 'yes', name: 'นางสมศรี กล้าพูด', phone: '081-234-5678'}
+  const letter = {...texts, ...writer, channel: 'nacc', letter: word, receivedOn: '1/12/2569', accused: accused.name}
+  const address = (await officer.upload('/integrity/complaints/new', letter, [file('files'), file('sealedFiles')]))
+    .location as string
+  const {id, reference} = await parts.db.selectFrom('docket').selectAll().executeTakeFirstOrThrow()
+  const {code} = (await nobody.postJson('/report', {...texts, ...writer, what: `${word} อีก`})).json()
+  const second = await parts.db.selectFrom('docket').selectAll().where('id', '<>', id).executeTakeFirstOrThrow()
+  const post = async (who: Colleague, path: string, fields: object) => {
+    const {status, text} = await who.postJson(path, {onDay: parts.clock.today(), ...fields})
+    t.true(status < 400, `${path}: ${text}`)
+  }
+  await post(head, `/integrity/dockets/${second.id}/steps/new/joined`, {reference, words: word})
+  await post(head, `${address}/complainant/custodian`, {accountId: officer.accountId})
+  await post(officer, `${address}/complainant/opening`, {reason: word})
+  await post(officer, `${address}/steps/new/told`, {what: 'receipt', words: word})
+  await checkAll(parts, {full: true})
+  for (const outcome of ['return', 'approve']) {
+    await post(officer, `${address}/steps/new/screened`, {end: 'closed', words: word})
+    const waiting = parts.db.selectFrom('decision').selectAll().where('closedAt', 'is', null)
+    for (const who of outcome === 'return' ? [chief] : [chief, governor]) {
+      const paper = await waiting.orderBy('id', 'desc').executeTakeFirstOrThrow()
+      const said = who === chief && outcome === 'approve' ? 'agree' : outcome
+      await post(who, `/decisions/${paper.id}/signature`, {
+        outcome: said,
+        words: word,
+        returnTo: '0',
+        version: paper.version,
+      })
+    }
+  }
+  const neighbour = await closed()
+  await neighbour.put('screened', {end: 'ours', proposedOn: '2027-01-15'})
+  onDay(parts, '2037-01-15')
+  t.deepEqual(await offered(), [])
+  onDay(parts, runOut)
+  await night(t, parts)
+  await checkAll(parts, {asOf: '2027-09-30'})
+  const figures = () =>
+    Promise.all(['own', 'public'].map(async (is) => (await head.getJson(`${statistics}&edition=${is}`)).json().tables))
+  const statistics = '/integrity/statistics?year=2570'
+  await allRecorded()
+  const [counted, beside] = [await figures(), await rowsWith(parts, neighbour.id)]
+  t.truthy(counted[0])
+  t.deepEqual(await tablesWith(parts, word), [
+    ...['decision', 'decision_step', 'docket', 'docket_step', 'event_payload', 'issued_paper', 'unsealing'],
+  ])
+
+  t.deepEqual(await destroyAll(), ['destroyed'])
+  t.deepEqual(await rowsWith(parts, neighbour.id), beside)
+  await night(t, parts)
+  t.deepEqual([await tablesWith(parts, word), await figures(), await offered()], [[], counted, []])
+  for (const table of ['file', 'fileChunk', 'issuedPaper', 'complainant', 'custodian'] as const)
+    t.deepEqual(await parts.db.selectFrom(table).selectAll().execute(), [], table)
+  for (const gone of [id, second.id]) {
+    const left = (await rowsWith(parts, gone)).filter((row) => !row.startsWith('event '))
+    t.notRegex(left.join(), new RegExp(`นาย|${accused.officialId}|${accused.accountId}|${officer.accountId}`))
+    t.notRegex(left.join('\n'), /^(?!docket |docket_step |accused |disposal_line )/m)
+  }
+  t.true((await verifyTrail(parts.db)).ok)
+
+  for (const who of [head, governor]) {
+    const {text} = await who.get(address)
+    t.regex(text, new RegExp(`${reference}[^]*ถูกทำลายตามบัญชีที่ได้รับอนุมัติเมื่อวันที่ 16 ม.ค. 2580`))
+    t.deepEqual(await htmlProblems(text), [])
+    for (const page of ['/', '/integrity/complaints?state=all', '/integrity/clocks', '/trail?subject=Docket']) {
+      const {status, text} = await who.get(page)
+      t.deepEqual([status, text.includes(id), text.includes(reference)], [200, false, false], page)
+    }
+  }
+  for (const who of [officer, chief, accused]) t.is((await who.get(address)).status, 404)
+  for (const form of ['steps/new/note', 'steps/new/screened', 'accused/new'])
+    t.is((await head.postJson(`${address}/${form}`, {words: word, end: 'ours'})).status, 404, form)
+  await t.throwsAsync(bySystem((work) => lockDocket(work, id)))
+  t.is((await nobody.postJson('/report/follow', {code})).status, 422)
+})
+
+test('orders, the note in the file and the resolution stay, closed to whom they were closed', async (t) => {
+  const office = await subcommitteeOffice(t)
+  const {parts, head, officer, accused, secretary, members, reported, meeting, colleague} = office
+  const {id, address, take, put, page, accusedIds} = await reported({title: word, what: word})
+  const member = members[1] as Colleague
+  await take('sent-to-committee', {to: 'province', words: word})
+  const held = await meeting()
+  const item = await held.place()
+  await held.invite()
+  await held.open()
+  await held.resolve(item)
+  await held.end()
+  t.is((await member.get(item)).status, 200)
+  t.is((await head.postJson(`${address}/bars/new`, {official: member.name, why: 'kin', reason: word})).status, 200)
+  await take('resolved', {guilt: 'serious', penalty: 'ไล่ออก'})
+  await take('penalty-ordered', {...act, penalty: 'ไล่ออก'})
+  const [{paper}] = (await page()).steps
+  await put('closed', {}, undefined, accusedIds[0])
+  const tables = ['personnelOrder', 'officialEntry', 'registerNumber', 'agendaItem', 'resolution', 'itemParty'] as const
+  const kept = async () => [
+    (await head.getJson(paper)).text,
+    ...(await Promise.all(tables.map((table) => parts.db.selectFrom(table).selectAll().execute()))),
+  ]
+  const before = await kept()
+
+  t.deepEqual(await within(t, office).destroyAll(), ['destroyed'])
+  const successor = await colleague('ใหม่ มาแทน', ['hr-head'])
+  await night(t, parts)
+  t.deepEqual([await tablesWith(parts, word), await kept()], [[], before])
+  t.deepEqual(await parts.db.selectFrom('issuedPaper').select('kind').where('kind', '=', 'docket-paper').execute(), [
+    {kind: 'docket-paper'},
+  ])
+  t.deepEqual([(await secretary.get(item)).status, (await member.get(item)).status], [200, 404])
+  t.like((await successor.getJson(address)).json(), {items: [{href: paper, under: '1/2570'}], total: 1})
+  t.regex((await successor.get(paper)).text, new RegExp(accused.name))
+  t.is((await officer.get(paper)).status, 404)
+
+  const heir = await colleague('ญาติ สนิท', ['hr-head'])
+  await parts.db.updateTable('docketBar').set({accountId: heir.accountId}).where('docketId', '=', id).execute()
+  t.deepEqual([(await heir.getJson(address)).json().items, (await heir.get(paper)).status], [[], 404])
+  t.true((await verifyTrail(parts.db)).ok)
+})
+
+test('a docket is not offered while something in it waits, or in one that was joined to it', async (t) => {
+  const office = await openAllDay(t)
+  const {closed, offered, write, listed} = within(t, office)
+  const [plain, waiting, suspended, first, reopened] = [
+    await closed(),
+    await closed(),
+    await closed(),
+    await closed(),
+    await closed(),
+  ]
+  await write(waiting.id, {...shelved, typed: {}})
+  await suspended.put('suspended', {orderId: null}, undefined, suspended.accusedIds[0])
+  const later = await office.docket()
+  onDay(office.parts, '2027-03-01')
+  await later.put('joined', {docketId: first.id})
+  await office.docket()
+  onDay(office.parts, runOut)
+  t.deepEqual(await offered(), [plain.id, reopened.id])
+  onDay(office.parts, '2037-03-02')
+  const list = await listed(office.head, 'docket')
+  t.like((await list.page()).lines[2], {reference: `${first.reference}, ${later.reference}`, endedOn: '2027-03-01'})
+  await list.approve()
+  await reopened.put('screened', {end: 'ours', proposedOn: '2037-03-02'})
+  t.deepEqual(await list.destroy(), ['destroyed', 'changed', 'destroyed'])
+})
+
+test('a docket that concerns somebody who sees lists or holds is on none, until he has left', async (t) => {
+  const office = await openAllDay(t)
+  const {parts, head, chief, governor, colleague} = office
+  const {closed, offered} = within(t, office)
+  const [dpo, deputy] = [
+    await colleague('ส่วน บุคคล', ['privacy-officer']),
+    await colleague('รอง มั่น', ['deputy-governor']),
+  ]
+  const dockets = []
+  for (const who of [deputy, head, chief, governor, dpo]) dockets.push(await closed({}, [who]))
+  onDay(parts, runOut)
+  t.deepEqual(await offered(), [])
+  const hold = (reference: string) => head.postJson(`${at}/holds/new/record`, {kind: 'docket', reference, reason: 'คดี'})
+  const unknown = (await hold('2570-AAAAAAA')).json().error.fields
+  for (const {reference} of dockets) t.deepEqual((await hold(reference)).json().error.fields, unknown)
+  t.notRegex((await dpo.get(`${at}/holds/new/record`)).text, /value="docket"/)
+  await parts.db.updateTable('account').set({closedAt: parts.clock.now()}).where('id', '=', deputy.accountId).execute()
+  t.deepEqual(await offered(), [dockets[0]?.id])
+})
+
+test('a role or a mandate keeps a docket off the lists until its last day, also before its first', async (t) => {
+  const office = await openAllDay(t)
+  const {parts, head, province: unitId, colleague} = office
+  const {closed, offered, hold, listed} = within(t, office)
+  const [auditor, acting, recalled, coming] = [
+    await colleague('ตรวจ สอบดี', ['auditor']),
+    await colleague('รักษา การแทน'),
+    await colleague('ถอน คืนแล้ว'),
+    await colleague('จะมา ภายหลัง', ['deputy-governor']),
+  ]
+  const grantOf = ({accountId}: Colleague) => parts.db.updateTable('roleGrant').where('accountId', '=', accountId)
+  await grantOf(auditor).set({toDay: runOut}).execute()
+  await grantOf(coming).set({fromDay: '2038-01-01'}).execute()
+  const order = {orderNumber: '1/2570', orderedOn: '2027-01-01', fromDay: '2027-01-01', awaitsSecond: 0, version: 1}
+  const place = {kind: 'acting-for', office: 'governor', position: 'ปลัดจังหวัด', unitId, agencies: '[]'} as const
+  for (const days of [
+    {accountId: acting.accountId, toDay: runOut},
+    {accountId: recalled.accountId, endedOn: '2037-01-17'},
+  ])
+    await parts.db
+      .insertInto('mandate')
+      .values({id: newId(), ...order, ...place, ...days, recordedByName: '', recordedAt: parts.clock.now()})
+      .execute()
+  const dockets = []
+  for (const who of [auditor, acting, recalled, coming]) dockets.push(await closed({}, [who]))
+  onDay(parts, runOut)
+  t.deepEqual(await offered(), [])
+  onDay(parts, '2037-01-17')
+  const list = await listed(head, 'docket')
+  await list.approve()
+  await hold(head, 'record', {kind: 'docket', reference: dockets[0]?.reference ?? ''})
+  t.deepEqual(await list.destroy(), ['held', 'destroyed', 'destroyed'])
+})
+
+test('a hold keeps a docket by its number, that of a joined one, or a name in it', async (t) => {
+  const office = await openAllDay(t)
+  const {parts, head, officer, accused, colleague} = office
+  const {closed, offered, hold, write} = within(t, office)
+  const dpo = await colleague('ส่วน บุคคล', ['privacy-officer'])
+  const [first, free] = [await closed(), await closed({}, [])]
+  const letter = {
+    title: word,
+    what: word,
+    category: 'duty',
+    signed: 'yes',
+    name: 'นางสมศรี กล้าพูด',
+    phone: '081-234-5678',
+  }
+  await officer.postJson('/integrity/complaints/new', {...letter, channel: 'letter', receivedOn: '1/12/2569'})
+  const later = await parts.db.selectFrom('docket').selectAll().where('title', '=', word).executeTakeFirstOrThrow()
+  await write(later.id, {kind: 'joined', details: {docketId: first.id}})
+  await first.put('statement', {of: 'witness', witness: {name: 'นายเห็น กับตา', post: null, address: null}})
+  onDay(parts, runOut)
+  for (const place of [
+    ...[first, later].map(
+      ({reference}) =>
+        () =>
+          hold(head, 'record', {kind: 'docket', reference: reference.toLowerCase()}),
+    ),
+    ...[accused.name, 'สมศรี กล้าพูด', 'เห็น กับตา'].map((person) => () => hold(dpo, 'person', {person})),
+  ]) {
+    const {release} = await place()
+    t.deepEqual(await offered(), [free.id])
+    await release()
+  }
+  t.deepEqual(await offered(), [first.id, free.id])
+  await hold(dpo, 'kind', {kind: 'docket'})
+  t.deepEqual(await offered(), [])
+})
+
+test('what the centre has left of a matter goes with the docket, unless it came back; a hold on it keeps both', async (t) => {
+  const office = await openAllDay(t)
+  const {parts, colleague} = office
+  const {write, destroyAll, hold} = within(t, office)
+  const clerk = await colleague('ศูนย์ ใจดี', ['centre-officer', 'centre-head'])
+  const {send, take, rowOf} = await petitionsIn(t, {...office, officer: clerk})
+  const [matters, holds] = [[], []] as [Awaited<ReturnType<typeof send>>[], Awaited<ReturnType<typeof hold>>[]]
+  for (const title of [word, 'กลับมาที่ศูนย์', 'มีคดี']) {
+    const matter = await send({...byName, title, what: title})
+    await take(matter, 'noting', {words: title})
+    if (title === 'มีคดี') holds.push(await hold(clerk, 'record', {kind: 'matter', reference: matter.reference}))
+    await take(matter, 'handover', {category: 'duty', against: 'ปลัดอำเภอ'})
+    const {id} = await parts.db.selectFrom('docket').select('id').where('title', '=', title).executeTakeFirstOrThrow()
+    await write(id, matters.length === 1 ? {kind: 'sent-on', details: {to: 'ศูนย์', route: 'service'}} : shelved)
+    matters.push(matter)
+  }
+  t.deepEqual(await destroyAll(), ['destroyed', 'destroyed'])
+  t.deepEqual(await tablesWith(parts, word), [])
+  const rows = await Promise.all(matters.map(({id}) => rowOf(id)))
+  t.like(rows, [{destroyedOn: runOut}, {destroyedOn: null, title: 'กลับมาที่ศูนย์'}, {destroyedOn: null}])
+  for (const {address} of matters) t.is((await clerk.get(address)).status, 200)
+  t.is((await office.nobody.postJson('/tell/follow', {code: matters[0]?.code})).status, 422)
+  await holds[0]?.release()
+  t.deepEqual(await destroyAll(), ['destroyed'])
+  t.like(await rowOf(matters[2]?.id ?? ''), {destroyedOn: runOut})
+  t.true((await verifyTrail(parts.db)).ok)
+})
+
+for (const why of ['person', 'kind', 'period'] as const)
+  test(`a docket waits for the matter that it came from, even on an approved list: ${why}`, async (t) => {
+    const office = await openAllDay(t)
+    const {parts, head, colleague} = office
+    const {write, closed, listed, offered, hold} = within(t, office)
+    const clerk = await colleague('ศูนย์ ใจดี', ['centre-officer', 'centre-head'])
+    const dpo = await colleague('ส่วน บุคคล', ['privacy-officer'])
+    const {send, take, rowOf} = await petitionsIn(t, {...office, officer: clerk})
+    const matter = await send(byName)
+    await take(matter, 'handover', {category: 'duty', against: 'ปลัดอำเภอ'})
+    // a name that only the centre's rows have
+    await parts.db.updateTable('matter').set({spot: 'บ้านนายเห็น กับตา'}).execute()
+    const {id} = await parts.db.selectFrom('docket').select('id').executeTakeFirstOrThrow()
+    const first = await closed()
+    await write(id, {kind: 'joined', details: {docketId: first.id}})
+    await closed()
+    onDay(parts, runOut)
+    const list = await listed(head, 'docket')
+    await list.approve()
+    const held = why !== 'period' && (await hold(dpo, why, {person: 'เห็น กับตา', kind: 'matter'}))
+    if (!held) await dpo.postJson(`${at}/retention/matter`, {years: 11, reason: 'ตามตารางของกระทรวง', version: 0})
+    t.deepEqual(await list.destroy(), [held ? 'held' : 'changed', 'destroyed'])
+    t.deepEqual([await offered(), (await rowOf(matter.id)).destroyedOn], [[], null])
+    if (held) await held.release()
+    else onDay(parts, '2038-01-16')
+    t.deepEqual(await offered(), [first.id])
+  })
+
+test('what is left of the example’s dockets gives the same figures and none of their words', async (t) => {
+  t.timeout(240_000)
+  const parts = await seeded(t, exampleProvince)
+  const {db} = parts
+  const figures = () =>
+    Promise.all(
+      [2568, 2569, 2570].map(async (year) =>
+        figuresOf(await readYear(db, db.selectFrom('docket'), year, runOut), year, runOut),
+      ),
+    )
+  const [before, dockets] = [await figures(), await db.selectFrom('docket').selectAll().execute()]
+  const ofPeople = ['statement', 'heard', 'meeting', 'screened', 'inquiry-reported', 'appealed'] as const
+  const said = await db.selectFrom('docketStep').select('words').where('kind', 'in', ofPeople).execute()
+  const matters = await db.selectFrom('matter').select('what').execute()
+  const ids = dockets.map(({id}) => id)
+  await db.updateTable('docket').set({state: 'final'}).execute()
+  await inWork(parts, await consoleCaller(parts), (work) => destroyDockets(work, ids))
+  await night(t, parts)
+  t.deepEqual(await figures(), before)
+  const all = (await rowsWith(parts, '')).join()
+  // the centre's example tells each story many times
+  const own = dockets.filter(({what}) => !matters.some((matter) => matter.what === what))
+  const words = [...own.flatMap(({what, witnesses}) => [what, witnesses]), ...said.map(({words}) => words)]
+  t.deepEqual(
+    words.filter((text) => text && text.length > 30 && all.includes(text.slice(0, 60))),
+    [],
+  )
+  const nobody = await serve(t, parts)
+  for (const account of ['hr-head', 'hr-officer', 'governor', 'official']) {
+    const who = await signedIn(parts, nobody, account)
+    for (const page of ['/', '/integrity/own', '/integrity/cases', '/decisions', '/trail', '/compliance', '/meetings'])
+      t.true((await who.get(page)).status < 500, `${page} as ${account}`)
+  }
+  t.true((await verifyTrail(db)).ok)
+})
+
+onceOf(test)('every table and column of a docket is emptied, or kept knowingly', async (t) => {
+  const {db} = (await docketOffice(t)).parts
+  const tables = await db.introspection.getTables()
+  const pointing = tables.filter(({columns}) =>
+    columns.some(({name}) => /(docket|accused|complainant|docket_step)_id$/.test(name)),
+  )
+  const [deleted, emptied] = [
+    ['complainant', 'custodian', 'docket_duty', 'unsealing'],
+    ['accused', 'docket_bar', 'docket_step'],
+  ]
+  // `handover` holds days and ids alone
+  t.deepEqual(pointing.map(({name}) => name).sort(), [...deleted, ...emptied, 'handover'].sort())
+  const widths = ['docket', ...emptied].map((name) => tables.find((table) => table.name === name)?.columns.length)
+  t.deepEqual(widths, [25, 17, 9, 18], 'a new column has to be emptied in destroy.store.ts, or to name nobody')
+})

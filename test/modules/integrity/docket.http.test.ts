@@ -1,0 +1,125 @@
+import test, {type ExecutionContext} from 'ava'
+import {docketOffice, refusedAt} from '../../support/dockets.ts'
+
+const grounds = {grounds: 'serious', words: 'มีหลักฐานการโอนเงิน'}
+
+async function takenUp(t: ExecutionContext) {
+  const office = await docketOffice(t)
+  const open = async (...given: Parameters<typeof office.docket>) => {
+    const docket = await office.docket(...given)
+    await docket.put('screened', {end: 'ours', proposedOn: '2026-10-02'}, '2026-10-02')
+    return docket
+  }
+  return {...office, open}
+}
+
+test('a docket is open to the head of HR and its officer, and to the governor once it is submitted', async (t) => {
+  const {head, officer, chief, governor, accused, colleague, docket} = await docketOffice(t)
+  const {address, put} = await docket()
+  const people = [head, officer, governor, chief, accused, await colleague('อื่น ไกลเรื่อง', ['hr-officer'])]
+  const statuses = () => Promise.all(people.map(async (who) => (await who.get(address)).status))
+  t.deepEqual(await statuses(), [200, 200, 404, 404, 404, 404])
+  await put('screened', {end: 'ours', proposedOn: '2026-10-02'})
+  t.deepEqual(await statuses(), [200, 200, 200, 404, 404, 404])
+})
+
+test('a docket goes past whoever it accuses, names, or means by his post', async (t) => {
+  const {head, chief, governor, docket} = await docketOffice(t)
+  const against = [
+    await docket({}, [head]),
+    await docket({what: 'นาย หาญ  ดูแลคน รู้เห็นด้วย'}),
+    await docket({against: 'ผอ.กลุ่มงานบริหารทรัพยากรบุคคล'}, []),
+  ]
+  for (const {address} of against)
+    t.deepEqual([(await head.get(address)).status, (await chief.get(address)).status], [404, 200])
+  const both = await docket({}, [head, chief])
+  t.deepEqual([(await chief.get(both.address)).status, (await governor.get(both.address)).status], [404, 200])
+})
+
+test('a step that needs a signature counts from the signature, and its paper is kept', async (t) => {
+  const {open, officer} = await takenUp(t)
+  const {send, sign, page} = await open()
+  t.deepEqual(refusedAt(await send('grounds-decided', {grounds: 'minor', corruption: 'yes'})), ['words', 'grounds'])
+  t.is((await send('grounds-decided', grounds)).status, 200)
+  t.like(await page(), {state: 'investigating', waiting: [{kind: 'grounds-decided'}]})
+  t.is((await send('grounds-decided', grounds)).status, 409, 'the second of two people')
+  await sign()
+  const {state, steps} = await page(officer)
+  t.is(state, 'serious')
+  t.true((await officer.get(steps[0].paper.split('/steps')[0])).text.includes(steps[0].number))
+  t.is((await officer.post(steps[0].number, {letter: 'มห 0017.5/ลับ 9'})).status, 303)
+  t.regex((await officer.get(steps[0].paper)).text, /ลับ[\s\S]*มห 0017.5\/ลับ 9[\s\S]*เกรียง เมืองมั่น/)
+  t.is((await officer.get(`${steps[0].paper}?as=word`)).status, 200)
+  for (const lang of ['th', 'en'])
+    t.is((await officer.get(`${steps[0].paper.split('/steps')[0]}?lang=${lang}`)).status, 200)
+})
+
+test('a paper that was sent back is submitted again from what was typed', async (t) => {
+  const {open, officer, chief} = await takenUp(t)
+  const {send, sign, page} = await open()
+  await send('grounds-decided', grounds)
+  await sign([chief], {outcome: 'return', returnTo: '0', words: 'ขอหลักฐานเพิ่ม'})
+  const [returned] = (await page(officer)).steps
+  t.like(returned, {state: 'returned', withdrawnReason: 'ขอหลักฐานเพิ่ม'})
+  t.like((await officer.getJson(returned.again)).json().form.fields, {words: {value: grounds.words}})
+})
+
+test('a paper passes neither the front office nor somebody whom the docket concerns', async (t) => {
+  const {open, colleague, chief, governor, head} = await takenUp(t)
+  const front = await colleague('หน้า ห้องดี', ['front-office'])
+  const {send, sign, page} = await open({}, [chief])
+  await send('grounds-decided', grounds)
+  const paper = (await page()).waiting[0].decision
+  const statuses = await Promise.all([front, chief, governor, head].map(async (who) => (await who.get(paper)).status))
+  t.deepEqual(statuses, [404, 404, 200, 200])
+  await sign([governor])
+  t.is((await page()).state, 'serious')
+})
+
+test('what concerns the governor is not proposed to him', async (t) => {
+  const {open, governor} = await takenUp(t)
+  const answer = await (await open({}, [governor])).send('grounds-decided', grounds)
+  t.is(answer.status, 409)
+  t.regex(answer.text, /ปลัดกระทรวงมหาดไทย/)
+})
+
+test('what the docket has overtaken cannot be signed', async (t) => {
+  const {open} = await takenUp(t)
+  const {send, sign, put, accusedIds} = await open()
+  await send('grounds-decided', grounds)
+  await put('accused-died', {}, '2026-12-01', accusedIds[0])
+  t.is((await sign()).status, 409)
+})
+
+test('a step recorded by mistake is withdrawn and stays in the docket', async (t) => {
+  const {docket, officer} = await docketOffice(t)
+  const {send, page} = await docket()
+  t.deepEqual(refusedAt(await send('note', {onDay: '1/1/2580'})), ['words', 'onDay'])
+  await send('note', {words: 'โทรนัดพยาน'})
+  t.is((await officer.post((await page(officer)).steps[0].withdraw, {reason: 'ผิดแฟ้ม'})).status, 303)
+  t.like((await page()).steps, [{state: 'withdrawn', words: 'โทรนัดพยาน', withdraw: null}])
+})
+
+test('a file that is not what its name says is told together with the other errors of its form', async (t) => {
+  const {docket, officer} = await docketOffice(t)
+  const file = {field: 'files', name: 'ไม่ใช่.pdf', bytes: new TextEncoder().encode('only words')}
+  const {status, text} = await officer.upload(`${(await docket()).address}/steps/new/note`, {onDay: '31/2/2570'}, file)
+  t.is(status, 422)
+  for (const field of ['onDay', 'words', 'files']) t.regex(text, new RegExp(`id="f-${field}-error"`))
+})
+
+test('who records a pen signature is led to the paper, and a second tab is told who was first', async (t) => {
+  const {open, head, chief, governor, parts} = await takenUp(t)
+  const {send, sign, page} = await open()
+  await send('grounds-decided', grounds)
+  await sign([chief], {outcome: 'agree'})
+  const form = `${(await page()).waiting[0].decision}/paper`
+  const {version} = await parts.db.selectFrom('decision').select('version').executeTakeFirstOrThrow()
+  const fields = {outcome: 'approve', signer: governor.accountId, signedOn: '15/1/2570', version: String(version)}
+  const scan = {field: 'scan', name: 'scan.pdf', bytes: new TextEncoder().encode('%PDF-1.4\n%%EOF\n')}
+  const {status, location} = await head.upload(form, fields, scan)
+  t.is(status, 303)
+  t.is((await head.get(location ?? '')).status, 200)
+  t.is((await head.upload(form, fields, scan)).status, 409)
+  t.is((await page()).state, 'serious')
+})

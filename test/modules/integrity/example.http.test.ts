@@ -1,0 +1,57 @@
+import test from 'ava'
+import {serve} from '../../support/app.ts'
+import {exampleProvince, seeded} from '../../support/example.ts'
+import {signedIn} from '../../support/people.ts'
+
+test('the example has twelve dockets, each where its story leaves it and open to whom the guide names', async (t) => {
+  t.timeout(120_000)
+  const parts = await seeded(t, exampleProvince)
+  const nobody = await serve(t, parts)
+  const as = (account: string) => signedIn(parts, nobody, account)
+  const [head, chief] = [await as('hr-head'), await as('head-of-office')]
+  const [next, address]: [Record<string, string>, Record<string, string>] = [{}, {}]
+  const ofCentre = parts.db.selectFrom('handover').select('docketId')
+  const dockets = parts.db.selectFrom('docket').selectAll().where('id', 'not in', ofCentre)
+  for (const {id, state, desk} of await dockets.execute()) {
+    address[state] = `/integrity/dockets/${id}`
+    const page = (await (desk === 'hr-head' ? head : chief).getJson(`/integrity/dockets/${id}`)).json()
+    next[state] = page.next.map(({kind}: {kind: string}) => kind).join()
+  }
+  t.deepEqual(next, {
+    received: 'screened',
+    screening: '',
+    'handed-over': 'hand-over-received',
+    grieved: 'grievance-decided',
+    investigating: 'fact-finding-reported',
+    'no-grounds': 'reported-up',
+    charged: 'heard',
+    inquiry: 'meeting',
+    report: 'sent-to-committee',
+    'before-committee': '',
+    'reported-up': 'superior-answered',
+    final: '',
+  })
+  t.is((await head.get(address.received ?? '')).status, 404)
+  t.is((await (await as('unit-contact')).get(address.inquiry ?? '')).status, 200)
+  t.regex((await (await as('official')).get('/integrity/own')).text, /บันทึกแจ้งข้อกล่าวหา/)
+  t.regex((await (await as('governor')).get('/decisions')).text, /การรับเรื่องร้องเรียนไว้ดำเนินการ/)
+  t.is((await nobody.get('/report')).status, 200)
+
+  const item = parts.db.selectFrom('agendaItem').select('id').where('sourceSubject', '=', 'DocketStep')
+  const {id} = await item.orderBy('id', 'desc').executeTakeFirstOrThrow()
+  t.is((await (await as('member')).get(`/integrity/items/${id}`)).status, 200)
+
+  const broken = await parts.db
+    .selectFrom('ruleResult')
+    .select('ruleId')
+    .where('subject', 'in', ['complaint', 'grievance', 'disciplinary-case', 'penalty-order', 'appeal'])
+    .where('outcome', 'in', ['breached', 'undecided'])
+    .execute()
+  t.deepEqual(broken, [{ruleId: 'civil-service/fact-finding-time'}], 'only what the story means to be late')
+
+  const {steps} = (await head.getJson(address.final ?? '')).json()
+  const paper = async (kind: string) =>
+    (await head.get(steps.find((it: {kind: string}) => it.kind === kind).paper)).text
+  t.regex(await paper('penalty-ordered'), /มติ อ\.ก\.พ\.จังหวัด ครั้งที่ 1\/2568 /)
+  t.regex(await paper('penalty-cancelled'), /คำวินิจฉัยของ ก\.พ\.ค\. เรื่องแดงที่ .*ให้กลับเข้ารับราชการใน.* ตั้งแต่วันที่ 22 ธันวาคม/s)
+})

@@ -1,0 +1,227 @@
+import test, {type ExecutionContext} from 'ava'
+import {buildAbility, can, type Mandate, nobody, placeOf, provinceOfGrant, translator} from '#core'
+import {checkAll} from '#modules/compliance'
+import {giftPolicyDeclaredOn} from '#modules/integrity'
+import {giftAbilities} from '#modules/integrity/gift/gift.ts'
+import {wordType} from '#services/documents'
+import {runJobs} from '#services/jobs'
+import {livePagesOf} from '#services/live-pages'
+import type {Client} from '../../support/app.ts'
+import {docketOffice, refusedAt} from '../../support/dockets.ts'
+import {samples} from '../../support/files.ts'
+import {onDay} from '../compliance/support.ts'
+
+const silk = {
+  what1: 'ผ้าไหม',
+  value1: '3,000.01',
+  giver: 'บริษัท โขงทองก่อสร้าง จำกัด',
+  giverIs: 'connected',
+  receivedOn: '1/1/2570',
+  occasion: 'ปีใหม่',
+}
+
+async function giftOffice(t: ExecutionContext) {
+  const office = await docketOffice(t)
+  const {parts, province: provinceId} = office
+  const official = await office.colleague('ซื่อ ตรงดี')
+  async function report(who: Client = official, more: Record<string, string> = {}) {
+    const {status, location, text} = await who.post('/integrity/gifts/new', {...silk, ...more})
+    t.is(status, 303, text)
+    const address = location ?? ''
+    const page = async () => (await who.getJson(address)).json()
+    const send = async (by: Client, step: string, fields: object) =>
+      by.postJson(`${address}/${step}`, {version: (await page()).version, ...fields})
+    return {address, page, send}
+  }
+  const live = async (name: string, fiscalYear = 2570) =>
+    livePagesOf(parts).get(name)?.({parts, db: parts.db, provinceId, fiscalYear, on: '2027-01-15', t: translator('th')})
+  const results = async () => {
+    await runJobs(parts)
+    return parts.db.selectFrom('ruleResult').select(['outcome', 'dueOn']).where('subject', '=', 'gift-report').execute()
+  }
+  return {...office, official, report, live, results}
+}
+
+const asks = async (who: Client, words: string) => (await who.get('/')).text.includes(words)
+
+test('a gift beyond custom is reported, ordered back, returned and closed', async (t) => {
+  const {official, governor, report, results} = await giftOffice(t)
+  const {address, page, send} = await report(official, {value1: '3,000', what2: 'บัตร <b>', value2: '0.01'})
+  t.deepEqual(await results(), [{outcome: 'due', dueOn: '2027-02-14'}])
+  t.true(await asks(governor, 'วินิจฉัยรายงานการรับของขวัญ'))
+  t.deepEqual(refusedAt(await send(governor, 'decision', {ruling: 'kept'})), ['ruling'])
+  t.is((await send(governor, 'decision', {ruling: 'returned'})).status, 200)
+  t.is((await send(governor, 'decision', {ruling: 'handed-over'})).status, 409)
+  t.is((await send(official, 'edit', silk)).status, 409)
+  t.true(await asks(official, 'ส่งคืนของขวัญแก่ผู้ให้'))
+  const wrong = await send(official, 'settlement', {outcome: 'handed-over', settledOn: '31/12/2569'})
+  t.deepEqual(refusedAt(wrong), ['settledOn', 'settledWords'])
+  await send(official, 'settlement', {outcome: 'returned', settledOn: '15/1/2570'})
+  t.like(await page(), {state: 'closed', amount: 300_001, main: null})
+  t.like(await results(), [{outcome: 'met'}])
+  t.regex((await official.get(`${address}/print`)).text, /นายซื่อ ตรงดี.*บัตร &lt;b&gt;.*3,000\.01.*นายเกรียง.*ส่งคืนผู้ให้แล้ว/s)
+  t.is((await official.get(`${address}/print?as=word`)).headers.get('content-type'), wordType)
+})
+
+test('reported in time and returned after day 30: the time to return runs from the order, and is the office’s own', async (t) => {
+  const {parts, official, officer, governor, report, results} = await giftOffice(t)
+  const {address, send} = await report(official, {receivedOn: '13/1/2570'})
+  await send(governor, 'decision', {ruling: 'returned'})
+  await send(official, 'settlement', {outcome: 'returned', settledOn: '15/1/2570'})
+  await results()
+  const returnedOn = async (settledOn: string) => {
+    await parts.db.updateTable('gift').set({decidedOn: '2027-01-20', settledOn}).execute()
+    await checkAll(onDay(parts, '2027-03-01'), {full: true})
+    return (await officer.getJson('/compliance/results?subject=gift-report')).json().items
+  }
+  t.like(await returnedOn('2027-02-16'), [{outcome: 'met'}])
+  t.like(await returnedOn('2027-02-20'), [{outcome: 'breached', missed: true, dueOn: '2027-02-19'}])
+  t.notRegex((await official.get(address)).text, /ไม่เป็นไปตามเกณฑ์/)
+})
+
+test('what is to be handed over is not closed as returned; what cannot be returned is handed over', async (t) => {
+  const {official, governor, report} = await giftOffice(t)
+  const done = {settledOn: '15/1/2570', settledWords: 'ผู้ให้ไม่รับคืน มอบให้ฝ่ายพัสดุ'}
+  for (const ruling of ['handed-over', 'returned']) {
+    const {address, page, send} = await report()
+    await send(governor, 'decision', {ruling})
+    if (ruling === 'handed-over') {
+      t.deepEqual(refusedAt(await send(official, 'settlement', {...done, outcome: 'returned'})), ['outcome'])
+      t.notRegex((await official.get(`${address}/settlement`)).text, /value="returned"/)
+    }
+    await send(official, 'settlement', {...done, outcome: 'handed-over'})
+    t.is((await page()).state, 'closed')
+  }
+})
+
+test('the printed report offers only the decisions that can be recorded', async (t) => {
+  const {official, report} = await giftOffice(t)
+  const offered = async (value1: string) =>
+    (await official.get(`${(await report(official, {value1})).address}/print`)).text.match(/(?<=\) )ให้(ส่ง|รับ)/g)
+  t.deepEqual(await offered('3,000'), ['ให้ส่ง', 'ให้ส่ง', 'ให้รับ'])
+  t.deepEqual(await offered('3,000.01'), ['ให้ส่ง', 'ให้ส่ง'])
+})
+
+test('a small gift and one from a relative may be kept; one given back at once is closed by its decision', async (t) => {
+  const {official, governor, report} = await giftOffice(t)
+  for (const more of [{value1: '3,000'}, {giverIs: 'relative'}] as Record<string, string>[]) {
+    const {page, send} = await report(official, more)
+    await send(governor, 'decision', {ruling: 'kept'})
+    t.is((await page()).state, 'closed')
+  }
+  const {page, send} = await report()
+  await send(official, 'settlement', {outcome: 'returned', settledOn: '2/1/2570'})
+  t.is((await page()).state, 'reported')
+  t.deepEqual(refusedAt(await send(governor, 'decision', {ruling: 'handed-over'})), ['ruling'])
+  await send(governor, 'decision', {ruling: 'returned'})
+  t.is((await page()).state, 'closed')
+})
+
+test('the days for a gift to the family run from knowing; a withdrawn report binds nobody', async (t) => {
+  const {official, report, results, live} = await giftOffice(t)
+  const family = {receivedOn: '1/11/2569', receiver: 'นางดี ตรงดี', relation: 'มารดา'}
+  const {address, send} = await report(official, family)
+  t.like(await results(), [{outcome: 'breached'}])
+  await send(official, 'edit', {...silk, ...family, knownOn: '10/1/2570'})
+  t.deepEqual(await results(), [{outcome: 'due', dueOn: '2027-02-14'}])
+  const stale = await official.post(`${address}/edit`, {...silk, occasion: 'อีกแท็บ', version: '1'})
+  t.true(stale.status === 409 && stale.text.includes('อีกแท็บ'))
+  await send(official, 'withdrawal', {reason: 'ส่งซ้ำ'})
+  t.deepEqual(await results(), [])
+  t.regex(JSON.stringify(await live('gift-report')), /ไม่มีรายงาน/)
+})
+
+test('a wrong report is told all its errors at once, also in its folded parts', async (t) => {
+  const {official} = await giftOffice(t)
+  const typed = {what3: 'ปากกา', receivedOn: '16/1/2570', relation: 'บุตร', agencyId: 'x'}
+  t.deepEqual(
+    refusedAt(await official.postJson('/integrity/gifts/new', typed)).sort(),
+    'agencyId giver giverIs occasion receivedOn receiver value1 value3 what1'.split(' '),
+  )
+  const {text} = await official.post('/integrity/gifts/new', typed)
+  t.true(text.includes('value="ปากกา"'))
+  t.is(text.match(/<details class="past" open>/g)?.length, 2)
+})
+
+test('nobody decides his own gift, and the governor’s goes to the ministry', async (t) => {
+  const {governor, head, officer, report} = await giftOffice(t)
+  const answer = {ruling: 'handed-over', decidedByName: 'ปลัดกระทรวงมหาดไทย', decidedOn: '15/1/2570'}
+  t.is((await (await report(head)).send(head, 'paper-decision', answer)).status, 403)
+  const {page, send} = await report(governor)
+  t.is((await send(governor, 'decision', answer)).status, 403)
+  t.is((await send(officer, 'paper-decision', answer)).status, 409)
+  t.true(await asks(officer, 'เสนอรายงานของขวัญของผู้ว่าราชการจังหวัด'))
+  await send(officer, 'sending', {sentUpTo: answer.decidedByName, sentUpLetter: 'มห 0017/1', sentUpOn: '15/1/2570'})
+  t.deepEqual(refusedAt(await send(officer, 'paper-decision', {...answer, decidedByName: governor.name})), [
+    'decidedByName',
+  ])
+  await send(officer, 'paper-decision', answer)
+  t.is((await page()).state, 'decided')
+  t.regex(JSON.stringify((await page()).history), /มห 0017\/1/)
+})
+
+test('whoever acts for the governor decides neither his own gift nor the governor’s, and a delegate none', (t) => {
+  const decides = (kind: Mandate['kind']) => {
+    const mandate: Mandate = {
+      id: 'm',
+      kind,
+      office: 'governor',
+      position: '',
+      matters: null,
+      limit: null,
+      agencyIds: ['p'],
+    }
+    const reach = new Map([[provinceOfGrant(placeOf(mandate, 'p')), ['p']]])
+    const actor = {...nobody, kind: 'account' as const, accountId: 'he', officialId: 'his', mandates: [mandate]}
+    const gift = {unitId: 'p', accountId: 'other', officialId: null, ofGovernor: 0}
+    return [gift, {...gift, accountId: 'he'}, {...gift, officialId: 'his'}, {...gift, ofGovernor: 1}].map((row) =>
+      can(buildAbility([giftAbilities], actor, reach), 'decide', 'Gift', row),
+    )
+  }
+  t.deepEqual(decides('acting-for'), [true, false, false, false])
+  t.deepEqual(decides('delegated'), [false, false, false, false])
+})
+
+test('only the reporter, the governor and HR find a gift, its photograph or its result', async (t) => {
+  const {parts, official, governor, officer, colleague, results, live} = await giftOffice(t)
+  const sent = await official.upload('/integrity/gifts/new', silk, {field: 'files', name: 'a.pdf', bytes: samples.pdf})
+  await results()
+  const {id} = await parts.db.selectFrom('file').select('id').executeTakeFirstOrThrow()
+  const own = [sent.location ?? '', `${sent.location}/print`, `/files/${id}`]
+  for (const who of [official, governor, officer]) for (const path of own) t.is((await who.get(path)).status, 200, path)
+  const roles = [
+    'administrator',
+    'deputy-governor',
+    'front-office',
+    'head-of-office',
+    'chief-auditor',
+    'unit-head',
+  ] as const
+  const other = await colleague('หลาย หน้าที่', [...roles, 'agency-hr-clerk'])
+  for (const path of own) t.is((await other.get(path)).status, 404, path)
+  const rule = '/compliance/rules/prime-minister/gift-reported'
+  for (const path of ['/', '/integrity/gifts', '/trail', '/compliance/results', rule])
+    t.notRegex((await other.get(path)).text, /ผ้าไหม|โขงทอง/, path)
+  t.regex((await officer.get('/compliance/results')).text, /ผ้าไหม/)
+  const published = JSON.stringify(await live('gift-report'))
+  t.regex(published, /ของกำนัล 1 ครั้ง/)
+  t.notRegex(published, /ผ้าไหม|โขงทอง|ซื่อ/)
+})
+
+test('the policy of a year is declared by the governor’s signature, and is then for all to read', async (t) => {
+  const {parts, province, official, officer, governor, live} = await giftOffice(t)
+  const list = '/integrity/gift-policies'
+  const propose = (words: string) => officer.post(`${list}/new`, {fiscalYear: '2570', words, route: 'governor'})
+  const first = await propose('ร่างแรก')
+  t.is((await propose('ซ้ำ')).status, 409)
+  t.deepEqual((await official.getJson(list)).json().items, [])
+  await governor.postJson(`${first.location}/signature`, {outcome: 'return', returnTo: '0', words: 'แก้', version: 1})
+  t.deepEqual([await giftPolicyDeclaredOn(parts.db, province, 2570), await live('gift-policy')], [null, null])
+  await governor.postJson(`${(await propose('งดรับ งดให้')).location}/signature`, {outcome: 'approve', version: 1})
+  t.is(await giftPolicyDeclaredOn(parts.db, province, 2570), '2027-01-15')
+  t.regex(JSON.stringify(await live('gift-policy')), /งดรับ งดให้.*นายเกรียง.*มาตรา 128/)
+  t.is(await live('gift-policy', 2569), null)
+  const {items} = (await officer.getJson(list)).json()
+  t.is(items.length, 1)
+  t.regex((await official.get(items[0].href)).text, /ประกาศจังหวัดมุกดาหาร.*งดรับ งดให้.*15 มกราคม.*นายเกรียง/s)
+})

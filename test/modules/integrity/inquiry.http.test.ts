@@ -1,0 +1,279 @@
+import {hash} from 'node:crypto'
+import test from 'ava'
+import {newStepAddress} from '#modules/integrity/docket/docket.ts'
+import {onBoth} from '../../support/database.ts'
+import {refusedAt} from '../../support/dockets.ts'
+import {charge, inquiryOffice, report} from '../../support/inquiries.ts'
+
+const witness = {
+  of: 'witness',
+  name: 'นางสมพร เห็นจริง',
+  post: 'เจ้าของร้านสมพรการช่าง',
+  place: 'ศาลากลาง',
+  words: 'เห็นการรับเงิน',
+}
+const guilty = {guilt1: 'serious', section1: 'มาตรา 85 (1)', penalty1: 'ไล่ออก'}
+
+test('one official finds the facts, and has the docket from his order until grounds are decided', async (t) => {
+  const {caseOf, lawyer, accused, night} = await inquiryOffice(t)
+  const {send, take, put, next, opens, paper, accusedIds} = await caseOf(null)
+  t.deepEqual(await next(), ['fact-finding-ordered'])
+  t.deepEqual(refusedAt(await send('fact-finding-ordered', {chair: accused.name, members: 'ไม่มี คนนี้'})), [
+    'members',
+    'chair',
+  ])
+  t.deepEqual(await opens(lawyer), [false])
+  await take('fact-finding-ordered', {chair: lawyer.name})
+  t.deepEqual(await next(lawyer), ['fact-finding-reported'])
+  await take('fact-finding-reported', {words: 'พบการโอนเงิน', reasons: 'ตรงกับคำร้อง', grounds: 'yes'}, lawyer)
+  t.regex(await paper('fact-finding-reported'), /พบการโอนเงิน[\s\S]*กรณีมีมูล[\s\S]*นิติ รู้กฎ[\s\S]*ผู้สืบสวน/)
+  t.deepEqual([await next(), await opens(lawyer)], [['grounds-decided'], [true]])
+  await put('grounds-decided', {grounds: 'none', corruption: false}, undefined, accusedIds[0])
+  await night()
+  t.deepEqual(await opens(lawyer), [false])
+})
+
+test('a serious inquiry asks for each step in turn, and every paper opens in print and Word', async (t) => {
+  const {caseOf, order, chair, lawyer, secretary, officer} = await inquiryOffice(t)
+  const {take, next, meeting, keysOf, page, paper, accusedIds, address} = await caseOf()
+  t.deepEqual(await next(), ['inquiry-ordered'])
+  await take('inquiry-ordered', {...order, accused: accusedIds})
+  t.deepEqual(await next(), ['chair-informed', 'order-served', 'nacc-told'])
+  const receipt = (await officer.get(`${address}/order-receipt`)).text
+  t.regex(receipt, /ประธาน เที่ยงธรรม[\s\S]*ภายใน 7 วัน[\s\S]*\(7\)[\s\S]*จำเลย สมมุติ/)
+  await take('nacc-told', {to: 'เลขาธิการคณะกรรมการ ป.ป.ช.'})
+  await take('order-served', {way: 'hand'})
+  const present = await keysOf(chair, secretary)
+  for (const [kind, fields] of [
+    ['chair-informed', {}],
+    ['meeting', await meeting('first')],
+    ['meeting', await meeting('charge')],
+    ['charged', {...charge, signers: await keysOf(lawyer)}],
+    ['charge-served', {way: 'hand'}],
+    ['heard', {answer: 'denies', words: 'เป็นเงินกู้ยืม'}],
+    ['meeting', await meeting('opinion')],
+    ['inquiry-reported', {...report, ...guilty, dissenters: await keysOf(lawyer), dissent: 'ควรปลดออก'}],
+  ] as const) {
+    t.deepEqual(await next(secretary), [kind])
+    if (kind === 'charged') await take('statement', {...witness, present}, secretary)
+    await take(kind, fields, secretary)
+  }
+  const {state, steps} = await page()
+  t.is(state, 'report')
+  t.regex(
+    await paper('inquiry-reported'),
+    /เป็นเงินกู้ยืม[\s\S]*สมพร เห็นจริง[\s\S]*เห็นควรลงโทษไล่ออก[\s\S]*ความเห็นแย้งของ นายนิติ รู้กฎ/,
+  )
+  for (const text of [receipt, await paper('inquiry-ordered'), await paper('charged')])
+    t.notRegex(text, /เรียกรับเงินจากผู้รับจ้าง|ขอเงินก่อนเบิกจ่าย|สมพร/, 'nothing of the complaint or a witness')
+  const papers = steps.flatMap((step: {paper: string | null}) => step.paper ?? [])
+  t.is(papers.length, 11)
+  for (const each of [...papers, `${address}?lang=en&`]) t.is((await secretary.get(`${each}?as=word`)).status, 200)
+})
+
+test('all faults of a committee are said at once', async (t) => {
+  const {caseOf, colleague, order, accused} = await inquiryOffice(t)
+  const {send, accusedIds} = await caseOf()
+  const junior = await colleague('น้อย ใหม่มา', [], {positionLevel: 'ปฏิบัติการ'})
+  const hired = await colleague('จ้าง มาทำ', [], {personnelType: 'พนักงานราชการ'})
+  const refused = async (fields: object) =>
+    refusedAt(await send('inquiry-ordered', {accused: accusedIds, ...fields})).sort()
+  t.deepEqual(await refused({chair: junior.name}), ['chair', 'members', 'qualified', 'secretary', 'words'])
+  t.deepEqual(await refused({...order, members: accused.name, secretary: hired.name}), [
+    'members',
+    'qualified',
+    'secretary',
+  ])
+  t.deepEqual(await refused({...order, secretary: order.chair}), ['members', 'secretary'])
+  t.deepEqual(await refused({...order, members: 'ไม่มี คนนี้', qualified: junior.name}), [
+    'members',
+    'qualification',
+    'qualified',
+  ])
+  t.deepEqual(await refused({...order, members: junior.name, qualified: 'น้อย ใหม่มา', qualification: 'training'}), [])
+})
+
+test('posts of different types are compared by the officer, and the step says so', async (t) => {
+  const {caseOf, colleague, order} = await inquiryOffice(t)
+  const {send, take, latest, accusedIds} = await caseOf()
+  const director = await colleague('อำนวย การดี', [], {positionType: 'อำนวยการ', positionLevel: 'ต้น'})
+  const fields = {...order, accused: accusedIds, chair: director.name}
+  t.deepEqual(refusedAt(await send('inquiry-ordered', fields)), ['rankConfirmed'])
+  await take('inquiry-ordered', {...fields, rankConfirmed: 'yes'})
+  t.regex(JSON.stringify((await latest('inquiry-ordered')).facts), /ได้เทียบแล้ว/)
+})
+
+test('an order whose member turned out to be kin since it was typed cannot be signed', async (t) => {
+  const {caseOf, order, head, accused, lawyer} = await inquiryOffice(t)
+  const {send, sign, page, opens, accusedIds} = await caseOf()
+  await send('inquiry-ordered', {...order, accused: accusedIds})
+  const entry = {kinship: 'sibling', relative: lawyer.name, neededFor: 'investigator', basis: 'แจ้งเอง'}
+  await head.post(`/personnel/officials/${accused.officialId}/entries/family`, entry)
+  const answer = await sign()
+  t.is(answer.status, 409)
+  t.regex(answer.text, /เป็นญาติ/)
+  t.deepEqual([(await page()).state, await opens(lawyer)], ['serious', [false]])
+})
+
+test('accused of two commanders get a joint order, which may have a member from outside', async (t) => {
+  const {caseOf, colleague, order, accused, parts, named, bySystem} = await inquiryOffice(t)
+  const other = await colleague('ต่าง กระทรวง', [], {unitId: named('สำนักงานเกษตรจังหวัดมุกดาหาร').id})
+  const {send, take, paper, accusedIds} = await caseOf('serious', {}, [accused, other])
+  await bySystem(async (work) => {
+    await work.db
+      .updateTable('accused')
+      .set({administration: 'central'})
+      .where('officialId', '=', other.officialId)
+      .execute()
+    work.record({type: 'test.official.made', subject: 'Official', subjectId: other.officialId, unitId: null})
+  })
+  const fields = {...order, outside: 'นางกลาง กรมดี, นิติกรชำนาญการ กรมส่งเสริมการเกษตร'}
+  t.deepEqual(refusedAt(await send('inquiry-ordered', {...fields, accused: accusedIds})), ['together'])
+  t.deepEqual(refusedAt(await send('inquiry-ordered', {...fields, accused: accusedIds.slice(1)})), [
+    'outside',
+    'accused',
+  ])
+  await take('inquiry-ordered', {...fields, accused: accusedIds, together: 'อธิบดีกรมส่งเสริมการเกษตร'})
+  t.regex(await paper('inquiry-ordered'), /มาตรา 94[\s\S]*ร่วมกันแต่งตั้ง[\s\S]*กลาง กรมดี/)
+  t.is((await parts.db.selectFrom('docketDuty').select('id').where('duty', '=', 'investigator').execute()).length, 3)
+})
+
+test('a meeting needs its quorum, and a late first one its reason', async (t) => {
+  const {caseOf, chair, lawyer, turnTo} = await inquiryOffice(t)
+  const {appoint, send, take, meeting} = await caseOf()
+  await appoint()
+  turnTo('2027-01-23')
+  t.deepEqual(refusedAt(await send('meeting', await meeting('first', chair))), ['whyLate', 'present'])
+  t.deepEqual(refusedAt(await send('meeting', await meeting('opinion'))), ['purpose'])
+  await take('meeting', {...(await meeting('first', chair, lawyer)), onDay: '2027-01-22'})
+  await take('meeting', await meeting('questioning', chair, lawyer))
+  t.deepEqual(refusedAt(await send('meeting', await meeting('charge', chair, lawyer))), ['present'])
+})
+
+test('the charge names no witness, and any other person only when that was checked', async (t) => {
+  const {caseOf} = await inquiryOffice(t)
+  const {send, take} = await caseOf('minor', {witnesses: '1. นายแดง ยืนดู คนขับรถ\nเขียว นั่งฟัง'})
+  await take('statement', witness)
+  const refused = async (fields: object) => refusedAt(await send('charged', {...charge, ...fields}))
+  for (const words of ['สมพร  เห็นจริงให้การว่า', 'ตามที่นางสมพร เล่า', 'เจ้าของร้านสมพรการช่างยืนยัน', 'แดง ยืนดู', 'เขียวนั่งฟัง'])
+    t.deepEqual(await refused({words, namesChecked: 'yes'}), ['words'], words)
+  const act = 'นายจำเลย สมมุติ ขัดคำสั่งนายอำเภอ'
+  t.deepEqual(await refused({act: `${act} และด่าว่านายดำ ถูกว่า`}), ['act'])
+  t.deepEqual(await refused({act}), [])
+  t.deepEqual(await refused({act: 'ด่าว่านายดำ ถูกว่า', namesChecked: 'yes'}), [])
+})
+
+test('a minor case needs no committee, and silence counts only after his time, moved past holidays', async (t) => {
+  const {caseOf, turnTo} = await inquiryOffice(t)
+  const {send, take, next, possible, paper, page} = await caseOf('minor')
+  t.deepEqual(await next(), ['charged'])
+  t.true((await possible()).includes('inquiry-ordered'))
+  turnTo('2027-03-14')
+  await take('charged', charge)
+  t.regex(await paper('charged'), /มาตรา 92[\s\S]*ภายใน 15 วัน[\s\S]*ผู้ว่าราชการจังหวัด/)
+  t.deepEqual(refusedAt(await send('charge-served', {way: 'refused'})), ['witness'])
+  // known on 29 March; fifteen days end on the first day of Songkran
+  await take('charge-served', {way: 'post'})
+  turnTo('2027-04-16')
+  t.deepEqual(refusedAt(await send('heard', {answer: 'waived'})), ['answer'])
+  t.deepEqual(refusedAt(await send('heard', {answer: 'admits'})), ['words'])
+  turnTo('2027-04-17')
+  await take('heard', {answer: 'waived'})
+  t.is((await page()).state, 'heard')
+})
+
+test('evidence shows the hash of each file as it was sent, and the report lists it', async (t) => {
+  const {caseOf, officer, parts} = await inquiryOffice(t)
+  const {id, appoint, inquire, take, address, paper} = await caseOf()
+  const bytes = Buffer.from('%PDF-1.4\nรายการโอนเงิน\n%%EOF')
+  const fields = {onDay: parts.clock.today(), item: 'รายการเดินบัญชี', from: 'ธนาคาร', form: 'electronic'}
+  t.is((await officer.upload(newStepAddress(id, 'evidence'), fields, [])).status, 422)
+  t.is(
+    (await officer.upload(newStepAddress(id, 'evidence'), fields, {field: 'files', name: 'บัญชี.pdf', bytes})).status,
+    303,
+  )
+  t.true((await officer.get(address)).text.includes(hash('sha256', bytes)))
+  await appoint()
+  await inquire()
+  await take('inquiry-reported', {...report, ...guilty})
+  t.true((await paper('inquiry-reported')).includes(hash('sha256', bytes)))
+})
+
+test('the report has a fitting opinion on each accused, and a statement belongs to who made it', async (t) => {
+  const {caseOf, colleague, accused, chair, lawyer} = await inquiryOffice(t)
+  const second = await colleague('ร่วม ทำผิด')
+  const {appoint, inquire, send, take, keysOf, dossier, accusedIds} = await caseOf('serious', {}, [accused, second])
+  await appoint()
+  t.is((await send('inquiry-reported', {...report, ...guilty})).status, 409)
+  await inquire()
+  const present = await keysOf(chair, lawyer)
+  await take('statement', {of: accusedIds[1] ?? '', place: 'ศาลากลาง', words: 'ไม่รู้เห็น', present})
+  t.like((await dossier()).steps.at(-1), {accusedId: accusedIds[1], details: {of: 'accused'}})
+  const wrong = {guilt1: 'serious', penalty1: 'ภาคทัณฑ์', guilt2: 'none', penalty2: 'ไล่ออก', dissenters: present}
+  t.deepEqual(refusedAt(await send('inquiry-reported', {...report, ...wrong})), [
+    'dissent',
+    'dissenters',
+    'section1',
+    'penalty1',
+    'penalty2',
+  ])
+  await take('inquiry-reported', {...report, ...guilty, guilt2: 'none'})
+  t.like((await dossier()).steps.at(-1)?.details, {
+    opinions: [{accusedId: accusedIds[0], penalty: 'ไล่ออก'}, {guilt: 'none'}],
+  })
+})
+
+test('who was never charged can only be cleared', async (t) => {
+  const {caseOf} = await inquiryOffice(t)
+  const {appoint, send, take, meeting} = await caseOf()
+  await appoint()
+  for (const purpose of ['first', 'charge', 'opinion']) await take('meeting', await meeting(purpose))
+  t.deepEqual(refusedAt(await send('inquiry-reported', {...report, ...guilty})), ['guilt1'])
+  await take('inquiry-reported', {...report, guilt1: 'none'})
+})
+
+test('an extension is at most sixty days, and an inquiry of 180 days waits to be reported', async (t) => {
+  const {caseOf, turnTo} = await inquiryOffice(t)
+  const {appoint, send, take, meeting, next, paper} = await caseOf()
+  turnTo('2027-02-05')
+  await appoint()
+  await take('meeting', await meeting('first'))
+  t.deepEqual(refusedAt(await send('extended', {of: 'inquiry', days: '61'})), ['days', 'words'])
+  await take('extended', {of: 'inquiry', days: '60', words: 'รอเอกสารจากธนาคาร'})
+  turnTo('2027-08-03')
+  t.false((await next()).includes('delay-reported'))
+  turnTo('2027-08-04')
+  t.true((await next()).includes('delay-reported'))
+  await take('delay-reported', {to: 'ประธาน อ.ก.พ. กระทรวงการคลัง', words: 'พยานอยู่ต่างประเทศ'})
+  t.regex(await paper('delay-reported'), /180 วัน[\s\S]*1 ครั้ง รวม 60 วัน/)
+})
+
+test('a minor inquiry that finds a serious offence, and proceedings begun anew, start with a fresh committee', async (t) => {
+  const {caseOf, lawyer, chair, colleague} = await inquiryOffice(t)
+  const {appoint, inquire, take, put, next, opens, dossier, accusedIds} = await caseOf('minor')
+  await appoint()
+  await inquire()
+  await take('inquiry-reported', {...report, guilt1: 'serious', section1: 'มาตรา 85 (1)'})
+  t.deepEqual(await next(), ['inquiry-ordered'])
+  await appoint()
+  t.like((await dossier()).steps.findLast(({kind}) => kind === 'inquiry-ordered')?.details, {serious: true})
+  t.deepEqual(await next(), ['meeting'])
+  await put('anew', {serious: true}, undefined, accusedIds[0])
+  t.deepEqual(await next(), ['inquiry-ordered'])
+  const other = await colleague('ใหม่ หมดจด', [], {positionTitle: 'นิติกร'})
+  await appoint({members: other.name})
+  t.deepEqual([await next(), await opens(chair, lawyer, other)], [['meeting'], [true, false, true]])
+})
+
+onBoth(test)('a minor case that was heard can still become a serious one, with the longest texts', async (t) => {
+  const {caseOf} = await inquiryOffice(t)
+  const {take, appoint, inquire, paper} = await caseOf('minor')
+  await take('charged', {...charge, act: 'ก'.repeat(8000), words: 'ข'.repeat(20_000)})
+  await take('charge-served', {way: 'hand'})
+  await take('heard', {answer: 'denies', words: 'ค'.repeat(20_000)})
+  await appoint()
+  t.regex(await paper('inquiry-ordered'), /อย่างร้ายแรง[\s\S]*มาตรา 93/)
+  await inquire()
+  await take('inquiry-reported', {found: 'ง'.repeat(20_000), words: 'จ'.repeat(20_000), ...guilty})
+  t.notRegex(await paper('inquiry-reported'), /กกก|คคค/, 'the first charge is no part of the new inquiry')
+})

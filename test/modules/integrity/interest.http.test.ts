@@ -1,0 +1,170 @@
+import test, {type ExecutionContext} from 'ava'
+import {isListed} from '#modules/integrity/interest/interest.ts'
+import {recordOrder} from '#modules/personnel/order/draft/draft.actions.ts'
+import {applyOrder} from '#modules/personnel/order/effect/effect.actions.ts'
+import {addLine} from '#modules/personnel/order/line/line.actions.ts'
+import {enforceRecorded} from '#modules/personnel/order/order.actions.ts'
+import {runJobs} from '#services/jobs'
+import type {Client} from '../../support/app.ts'
+import {docketOffice, refusedAt} from '../../support/dockets.ts'
+import {opened} from '../../support/engagements.ts'
+import {send} from '../../support/meetings.ts'
+import {lineOf, orderHead} from '../../support/orders.ts'
+import {subcommitteeOffice} from '../../support/subcommittee.ts'
+
+const director = {toPositionTitle: 'ผู้อำนวยการกอง', toPositionType: 'อำนวยการ', toPositionLevel: 'ต้น'} as const
+const shares = {nature: 'shares', heldBy: 'spouse', party: 'บริษัท โขงทองก่อสร้าง จำกัด'}
+const gift = {what1: 'ผ้าไหม', value1: '500', giverIs: 'other', receivedOn: '1/1/2570', occasion: 'ปีใหม่'}
+
+const declare = (who: Client, officialId: string | null, more: object = {}) =>
+  who.postJson(`/integrity/interests/officials/${officialId}/new`, {...shares, ...more})
+
+async function orderOffice(t: ExecutionContext) {
+  const office = await docketOffice(t)
+  const {parts, province, bySystem} = office
+  const order = (head: Parameters<typeof orderHead>[0], ...lines: ReturnType<typeof lineOf>[]) =>
+    bySystem(async (work) => {
+      const id = await recordOrder(work, parts, province, orderHead(head))
+      for (const line of lines) await addLine(work, id, line)
+      await enforceRecorded(work, id, {version: 1})
+      await applyOrder(work, id)
+      return id
+    })
+  const listed = async () => (await office.officer.getJson('/integrity/interests')).json().items
+  const outcomes = async () => {
+    await runJobs(parts)
+    const rules = ['anti-corruption/interests-given-up', 'anti-corruption/post-change-notified']
+    const rows = await parts.db
+      .selectFrom('ruleResult')
+      .selectAll()
+      .where('ruleId', 'in', rules)
+      .orderBy('ruleId')
+      .execute()
+    return rows.map(({outcome, dueOn}) => (outcome === 'due' ? dueOn : outcome))
+  }
+  return {...office, order, listed, outcomes}
+}
+
+test('a line of the setting lists a type of position, a type with its level, or a title', (t) => {
+  const held = {post: 'รองผู้ว่าราชการจังหวัด บริหารต้น', positionType: 'บริหาร', positionLevel: 'ต้น'}
+  const lines = ['บริหาร', 'บริหาร ต้น', 'บริหารระดับต้น', 'รองผู้ว่า', 'บริหาร สูง', 'ผู้ว่าราชการจังหวัด']
+  t.deepEqual(
+    lines.filter((line) => isListed(held, [line])),
+    lines.slice(0, 4),
+  )
+})
+
+test('an order to a listed post asks for a declaration, for shares to be given up and for the notice', async (t) => {
+  const {parts, colleague, officer, chief, order, listed, outcomes} = await orderOffice(t)
+  const [who, other] = [await colleague('ก้าว หน้าดี'), await colleague('อยู่ ที่เดิม')]
+  await order({kind: 'promote', effectiveOn: '2027-02-01'}, lineOf(chief.officialId, director))
+  await order(
+    {kind: 'promote'},
+    lineOf(who.officialId, director),
+    lineOf(other.officialId, {toPositionType: 'วิชาการ', toPositionLevel: 'ชำนาญการพิเศษ'}),
+  )
+  const [{href, name, postLeft}, ...more] = await listed()
+  t.deepEqual([name, postLeft, more], [who.name, null, []])
+  t.deepEqual(await outcomes(), ['undecided', '2027-02-04'])
+  t.regex((await who.get('/')).text, /แจ้งผลประโยชน์เมื่อเข้ารับตำแหน่ง/)
+  t.regex((await officer.get('/')).text, /แจ้ง ป\.ป\.ช\./)
+
+  t.is((await declare(who, who.officialId)).status, 201)
+  t.deepEqual(refusedAt(await who.postJson(`${href}/declaration`, {version: 1})), ['affirmed'])
+  await who.postJson(`${href}/declaration`, {affirmed: 'yes', version: 1})
+  t.deepEqual(await outcomes(), ['2027-02-09', '2027-02-04'])
+  t.regex((await who.get('/')).text, /สละหุ้น/)
+  t.regex((await who.get(href)).text, /รายการที่ยืนยัน/)
+
+  const {id} = await parts.db.selectFrom('interest').select('id').executeTakeFirstOrThrow()
+  await who.postJson(`/integrity/interests/${id}/end`, {givenUpOn: '14/1/2570', reason: 'ขายหุ้น', version: 1})
+  const notice = {naccLetter: 'มห 0017/5', naccToldOn: '15/1/2570', version: 2}
+  t.is((await who.postJson(`${href}/notice`, notice)).status, 403)
+  await officer.postJson(`${href}/notice`, notice)
+  t.deepEqual(await outcomes(), ['met', 'met'])
+
+  const his = `/integrity/interests/officials/${who.officialId}`
+  t.regex((await who.get(his)).text, /ขายหุ้น/)
+  const auditor = await colleague('หลาย หน้าที่', ['administrator', 'chief-auditor', 'agency-hr-clerk', 'unit-head'])
+  for (const outsider of [other, chief, auditor]) {
+    for (const path of [href, his, `${his}/new`]) t.is((await outsider.get(path)).status, 404, path)
+    t.is((await declare(outsider, who.officialId)).status, 404)
+    t.notRegex((await outsider.get('/trail')).text, /โขงทอง/)
+  }
+})
+
+test('leaving a listed post needs the notice alone, and an order that is undone needs nothing', async (t) => {
+  const {colleague, officer, order, listed, outcomes} = await orderOffice(t)
+  const who = await colleague('ลา ออกไป', [], {positionType: 'อำนวยการ', positionLevel: 'สูง'})
+  const correctsOrderId = await order({kind: 'resign'}, lineOf(who.officialId))
+  t.deepEqual(await outcomes(), ['not-applicable', '2027-02-04'])
+  t.regex((await officer.get((await listed())[0].href)).text, /อีก 2 ปี ถึง 9 ม\.ค\. 2572/)
+  await order({kind: 'cancel', correctsOrderId})
+  t.deepEqual(await outcomes(), [])
+  t.is((await listed())[0].badge.label, 'คำสั่งถูกยกเลิกหรือแก้ไข')
+})
+
+test('whoever runs the room is warned of members with a tie, and learns nothing of it', async (t) => {
+  const {secretary, members, meeting} = await subcommitteeOffice(t)
+  const [, holder, given, longAgo, free] = members
+  if (!holder || !given || !longAgo || !free) throw new Error('five members')
+  await declare(holder, holder.officialId)
+  await declare(free, free.officialId, {party: 'ร้านอื่น'})
+  await given.postJson('/integrity/gifts/new', {...gift, giver: 'สมปอง ขอย้าย'})
+  await longAgo.postJson('/integrity/gifts/new', {...gift, giver: 'สมปอง ขอย้าย', receivedOn: '14/1/2569'})
+  const {address, invite, open} = await meeting()
+  await send(t, secretary, `${address}/items`, {
+    part: '4',
+    title: 'จ้าง บจก.โขงทองก่อสร้าง',
+    parties: 'นายสมปอง ขอย้าย',
+    secrecy: 'open',
+  })
+  await invite()
+  await open()
+  const item = (await secretary.getJson(`${address}/room`)).json().items.at(-1).href
+  const warned = async (who: Client, path = item) =>
+    (await who.getJson(path))
+      .json()
+      .tied?.items.map(({text}: {text: string}) => text)
+      .sort()
+  const both = [holder.name, given.name].sort()
+  t.deepEqual([await warned(secretary), await warned(given), await warned(free)], [both, [given.name], undefined])
+  await send(t, secretary, `${item}/opening`)
+  t.notRegex((await secretary.get(`${address}/room`)).text, /ผ้าไหม|คู่สมรส|หุ้น/)
+  await send(t, secretary, `${item}/recusals`, {memberId: given.memberId, way: 'declared', ground: 'party'})
+  t.deepEqual(await warned(secretary, `${address}/room`), [holder.name])
+})
+
+test('the chief auditor is warned of an auditor with a tie to the agency, and a colleague is not', async (t) => {
+  const {chief, auditor, engagement, agency} = await opened(t)
+  const warning = /อาจมีส่วนได้เสียกับหน่วยรับตรวจ/
+  const team = `${engagement}/team`
+  await declare(chief.client, chief.caller.actor.officialId, {agencyId: agency})
+  t.regex((await chief.client.get(team)).text, warning)
+  t.notRegex((await auditor.client.get(team)).text, warning)
+  await auditor.client.postJson('/integrity/gifts/new', {...gift, giver: 'นางผู้ ให้ของ', agencyId: agency})
+  t.regex((await auditor.client.get(team)).text, warning)
+  const {text} = await chief.client.get(`${team}/members/new`)
+  t.is(text.split(warning).length, 3)
+  t.notRegex(text + (await chief.client.get(team)).text, /ผ้าไหม|ให้ของ/)
+})
+
+test('a post is said to be listed by the office’s own setting; one found not to be asks for nothing until that is taken back', async (t) => {
+  const {colleague, officer, order, listed} = await orderOffice(t)
+  const who = await colleague('ก้าว หน้าดี')
+  await order({kind: 'promote'}, lineOf(who.officialId, director))
+  const [{href}] = await listed()
+  t.regex((await who.get(href)).text, /ค่าที่สำนักงานตั้งเอง/)
+  await officer.postJson(`${href}/waiver`, {reason: 'ไม่อยู่ในประกาศ', version: 1})
+  t.notRegex((await who.getJson(href)).json().lead, /ต้องสละ/)
+  await officer.postJson(`${href}/revival`, {reason: 'อ่านประกาศผิด', version: 2})
+  t.regex((await who.get('/')).text, /แจ้งผลประโยชน์เมื่อเข้ารับตำแหน่ง/)
+})
+
+test('HR comes to an official’s interests from his file', async (t) => {
+  const {colleague, officer} = await docketOffice(t)
+  const [{officialId}, clerk] = [await colleague('ก้าว หน้าดี'), await colleague('ธุร การดี', ['agency-hr-clerk'])]
+  const leads = async (who: Client) =>
+    (await who.get(`/personnel/officials/${officialId}`)).text.includes(`/integrity/interests/officials/${officialId}`)
+  t.deepEqual([await leads(officer), await leads(clerk)], [true, false])
+})

@@ -1,0 +1,240 @@
+import test, {type ExecutionContext} from 'ava'
+import {type Role, roles} from '#core'
+import {planJob, runJobs} from '#services/jobs'
+import {changeSetting} from '#services/settings'
+import {onceOf} from '../../support/database.ts'
+import {docketOffice} from '../../support/dockets.ts'
+import {samples} from '../../support/files.ts'
+import {charge, report} from '../../support/inquiries.ts'
+import {subcommitteeOffice} from '../../support/subcommittee.ts'
+import {
+  changedPages,
+  type Outsiders,
+  pagesOf,
+  pagesWith,
+  type Rows,
+  rowsIn,
+  unlikeAbsent,
+} from '../../support/traces.ts'
+
+const once = onceOf(test)
+
+const marker = 'คำลับ'
+const file = (field: string) => ({
+  field,
+  name: `${marker}.pdf`,
+  bytes: Buffer.concat([samples.pdf, Buffer.from(field)]),
+})
+
+const members = {chair: 'ประธาน เที่ยงธรรม', members: 'นิติ รู้กฎ', secretary: 'จด ครบถ้วน'}
+
+type Office = Awaited<ReturnType<typeof docketOffice>>
+
+const linksIn = (pages: object): string[] =>
+  JSON.stringify(pages).match(/\/(integrity|decisions|files)\/[\w/-]+/g) ?? []
+
+async function night({parts}: Office): Promise<void> {
+  for (const kind of ['integrity.guard', 'compliance.check-all']) await planJob(parts.db, {kind})
+  await runJobs(parts)
+}
+
+/** Words, references and ids that nobody outside may meet. */
+async function secretsOf({parts}: Office, rows: Rows): Promise<string[]> {
+  const ids = [...rows].flatMap(([table, all]) =>
+    /^(docket|accused|complainant|decision|file$)/.test(table) ? all : [],
+  )
+  const dockets = await parts.db.selectFrom('docket').select(['id', 'reference']).execute()
+  return [
+    marker,
+    ...ids.map(({id}) => id),
+    ...dockets.flatMap(({id, reference}) => (ids.some((row) => row.id === id) ? reference : [])),
+  ]
+}
+
+/** Roles add up, so one reader may hold several. One more holds all that are not named. */
+const together: Role[][] = [
+  ['hr-officer'],
+  ['deputy-governor'],
+  ['front-office'],
+  ['chief-auditor', 'auditor', 'peer-reviewer', 'external-assessor'],
+]
+
+/** Everybody who may know nothing: those concerned, each in the office that would let him in, and all other roles. */
+async function outsidersOf(t: ExecutionContext, office: Office) {
+  const {colleague, head, nobody} = office
+  const [kin, named] = [await colleague('ญาติ สนิท', ['hr-head']), await colleague('ถูก อ้างถึง', ['head-of-office'])]
+  const entry = {kinship: 'sibling', relative: kin.name, neededFor: 'investigator', basis: 'แจ้งเอง'}
+  t.is((await kin.post(`/personnel/officials/${head.officialId}/entries/family`, entry)).status, 303)
+  const [admin, unserved] = [await colleague('แอด ระบบ', ['administrator']), await colleague('ยัง ไม่รู้ตัว')]
+  const all: Outsiders = {head, kin, named, admin, unserved, nobody, stranger: await colleague('คน ทั่วไป')}
+  const tried: Role[] = [...together.flat(), 'hr-head', 'head-of-office', 'administrator', 'governor']
+  for (const held of [...together, roles.filter((role) => !tried.includes(role))])
+    all[String(held)] = await colleague(`ผู้ ${held[0]}`, held)
+  return {all, named, admin, unserved}
+}
+
+/** A letter with its sealed writer, a report from the public page, a grievance, and a case up to its report with a paper waiting. */
+async function secretDockets(
+  t: ExecutionContext,
+  office: Office,
+  {named, admin, unserved}: Awaited<ReturnType<typeof outsidersOf>>,
+) {
+  const {head, officer, chief, accused, nobody} = office
+  const written = {title: marker, category: 'corruption', what: `${marker} ${named.name} รู้เห็น`} as const
+  const writer = {signed: 'yes', name: `นาง${marker} กล้าพูด`, phone: '081-234-5678'}
+  const letter = {...written, ...writer, channel: 'letter', receivedOn: '1/12/2569', accused: head.name}
+  const entered = await officer.upload('/integrity/complaints/new', letter, [file('files'), file('sealedFiles')])
+  const sent = await nobody.postJson('/report', {...written, signed: 'no', against: 'หัวหน้ากลุ่มงานบริหารทรัพยากรบุคคล'})
+  const grievance = {aggrieved: accused.name, cause: 'below', superior: head.name, causeKnownOn: '20/12/2569'}
+  const filed = await officer.postJson('/integrity/grievances/new', {...written, ...grievance, receivedOn: '15/1/2570'})
+  t.deepEqual([entered.status, sent.status, filed.status], [303, 200, 201])
+
+  const docket = await office.docket(written, [accused, head, admin, unserved])
+  const {take, put, write, send, page, accusedIds} = docket
+  const [his = '', other = ''] = accusedIds
+  await put('screened', {end: 'ours', proposedOn: '2026-10-02'}, '2026-10-02')
+  await take('grounds-decided', {grounds: 'serious', corruption: 'yes', words: marker}, officer, his)
+  await take('inquiry-ordered', {...members, words: 'รับประโยชน์', accused: his})
+  await take('chair-informed')
+  await take('order-served', {way: 'hand'}, officer, his)
+  const {details} = await office.parts.db
+    .selectFrom('docketStep')
+    .select('details')
+    .where('kind', '=', 'inquiry-ordered')
+    .executeTakeFirstOrThrow()
+  const present: string[] = JSON.parse(details).members.map(({key}: {key: string}) => key)
+  const meet = (purpose: string) => take('meeting', {purpose, present, place: marker, words: marker})
+  await meet('first')
+  await take('statement', {
+    of: 'witness',
+    name: `นาง${marker} เห็นจริง`,
+    post: marker,
+    place: marker,
+    words: marker,
+    present,
+  })
+  await write({kind: 'evidence', details: {}, words: marker, uploads: [file('evidence')]} as never)
+  await meet('charge')
+  await take('charged', {...charge, signers: present.slice(1, 2)}, officer, his)
+  await take('charge-served', {way: 'hand'}, officer, his)
+  await take('heard', {answer: 'denies', words: 'เป็นเงินกู้ยืม'}, officer, his)
+  await meet('opinion')
+  await take('inquiry-reported', {
+    ...report,
+    words: marker,
+    guilt1: 'serious',
+    section1: charge.section,
+    penalty1: 'ไล่ออก',
+  })
+  t.is((await send('grounds-decided', {grounds: 'minor', words: marker}, officer, other)).status, 200)
+  return {...docket, links: linksIn([(await chief.getJson(entered.location ?? '')).json(), await page(chief)])}
+}
+
+once('nobody concerned and nobody unassigned finds a trace of a docket, at any address', async (t) => {
+  const office = await docketOffice(t)
+  const {parts, bySystem, officer, accused, head, chief} = office
+  await bySystem((work) =>
+    changeSetting(work, 'report.open', {value: 'on', from: null, to: null, reason: 'เปิด', version: 0}),
+  )
+  for (const name of Object.values(members)) await office.colleague(name, [], {positionTitle: 'นิติกร'})
+  const outsiders = await outsidersOf(t, office)
+  // some of them have a docket of their own against the same man, and so the pages of dockets
+  const known = await office.docket({receivedOn: '2026-12-20'})
+  await head.postJson(`${known.address}/duties/new`, {official: 'ผู้ hr-officer'})
+  const more = [
+    known.address,
+    `${known.address}/steps/new/joined`,
+    ...['complaints', 'cases'].flatMap((list) =>
+      ['state=all', 'q=จำเลย'].map((query) => `/integrity/${list}?${query}`),
+    ),
+    ...['Docket', 'DocketStep', 'Decision', 'Check'].map((subject) => `/trail?subject=${subject}`),
+    `/trail?account=${officer.accountId}`,
+    `/accounts/${officer.accountId}`,
+    '/compliance/years/2570',
+    '/compliance/rules/prime-minister/complaint-answered-in-15-days',
+    ...['', '/record'].map((page) => `/personnel/officials/${accused.officialId}${page}`),
+  ]
+  await night(office)
+  const before = await pagesOf(outsiders.all, more)
+  const earlier = await rowsIn(parts)
+
+  const {links, address} = await secretDockets(t, office, outsiders)
+  t.notRegex(
+    (await outsiders.admin.getJson('/health'))
+      .json()
+      .jobs.map(({title}: {title: string}) => title)
+      .join(),
+    /ลับ/,
+  )
+  await runJobs(parts)
+  const rows = await rowsIn(parts, earlier)
+  const secrets = await secretsOf(office, rows)
+  const after = await pagesOf(outsiders.all, more, before)
+  t.deepEqual(changedPages(before, after), [])
+  t.deepEqual(pagesWith(after, secrets), [])
+  t.deepEqual(await unlikeAbsent(outsiders.all, rows, links), [])
+
+  t.true(
+    (rows.get('rule_result')?.length ?? 0) > 0 && (rows.get('file')?.length ?? 0) > 2,
+    'there was something to find',
+  )
+  t.not(pagesWith(new Map([[address, await chief.get(address)]]), secrets).length, 0, 'its keeper finds it')
+})
+
+once('the governor finds no trace of a docket that concerns him, nor of the paper that goes past him', async (t) => {
+  const office = await docketOffice(t)
+  const {parts, governor, chief} = office
+  await night(office)
+  const before = await pagesOf({governor}, [])
+  const earlier = await rowsIn(parts)
+  const {send, sign, page} = await office.docket({title: marker, what: marker}, [governor])
+  const screened = await send('screened', {end: 'other-commander', words: marker})
+  t.is(screened.status, 200, screened.text)
+  const links = linksIn(await page())
+  await sign([chief])
+  await runJobs(parts)
+  const [rows, after] = [await rowsIn(parts, earlier), await pagesOf({governor}, [], before)]
+  t.deepEqual([...changedPages(before, after), ...pagesWith(after, await secretsOf(office, rows))], [])
+  t.deepEqual(await unlikeAbsent({governor}, rows, links, 'of dockets'), [])
+})
+
+once('an item and an order lead nobody to their docket, not even a member who must leave the room', async (t) => {
+  const office = await subcommitteeOffice(t)
+  const {parts, colleague, seat, head, accused, members, reported} = office
+  const kin = await seat(await colleague('ญาติ สนิท'))
+  const entry = {kinship: 'sibling', relative: kin.name, neededFor: 'committee', basis: 'แจ้งเอง'}
+  await head.post(`/personnel/officials/${accused.officialId}/entries/family`, entry)
+  const outsiders = {
+    kin,
+    accused,
+    officer: await colleague('อื่น ไกลเรื่อง', ['hr-officer']),
+    others: await colleague('หลาย หน้าที่', ['administrator', 'deputy-governor', 'chief-auditor', 'unit-head']),
+  }
+  const earlier = await rowsIn(parts)
+  const {take, write, page} = await reported({title: marker, what: marker})
+  await write({kind: 'evidence', details: {}, words: marker, uploads: [file('evidence')]} as never)
+  await take('sent-to-committee', {to: 'province', words: marker})
+  const meeting = await office.meeting()
+  const item = await meeting.place()
+  await meeting.invite()
+  await meeting.open()
+  const read = await members[1]?.getJson(`/integrity/items/${item.split('/').at(-1)}`)
+  t.true(read?.text.includes(marker), 'the other members read the file')
+  await meeting.resolve(item)
+  await take('resolved', {guilt: 'serious', penalty: 'ไล่ออก'})
+  await take('penalty-ordered', {penalty: 'ไล่ออก', section: charge.section, words: marker})
+  await runJobs(parts)
+
+  // that there is a meeting with a secret item, and an order, is no secret: their own events and results are left out
+  const rows = await rowsIn(parts, earlier)
+  for (const table of ['event', 'rule_result']) rows.delete(table)
+  const order = `/personnel/orders/${rows.get('personnel_order')?.[0]?.id}`
+  const more = [
+    ...['', '/print', '/invitation', '/room', '/minutes'].map((end) => meeting.address + end),
+    ...[item, order, `${order}/print`, `/resolutions/${rows.get('resolution')?.[0]?.id}`],
+    ...['', '/record', '/entries/penalty'].map((end) => `/personnel/officials/${accused.officialId}${end}`),
+  ]
+  const links = linksIn([await page(), read?.json(), `/integrity/items/${item.split('/').at(-1)}`])
+  t.deepEqual(pagesWith(await pagesOf(outsiders, more), await secretsOf(office, rows)), [])
+  t.deepEqual(await unlikeAbsent(outsiders, rows, links, 'of dockets'), [])
+})

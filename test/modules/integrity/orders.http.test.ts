@@ -1,0 +1,238 @@
+// What an order says is what was resolved and what the law allows, and its number is its own.
+import test, {type ExecutionContext} from 'ava'
+import {clockOn} from '#lib'
+import {newStepAddress, stepAddress} from '#modules/integrity/docket/docket.ts'
+import {postsHeldOn} from '#modules/personnel'
+import {act, cut, decidingOffice, reduction, reprimand, ruling} from '../../support/decided.ts'
+import {refusedAt} from '../../support/dockets.ts'
+import {subcommitteeOffice} from '../../support/subcommittee.ts'
+
+const innocent = {way: 'no-guilt', words: 'พยานหลักฐานไม่พอ'}
+
+async function inRoom(t: ExecutionContext) {
+  const office = await subcommitteeOffice(t)
+  const docket = await office.reported()
+  await docket.take('sent-to-committee', {to: 'province', words: 'เห็นด้วยกับคณะกรรมการ'})
+  const meeting = await office.meeting()
+  const item = await meeting.place()
+  await meeting.invite()
+  await meeting.open()
+  const signersPage = async () =>
+    (await office.governor.get((await docket.page(office.officer)).waiting[0].decision)).text
+  return {...office, ...docket, room: meeting, item, signersPage}
+}
+
+test('the penalty is taken from the resolution, whose words the governor reads and the accused does not', async (t) => {
+  const {room, item, send, take, sign, page, officer, signersPage} = await inRoom(t)
+  await room.resolve(item, {text: 'ให้ลงโทษปลดออกจากราชการ ตามคำให้การของพยานปากเอก'})
+  t.deepEqual(refusedAt(await send('resolved', {guilt: 'serious', penalty: 'ไล่ออก'})), ['penalty'])
+  t.deepEqual(refusedAt(await send('resolved', {guilt: 'none'})), ['guilt'])
+  await take('resolved', {guilt: 'serious'})
+  t.deepEqual(refusedAt(await send('penalty-ordered', {...act, penalty: 'ไล่ออก'})), ['penalty'])
+  await send('penalty-ordered', {...act, penalty: 'ปลดออก'})
+  t.regex(await signersPage(), /ให้ลงโทษปลดออกจากราชการ ตามคำให้การของพยานปากเอก/)
+  await sign()
+  t.notRegex((await officer.get((await page()).steps[0].paper)).text, /พยานปากเอก/)
+})
+
+test('the secretary says which penalty was resolved where the words name two', async (t) => {
+  const {secretary, item, send, page} = await inRoom(t)
+  await secretary.postJson(`${item}/opening`, {})
+  const vote = (fields: object) => secretary.postJson(`${item}/resolution`, {way: 'assent', ...fields})
+  const text = 'คณะกรรมการสอบสวนเสนอไล่ออก ที่ประชุมลดเป็นปลดออก'
+  t.deepEqual(refusedAt(await vote({text})), ['penalty'])
+  t.deepEqual(refusedAt(await vote({text, penalty: 'ภาคทัณฑ์'})), ['penalty'])
+  await vote({text, penalty: 'ปลดออก'})
+  t.is((await page()).steps[0].words, `${text}\nโทษตามมติ: ปลดออก`)
+  t.deepEqual(refusedAt(await send('resolved', {guilt: 'serious', penalty: 'ไล่ออก'})), ['penalty'])
+})
+
+test('a cut takes no more than the rate and months that were resolved', async (t) => {
+  const {room, item, send, take} = await inRoom(t)
+  await room.resolve(item, {text: 'ให้ลงโทษตัดเงินเดือนร้อยละ ๒ เป็นเวลา ๑ เดือน'})
+  await take('resolved', {guilt: 'minor'})
+  t.deepEqual(refusedAt(await send('penalty-ordered', cut)), ['cutPercent', 'cutMonths'])
+  await take('penalty-ordered', {...cut, cutPercent: '2', cutMonths: '1'})
+})
+
+test('the governor is warned of a resolution that names no penalty', async (t) => {
+  const {room, item, send, take, signersPage} = await inRoom(t)
+  await room.resolve(item, {text: 'เห็นชอบตามที่เสนอ'})
+  await take('resolved', {guilt: 'serious', penalty: 'ไล่ออก'})
+  await send('penalty-ordered', {...act, penalty: 'ไล่ออก'})
+  t.regex(await signersPage(), /เห็นชอบตามที่เสนอ.*ไม่ได้ระบุโทษไว้ชัดเจน/)
+})
+
+test('a stored reading of a resolution gives way to its words', async (t) => {
+  const {room, item, send, put, accusedIds} = await inRoom(t)
+  await room.resolve(item, {text: 'ให้ลงโทษปลดออกจากราชการ'})
+  const read = (guilt: 'serious' | 'none', penalty: 'ไล่ออก' | null) =>
+    put('resolved', {by: 'province', resolutionId: null, guilt, penalty}, undefined, accusedIds[0])
+  await read('none', null)
+  t.regex((await send('discharged', innocent)).text, /ไม่ตรงกับถ้อยคำของมติ/)
+  await read('serious', 'ไล่ออก')
+  t.deepEqual(refusedAt(await send('penalty-ordered', {...act, penalty: 'ไล่ออก'})), ['penalty'])
+  t.is((await send('penalty-ordered', {...act, penalty: 'ปลดออก'})).status, 200)
+})
+
+test('a section fits the gravity of the penalty, and the list of the office', async (t) => {
+  const {minor, serious, colleague, officer} = await decidingOffice(t)
+  const [slight, grave] = [await minor(), await serious('ปลดออก', await colleague('ร้าย แรงจริง'))]
+  for (const section of ['85 (5)', 'ม.๘๕(๕)', '82 (2) และ 85 (5)', 'ตามระเบียบ'])
+    t.deepEqual(refusedAt(await slight.send('penalty-ordered', {...cut, section})), ['section'], section)
+  t.deepEqual(refusedAt(await grave.send('penalty-ordered', {...act, penalty: 'ปลดออก', section: '82 (2)'})), [
+    'section',
+  ])
+  await grave.take('penalty-ordered', {...act, penalty: 'ปลดออก', section: 'มาตรา 85 (7) ประกอบมาตรา 82 (2)'})
+
+  const administrator = await colleague('ดูแล ระบบดี', ['administrator'])
+  const list = {value: '82 (2)\n85 (1)', reason: 'ตามพระราชบัญญัติ'}
+  t.is((await administrator.postJson('/settings/integrity.offenceSections', list)).status, 200)
+  const form = (await officer.get(newStepAddress(slight.id, 'penalty-ordered'))).text
+  t.deepEqual([form.includes('value="82 (2)"'), form.includes('value="85 (1)"')], [true, false])
+  t.deepEqual(refusedAt(await slight.send('penalty-ordered', {...cut, section: '28 (2)'})), ['section'])
+  await slight.take('penalty-ordered', {...cut, section: 'มาตรา 82(2)'})
+})
+
+test('the note of a cut has its baht and months, and no clerk changes or removes it', async (t) => {
+  const {minor, colleague, notesAddress, head, officer} = await decidingOffice(t)
+  await (await minor()).take('penalty-ordered', cut)
+  const clerk = await colleague('ธุรการ หน่วยงาน', ['agency-hr-clerk'])
+  const [note] = (await clerk.getJson(notesAddress)).json().items
+  t.regex(note.beside, /เดือนละ 1,130 บาท ตั้งแต่เดือนมกราคม 2570 ถึงเดือนมีนาคม 2570 รวม 3,390 บาท/)
+  t.deepEqual(note.verbs, [])
+  const changed = {...note.values, penalty: 'ภาคทัณฑ์', validFrom: '15/1/2570', version: 1, reason: 'แก้'}
+  for (const who of [clerk, officer, head]) {
+    t.is((await who.get(`${notesAddress}/${note.id}/correction`)).status, 409)
+    t.is((await who.postJson(`${notesAddress}/${note.id}/correction`, changed)).status, 409)
+  }
+  for (const who of [clerk, officer])
+    t.is((await who.postJson(`${notesAddress}/${note.id}/removal`, changed)).status, 409)
+  t.deepEqual((await clerk.getJson(notesAddress)).json().items, [note])
+})
+
+test('the payer is told of a cut and of its end, and the docket waits for that', async (t) => {
+  const {minor, officer} = await decidingOffice(t)
+  const {id, take, send, paper, nextSteps} = await minor()
+  const isTask = async () => (await officer.get('/')).text.includes(`/${id}/steps/new/payer-told`)
+  await take('penalty-ordered', cut)
+  await take('penalty-served', {way: 'hand'})
+  await take('reported-up', {to: 'ministry-subcommittee'})
+  t.true(await isTask())
+  t.is((await send('closed')).status, 409)
+  await take('payer-told', {to: 'คลังจังหวัดมุกดาหาร'})
+  t.regex(await paper(), /คลังจังหวัดมุกดาหาร.*ที่ 1\/2570.*1,130 บาท ตั้งแต่เดือนมกราคม 2570 ถึงเดือนมีนาคม 2570/)
+  t.notRegex(await paper(), /เรียกรับเงิน|มาตรา 82/)
+  t.false(await isTask())
+  await take('appeal-decided', {...ruling, by: 'court', outcome: 'quashed'})
+  await take('penalty-cancelled')
+  t.deepEqual(await nextSteps(), ['payer-told'])
+  await take('payer-told', {to: 'คลังจังหวัดมุกดาหาร'})
+  t.regex(await paper(), /ที่ 2\/2570.*คำสั่งที่ 1\/2570.*คืนเงิน/)
+})
+
+async function lowered(t: ExecutionContext, first: Record<string, string>, second: Record<string, string>) {
+  const office = await decidingOffice(t)
+  const docket = await (first.penalty === 'ไล่ออก' ? office.serious() : office.minor())
+  await docket.take('penalty-ordered', first)
+  await docket.take('appealed')
+  Object.assign(office.parts.clock, clockOn('2027-06-10'))
+  await docket.take('appeal-decided', {...ruling, outcome: 'reduced', penalty: second.penalty ?? ''})
+  await docket.take('penalty-ordered', second)
+  const [note] = (await office.head.getJson(office.notesAddress)).json().items
+  return {...office, note, paper: await docket.paper(), order: (await office.orders()).at(-1)}
+}
+
+test('an expulsion that is lowered to a dismissal keeps its day', async (t) => {
+  const {note, paper, order} = await lowered(t, {...act, penalty: 'ไล่ออก'}, {...act, penalty: 'ปลดออก'})
+  t.like([order, note], [{orderedOn: '2027-06-10', effectiveOn: '2027-01-15'}, {from: '2027-01-15'}])
+  t.regex(paper, /ลงโทษปลดออกจากราชการ นายผิด วินัยจริง ตั้งแต่วันที่ 15 มกราคม/)
+})
+
+test('a dismissal that is lowered to a cut leaves no gap, and the cut runs from the first month', async (t) => {
+  const {note, paper, parts, accused} = await lowered(t, {...act, penalty: 'ไล่ออก'}, cut)
+  t.like(await postsHeldOn(parts.db, [accused.officialId], '2027-02-01'), [{status: 'ปฏิบัติราชการ'}])
+  t.regex(paper, /3,390 บาท ตั้งแต่เดือนมกราคม 2570 ถึงเดือนมีนาคม 2570/)
+  t.regex(note.beside, /มกราคม 2570 ถึงเดือนมีนาคม 2570/)
+})
+
+test('a reduction that is lowered to a reprimand gives the salary back from its first month', async (t) => {
+  const {note, paper, order, file} = await lowered(t, reduction, reprimand)
+  t.like([order, note, await file()], [{effectiveOn: '2027-01-01'}, {from: '2027-01-15'}, {salary: 2_845_500}])
+  t.regex(paper, /ลงโทษภาคทัณฑ์ นายผิด วินัยจริง ตั้งแต่วันที่ 15 มกราคม/)
+})
+
+test('a cut that an appeal lowers gets no higher rate', async (t) => {
+  const {take, send} = await (await decidingOffice(t)).minor()
+  await take('penalty-ordered', {...cut, cutPercent: '2'})
+  await take('appealed')
+  await take('appeal-decided', {...ruling, outcome: 'reduced', penalty: cut.penalty})
+  for (const cutPercent of ['4', '2'])
+    t.deepEqual(refusedAt(await send('penalty-ordered', {...cut, cutPercent})), ['cutPercent'])
+  await take('penalty-ordered', {...cut, cutMonths: '1'})
+})
+
+test('a cut whose rate is raised from above runs from the month of the new order', async (t) => {
+  const {minor, parts, head, notesAddress} = await decidingOffice(t)
+  const {take} = await minor()
+  await take('penalty-ordered', {...cut, cutPercent: '2'})
+  await take('reported-up', {to: 'ministry-subcommittee'})
+  Object.assign(parts.clock, clockOn('2027-06-10'))
+  await take('superior-answered', {letter: 'มท 1/2570', answer: 'penalty', penalty: cut.penalty})
+  await take('penalty-ordered', cut)
+  t.regex((await head.getJson(notesAddress)).json().items[0].beside, /มิถุนายน 2570 ถึงเดือนสิงหาคม 2570/)
+})
+
+test('a typed number of an order is neither one that was given nor one that will be', async (t) => {
+  const {minor, orders, officer, chief, governor} = await decidingOffice(t)
+  await (await minor()).take('penalty-ordered', cut)
+  const [second, third, fourth] = [await minor(), await minor(), await minor()]
+  for (const letter of ['1/2570', 'ที่ ๑/๒๕๗๐', 'คำสั่งจังหวัดมุกดาหาร ที่ 1/2570', '1', '9/2570'])
+    t.deepEqual(refusedAt(await second.send('discharged', {...innocent, letter})), ['letter'], letter)
+  await second.send('discharged', {...innocent, letter: '2/2570'})
+  await second.sign([chief, governor], {outcome: 'reject', words: 'แก้ถ้อยคำ'})
+  await second.take('discharged', {...innocent, letter: '2/2570'})
+
+  await third.take('discharged', innocent)
+  const {number} = (await third.page(officer)).steps[0]
+  for (const letter of ['1/2570', '2/2570'])
+    t.deepEqual(refusedAt(await officer.postJson(number, {letter})), ['letter'])
+  t.is((await officer.postJson(number, {letter: '3/2570'})).status, 200)
+  await fourth.take('penalty-ordered', cut)
+  t.is((await orders()).at(-1)?.number, '4')
+})
+
+test('a number that the office gave on paper is typed once it is reserved, as its refusal says', async (t) => {
+  const {minor, parts, head} = await decidingOffice(t)
+  await (await minor()).take('penalty-ordered', cut)
+  const {send, take} = await minor()
+  t.regex((await send('discharged', {...innocent, letter: '7/2570'})).text, /จองเลขถึง 7\/2570/)
+  const {registerId} = await parts.db.selectFrom('registerNumber').select('registerId').executeTakeFirstOrThrow()
+  await head.postJson(`/registers/${registerId}/reservations`, {count: '6', label: 'ออกเลขในสมุดแล้ว'})
+  await take('discharged', {...innocent, letter: '7/2570'})
+})
+
+test('a numbered paper is not numbered again', async (t) => {
+  const {minor, officer} = await decidingOffice(t)
+  const {id, take, page} = await minor()
+  await take('penalty-ordered', cut)
+  const [step] = (await page()).steps
+  t.is((await officer.postJson(`${stepAddress(id, step.id)}/number`, {letter: 'ลับ 7/2570'})).status, 409)
+  t.is((await page()).steps[0].letter, '1/2570')
+})
+
+test('a mandate cites no number that the register gave to another order, or has still to give', async (t) => {
+  const {minor, governor, chief, province} = await decidingOffice(t)
+  await (await minor()).take('penalty-ordered', cut)
+  const days = {orderedOn: '15/1/2570', fromDay: '15/1/2570'}
+  const mandate = {
+    kind: 'acting-for',
+    office: 'governor',
+    unitId: province,
+    accountId: chief.accountId,
+    position: 'ปลัด',
+  }
+  const record = (orderNumber: string) => governor.postJson('/mandates', {...mandate, ...days, orderNumber})
+  for (const number of ['1/2570', '2/2570']) t.deepEqual(refusedAt(await record(number)), ['orderNumber'])
+  t.is((await record('มท 2/2570')).status, 201)
+})

@@ -1,0 +1,63 @@
+import test from 'ava'
+import {lockDocket} from '#modules/integrity/docket/held.ts'
+import type {StepPaper} from '#modules/integrity/step/step.ts'
+import {atWork, writeStep} from '#modules/integrity/step/step-write.ts'
+import {lines} from '#services/approvals'
+import {readSheet} from '#services/documents'
+import {wordFile} from '#services/documents/word/word.ts'
+import {onceOf} from '../../support/database.ts'
+import {docketOffice} from '../../support/dockets.ts'
+import {inLibreOffice, pagesOf} from '../../support/word.ts'
+
+const once = onceOf(test)
+
+const marks = (html: string) => html.match(/<p class="secrecy" data-label="ลับ">/g)?.length
+
+inLibreOffice(test)('every page of each form of paper is marked secret in Word, above and below', async (t) => {
+  t.timeout(240_000)
+  const {docket, bySystem, parts, officer} = await docketOffice(t)
+  const {id, address} = await docket()
+  const files: Uint8Array[] = []
+  for (const form of ['order', 'letter', 'memo', 'record'] as const) {
+    const blocks = lines('ข้อความ\n'.repeat(60))
+    const signers = form === 'record' ? ['ประธาน', 'กรรมการ', 'เลขานุการ'].map((post) => ['(นายสอบ สวน)', post]) : []
+    const paper: StepPaper = {form, title: 'เรื่อง', to: 'ผู้รับ', opening: 'ด้วย', blocks, closing: 'จบ', signers}
+    const step = await bySystem(async (work) =>
+      writeStep(work, atWork(work, parts, await lockDocket(work, id)), {kind: 'note', details: {}, paper}),
+    )
+    files.push(await wordFile(readSheet((await officer.get(`${address}/steps/${step.id}/paper`)).text), form))
+  }
+  for (const pages of pagesOf(files)) {
+    t.true(pages.length > 1)
+    for (const page of pages) t.regex(page, /^ลับ\n[\s\S]*\nลับ\n?$/)
+  }
+})
+
+once('a paper is a draft without a day until it is signed, and secret on its way up too', async (t) => {
+  const {docket, officer, governor} = await docketOffice(t)
+  const {put, send, sign, page} = await docket()
+  await put('screened', {end: 'ours', proposedOn: '2026-10-02'})
+  await send('grounds-decided', {grounds: 'serious', words: 'มีหลักฐาน'})
+  const [{paper, decision}] = (await page(officer)).waiting
+  const draft = (await officer.get(paper)).text
+  t.regex(draft, /ร่าง ยังไม่ได้ลงนาม[\s\S]*วันที่<\/strong> \.{20}/)
+  t.is(marks((await officer.get(`${decision}/print`)).text), 2)
+  await sign()
+  const signed = (await officer.get(paper)).text
+  t.notRegex(signed, /ร่าง/)
+  t.regex(signed, new RegExp(`${officer.name}[\\s\\S]*ผู้เสนอ[\\s\\S]*เห็นชอบตามที่เสนอ[\\s\\S]*${governor.name}`))
+  t.deepEqual([marks(draft), marks(signed)], [2, 2])
+})
+
+once('the cover sheet has the entry and an index of the steps, for those who may read the docket', async (t) => {
+  const {docket, officer, accused} = await docketOffice(t)
+  const {address, take, reference} = await docket({anonymous: 1})
+  await take('note', {words: 'โทรนัดพยาน'})
+  const {text} = await officer.get(`${address}/cover`)
+  t.regex(text, new RegExp(`${reference}[\\s\\S]*ไม่ลงชื่อ[\\s\\S]*${accused.name}[\\s\\S]*บันทึกประจำวัน`))
+  t.is(marks(text), 2)
+  t.deepEqual(
+    [(await officer.get(`${address}/cover?as=word`)).status, (await accused.get(`${address}/cover`)).status],
+    [200, 404],
+  )
+})

@@ -1,0 +1,232 @@
+import test from 'ava'
+import {clockOn} from '#lib'
+import {lockDocket} from '#modules/integrity/docket/held.ts'
+import {caseFacts} from '#modules/integrity/judged/case-facts.ts'
+import {officialAddress} from '#modules/personnel'
+import {orderAddress, ordersAddress} from '#modules/personnel/order/order.ts'
+import {act, cut, decidingOffice, reduction, reprimand, suspension} from '../../support/decided.ts'
+import {refusedAt} from '../../support/dockets.ts'
+
+const [atWork, left, suspended] = ['ปฏิบัติราชการ', 'พ้นจากราชการ', 'พักราชการ'] as const
+const innocent = {way: 'no-guilt', words: 'พยานหลักฐานไม่พอ'}
+
+test('a cut is in the register only once it is signed, with one number, and leaves the salary', async (t) => {
+  const {minor, orders, file, notes, head} = await decidingOffice(t)
+  const {send, sign, paper, page, nextSteps} = await minor()
+  t.deepEqual(await nextSteps(), ['penalty-ordered', 'discharged'])
+  await send('penalty-ordered', cut)
+  t.deepEqual(await orders(), [])
+  await sign()
+  const [order] = await orders()
+  t.like(order, {kind: 'punish', secret: 1, state: 'applied', number: '1', effectiveOn: '2027-01-01'})
+  t.like(order, {signedByName: 'นายเกรียง เมืองมั่น', issuer: 'จังหวัดมุกดาหาร'})
+  t.is((await page()).steps[0].letter, '1/2570')
+  t.regex(await paper(), /1\/2570.*มาตรา 82 \(2\).*28,455 บาท เป็นเงินเดือนละ 1,130 บาท รวม 3,390 บาท.*ก.พ.ค. ภายใน 30 วัน/)
+  t.regex((await head.get(orderAddress(order?.id ?? ''))).text, /1,130 บาท 3 เดือน รวม 3,390/)
+  t.like(await file(), {salary: 2_845_500, status: atWork})
+  t.deepEqual(await notes(), ['ตัดเงินเดือน · ร้อยละ 4 เป็นเวลา 3 เดือน'])
+  t.deepEqual(await nextSteps(), ['penalty-served', 'payer-told', 'reported-up'])
+})
+
+test('the register tells nothing of the case, and its pages cannot undo the order', async (t) => {
+  const {serious, orders, colleague, chief} = await decidingOffice(t)
+  const {take, reference, id} = await serious()
+  await take('penalty-ordered', {...act, penalty: 'ไล่ออก'})
+  const [other, orderId] = [await colleague('อื่น ไกลเรื่อง', ['hr-officer']), (await orders())[0]?.id ?? '']
+  const {text} = await other.get(orderAddress(orderId))
+  t.regex(text, /ลงโทษไล่ออกจากราชการ[\s\S]*มาตรา 85 \(1\)/)
+  for (const secret of [reference, id, 'เรียกรับเงิน']) t.false(text.includes(secret), secret)
+  t.is((await chief.get(orderAddress(orderId))).status, 404)
+  t.is((await other.get(`${orderAddress(orderId)}/print`)).status, 404)
+  const heading = {subject: 'ยกเลิก', effectiveOn: '15/1/2570', correctsOrderId: orderId}
+  for (const kind of ['cancel', 'correct'])
+    t.deepEqual(refusedAt(await other.postJson(ordersAddress, {...heading, kind})), ['correctsOrderId'])
+  t.deepEqual(refusedAt(await other.postJson(ordersAddress, {...heading, kind: 'punish'})), ['kind'])
+})
+
+test('the note is read by those who read conduct and by the official, and is removed with a law', async (t) => {
+  const {minor, notes, notesAddress, head, governor, chief, accused, colleague} = await decidingOffice(t)
+  await (await minor()).take('penalty-ordered', reprimand)
+  for (const who of [governor, accused]) t.deepEqual(await notes(who), ['ภาคทัณฑ์'])
+  const file = officialAddress(accused.officialId)
+  for (const who of [chief, await colleague('หน่วย หัวหน้า', ['unit-head'])]) {
+    t.is((await who.get(notesAddress)).status, 404)
+    t.notRegex((await who.get(file)).text, /ภาคทัณฑ์|ลงโทษ/)
+  }
+  const removal = (await head.getJson(notesAddress)).json().items[0].verbs.at(-1).href
+  t.deepEqual(refusedAt(await head.postJson(removal, {version: 1})), ['reason'])
+  await head.postJson(removal, {version: 1, reason: 'กฎหมายว่าด้วยการล้างมลทิน'})
+  t.deepEqual(await notes(), [])
+  t.notRegex((await accused.get(file)).text, /ภาคทัณฑ์/)
+})
+
+test('a penalty fits the offence, follows the resolution, and has all that it needs', async (t) => {
+  const {minor, serious} = await decidingOffice(t)
+  const [slight, grave] = [await minor(), await serious('ปลดออก')]
+  const refused = async (docket: typeof slight, fields: object) =>
+    refusedAt(
+      await docket.send('penalty-ordered', {...act, ...(docket === slight && {section: cut.section}), ...fields}),
+    )
+  t.deepEqual(await refused(slight, {penalty: 'ปลดออก'}), ['penalty'])
+  t.deepEqual(await refused(slight, {penalty: 'ภาคทัณฑ์', cutMonths: '1'}), ['leniency', 'cutMonths'])
+  t.deepEqual(await refused(slight, {penalty: 'ตัดเงินเดือน', words: ''}), ['words', 'cutPercent', 'cutMonths'])
+  t.deepEqual(await refused(slight, {...cut, cutPercent: '5'}), ['cutPercent'])
+  t.deepEqual(await refused(grave, {penalty: 'ไล่ออก'}), ['penalty'])
+  t.deepEqual(await refused(grave, {penalty: 'ปลดออก', effectiveOn: '16/1/2570'}), ['effectiveOn'])
+  t.deepEqual(await grave.nextSteps(), ['penalty-ordered'])
+})
+
+test('a reduction lowers the salary, and is not signed once the salary is another', async (t) => {
+  const {minor, file} = await decidingOffice(t)
+  const [first, second] = [await minor(), await minor()]
+  await second.send('penalty-ordered', cut)
+  await first.take('penalty-ordered', reduction)
+  t.is((await file()).salary, 2_732_500)
+  const late = await second.sign()
+  t.is(late.status, 409)
+  t.regex(late.text, /27,325/)
+})
+
+test('a cut of somebody who is brought back by the same order still runs from its month', async (t) => {
+  const {take, paper} = await (await decidingOffice(t)).minor()
+  await take('suspended', {...suspension, effectiveOn: '1/12/2569'})
+  await take('penalty-ordered', {...cut, effectiveOn: '20/12/2569'})
+  t.regex(await paper(), /3,390 บาท ตั้งแต่เดือนที่มีคำสั่งนี้.*ในตำแหน่งเดิม ตั้งแต่วันที่ 20 ธันวาคม/)
+})
+
+test('a dismissal ends service and roles, and names the resolution', async (t) => {
+  const {serious, colleague, file, parts} = await decidingOffice(t)
+  const auditor = await colleague('ตรวจ ผิดเอง', ['auditor'])
+  const {take, paper} = await serious('ไล่ออก', auditor)
+  await take('penalty-ordered', {...act, penalty: 'ไล่ออก'})
+  t.is((await file(auditor)).status, left)
+  t.regex(await paper(), /มาตรา 97.*มติ อ.ก.พ.จังหวัด เมื่อวันที่ 20 ธันวาคม/)
+  const grants = parts.db.selectFrom('roleGrant').select('role').where('accountId', '=', auditor.accountId)
+  t.deepEqual(await grants.where('revokedAt', 'is', null).execute(), [])
+})
+
+test('a finding of ป.ป.ช. opens the way to court, and unusual wealth is expulsion without a resolution', async (t) => {
+  const {begun, colleague} = await decidingOffice(t)
+  const [found, rich] = [await begun('serious'), await begun('serious', await colleague('ร่ำ รวยผิด'))]
+  await found.put('finding-received', {finder: 'nacc', serious: true, corruption: true, section: '85 (1)'})
+  t.false((await found.nextSteps()).includes('penalty-ordered'))
+  await found.resolve('ไล่ออก')
+  await found.take('penalty-ordered', {...act, penalty: 'ไล่ออก'})
+  t.regex(await found.paper(), /ศาลปกครองภายใน 90 วัน/)
+  await rich.put('finding-received', {finder: 'nacc-unusual-wealth', serious: true, corruption: true, section: null})
+  t.deepEqual(refusedAt(await rich.send('penalty-ordered', {...act, penalty: 'ปลดออก'})), ['penalty'])
+  t.deepEqual(refusedAt(await rich.send('penalty-ordered', {...act, penalty: 'ไล่ออก'})), ['section'])
+  await rich.take('penalty-ordered', {...act, penalty: 'ไล่ออก', section: '122'})
+})
+
+test('who has left is punished only for a serious offence, and only for three years', async (t) => {
+  const {minor, serious, colleague, orders} = await decidingOffice(t)
+  const gone = await colleague('ลา ออกแล้ว', [], {status: left})
+  const [slight, inTime, lapsed] = [await minor(gone), await serious('ปลดออก', gone), await serious('ปลดออก', gone)]
+  const dismissal = {...act, penalty: 'ปลดออก'}
+  t.regex((await inTime.send('penalty-ordered', dismissal)).text, /พ้นจากราชการแล้ว โปรดบันทึก/)
+  await slight.put('accused-left', {how: 'resigned'})
+  await inTime.put('accused-left', {how: 'resigned'}, '2024-01-15')
+  await lapsed.put('accused-left', {how: 'resigned'}, '2024-01-14')
+  t.deepEqual(await slight.nextSteps(), ['discharged'])
+  t.deepEqual(refusedAt(await slight.send('discharged', {...innocent, way: 'warning'})), ['way'])
+  await slight.take('discharged', {...innocent, way: 'left'})
+  t.deepEqual(refusedAt(await inTime.send('discharged', {...innocent, way: 'lapsed'})), ['way'])
+  await inTime.take('penalty-ordered', dismissal)
+  t.regex((await lapsed.send('penalty-ordered', dismissal)).text, /14 มกราคม พ.ศ. 2570/)
+  await lapsed.take('discharged', {...innocent, way: 'lapsed'})
+  t.like(await orders(), [{kind: 'punish'}, undefined])
+})
+
+test('somebody outside the register is punished from a typed salary, under a number of the province', async (t) => {
+  const {minor, parts, orders} = await decidingOffice(t)
+  const {send, take, page, paper} = await minor()
+  await parts.db.updateTable('accused').set({officialId: null}).execute()
+  t.deepEqual(refusedAt(await send('penalty-ordered', cut)), ['salary'])
+  await take('penalty-ordered', {...cut, salary: '28,455'})
+  t.regex(await paper(), /รวม 3,390/)
+  t.is((await page()).steps[0].letter, '1/2570')
+  t.deepEqual(await orders(), [])
+})
+
+test('nobody stays suspended when his case ends, by whatever end', async (t) => {
+  const {begun, colleague, file} = await decidingOffice(t)
+  type Case = Awaited<ReturnType<typeof begun>>
+  const back = async ({nextSteps, take}: Case) => {
+    t.true((await nextSteps()).includes('brought-back'))
+    await take('brought-back', {words: 'หมดเหตุแล้ว'})
+  }
+  const ends: [string, (docket: Case) => Promise<unknown>][] = [
+    [atWork, (it) => it.heard().then(() => it.take('discharged', innocent))],
+    [atWork, (it) => it.heard().then(() => it.take('penalty-ordered', reduction))],
+    [left, (it) => it.resolve('ไล่ออก').then(() => it.take('penalty-ordered', {...act, penalty: 'ไล่ออก'}))],
+    [atWork, (it) => it.put('grounds-decided', {grounds: 'none', corruption: false}).then(() => back(it))],
+    [left, (it) => it.put('accused-died', {}, '2027-01-15').then(() => back(it))],
+    [atWork, (it) => it.take('suspension-reviewed', {need: 'no-more', words: 'สอบพยานครบแล้ว'}).then(() => back(it))],
+  ]
+  for (const [at, [status, end]] of ends.entries()) {
+    const [who, removed] = [await colleague(`พัก คนที่${'กขคงจฉ'[at]}`), at % 2 === 1]
+    const docket = await begun('minor', who)
+    await docket.take('suspended', {...suspension, how: removed ? 'removed' : 'suspended'})
+    t.is((await file(who)).status, removed ? left : suspended)
+    await end(docket)
+    t.is((await file(who)).status, status, `end ${at}`)
+    t.is((await docket.send('brought-back', {words: 'ซ้ำ'})).status, 409)
+  }
+})
+
+test('the signature that finds no grounds also ends a suspension', async (t) => {
+  const {begun, file} = await decidingOffice(t)
+  const {take, page} = await begun('minor')
+  await take('suspended', suspension)
+  await take('grounds-decided', {grounds: 'none', words: 'ไม่พบหลักฐาน'})
+  t.is((await file()).status, atWork)
+  t.deepEqual(
+    (await page()).next.map(({kind}: {kind: string}) => kind),
+    ['reported-up'],
+  )
+})
+
+test('a suspension needs a case and a ground, and another docket neither repeats nor ends it', async (t) => {
+  const {minor, file} = await decidingOffice(t)
+  const [one, other] = [await minor(), await minor()]
+  t.deepEqual(refusedAt(await one.send('suspended', {...suspension, cause: 'serious'})), ['cause'])
+  t.deepEqual(refusedAt(await one.send('suspended', {...suspension, ground: 'other'})), ['otherGround'])
+  await one.take('suspended', suspension)
+  t.regex((await other.send('suspended', suspension)).text, /พักราชการอยู่แล้ว/)
+  await other.take('discharged', innocent)
+  t.is((await file()).status, suspended)
+})
+
+test('of a penalty and a discharge that wait together, only the first is signed', async (t) => {
+  const {minor, orders} = await decidingOffice(t)
+  const {send, sign} = await minor()
+  await send('discharged', innocent)
+  await send('penalty-ordered', cut)
+  t.deepEqual([(await sign()).status, (await sign()).status], [200, 409])
+  t.deepEqual(await orders(), [])
+})
+
+test('a docket writes nothing of an absence into the file, and asks for that only once he is served', async (t) => {
+  const {docket, accused, parts, file, officer} = await decidingOffice(t)
+  const absent = {absentSince: '2026-09-01', absenceExcused: 0}
+  await parts.db.updateTable('official').set(absent).where('id', '=', accused.officialId).execute()
+  const {put, address, accusedIds} = await docket({category: 'absence'}, [accused])
+  const asks = async () =>
+    (await officer.get(address)).text.includes(`${officialAddress(accused.officialId)}/correction`)
+  await put('screened', {end: 'ours', proposedOn: '2026-10-02'})
+  t.false(await asks())
+  await put('order-served', {way: 'hand', knownOn: '2026-11-01'}, '2026-11-01', accusedIds[0])
+  t.true(await asks())
+  t.is((await file()).disciplinaryCaseOpenedOn, null)
+})
+
+test('a penalty after more than a year of suspension stops its clock', async (t) => {
+  const {minor, parts, bySystem} = await decidingOffice(t)
+  const {take, id} = await minor()
+  await take('suspended', suspension)
+  Object.assign(parts.clock, clockOn('2028-02-01'))
+  await take('penalty-ordered', cut)
+  const dossier = await bySystem((work) => lockDocket(work, id))
+  t.like(caseFacts(dossier, {...dossier, who: dossier.accused[0] ?? null}, '2028-02-01'), {backAtWorkOn: '2028-02-01'})
+})

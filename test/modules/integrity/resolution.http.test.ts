@@ -1,0 +1,158 @@
+import test, {type ExecutionContext} from 'ava'
+import {newStepAddress} from '#modules/integrity/docket/docket.ts'
+import {committeeIn} from '../../support/committees.ts'
+import {docketOffice, refusedAt} from '../../support/dockets.ts'
+import {send} from '../../support/meetings.ts'
+import {subcommitteeOffice} from '../../support/subcommittee.ts'
+
+const covering = {to: 'province', words: 'เห็นควรไล่ออก'}
+const dismissal = {guilt: 'serious', penalty: 'ไล่ออก'}
+
+type Page = {next: {kind: string}[]; sections: {main: {view: string; model: {rows: Record<string, string>[]}}[]}}
+const ours = (page: Page) => page.next.map(({kind}) => kind).filter((kind) => /committee|resolved/.test(kind))
+const standing = (page: Page) => page.sections.main.find(({view}) => view.includes('resolution'))?.model.rows[0]
+
+/** A case on the agenda of a meeting that has begun. */
+async function inRoom(t: ExecutionContext) {
+  const office = await subcommitteeOffice(t)
+  const docket = await office.reported()
+  await docket.take('sent-to-committee', covering)
+  const meeting = await office.meeting()
+  const item = await meeting.place()
+  await meeting.invite()
+  await meeting.open()
+  const correct = async (vote: Record<string, string>) => {
+    const {version} = await office.parts.db
+      .selectFrom('agendaItem')
+      .select('version')
+      .where('part', '=', 4)
+      .executeTakeFirstOrThrow()
+    await send(t, office.secretary, `${item}/vote`, {way: 'assent', reason: 'จดผิด', version: String(version), ...vote})
+  }
+  return {...office, ...docket, held: meeting, item, correct}
+}
+
+test('a serious case becomes a secret item that names nobody, and is resolved only by its resolution', async (t) => {
+  const {reported, meeting, secretary, members, officer, accused, parts} = await subcommitteeOffice(t)
+  const {send: step, take, page, reference} = await reported()
+  t.deepEqual(ours(await page()), ['sent-to-committee'])
+  t.deepEqual(refusedAt(await step('sent-to-committee', {to: 'ministry'})), ['words', 'to'])
+  await take('sent-to-committee', covering)
+  t.is(standing(await page())?.standing, 'offered')
+  const offers = (await secretary.get('/meetings/offers')).text
+  const held = await meeting()
+  const item = await held.place()
+  await held.invite()
+  const read = (await members[1]?.get(item))?.text ?? ''
+  t.regex(read, /การดำเนินการทางวินัย \(ลับ\)[\s\S]*ความผิดวินัยอย่างร้ายแรง/)
+  for (const text of [offers, read]) t.notRegex(text, new RegExp(`${accused.name}|${reference}|เรียกรับเงิน`))
+  const opened = {part: '4', title: 'เรื่อง', secrecy: 'open', version: '1'}
+  t.deepEqual(refusedAt(await secretary.postJson(`${item}/edit`, opened)), ['kind', 'secrecy'])
+  t.deepEqual([ours(await page()), (await step('resolved', dismissal)).status], [[], 409])
+  await held.open()
+  await held.resolve(item)
+  t.deepEqual(ours(await page()), ['resolved'])
+  await take('resolved', {...dismissal, onDay: '1/1/2570', letter: 'อื่น'})
+  const after = await page(officer)
+  t.like(after, {state: 'resolved', steps: [{kind: 'resolved', onDay: '2027-01-15', letter: 'ครั้งที่ 1/2570'}]})
+  const {id} = await parts.db.selectFrom('resolution').select('id').executeTakeFirstOrThrow()
+  const {details} = await parts.db
+    .selectFrom('docketStep')
+    .select('details')
+    .where('kind', '=', 'resolved')
+    .executeTakeFirstOrThrow()
+  t.deepEqual(JSON.parse(details), {by: 'province', resolutionId: id, ...dismissal})
+})
+
+test('a resolution that is corrected must be read anew; after the order the docket is warned', async (t) => {
+  const {held, item, take, send: step, put, page, correct, accusedIds} = await inRoom(t)
+  await held.resolve(item)
+  const first = (await page()).steps[0].id
+  await take('resolved', dismissal)
+  await correct({text: 'ให้ลงโทษปลดออกจากราชการ'})
+  t.like(await page(), {state: 'before-committee', steps: [{words: 'ให้ลงโทษปลดออกจากราชการ'}, {state: 'withdrawn'}]})
+  t.deepEqual(
+    refusedAt(await step('resolved', {guilt: 'serious', answered: first})),
+    ['answered'],
+    'a form from before',
+  )
+  await take('resolved', {guilt: 'serious', penalty: 'ปลดออก'})
+  const none = {salary: null, cutPercent: null, cutMonths: null, cutAMonth: null, replacesStepId: null, orderId: null}
+  await put(
+    'penalty-ordered',
+    {penalty: 'ปลดออก', serious: true, section: '85', ...none} as never,
+    undefined,
+    accusedIds[0],
+  )
+  await correct({text: 'ให้ลงโทษไล่ออกจากราชการ'})
+  t.is((await page()).state, 'ordered')
+  t.regex(standing(await page())?.warning ?? '', /แก้ไขบันทึกมติ/)
+})
+
+test('a case that is lost, only noted, withdrawn or refused is sent again', async (t) => {
+  const {held, item, take, page, secretary, parts} = await inRoom(t)
+  const again = async (outcome: string) => {
+    t.deepEqual([standing(await page())?.standing, ours(await page())], [outcome, ['sent-to-committee']])
+    await take('sent-to-committee', covering)
+  }
+  await held.resolve(item, {way: 'show', for: '1', against: '4'})
+  await again('lost')
+  const noted = await held.place()
+  await send(t, secretary, `${noted}/opening`)
+  await send(t, secretary, `${noted}/closing`, {as: 'noted'})
+  await again('noted')
+  await send(t, secretary, `${await held.place()}/withdrawal`, {reason: 'เอกสารไม่ครบ', version: '1'})
+  await again('withdrawn')
+  const offer = await parts.db
+    .selectFrom('agendaOffer')
+    .selectAll()
+    .where('state', '=', 'waiting')
+    .executeTakeFirstOrThrow()
+  await send(t, secretary, `/meetings/offers/${offer.id}/refusal`, {
+    reason: 'ขาดรายงาน',
+    version: String(offer.version),
+  })
+  t.like((await page()).steps, [{words: 'ขาดรายงาน'}])
+  await again('refused')
+})
+
+test('the item of an accused who dies leaves the agenda', async (t) => {
+  const {put, accusedIds, page, secretary, item} = await inRoom(t)
+  await put('accused-died', {}, undefined, accusedIds[0])
+  t.like(await page(), {state: 'accused-died', next: {length: 0}})
+  t.regex((await secretary.getJson(item)).json().badge.label, /ถอน/)
+})
+
+test('the resolution of a department is recorded from its letter, with the scan', async (t) => {
+  const {docket, officer, parts} = await docketOffice(t)
+  const {id, put, send: step, page, accusedIds} = await docket()
+  await put('screened', {end: 'ours', proposedOn: '2026-10-02'})
+  await put('sent-to-committee', {to: 'department'}, '2026-12-01', accusedIds[0])
+  t.deepEqual(refusedAt(await step('resolved', {...dismissal, onDay: '30/11/2569'})), ['letter', 'onDay', 'files'])
+  for (const wrong of [{guilt: 'serious'}, {guilt: 'minor', penalty: 'ไล่ออก'}, {guilt: 'none', penalty: 'ภาคทัณฑ์'}])
+    t.true(refusedAt(await step('resolved', wrong as never)).includes('penalty'))
+  const scan = {field: 'files', name: 'มติ.pdf', bytes: Buffer.from('%PDF-1.4\n%%EOF')}
+  const fields = {...dismissal, onDay: '20/12/2569', letter: 'กค 0401/9'}
+  t.is((await officer.upload(newStepAddress(id, 'resolved'), fields, scan)).status, 303)
+  t.like(await page(), {state: 'resolved', steps: [{onDay: '2026-12-20', files: [{name: 'มติ.pdf'}]}]})
+  t.deepEqual(await parts.db.selectFrom('agendaOffer').select('id').execute(), [])
+})
+
+test('a finding goes to the committee once there is one; unusual wealth does not', async (t) => {
+  const {docket, parts, province} = await docketOffice(t)
+  const found = async (finder: 'nacc' | 'nacc-unusual-wealth') => {
+    const made = await docket()
+    await made.put(
+      'finding-received',
+      {finder, serious: true, corruption: true, section: null},
+      undefined,
+      made.accusedIds[0],
+    )
+    return made
+  }
+  t.is((await (await found('nacc-unusual-wealth')).send('sent-to-committee', covering)).status, 409)
+  const {send: step} = await found('nacc')
+  t.deepEqual(refusedAt(await step('sent-to-committee', covering)), ['to'])
+  await committeeIn(parts, province)
+  t.is((await step('sent-to-committee', covering)).status, 200)
+})

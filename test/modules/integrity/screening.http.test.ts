@@ -1,0 +1,178 @@
+import test from 'ava'
+import {addAccused} from '#modules/integrity/docket/docket.actions.ts'
+import {addBar} from '#modules/integrity/docket/guard.ts'
+import {lockDocket} from '#modules/integrity/docket/held.ts'
+import {refusedAt} from '../../support/dockets.ts'
+import {clerk, nextOn, offeredOn, ours, panelsOn, screeningOffice} from '../../support/triage.ts'
+
+const words = 'ตรวจสอบแล้ว'
+const statesOn = (page: {accused: {state: string}[]}) => page.accused.map(({state}) => state)
+
+test('screening has five ends, each with a memo of its own', async (t) => {
+  const {docket, paperOf, director, accused} = await screeningOffice(t)
+  const above = await director()
+  for (const [end, state, memo] of [
+    ['ours', 'investigating', /มาตรา 57 \(11\)[\s\S]*รับเรื่องไว้สืบสวน/],
+    ['other-commander', 'to-send-on', /ส่งเรื่องให้ปลัดกระทรวงการคลัง/],
+    ['anti-corruption', 'to-send-on', /ส่งเรื่องให้สำนักงาน ป.ป.ช./],
+    ['service', 'to-send-on', /ส่งเรื่องให้ศูนย์ดำรงธรรม/],
+    ['closed', 'closed-no-accusation', /ไม่รับเรื่องไว้พิจารณา/],
+  ] as const) {
+    const one = await docket({}, [end === 'other-commander' ? above : accused])
+    t.true(nextOn(await one.page()).includes('screened'))
+    await one.take('screened', {...ours, end})
+    t.is((await one.page()).state, state)
+    t.regex(await paperOf(one, 'screened'), memo)
+  }
+})
+
+test('an accusation is taken up only when it is clear, and unsigned only with evidence or as a suspicion', async (t) => {
+  const {docket} = await screeningOffice(t)
+  const [bare, named] = [await docket({anonymous: 1}), await docket({anonymous: 1, evidence: 'สลิปโอนเงิน'})]
+  const clear = {...ours, marks: ['identified', 'enough']}
+  t.deepEqual(refusedAt(await bare.send('screened', {end: 'ours'})), ['words', 'marks', 'unsigned'])
+  t.deepEqual(refusedAt(await bare.send('screened', ours)), ['marks'])
+  t.deepEqual(refusedAt(await bare.send('screened', {...clear, unsigned: 'evidence'})), ['unsigned'])
+  await bare.take('screened', {...clear, unsigned: 'suspicion'})
+  await named.take('screened', {...clear, unsigned: 'evidence'})
+})
+
+test('the governor takes up nobody outside his power, and passes on nobody within it', async (t) => {
+  const {docket, director, colleague} = await screeningOffice(t)
+  const employee = await colleague('จ้าง ประจำดี', [], {personnelType: 'ลูกจ้างประจำ'})
+  for (const against of [[await director()], [employee], []])
+    t.deepEqual(refusedAt(await (await docket({}, against)).send('screened', ours)), ['end'])
+  t.regex(panelsOn(await (await docket({}, [employee])).page(), 'aside'), /ลูกจ้างประจำ ซึ่งไม่อยู่ใต้/)
+  t.deepEqual(refusedAt(await (await docket()).send('screened', {end: 'other-commander', words})), ['end'])
+})
+
+test('what the register does not tell of a post is asked of the officer', async (t) => {
+  const {docket, bySystem, officer} = await screeningOffice(t)
+  const {id, page, send, take} = await docket({}, [])
+  await bySystem(async (work) => addAccused(work, await lockDocket(work, id), {name: 'นายนอก ทะเบียน'}))
+  t.true(nextOn(await page()).includes('post-stated'))
+  t.deepEqual(refusedAt(await send('screened', ours)), ['end'])
+  t.deepEqual(refusedAt(await send('post-stated', {...clerk, administration: '', source: words})), ['administration'])
+  await take('post-stated', {...clerk, administration: 'central', department: 'กรมศุลกากร', source: words})
+  t.regex(panelsOn(await page(), 'aside'), /อธิบดีกรมศุลกากร.*อ\.ก\.พ\.กรม/)
+  await officer.post((await page(officer)).steps[0].withdraw, {reason: 'ดูผิดคน'})
+  t.regex(panelsOn(await page(), 'aside'), /ยังไม่ทราบ/)
+  await take('post-stated', {...clerk, source: words})
+  await take('screened', ours)
+})
+
+test('a matter is sent on with a letter, and its receipt makes the hand-over record', async (t) => {
+  const {docket, paperOf} = await screeningOffice(t)
+  const one = await docket({what: 'ข้าพเจ้า นางแจ้ง เบาะแส เห็นเหตุการณ์'})
+  await one.take('screened', {end: 'anti-corruption', words})
+  await one.take('sent-on', {to: 'เลขาธิการคณะกรรมการ ป.ป.ช.', letter: 'มห 0017.5/ลับ 3'})
+  t.like(await one.page(), {state: 'handed-over'})
+  const letter = await paperOf(one, 'sent-on')
+  t.regex(letter, /เลขาธิการคณะกรรมการ ป.ป.ช.[\s\S]*จำเลย สมมุติ/)
+  t.notRegex(letter, /เบาะแส/)
+  const sent = (await one.page()).steps[0].id
+  t.deepEqual(refusedAt(await one.send('hand-over-received', {sent, onDay: '3/10/2569'})), ['receipt', 'onDay'])
+  await one.take('hand-over-received', {sent, receipt: 'ปช 88/2569'})
+  t.regex(await paperOf(one, 'hand-over-received'), /ลับ 3[\s\S]*ปช 88\/2569/)
+  t.false(nextOn(await one.page()).includes('hand-over-received'))
+  await one.take('finding-received', {finder: 'nacc', offence: 'corruption', letter: 'ปช 1', words})
+  t.is((await one.page()).state, 'report')
+})
+
+test('of several accused the governor keeps his own, and the others are sent on', async (t) => {
+  const {docket, director, accused, paperOf} = await screeningOffice(t)
+  const one = await docket({}, [accused, await director()])
+  const [own = '', other = ''] = one.accusedIds
+  await one.take('screened', ours)
+  t.true(nextOn(await one.page()).includes('sent-on'))
+  t.is((await one.send('grounds-decided', {grounds: 'minor', words}, undefined, other)).status, 409)
+  const letter = {route: 'other-commander', to: 'ปลัดกระทรวงการคลัง'}
+  t.deepEqual(refusedAt(await one.send('sent-on', {...letter, whom: [own]})), ['route'])
+  await one.take('sent-on', {...letter, whom: [other]})
+  t.deepEqual(statesOn(await one.page()).sort(), ['handed-over', 'investigating'])
+  t.notRegex(await paperOf(one, 'sent-on'), /จำเลย/)
+  await one.take('grounds-decided', {grounds: 'none', words}, undefined, own)
+  t.is((await one.page()).state, 'no-grounds')
+  t.regex(await paperOf(one, 'grounds-decided'), /ให้ยุติเรื่องตามมาตรา 91/)
+})
+
+test('a docket that concerns the governor can only leave, signed by another', async (t) => {
+  const {docket, governor, chief, officer, paperOf} = await screeningOffice(t)
+  const one = await docket({against: 'ผู้ว่าราชการจังหวัด'})
+  t.regex(panelsOn(await one.page(), 'top'), /ปลัดกระทรวงมหาดไทย/)
+  t.deepEqual(refusedAt(await one.send('screened', ours)), ['end'])
+  await one.send('screened', {end: 'other-commander', words})
+  await one.sign([chief])
+  t.regex(await paperOf(one, 'screened'), /หัวหน้าสำนักงานจังหวัด[\s\S]*ส่งเรื่องให้ปลัดกระทรวงมหาดไทย/)
+  const {to} = (await officer.getJson(`${one.address}/steps/new/sent-on`)).json().form.fields
+  await one.send('sent-on', {to: to.value})
+  await one.sign([chief])
+  t.regex(await paperOf(one, 'sent-on'), /ปลัดกระทรวงมหาดไทย/)
+  t.is((await one.page()).state, 'handed-over')
+  t.is((await governor.get(one.address)).status, 404)
+})
+
+test('a closed complaint is screened again when its sender brings more', async (t) => {
+  const {docket} = await screeningOffice(t)
+  const {take, page, put} = await docket()
+  await take('screened', {end: 'closed', words})
+  t.false(offeredOn(await page()).includes('screened'))
+  await put('added', {})
+  await take('screened', ours)
+  t.is((await page()).state, 'investigating')
+})
+
+test('the same letter five times is one docket that lists the other four', async (t) => {
+  const {docket, colleague} = await screeningOffice(t)
+  const first = await docket({}, [])
+  const unlike = await docket({title: 'มาสายทุกวัน', what: 'เข้างานสิบโมง'}, [await colleague('สาย เสมอ')])
+  const copies = []
+  for (const day of [2, 3, 4, 5]) copies.push(await docket({receivedOn: `2026-10-0${day}`}, []))
+  const [second, ...later] = copies
+  t.true(panelsOn(await (second as typeof first).page(), 'main').includes(first.reference))
+  t.false(panelsOn(await (second as typeof first).page(), 'main').includes(unlike.reference))
+  t.deepEqual(refusedAt(await first.send('joined', {reference: second?.reference ?? ''})), ['reference'])
+  for (const copy of later) await copy.take('joined', {similar: second?.reference ?? ''})
+  await second?.take('joined', {reference: first.reference.toLowerCase()})
+  const listed = panelsOn(await first.page(), 'main')
+  for (const copy of copies) t.true(listed.includes(copy.reference) && (await copy.page()).state === 'joined')
+})
+
+test('joining shows nobody a docket that is closed to him, nor that there is one', async (t) => {
+  const {docket, head, officer, governor, accused} = await screeningOffice(t)
+  const earlier = await docket({}, [accused, head])
+  const later = await docket({receivedOn: '2026-10-05'})
+  t.false(panelsOn(await later.page(head), 'main').includes(earlier.reference))
+  const [hidden, none] = [earlier.reference, '2570-2222222']
+  const answers = [
+    await later.send('joined', {reference: hidden}, head),
+    await later.send('joined', {reference: none}, head),
+  ]
+  t.deepEqual(answers[0]?.json().error, answers[1]?.json().error)
+  await later.send('joined', {reference: hidden})
+  const statuses = () =>
+    Promise.all([officer, head, governor].map(async (who) => (await who.get(later.address)).status))
+  t.deepEqual(await statuses(), [200, 404, 404])
+  await officer.post((await later.page(officer)).steps[0].withdraw, {reason: 'คนละเรื่อง'})
+  const shown = JSON.stringify(await later.page(head))
+  t.false(shown.includes(hidden) || shown.includes(earlier.id))
+})
+
+test('a complaint does not join a docket that is open to somebody who is barred from it', async (t) => {
+  const {docket, chief, bySystem} = await screeningOffice(t)
+  const earlier = await docket()
+  const later = await docket({receivedOn: '2026-10-05'})
+  const bar = (id: string) =>
+    bySystem(async (work) => addBar(work, (await lockDocket(work, id)).docket, chief, 'named'))
+  await bar(later.id)
+  t.deepEqual(refusedAt(await later.send('joined', {reference: earlier.reference})), ['reference'])
+  await bar(earlier.id)
+  await later.take('joined', {reference: earlier.reference})
+})
+
+test('a complaint does not join a docket that is open to somebody it accuses', async (t) => {
+  const {docket, head, accused} = await screeningOffice(t)
+  const {reference} = await docket()
+  const later = await docket({receivedOn: '2026-10-05'}, [accused, head])
+  t.deepEqual(refusedAt(await later.send('joined', {reference})), ['reference'])
+})

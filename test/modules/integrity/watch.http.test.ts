@@ -1,0 +1,231 @@
+import test, {type ExecutionContext} from 'ava'
+import {inWork, type Role} from '#core'
+import {readableNationalId} from '#modules/personnel'
+import {confirmGrant, grantRole} from '#services/accounts'
+import {revokeGrant} from '#services/accounts/role-grant.actions.ts'
+import {runJobs} from '#services/jobs'
+import {confirmMandate, recordMandate} from '#services/mandates'
+import type {Client} from '../../support/app.ts'
+import {type Colleague, docketOffice} from '../../support/dockets.ts'
+import {person} from '../../support/people.ts'
+import {visitor, withProvider} from '../../support/provider.ts'
+import {onDay, planGuard, takeOver, wayTo} from '../../support/secrecy.ts'
+
+const reason = {reason: 'โทรสอบถามเจ้าตัวแล้ว'}
+const statusOf = async (who: Client, address: string) => (await who.get(address)).status
+
+async function changing(t: ExecutionContext) {
+  const office = await docketOffice(t)
+  const {parts, province, bySystem, colleague, governor} = office
+  const second = await person(parts, {roles: ['governor'], unitId: province, name: 'ผู้ยืนยัน'})
+  await parts.db.deleteFrom('roleGrant').where('accountId', '=', second.accountId).execute()
+  async function appoint({accountId}: Colleague, role: Role, fromDay = '2027-01-01') {
+    const grant = {role, scopeKind: 'unit', scopeId: province, fromDay, toDay: null, reason: 'คำสั่ง'}
+    const id = await bySystem((work) => grantRole(work, accountId, grant))
+    await inWork(parts, second.caller, (work) => confirmGrant(work, id, {version: 1}))
+  }
+  async function dismiss({accountId}: Colleague) {
+    const grant = parts.db.selectFrom('roleGrant').selectAll().where('accountId', '=', accountId)
+    const {id, version} = await grant.executeTakeFirstOrThrow()
+    await bySystem((work) => revokeGrant(work, id, {version, reason: 'ย้าย'}))
+  }
+  async function standIn({accountId}: Colleague, kind: 'acting-for' | 'delegated', of = 'governor') {
+    const order = {
+      orderNumber: '1/2570',
+      orderedOn: '2027-01-01',
+      fromDay: '2027-01-01',
+      toDay: null,
+      position: 'ปลัดจังหวัด',
+    }
+    const given = {...order, kind, office: of, accountId, unitId: province, matters: [], agencies: [], limit: null}
+    const id = await bySystem((work) => recordMandate(work, parts, given as never))
+    await bySystem((work) => confirmMandate(work, id, {version: 1}))
+  }
+  return {...office, governor, appoint, dismiss, standIn, admin: await colleague('แอด ระบบ', ['administrator'])}
+}
+
+test('who takes a desk later does not get the dockets that name him, not even ended ones or from midnight on', async (t) => {
+  const {docket, colleague, appoint, parts} = await changing(t)
+  const [now, later] = [await colleague('ใหม่ มารับ'), await colleague('หน้า เดือนหน้า')]
+  const [naming, other] = [await docket({witnesses: 'ใหม่ มารับ, หน้า เดือนหน้า'}), await docket()]
+  await naming.put('screened', {end: 'closed', proposedOn: '2026-10-02'})
+  await appoint(now, 'hr-head')
+  await appoint(later, 'hr-head', '2027-01-16')
+  onDay(parts, '2027-01-16')
+  for (const who of [now, later])
+    t.deepEqual([await statusOf(who, naming.address), await statusOf(who, other.address)], [404, 200])
+})
+
+test('who comes to act for the governor does not get the dockets that name him', async (t) => {
+  const {docket, colleague, standIn} = await changing(t)
+  const acting = await colleague('แทน รักษาการ')
+  const both = [await docket({witnesses: acting.name}), await docket()]
+  for (const {put} of both) await put('screened', {end: 'ours', proposedOn: '2026-10-02'})
+  await standIn(acting, 'acting-for')
+  t.deepEqual(await Promise.all(both.map(({address}) => statusOf(acting, address))), [404, 200])
+})
+
+test('a delegation of all matters brings no paper of a docket, whichever office gave it', async (t) => {
+  const {docket, colleague, standIn} = await changing(t)
+  const {put, send, page} = await docket()
+  await put('screened', {end: 'ours', proposedOn: '2026-10-02'})
+  await send('grounds-decided', {grounds: 'none', words: 'ไม่พบหลักฐาน'})
+  for (const [name, of] of [
+    ['หนึ่ง รับมอบ', 'governor'],
+    ['สอง รับมอบ', 'head-of-office'],
+  ] as const) {
+    const delegate = await colleague(name)
+    await standIn(delegate, 'delegated', of)
+    t.is(await statusOf(delegate, (await page()).waiting[0].decision), 404, of)
+  }
+})
+
+test('an open docket does not lie on a vacant desk, and comes back to its next holder', async (t) => {
+  const {docket, colleague, appoint, dismiss, head, chief, parts} = await changing(t)
+  const {address} = await docket()
+  await dismiss(head)
+  t.is(await statusOf(chief, address), 200)
+  const next = await colleague('ใหม่ มารับ')
+  await appoint(next, 'hr-head', '2027-01-16')
+  onDay(parts, '2027-01-16')
+  await planGuard(parts)
+  await runJobs(parts)
+  t.deepEqual([await statusOf(next, address), await statusOf(chief, address)], [200, 404])
+})
+
+test('a relative entered later in either file closes the docket at once', async (t) => {
+  const {docket, head, officer, accused, colleague} = await changing(t)
+  const clerk = await colleague('ทะเบียน ประวัติ', ['hr-head'])
+  const {address} = await docket()
+  const kin = async (of: Colleague, {name: relative}: Colleague) => {
+    const entry = {kinship: 'sibling', relative, neededFor: 'investigator', basis: 'แจ้งเอง'}
+    t.is((await clerk.post(`/personnel/officials/${of.officialId}/entries/family`, entry)).status, 303)
+  }
+  await kin(accused, officer)
+  t.deepEqual([await statusOf(officer, address), await statusOf(head, address)], [404, 200])
+  await kin(head, accused)
+  t.deepEqual([await statusOf(head, address), await statusOf(clerk, address)], [404, 200])
+})
+
+test('the kin of whom a letter is against is barred before anybody is entered as accused', async (t) => {
+  const {docket, head, accused, colleague} = await changing(t)
+  const clerk = await colleague('ทะเบียน ประวัติ', ['hr-head'])
+  const entry = {kinship: 'spouse', relative: accused.name, neededFor: 'investigator', basis: 'แจ้งเอง'}
+  await clerk.post(`/personnel/officials/${head.officialId}/entries/family`, entry)
+  const {address} = await docket({against: 'คุณจำเลย สมมุติ ที่คลัง'}, [])
+  t.deepEqual([await statusOf(head, address), await statusOf(clerk, address)], [404, 200])
+})
+
+test('an accused keeper gains nothing by having his account untied and renamed', async (t) => {
+  const {docket, head, admin, colleague} = await changing(t)
+  await colleague('รอง ดูแลคน', ['hr-head'])
+  const {address} = await docket({}, [head])
+  t.is((await admin.post(`/accounts/${head.accountId}`, {name: 'คนอื่น ไกลเรื่อง', version: '1'})).status, 303)
+  t.is((await admin.post(`/accounts/${head.accountId}/person`, {officialId: ''})).status, 303)
+  t.is(await statusOf(head, address), 404)
+})
+
+test('whoever sets a new password by a link finds no docket and no paper, until a keeper admits the account', async (t) => {
+  const {docket, head, admin, colleague} = await changing(t)
+  const member = await colleague('สอบ สวนดี')
+  const both = [await docket(), await docket()]
+  for (const {address} of both) await head.postJson(`${address}/duties/new`, {official: member.name})
+  const [{put, send, page, address}, other] = both as [(typeof both)[0], (typeof both)[0]]
+  await put('screened', {end: 'ours', proposedOn: '2026-10-02'})
+  await send('grounds-decided', {grounds: 'none', words: 'ไม่พบหลักฐาน'}, member)
+  const paper = (await page()).waiting[0].decision
+  const taker = await takeOver(admin, member)
+  t.deepEqual([await statusOf(taker, address), await statusOf(taker, paper)], [404, 404])
+  for (const path of ['/', '/decisions/proposed', '/trail'])
+    for (const who of [taker, admin])
+      t.notRegex((await who.get(path)).text, /integrity\/(?!gifts")|\(ลับ\)|2570-[A-Z0-9]{7}|decisions\/\w{26}/, path)
+  t.regex((await head.get('/')).text, /บัญชีที่รอยืนยันก่อนเปิดแฟ้ม/)
+  await head.postJson(wayTo(await page(), 'admission'), reason)
+  t.deepEqual(await Promise.all([address, other.address, paper].map((each) => statusOf(taker, each))), [200, 200, 200])
+})
+
+test('whoever signs on by the national id of an assigned official opens nothing until a keeper admits him', async (t) => {
+  const {docket, head, colleague, parts, nobody} = await changing(t)
+  const member = await colleague('สอบ สวนดี')
+  const {address, page} = await docket()
+  await head.postJson(`${address}/duties/new`, {official: member.name})
+  const file = parts.db.selectFrom('official').selectAll().where('id', '=', member.officialId)
+  const provider = await withProvider(t, parts, nobody.url)
+  provider.people.him = {pid: readableNationalId(parts.keys, await file.executeTakeFirstOrThrow())}
+  const his = visitor(nobody.url)
+  await his.signOn('him')
+  t.is((await his.go(address)).status, 404)
+  await head.postJson(wayTo(await page(), 'admission'), reason)
+  t.is((await his.go(address)).status, 200)
+})
+
+test('an account tied to an assigned official later opens nothing until a keeper admits it', async (t) => {
+  const {docket, head, admin, colleague, parts, nobody} = await changing(t)
+  const member = await colleague('สอบ สวนดี')
+  await admin.post(`/accounts/${member.accountId}/person`, {officialId: ''})
+  const {address, page} = await docket()
+  await head.postJson(`${address}/duties/new`, {official: member.name})
+  t.is(wayTo(await page(), 'admission'), '')
+  const made = await person(parts)
+  t.is((await admin.post(`/accounts/${made.accountId}/person`, {officialId: member.officialId})).status, 303)
+  t.is(await statusOf(nobody.as(made.cookie), address), 404)
+  await head.postJson(wayTo(await page(), 'admission'), reason)
+  t.is(await statusOf(nobody.as(made.cookie), address), 200)
+})
+
+test('an officer does not take a docket out of the HR group, nor anybody out of the service', async (t) => {
+  const {docket, head, officer, dismiss, colleague, parts} = await changing(t)
+  const left = await colleague('เกษียณ ไปแล้ว')
+  const {address} = await docket()
+  await head.postJson(`${address}/duties/new`, {official: left.name})
+  await parts.db.updateTable('official').set({status: 'พ้นจากราชการ'}).where('id', '=', left.officialId).execute()
+  await dismiss(officer)
+  t.is(await statusOf(officer, address), 404)
+  await planGuard(parts)
+  await runJobs(parts)
+  t.is(await statusOf(left, address), 404)
+})
+
+test('an officer whose role in the HR group ran out yesterday finds no docket, until he is assigned anew', async (t) => {
+  const {docket, head, officer, parts} = await changing(t)
+  const {address} = await docket()
+  await parts.db
+    .updateTable('roleGrant')
+    .set({toDay: '2027-01-15'})
+    .where('accountId', '=', officer.accountId)
+    .execute()
+  t.is(await statusOf(officer, address), 200)
+  onDay(parts, '2027-01-16')
+  t.is(await statusOf(officer, address), 404, 'before any job has run')
+  await planGuard(parts)
+  await runJobs(parts)
+  await head.postJson(`${address}/duties/new`, {official: officer.name})
+  await parts.db.updateTable('docketDuty').set({recordedAt: '2027-01-16T03:00:00.000Z'}).execute()
+  t.is(await statusOf(officer, address), 200)
+})
+
+test('who left the service yesterday finds no docket, also before any job has run', async (t) => {
+  const {docket, head, colleague, parts} = await changing(t)
+  const left = await colleague('เกษียณ ไปแล้ว')
+  const {address} = await docket()
+  await head.postJson(`${address}/duties/new`, {official: left.name})
+  t.is(await statusOf(left, address), 200)
+  await parts.db.updateTable('official').set({status: 'พ้นจากราชการ'}).where('id', '=', left.officialId).execute()
+  onDay(parts, '2027-01-16')
+  t.is(await statusOf(left, address), 404)
+})
+
+test('who signed a paper of a docket does not take it with him out of his office', async (t) => {
+  const {docket, chief, governor, dismiss} = await changing(t)
+  const {put, send, sign, page} = await docket()
+  await put('screened', {end: 'ours', proposedOn: '2026-10-02'})
+  await send('grounds-decided', {grounds: 'serious', words: 'มีหลักฐานการโอนเงิน'})
+  const paper = (await page()).waiting[0].decision
+  await sign()
+  for (const signer of [chief, governor]) {
+    t.is(await statusOf(signer, paper), 200)
+    await dismiss(signer)
+    t.is(await statusOf(signer, paper), 404)
+    t.notRegex((await signer.get('/decisions/signed')).text, /มีมูล/)
+  }
+})

@@ -1,0 +1,118 @@
+import test from 'ava'
+import {type FrameworkVersion, frameworks} from '#modules/performance/framework/framework.ts'
+import {verifyTrail} from '#services/history'
+import {agreementOffice, indicators, pageOf, sent} from '../../support/agreements.ts'
+import {htmlProblems} from '../../support/html.ts'
+import {sign} from '../../support/paper-office.ts'
+
+/** A day after the first half of fiscal year 2570. */
+const april = {today: '2027-04-05'}
+
+/** From May on, the framework requires three levels and one report a year. */
+const midYear = (framework: string): void => {
+  const versions = frameworks.find((each) => each.framework === framework)?.versions as FrameworkVersion[]
+  const [last] = versions.slice(-1)
+  if (last) versions.push({...last, from: '2027-05-01', scale: '50-75-100', periods: [12]})
+}
+
+test('a report stays as it was sent, also after it was reopened and sent again', async (t) => {
+  const office = await agreementOffice(t, april)
+  const {hr, head, clerk, parts} = office
+  const address = await office.signed()
+  const report = `${address}/reports/6`
+  for (const [at, {href}] of (await pageOf(hr, address)).indicators.entries())
+    await sent(t, clerk.client, `${href}/results/6`, {value: ['82', '2.5', 'yes'][at] ?? '', version: '0'})
+  await sent(t, head.client, `${report}/edit`, {achievements: 'ตามแผน', version: '1'})
+  await sent(t, head.client, `${report}/sending`, {version: '2'})
+  const sheet = async (query = '') =>
+    /<main[\s\S]*<\/main>/.exec((await hr.client.get(`${report}/print${query}`)).text)?.[0] ?? ''
+  const first = await sheet()
+  t.regex(first, /ตามแผน/)
+  await parts.db.updateTable('agreement').set({makerName: 'นายหัวหน้า คนใหม่'}).execute()
+  t.is(await sheet(), first)
+  await sent(t, hr.client, `${report}/reopening`, {reason: 'ข้อความผิด', version: '3'})
+  await sent(t, head.client, `${report}/edit`, {achievements: 'ช้ากว่าแผน', version: '4'})
+  t.regex(await sheet(), /ช้ากว่าแผน/)
+  await sent(t, head.client, `${report}/sending`, {version: '5'})
+  t.regex(await sheet(), /ช้ากว่าแผน/)
+  t.is(await sheet('?edition=1'), first)
+})
+
+test('a framework changed in mid-period is shown, and takes effect when both sides have signed', async (t) => {
+  const office = await agreementOffice(t, april)
+  const {hr, head, clerk, governor, parts} = office
+  const address = await office.signed()
+  const [first, second, third] = (await pageOf(hr, address)).indicators.map(({href}: {href: string}) => href)
+  await sent(t, clerk.client, `${first}/results/6`, {value: '82', version: '0'})
+  await sent(t, clerk.client, `${second}/results/6`, {value: '2.5', version: '0'})
+  await sent(t, clerk.client, `${third}/results/6`, {value: 'yes', version: '0'})
+  await sent(t, head.client, `${address}/reports/6/edit`, {achievements: 'ตามแผน', version: '1'})
+  await sent(t, head.client, `${address}/reports/6/sending`, {version: '2'})
+  t.is((await pageOf(hr, address)).news, null)
+  midYear('governor')
+  parts.clock.today = () => '2027-05-03'
+  t.regex((await hr.client.get(address)).text, /กรอบการประเมินเปลี่ยนตั้งแต่วันที่ 1 พฤษภาคม พ\.ศ\. 2570/)
+  const version = async () => String((await office.pageVersion(address)).version)
+  await sent(t, hr.client, `${address}/change`, {reason: 'กรอบการประเมินเปลี่ยน', version: await version()})
+  const form = await pageOf(hr, `${address}/terms`)
+  t.deepEqual(
+    form.form.list.map(({name}: {name: string}) => name),
+    ['scale', 'periods'],
+    'the parties stay',
+  )
+  await sent(t, hr.client, `${address}/terms`, {
+    scale: '50-75-100',
+    periods: ['12'],
+    version: String(form.version ?? 1),
+  })
+  t.is((await pageOf(governor, address)).indicators[0].targets, '70 / 75 / 80 / 85 / 90', 'what is signed holds')
+  const paper = await sent(t, hr.client, `${address}/proposal`, {version: await version()})
+  t.is((await sign(office, head, paper, {outcome: 'sign'})).status, 303)
+  t.is((await sign(office, governor, paper, {outcome: 'sign'})).status, 303)
+  const page = await pageOf(governor, address)
+  t.is(page.indicators[0].targets, '70 / 80 / 90')
+  t.is(page.indicators[0].score, '80.0000', '82 lies a fifth of the way from 75 to 100')
+  t.is(page.news, null)
+  t.deepEqual(
+    page.reports.map(({name, score}: {name: string; score: string | null}) => [name, score]),
+    [
+      ['รอบ 6 เดือน', '3.8275 (เกณฑ์เดิม 1 ถึง 5 คะแนน)'],
+      ['รอบ 12 เดือน', null],
+    ],
+    'what was reported stays as it was sent, nine months are no longer asked for',
+  )
+  const report = await pageOf(governor, `${address}/reports/6`)
+  t.is(report.items[0].targets, '70 / 75 / 80 / 85 / 90')
+  t.is(report.items[0].score, '3.4000')
+  t.regex((await governor.client.get(`${address}/reports/6/print`)).text, /3\.8275 จาก 5 คะแนน/)
+  for (const path of [address, `${address}/reports/6`])
+    t.deepEqual(await htmlProblems((await hr.client.get(path)).text), [], path)
+  t.like((await verifyTrail(parts.db)) as object, {problems: []})
+})
+
+test('a change of the province’s agreement holds once the ministry has signed it too', async (t) => {
+  const office = await agreementOffice(t, april)
+  const {hr, governor, id} = office
+  const address = await office.drafted({kind: 'ministry.province', unitId: id('จังหวัดมุกดาหาร')})
+  await sent(t, hr.client, `${address}/indicators`, {...indicators[0], weight: '100'})
+  const version = async () => String((await office.pageVersion(address)).version)
+  const signedByBoth = async () => {
+    const paper = await sent(t, hr.client, `${address}/proposal`, {version: await version()})
+    t.is((await sign(office, governor, paper, {outcome: 'sign'})).status, 303)
+    const before = await pageOf(hr, address)
+    const signature = {receiverName: 'นายปลัด กระทรวง', signedOn: '5/4/2570', version: await version()}
+    await sent(t, hr.client, before.outside, signature)
+    return before
+  }
+  t.is((await signedByBoth()).badge.label, 'รออีกฝ่ายลงนาม')
+  await sent(t, hr.client, `${address}/change`, {reason: 'เป้าหมายต่ำเกินไป', version: await version()})
+  const [{href}] = (await pageOf(hr, address)).indicators
+  await sent(t, hr.client, href, {...indicators[0], weight: '100', target5: '95', version: '1'})
+  const before = await signedByBoth()
+  t.is(before.indicators[0].targets, '70 / 75 / 80 / 85 / 90', 'one signature is not enough')
+  t.regex(before.change.title, /รออีกฝ่ายลงนาม/)
+  const after = await pageOf(hr, address)
+  t.is(after.indicators[0].targets, '70 / 75 / 80 / 85 / 95')
+  t.is(after.facts.at(-1).value, '2')
+  t.is(after.outside, null)
+})

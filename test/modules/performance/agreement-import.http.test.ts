@@ -1,0 +1,72 @@
+import test from 'ava'
+import {writeWorkbook} from '#lib/sheets'
+import {agreementOffice, indicators, pageOf, sent} from '../../support/agreements.ts'
+import {htmlProblems} from '../../support/html.ts'
+
+const april = {today: '2027-04-05'}
+
+const file = async (headings: string[], rows: (string | number | null)[][]) => ({
+  field: 'file',
+  name: 'ตัวชี้วัด.xlsx',
+  bytes: await writeWorkbook({sheet: 'ตัวชี้วัด', headings, rows}),
+})
+
+const levels = [1, 2, 3, 4, 5].map((level) => `ระดับ ${level}`)
+const headings = ['ตัวชี้วัด', 'น้ำหนัก', 'หน่วยวัด', 'ทิศทาง', ...levels]
+
+test('indicators come from a workbook: each is looked at first, and what is wrong is told at its column', async (t) => {
+  const {hr, head, drafted} = await agreementOffice(t)
+  const address = await drafted()
+  await sent(t, hr.client, `${address}/indicators`, {...indicators[0], weight: '30'})
+  const workbook = await file(headings, [
+    [indicators[0]?.name ?? '', 40, 'ร้อยละ', 'ยิ่งมากยิ่งดี', 70, 75, 80, 85, 95],
+    ['วันเฉลี่ยที่ใช้จ่ายเงิน', 35.5, 'วัน', 'ยิ่งน้อยยิ่งดี', 5, 4, 3, 2, 1],
+    ['ส่งรายงานทันกำหนด', '24.5', 'ครั้ง', 'ทำได้หรือไม่ได้', null, null, null, null, null],
+    ['เป้าหมายไม่เรียงกัน', 10, 'ร้อยละ', 'ยิ่งมากยิ่งดี', 70, 60, 80, 85, 95],
+    ['น้ำหนักเกิน', 101, 'ร้อยละ', 'ยิ่งมากยิ่งดี', null, null, null, null, null],
+  ])
+  const read = await hr.client.upload(`${address}/imports/indicators`, {}, workbook)
+  t.is(read.status, 303)
+  const preview = await pageOf(hr, read.location ?? '')
+  t.deepEqual(
+    preview.items.map(({badge}: {badge: {label: string}}) => badge.label),
+    ['ต้องแก้ไข', 'ต้องแก้ไข', 'แก้ไข', 'เพิ่ม', 'เพิ่ม'],
+  )
+  t.regex(preview.items[0].problems[0], /เป้าหมาย 2 คะแนน: ต้องมากกว่าเป้าหมายระดับก่อนหน้า \(70\)/)
+  t.is((await pageOf(hr, address)).total, '30', 'nothing has taken effect yet')
+  t.deepEqual(await htmlProblems((await hr.client.get(read.location ?? '')).text), [])
+  await sent(t, head.client, preview.apply.action)
+  const after = await pageOf(hr, address)
+  t.is(after.total, '100')
+  t.deepEqual(
+    after.indicators.map(({targets}: {targets: string}) => targets),
+    ['70 / 75 / 80 / 85 / 95', '5 / 4 / 3 / 2 / 1', 'ทำได้หรือไม่ได้'],
+  )
+  t.is((await hr.client.post(preview.apply.action)).status, 409, 'it takes effect once')
+})
+
+test('results of a period come from a workbook, and leave alone what somebody reported meanwhile', async (t) => {
+  const {head, clerk, governor, signed} = await agreementOffice(t, april)
+  const address = await signed()
+  const [first] = (await pageOf(clerk, address)).indicators
+  const rows = [
+    [indicators[0]?.name ?? '', 82],
+    [indicators[1]?.name ?? '', '2.5'],
+    [indicators[2]?.name ?? '', 'ได้'],
+    ['ไม่มีในคำรับรอง', 1],
+  ]
+  const workbook = await file(['ตัวชี้วัด', 'ผล'], rows)
+  const path = `${address}/imports/6`
+  const [early, late] = [await clerk.client.upload(path, {}, workbook), await clerk.client.upload(path, {}, workbook)]
+  const preview = await pageOf(clerk, early.location ?? '')
+  t.is(preview.items.filter(({problems}: {problems: string[]}) => problems.length > 0).length, 1)
+  await sent(t, clerk.client, preview.apply.action)
+  t.is((await pageOf(governor, `${address}/reports/6`)).score, '3.8275')
+  await sent(t, head.client, `${first.href}/results/6`, {value: '90', version: '1'})
+  const second = await pageOf(clerk, late.location ?? '')
+  t.is((await clerk.client.post(second.apply.action)).status, 409)
+  t.is((await pageOf(governor, first.href)).periods[0].value, '90 (ร้อยละ)')
+  t.is((await governor.client.get(path)).status, 403)
+  const broken = {field: 'file', name: 'x.xlsx', bytes: Buffer.from('not a workbook')}
+  t.is((await clerk.client.upload(path, {}, broken)).status, 422)
+})

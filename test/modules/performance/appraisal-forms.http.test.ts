@@ -1,0 +1,261 @@
+import test from 'ava'
+import {type Parts, system} from '#core'
+import {newId} from '#lib'
+import {followJob} from '#modules/performance/appraisal/appraisal.ts'
+import {followOfficials} from '#modules/performance/appraisal/forms.actions.ts'
+import {
+  appraisalOffice,
+  culture,
+  doJobs,
+  formOf,
+  indicators,
+  levels,
+  moved,
+  openRound,
+  provinceName,
+  sendNow,
+  treasury,
+} from '../../support/appraisals.ts'
+import {send} from '../../support/meetings.ts'
+import {officialIn} from '../../support/officials.ts'
+
+/** Runs the nightly job as the program does. */
+async function follow(parts: Parts) {
+  const caller = {actor: system, ability: await parts.abilityOf(system), address: null, requestId: null}
+  return followOfficials(parts, {caller, signal: new AbortController().signal} as never)
+}
+
+test('forms follow the register each night until they are scored', async (t) => {
+  const office = await appraisalOffice(t)
+  const {parts, official, colleague, head, otherHead, id} = office
+  await openRound(t, office)
+  t.deepEqual(await follow(parts), {made: 0, changed: 0})
+  const scored = await formOf(parts, colleague.id)
+  await sendNow(t, head.client, `${scored.share()}/indicators`, {...indicators, agreed: 'yes'})
+  await sendNow(t, head.client, `${scored.share()}/scores`, levels('4'))
+  const own = await formOf(parts, official.id)
+  await sendNow(t, head.client, `${own.share()}/indicators`, indicators)
+
+  await moved(parts, official.id, id(culture), '2027-02-01')
+  await moved(parts, colleague.id, id(culture), '2027-02-01')
+  const newcomer = await officialIn(parts, id(culture), {enteredOn: '2027-03-01', positionSince: '2027-03-01'})
+  t.deepEqual(await follow(parts), {made: 1, changed: 1})
+  t.deepEqual(await follow(parts), {made: 0, changed: 0})
+
+  const after = await formOf(parts, official.id)
+  t.is(after.form.assessorId, otherHead.id)
+  t.deepEqual(
+    after.shares.map(({unitId, days}) => [unitId, days]),
+    [
+      [id(treasury), 123],
+      [id(culture), 59],
+    ],
+  )
+  const kept = (await head.client.getJson(after.share(0))).json().share.results
+  t.deepEqual(
+    kept.map(({name}: {name: string}) => name),
+    [indicators.name0, indicators.name1],
+  )
+  t.is((await formOf(parts, colleague.id)).shares.length, 1)
+
+  // the register is corrected later: he moved a month earlier
+  await sendNow(t, head.client, `${after.share(0)}/indicators`, {...indicators, agreed: 'yes'})
+  await sendNow(t, head.client, `${after.share(0)}/scores`, levels('4'))
+  await parts.db
+    .updateTable('officialPosting')
+    .set({validFrom: '2027-01-01'})
+    .where('officialId', '=', official.id)
+    .where('validFrom', '=', '2027-02-01')
+    .execute()
+  t.deepEqual(await follow(parts), {made: 0, changed: 0})
+  t.deepEqual(
+    (await formOf(parts, official.id)).shares.map(({days}) => days),
+    [123, 59],
+  )
+  t.is((await formOf(parts, newcomer)).shares[0]?.days, 31)
+})
+
+test('who is on probation is judged half by results, half by behaviour; who is away the whole round has no form', async (t) => {
+  const office = await appraisalOffice(t)
+  const {parts, id} = office
+  const probationer = await officialIn(parts, id(treasury), {enteredOn: '2026-10-01', positionSince: '2026-10-01'})
+  await parts.db.updateTable('official').set({onProbationSince: '2026-10-01'}).where('id', '=', probationer).execute()
+  const away = await officialIn(parts, id(treasury), {status: 'ลาศึกษาต่อ'})
+  await openRound(t, office)
+  const {form} = await formOf(parts, probationer)
+  t.deepEqual([form.resultsWeight, form.behaviourWeight], [5000, 5000])
+  t.is(await parts.db.selectFrom('appraisal').select('id').where('officialId', '=', away).executeTakeFirst(), undefined)
+})
+
+test('HR names who assesses a group, and its people follow; two who would assess each other are refused', async (t) => {
+  const office = await appraisalOffice(t)
+  const {parts, hr, id, official, colleague, clerk} = office
+  await openRound(t, office)
+  const named = {unitId: id(treasury), fromDay: '1/10/2569', reason: 'หัวหน้าฝ่ายเป็นผู้มอบหมายงาน'}
+  t.is((await clerk.post('/appraisal/assessors', {...named, assessor: 'มานะ อดทน'})).status, 403)
+  await send(t, hr, '/appraisal/assessors', {...named, assessor: 'มานะ อดทน'})
+  t.deepEqual(
+    await parts.db
+      .selectFrom('job')
+      .select('kind')
+      .where('kind', '=', followJob)
+      .where('state', '=', 'waiting')
+      .execute(),
+    [{kind: followJob}],
+  )
+  await doJobs(t, parts)
+  t.is((await formOf(parts, official.id)).form.assessorId, colleague.id)
+  // the person who was named does not assess himself
+  t.is((await formOf(parts, colleague.id)).form.assessorOffice, 'governor')
+  const {items} = (await hr.getJson('/appraisal/assessors')).json()
+  t.is(items[0].name, 'นายมานะ อดทน')
+  const circle = {unitId: id(culture), fromDay: '1/10/2569', reason: 'ทดลอง'}
+  await moved(parts, colleague.id, id(culture), '2026-10-01')
+  const refused = await hr.post('/appraisal/assessors', {...circle, assessor: 'วีระ ขยันยิ่ง'})
+  t.is(refused.status, 422)
+  t.regex(refused.text, /วนกัน/)
+  t.regex(refused.text, /value="วีระ ขยันยิ่ง"/)
+  await send(t, hr, items[0].end, {toDay: '30/4/2570', reason: 'ปรับโครงสร้าง'})
+})
+
+test('who heads two offices has one form of his own, and assesses the people of both but never himself', async (t) => {
+  const office = await appraisalOffice(t)
+  const {parts, hr, id, head, otherHead, official, somebody} = office
+  const other = await somebody(culture, {firstName: 'ดวงใจ', surname: 'งามตา'})
+  await openRound(t, office)
+  const acting = {unitId: id(culture), fromDay: '1/10/2569', reason: 'รักษาราชการแทนวัฒนธรรมจังหวัด'}
+  await send(t, hr, '/appraisal/assessors', {...acting, assessor: 'สมศรี บัญชีดี'})
+  await doJobs(t, parts)
+  for (const person of [official, other, otherHead]) t.is((await formOf(parts, person.id)).form.assessorId, head.id)
+  const own = await parts.db.selectFrom('appraisal').selectAll().where('officialId', '=', head.id).execute()
+  t.is(own.length, 1)
+  t.like(own[0], {assessorId: null, assessorOffice: 'governor', unitId: id(treasury)})
+  const {items} = (await head.client.getJson('/appraisals/to-assess')).json()
+  t.is(items.length, 4)
+  const {share} = await formOf(parts, head.id)
+  t.is((await head.client.get(`${share()}/scores`)).status, 403)
+})
+
+test('government employees have a round of their own for the whole year', async (t) => {
+  const office = await appraisalOffice(t, {today: '2027-01-15'})
+  const {parts, hr, governor, id, head} = office
+  const employee = await officialIn(parts, id(treasury), {
+    personnelType: 'พนักงานราชการ',
+    positionType: null,
+    positionLevel: null,
+  })
+  await send(t, hr, '/appraisal/rounds', {fiscalYear: '2570', unitId: id(provinceName)})
+  const {items} = (await hr.getJson('/appraisal?year=2570')).json()
+  const own = items.find(({name}: {name: string}) => name.startsWith('พนักงานราชการ'))
+  const paper = await send(t, hr, `${own.href}/proposal`, {route: 'governor'})
+  await send(t, governor, `${paper}/signature`, {outcome: 'approve', version: '1'})
+  await hr.postJson('/registers', {})
+  const register = (await hr.getJson('/registers'))
+    .json()
+    .items.find(({name}: {name: string}) => name === 'ประกาศจังหวัด')
+  for (const takenOn of ['4/1/2570', '5/1/2570', '15/1/2570'])
+    await send(t, hr, `${register.href}/entries`, {label: 'ประกาศ', takenOn})
+  const {version} = await parts.db
+    .selectFrom('appraisalRound')
+    .select('version')
+    .where('id', '=', own.href.slice(-26))
+    .executeTakeFirstOrThrow()
+  for (const announcementNumber of ['2/2570', '4/2570']) {
+    const refused = await hr.postJson(`${own.href}/announcement`, {
+      announcedOn: '15/1/2570',
+      announcementNumber,
+      version,
+    })
+    t.deepEqual(Object.keys(refused.json().error.fields), ['announcementNumber'])
+  }
+  await sendNow(t, hr, `${own.href}/announcement`, {announcedOn: '15/1/2570', announcementNumber: '3/2570'})
+  t.is((await hr.get(`${own.href}/edit`)).status, 409)
+  await send(t, hr, `${own.href}/forms`)
+  await doJobs(t, parts)
+  const {form, shares} = await formOf(parts, employee)
+  t.is(form.assessorId, head.id)
+  t.deepEqual([shares[0]?.startsOn, shares[0]?.endsOn], ['2026-10-01', '2027-09-30'])
+  t.is(
+    await parts.db.selectFrom('appraisal').select('id').where('officialId', '=', head.id).executeTakeFirst(),
+    undefined,
+  )
+  const page = await hr.get(own.href)
+  t.regex(page.text, /ยังไม่มีตัวบทในระบบ/)
+  t.regex(page.text, /ประกาศหลังเริ่มรอบ 106 วัน/)
+})
+
+/** A signed agreement of an office, with one indicator that somebody answers for and its reported results. */
+async function agreementWith(parts: Parts, unitId: string, ownerOfficialId: string) {
+  const recorded = {recordedAt: parts.clock.now(), recordedByName: 'ผู้ทดสอบ', version: 1}
+  const agreementId = newId()
+  await parts.db
+    .insertInto('agreement')
+    .values({
+      id: agreementId,
+      framework: 'governor',
+      level: 'agency',
+      fiscalYear: 2570,
+      unitId,
+      officialId: null,
+      makerName: 'คลังจังหวัด',
+      makerPost: 'คลังจังหวัด',
+      receiverName: 'ผู้ว่าราชการจังหวัด',
+      receiverPost: 'ผู้ว่าราชการจังหวัด',
+      scale: '1-5',
+      periods: '[6,12]',
+      state: 'signed',
+      edition: 1,
+      makerSignedOn: '2026-10-01',
+      receiverSignedOn: '2026-10-01',
+      signedOn: '2026-10-01',
+      decisionId: null,
+      ...recorded,
+    })
+    .execute()
+  const id = newId()
+  await parts.db
+    .insertInto('indicator')
+    .values({
+      id,
+      agreementId,
+      parentId: null,
+      number: 1,
+      name: 'ร้อยละการเบิกจ่ายงบลงทุน',
+      weight: 2500,
+      measure: 'ร้อยละ',
+      direction: 'rising',
+      targets: JSON.stringify([600_000, 650_000, 700_000, 750_000, 800_000]),
+      dataSource: null,
+      evidence: null,
+      ownerOfficialId,
+      ...recorded,
+    })
+    .execute()
+  await parts.db
+    .insertInto('indicatorResult')
+    .values({
+      id: newId(),
+      indicatorId: id,
+      agreementId,
+      period: 6,
+      value: 725_000,
+      score: 350_000,
+      note: null,
+      ...recorded,
+    })
+    .execute()
+}
+
+test('the indicators somebody answers for in a signed agreement stand on his form, with the level that was reported', async (t) => {
+  const office = await appraisalOffice(t)
+  const {parts, official, colleague, head, id} = office
+  await agreementWith(parts, id(treasury), official.id)
+  await openRound(t, office)
+  const {share} = await formOf(parts, official.id)
+  const [result] = (await head.client.getJson(share())).json().share.results
+  t.like(result, {name: 'ร้อยละการเบิกจ่ายงบลงทุน', weight: '100', target: '60 / 65 / 70 / 75 / 80 ร้อยละ'})
+  const other = await formOf(parts, colleague.id)
+  t.deepEqual((await head.client.getJson(other.share())).json().share.results, [])
+  await sendNow(t, head.client, `${share()}/indicators`, {name0: result.name, weight0: '100', agreed: 'yes'})
+  t.is((await head.client.getJson(`${share()}/scores`)).json().form.fields.result1.value, '3.5')
+})

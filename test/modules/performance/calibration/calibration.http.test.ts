@@ -1,0 +1,185 @@
+import test from 'ava'
+import {newId} from '#lib'
+import {forgetCounts} from '#modules/performance/calibration/calibration.ts'
+import {verifyTrail} from '#services/history'
+import {appraisalOffice, doJobs, formOf, openRound, sendNow} from '../../../support/appraisals.ts'
+import {htmlProblems} from '../../../support/html.ts'
+import {send} from '../../../support/meetings.ts'
+import {countQueries} from '../../../support/queries.ts'
+import {scored, screeningCommittee} from '../../../support/screening.ts'
+
+const idOf = (address: string) => address.split('/').at(-1) ?? ''
+
+test('HR sees which office is behind with what, and reminds those the forms wait for', async (t) => {
+  const office = await appraisalOffice(t)
+  const {parts, hr, head, official, clerk} = office
+  const round = await openRound(t, office)
+  await parts.db.updateTable('appraisalRound').set({state: 'open'}).where('startsOn', '=', '2027-04-01').execute()
+  const page = (await hr.getJson('/appraisal/progress')).json()
+  t.regex(page.lead, /รอบที่ 1/, 'the round whose results are awaited, not the one that has just begun')
+  const [agree] = page.tiles
+  t.is(agree.value, '4')
+  t.regex(agree.note, /เกินมา/)
+  t.deepEqual(
+    page.items.map(({total, steps}: {total: number; steps: {count: number}[]}) => [total, steps[0]?.count]),
+    [
+      [3, 3],
+      [1, 1],
+    ],
+  )
+  t.deepEqual(
+    (await clerk.getJson('/appraisal/progress')).json().items.map(({total}: {total: number}) => total),
+    [3],
+    'of his own agency alone',
+  )
+  const waiting = (await hr.getJson(page.items[0].steps[0].href)).json()
+  t.is(waiting.items.length, 3)
+  t.true(waiting.items.some(({waitsFor}: {waitsFor: string}) => waitsFor.endsWith('สมศรี บัญชีดี')))
+
+  t.notRegex((await head.client.get('/')).text, /ฝ่ายบุคคลเตือน/)
+  t.is((await clerk.post(`${round}/reminders/agree`)).status, 403)
+  t.is((await hr.post(`${round}/reminders/acknowledge`)).status, 409)
+  t.is((await hr.post(`${round}/reminders/tell`)).status, 404)
+  await send(t, hr, `${round}/reminders/agree`)
+  t.regex((await head.client.get('/')).text, /ฝ่ายบุคคลเตือน/)
+  t.notRegex((await official.client.get('/')).text, /ฝ่ายบุคคลเตือน/)
+  t.regex((await hr.get('/appraisal/progress')).text, /เตือนครั้งล่าสุด/)
+})
+
+test('a result on which the screening committee differs is told only when that was decided', async (t) => {
+  const office = await appraisalOffice(t)
+  const {parts, hr, head, official, colleague, governor} = office
+  const round = await openRound(t, office)
+  const {committeeId, meetingId, secretary, member, name} = await screeningCommittee(t, office)
+  const address = await scored(t, office, official.id, '4')
+  await scored(t, office, colleague.id, '5')
+  const query = `?round=${idOf(round)}`
+  t.is((await member.get(`/appraisal/scores${query}`)).status, 404, 'before the round was given to it')
+  await send(t, hr, `${round}/screening`, {committeeId, version: '0'})
+  t.regex((await hr.get(`/appraisal/calibration${query}`)).text, new RegExp(name))
+
+  const {items} = (await member.getJson(`/appraisal/scores${query}`)).json()
+  t.deepEqual(
+    items.map(({score, grade}: {score: string; grade: string}) => [score, grade]),
+    [
+      ['100.00', 'ดีเด่น'],
+      ['80.00', 'ดีมาก'],
+    ],
+  )
+  const opinions = `${round}/opinions`
+  const about = {meetingId, form: idOf(address)}
+  t.is((await member.post(opinions, {...about, agrees: 'yes'})).status, 403)
+  t.is((await secretary.post(opinions, {...about, agrees: 'no'})).status, 422, 'who differs says why')
+  await send(t, secretary, opinions, {...about, agrees: 'no', opinion: 'ผลงานโครงการเร่งด่วนควรได้มากกว่านี้'})
+  t.is((await secretary.post(opinions, {...about, agrees: 'yes'})).status, 409, 'said once in a meeting')
+
+  await send(t, hr, `${round}/results`)
+  t.is((await formOf(parts, official.id)).form.state, 'reviewed')
+  t.is((await formOf(parts, colleague.id)).form.state, 'told')
+
+  const {screening} = (await hr.getJson(`/appraisal/calibration${query}`)).json()
+  const answer = screening.opinions[0].answer
+  const decided = {answer: 'reconsidered', answeredOn: '5/4/2570', answerReason: 'ผู้ว่าราชการจังหวัดให้ทบทวน'}
+  await sendNow(t, hr, answer, decided)
+  const {form, share} = await formOf(parts, official.id)
+  t.like(form, {state: 'under-way', score: null, grade: null})
+  const sent = (await head.client.getJson(`${share()}/scores`)).json().form
+  const again = Object.fromEntries(sent.list.map((field: {name: string; value: string}) => [field.name, field.value]))
+  t.is(again.result1, '4', 'what was given stays to be looked at again')
+  await sendNow(t, head.client, `${share()}/scores`, {...again, result1: '5', finished: 'yes'})
+  await sendNow(t, governor, `${address}/review`, {agrees: 'yes'})
+  await send(t, hr, `${round}/results`)
+  t.like((await formOf(parts, official.id)).form, {state: 'told', score: 8840})
+  t.like((await verifyTrail(parts.db)) as object, {problems: []})
+})
+
+test('told results stand in the files, and the names of the upper levels are published to everybody', async (t) => {
+  const office = await appraisalOffice(t)
+  const {hr, official, colleague, otherHead, head} = office
+  const round = await openRound(t, office)
+  await scored(t, office, official.id, '4')
+  await scored(t, office, colleague.id, '3')
+  const honours = `/appraisal/honours?round=${idOf(round)}`
+  t.is((await hr.get(`${round}/honours`)).status, 409, 'before anybody is told')
+  await send(t, hr, `${round}/results`)
+  const file = (await official.client.getJson(`/personnel/officials/${official.id}/entries/appraisal`)).json()
+  t.like(file.items[0], {from: '2027-03-31', what: 'ข้าราชการ รอบที่ 1 ปีงบประมาณ พ.ศ. 2570'})
+  t.regex(file.items[0].beside, /ดีมาก.*80\.00/)
+
+  t.deepEqual((await otherHead.client.getJson(honours)).json().items, [])
+  t.is((await head.client.post(`${round}/honours`, {publishedOn: '5/4/2570', number: '1/2570'})).status, 403)
+  const wrong = await hr.post(`${round}/honours`, {publishedOn: '6/4/2570', number: '', percent0: '3.5', version: '0'})
+  t.is(wrong.status, 422)
+  t.is((wrong.text.match(/class="field-error/g) ?? []).length, 2)
+  const published = {publishedOn: '5/4/2570', number: '21/2570', percent0: '3.5', percent1: '3', version: '0'}
+  await send(t, hr, `${round}/honours`, published)
+  const seen = (await otherHead.client.getJson(`${honours}&grade=ดีมาก`)).json()
+  t.deepEqual(
+    seen.items.map(({name}: {name: string}) => name.replace(/^(นาย|นางสาว|นาง)/, '')),
+    ['วีระ ขยันยิ่ง'],
+  )
+  t.is(seen.percents[0].value, 'ร้อยละ 3.5')
+  t.regex((await otherHead.client.get(`${round}/honours/print`)).text, /วีระ ขยันยิ่ง/)
+  t.notRegex((await otherHead.client.get(`${round}/honours/print`)).text, /มานะ อดทน/)
+})
+
+test('the pages over a round are for whoever needs them, valid, and cost the same however many forms there are', async (t) => {
+  const office = await appraisalOffice(t)
+  const {parts, hr, governor, admin, official, head, clerk, somebody} = office
+  const round = await openRound(t, office)
+  await scored(t, office, official.id, '4')
+  const query = `round=${idOf(round)}`
+  const pages = ['progress', 'waiting', 'calibration', 'calibration?by=assessor', 'scores', 'honours'].map(
+    (page) => `/appraisal/${page}${page.includes('?') ? '&' : '?'}${query}`,
+  )
+  const queries = countQueries(parts)
+  const costs = async () => {
+    const found: number[] = []
+    for (const page of pages) {
+      // counts that are kept for a moment are read again, however fast the machine is
+      forgetCounts()
+      queries.reset()
+      t.is((await hr.get(page)).status, 200, page)
+      found.push(queries.count())
+    }
+    return found
+  }
+  await costs()
+  const before = await costs()
+  for (let at = 0; at < 5; at++) await somebody('สำนักงานคลังจังหวัดมุกดาหาร', {firstName: `คน${at}`})
+  await send(t, hr, `${round}/forms`)
+  await doJobs(t, parts)
+  await costs()
+  t.deepEqual(await costs(), before)
+  for (const page of pages)
+    for (const lang of ['th', 'en'])
+      t.deepEqual(await htmlProblems((await hr.get(`${page}&lang=${lang}`)).text), [], page)
+  const may = async (client: typeof hr) => {
+    const found = []
+    for (const page of pages) found.push((await client.get(page)).status === 200)
+    return found
+  }
+  t.deepEqual(await may(governor), [false, false, true, true, true, true])
+  t.deepEqual(await may(clerk), [true, true, false, false, false, true])
+  t.deepEqual(await may(official.client), [false, false, false, false, false, true])
+  t.deepEqual(await may(head.client), [false, false, false, false, false, true])
+  t.deepEqual(await may(admin), Array(6).fill(false))
+  const sheet = await hr.get(`/appraisal/scores/export.xlsx?${query}`)
+  t.is(sheet.status, 200)
+  t.is((await hr.get(`/appraisal/waiting/export.xlsx?${query}`)).status, 200)
+  t.is((await hr.get(`/appraisal/calibration/export.xlsx?${query}&by=assessor`)).status, 200)
+  t.is((await clerk.get(`/appraisal/scores/export.xlsx?${query}`)).status, 403)
+})
+
+test('progress opens on the round of the province, although an agency opened one later', async (t) => {
+  const office = await appraisalOffice(t)
+  const {db} = office.parts
+  const id = idOf(await openRound(t, office))
+  const round = await db.selectFrom('appraisalRound').selectAll().where('id', '=', id).executeTakeFirstOrThrow()
+  const {unitId} = await db.selectFrom('appraisal').select('unitId').executeTakeFirstOrThrow()
+  await db
+    .insertInto('appraisalRound')
+    .values({...round, id: newId(), unitId})
+    .execute()
+  t.is((await office.hr.getJson('/appraisal/progress')).json().tiles[0].value, '4')
+})

@@ -1,0 +1,214 @@
+import test, {type ExecutionContext} from 'ava'
+import {checkAll} from '#modules/compliance'
+import {followJob} from '#modules/performance/appraisal/appraisal.ts'
+import {announcement} from '#modules/performance/round/announcement.paper.ts'
+import {verifyTrail} from '#services/history'
+import {planJob} from '#services/jobs'
+import {testParts} from '../../support/app.ts'
+import {
+  appraisalOffice,
+  doJobs,
+  formOf,
+  indicators,
+  levels,
+  openRound,
+  provinceName,
+  sendNow,
+  treasury,
+} from '../../support/appraisals.ts'
+import {onceOf} from '../../support/database.ts'
+import {at, disposalsIn} from '../../support/disposals.ts'
+import {htmlProblems} from '../../support/html.ts'
+import {send} from '../../support/meetings.ts'
+import {person} from '../../support/people.ts'
+import {columnsLike, rowsWith, tablesAmong, tablesWith} from '../../support/remains.ts'
+import {screeningCommittee} from '../../support/screening.ts'
+
+const word = 'ควายเผือก'
+const day = '5/4/2570'
+/** Results are to be acknowledged by 30 April 2027. */
+const runOut = '2037-05-01'
+const idOf = (address: string) => address.split('/').at(-1) ?? ''
+
+/** A round in which everybody is told, with the word in all that can be written about one official. */
+async function toldRound(t: ExecutionContext) {
+  const office = await appraisalOffice(t)
+  const {parts, nobody, id, hr, head, official, governor} = office
+  const round = await openRound(t, office)
+  await send(t, hr, `${round}/reminders/agree`)
+  const {address, share} = await formOf(parts, official.id)
+  await sendNow(t, head.client, `${share()}/indicators`, {...indicators, name0: word, target0: word, agreed: 'yes'})
+  await send(t, official.client, `${address}/development`, {need: 'การเขียนหนังสือ', way: 'อบรม', period: 'ต้นปี'})
+  await sendNow(t, head.client, `${share()}/scores`, {...levels('5'), comment: word, result1Note: word})
+  await sendNow(t, governor, `${address}/review`, {agrees: 'no', reason: word})
+  await parts.db
+    .updateTable('appraisal')
+    .set({scoredAt: '2027-04-01T03:00:00.000Z'})
+    .where('scoredAt', 'is not', null)
+    .execute()
+  const {committeeId, meetingId, secretary} = await screeningCommittee(t, office)
+  await send(t, hr, `${round}/screening`, {committeeId, version: '0'})
+  await send(t, secretary, `${round}/opinions`, {meetingId, form: idOf(address), agrees: 'yes', opinion: word})
+  await parts.db.updateTable('appraisal').set({state: 'reviewed'}).execute()
+  await parts.db.updateTable('appraisalRound').set({method: word}).where('id', '=', idOf(round)).execute()
+  await send(t, hr, `${round}/results`)
+  await sendNow(t, hr, `${address}/paper`, {signed: 'no', on: day, witness: 'นางพยาน รู้เห็น', reason: word})
+  await send(t, hr, `${round}/honours`, {publishedOn: day, number: word, percent0: '3.5', percent1: '3', version: '0'})
+  const as = async (role: 'head-of-office' | 'privacy-officer') =>
+    nobody.as((await person(parts, {roles: [role], unitId: id(provinceName)})).cookie)
+  const steps = disposalsIn(t, parts, {chief: await as('head-of-office'), governor})
+  return {
+    ...office,
+    ...steps,
+    round,
+    address,
+    dpo: await as('privacy-officer'),
+    on: (today: string) => Object.assign(parts.clock, {today: () => today}),
+    offered: () => steps.offered(hr, 'appraisal'),
+    object: () => send(t, secretary, `${round}/opinions`, {meetingId, agrees: 'no', opinion: word}),
+    grieve: () => send(t, official.client, `${address}/grievances`, {reason: word, filedOn: day, filedWith: word}),
+    async decide(decidedOn: string) {
+      const {id} = await parts.db.selectFrom('appraisalGrievance').select('id').executeTakeFirstOrThrow()
+      await sendNow(t, hr, `${address}/grievances/${id}`, {outcome: word, decidedOn})
+    },
+    /** Opens the second round of the year, without its way through the governor. */
+    async openNext() {
+      const second = parts.db.selectFrom('appraisalRound').select('id').where('number', '=', 2)
+      const {id} = await second.executeTakeFirstOrThrow()
+      await parts.db.updateTable('appraisalRound').set({state: 'announced'}).where('id', '=', id).execute()
+      await send(t, hr, `/appraisal/rounds/${id}/forms`)
+      await doJobs(t, parts)
+      return id
+    },
+  }
+}
+
+test('a round goes with its forms and papers; files, plans and the next round stay', async (t) => {
+  const office = await toldRound(t)
+  const {parts, hr, official, clerk, admin, round, address, on} = office
+  await office.grieve()
+  await office.decide(day)
+  const plan = await send(t, official.client, `/duties/development/plans?appraisal=${idOf(address)}`)
+  const forms = (await parts.db.selectFrom('appraisal').select('id').execute()).map(({id}) => id)
+  const next = await office.openNext()
+  await checkAll(parts, {asOf: '2027-04-01'})
+  on(runOut)
+  const list = await office.listed(hr, 'appraisal')
+  await list.approve()
+  const before = await rowsWith(parts)
+  for (const table of ['rule_result', 'rule_result_past', 'rule_result_of_day', 'individual_plan'])
+    t.true(tablesAmong(before, forms).includes(table), table)
+  t.true((await tablesWith(parts, word)).includes('issued_paper'))
+  const nextForms = await parts.db.selectFrom('appraisal').select('id').where('roundId', '=', next).execute()
+  t.is(nextForms.length, 4)
+
+  t.deepEqual(await list.destroy(), ['destroyed'])
+  await checkAll(parts, {full: true})
+  const after = await rowsWith(parts)
+  t.deepEqual(tablesAmong(after, [word, 'พยาน รู้เห็น']), [])
+  t.deepEqual(tablesAmong(after, forms), ['event'])
+  t.deepEqual(tablesAmong(after, [idOf(round)]), ['appraisal_round', 'disposal_line', 'event', 'job'])
+  const left = new Set(after)
+  const changed = before.filter((line) => !left.has(line) && !line.startsWith('rule_result '))
+  t.deepEqual(tablesAmong(changed, [next, ...nextForms.map(({id}) => id), 'official_entry ']), [])
+  const items = (lines: string[]) => lines.filter((line) => line.startsWith('appraisal_item ')).length
+  t.true(items(after) > 0 && items(after) < items(before))
+  t.deepEqual((await verifyTrail(parts.db)).problems, [])
+  t.deepEqual(await announcement.unkept(parts.db, '', 10), [])
+
+  for (const who of [hr, official.client, clerk]) {
+    const {text} = await who.get(round)
+    t.regex(text, /ถูกทำลายตามบัญชีที่ได้รับอนุมัติเมื่อวันที่ 1 พ.ค. 2580/)
+    t.notRegex(text, /ยังไม่มีการดำเนินการ/)
+    t.deepEqual(await htmlProblems(text), [])
+  }
+  t.is((await admin.get(round)).status, 404)
+  const query = `?round=${idOf(round)}`
+  const ofRound = ['print', 'honours', 'honours/print', 'salary-annex.xlsx', 'screening', 'edit']
+  for (const page of [address, `/appraisal/scores${query}`, ...ofRound.map((name) => `${round}/${name}`)])
+    t.is((await hr.get(page)).status, 404, page)
+  for (const step of ['forms', 'results', 'honours', 'removal', 'opinions', 'reminders/agree'])
+    t.true([404, 409].includes((await hr.postJson(`${round}/${step}`)).status), step)
+  for (const page of ['/', '/trail', '/decisions', '/compliance', '/appraisal/progress', '/appraisal/honours'])
+    t.is((await hr.get(page)).status, 200, page)
+  t.regex((await hr.get('/appraisal?year=2570')).text, /ทำลายแล้ว/)
+  t.regex((await hr.get('/duties/development?year=2571')).text, /แบบประเมินของปีงบประมาณ 2570 ถูกทำลาย/)
+  t.regex((await official.client.get(plan)).text, /การเขียนหนังสือ/)
+  t.regex((await official.client.get(`/personnel/officials/${official.id}/entries/appraisal`)).text, /100\.00/)
+})
+
+test('a round ends with its last grievance, and not while one or an objection is undecided', async (t) => {
+  const {parts, hr, round, on, offered, listed, grieve, decide, object} = await toldRound(t)
+  on('2037-04-30')
+  t.deepEqual(await offered(), [])
+  on(runOut)
+  const list = await listed(hr, 'appraisal')
+  await list.approve()
+  await grieve()
+  t.deepEqual([await list.destroy(), await offered()], [['changed'], []])
+  await decide('1/6/2570')
+  t.deepEqual(await offered(), [])
+  on('2037-06-02')
+  t.deepEqual(await offered(), [idOf(round)])
+  const told = parts.db.updateTable('appraisalRound').where('id', '=', idOf(round))
+  await told.set({state: 'open'}).execute()
+  t.deepEqual(await offered(), [])
+  await told.set({state: 'told'}).execute()
+  await object()
+  t.deepEqual(await offered(), [])
+})
+
+test('a round is held by its code, and by the name of anybody who stands in it', async (t) => {
+  const {hr, dpo, round, on, offered, hold} = await toldRound(t)
+  on(runOut)
+  const reference = `1/2570-${round.slice(-8)}`
+  t.true((await hr.get(round)).text.includes(reference))
+  for (const [who, scope, fields] of [
+    [hr, 'record', {kind: 'appraisal', reference: reference.toLowerCase()}],
+    [dpo, 'person', {person: 'มานะ อดทน'}],
+    [dpo, 'person', {person: 'พยาน รู้เห็น'}],
+  ] as const) {
+    const held = await hold(who, scope, fields)
+    t.deepEqual(await offered(), [])
+    await held.release()
+  }
+  await hold(dpo, 'person', {person: 'คนอื่น ไกลบ้าน'})
+  t.deepEqual(await offered(), [idOf(round)])
+  t.is((await dpo.get(`${at}/retention/appraisal/list`)).status, 404)
+})
+
+test('no round takes the emptied rules of a destroyed one, or appraises its time anew', async (t) => {
+  const {parts, hr, id, on, listed, round} = await toldRound(t)
+  await parts.db.deleteFrom('appraisalRound').where('id', '<>', idOf(round)).execute()
+  await send(t, hr, '/appraisal/rounds', {fiscalYear: '2570', unitId: id(treasury)})
+  const own = parts.db.updateTable('appraisalRound').where('unitId', '=', id(treasury)).where('number', '=', 1)
+  await own.set({state: 'open'}).execute()
+  on(runOut)
+  const list = await listed(hr, 'appraisal')
+  await list.approve()
+  t.deepEqual(await list.destroy(), ['destroyed'])
+  await planJob(parts.db, {kind: followJob})
+  await doJobs(t, parts)
+  t.deepEqual(await parts.db.selectFrom('appraisal').select('id').execute(), [])
+  await send(t, hr, '/appraisal/rounds', {fiscalYear: '2580', unitId: id(provinceName)})
+  const empty = await parts.db.selectFrom('appraisalRound').select('id').where('method', '=', '').execute()
+  t.deepEqual(empty, [{id: idOf(round)}])
+})
+
+onceOf(test)('the destruction of a round knows every table that points to it or to its forms', async (t) => {
+  t.deepEqual(await columnsLike(await testParts(t), /[._](round|appraisal|share|opinion|screening)_id$/), [
+    'appraisal.round_id',
+    'appraisal_development.appraisal_id',
+    'appraisal_grievance.appraisal_id',
+    'appraisal_honours.round_id',
+    'appraisal_item.share_id',
+    'appraisal_opinion.appraisal_id',
+    'appraisal_opinion.round_id',
+    'appraisal_reminder.round_id',
+    'appraisal_review.appraisal_id',
+    'appraisal_screening.round_id',
+    'appraisal_share.appraisal_id',
+    'appraisal_share.round_id',
+    'individual_plan.appraisal_id',
+  ])
+})

@@ -1,0 +1,67 @@
+import test from 'ava'
+import {agreementOffice, indicators, pageOf, sent} from '../../support/agreements.ts'
+import {officialIn} from '../../support/officials.ts'
+import {sign} from '../../support/paper-office.ts'
+
+const whole = {...indicators[0], weight: '100'}
+
+test('an official gives his own agreement: by sending it he signs, and the head of his agency receives it', async (t) => {
+  const office = await agreementOffice(t)
+  const {head, governor, hr, staff, parts, unitId} = office
+  const officialId = await officialIn(parts, unitId, {firstName: 'หก'})
+  const official = await staff(null, 'นายหก', {officialId})
+  const address = await sent(t, official.client, '/agreements', {kind: 'agency.person', fiscalYear: '2570'})
+  await sent(t, official.client, `${address}/indicators`, whole)
+  const version = async () => String((await office.pageVersion(address)).version)
+  const unsigned = await hr.client.post(`${address}/proposal`, {version: await version()})
+  t.is(unsigned.status, 422, 'nobody signs for him without a day of his pen')
+  const paper = await sent(t, official.client, `${address}/proposal`, {version: await version()})
+  t.is((await sign(office, head, paper, {outcome: 'sign'})).status, 303)
+  t.is((await pageOf(official, address)).badge.label, 'ลงนามครบแล้ว')
+
+  const colleague = await staff(null, 'นายเจ็ด', {officialId: await officialIn(parts, unitId, {firstName: 'เจ็ด'})})
+  const contact = await staff('agency-hr-clerk', 'เจ้าหน้าที่', {unitId})
+  const administrator = await staff('administrator', 'ผู้ดูแลระบบ')
+  const [{href}] = (await pageOf(official, address)).indicators
+  for (const other of [colleague, contact, governor, administrator, office.chief])
+    for (const path of [address, href, `${address}/reports/6`])
+      t.is((await other.client.get(path)).status, 404, 'what a person agreed is between him and his superiors')
+  t.is((await pageOf(colleague, '/agreements')).total, 0)
+})
+
+test('what a person signed on paper is recorded with the day of his pen, and his head does not sign his own', async (t) => {
+  const office = await agreementOffice(t)
+  const {hr, head} = office
+  const fields = {kind: 'agency.person', fiscalYear: '2570', unitId: office.unitId, official: 'สี่ ใจดี'}
+  const address = await sent(t, hr.client, '/agreements', fields)
+  await sent(t, hr.client, `${address}/indicators`, whole)
+  const version = String((await office.pageVersion(address)).version)
+  t.regex((await hr.client.post(`${address}/proposal`, {signedOn: '1/2/2570', version})).text, /ยังไม่ถึงวันนั้น/)
+  const paper = await sent(t, hr.client, `${address}/proposal`, {signedOn: '5/1/2570', version})
+  t.is((await sign(office, head, paper, {outcome: 'sign'})).status, 403)
+  const acting = await office.staff('unit-head', 'ผู้รักษาราชการแทน', {unitId: office.unitId})
+  t.is((await sign(office, acting, paper, {outcome: 'sign'})).status, 303)
+  t.regex((await pageOf(hr, address)).facts[0].note, /5 มกราคม/)
+})
+
+test('the province’s agreement is signed by the governor, and outside the house by who receives it', async (t) => {
+  const office = await agreementOffice(t)
+  const {hr, governor, id} = office
+  const fields = {kind: 'public-sector-development.province', fiscalYear: '2570', unitId: id('จังหวัดมุกดาหาร')}
+  const address = await sent(t, hr.client, '/agreements', fields)
+  const page = await pageOf(hr, address)
+  t.regex(JSON.stringify(page.facts), /ขั้นต้น 50/)
+  const beyond = await hr.client.post(`${address}/indicators`, whole)
+  t.is(beyond.status, 422)
+  t.regex(beyond.text, /เกณฑ์ 50-75-100 มีเพียง 3 ระดับ/)
+  const {target4: _, target5: __, ...three} = whole as Record<string, string>
+  await sent(t, hr.client, `${address}/indicators`, three)
+  const version = async () => String((await office.pageVersion(address)).version)
+  const paper = await sent(t, hr.client, `${address}/proposal`, {version: await version()})
+  t.is((await sign(office, governor, paper, {outcome: 'sign'})).status, 303)
+  t.is((await pageOf(hr, address)).badge.label, 'รออีกฝ่ายลงนาม')
+  const receiver = {receiverName: 'ปลัดกระทรวงมหาดไทย', signedOn: '14/1/2570', version: await version()}
+  await sent(t, hr.client, `${address}/signature`, receiver)
+  t.is((await pageOf(governor, address)).badge.label, 'ลงนามครบแล้ว')
+  t.is((await hr.client.post(`${address}/signature`, receiver)).status, 409)
+})

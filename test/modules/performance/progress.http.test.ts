@@ -1,0 +1,136 @@
+import test from 'ava'
+import {verifyTrail} from '#services/history'
+import {agreementOffice, indicators, pageOf, sent} from '../../support/agreements.ts'
+import {samples} from '../../support/files.ts'
+import {htmlProblems} from '../../support/html.ts'
+import {officialIn} from '../../support/officials.ts'
+import {read, sign} from '../../support/paper-office.ts'
+
+/** A day after the first half of fiscal year 2570. */
+const april = {today: '2027-04-05'}
+
+test('progress is reported with evidence, scored between the levels, and sent as a self-assessment', async (t) => {
+  const office = await agreementOffice(t, april)
+  const {head, clerk, hr, governor, parts} = office
+  const address = await office.signed()
+  t.regex((await clerk.client.get('/')).text, /รายงานคำรับรองที่ครบรอบแล้ว ยังไม่ส่ง/)
+  const [first, second, third] = (await pageOf(clerk, address)).indicators.map(({href}: {href: string}) => href)
+  const file = {field: 'evidence', name: 'รายงาน GFMIS.pdf', bytes: samples.pdf}
+  t.is((await clerk.client.upload(`${first}/results/6`, {value: '82', note: '', version: '0'}, file)).status, 303)
+  await sent(t, clerk.client, `${second}/results/6`, {value: '2.5', note: '', version: '0'})
+  const report = `${address}/reports/6`
+  const partly = await pageOf(head, report)
+  t.is(partly.score, '3.4470', '(40 x 3.4 + 35.5 x 3.5) / 75.5')
+  t.regex(partly.partly, /75\.5/)
+  const early = await head.client.post(`${report}/sending`, {version: '1'})
+  t.is(early.status, 422)
+  t.regex(early.text, /ตัวชี้วัดที่ 3 ยังไม่รายงานผล/)
+  t.regex(early.text, /ยังไม่ได้เขียนผลการดำเนินงาน/)
+  const nothing = await clerk.client.post(`${third}/results/6`, {version: '0'})
+  t.is(nothing.status, 422)
+  t.regex(nothing.text, /หากไม่มีข้อมูล โปรดบอกเหตุผล/)
+  await sent(t, clerk.client, `${third}/results/6`, {value: 'yes', version: '0'})
+  await sent(t, head.client, `${report}/edit`, {achievements: 'เบิกจ่ายได้ตามแผน', version: '1'})
+  await sent(t, head.client, `${report}/sending`, {version: '2'})
+  const page = await pageOf(governor, report)
+  t.is(page.score, '3.8275', '0.4 x 3.4 + 0.355 x 3.5 + 0.245 x 5')
+  t.is((await pageOf(governor, '/agreements')).items[0].score, '3.8275')
+  const [period] = (await pageOf(governor, first)).periods
+  t.is(period.value, '82 (ร้อยละ)')
+  t.is((await governor.client.get(period.files[0].href)).status, 200)
+  t.is((await clerk.client.post(`${first}/results/6`, {value: '90', version: '1'})).status, 409, 'what was sent stands')
+  t.is((await head.client.get(`${report}/reopening`)).status, 403)
+  await sent(t, hr.client, `${report}/reopening`, {reason: 'ตัวเลขคลาดเคลื่อน', version: '3'})
+  await sent(t, clerk.client, `${first}/results/6`, {value: '90', version: '1'})
+  for (const path of [report, `${report}/edit`, first, `${first}/results/6`, `${third}/results/6`])
+    t.deepEqual(await htmlProblems((await head.client.get(path)).text), [], path)
+  t.like((await verifyTrail(parts.db)) as object, {problems: []})
+})
+
+test('two who report one result: the second is told, and nothing is lost', async (t) => {
+  const {head, clerk, signed} = await agreementOffice(t, april)
+  const [{href}] = (await pageOf(clerk, await signed())).indicators
+  await sent(t, clerk.client, `${href}/results/6`, {value: '82', version: '0'})
+  const late = await head.client.post(`${href}/results/6`, {value: '83', version: '0'})
+  t.is(late.status, 409)
+  t.regex(late.text, /value="83"/)
+  t.regex(late.text, /82/)
+  t.is((await clerk.client.post(`${href}/results/12`, {value: '82', version: '0'})).status, 409, 'a period to come')
+  t.is((await clerk.client.get(`${href}/results/7`)).status, 404)
+})
+
+test('whoever answers for an indicator reports it, and finds nothing else of the agreement', async (t) => {
+  const office = await agreementOffice(t, april)
+  const {hr, staff, parts, unitId} = office
+  const officialId = await officialIn(parts, unitId, {firstName: 'ห้า', surname: 'รับผิดชอบ'})
+  const owner = await staff(null, 'นายห้า', {officialId})
+  const address = await office.drafted()
+  await sent(t, hr.client, `${address}/indicators`, {...indicators[0], owner: 'ห้า รับผิดชอบ', weight: '50'})
+  await sent(t, hr.client, `${address}/indicators`, {...indicators[1], weight: '50'})
+  await office.proposed(address)
+  const [own, other] = (await pageOf(hr, address)).indicators
+  const mine = await pageOf(owner, '/indicators')
+  t.is(mine.total, 1)
+  t.is(mine.items[0].href, own.href)
+  t.regex((await owner.client.get('/')).text, /ตัวชี้วัดของท่านที่ยังไม่รายงานผล/)
+  await sent(t, owner.client, `${own.href}/results/6`, {value: '75', version: '0'})
+  t.is((await pageOf(owner, own.href)).periods[0].score, '2.0000')
+  for (const path of [address, other.href, `${address}/reports/6`, `${other.href}/results/6`])
+    t.is((await owner.client.get(path)).status, 404, path)
+  t.is((await owner.client.post(`${other.href}/results/6`, {value: '1', version: '0'})).status, 404)
+})
+
+test('a change in mid-period leaves what is signed alone until both sides signed it', async (t) => {
+  const office = await agreementOffice(t, april)
+  const {hr, head, governor} = office
+  const address = await office.signed()
+  const [first, , third] = (await pageOf(hr, address)).indicators
+  await sent(t, hr.client, `${first.href}/results/6`, {value: '82', version: '0'})
+  await sent(t, hr.client, `${third.href}/results/6`, {value: 'no', note: 'ช้าสองเดือน', version: '0'})
+  const version = async () => String((await office.pageVersion(address)).version)
+  await sent(t, head.client, `${address}/change`, {reason: 'งบลงทุนถูกโอนกลับ', version: await version()})
+  const nothing = await hr.client.post(`${address}/proposal`, {version: await version()})
+  t.is(nothing.status, 409, 'there is nothing to sign yet')
+  const drafted = (await pageOf(hr, address)).indicators
+  await sent(t, hr.client, `${drafted[2].href}/removal`, {version: '1'})
+  await sent(t, hr.client, drafted[0].href, {...indicators[0], weight: '64.5', target5: '95', version: '1'})
+  const governs = await pageOf(governor, address)
+  t.is(governs.indicators.length, 3, 'the former edition holds')
+  t.is(governs.change.differences.length, 2)
+  const paper = await sent(t, hr.client, `${address}/proposal`, {version: await version()})
+  t.regex(JSON.stringify((await read(governor, paper)).document), /70 \/ 75 \/ 80 \/ 85 \/ 95/)
+  t.is((await sign(office, head, paper, {outcome: 'sign'})).status, 303)
+  t.is((await pageOf(governor, address)).indicators.length, 3)
+  t.is((await sign(office, governor, paper, {outcome: 'sign'})).status, 303)
+  const after = await pageOf(governor, address)
+  t.deepEqual(
+    after.indicators.map(({weight}: {weight: string}) => weight),
+    ['64.5', '35.5'],
+  )
+  t.is(after.editions[0].differences.length, 2)
+  t.deepEqual(
+    after.dropped.map(({href}: {href: string}) => href),
+    [third.href],
+  )
+  t.is((await pageOf(governor, third.href)).periods[0].note, 'ช้าสองเดือน', 'its results stay')
+  t.is((await pageOf(governor, `${address}/reports/6`)).items.length, 2)
+})
+
+test('a change that one side does not sign can be put right or given up', async (t) => {
+  const office = await agreementOffice(t, april)
+  const {hr, head} = office
+  const address = await office.signed()
+  const version = async () => String((await office.pageVersion(address)).version)
+  await sent(t, hr.client, `${address}/change`, {reason: 'ปรับเป้าหมาย', version: await version()})
+  t.is((await hr.client.post(`${address}/change`, {reason: 'อีกเรื่อง', version: await version()})).status, 409)
+  const [{href}] = (await pageOf(hr, address)).indicators
+  await sent(t, hr.client, href, {...indicators[0], target5: '95', version: '1'})
+  const paper = await sent(t, hr.client, `${address}/proposal`, {version: await version()})
+  t.is((await hr.client.post(href, {...indicators[0], version: '2'})).status, 409, 'it is frozen while it is up')
+  t.is((await sign(office, head, paper, {outcome: 'decline', words: 'สูงเกินไป'})).status, 303)
+  const page = await pageOf(hr, address)
+  t.is(page.returned.title, 'มีฝ่ายไม่ลงนาม')
+  await sent(t, hr.client, page.change.withdrawal.action, {version: String(page.change.withdrawal.form.version)})
+  t.is((await pageOf(hr, address)).change, null)
+  t.is((await pageOf(hr, address)).badge.label, 'ลงนามครบแล้ว')
+})

@@ -1,0 +1,244 @@
+import test from 'ava'
+import fc from 'fast-check'
+import {gradeOf, partScore, scoresOf, spread} from '#modules/performance/appraisal/score.ts'
+import {sharesOf} from '#modules/performance/appraisal/shares.ts'
+import {type Claim, headSpans, inCircles, superiorsOn} from '#modules/performance/appraisal/superiors.ts'
+import {wholeWeight as whole} from '#modules/performance/decimal.ts'
+import {type Competencies, competenciesOf} from '#modules/performance/round/competencies.ts'
+import {periodsOf} from '#modules/performance/round/scheme.ts'
+import {addDays, daysBetween} from '#thai'
+
+const round = {startsOn: '2026-10-01', endsOn: '2027-03-31'}
+const last = daysBetween(round.startsOn, round.endsOn)
+const dayAt = (count: number) => addDays(round.startsOn, count)
+
+const units = new Map([
+  ['province', {reportsToId: null, kind: 'province'}],
+  ['office', {reportsToId: 'province', kind: 'agency'}],
+  ['group', {reportsToId: 'office', kind: 'group'}],
+  ['other', {reportsToId: 'province', kind: 'agency'}],
+])
+const house = (claims: Record<string, Claim[]>) => ({
+  units,
+  heads: new Map(Object.entries(claims).map(([unit, of]) => [unit, headSpans(of, round)])),
+})
+const all = {from: round.startsOn, to: round.endsOn, rank: 1}
+
+test('an official is assessed by the head of his unit, a head by the one above, the head of an agency by the governor', (t) => {
+  const place = house({office: [{...all, officialId: 'head'}], group: [{...all, officialId: 'leader'}]})
+  const names = (id: string, unit: string) =>
+    superiorsOn(place, id, unit, round.startsOn).map((each) => each.officialId ?? each.office)
+  t.deepEqual(names('clerk', 'group'), ['leader', 'head', 'governor'])
+  t.deepEqual(names('leader', 'group'), ['head', 'governor'])
+  t.deepEqual(names('head', 'office'), ['governor'])
+  t.deepEqual(names('somebody', 'other'), ['governor'])
+})
+
+test('who heads a group and the office above it is not his own assessor, nor anybody else’s twice', (t) => {
+  const place = house({office: [{...all, officialId: 'both'}], group: [{...all, officialId: 'both'}]})
+  t.deepEqual(superiorsOn(place, 'both', 'group', round.startsOn), [{officialId: null, office: 'governor'}])
+  t.is(superiorsOn(place, 'clerk', 'group', round.startsOn).length, 2)
+})
+
+test('while a unit has no head, who comes next signs for that time too', (t) => {
+  const claims = [
+    {from: round.startsOn, to: '2026-11-15', officialId: 'left', rank: 1},
+    {from: '2027-01-05', to: round.endsOn, officialId: 'came', rank: 1},
+  ]
+  t.deepEqual(headSpans(claims, round), [
+    {from: round.startsOn, to: '2026-11-15', officialId: 'left'},
+    {from: '2026-11-16', to: round.endsOn, officialId: 'came'},
+  ])
+  t.deepEqual(headSpans(claims.slice(0, 1), round), [{from: round.startsOn, to: round.endsOn, officialId: 'left'}])
+  t.deepEqual(headSpans([], round), [])
+})
+
+test('people who assess each other in a circle are found, and those who merely lead to it are not', (t) => {
+  const next = new Map([
+    ['a', 'b'],
+    ['b', 'c'],
+    ['c', 'a'],
+    ['leads', 'a'],
+    ['own', 'own'],
+    ['free', 'top'],
+  ])
+  t.deepEqual([...inCircles(next)].sort(), ['a', 'b', 'c', 'own'])
+})
+
+const leg = fc.record({
+  length: fc.integer({min: 1, max: 80}),
+  unitId: fc.constantFrom('office', 'group', 'other'),
+  works: fc.boolean(),
+})
+const claim = fc
+  .record({
+    from: fc.integer({min: -20, max: last}),
+    length: fc.integer({min: 0, max: 150}),
+    officialId: fc.constantFrom('me', 'x', 'y', 'z'),
+    rank: fc.integer({min: 1, max: 2}),
+  })
+  .map(({from, length, ...more}) => ({...more, from: dayAt(from), to: dayAt(from + length)}))
+
+/** Finds the assessor of each day separately, without using any of the program's code. */
+function countedByDay(
+  legs: {from: string; to: string; unitId: string; works: boolean}[],
+  claims: Record<string, Claim[]>,
+) {
+  const headOn = (unit: string, day: string) =>
+    (claims[unit] ?? [])
+      .filter((each) => each.from <= day && each.to >= day)
+      .sort(
+        (a, b) =>
+          b.rank - a.rank || (a.from < b.from ? -1 : a.from > b.from ? 1 : a.officialId < b.officialId ? -1 : 1),
+      )[0]?.officialId
+  const whoHeads = (unit: string, day: string): string | undefined => {
+    for (let at = day; at <= round.endsOn; at = addDays(at, 1)) if (headOn(unit, at)) return headOn(unit, at)
+    for (let at = day; at >= round.startsOn; at = addDays(at, -1)) if (headOn(unit, at)) return headOn(unit, at)
+    return undefined
+  }
+  const days: Record<string, number> = {}
+  for (const {from, to, unitId, works} of legs)
+    for (let day = from; works && day <= to; day = addDays(day, 1)) {
+      let unit: string | null = unitId
+      let assessor = 'governor'
+      while (unit && unit !== 'province') {
+        const head = whoHeads(unit, day)
+        if (head && head !== 'me') {
+          assessor = head
+          break
+        }
+        unit = units.get(unit)?.reportsToId ?? null
+      }
+      const key = `${unitId} ${assessor}`
+      days[key] = (days[key] ?? 0) + 1
+    }
+  return days
+}
+
+test('shares hold exactly the days somebody worked in each unit under each assessor, counted day by day', (t) => {
+  fc.assert(
+    fc.property(
+      fc.array(leg, {minLength: 1, maxLength: 5}),
+      fc.record({
+        office: fc.array(claim, {maxLength: 3}),
+        group: fc.array(claim, {maxLength: 3}),
+        other: fc.array(claim, {maxLength: 2}),
+      }),
+      (lengths, claims) => {
+        const ends = lengths.map((_, at) => lengths.slice(0, at + 1).reduce((sum, {length}) => sum + length, 0))
+        const legs = lengths
+          .map(({length, ...more}, at) => ({
+            ...more,
+            from: dayAt((ends[at] ?? 0) - length),
+            to: dayAt((ends[at] ?? 0) - 1),
+          }))
+          .filter(({to}) => to <= round.endsOn)
+        const shares = sharesOf(house(claims), 'me', legs)
+        const found: Record<string, number> = {}
+        for (const {unitId, assessor, days} of shares) {
+          const key = `${unitId} ${assessor?.officialId ?? assessor?.office}`
+          found[key] = (found[key] ?? 0) + days
+        }
+        t.deepEqual(found, countedByDay(legs, claims))
+        t.true(shares.every((share, place) => share.days > 0 && (shares[place + 1]?.startsOn ?? '9') > share.endsOn))
+      },
+    ),
+    {numRuns: 400},
+  )
+})
+
+/** Rounds half up by long division of whole numbers, as one would by hand. */
+const byHand = (dividend: bigint, divisor: bigint) => {
+  const tenths = (dividend * 10n) / divisor
+  return Number(tenths / 10n + (tenths % 10n >= 5n ? 1n : 0n))
+}
+
+test('a form of several shares scores what adding it up by hand gives, for any weights and levels', (t) => {
+  const item = fc.record({weight: fc.integer({min: 1, max: 100}), score: fc.integer({min: 100, max: 500})})
+  const share = fc.record({
+    days: fc.integer({min: 1, max: 183}),
+    results: fc.array(item, {minLength: 1, maxLength: 8}),
+    behaviour: fc.array(item, {minLength: 1, maxLength: 8}),
+  })
+  fc.assert(
+    fc.property(fc.array(share, {minLength: 1, maxLength: 4}), fc.integer({min: 5000, max: 9000}), (shares, weight) => {
+      const weigh = (items: {weight: number; score: number}[]) => {
+        const weights = spread(items.map((each) => each.weight))
+        t.is(
+          weights.reduce((sum, each) => sum + each, 0),
+          whole,
+        )
+        return items.map(({score}, at) => ({score, weight: weights[at] ?? 0}))
+      }
+      const rows = shares.map(({days, results, behaviour}) => ({
+        days,
+        results: weigh(results),
+        behaviour: weigh(behaviour),
+      }))
+      const counted = rows.map(({days, results, behaviour}) => ({
+        days,
+        resultsScore: partScore(results),
+        behaviourScore: partScore(behaviour),
+      }))
+      const weights = {resultsWeight: weight, behaviourWeight: whole - weight}
+      const part = (name: 'results' | 'behaviour') => {
+        const sum = rows.reduce((total, row) => {
+          const levels = row[name].reduce((of, each) => of + BigInt(each.weight) * BigInt(each.score), 0n)
+          return total + BigInt(row.days) * BigInt(byHand(levels, 500n))
+        }, 0n)
+        return byHand(sum, BigInt(rows.reduce((total, {days}) => total + days, 0)))
+      }
+      const total = BigInt(part('results')) * BigInt(weight) + BigInt(part('behaviour')) * BigInt(whole - weight)
+      t.deepEqual(scoresOf(counted, weights), {
+        resultsScore: part('results'),
+        behaviourScore: part('behaviour'),
+        score: byHand(total, 10_000n),
+      })
+    }),
+    {numRuns: 400},
+  )
+})
+
+test('a form has no score while one share of it has none', (t) => {
+  const done = {days: 90, resultsScore: 8000, behaviourScore: 9000}
+  const open = {days: 92, resultsScore: 8000, behaviourScore: null}
+  t.is(scoresOf([done, open], {resultsWeight: 7000, behaviourWeight: 3000}).score, null)
+  t.is(
+    partScore([
+      {weight: 5000, score: 400},
+      {weight: 5000, score: null},
+    ]),
+    null,
+  )
+  t.is(partScore([]), null)
+})
+
+test('a grade begins at the lower end of its band', (t) => {
+  const bands = [
+    {grade: 'ดีเด่น', from: 9000},
+    {grade: 'ดีมาก', from: 8000},
+    {grade: 'ต้องปรับปรุง', from: 0},
+  ]
+  t.deepEqual(
+    [9000, 8999, 8000, 7999, 0].map((score) => gradeOf(score, bands)),
+    ['ดีเด่น', 'ดีมาก', 'ดีมาก', 'ต้องปรับปรุง', 'ต้องปรับปรุง'],
+  )
+})
+
+test('officials have two rounds a fiscal year, government employees one', (t) => {
+  t.deepEqual(periodsOf('ข้าราชการ', 2570), [
+    {number: 1, startsOn: '2026-10-01', endsOn: '2027-03-31'},
+    {number: 2, startsOn: '2027-04-01', endsOn: '2027-09-30'},
+  ])
+  t.deepEqual(periodsOf('พนักงานราชการ', 2570), [{number: 1, startsOn: '2026-10-01', endsOn: '2027-09-30'}])
+  t.throws(() => periodsOf('ผู้อื่น', 2570))
+})
+
+test('behaviour is judged by what is for all and what is for the type of position, with the level expected there', (t) => {
+  const set: Competencies = {forAll: ['บริการที่ดี'], byType: {วิชาการ: ['การคิดวิเคราะห์', 'บริการที่ดี']}}
+  t.deepEqual(competenciesOf(set, {positionType: 'วิชาการ', positionLevel: 'ชำนาญการ'}), [
+    {name: 'บริการที่ดี', expected: 2},
+    {name: 'การคิดวิเคราะห์', expected: 2},
+  ])
+  t.deepEqual(competenciesOf(set, {positionType: null, positionLevel: null}), [{name: 'บริการที่ดี', expected: null}])
+})

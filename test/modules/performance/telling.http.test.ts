@@ -1,0 +1,103 @@
+import test from 'ava'
+import {textOf, writeWorkbook} from '#lib/sheets'
+import {appraisalOffice, formOf, indicators, levels, openRound, sendNow} from '../../support/appraisals.ts'
+import {send} from '../../support/meetings.ts'
+import {scored, screeningCommittee} from '../../support/screening.ts'
+import {parseSheet} from '../../support/sheet.ts'
+
+test('a round of which some were told says how many, and a screening committee can still be named', async (t) => {
+  const office = await appraisalOffice(t)
+  const {parts, hr, official, colleague, head, otherHead} = office
+  const round = await openRound(t, office)
+  const {committeeId} = await screeningCommittee(t, office)
+  await scored(t, office, official.id, '4')
+  await send(t, hr, `${round}/results`)
+  t.is((await hr.getJson(round)).json().status.label, 'แจ้งผลแล้ว 1 จาก 4 คน')
+  const labels = async () => {
+    const {items} = (await official.client.getJson('/appraisal?year=2570')).json()
+    return items.map(({badge}: {badge: {label: string}}) => badge.label)
+  }
+  t.deepEqual(await labels(), ['แจ้งผลแล้วบางส่วน'])
+  await send(t, hr, `${round}/screening`, {committeeId, version: '0'})
+
+  await parts.db
+    .updateTable('appraisal')
+    .set({state: 'reviewed', score: 8000, grade: 'ดีมาก'})
+    .where('officialId', 'in', [colleague.id, head.id, otherHead.id])
+    .execute()
+  await send(t, hr, `${round}/results`)
+  t.deepEqual(await labels(), ['แจ้งผลแล้ว'])
+  t.is((await hr.post(`${round}/screening`, {committeeId, version: '1'})).status, 409, 'everybody knows his result')
+})
+
+test('results that can be told stand on the first page of HR, and lead to their round', async (t) => {
+  const office = await appraisalOffice(t)
+  const {hr, official, clerk} = office
+  const round = await openRound(t, office)
+  const tile = async (client: typeof hr) =>
+    (await client.get('/')).text.match(/href="([^"]+)"(?:(?!href=)[\s\S])*?แจ้งผลการประเมิน/)?.[1]
+  t.is(await tile(hr), undefined, 'nobody is scored')
+  await scored(t, office, official.id, '4')
+  t.is(await tile(hr), round)
+  t.is(await tile(clerk), undefined)
+  await send(t, hr, `${round}/results`)
+  t.is(await tile(hr), undefined)
+})
+
+test('from somebody who is scored a way leads to the next who waits for a score, and so with indicators', async (t) => {
+  const office = await appraisalOffice(t)
+  const {parts, head, official, colleague} = office
+  await openRound(t, office)
+  const [first, second] = [await formOf(parts, official.id), await formOf(parts, colleague.id)]
+  const following = async (path: string) => (await head.client.getJson(path)).json().following
+  for (const {share} of [first, second])
+    await sendNow(t, head.client, `${share()}/indicators`, {...indicators, agreed: 'yes'})
+  t.is(await following(first.address), null, 'he waits for his score himself')
+  await sendNow(t, head.client, `${first.share()}/scores`, levels('4'))
+  t.deepEqual(await following(first.address), {name: 'นายมานะ อดทน', href: second.share()})
+  t.deepEqual(await following(first.share()), await following(first.address))
+  t.is((await official.client.getJson(first.address)).json().following, null, 'he assesses nobody')
+  await sendNow(t, head.client, `${second.share()}/scores`, levels('4'))
+  t.is(await following(second.address), null, 'nobody is left')
+})
+
+test('the results of a round lead to an order on pay: HR fills in the new pay and sends the list back', async (t) => {
+  const office = await appraisalOffice(t)
+  const {parts, hr, head, official} = office
+  const round = await openRound(t, office)
+  await scored(t, office, official.id, '4')
+  const path = `${round}/salary-annex.xlsx`
+  t.is((await hr.get(path)).status, 409, 'nobody is told yet')
+  await send(t, hr, `${round}/results`)
+  t.is((await head.client.get(path)).status, 403)
+  t.true((await hr.getJson(round)).json().follow.some(({href}: {href: string}) => href === path))
+  await parts.db.updateTable('official').set({salary: 2_547_000}).where('id', '=', official.id).execute()
+  const answer = await fetch(hr.url + path, {headers: {cookie: hr.cookie ?? ''}})
+  const {rows} = await parseSheet(new Uint8Array(await answer.arrayBuffer()))
+  const [headings = [], person = []] = rows.map(({cells}) => cells.map((cell) => textOf(cell)))
+  t.deepEqual([person[0], ...person.slice(3, 6), rows.length], ['นายวีระ ขยันยิ่ง', '80', 'ดีมาก', '25470', 2])
+  const filled = await writeWorkbook({sheet: 'บัญชี', headings, rows: [[...person.slice(0, 6), 26_100]]})
+  const order = await send(t, hr, '/personnel/orders', {
+    kind: 'salary',
+    subject: 'เลื่อนเงินเดือน',
+    effectiveOn: '1/4/2570',
+  })
+  const annex = await hr.upload(`${order}/annexes`, {}, {field: 'file', name: 'บัญชี.xlsx', bytes: filled})
+  await send(t, hr, `${annex.location}/application`)
+  const lines = await parts.db.selectFrom('personnelOrderLine').select(['officialId', 'toSalary']).execute()
+  t.deepEqual(lines, [{officialId: official.id, toSalary: 2_610_000}])
+})
+
+test('the next step of an announced round is its most prominent button, and a lesser one once it is done', async (t) => {
+  const office = await appraisalOffice(t)
+  const round = await openRound(t, office)
+  const buttonOf = async (words: string) =>
+    (await office.hr.get(round)).text.match(new RegExp(`<summary class="([^"]+)">${words}`))?.[1]
+  t.is(await buttonOf('ปรับตามทะเบียน'), 'btn')
+  await office.parts.db
+    .updateTable('appraisalRound')
+    .set({state: 'announced'})
+    .where('openedAt', 'is not', null)
+    .execute()
+  t.is(await buttonOf('จัดทำแบบประเมิน'), 'btn btn-primary')
+})

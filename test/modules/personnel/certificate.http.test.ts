@@ -1,0 +1,92 @@
+import test, {type ExecutionContext} from 'ava'
+import {inWork} from '#core'
+import {type Client, serve, testParts} from '../../support/app.ts'
+import {consoleCaller} from '../../support/console.ts'
+import {htmlProblems} from '../../support/html.ts'
+import {asShown, officialIn} from '../../support/official-form.ts'
+import {person} from '../../support/people.ts'
+import {office} from '../../support/personnel-file.ts'
+import {province} from '../../support/province.ts'
+
+const list = '/personnel/certificates'
+
+async function house(t: ExecutionContext) {
+  const parts = await testParts(t)
+  const {id, units} = await province(parts)
+  const official = await officialIn(parts, 1, id(office))
+  const officer = await officialIn(parts, 2, id(office))
+  const unitId = units[0]?.id ?? ''
+  await person(parts, {roles: ['governor'], unitId, name: 'นายวิชัย ปกครองดี'})
+  const client = await serve(t, parts)
+  const owner = client.as((await person(parts, {officialId: official.id})).cookie)
+  const hr = client.as((await person(parts, {roles: ['hr-officer'], unitId, officialId: officer.id})).cookie)
+  const auditor = client.as((await person(parts, {roles: ['auditor'], unitId})).cookie)
+  const base = `/personnel/officials/${official.id}`
+  return {parts, official, officer, owner, hr, auditor, base}
+}
+
+const waiting = async (client: Client) => (await client.getJson(list)).json().items
+const formAt = async (client: Client, address: string) => asShown((await client.getJson(address)).json().form)
+
+test('an official asks for a certificate with his salary, HR issues it with a number, and it stays as it was', async (t) => {
+  const {parts, official, owner, hr, auditor, base} = await house(t)
+  t.deepEqual(await htmlProblems((await owner.get(`${base}/certificates/new`)).text), [])
+  t.is((await auditor.get(`${base}/certificates/new`)).status, 403)
+  const asked = await owner.post(`${base}/certificates`, {purpose: 'ประกอบการขอสินเชื่อ', withSalary: 'yes'})
+  t.is(asked.location, `${base}/owner`)
+  t.true((await hr.get('/')).text.includes(list))
+  const [{href, id}] = await waiting(hr)
+  const issuing = await hr.get(href)
+  t.deepEqual(await htmlProblems(issuing.text), [])
+  t.true(issuing.text.includes('25,470 บาท (สองหมื่นห้าพันสี่ร้อยเจ็ดสิบบาทถ้วน)'))
+  t.true(issuing.text.includes('นายวิชัย ปกครองดี'))
+  t.is((await owner.get(href)).status, 403)
+  const form = await formAt(hr, href)
+  t.is((await hr.post(href, {...form, signer: ''})).status, 422)
+  t.is((await hr.post(href, {...form, signer: 'governor.x'})).status, 422)
+  t.is((await hr.post(href, {...form, outcome: 'refuse'})).status, 422)
+  const issued = await hr.post(href, form)
+  t.is(issued.location, `${list}/${id}/print`)
+  t.is((await hr.post(href, form)).status, 409)
+
+  const sheet = (await owner.get(`${list}/${id}/print`)).text
+  t.deepEqual(await htmlProblems(sheet), [])
+  t.regex(sheet, /<div class="garuda-room"><\/div>\s*<header class="letter">/, 'room for the garuda on the paper')
+  t.regex(sheet, /<p>(<br>){2}<\/p><p>\(นายวิชัย ปกครองดี\)/, 'room to sign')
+  t.is((await owner.get(`${list}/${id}/print?as=word`)).status, 200)
+
+  const paper = (await owner.getJson(`${list}/${id}/print`)).json()
+  t.is(paper.number, '1/2570')
+  t.is(paper.office, 'จังหวัด')
+  t.deepEqual(paper.signature, ['(นายวิชัย ปกครองดี)', 'ผู้ว่าราชการจังหวัด'])
+  t.regex(paper.text[0], /นายสมชาย ใจดี เป็นข้าราชการพลเรือนสามัญ ตำแหน่งนักวิชาการเงินและบัญชีชำนาญการ/)
+  t.is(paper.text[1], 'หนังสือรับรองฉบับนี้ออกให้เพื่อประกอบการขอสินเชื่อ')
+
+  await inWork(parts, await consoleCaller(parts), async (work) => {
+    await work.db.updateTable('official').set({surname: 'เปลี่ยนแล้ว', salary: 1}).where('id', '=', official.id).execute()
+    work.record({type: 'test.official.made', subject: 'Official', subjectId: official.id})
+  })
+  t.deepEqual((await owner.getJson(`${list}/${id}/print`)).json().text, paper.text)
+  t.is((await auditor.get(`${list}/${id}/print`)).status, 404)
+  t.true((await owner.get(`${base}/owner`)).text.includes('หนังสือรับรอง ที่ 1/2570'))
+  for (const page of [`${base}/owner`, base, '/']) t.deepEqual(await htmlProblems((await owner.get(page)).text), [])
+  for (const state of ['waiting', 'issued', 'refused'])
+    t.deepEqual(await htmlProblems((await hr.get(`${list}?state=${state}`)).text), [])
+})
+
+test('HR issues one for an official who has no account, never for himself, and refuses with a reason', async (t) => {
+  const {officer, owner, hr, base} = await house(t)
+  const {location} = await hr.post(`${base}/certificates`, {})
+  const without = (await hr.getJson(location ?? '')).json()
+  t.notRegex(without.text.join(' '), /เดือนละ/)
+  t.is(without.text.length, 1)
+  await hr.post(location ?? '', {...asShown(without.form), outcome: 'refuse', reason: 'ออกให้แล้วเมื่อวานนี้'})
+  t.true((await owner.get('/')).text.includes('คำตอบคำขอของท่าน'))
+  t.true((await owner.get(`${base}/owner`)).text.includes('ออกให้แล้วเมื่อวานนี้'))
+  t.false((await owner.get('/')).text.includes('คำตอบคำขอของท่าน'), 'it was read')
+
+  await hr.post(`/personnel/officials/${officer.id}/certificates`, {})
+  const [own] = await waiting(hr)
+  t.is(own.href, null)
+  t.is((await hr.post(`${list}/${own.id}/issue`, {outcome: 'issue', version: '1'})).status, 403)
+})

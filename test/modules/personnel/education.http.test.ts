@@ -1,0 +1,100 @@
+import test, {type ExecutionContext} from 'ava'
+import {exportOfficials, importOfficials} from '#modules/personnel'
+import {educationOf} from '#modules/personnel/entry/education.ts'
+import {testDay} from '../../support/app.ts'
+import {consoleCaller} from '../../support/console.ts'
+import {hrDesk} from '../../support/hr-desk.ts'
+import {correct, correctionForm} from '../../support/official-form.ts'
+import {idOf} from '../../support/personnel-file.ts'
+import {parseSheet} from '../../support/sheet.ts'
+
+const master = {educationLevel: 'master', degree: 'รป.ม.', institution: 'มหาวิทยาลัยขอนแก่น', validFrom: '1/6/2569'}
+
+async function graduate(t: ExecutionContext) {
+  const desk = await hrDesk(t)
+  const address = `/personnel/officials/${desk.official.id}`
+  t.is((await desk.hr.post(`${address}/entries/education`, master)).status, 303)
+  const {entryId} = await desk.parts.db.selectFrom('officialEntry').select('entryId').executeTakeFirstOrThrow()
+  const caller = await consoleCaller(desk.parts)
+  const exported = async () => (await exportOfficials(desk.parts, caller, {asOf: testDay})).bytes
+  async function assertEducation(expected: string) {
+    const {person, values} = await desk.page(address)
+    t.deepEqual([person[0].value, values.education], [expected, expected])
+    t.true(JSON.stringify(await parseSheet(await exported())).includes(`"${expected}"`))
+    t.is((await correctionForm(desk.hr, desk.official.id)).education, expected)
+  }
+  return {...desk, address, entry: `${address}/entries/education/${entryId}`, caller, exported, assertEducation}
+}
+
+test('a new degree is the education in file and export, and follows when it is corrected or removed', async (t) => {
+  const {send, entry, assertEducation} = await graduate(t)
+  await assertEducation('ปริญญาโท รป.ม.')
+  await send(`${entry}/correction`, {educationLevel: 'doctor', degree: 'ปร.ด.', reason: 'พิมพ์ผิด'})
+  await assertEducation('ปริญญาเอก ปร.ด.')
+  await send(`${entry}/removal`, {reason: 'ผิดคน'})
+  await assertEducation('ปริญญาตรี')
+})
+
+test('neither the form nor a workbook copies a degree or contradicts it', async (t) => {
+  const {parts, hr, official, caller, exported, file} = await graduate(t)
+  t.is((await correct(hr, official.id, {phone: '042-111-111'})).status, 303)
+  t.regex((await correct(hr, official.id, {education: 'ปวส.'})).text, /ประวัติการศึกษามี ปริญญาโท รป.ม./)
+  t.like(await importOfficials(parts, caller, await exported()), {unchanged: 1, warnings: []})
+  const stale = [
+    'เลขประจำตัวประชาชน,คำนำหน้า,ชื่อ,นามสกุล,วันเกิด,วันบรรจุ,หน่วยงาน,วุฒิการศึกษา',
+    `${idOf(1)},นาย,สมชาย,ใจดี,5 มี.ค. 2531,1 ต.ค. 2555,สำนักงานคลังจังหวัดมุกดาหาร,ปวส.`,
+  ]
+  const report = await importOfficials(parts, caller, Buffer.from(stale.join('\n')))
+  t.like(report, {unchanged: 1, warnings: [{column: 'วุฒิการศึกษา'}]})
+  t.is((await file())?.education, 'ปริญญาตรี')
+})
+
+test('DPIS is compared with the highest degree', async (t) => {
+  const {hr, page} = await graduate(t)
+  async function differences(education: string) {
+    const bytes = Buffer.from(`per_cardno,per_name,per_surname,education\n${idOf(1)},สมชาย,ใจดี,${education}`)
+    const file = {field: 'file', name: 'ก.csv', bytes}
+    const sent = await hr.upload('/personnel/liaison/comparisons/new', {system: 'DPIS', covers: 'named'}, file)
+    return (await page(sent.location ?? '')).items.length
+  }
+  t.deepEqual([await differences('ปริญญาโท'), await differences('ปริญญาตรี')], [0, 1])
+})
+
+test('the printed record has the education of a file without degrees', async (t) => {
+  const {official, page} = await hrDesk(t)
+  t.like((await page(`/personnel/officials/${official.id}/record`)).education, [{what: 'ปริญญาตรี'}])
+})
+
+const degree = (educationLevel: string) => ({details: {educationLevel, degree: 'ก'}})
+
+test('a degree replaces only what is known to be lower', (t) => {
+  const cases: [string | null, string][] = [
+    [null, 'ปริญญาตรี ก'],
+    ['ปวส.', 'ปริญญาตรี ก'],
+    ['ม.6', 'ปริญญาตรี ก'],
+    ['ต่ำกว่าปริญญาตรี', 'ปริญญาตรี ก'],
+    ['ป.ตรี', 'ป.ตรี'],
+    ['ศศ.บ. ม.ขอนแก่น', 'ศศ.บ. ม.ขอนแก่น'],
+    ['รป.ม.', 'รป.ม.'],
+    ['ปรัชญาดุษฎีบัณฑิต', 'ปรัชญาดุษฎีบัณฑิต'],
+    ['MBA', 'ปริญญาตรี ก / MBA'],
+  ]
+  for (const [typed, expected] of cases) t.is(educationOf(typed, [degree('bachelor'), degree('diploma')]), expected)
+  t.is(educationOf('ศศ.บ. ม.ขอนแก่น', [degree('master')]), 'ปริญญาโท ก')
+})
+
+test('whatever was typed, the education that results is stable and fits its field', (t) => {
+  const pieces = ['ปริญญา', 'โท', 'ตรี', 'ป.', 'ม.', 'บ.', ' ', '6', 'บัณฑิต', 'ปวช.', 'x', '(', 'ก'.repeat(120)]
+  let seed = 98
+  const pick = <T>(list: readonly T[]) => {
+    seed = (seed * 48_271) % 2_147_483_647
+    return list[seed % list.length] as T
+  }
+  for (let run = 0; run < 300; run++) {
+    const typed = Array.from({length: 4}, () => pick(pieces)).join('')
+    const degrees = [degree(pick(['primary', 'secondary', 'vocational', 'diploma', 'bachelor', 'master', 'doctor']))]
+    const education = educationOf(typed.slice(0, 255), degrees) ?? ''
+    t.true(education.length <= 255)
+    t.is(educationOf(education, degrees), education)
+  }
+})

@@ -1,0 +1,40 @@
+import test from 'ava'
+import {inWork} from '#core'
+import {recordAppraisalResults} from '#modules/personnel'
+import {serve, testParts} from '../../../support/app.ts'
+import {consoleCaller} from '../../../support/console.ts'
+import {officialIn} from '../../../support/official-form.ts'
+import {person} from '../../../support/people.ts'
+import {office} from '../../../support/personnel-file.ts'
+import {province} from '../../../support/province.ts'
+
+test('the results of a round stand in the files once, and what a grievance changed is put right there', async (t) => {
+  const parts = await testParts(t)
+  const {id} = await province(parts)
+  const unitId = id(office)
+  const [one, other] = [await officialIn(parts, 1, unitId), await officialIn(parts, 2, unitId)]
+  const result = (officialId: string, grade: string, score: string) => ({
+    officialId,
+    unitId,
+    endedOn: '2026-09-30' as const,
+    round: 'รอบที่ 2 ปีงบประมาณ 2569',
+    grade,
+    score,
+  })
+  const caller = await consoleCaller(parts)
+  const record = (grade: string, score: string) =>
+    inWork(parts, caller, (work) =>
+      recordAppraisalResults(work, [result(one.id, grade, score), result(other.id, 'ดี', '75.00')], 'ผลการร้องทุกข์'),
+    )
+  t.is(await record('ดี', '79.99'), 2)
+  t.is(await record('ดี', '79.99'), 0)
+  t.is(await record('ดีมาก', '80.00'), 1)
+
+  const client = await serve(t, parts)
+  const owner = client.as((await person(parts, {officialId: one.id})).cookie)
+  const {items} = (await owner.getJson(`/personnel/officials/${one.id}/entries/appraisal`)).json()
+  t.is(items.length, 1)
+  t.like(items[0], {what: 'รอบที่ 2 ปีงบประมาณ 2569', from: '2026-09-30'})
+  t.regex(items[0].beside, /ดีมาก.*80\.00/)
+  t.is(items[0].earlier.length, 1)
+})

@@ -1,0 +1,31 @@
+import test from 'ava'
+import {serve, testParts} from '../../support/app.ts'
+import {person} from '../../support/people.ts'
+import {seededUnits} from '../../support/units.ts'
+
+test('a new installation tells its administrator all that is left to do, until it is done', async (t) => {
+  const parts = await testParts(t)
+  const client = await serve(t, parts)
+  const admin = client.as((await person(parts, {roles: ['administrator']})).cookie)
+  const next = async (who = admin): Promise<string[]> =>
+    (await who.getJson('/')).json().awaits.map(({label}: {label: string}) => label.replace('เริ่มใช้งาน: ', ''))
+  t.deepEqual(await next(), [
+    'กำหนดชื่อสำนักงาน',
+    'สร้างบัญชีผู้ดูแลระบบคนที่สอง',
+    'คัดลอกไฟล์กุญแจเข้ารหัสเก็บไว้อีกที่หนึ่ง',
+    'กำหนดการสำรองข้อมูล',
+    'สร้างบัญชีหัวหน้ากลุ่มงานทรัพยากรบุคคล',
+    'นำเข้าหน่วยงานของจังหวัด',
+  ])
+  const {units} = await seededUnits(parts)
+  const unitId = units.find(({kind}) => kind === 'province')?.id ?? ''
+  t.is((await next()).at(-1), 'สร้างบัญชีและให้บทบาทผู้ว่าราชการจังหวัดหรือหัวหน้าสำนักงานจังหวัดก่อนผู้อื่น')
+  await person(parts, {roles: ['governor'], unitId})
+  await person(parts, {roles: ['administrator']})
+  const hr = client.as((await person(parts, {roles: ['hr-head'], unitId})).cookie)
+  const named = {value: 'สำนักงานจังหวัดมุกดาหาร', reason: 'เริ่มใช้งาน'}
+  t.is((await admin.post('/settings/office.name', named)).status, 303)
+  t.is((await admin.post('/health/key')).status, 303)
+  t.deepEqual(await next(), ['กำหนดการสำรองข้อมูล'])
+  t.true((await next(hr)).includes('นำเข้าไฟล์บุคลากรที่มีอยู่'))
+})

@@ -1,0 +1,137 @@
+import test, {type ExecutionContext} from 'ava'
+import {can, type Role} from '#core'
+import {importOfficials} from '#modules/personnel'
+import {runJobs} from '#services/jobs'
+import {type Client, serve, testParts} from '../../support/app.ts'
+import {consoleCaller} from '../../support/console.ts'
+import {person as account} from '../../support/people.ts'
+import {fileOf, office, person} from '../../support/personnel-file.ts'
+import {province} from '../../support/province.ts'
+import {cleanTable, laidOut, workbookOf} from '../../support/table-forms.ts'
+
+const health = 'สำนักงานสาธารณสุขจังหวัดมุกดาหาร'
+const unknown = () => fileOf([person(1, {unit: 'ตึกสอง'}), person(2, {unit: 'ตึก สอง'}), person(3)])
+
+async function desk(t: ExecutionContext) {
+  const parts = await testParts(t)
+  const {id} = await province(parts)
+  const nobody = await serve(t, parts)
+  const as = async (role: Role, unit = 'จังหวัดมุกดาหาร') =>
+    nobody.as((await account(parts, {roles: [role], unitId: id(unit)})).cookie)
+  async function page(client: Client, address: string | null) {
+    await runJobs(parts)
+    return (await client.getJson(address ?? '')).json()
+  }
+  const send = async (client: Client, bytes: Uint8Array) =>
+    page(client, (await client.upload('/personnel/imports', {}, {field: 'file', name: 'ก.xlsx', bytes})).location)
+  return {parts, id, as, page, send, hr: await as('hr-officer')}
+}
+
+type Seen = {reading: {action: string; form: {version: number}; questions: {field: {name: string}}[]}}
+
+const answer = (client: Client, {reading: {action, form, questions}}: Seen, value: string, more = '') =>
+  client.post(action + more, {version: String(form.version), [questions[0]?.field.name ?? '']: value})
+
+test('a word is asked once, known to colleagues next time, and changed or forgotten in the settings', async (t) => {
+  const {id, as, page, send, hr} = await desk(t)
+  const first = await send(hr, await unknown())
+  t.like(first, {counts: {created: 1, refused: 2}, reading: {questions: {length: 1, 0: {value: 'ตึกสอง', rows: 2}}}})
+  t.regex(first.apply.follows.join(), /คำถาม 1 ข้อ/)
+  t.like((await page(hr, (await answer(hr, first, id(office))).location)).counts, {created: 3, refused: 0})
+  const colleague = await as('hr-head')
+  const unitRead = async () => (await send(colleague, await unknown())).items[0].facts.at(-1)
+  t.is(await unitRead(), office)
+  const [word] = (await page(colleague, '/settings/words')).items
+  t.like(word, {name: 'ตึกสอง', means: office})
+  t.is((await colleague.post(word.href, {answer: 'x', version: '1'})).status, 422)
+  await colleague.post(word.href, {answer: id(health), version: '1'})
+  t.is(await unitRead(), health)
+  t.is((await hr.post(word.href, {answer: 'forget', version: '1'})).status, 409)
+  await hr.post(word.href, {answer: 'forget', version: '2'})
+  t.is((await send(hr, await unknown())).reading.questions.length, 1)
+})
+
+test("an agency's answers hold for it alone, and only the sender answers", async (t) => {
+  const {id, as, page, send, hr} = await desk(t)
+  const [clerk, other, head] = [
+    await as('agency-hr-clerk', office),
+    await as('agency-hr-clerk', health),
+    await as('hr-head'),
+  ]
+  const sent = await send(clerk, await unknown())
+  t.is((await answer(clerk, sent, id(health))).status, 422, 'an office beyond his reach is no choice')
+  for (const client of [other, head]) {
+    t.is((await client.get(sent.reading.action)).status, 404)
+    for (const more of ['', '/draft']) t.is((await answer(client, sent, id(office), more)).status, 404)
+    t.deepEqual((await page(client, '/tables')).items, [])
+  }
+  t.false((await page(head, sent.href)).reading.can.answer)
+  await answer(clerk, sent, id(office))
+  const [word] = (await page(clerk, '/settings/words')).items
+  t.deepEqual((await page(other, '/settings/words')).items, [])
+  t.is((await other.post(word.href, {answer: 'forget', version: '1'})).status, 404)
+  t.is((await send(hr, await unknown())).counts.refused, 2)
+})
+
+test('a second tab neither undoes an answer nor applies what it did not show; after applying nothing is answered', async (t) => {
+  const {id, page, send, hr} = await desk(t)
+  const old = await send(hr, await fileOf([person(1, {unit: 'ตึกสอง'}), person(2, {unit: 'ตึกสาม'}), person(3)]))
+  await answer(hr, old, id(office))
+  const now = await page(hr, old.href)
+  t.is((await answer(hr, old, id(health))).status, 409)
+  t.is((await hr.post(`${old.href}/application`, {version: String(old.version)})).status, 409)
+  await hr.post(`${old.href}/application`, {version: String(now.version)})
+  t.false((await page(hr, old.href)).reading.can.answer)
+  t.is((await answer(hr, now, id(health))).status, 409)
+  t.is((await page(hr, '/settings/words')).items.length, 1)
+})
+
+test('a file that lacks a heading is read once somebody says which column it is; rows are named with their sheets', async (t) => {
+  const {parts, page, send, hr} = await desk(t)
+  const {headings, rows} = await cleanTable(await fileOf([person(1), person(2, {salary: 'x'})]))
+  const renamed = headings.map((each) => (each === 'วันบรรจุ' ? 'เริ่มนับอายุงาน' : each))
+  const sent = await send(hr, workbookOf(laidOut({headings: renamed, rows}, ['sheets'])))
+  t.like(sent, {state: {word: 'unreadable'}, reading: {questions: [{column: 'เริ่มนับอายุงาน'}]}})
+  await answer(hr, sent, 'enteredOn')
+  const read = await page(hr, `${sent.href}?view=all`)
+  t.like(read.items, [
+    {row: 2, sheet: 'ชุด 1'},
+    {row: 2, sheet: 'ชุด 2'},
+  ])
+  t.is((await hr.get(read.refusedBook.href)).status, 200)
+  await hr.post(`${sent.href}/removal`, {version: String(read.version)})
+  t.deepEqual(await parts.db.selectFrom('sentTable').select('id').execute(), [])
+})
+
+test('values that empty cells would delete are counted before anything is written', async (t) => {
+  const {parts, send, hr} = await desk(t)
+  const caller = await consoleCaller(parts)
+  await importOfficials(parts, caller, await fileOf([person(1), person(2)]))
+  const emptied = await fileOf([person(1, {phone: null}), person(2, {phone: '-'}), person(3, {phone: null})])
+  const sent = await send(hr, emptied)
+  t.regex(sent.cleared.items[0].text, /โทรศัพท์ว่างใน 2 แถว/)
+  t.regex(sent.apply.follows.join(), /ลบโทรศัพท์เดิมของ 2 คน/)
+  t.like((await importOfficials(parts, caller, emptied, {dryRun: true})).warnings, [{column: 'โทรศัพท์'}])
+})
+
+test('whoever has another duty now no longer reaches the tables he sent', async (t) => {
+  const parts = await testParts(t)
+  const {id} = await province(parts)
+  const {caller, accountId} = await account(parts, {roles: ['auditor'], unitId: id('จังหวัดมุกดาหาร')})
+  const reads = (area: string) =>
+    can(caller.ability, 'read', 'SentTable', {area, accountId, unitId: id('หน่วยงานตรวจสอบภายใน')})
+  t.deepEqual(['audit', 'personnel'].map(reads), [true, false])
+})
+
+test('a declared column that is left unread in one file is read in the next, and can be taken back', async (t) => {
+  const {page, send, hr} = await desk(t)
+  const bytes = await fileOf([person(1)])
+  const sent = await send(hr, bytes)
+  const birth = ({reading}: typeof sent): Seen => ({reading: {...reading, questions: [reading.columns[4]]}})
+  await answer(hr, birth(sent), 'unread')
+  const lacking = await page(hr, sent.href)
+  t.deepEqual([lacking.counts.read, (await send(hr, bytes)).counts.read], [0, 1])
+  await answer(hr, birth(lacking), 'birthDate')
+  t.is((await page(hr, sent.href)).counts.read, 1)
+  t.deepEqual((await page(hr, '/settings/words')).items, [])
+})

@@ -1,0 +1,105 @@
+// A workbook is often older than the latest orders, and must not undo them.
+import test, {type ExecutionContext} from 'ava'
+import {inWork} from '#core'
+import {importOfficials} from '#modules/personnel'
+import {takeEffectNightly} from '#modules/personnel/official/forthcoming/forthcoming.actions.ts'
+import {recordOrder} from '#modules/personnel/order/draft/draft.actions.ts'
+import type {RecordedOrder} from '#modules/personnel/order/draft/draft.ts'
+import {applyOrders} from '#modules/personnel/order/effect/effect.actions.ts'
+import {addLine} from '#modules/personnel/order/line/line.actions.ts'
+import type {NewLine} from '#modules/personnel/order/line/line.ts'
+import {enforceRecorded} from '#modules/personnel/order/order.actions.ts'
+import {type JobRun, runJobs} from '#services/jobs'
+import {serve, testParts} from '../../support/app.ts'
+import {consoleCaller} from '../../support/console.ts'
+import {lineOf, orderHead} from '../../support/orders.ts'
+import {person as account} from '../../support/people.ts'
+import {fileOf, office, type Person, person} from '../../support/personnel-file.ts'
+import {province} from '../../support/province.ts'
+
+const other = 'สำนักงานจังหวัดมุกดาหาร'
+
+async function house(t: ExecutionContext) {
+  const parts = await testParts(t)
+  const {id, units} = await province(parts)
+  const provinceId = units[0]?.provinceId ?? ''
+  const hr = await account(parts, {roles: ['hr-head'], unitId: provinceId})
+  const caller = await consoleCaller(parts)
+  const send = async (...people: Person[]) => importOfficials(parts, caller, await fileOf(people))
+  await send(person(1), person(2))
+  const row = () => parts.db.selectFrom('official').selectAll().orderBy('id').executeTakeFirstOrThrow()
+  const official = await row()
+  const order = async (head: Partial<RecordedOrder>, line: Partial<NewLine> = {}) => {
+    const made = await inWork(parts, hr.caller, async (work) => {
+      const orderId = await recordOrder(work, parts, provinceId, orderHead(head))
+      if (head.kind !== 'cancel') await addLine(work, orderId, lineOf(official.id, line))
+      await enforceRecorded(work, orderId, {version: 1})
+      return orderId
+    })
+    const run = {caller, signal: new AbortController().signal} as JobRun
+    await applyOrders(parts, run)
+    await takeEffectNightly(parts, run)
+    return made
+  }
+  return {parts, id, hr, send, row, order}
+}
+
+const columnsOf = ({problems}: {problems: {column: string}[]}) => problems.map(({column}) => column)
+
+test('a workbook older than an order brings nobody back to service, and names the order', async (t) => {
+  const {parts, hr, send, row, order} = await house(t)
+  await order({kind: 'resign', number: '12'})
+  const report = await send(person(1), person(2, {phone: '042-111-111'}))
+  t.like(report, {refused: 1, changed: 1})
+  t.like(report.problems[0], {row: 2, column: 'สถานะ', value: 'ปฏิบัติราชการ'})
+  t.regex(report.problems[0]?.problem ?? '', /คำสั่งที่ 12\/2570 มีผลตั้งแต่ 10 ม\.ค\. 2570/)
+  t.regex(report.problems[0]?.hint ?? '', /บันทึกคำสั่ง/)
+  t.is((await row()).status, 'พ้นจากราชการ')
+  const client = (await serve(t, parts)).as(hr.cookie)
+  const file = {field: 'file', name: 'เก่า.xlsx', bytes: await fileOf([person(1)])}
+  const sent = await client.upload('/personnel/imports', {}, file)
+  await runJobs(parts)
+  const at = sent.location?.split('?')[0] ?? ''
+  t.regex(JSON.stringify((await client.getJson(`${at}?view=refused`)).json()), /12\/2570/)
+})
+
+test('who was promoted keeps level, pay and first day; his other cells may still be put right', async (t) => {
+  const {send, row, order} = await house(t)
+  await order({kind: 'promote'}, {toPositionLevel: 'ชำนาญการพิเศษ', toSalary: 3_000_000})
+  t.deepEqual(columnsOf(await send(person(1))), ['ระดับ', 'เงินเดือน', 'วันที่ดำรงตำแหน่งปัจจุบัน'])
+  const now = {positionLevel: 'ชำนาญการพิเศษ', salary: 30_000, positionSince: '10 ม.ค. 2570'}
+  t.like(await send(person(1, {...now, phone: '042-111-111', positionNumber: '77'})), {changed: 1, refused: 0})
+  t.like(await row(), {phone: '042-111-111', positionNumber: '77', positionLevel: 'ชำนาญการพิเศษ'})
+  t.deepEqual(
+    columnsOf(await send(person(1, {...now, positionLevel: 'ชำนาญการ'}))),
+    ['ระดับ'],
+    'also after another change',
+  )
+})
+
+test('who is seconded by a secret order stays there, and the order is not named', async (t) => {
+  const {id, send, row, order} = await house(t)
+  await order({kind: 'second', secret: true}, {toUnitId: id(other), untilOn: '2030-01-01'})
+  const report = await send(person(1))
+  t.deepEqual(columnsOf(report), ['หน่วยงาน', 'สถานะ'])
+  t.notRegex(report.problems[0]?.problem ?? '', /\/2570/)
+  t.is((await row()).unitId, id(other))
+})
+
+test('a file from the days of a secondment does not bring it back after its end', async (t) => {
+  const {id, send, row, order} = await house(t)
+  await order({kind: 'second'}, {toUnitId: id(other), untilOn: '2027-01-11'})
+  t.is((await row()).unitId, id(office))
+  const seconded = {unit: other, status: 'ช่วยราชการ'}
+  t.deepEqual(columnsOf(await send(person(1, seconded))), ['หน่วยงาน', 'สถานะ'])
+  t.like(await send(person(1, {status: 'ลาศึกษาต่อ'})), {changed: 1})
+})
+
+test('once its order is cancelled, a value may be changed by a file again', async (t) => {
+  const {send, order} = await house(t)
+  const first = await order({kind: 'salary'}, {toSalary: 3_000_000})
+  t.like(await send(person(1)), {refused: 1})
+  await order({kind: 'cancel', correctsOrderId: first, effectiveOn: '2027-01-11'})
+  t.like(await send(person(1)), {unchanged: 1})
+  t.like(await send(person(1, {salary: 26_000})), {changed: 1})
+})

@@ -1,0 +1,61 @@
+import test from 'ava'
+import {hrDesk} from '../../../support/hr-desk.ts'
+
+const keying = '/personnel/liaison/keying'
+const letters = '/personnel/liaison/letters'
+
+test('an order that took effect waits to be keyed, and again when it is corrected or cancelled', async (t) => {
+  const {hr, page, send, draft, enforce, inForce, record} = await hrDesk(t)
+  await inForce({number: '78', effectiveOn: '1/4/2570'}, {toSalary: '28,000'})
+  const at = await draft({}, {toSalary: '26,000'})
+  t.deepEqual((await page(keying)).items, [])
+  await enforce(at)
+  const {items} = await page(keying)
+  t.is(items.length, 1)
+  const [{href, id}] = items
+  const [line] = (await page(href)).items
+  t.regex(line.cells[1].text, /26,000/)
+  t.regex((await hr.get('/')).text, /คำสั่งที่ยังไม่ได้บันทึกใน DPIS/)
+  t.is((await hr.post(href, {ids: line.id})).status, 303)
+  t.is((await hr.post(href, {ids: line.id})).status, 409)
+  t.deepEqual((await page(keying)).items, [])
+  t.is((await page(`${keying}?view=keyed`)).items.length, 1)
+
+  t.is((await send(`${at}/correction/lines/${line.id}/change`, {toSalary: '26,500', reason: 'พิมพ์ผิด'})).status, 303)
+  const [again] = (await page(href)).items
+  t.regex(`${again.under} ${again.cells[1].text}`, /คำสั่งเปลี่ยนไป.*26,500/)
+  await hr.post(keying, {ids: id})
+  t.deepEqual((await page(keying)).items, [])
+
+  await enforce((await record({kind: 'cancel', number: '79', correctsOrderId: id})).location?.split('?')[0] ?? '')
+  t.regex((await page(href)).items[0].cells[1].text, /ยกเลิกรายการที่เคยบันทึก/)
+  await hr.post(keying, {all: 'yes', total: '1'})
+  t.deepEqual((await page(keying)).items, [])
+})
+
+test('a letter stands in the work of HR until somebody has answered it', async (t) => {
+  const {hr, as, page, send} = await hrDesk(t)
+  const letter = {number: 'ว 2', title: 'สำรวจกำลังคน', datedOn: '5/1/2570'}
+  t.regex((await send(`${letters}/new`, {...letter, title: '', dueOn: '4/1/2570'})).text, /#f-title.*#f-dueOn/s)
+  const at = (await send(`${letters}/new`, {...letter, dueOn: '14/1/2570'})).location ?? ''
+  t.regex((await send(`${letters}/new`, letter)).text, /ลงรับไว้แล้ว/)
+  t.is((await send(`${at}/change`, {...letter, dueOn: '13/1/2570', version: '1'})).status, 303)
+  t.regex((await hr.get('/')).text, /ว 2 สำรวจกำลังคน/)
+  t.is((await page(at)).state.label, 'เลยกำหนดตอบ')
+  const answer = {answerer: 'นางสุดา', answer: 'ส่งทางระบบ', answeredOn: '15/1/2570', version: '2'}
+  const chief = await as({roles: ['head-of-office']})
+  t.is((await chief.post(`${at}/answer`, answer)).status, 403)
+  t.is((await hr.post(`${at}/answer`, {...answer, answeredOn: '16/1/2570'})).status, 422)
+  t.is((await hr.post(`${at}/answer`, answer)).status, 303)
+  t.is((await hr.post(`${at}/answer`, answer)).status, 409)
+  t.regex((await chief.get(letters)).text, /นางสุดา 15 ม.ค. 2570.*ตอบแล้วหลังกำหนด/s)
+  t.notRegex((await hr.get('/')).text, /สำรวจกำลังคน/)
+})
+
+test('a letter is entered once, from however many tabs and in whichever digits', async (t) => {
+  const {hr} = await hrDesk(t)
+  const enter = async (number: string) =>
+    (await hr.post(`${letters}/new`, {number, title: 'สำรวจกำลังคน', datedOn: '5/1/2570'})).status
+  t.deepEqual((await Promise.all(['ว 2', 'ว 2', 'ว 2', 'ว 2'].map(enter))).sort(), [303, 422, 422, 422])
+  t.is(await enter('ว๒'), 422)
+})

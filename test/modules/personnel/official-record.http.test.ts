@@ -1,0 +1,109 @@
+import test, {type ExecutionContext} from 'ava'
+import {inWork, type Role} from '#core'
+import {recordOrder} from '#modules/personnel/order/draft/draft.actions.ts'
+import {applyOrders} from '#modules/personnel/order/effect/effect.actions.ts'
+import {addLine} from '#modules/personnel/order/line/line.actions.ts'
+import {enforceRecorded} from '#modules/personnel/order/order.actions.ts'
+import {wordType} from '#services/documents'
+import type {JobRun} from '#services/jobs'
+import {type Client, serve, testParts} from '../../support/app.ts'
+import {consoleCaller} from '../../support/console.ts'
+import {officialIn} from '../../support/official-form.ts'
+import {lineOf, orderHead} from '../../support/orders.ts'
+import {person} from '../../support/people.ts'
+import {office} from '../../support/personnel-file.ts'
+import {province} from '../../support/province.ts'
+
+async function house(t: ExecutionContext) {
+  const parts = await testParts(t)
+  const {id, units} = await province(parts)
+  const provinceId = units[0]?.provinceId ?? ''
+  const official = await officialIn(parts, 1, id(office))
+  const served = await serve(t, parts)
+  const as = async (role: Role | null, unitId = provinceId, officialId: string | null = null) =>
+    served.as((await person(parts, {roles: role ? [role] : [], unitId: role ? unitId : null, officialId})).cookie)
+  const keeper = await person(parts, {roles: ['hr-head'], unitId: provinceId})
+  const pay = async (effectiveOn: string, toSalary: number, more = {}) => {
+    await inWork(parts, keeper.caller, async (work) => {
+      const orderId = await recordOrder(work, parts, provinceId, orderHead({effectiveOn, ...more}))
+      await addLine(work, orderId, lineOf(official.id, {toSalary}))
+      await enforceRecorded(work, orderId, {version: 1})
+    })
+    await applyOrders(parts, {caller: await consoleCaller(parts), signal: new AbortController().signal} as JobRun)
+  }
+  return {
+    parts,
+    official,
+    as,
+    pay,
+    hr: served.as(keeper.cookie),
+    unitId: id(office),
+    address: `/personnel/officials/${official.id}/record`,
+  }
+}
+
+test('the record names posts and pay by day with their orders, says what it does not hold and that it is no register', async (t) => {
+  const {hr, address, pay} = await house(t)
+  await pay('2027-01-10', 2_600_000, {number: '4521'})
+  const {text} = await hr.get(address)
+  t.regex(text, /ไม่ใช่ทะเบียนประวัติข้าราชการ \(ก\.พ\.7\)/)
+  t.regex(text, /ไม่ได้เก็บวันลา และมีเฉพาะโทษทางวินัยที่บันทึกไว้/)
+  t.regex(text, /10 ม\.ค\. 2570<\/td><td[^>]*><\/td><td[^>]*>26,000<\/td><td[^>]*>4521\/2570/)
+  t.regex(text, /นักวิชาการเงินและบัญชีชำนาญการ/)
+  t.notRegex(text, /9\d{12}/, 'the national id is masked')
+  t.is((await hr.get(`${address}?as=word`)).headers.get('content-type'), wordType)
+})
+
+test('as of a day it says what was true then', async (t) => {
+  const {hr, address, pay} = await house(t)
+  await pay('2027-01-10', 2_600_000, {number: '4521'})
+  const {text} = await hr.get(`${address}?asOf=2027-01-09`)
+  t.notRegex(text, /26,000|4521/)
+  t.regex(text, /9 มกราคม พ\.ศ\. 2570/)
+  t.is((await hr.get(`${address}?asOf=31 เม.ย. 2570`)).status, 200)
+})
+
+test('a secret order is named only to who reads orders', async (t) => {
+  const {hr, as, address, official, pay} = await house(t)
+  await pay('2027-01-10', 2_600_000, {number: '4521', secret: true})
+  t.regex((await hr.get(address)).text, /4521/)
+  const own = await as(null, '', official.id)
+  const {status, text} = await own.get(address)
+  t.is(status, 200)
+  t.regex(text, /26,000/)
+  t.notRegex(text, /4521/)
+})
+
+test('who may not read all of a file has no record of it to print', async (t) => {
+  const {as, address, unitId} = await house(t)
+  for (const role of ['unit-head', 'auditor', 'committee-secretary'] as const) {
+    const client = await as(role, unitId)
+    t.is((await client.get(address)).status, 404, role)
+  }
+  const clerk = await as('agency-hr-clerk', unitId)
+  t.is((await clerk.get(address)).status, 200)
+  t.is((await (await as(null)).get(address)).status, 404)
+})
+
+type Told = {on: string; what: string; note: string | null; quiet: string | null}
+
+const storyOf = async (client: Client, address: string): Promise<Told[]> =>
+  (await client.getJson(address)).json().timeline.flatMap(({items}: {items: Told[]}) => items)
+
+test('the story of a file says by which order something came, and tells of orders that wrote nothing there', async (t) => {
+  const {hr, as, official, pay, unitId} = await house(t)
+  const base = `/personnel/officials/${official.id}`
+  await pay('2027-01-10', 2_600_000, {number: '4521'})
+  await pay('2027-01-12', 2_700_000, {number: '4522', secret: true})
+  const paid = (story: Told[], day: string) => story.find(({on, what}) => on === day && /เงินเดือน/.test(what))
+  t.is(paid(await storyOf(hr, base), '2027-01-10')?.note, 'ตามคำสั่งเลื่อนเงินเดือน 4521/2570 ของกรมบัญชีกลาง')
+  t.regex(paid(await storyOf(hr, base), '2027-01-12')?.note ?? '', /4522/)
+  const own = await as(null, '', official.id)
+  t.is(paid(await storyOf(own, base), '2027-01-12')?.note, null, 'a secret order is not named')
+
+  const head = await as('head-of-office', unitId)
+  const seen = await storyOf(head, base)
+  t.is(paid(seen, '2027-01-10')?.what, 'คำสั่งเลื่อนเงินเดือน 4521/2570', 'who may not see pay hears that there was an order')
+  t.false(JSON.stringify(seen).includes('4522'))
+  t.false(JSON.stringify(await storyOf(head, `${base}?asOf=2027-01-09`)).includes('4521'))
+})

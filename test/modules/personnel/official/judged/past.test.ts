@@ -1,0 +1,86 @@
+import test, {type ExecutionContext} from 'ava'
+import {inWork} from '#core'
+import {clockOn} from '#lib'
+import {judgedOfficial} from '#modules/personnel/facts.ts'
+import {storedValues} from '#modules/personnel/official/change/change.page.ts'
+import {correctOfficial} from '#modules/personnel/official/official.actions.ts'
+import {visibleOfficial} from '#modules/personnel/official/official-file.store.ts'
+import {recordOrder} from '#modules/personnel/order/draft/draft.actions.ts'
+import {applyOrder} from '#modules/personnel/order/effect/effect.actions.ts'
+import {addLine} from '#modules/personnel/order/line/line.actions.ts'
+import {enforceRecorded} from '#modules/personnel/order/order.actions.ts'
+import {testParts} from '../../../../support/app.ts'
+import {officialIn} from '../../../../support/official-form.ts'
+import {lineOf, orderHead} from '../../../../support/orders.ts'
+import {person} from '../../../../support/people.ts'
+import {office} from '../../../../support/personnel-file.ts'
+import {province} from '../../../../support/province.ts'
+
+async function register(t: ExecutionContext) {
+  const parts = await testParts(t)
+  const {id, units} = await province(parts)
+  const provinceId = units[0]?.provinceId ?? ''
+  const {caller} = await person(parts, {roles: ['hr-head'], unitId: provinceId})
+  const official = (await officialIn(parts, 1, id(office))).id
+  const write = async (day: string, fields: Record<string, string>) => {
+    parts.clock = clockOn(day)
+    await inWork(parts, caller, async (work) => {
+      const row = await visibleOfficial(work.db, work.ability, official)
+      if (!row) throw new Error('nobody')
+      const stored = storedValues(row, 'th') as Record<string, string>
+      const body = {...stored, nationalId: '', version: String(row.version), reason: 'ตามหลักฐาน', ...fields}
+      await correctOfficial(work, parts.keys, official, body)
+    })
+  }
+  const on = async (day: string) => (await judgedOfficial.facts(parts, {ids: [official]}, day))[0]?.facts
+  return {parts, caller, provinceId, official, write, on}
+}
+
+test('an absence that has ended is known of the days it lasted, also of those before it was written down', async (t) => {
+  const {write, on} = await register(t)
+  await write('2027-02-10', {absentSince: '1/2/2570', absenceExcused: 'no'})
+  await write('2027-03-01', {absentSince: '', absenceExcused: ''})
+  t.like(await on('2027-01-31'), {absentSince: null})
+  t.like(await on('2027-02-05'), {absentSince: '2027-02-01', absenceExcused: false})
+  t.like(await on('2027-02-28'), {absentSince: '2027-02-01', absenceExcused: false})
+  t.like(await on('2027-03-01'), {absentSince: null})
+})
+
+test('a good cause that came to light later holds of the whole absence', async (t) => {
+  const {write, on} = await register(t)
+  await write('2027-02-10', {absentSince: '1/2/2570', absenceExcused: 'no'})
+  await write('2027-02-20', {absenceExcused: 'yes'})
+  t.like(await on('2027-02-12'), {absenceExcused: true})
+})
+
+test('a slip that was put right the same day was never so', async (t) => {
+  const {write, on} = await register(t)
+  await write('2027-02-10', {absentSince: '1/2/2570', absenceExcused: 'no'})
+  await write('2027-02-10', {absentSince: '', absenceExcused: ''})
+  t.like(await on('2027-02-05'), {absentSince: null})
+})
+
+test('who passed his probation was on it before; how often he had been evaluated before that was written nobody knows', async (t) => {
+  const {parts, caller, provinceId, official, write, on} = await register(t)
+  await write('2027-02-10', {onProbationSince: '1/10/2569', probationEvaluations: '1'})
+  const effectiveOn = '2027-04-01'
+  parts.clock = clockOn(effectiveOn)
+  const order = async (more: object) =>
+    inWork(parts, caller, async (work) => {
+      const head = orderHead({kind: 'probation-passed', effectiveOn, orderedOn: effectiveOn, ...more})
+      const id = await recordOrder(work, parts, provinceId, head)
+      if (head.kind !== 'cancel') await addLine(work, id, lineOf(official))
+      await enforceRecorded(work, id, {version: 1})
+      await applyOrder(work, id)
+      return id
+    })
+  const passed = await order({})
+  t.like(await on('2027-04-01'), {onProbationSince: null})
+  t.like(await on('2027-03-31'), {onProbationSince: '2026-10-01', probationEvaluations: 1})
+  const early = await on('2026-12-31')
+  t.like(early, {onProbationSince: '2026-10-01', probationExtended: false})
+  t.false('probationEvaluations' in (early ?? {}))
+  t.like(await on('2026-09-30'), {onProbationSince: null})
+  await order({kind: 'cancel', correctsOrderId: passed})
+  t.like(await on('2027-04-02'), {onProbationSince: '2026-10-01'})
+})

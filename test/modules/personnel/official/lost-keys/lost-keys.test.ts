@@ -1,0 +1,37 @@
+import test from 'ava'
+import {confirmKeys} from '#core'
+import {seedProvince} from '#example/province.ts'
+import {adoptNewKeys, exportOfficials} from '#modules/personnel'
+import {serve} from '../../../../support/app.ts'
+import {consoleCaller} from '../../../../support/console.ts'
+import {onceOf} from '../../../../support/database.ts'
+import {seeded} from '../../../../support/example.ts'
+import {person} from '../../../../support/people.ts'
+
+const lost = {field: Buffer.alloc(32, 7), index: Buffer.alloc(32, 8), file: Buffer.alloc(32, 9)}
+
+onceOf(test)('who lost the key file keeps the register, and a workbook gives the national ids back', async (t) => {
+  const parts = await seeded(t, seedProvince)
+  const caller = await consoleCaller(parts)
+  await confirmKeys(parts.db, parts.keys, 'secret')
+  const {bytes} = await exportOfficials(parts, caller, {asOf: parts.clock.today()})
+  const after = {...parts, keys: lost}
+  await t.throwsAsync(confirmKeys(after.db, lost, 'secret'), {message: /keys renew/})
+
+  const {given, missing} = await adoptNewKeys(after, caller, bytes)
+  await confirmKeys(after.db, lost, 'secret')
+  t.true(given > 300, `${given} given back, ${missing} missing`)
+  t.true(missing < 20)
+  t.deepEqual(await adoptNewKeys(after, caller, bytes), {given: 0, missing}, 'a second time changes nothing')
+
+  const {id: unitId} = await after.db
+    .selectFrom('unit')
+    .select('id')
+    .where('kind', '=', 'province')
+    .executeTakeFirstOrThrow()
+  const {cookie} = await person(after, {roles: ['hr-head'], unitId})
+  const hr = (await serve(t, after)).as(cookie)
+  const someone = await after.db.selectFrom('official').select('id').executeTakeFirstOrThrow()
+  t.is((await hr.get(`/personnel/officials/${someone.id}`)).status, 200)
+  t.is((await hr.get('/personnel/imports')).status, 200)
+})

@@ -1,0 +1,136 @@
+import test, {type ExecutionContext} from 'ava'
+import {contractsOf} from '#modules/personnel/entry/entry.store.ts'
+import {datedRowsOf} from '#modules/personnel/official/official-file.store.ts'
+import {runJobs} from '#services/jobs'
+import {hrDesk, recordedPaper} from '../../../../support/hr-desk.ts'
+import {type Fields, officialIn} from '../../../../support/official-form.ts'
+
+const reason = 'พิมพ์ผิดจากฉบับจริง'
+
+async function house(t: ExecutionContext) {
+  const desk = await hrDesk(t)
+  const {parts, send, page, official} = desk
+  return {
+    ...desk,
+    heading: (at: string, typed: Fields) => send(`${at}/correction`, {reason, ...typed}),
+    line: async (at: string, typed: Fields, way = 'change') =>
+      send((await page(at)).lines[0].correction[way], {reason, ...typed}),
+    paid: async () =>
+      (await datedRowsOf(parts.db, official.id)).salary
+        .filter((row) => !row.supersededAt && row.validFrom)
+        .map((row) => `${row.validFrom} ${row.salary}`)
+        .sort(),
+    async told(type: string) {
+      const {body} = await parts.db
+        .selectFrom('event')
+        .innerJoin('eventPayload', 'eventId', 'id')
+        .select('body')
+        .where('type', '=', `personnel.${type}`)
+        .executeTakeFirstOrThrow()
+      return JSON.parse(body)
+    },
+  }
+}
+
+test('number and day are corrected with a reason, and the file follows', async (t) => {
+  const {inForce, heading, paid, told, record} = await house(t)
+  const at = await inForce({}, {toSalary: '26,000'})
+  const {text} = await heading(at, {reason: '', number: '87/2569', orderedOn: 'เมื่อวาน'})
+  for (const field of ['reason', 'number', 'orderedOn']) t.true(text.includes(`#f-${field}"`), field)
+  t.is((await heading(at, {})).status, 422, 'nothing changed')
+  t.regex((await heading(at, {effectiveOn: '1/1/2550'})).text, /ลำดับที่ 1 วันที่มีผลอยู่ก่อนวันเข้ารับราชการ 1 ตุลาคม/)
+  t.is((await heading(at, {number: '87', effectiveOn: '1/1/2570'})).status, 303)
+  t.deepEqual(await paid(), ['2027-01-01 2600000'])
+  t.like(await told('order.heading-changed'), {before: {number: '77'}, after: {number: '87'}, reason})
+  t.is((await heading(at, {number: '88', version: '1'})).status, 409)
+  t.is((await record()).status, 303, 'the mistyped number is free')
+})
+
+test('an order whose true day has not come waits for it again', async (t) => {
+  const {parts, inForce, heading, file} = await house(t)
+  const at = await inForce({kind: 'resign'})
+  await heading(at, {effectiveOn: '1/10/2570'})
+  t.like(await file(), {status: 'ปฏิบัติราชการ'})
+  await heading(at, {effectiveOn: '11/1/2570'})
+  await runJobs(parts)
+  t.like(await file(), {status: 'พ้นจากราชการ'})
+})
+
+test('mistyped pay is corrected, also after a later rise and after leaving service', async (t) => {
+  const {inForce, line, file, paid, told} = await house(t)
+  const at = await inForce({}, {toSalary: '62,000', unusualConfirmed: 'yes'})
+  await line(at, {toSalary: '26,000'})
+  t.like(await file(), {salary: 2_600_000})
+  t.like(await told('official.corrected'), {before: {salary: 6_200_000}, after: {salary: 2_600_000}, reason})
+  await inForce({number: '78', effectiveOn: '12/1/2570'}, {toSalary: '27,000'})
+  await inForce({number: '79', effectiveOn: '13/1/2570', kind: 'resign'})
+  await line(at, {toSalary: '26,100'})
+  t.deepEqual(await paid(), ['2027-01-10 2610000', '2027-01-12 2700000'])
+  t.like(await file(), {salary: 2_700_000, status: 'พ้นจากราชการ'})
+})
+
+test('the wrong person is taken out and the right one added; the order can still be cancelled', async (t) => {
+  const {parts, treasury, inForce, line, send, file, record, enforce} = await house(t)
+  const {id} = await officialIn(parts, 2, treasury)
+  const at = await inForce({}, {toSalary: '26,000'})
+  await line(at, {}, 'removal')
+  await send(`${at}/correction/lines/new`, {officialId: id, toSalary: '26,000', reason})
+  t.like([await file(), await file(id)], [{salary: 2_547_000}, {salary: 2_600_000}])
+  const {location} = await record({kind: 'cancel', number: '78', correctsOrderId: at.slice(-26)})
+  await enforce(location?.split('?')[0] ?? '')
+  t.like(await file(id), {salary: 2_547_000})
+})
+
+test('a transfer is corrected until a later post rests on it', async (t) => {
+  const {inForce, line, file, page} = await house(t)
+  const at = await inForce({kind: 'transfer'}, {toPositionTitle: 'นิติก', toDepartment: 'กรมที่ดน'})
+  await line(at, {toPositionTitle: 'นิติกร', toDepartment: 'กรมที่ดิน'})
+  t.like(await file(), {positionTitle: 'นิติกร'})
+  await inForce({kind: 'promote', number: '78', effectiveOn: '12/1/2570'}, {toPositionLevel: 'ชำนาญการพิเศษ'})
+  t.regex((await line(at, {toPositionTitle: 'นายช่าง'})).text, /มีคำสั่งที่ 78\/2570 ภายหลัง/)
+  t.regex((await page(at)).lines[0].after, /นิติกร.*กรมที่ดิน/)
+})
+
+test('somebody whose secondment has truly ended is back at once', async (t) => {
+  const {inForce, line, file, province, treasury} = await house(t)
+  const at = await inForce({kind: 'second'}, {toUnitId: province, untilOn: '12/1/2571'})
+  await line(at, {untilOn: '12/1/2570'})
+  t.like(await file(), {unitId: treasury, status: 'ปฏิบัติราชการ'})
+})
+
+test('a contract that was named after its order gets the corrected number', async (t) => {
+  const {parts, treasury, inForce, heading} = await house(t)
+  const {id} = await officialIn(parts, 2, treasury, {personnelType: 'พนักงานราชการ'})
+  await heading(await inForce({kind: 'renew'}, {officialId: id, untilOn: '30/9/2571'}), {number: '87'})
+  t.deepEqual(
+    (await contractsOf(parts.db, [id])).get(id)?.map(({details}) => details.contractNumber),
+    ['87/2570'],
+  )
+})
+
+test('corrected power ends the mistyped one and waits for a second person', async (t) => {
+  const {parts, as, official, province, inForce, heading, line} = await house(t)
+  await as({officialId: official.id})
+  const at = await inForce(
+    {kind: 'act-for'},
+    {toUnitId: province, office: 'governor', position: 'คลังจังหวัด', untilOn: '1/3/2570'},
+  )
+  await heading(at, {number: '87'})
+  await line(at, {untilOn: '1/2/2570', matters: 'personnel-order', agencies: province})
+  t.like(await parts.db.selectFrom('mandate').selectAll().orderBy('id').execute(), [
+    {endedOn: '2027-01-15', orderNumber: 'กรมบัญชีกลาง ที่ 87/2570'},
+    {endedOn: null, toDay: '2027-02-01', awaitsSecond: 1},
+  ])
+})
+
+test('nobody corrects his own file so, nor an order that was decided here', async (t) => {
+  const {parts, as, hr, official, inForce, page} = await house(t)
+  const at = await inForce({}, {toSalary: '26,000'})
+  const own = await as({roles: ['hr-officer'], officialId: official.id})
+  const sent = {...recordedPaper, effectiveOn: '1/1/2570', toSalary: '62,000', reason, version: '3'}
+  for (const way of Object.values((await page(at)).lines[0].correction))
+    t.is((await own.post(String(way), sent)).status, 403)
+  t.regex((await own.post(`${at}/correction`, sent)).text, /จัดการรายการของตนเอง/)
+  await parts.db.updateTable('personnelOrder').set({origin: 'own'}).execute()
+  t.is((await hr.post(`${at}/correction`, sent)).status, 409)
+})

@@ -1,0 +1,135 @@
+import test, {type ExecutionContext} from 'ava'
+import {serve, testParts} from '../../../../support/app.ts'
+import {officialIn} from '../../../../support/official-form.ts'
+import {person} from '../../../../support/people.ts'
+import {office} from '../../../../support/personnel-file.ts'
+import {province} from '../../../../support/province.ts'
+
+const paper = {
+  kind: 'salary',
+  subject: 'เลื่อนเงินเดือน',
+  effectiveOn: '10/1/2570',
+  issuer: 'กรมบัญชีกลาง',
+  number: '77',
+  numberYear: '2570',
+  orderedOn: '5/1/2570',
+  signedByName: 'นายสมชาย ใจดี',
+  signedByPost: 'อธิบดีกรมบัญชีกลาง',
+}
+
+async function house(t: ExecutionContext) {
+  const parts = await testParts(t)
+  const {id, units} = await province(parts)
+  const home = {unitId: units[0]?.provinceId ?? ''}
+  const served = await serve(t, parts)
+  const client = served.as((await person(parts, {roles: ['hr-head'], ...home})).cookie)
+  const governor = served.as((await person(parts, {roles: ['governor'], ...home})).cookie)
+  const official = await officialIn(parts, 1, id(office))
+  const {cookie} = await person(parts, {roles: ['hr-officer'], ...home, officialId: official.id})
+  const recorded = async (more: object = {}) => {
+    const answer = await client.post('/personnel/orders/recorded', {...paper, ...more})
+    return {answer, at: answer.location?.split('?')[0] ?? ''}
+  }
+  return {parts, client, governor, official, own: served.as(cookie), recorded}
+}
+
+test('the heading of a draft is put right; what another wrote meanwhile is not lost', async (t) => {
+  const {client, recorded} = await house(t)
+  const {at} = await recorded()
+  const form = (await client.get(`${at}/heading`)).text
+  t.regex(form, /value="77"/)
+  t.notRegex(form, /name="kind"/)
+  const {kind: _, ...heading} = paper
+  const changed = {...heading, subject: 'เลื่อนเงินเดือนกรณีพิเศษ', number: '78', effectiveOn: '12/1/2570', version: '1'}
+  t.is((await client.post(`${at}/heading`, changed)).status, 303)
+  t.regex((await client.get(at)).text, /เลื่อนเงินเดือนกรณีพิเศษ \(78\/2570\)/)
+  const late = await client.post(`${at}/heading`, {...changed, subject: 'ชื่ออื่น'})
+  t.is(late.status, 409)
+  t.regex(late.text, /ชื่ออื่น/)
+  const wrong = await client.post(`${at}/heading`, {...changed, subject: '', orderedOn: '31 เม.ย. 2570', version: '2'})
+  t.is(wrong.status, 422)
+  t.true((wrong.text.match(/is-invalid|aria-invalid/g) ?? []).length >= 2)
+  t.is((await recorded({number: '78'})).answer.status, 422, 'its new number is its own')
+  t.is((await recorded({number: '77'})).answer.status, 303, 'the old one is free again')
+})
+
+test('a draft is given up with a reason, and its number may be used again', async (t) => {
+  const {parts, client, recorded, official} = await house(t)
+  const {at} = await recorded()
+  await client.post(`${at}/lines`, {officialId: official.id, toSalary: '30,000'})
+  t.is((await client.post(`${at}/discard`, {version: '1', reason: ''})).status, 422)
+  t.is((await client.post(`${at}/discard`, {version: '1', reason: 'บันทึกซ้ำ'})).status, 303)
+  const page = (await client.get(at)).text
+  t.regex(page, /ยกเลิกร่าง/)
+  t.regex(page, /บันทึกซ้ำ/)
+  t.is((await client.post(`${at}/enforcement`, {version: '2'})).status, 409)
+  t.is((await client.get(`${at}/heading`)).status, 409)
+  t.is((await client.post(`${at}/discard`, {version: '2', reason: 'อีกครั้ง'})).status, 409)
+  t.is((await recorded()).answer.status, 303)
+  const [order] = await parts.db.selectFrom('personnelOrder').select('state').orderBy('id').execute()
+  t.is(order?.state, 'discarded')
+})
+
+test('only who drafts orders changes or gives up a draft', async (t) => {
+  const {client, governor, recorded, official} = await house(t)
+  const {at} = await recorded()
+  for (const noun of ['heading', 'discard']) {
+    t.is((await governor.get(`${at}/${noun}`)).status, 404)
+    t.is((await governor.post(`${at}/${noun}`, {version: '1', reason: 'x'})).status, 404)
+  }
+  await client.post(`${at}/lines`, {officialId: official.id, toSalary: '30,000'})
+  await client.post(`${at}/enforcement`, {version: '1'})
+  for (const noun of ['heading', 'discard']) t.is((await governor.get(`${at}/${noun}`)).status, 403)
+  t.is((await client.get(`${at}/heading`)).status, 409)
+})
+
+test('who is named in an order neither takes himself out of it nor takes it back alone', async (t) => {
+  const {client, official, own, recorded} = await house(t)
+  const {at} = await recorded({subject: 'ตัดเงินเดือน'})
+  await client.post(`${at}/lines`, {officialId: official.id, toSalary: '20,000'})
+  const [line] = (await own.getJson(at)).json().lines
+  t.like(line, {change: null, removal: null})
+  t.is((await own.post(`${at}/lines/${line.id}/removal`)).status, 403)
+  await client.post(`${at}/enforcement`, {version: '1'})
+  const back = {...paper, kind: 'cancel', subject: 'ยกเลิกคำสั่ง', number: '78', correctsOrderId: at.slice(-26)}
+  const {location = ''} = await own.post('/personnel/orders/recorded', back)
+  const refused = await own.postJson(`${location}/enforcement`, {version: '1'})
+  t.is(refused.status, 403)
+  t.regex(refused.json().error.message, /มีชื่อท่านอยู่ด้วย/)
+  t.is((await client.post(`${location}/enforcement`, {version: '1'})).status, 303, 'a colleague looked at it')
+})
+
+test('who is named in a draft leaves it to a colleague to give it up', async (t) => {
+  const {parts, client, official, own, recorded} = await house(t)
+  const given = {version: '1', reason: 'ไม่ออกแล้ว'}
+  const {at} = await recorded({subject: 'ตัดเงินเดือน'})
+  t.true((await own.get(at)).text.includes(`${at}/discard`), 'not named yet')
+  await client.post(`${at}/lines`, {officialId: official.id, toSalary: '20,000'})
+  t.false((await own.get(at)).text.includes(`${at}/discard`))
+  t.is((await own.post(`${at}/discard`, given)).status, 403)
+  await client.post(`${at}/enforcement`, {version: '1'})
+  const {at: back} = await recorded({kind: 'cancel', number: '78', correctsOrderId: at.slice(-26)})
+  t.is((await own.post(`${back}/discard`, given)).status, 403, 'nor one that takes such an order back')
+  const {at: other} = await recorded({number: '79'})
+  const someone = await officialIn(parts, 2, official.unitId)
+  await client.post(`${other}/lines`, {officialId: someone.id, toSalary: '30,000'})
+  await client.post(`${other}/enforcement`, {version: '1'})
+  const {kind: _, ...heading} = {...paper, number: '78', correctsOrderId: other.slice(-26), version: '1'}
+  t.is((await own.post(`${back}/heading`, heading)).status, 403, 'nor turns it to another order')
+  t.is((await client.post(`${back}/discard`, given)).status, 303)
+})
+
+test("nor by making a colleague's draft take it back", async (t) => {
+  const {parts, client, official, own, recorded} = await house(t)
+  const {at: harmless} = await recorded({number: '1'})
+  const {at} = await recorded({number: '2'})
+  await client.post(`${at}/lines`, {officialId: official.id, toSalary: '20,000'})
+  const someone = await officialIn(parts, 2, official.unitId)
+  await client.post(`${harmless}/lines`, {officialId: someone.id, toSalary: '30,000'})
+  for (const each of [harmless, at]) await client.post(`${each}/enforcement`, {version: '1'})
+  const {kind: _, ...heading} = {...paper, number: '3', subject: 'ยกเลิกคำสั่ง', correctsOrderId: harmless.slice(-26)}
+  const {at: back} = await recorded({...heading, kind: 'cancel'})
+  const turned = {...heading, correctsOrderId: at.slice(-26), version: '1'}
+  t.is((await own.post(`${back}/heading`, turned)).status, 303)
+  t.is((await own.post(`${back}/enforcement`, {version: '2'})).status, 403)
+})

@@ -1,0 +1,40 @@
+import test from 'ava'
+import {inWork} from '#core'
+import {orderRegister, readPaperNumber, takeNumber} from '#services/registers'
+import {consoleCaller} from '../../../../support/console.ts'
+import {hrDesk} from '../../../../support/hr-desk.ts'
+
+test('what follows the last stroke of a number is its year, if it can be one', (t) => {
+  for (const typed of ['๒๔๕/๒๕๗๐', 'ที่ 245 / 2570', '245/70', '245/2027'])
+    t.deepEqual(readPaperNumber(typed), {number: '245', year: 2570}, typed)
+  for (const number of ['245', '245/1', 'มท 0208/2027']) t.deepEqual(readPaperNumber(number), {number, year: null})
+})
+
+test('a number is recorded as typed, once, and a year that contradicts is said with the other mistakes', async (t) => {
+  const {parts, draft, record, page} = await hrDesk(t)
+  const at = await draft({number: '๒๔๕/๒๕๗๐'})
+  t.is((await page(at)).title, 'เลื่อนเงินเดือน (245/2570)')
+  t.is((await record({number: '0245'})).status, 422)
+  t.is((await record({number: '246/2570', numberYear: ''})).status, 303)
+  t.is((await record({number: '247', numberYear: ''})).status, 422)
+  const {text} = await record({number: '248/2569', subject: ''})
+  for (const part of ['เลขที่นี้เป็นของปี 2569', '#f-number"', '#f-subject"', 'value="248/2569"'])
+    t.true(text.includes(part), part)
+  await parts.db.updateTable('personnelOrder').set({number: '245/2570'}).where('number', '=', '245').execute()
+  t.is((await page(at)).title, 'เลื่อนเงินเดือน (245/2570)', 'as an earlier version stored it')
+})
+
+test('the register goes on after the orders that the province issued on paper', async (t) => {
+  const {parts, province, draft, record, send} = await hrDesk(t)
+  await record({number: '5000'})
+  const at = await draft({issuer: 'ผู้ว่าราชการจังหวัดมุกดาหาร', number: '13120'})
+  await send(`${at}/heading`, {number: '1312'})
+  const holder = {subject: 'Order', subjectId: province, label: 'ย้าย', on: '2027-01-15'}
+  const next = async (code: string) =>
+    inWork(parts, await consoleCaller(parts), (work) =>
+      takeNumber(work, parts, {provinceId: province, code}, {manner: 'next'}, holder),
+    )
+  t.deepEqual(await next(orderRegister), {number: 1313, year: 2570})
+  t.is((await next('certificate')).number, 1)
+  for (const number of ['1312', '1313']) t.is((await record({issuer: 'จังหวัดมุกดาหาร', number})).status, 422)
+})

@@ -1,0 +1,93 @@
+import test, {type ExecutionContext} from 'ava'
+import {textOf} from '#lib/sheets'
+import {serve, testParts} from '../../../../support/app.ts'
+import {officialIn} from '../../../../support/official-form.ts'
+import {person} from '../../../../support/people.ts'
+import {office} from '../../../../support/personnel-file.ts'
+import {province} from '../../../../support/province.ts'
+import {parseSheet} from '../../../../support/sheet.ts'
+
+const paper = {
+  issuer: 'กรมบัญชีกลาง',
+  orderedOn: '5/1/2570',
+  signedByName: 'นายสมชาย ใจดี',
+  signedByPost: 'อธิบดีกรมบัญชีกลาง',
+}
+
+async function house(t: ExecutionContext) {
+  const parts = await testParts(t)
+  const {id, units} = await province(parts)
+  const served = await serve(t, parts)
+  const {cookie} = await person(parts, {roles: ['hr-head'], unitId: units[0]?.provinceId ?? ''})
+  const hr = served.as(cookie)
+  const official = await officialIn(parts, 1, id(office), {firstName: 'ประเสริฐ', surname: 'ศรีมุกดา'})
+  const make = async (subject: string, more: Record<string, string> = {}) => {
+    const recorded = more.number ? {path: '/recorded', fields: {...paper, numberYear: '2570'}} : {path: '', fields: {}}
+    const order = {kind: 'salary', subject, effectiveOn: '10/1/2570', ...recorded.fields, ...more}
+    return (await hr.post(`/personnel/orders${recorded.path}`, order)).location ?? ''
+  }
+  const subjects = async (query: string): Promise<string[]> =>
+    (await hr.getJson(`/personnel/orders?${query}`)).json().items.map(({subject}: {subject: string}) => subject)
+  const exported = async (query: string) => {
+    const answer = await fetch(`${hr.url}/personnel/orders/export.xlsx?${query}`, {headers: {cookie}})
+    const {rows} = await parseSheet(new Uint8Array(await answer.arrayBuffer()))
+    return rows.slice(1).map(({cells}) => textOf(cells[1]))
+  }
+  return {parts, hr, official, make, subjects, exported}
+}
+
+test('orders are narrowed by kind, state, year and origin, found by number and person, and taken away as shown', async (t) => {
+  const {hr, official, make, subjects, exported} = await house(t)
+  const first = await make('เลื่อนเงินเดือนรอบแรก', {number: '77'})
+  await hr.post(`${first}/lines`, {officialId: official.id, toSalary: '30,000'})
+  await make('ย้ายของกรม', {number: '770', numberYear: '2569', kind: 'relocate'})
+  await make('ร่างของจังหวัด')
+  const expected = {
+    '': ['ร่างของจังหวัด', 'ย้ายของกรม', 'เลื่อนเงินเดือนรอบแรก'],
+    'origin=own': ['ร่างของจังหวัด'],
+    'origin=recorded&year=2570': ['เลื่อนเงินเดือนรอบแรก'],
+    'kind=relocate': ['ย้ายของกรม'],
+    'state=applied': [],
+    'q=77': ['ย้ายของกรม', 'เลื่อนเงินเดือนรอบแรก'],
+    'q=77/2570': ['เลื่อนเงินเดือนรอบแรก'],
+    'q=ศรีมุก': ['เลื่อนเงินเดือนรอบแรก'],
+    'q=100%25': [],
+    'q=1001': [],
+    [`official=${official.id}`]: ['เลื่อนเงินเดือนรอบแรก'],
+  }
+  for (const [query, found] of Object.entries(expected)) {
+    t.deepEqual(await subjects(query), found, query)
+    t.deepEqual(await exported(query), found, query)
+  }
+  const {chips} = (await hr.getJson('/personnel/orders?kind=salary&origin=recorded&year=2570')).json()
+  t.deepEqual(chips, [
+    {label: 'เลื่อนเงินเดือน', href: '/personnel/orders?year=2570&origin=recorded'},
+    {label: 'บันทึกจากคำสั่งของหน่วยงานอื่น', href: '/personnel/orders?year=2570&kind=salary'},
+    {label: 'ปี 2570', href: '/personnel/orders?kind=salary&origin=recorded'},
+  ])
+  t.is((await hr.get('/personnel/orders?kind=salary&q=%E0%B9%80')).status, 200)
+  t.is((await hr.get('/personnel/orders/filters?kind=salary')).status, 200)
+})
+
+test('a long list is read page by page in either order, each order once', async (t) => {
+  const {parts, hr, make} = await house(t)
+  await make('ต้นแบบ')
+  const row = await parts.db.selectFrom('personnelOrder').selectAll().executeTakeFirstOrThrow()
+  const more = Array.from({length: 119}, (_, at) => ({
+    ...row,
+    id: `${row.id.slice(0, 20)}${String(at).padStart(6, '0')}`,
+    effectiveOn: `2027-0${1 + (at % 3)}-10`,
+  }))
+  await parts.db.insertInto('personnelOrder').values(more).execute()
+  for (const order of ['recorded', 'effective']) {
+    const seen: {id: string; effectiveOn: string}[] = []
+    for (let next: string | null = `/personnel/orders?order=${order}`; next; ) {
+      const page: {items: typeof seen; next: string | null} = (await hr.getJson(next)).json()
+      seen.push(...page.items)
+      next = page.next
+    }
+    t.deepEqual([seen.length, new Set(seen.map(({id}) => id)).size], [120, 120], order)
+    const keys = seen.map(({id, effectiveOn}) => (order === 'recorded' ? id : effectiveOn + id))
+    t.deepEqual(keys, keys.toSorted().reverse(), order)
+  }
+})

@@ -1,0 +1,181 @@
+import test, {type ExecutionContext} from 'ava'
+import type {Role} from '#core'
+import {applyOrders} from '#modules/personnel/order/effect/effect.actions.ts'
+import type {JobRun} from '#services/jobs'
+import {serve, testParts} from '../../../support/app.ts'
+import {consoleCaller} from '../../../support/console.ts'
+import {officialIn} from '../../../support/official-form.ts'
+import {person} from '../../../support/people.ts'
+import {office} from '../../../support/personnel-file.ts'
+import {province} from '../../../support/province.ts'
+
+async function house(t: ExecutionContext) {
+  const parts = await testParts(t)
+  const {id, units} = await province(parts)
+  const provinceId = units[0]?.provinceId ?? ''
+  const nobody = await serve(t, parts)
+  const as = async (role: Role) => nobody.as((await person(parts, {roles: [role], unitId: provinceId})).cookie)
+  const hr = await as('hr-head')
+  const official = await officialIn(parts, 1, id(office))
+  return {parts, hr, governor: await as('governor'), deputy: await as('deputy-governor'), official, as, id}
+}
+
+const draft = {kind: 'relocate', subject: 'ย้ายข้าราชการ', effectiveOn: '10/1/2570'}
+
+test('an order that raises pay shows what is paid now beside what will be', async (t) => {
+  const {hr, official} = await house(t)
+  const {location: order = ''} = await hr.post('/personnel/orders', {...draft, kind: 'salary', subject: 'เลื่อนเงินเดือน'})
+  t.is((await hr.post(`${order}/lines`, {officialId: official.id, toSalary: '41,230'})).status, 303)
+  const [line] = (await hr.getJson(order ?? '')).json().lines
+  t.regex(line.before, /เงินเดือน [\d,]+ บาท$/)
+  t.regex(line.after, /เงินเดือน 41,230 บาท/)
+})
+
+test('a new salary below the present one is warned of at its line, but may be proposed', async (t) => {
+  const {hr, official} = await house(t)
+  const warned = async (heading: object) => {
+    const {location} = await hr.post('/personnel/orders', {...draft, kind: 'salary', ...heading})
+    const order = location ?? ''
+    await hr.post(`${order}/lines`, {officialId: official.id, toSalary: '20,000'})
+    const [line] = (await hr.getJson(order)).json().lines
+    t.is((await hr.get(order)).text.includes('เงินเดือนใหม่ต่ำกว่าเงินเดือนปัจจุบัน'), line.warning !== null)
+    return {order, warning: line.warning}
+  }
+  const {order, warning} = await warned({subject: 'เลื่อนเงินเดือน'})
+  t.regex(warning, /ต่ำกว่าเงินเดือนปัจจุบัน/)
+  const {lines, payNotice} = (await hr.getJson(`${order}?q=ไม่มีชื่อนี้`)).json()
+  t.deepEqual([lines.length, payNotice.items.length], [0, 1], 'its line is on another page')
+  t.is((await warned({subject: 'ลงโทษตัดเงินเดือน'})).warning, null, 'a penalty means to')
+  t.is((await hr.post(`${order}/proposal`, {route: 'governor'})).status, 303)
+})
+
+test('HR with a file of their own find whom to put into an order, but not themselves', async (t) => {
+  const {parts, hr, official, id} = await house(t)
+  const {location: order} = await hr.post('/personnel/orders', draft)
+  const own = await officialIn(parts, 2, id(office), {firstName: 'สมชายชาญ'})
+  const provinceId = id('จังหวัดมุกดาหาร')
+  const {cookie} = await person(parts, {roles: ['hr-officer'], unitId: provinceId, officialId: own.id})
+  const found = (await hr.as(cookie).getJson(`${order}/lines/new?q=สมชาย`)).json().form.fields.officialId.options
+  t.deepEqual(
+    found.map((each: {value: string}) => each.value),
+    [official.id],
+  )
+})
+
+test('an order of the province is drafted, decided, numbered and applied', async (t) => {
+  const {parts, hr, governor, official, id} = await house(t)
+  const {location: order} = await hr.post('/personnel/orders', draft)
+  t.regex(order ?? '', /^\/personnel\/orders\/\w{26}$/)
+  const found = (await hr.getJson(`${order}/lines/new?q=สมชาย`)).json().form.fields.officialId.options
+  t.deepEqual(
+    found.map((each: {value: string}) => each.value),
+    [official.id],
+  )
+  const unitId = id('สำนักงานจังหวัดมุกดาหาร')
+  t.is((await hr.post(`${order}/lines`, {officialId: official.id, toUnitId: unitId})).status, 303)
+  t.is((await governor.get(order ?? '')).status, 404)
+  const png = Buffer.from(
+    'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg==',
+    'base64',
+  )
+  t.is((await hr.get(`${order}/scans/new`)).status, 200)
+  t.is((await hr.upload(`${order}/scans`, {}, {field: 'file', name: 'คำสั่ง.png', bytes: png})).status, 303)
+  t.is((await hr.getJson(order ?? '')).json().files.length, 1)
+  t.is((await hr.get(order ?? '')).status, 200)
+  const {location: paper} = await hr.post(`${order}/proposal`, {route: 'governor'})
+  t.regex(paper ?? '', /^\/decisions\//)
+  t.is((await governor.post(`${paper}/signature`, {outcome: 'approve', version: '1'})).status, 303)
+  const waiting = (await hr.getJson('/')).json().awaits.find(({label}: {label: string}) => /รอออกเลข/.test(label))
+  t.is((await hr.getJson(waiting.href)).json().items.length, 1, 'the first page says that it waits for its number')
+  const {version} = await parts.db.selectFrom('personnelOrder').select('version').executeTakeFirstOrThrow()
+  const {fields} = (await hr.getJson(`${order}/issue`)).json().form
+  const signer = (await parts.db.selectFrom('decisionStep').select('signedByName').executeTakeFirstOrThrow())
+    .signedByName
+  t.is(fields.signedByName.value, signer)
+  t.regex(fields.signedByPost.value, /^ผู้ว่าราชการจังหวัด/)
+  const numbered = {manner: 'next', orderedOn: '15/1/2570', signedByName: 'นายก', signedByPost: 'ผู้ว่าราชการจังหวัด'}
+  t.is((await hr.post(`${order}/issue`, {...numbered, version: String(version)})).status, 303)
+  await applyOrders(parts, {caller: await consoleCaller(parts), signal: new AbortController().signal} as JobRun)
+  t.like((await governor.getJson(order ?? '')).json(), {title: 'ย้ายข้าราชการ (1/2570)', badge: {tone: 'good'}})
+  const file = (await hr.getJson(`/personnel/officials/${official.id}`)).json()
+  t.is(file.values.unitId, unitId)
+  const orders = file.panels.find(({model}: {model: {items?: unknown}}) => model.items)
+  t.is(orders.model.items[0].label, 'ย้าย 1/2570')
+  t.is((await hr.get(`/personnel/officials/${official.id}`)).status, 200)
+  const list = (await hr.getJson('/personnel/orders?q=ย้าย&year=2570&kind=relocate')).json()
+  t.is(list.items.length, 1)
+  t.is((await hr.getJson(`/personnel/orders?official=${official.id}&state=applied`)).json().items.length, 1)
+})
+
+test('what is secret is read by HR and the governor alone; a draft by HR', async (t) => {
+  const {parts, hr, governor, deputy, as} = await house(t)
+  const {location: order} = await hr.post('/personnel/orders', {...draft, secret: 'yes'})
+  for (const reader of [governor, deputy]) t.is((await reader.get(order ?? '')).status, 404)
+  await parts.db.updateTable('personnelOrder').set({issued: 1}).execute()
+  t.is((await governor.get(order ?? '')).status, 200)
+  t.is((await deputy.get(order ?? '')).status, 404)
+  t.is((await (await as('auditor')).get('/personnel/orders')).status, 403)
+})
+
+test('a day that is none and a correction of nothing are refused in the form, which keeps what was typed', async (t) => {
+  const {hr} = await house(t)
+  for (const effectiveOn of ['31 เม.ย. 2570', '29 ก.พ. 2570', '29/2/2570']) {
+    const sent = await hr.post('/personnel/orders', {...draft, kind: 'cancel', effectiveOn})
+    t.is(sent.status, 422)
+    t.true(sent.text.includes(`value="${effectiveOn}"`), effectiveOn)
+    t.true(sent.text.includes('f-correctsOrderId'))
+  }
+  t.is((await hr.post('/personnel/orders', {...draft, effectiveOn: '29 ก.พ. 2571'})).status, 303, 'a leap year')
+  for (const path of ['/personnel/orders', '/personnel/orders/new', '/personnel/orders/recorded/new'])
+    t.is((await hr.get(path)).status, 200, path)
+})
+
+const paper = {
+  ...draft,
+  issuer: 'กรมบัญชีกลาง',
+  number: '55',
+  numberYear: '2570',
+  orderedOn: '5/1/2570',
+  signedByName: 'นายสมชาย ใจดี',
+  signedByPost: 'อธิบดีกรมบัญชีกลาง',
+}
+
+test('what waits for its day stands in the file as such, not struck through', async (t) => {
+  const {parts, hr, official, id} = await house(t)
+  const inForce = async (head: object, line: object) => {
+    const {location} = await hr.post('/personnel/orders/recorded', {...paper, ...head})
+    const order = location?.split('?')[0] ?? ''
+    await hr.post(`${order}/lines`, {officialId: official.id, toUnitId: id('สำนักงานจังหวัดมุกดาหาร'), ...line})
+    t.is((await hr.post(`${order}/enforcement`, {version: '1'})).status, 303)
+  }
+  await inForce({kind: 'second'}, {untilOn: '31/3/2570'})
+  await applyOrders(parts, {caller: await consoleCaller(parts), signal: new AbortController().signal} as JobRun)
+  await inForce({number: '56', effectiveOn: '1/5/2570'}, {})
+  const [{items}] = (await hr.getJson(`/personnel/officials/${official.id}`)).json().timeline
+  t.like(items[0], {on: '2027-05-01', quiet: null})
+  t.regex(items[0].note, /^ออกแล้ว รอมีผล · /)
+  t.like(items[1], {on: '2027-04-01', quiet: null})
+  t.regex(items[1].note, /^ยังไม่มีผล · /)
+})
+
+test('a recorded order that lacks something comes back with the problem when it is put in force', async (t) => {
+  const {hr, official, id} = await house(t)
+  const {location} = await hr.post('/personnel/orders/recorded', paper)
+  const order = location?.split('?')[0] ?? ''
+  const enforce = () => hr.post(`${order}/enforcement`, {version: '1'})
+  const empty = await enforce()
+  t.is(empty.status, 409)
+  t.regex(empty.text, /คำสั่งนี้ยังไม่มีรายชื่อ[\s\S]*id="lines"/)
+  await hr.post(`${order}/lines`, {officialId: official.id, toUnitId: id('สำนักงานจังหวัดมุกดาหาร')})
+  await hr.post(`${order}/heading`, {...paper, effectiveOn: '1/1/2540', version: '1'})
+  const early = await hr.post(`${order}/enforcement`, {version: '2'})
+  t.is(early.status, 422)
+  t.regex(early.text, /สมชาย ใจดี[\s\S]*id="lines"/)
+})
+
+test('a number copied in Thai digits is found in either kind of digits', async (t) => {
+  const {hr} = await house(t)
+  await hr.post('/personnel/orders/recorded', {...paper, number: '๕๕', numberYear: '๒๕๗๐'})
+  for (const q of ['55/2570', '๕๕/๒๕๗๐', '55', '๕๕'])
+    t.is((await hr.getJson(`/personnel/orders?q=${encodeURIComponent(q)}`)).json().items.length, 1, q)
+})

@@ -1,0 +1,134 @@
+import test, {type ExecutionContext} from 'ava'
+import fc from 'fast-check'
+import type {Parts} from '#core'
+import {newId} from '#lib'
+import {latestState, unitsNamedSince} from '#modules/personnel/unit/unit.store.ts'
+import {keepEarlier} from '#services/documents/keep-earlier.ts'
+import type {JobRun} from '#services/jobs'
+import {type Client, serve, testParts} from '../../../../support/app.ts'
+import {consoleCaller} from '../../../../support/console.ts'
+import {runs} from '../../../../support/database.ts'
+import {officialIn} from '../../../../support/official-form.ts'
+import {person} from '../../../../support/people.ts'
+import {office} from '../../../../support/personnel-file.ts'
+import {province} from '../../../../support/province.ts'
+
+const sheetOf = (html: string) => /<main[\s\S]*<\/main>/.exec(html)?.[0] ?? ''
+
+/** An order of the province over two people, in force. */
+async function issued(t: ExecutionContext) {
+  const parts = await testParts(t)
+  const {id, units} = await province(parts)
+  const home = {unitId: units[0]?.provinceId ?? ''}
+  const nobody = await serve(t, parts)
+  const as = async (role: 'hr-head' | 'governor' | 'deputy-governor') =>
+    nobody.as((await person(parts, {roles: [role], ...home})).cookie)
+  const [hr, governor, deputy] = [await as('hr-head'), await as('governor'), await as('deputy-governor')]
+  const officials = [await officialIn(parts, 1, id(office)), await officialIn(parts, 2, id(office))]
+  const heading = {kind: 'salary', subject: 'เลื่อนเงินเดือน', effectiveOn: '1/2/2570'}
+  const {location: order = ''} = await hr.post('/personnel/orders', heading)
+  for (const official of officials)
+    t.is((await hr.post(`${order}/lines`, {officialId: official.id, toSalary: '41,230'})).status, 303)
+  const {location: paper} = await hr.post(`${order}/proposal`, {route: 'governor'})
+  t.is((await governor.post(`${paper}/signature`, {outcome: 'approve', version: '1'})).status, 303)
+  const {version} = await parts.db.selectFrom('personnelOrder').select('version').executeTakeFirstOrThrow()
+  const numbered = {manner: 'next', signedByName: 'นายก', signedByPost: 'ผู้ว่าราชการจังหวัด', version: String(version)}
+  const early = await hr.post(`${order}/issue`, {...numbered, orderedOn: '8/1/2570'})
+  t.is(early.status, 422)
+  t.regex(early.text, /อยู่ก่อนวันที่อนุมัติ 15 มกราคม/)
+  t.is((await hr.post(`${order}/issue`, {...numbered, orderedOn: '15/1/2570'})).status, 303)
+  return {parts, hr, governor, deputy, officials, print: `${order}/print`, unitId: id(office)}
+}
+
+type Made = {parts: Parts; officialId: string; unitId: string}
+
+/** What happens to people and units after an order went out. */
+const changes = {
+  'another surname': ({parts, officialId}: Made, word: string) =>
+    parts.db.updateTable('official').set({surname: word}).where('id', '=', officialId).execute(),
+  'another name of the office': ({parts, unitId}: Made, word: string) =>
+    parts.db.updateTable('unit').set({name: word}).where('id', '=', unitId).execute(),
+  'another post': ({parts, officialId}: Made, word: string) =>
+    parts.db.updateTable('officialPosting').set({positionTitle: word}).where('officialId', '=', officialId).execute(),
+  'another salary': ({parts, officialId}: Made, word: string) =>
+    parts.db.updateTable('officialSalary').set({salary: word.length}).where('officialId', '=', officialId).execute(),
+  'another title of the order': ({parts}: Made, word: string) =>
+    parts.db.updateTable('personnelOrder').set({subject: word}).execute(),
+}
+
+test('whatever changes after an order went out, its text stays; who is called otherwise is told beside it', async (t) => {
+  const {parts, hr, officials, print, unitId} = await issued(t)
+  const officialId = officials[0]?.id ?? ''
+  const before = sheetOf((await hr.get(print)).text)
+  t.regex(before, /นายสมชาย ใจดี/)
+  t.regex(before, /41,230/)
+  const story = fc.array(fc.tuple(fc.constantFrom(...Object.keys(changes)), fc.constantFrom('รักไทย', 'กล้าหาญ')), {
+    maxLength: 4,
+  })
+  const holds = fc.asyncProperty(story, async (told) => {
+    for (const [name, word] of told) await changes[name as keyof typeof changes]({parts, officialId, unitId}, word)
+    t.is(sheetOf((await hr.get(print)).text), before)
+  })
+  await fc.assert(holds, {numRuns: runs(40), seed: 24})
+  await changes['another surname']({parts, officialId, unitId}, 'รักไทย')
+  const page = (await hr.get(print)).text
+  t.regex(page, /<aside class="sheet-notes"[\s\S]*นายสมชาย ใจดี ปัจจุบันชื่อ นายสมชาย รักไทย/)
+  t.is((await hr.getJson(print)).json().annex.items[0].name, 'นายสมชาย ใจดี')
+  t.is((await hr.get(`${print}?as=word`)).status, 200)
+})
+
+test('who may not see what somebody earns does not see it in a kept order either', async (t) => {
+  const {hr, deputy, print} = await issued(t)
+  const read = async (reader: Client) => [(await reader.get(print)).text, (await reader.getJson(print)).text]
+  for (const text of await read(hr)) t.true(text.includes('41,230'))
+  for (const text of await read(deputy)) {
+    t.false(text.includes('41,230'))
+    t.true(text.includes('ไม่แสดง'))
+    // biome-ignore lint/suspicious/noControlCharactersInRegex: they mark what is withheld
+    t.notRegex(text, /[\u0001-\u0003]|\\u000[123]/)
+  }
+})
+
+test('an order that went out before papers were kept is drawn once, and marked so', async (t) => {
+  const {parts, hr, print} = await issued(t)
+  const text = sheetOf((await hr.get(print)).text)
+  const before = {...parts, slices: parts.slices}
+  const row = await parts.db.selectFrom('issuedPaper').selectAll().executeTakeFirstOrThrow()
+  t.is(row.afterwards, 0)
+  // a second order, whose paper was never kept
+  const order = await parts.db.selectFrom('personnelOrder').selectAll().executeTakeFirstOrThrow()
+  const earlier = {...order, id: `${order.id.slice(0, -3)}AAA`, number: '77', subject: 'คำสั่งเดิม'}
+  await parts.db.insertInto('personnelOrder').values(earlier).execute()
+  const run = {id: order.id, caller: await consoleCaller(parts), signal: new AbortController().signal} as JobRun
+  t.deepEqual(await keepEarlier(before, run), {kept: 1})
+  t.deepEqual(await keepEarlier(before, run), {kept: 0})
+  t.is(sheetOf((await hr.get(print)).text), text)
+  const page = (await hr.get(`/personnel/orders/${earlier.id}/print`)).text
+  t.regex(page, /จัดทำขึ้นภายหลังจากข้อมูลของวันนั้น/)
+  t.regex(page, /คำสั่งเดิม/)
+})
+
+test('beside a kept paper stands since when somebody or a unit is called otherwise', async (t) => {
+  const {parts, hr, officials, print, unitId} = await issued(t)
+  const change = {
+    formerTitle: 'นาย',
+    formerFirstName: 'สมชาย',
+    formerSurname: 'ใจดี',
+    newTitle: 'นาย',
+    newFirstName: 'สมชาย',
+    newSurname: 'รักไทย',
+    nameCause: 'choice',
+    validFrom: '10/1/2570',
+  }
+  t.is((await hr.post(`/personnel/officials/${officials[0]?.id}/entries/name`, change)).status, 303)
+  t.regex((await hr.get(print)).text, /นายสมชาย ใจดี เปลี่ยนชื่อเป็น นายสมชาย รักไทย เมื่อ 10 มกราคม พ\.ศ\. 2570/)
+  const state = await latestState(parts.db, unitId)
+  const named = (name: string, validFrom: string) =>
+    parts.db
+      .insertInto('unitState')
+      .values({...state, id: newId(), name, validFrom})
+      .execute()
+  await named('สำนักงานใหม่', '2027-01-05')
+  await named('สำนักงานในอนาคต', '2027-09-01')
+  t.deepEqual(await unitsNamedSince(parts.db, [unitId], '2027-01-15'), new Map([[unitId, '2027-01-05']]))
+})

@@ -1,0 +1,91 @@
+import test, {type ExecutionContext} from 'ava'
+import {entriesOfKind} from '#modules/personnel/entry/entry.store.ts'
+import {planJob, runJobs} from '#services/jobs'
+import {hrDesk} from '../../../../support/hr-desk.ts'
+import {positionInput} from '../../../../support/positions.ts'
+
+const old = {department: 'กรมบัญชีกลาง', registerKeeper: 'กรมบัญชีกลาง', payer: 'กรมบัญชีกลาง'}
+const next = {ministry: 'กระทรวงมหาดไทย', department: 'กรมการปกครอง', registerKeeper: 'กองการเจ้าหน้าที่', payer: 'กองคลัง'}
+
+async function house(t: ExecutionContext) {
+  const desk = await hrDesk(t)
+  const {parts, official, send, named} = desk
+  t.is((await send(`/personnel/officials/${official.id}/entries/belonging/new`, old)).status, 303)
+  const toUnitId = named('ที่ทำการปกครองจังหวัดมุกดาหาร').id
+  const belongs = async () =>
+    (await entriesOfKind(parts.db, [official.id], 'belonging')).get(official.id)?.at(-1)?.details
+  const addPost = () => desk.hr.postJson('/personnel/positions', positionInput(toUnitId, {number: '55', ...next}))
+  return {...desk, toUnitId, belongs, addPost}
+}
+
+test('where an order made somebody belong is not changed by hand', async (t) => {
+  const {addPost, inForce, hr, official, belongs} = await house(t)
+  await addPost()
+  await inForce({kind: 'transfer'}, {toPositionNumber: '55'})
+  const address = `/personnel/officials/${official.id}/entries/belonging`
+  const [ordered, typed] = (await hr.getJson(address)).json().items
+  t.deepEqual([ordered.verbs.length, typed.verbs.length], [0, 2])
+  for (const verb of ['correction', 'removal'])
+    t.is((await hr.postJson(`${address}/${ordered.id}/${verb}`, {...old, version: 1, reason: 'แก้'})).status, 409)
+  t.like(await belongs(), next)
+})
+
+for (const kind of ['transfer', 'relocate'])
+  test(`a post of another department brings its keeper and payer, until the order is cancelled: ${kind}`, async (t) => {
+    const {addPost, inForce, belongs, record, enforce} = await house(t)
+    await addPost()
+    const at = await inForce({kind}, {toPositionNumber: '๕๕'})
+    t.like(await belongs(), next)
+    const {location} = await record({kind: 'cancel', number: '78', correctsOrderId: at.slice(-26)})
+    await enforce(location?.split('?')[0] ?? '')
+    t.like(await belongs(), old)
+  })
+
+test('without a post, the posts of the new office tell, and the old post is given up', async (t) => {
+  const {addPost, inForce, belongs, toUnitId, file} = await house(t)
+  await addPost()
+  await inForce({kind: 'transfer'}, {toUnitId})
+  t.like(await belongs(), next)
+  t.like(await file(), {unitId: toUnitId, positionNumber: null})
+})
+
+test('a transfer asks for what nothing tells', async (t) => {
+  const {draft, enforce, page, send, belongs, toUnitId} = await house(t)
+  const at = await draft({kind: 'transfer'}, {toUnitId})
+  t.is(await enforce(at), 422)
+  const {items} = (await page(at)).notice
+  t.is(items.length, 3)
+  await send(items[0].href, {toDepartment: next.department, toRegisterKeeper: next.registerKeeper, toPayer: next.payer})
+  t.is(await enforce(at), 303)
+  t.like(await belongs(), next)
+  t.regex((await page(at)).lines[0].after, /ผู้เบิกจ่ายเงินเดือน กองคลัง/)
+})
+
+test('an annex answers for all its lines, in columns of its own', async (t) => {
+  const {record, hr, official, page, enforce, belongs} = await house(t)
+  const at = (await record({kind: 'transfer'})).location?.match(/^.*\/orders\/\w+/)?.[0] ?? ''
+  const headings = ['ชื่อและนามสกุล', 'หน่วยงานใหม่', 'กรมที่รับโอน', 'ผู้เก็บทะเบียนประวัติใหม่', 'ผู้เบิกจ่ายเงินเดือนใหม่']
+  const bring = async (...cells: string[]) => {
+    const row = [`${official.firstName} ${official.surname}`, 'ที่ทำการปกครองจังหวัด', ...cells]
+    const bytes = Buffer.from(`${headings}\n${row}`)
+    return page((await hr.upload(`${at}/annexes`, {}, {field: 'file', name: 'ก.csv', bytes})).location ?? '')
+  }
+  await hr.post((await bring(next.department, next.registerKeeper, next.payer)).apply.action)
+  await enforce(at)
+  t.like(await belongs(), next)
+})
+
+test('a transfer that was issued without answers takes effect, and the old payer no longer stands', async (t) => {
+  const {parts, draft, belongs, toUnitId} = await house(t)
+  await draft({kind: 'transfer'}, {toUnitId})
+  await parts.db.updateTable('personnelOrder').set({state: 'in-force', issued: 1}).execute()
+  await planJob(parts.db, {kind: 'personnel.apply-orders'})
+  await runJobs(parts)
+  t.like(await belongs(), {ministry: next.ministry, payer: null})
+})
+
+test('whoever goes to another ministry leaves his number behind, also if his department was never entered', async (t) => {
+  const {inForce, named, file} = await hrDesk(t)
+  await inForce({kind: 'transfer'}, {toUnitId: named('ที่ทำการปกครองจังหวัดมุกดาหาร').id})
+  t.like(await file(), {positionNumber: null})
+})

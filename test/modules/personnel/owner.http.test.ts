@@ -1,0 +1,64 @@
+import test from 'ava'
+import type {Role} from '#core'
+import {serve, testParts} from '../../support/app.ts'
+import {officialIn} from '../../support/official-form.ts'
+import {person} from '../../support/people.ts'
+import {office} from '../../support/personnel-file.ts'
+import {province} from '../../support/province.ts'
+
+test('an owner certifies his file, hears how often it changed since, and sees who looked', async (t) => {
+  const parts = await testParts(t)
+  const {id, units} = await province(parts)
+  const official = await officialIn(parts, 1, id(office))
+  const other = await officialIn(parts, 2, id(office))
+  const client = await serve(t, parts)
+  const owner = client.as((await person(parts, {officialId: official.id})).cookie)
+  const stranger = client.as((await person(parts, {officialId: other.id})).cookie)
+  const hr = client.as((await person(parts, {roles: ['hr-officer'], unitId: units[0]?.id ?? ''})).cookie)
+  const base = `/personnel/officials/${official.id}`
+  for (const [reader, status] of [
+    [stranger, 404],
+    [hr, 403],
+    [owner, 200],
+  ] as const)
+    t.is((await reader.get(`${base}/owner`)).status, status)
+
+  await owner.post(`${base}/certification`)
+  await hr.post(`${base}/revelation`)
+  await hr.post(`${base}/entries/education`, {
+    educationLevel: 'bachelor',
+    degree: 'นิติศาสตรบัณฑิต',
+    institution: 'มหาวิทยาลัย',
+  })
+  const mine = (await owner.getJson(`${base}/owner`)).json()
+  t.regex(mine.certified, /1 รายการ/)
+  const looks: {what: string; who: string}[] = mine.looks
+  t.deepEqual(looks.map(({what}) => what).sort(), ['เปิดดูทะเบียนประวัติ', 'เปิดดูเลขประจำตัวประชาชน'])
+  for (const {who} of looks) t.is(who, 'เจ้าหน้าที่บริหารทรัพยากรบุคคล')
+})
+
+test('who looks at a file by duty stands in the trail once a day, whatever part he opens', async (t) => {
+  const parts = await testParts(t)
+  const {id, units} = await province(parts)
+  const official = await officialIn(parts, 1, id(office))
+  const client = await serve(t, parts)
+  const unitId = units[0]?.id ?? ''
+  const as = async (role: Role) => client.as((await person(parts, {roles: [role], unitId})).cookie)
+  const [hr, governor, auditor] = [await as('hr-officer'), await as('governor'), await as('auditor')]
+  const owner = client.as((await person(parts, {officialId: official.id})).cookie)
+  const base = `/personnel/officials/${official.id}`
+  for (const part of ['', '', '/record', '/entries/education', '/correction', '?asOf=2026-01-01'])
+    t.is((await hr.get(base + part)).status, 200)
+  for (const reader of [governor, auditor, owner]) t.is((await reader.get(base)).status, 200)
+  const looks = await parts.db.selectFrom('event').selectAll().where('type', '=', 'personnel.official.viewed').execute()
+  t.deepEqual(
+    looks.map(({subject, subjectId}) => [subject, subjectId]),
+    Array(2).fill(['OfficialFile', official.id]),
+    'of HR and of the governor: an auditor sees only where he works, and his own file is nobody else’s',
+  )
+  const {history} = (await hr.getJson(base)).json()
+  t.false(
+    history.events.some(({what}: {what: string}) => what === 'เปิดดูทะเบียนประวัติ'),
+    'what happened is not buried',
+  )
+})

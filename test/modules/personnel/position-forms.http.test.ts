@@ -1,0 +1,129 @@
+import test, {type ExecutionContext} from 'ava'
+import {positionsForm} from '#modules/personnel/position/position-import-form.ts'
+import {runJobs} from '#services/jobs'
+import {onceOf} from '../../support/database.ts'
+import {askedOn, fileIn, readsAlikeInMixtures, reworded, sendingOffice} from '../../support/sent-tables.ts'
+import {cleanTable, formFile, layouts} from '../../support/table-forms.ts'
+
+const once = onceOf(test)
+const imports = '/personnel/positions/imports'
+const office = 'สำนักงานจังหวัดมุกดาหาร'
+const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
+const control = () => cleanTable(formFile('80-posts-control.xlsx'))
+
+type Item = {title: string; rank: string; unit: string; problems: {column: string; problem: string}[]}
+
+async function desk(t: ExecutionContext) {
+  const hr = await sendingOffice(t, 'hr-officer')
+  async function apply({at}: {at: string}) {
+    await hr.client.post(`${at}/application`, {})
+    await runJobs(hr.parts)
+    return hr.page(at)
+  }
+  return {...hr, apply, send: (bytes: Uint8Array) => hr.send(imports, bytes)}
+}
+
+test('every form of a table of posts gives its right result, and a number is the same in any writing', async (t) => {
+  const {send, apply} = await desk(t)
+  const good = {wrong: false, total: 5, reading: {questions: {length: 0}}}
+  t.like(await send(formFile('82-posts-title-rows.xlsx')), good)
+  const ranges = await send(formFile('84-posts-level-range.xlsx'))
+  t.like(ranges, good)
+  t.is(ranges.items[0].rank, 'วิชาการ ปฏิบัติการ/ชำนาญการ')
+  const {items} = await send(formFile('81-posts-with-errors.xlsx'))
+  t.deepEqual(
+    items.map(({problems}: Item) => problems.map(({column}) => column).join()),
+    ['ชื่อตำแหน่ง', 'เลขที่ตำแหน่ง', 'กรม', 'เลขที่ตำแหน่ง', 'ชื่อตำแหน่ง'],
+  )
+  const {headings, rows} = reworded(await control(), {9001: '009001'})
+  const zeros = fileIn({headings, rows: rows.slice(0, 1)})
+  const early = await send(zeros)
+  t.like(await apply(await send(formFile('80-posts-control.xlsx'))), {...good, state: {tone: 'good'}})
+  t.like(await send(formFile('83-posts-thai-digits.xlsx')), {wrong: true, total: 5})
+  t.regex((await send(zeros)).items[0].problems[0].problem, /มีในทะเบียนแล้ว/)
+  t.regex((await apply(early)).failed, /ส่งไฟล์ตรวจอีกครั้ง/)
+})
+
+once('offices stand in the title or between the posts, and levels end the titles', async (t) => {
+  const {send} = await desk(t)
+  const post = (number: number, title: string) => `${number},${title},ข้าราชการ,กระทรวงการคลัง,กรมบัญชีกลาง`
+  const lines = [
+    `กรอบอัตรากำลัง${treasury}`,
+    'ตำแหน่งเลขที่,ตำแหน่ง,ประเภท,สังกัดกระทรวง,สังกัดกรม',
+    post(1, 'นักวิชาการคลังปฏิบัติการหรือชำนาญการ'),
+    office,
+    post(2, 'เจ้าพนักงานธุรการ (ปง./ชง.)'),
+    'กลุ่มงานอำนวยการ',
+    post(3, 'นิติกรชำนาญการพิเศษ'),
+  ]
+  const {items} = await send(Buffer.from(lines.join('\n')))
+  t.like(items, [
+    {title: 'นักวิชาการคลัง', rank: 'วิชาการ ปฏิบัติการ/ชำนาญการ', unit: treasury},
+    {title: 'เจ้าพนักงานธุรการ', rank: 'ทั่วไป ปฏิบัติงาน/ชำนาญงาน', unit: office},
+    {title: 'นิติกร', rank: 'วิชาการ ชำนาญการพิเศษ'},
+  ])
+  t.regex(items[2].unit, /กลุ่มงานอำนวยการ/)
+})
+
+once('the example gives the same posts in every layout and in their mixtures', async (t) => {
+  const {send, download, units} = await desk(t)
+  const clean = reworded(await download(`${imports}/example.xlsx`), {ชื่อหน่วยงานของท่าน: treasury})
+  const posts = async (file: Buffer) => (await send(file)).items.map((each: Item) => ({...each, row: 0, sheet: ''}))
+  const expected = await posts(fileIn(clean))
+  t.like(expected, [{unit: treasury}, {unit: treasury}])
+  for (const layout of layouts) t.deepEqual(await posts(fileIn(clean, layout)), expected, layout)
+  for (const table of [clean, await control()]) readsAlikeInMixtures(t, table, positionsForm(units, '2027-01-15'))
+})
+
+once('the pages of a preview go on from sheet to sheet', async (t) => {
+  const {send, page} = await desk(t)
+  const {headings, rows} = await control()
+  const first = await send(
+    fileIn({headings, rows: Array.from({length: 60}, (_, at) => rows[0]!.with(1, at + 1))}, 'sheets'),
+  )
+  t.like((await page(first.next)).items, {length: 10, 0: {number: '51', row: 22, sheet: 'ชุด 2'}})
+})
+
+test('an unknown heading and an unknown office are asked once and remembered', async (t) => {
+  const {send, answered, id} = await desk(t)
+  const file = fileIn(reworded(await control(), {กรม: 'เจ้าของอัตรา', [office]: 'ตึกสอง'}))
+  const first = await send(file)
+  t.deepEqual(askedOn(first), ['เจ้าของอัตรา'])
+  const second = await answered(first, 'department')
+  t.deepEqual(askedOn(second), ['ตึกสอง'])
+  t.like(await answered(second, id(office)), {at: second.at, wrong: false, total: 5})
+  t.like(await send(file), {wrong: false, total: 5})
+})
+
+test('a second tab does not apply a reading that it has not shown, and what is applied is not read again', async (t) => {
+  const {parts, client, send, answer, answered, id} = await desk(t)
+  const {headings, rows} = await control()
+  const old = await send(
+    fileIn({headings, rows: rows.map((cells, at) => (at < 2 ? cells.with(6, `ตึก ${at}`) : cells))}),
+  )
+  const now = await answered(old, id(office))
+  const press = async ({apply}: typeof old) =>
+    (await client.post(apply.action, {version: `${apply.form.version}`})).status
+  t.deepEqual([await press(old), await press(now)], [409, 303])
+  t.is((await answer(now, id(office))).status, 409)
+  await runJobs(parts)
+  t.is((await answer(now, id(office))).status, 409)
+  t.is((await parts.db.selectFrom('position').select('id').execute()).length, 4)
+})
+
+test('a preview from before files were kept opens and is applied', async (t) => {
+  const {parts, send, apply, client} = await desk(t)
+  const sent = await send(formFile('80-posts-control.xlsx'))
+  const {content} = await parts.db.selectFrom('positionImport').select('content').executeTakeFirstOrThrow()
+  const problem = {key: 'listed.unit.unknown', values: {unit: 'ก'}}
+  const refused = [
+    {row: 7, number: '1', title: 'ข', problems: [{column: '', problem, todo: {key: 'listed.unitTodo.unknown'}}]},
+  ]
+  await parts.db
+    .updateTable('positionImport')
+    .set({content: JSON.stringify({accepted: JSON.parse(content).accepted, refused})})
+    .execute()
+  await parts.db.deleteFrom('sentTable').execute()
+  t.regex((await client.get(sent.at)).text, /ไม่พบหน่วยงาน ก/)
+  t.like(await apply(sent), {reading: null, state: {tone: 'good'}})
+})

@@ -1,0 +1,186 @@
+import test, {type ExecutionContext} from 'ava'
+import type {Role} from '#core'
+import {runJobs} from '#services/jobs'
+import {serve, testParts} from '../../support/app.ts'
+import {htmlProblems} from '../../support/html.ts'
+import {correct, type Fields, officialIn} from '../../support/official-form.ts'
+import {person} from '../../support/people.ts'
+import {office} from '../../support/personnel-file.ts'
+import {province} from '../../support/province.ts'
+import {countQueries} from '../../support/queries.ts'
+import {parseSheet} from '../../support/sheet.ts'
+
+const address = '/personnel/officials/probations'
+const labour = 'สำนักงานแรงงานจังหวัดมุกดาหาร'
+
+async function house(t: ExecutionContext) {
+  const parts = await testParts(t)
+  const {id, units} = await province(parts)
+  const provinceId = units[0]?.provinceId ?? ''
+  const served = await serve(t, parts)
+  const as = async (role: Role, unitId = provinceId) => {
+    const {cookie} = await person(parts, {roles: [role], unitId})
+    return {cookie, client: served.as(cookie)}
+  }
+  let number = 0
+  const begun = async (firstName: string, since: string, made = 0, more: Fields = {}, unit = office) => {
+    number += 1
+    const official = await officialIn(parts, number, id(unit), {firstName, ...more})
+    const probation = {onProbationSince: since, probationEvaluations: made}
+    await parts.db.updateTable('official').set(probation).where('id', '=', official.id).execute()
+    return official
+  }
+  return {parts, id, as, begun, hr: (await as('hr-head')).client}
+}
+
+type Item = {
+  name: string
+  part: string | null
+  badge: {label: string}
+  results: {href: string}[]
+  order: {href: string} | null
+}
+const names = (page: {items: Item[]}) => page.items.map(({name}) => name.replace('นาย', '').split(' ')[0])
+
+test('evaluations are due after 3 and 6 months, 9 when extended; the last day is still in time', async (t) => {
+  const {hr, parts, begun} = await house(t)
+  await begun('พอดี', '2026-10-15')
+  await begun('เกินวัน', '2026-10-14')
+  await begun('ครั้งสอง', '2026-08-15', 1)
+  const {id} = await begun('ขยาย', '2026-05-15', 2)
+  await parts.db.updateTable('official').set({probationExtended: 1}).where('id', '=', id).execute()
+  await begun('ครบ', '2026-07-01', 2)
+  await begun('ลูกจ้าง', '2026-07-01', 0, {personnelType: 'พนักงานราชการ', positionType: '', positionLevel: ''})
+  const {items, total} = (await hr.getJson(address)).json()
+  t.is(total, 5)
+  t.deepEqual(
+    items.map(({name, part, badge}: Item) => [name.replace('นาย', '').split(' ')[0], part, badge.label]),
+    [
+      ['เกินวัน', 'เกินกำหนดประเมิน', 'เกินกำหนด 1 วัน'],
+      ['พอดี', 'ต้องประเมินภายในเดือนมกราคม 2570', 'ครบกำหนดวันนี้'],
+      ['ขยาย', 'ต้องประเมินภายในเดือนกุมภาพันธ์ 2570', 'เหลือ 31 วัน'],
+      ['ครั้งสอง', null, 'เหลือ 31 วัน'],
+      ['ครบ', 'ประเมินครบ รอคำสั่ง', 'รอคำสั่งผลการทดลอง'],
+    ],
+  )
+  t.deepEqual(names((await hr.getJson(`${address}?tab=overdue`)).json()), ['เกินวัน'])
+  const {text} = await hr.get(address)
+  t.regex(text, /ยังไม่ได้ตรวจสอบกับตัวบทกฎหมาย/)
+  t.deepEqual(await htmlProblems(text), [])
+  t.regex((await hr.get('/')).text, /เกินกำหนดประเมินผลการทดลอง/)
+})
+
+test('each extension has its own evaluation, and a probation that is never decided does not stay met', async (t) => {
+  const {hr, parts, begun} = await house(t)
+  const {id} = await begun('ขยาย', '2026-03-15', 2)
+  const after = async (typed: Fields) => {
+    t.is((await correct(hr, id, typed)).status, 303)
+    await runJobs(parts)
+    const [{outcome}] = (await hr.getJson('/compliance/results?rule=civil-service/probation-evaluated')).json().items
+    const [{last}] = (await hr.getJson(address)).json().items
+    return [outcome, last.dueOn, last.done]
+  }
+  t.deepEqual(await after({probationExtended: 'yes'}), ['breached', '2026-12-15', false])
+  t.deepEqual(await after({probationEvaluations: '3'}), ['met', '2026-12-15', true])
+  t.deepEqual(await after({probationExtendedAgain: 'yes'}), ['due', '2027-03-15', false])
+  t.regex((await hr.get(`/personnel/officials/${id}`)).text, /ขยายเวลาแล้ว 2 ครั้ง/)
+  t.deepEqual(await after({probationEvaluations: '4'}), ['met', '2027-03-15', true])
+  t.deepEqual(await after({onProbationSince: '15/10/2568'}), ['breached', '2026-10-15', true])
+  const refused = await correct(hr, id, {probationExtended: ''})
+  t.is(refused.status, 422)
+  t.regex(refused.text, /href="#f-probationExtendedAgain"/)
+})
+
+test('a number the office set moves the day, as it does in the results of the rule', async (t) => {
+  const {hr, begun} = await house(t)
+  await begun('ช้า', '2027-01-15')
+  t.is((await hr.getJson(address)).json().items[0].last.dueOn, '2027-07-15')
+  const rule = '/compliance/rules/civil-service/probation-evaluated/parameters/months'
+  const said = await hr.post(rule, {value: '4', from: '15/1/2570', to: '', reason: 'มติ อ.ก.พ.', version: '0'})
+  t.is(said.status, 303)
+  const [item] = (await hr.getJson(address)).json().items
+  t.is(item.last.dueOn, '2027-05-15')
+})
+
+test('each unit has its own count, the calendar is narrowed to one, and the workbook holds the same people', async (t) => {
+  const {id, as, begun} = await house(t)
+  await begun('คลัง', '2026-10-01')
+  await begun('แรงงาน', '2026-12-01', 0, {}, labour)
+  const {client, cookie} = await as('hr-officer')
+  const {units} = (await client.getJson(address)).json()
+  t.deepEqual(
+    units.map(({name, people, overdue}: {name: string; people: number; overdue: number}) => [name, people, overdue]),
+    [
+      [office, 1, 1],
+      [labour, 1, 0],
+    ],
+  )
+  const narrowed = `${address}?unit=${id(labour)}`
+  t.deepEqual(names((await client.getJson(narrowed)).json()), ['แรงงาน'])
+  const file = await fetch(`${client.url}${address}/export.xlsx?unit=${id(labour)}`, {headers: {cookie}})
+  const {rows} = await parseSheet(new Uint8Array(await file.arrayBuffer()))
+  t.is(rows.length, 2)
+  t.is(rows[1]?.cells[0], 'นายแรงงาน ใจดี')
+})
+
+test('who was evaluated gets the order on his result from the calendar, with his name in it; passed, he leaves it', async (t) => {
+  const {parts, hr, begun} = await house(t)
+  const official = await begun('ครบ', '2026-07-01', 2)
+  const [item] = (await hr.getJson(address)).json().items
+  const start: string = item.results[0].href
+  const form = (await hr.getJson(start)).json()
+  t.regex(form.form.fields.subject.value, /นายครบ ใจดี/)
+  t.deepEqual(form.hidden, [{name: 'official', value: official.id}])
+  const typed = {kind: 'probation-passed', subject: 'พ้นการทดลอง', effectiveOn: '15/1/2570', official: official.id}
+  const {location} = await hr.post('/personnel/orders', typed)
+  t.is((await hr.getJson(location ?? '')).json().lines[0].name, 'นายครบ ใจดี')
+  const [waiting] = (await hr.getJson(address)).json().items
+  t.is(waiting.order.href, location)
+  t.deepEqual(waiting.results, [])
+  const paper = {issuer: 'กรมบัญชีกลาง', number: '1', numberYear: '2570', orderedOn: '10/1/2570'}
+  const signed = {signedByName: 'นายก', signedByPost: 'อธิบดี'}
+  const recorded = await hr.post('/personnel/orders/recorded', {...typed, ...paper, ...signed})
+  await hr.post(`${recorded.location}/enforcement`, {version: '1'})
+  await runJobs(parts)
+  t.deepEqual(names((await hr.getJson(address)).json()), [])
+})
+
+test('an order that says more than a name is begun with the form that asks for the rest', async (t) => {
+  const {hr, begun} = await house(t)
+  const official = await begun('ย้าย', '2026-07-01')
+  const head = {kind: 'relocate', subject: 'ย้าย', effectiveOn: '1/2/2570', official: official.id}
+  const {location} = await hr.post('/personnel/orders', head)
+  t.regex(location ?? '', /\/lines\/new\?official=/)
+  const {form} = (await hr.getJson(location ?? '')).json()
+  t.true('toUnitId' in form.fields && !('untilOn' in form.fields), 'only what such an order says')
+  t.deepEqual(
+    form.fields.officialId.options.map(({value, selected}: {value: string; selected: boolean}) => [value, selected]),
+    [[official.id, true]],
+  )
+})
+
+test('who may not know of somebody’s probation does not find him here', async (t) => {
+  const {as, begun, id} = await house(t)
+  await begun('คลัง', '2026-10-01')
+  t.deepEqual(names((await (await as('auditor')).client.getJson(address)).json()), [])
+  t.deepEqual(names((await (await as('unit-head', id(office))).client.getJson(address)).json()), [])
+  const governor = (await as('governor')).client
+  t.deepEqual(names((await governor.getJson(address)).json()), ['คลัง'])
+  t.is((await governor.get(`${address}/export.xlsx`)).status, 404)
+})
+
+test('the calendar asks the same number of questions however many there are', async (t) => {
+  const {hr, parts, begun} = await house(t)
+  await begun('หนึ่ง', '2026-10-01')
+  const queries = countQueries(parts)
+  const asked = async () => {
+    queries.reset()
+    await hr.getJson(address)
+    return queries.count()
+  }
+  await asked()
+  const few = await asked()
+  for (const name of ['สอง', 'สาม', 'สี่']) await begun(name, '2026-11-01')
+  await asked()
+  t.is(await asked(), few)
+})

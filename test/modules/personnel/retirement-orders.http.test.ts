@@ -1,0 +1,25 @@
+import test from 'ava'
+import {retirementsAddress} from '#modules/personnel/retirement/retirement-filter.ts'
+import {hrDesk} from '../../support/hr-desk.ts'
+import {officialIn} from '../../support/official-form.ts'
+
+const born = {birthDate: '5/3/2510'}
+
+test('the list of retirements says who has an order, to those who read orders', async (t) => {
+  const {parts, treasury, inForce, page, as} = await hrDesk(t)
+  const {id} = await officialIn(parts, 2, treasury, {...born, firstName: 'กมล'})
+  await officialIn(parts, 3, treasury, born)
+  const href = await inForce({kind: 'retire', effectiveOn: '1/10/2570'}, {officialId: id})
+  t.like(await page(retirementsAddress), {
+    ordered: 'มีชื่อในคำสั่งแล้ว 1 คน ยังไม่มีคำสั่ง 1 คน',
+    items: [{order: {href, label: '77/2570'}}, {order: null}],
+  })
+  const clerk = await as({roles: ['agency-hr-clerk'], unitId: treasury})
+  t.like((await clerk.getJson(retirementsAddress)).json(), {ordered: null, items: [{order: null}]})
+})
+
+test('each cell of the notice names its column, for a phone', async (t) => {
+  const {parts, treasury, hr} = await hrDesk(t)
+  await officialIn(parts, 2, treasury, born)
+  t.regex((await hr.get(`${retirementsAddress}/notice`)).text, /<td data-label="ตำแหน่ง">นักวิชาการเงินและบัญชีชำนาญการ</)
+})

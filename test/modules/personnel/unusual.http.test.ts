@@ -1,0 +1,223 @@
+import test from 'ava'
+import {importOfficials} from '#modules/personnel'
+import {unusualValues} from '#modules/personnel/official/unusual.ts'
+import {contentOf, hashOf} from '#services/approvals'
+import type {Answer, Client} from '../../support/app.ts'
+import {consoleCaller} from '../../support/console.ts'
+import {hrDesk} from '../../support/hr-desk.ts'
+import {htmlProblems} from '../../support/html.ts'
+import {asShown, correct, filledForm, officialIn} from '../../support/official-form.ts'
+import {fileOf, idOf, person} from '../../support/personnel-file.ts'
+
+const aboveCeiling = /218,100 บาท สูงกว่าขั้นสูงของประเภทวิชาการ ระดับชำนาญการ คือ 58,390 บาท/
+const confirmed = {unusualConfirmed: 'yes'}
+const raise = {kind: 'salary', subject: 'เลื่อนเงินเดือน', effectiveOn: '10/1/2570'}
+const employee = {personnelType: 'พนักงานราชการ', salary: '21,180'}
+const csv = (...rows: string[]) => ({field: 'file', name: 'ก.csv', bytes: Buffer.from(rows.join('\n'))})
+const asksBack = ({status, text}: Answer) => status === 422 && text.includes('name="unusualConfirmed"')
+
+async function approve(governor: Client, paper: string) {
+  const {action, form} = (await governor.getJson(paper)).json().sign
+  return governor.post(action, {...asShown(form), outcome: 'approve'})
+}
+
+test('a salary is unusual above its ceiling, or when it is doubled or halved', (t) => {
+  const paid = (baht: number, positionLevel: 'ชำนาญการ' | null = null) =>
+    ({positionTitle: null, positionType: 'วิชาการ', positionLevel, salary: baht * 100}) as const
+  const keys = (before: ReturnType<typeof paid> | null, after: ReturnType<typeof paid>) =>
+    unusualValues(before, after, '2027-01-10')
+      .map(({message}) => message.key.split('.').at(-1))
+      .join()
+  t.is(keys(null, paid(58_390, 'ชำนาญการ')), '')
+  t.is(keys(null, paid(58_391, 'ชำนาญการ')), 'aboveCeiling')
+  t.is(keys(paid(60_000, 'ชำนาญการ'), paid(60_000, 'ชำนาญการ')), '', 'what stays is not asked again')
+  t.is(keys(paid(60_000), paid(60_000, 'ชำนาญการ')), 'aboveCeiling')
+  t.deepEqual(
+    [10_000, 10_001, 39_999, 40_000].map((baht) => keys(paid(20_000), paid(baht))),
+    ['farFromBefore', '', '', 'farFromBefore'],
+  )
+})
+
+test('an order asks back before it raises 21,180 to 218,100, and the governor sees both with the warning', async (t) => {
+  const {parts, hr, as, treasury, page} = await hrDesk(t)
+  const {id: officialId} = await officialIn(parts, 2, treasury, {salary: '21,180'})
+  const governor = await as({roles: ['governor']})
+  const order = (await hr.post('/personnel/orders', raise)).location ?? ''
+  t.false((await hr.get(`${order}/lines/new`)).text.includes('unusualConfirmed'))
+  const answer = await hr.post(`${order}/lines`, {officialId, toSalary: '218,100'})
+  t.true(asksBack(answer))
+  t.regex(answer.text, aboveCeiling)
+  t.deepEqual(await htmlProblems(answer.text), [])
+  t.is((await hr.post(`${order}/lines`, {officialId, toSalary: '21,810'})).status, 303)
+  const [{change, warning}] = (await page(order)).lines
+  t.is(warning, null)
+  t.true(asksBack(await hr.post(change, {toSalary: '218,100'})))
+  t.is((await hr.post(change, {toSalary: '218,100', ...confirmed})).status, 303)
+  t.regex((await page(order)).lines[0].warning, aboveCeiling)
+
+  const paper = (await hr.post(`${order}/proposal`, {route: 'governor'})).location ?? ''
+  for (const {text} of [await governor.get(paper), await governor.get(`${paper}/print`)]) {
+    t.regex(text, /เงินเดือน 21,180 บาท.*เงินเดือน 218,100 บาท/s)
+    t.regex(text, aboveCeiling)
+  }
+  t.is((await approve(governor, paper)).status, 303)
+})
+
+test('the form of an official replaces nothing that an order wrote, and still records a later change', async (t) => {
+  const {hr, official, inForce, file} = await hrDesk(t)
+  await inForce(raise, {toSalary: '30,000', ...confirmed})
+  const refused = async (typed: Record<string, string>) => {
+    const {status, text} = await correct(hr, official.id, typed)
+    return status === 422 && /ค่านี้เป็นไปตามคำสั่งที่ \S+ มีผลตั้งแต่ 10 ม\.ค\. 2570/.test(text)
+  }
+  t.true(await refused({salary: '31,000', salaryManner: 'correction'}))
+  t.true(await refused({salary: '31,000', salaryManner: 'change', salarySince: '10/1/2570'}))
+  t.true(await refused({salaryManner: 'correction', salarySince: '12/1/2570'}))
+  t.is((await file())?.salary, 30_000_00)
+  t.is(
+    (await correct(hr, official.id, {salary: '31,000', salaryManner: 'change', salarySince: '12/1/2570'})).status,
+    303,
+  )
+  t.is((await correct(hr, official.id, {salary: '31,500', salaryManner: 'correction'})).status, 303)
+})
+
+test('a paper from before the warnings, with an unusual salary, says so and must be proposed anew', async (t) => {
+  const {parts, hr, as, official} = await hrDesk(t)
+  const governor = await as({roles: ['governor']})
+  const order = (await hr.post('/personnel/orders', raise)).location
+  await hr.post(`${order}/lines`, {officialId: official.id, toSalary: '218,100', ...confirmed})
+  const paper = (await hr.post(`${order}/proposal`, {route: 'governor'})).location ?? ''
+  const decision = await parts.db.selectFrom('decision').selectAll().executeTakeFirstOrThrow()
+  const current = contentOf({content: decision.content.replace(' เงินเดือน 25,470 บาท', '')})
+  const document = {...current, blocks: current.blocks.filter(({kind}) => kind === 'table')}
+  const older = {content: JSON.stringify(document), contentHash: hashOf({...decision, document}), names: '{}'}
+  await parts.db.updateTable('decision').set(older).execute()
+  t.regex((await governor.get(paper)).text, /มีรายการที่ควรตรวจสอบ 1 ราย/)
+  t.is((await approve(governor, paper)).status, 409)
+})
+
+test('pay that has no ceiling is compared with the pay before', async (t) => {
+  const {parts, hr, treasury} = await hrDesk(t)
+  const {id: officialId} = await officialIn(parts, 2, treasury, employee)
+  const order = (await hr.post('/personnel/orders', raise)).location
+  for (const toSalary of ['218,100', '2,181']) {
+    const answer = await hr.post(`${order}/lines`, {officialId, toSalary})
+    t.true(asksBack(answer))
+    t.regex(answer.text, /จากเดิม 21,180 บาท/)
+  }
+})
+
+test('the correction of a recorded order asks back, and compares with the pay before that order', async (t) => {
+  const {inForce, send, page, file} = await hrDesk(t)
+  const order = await inForce({}, {toSalary: '26,000'})
+  const {change} = (await page(order)).lines[0].correction
+  t.true(asksBack(await send(change, {toSalary: '218,100', reason: 'พิมพ์ผิด'})))
+  t.is((await file())?.salary, 2_600_000)
+  t.is((await send(change, {toSalary: '218,100', reason: 'พิมพ์ผิด', ...confirmed})).status, 303)
+  t.is((await send(change, {toSalary: '26,100', reason: 'พิมพ์ผิด'})).status, 303)
+})
+
+test('an annex warns of its unusual rows, and the button that takes it says so', async (t) => {
+  const {parts, hr, record, treasury, page} = await hrDesk(t)
+  await officialIn(parts, 2, treasury)
+  const order = (await record()).location?.split('?')[0]
+  const file = csv('เลขประจำตัวประชาชน,ชื่อและนามสกุล,เงินเดือนใหม่', `${idOf(1)},,26000`, `${idOf(2)},,218100`)
+  const annex = (await hr.upload(`${order}/annexes`, {}, file)).location ?? ''
+  const {warned, apply} = await page(annex)
+  const {items} = await page(warned.items[0].href)
+  t.is(items.length, 1)
+  t.regex(items[0].warning, aboveCeiling)
+  t.regex(apply.follows.join(), /ควรตรวจสอบ 1 /)
+  t.regex((await hr.get(annex)).text, aboveCeiling)
+  t.is((await hr.post(apply.action, {})).status, 303)
+  t.regex((await page(order ?? '')).enforce.follows.join(), /ควรตรวจสอบ 1 /)
+})
+
+test('no order gives a level of another type than the official has, or a level to an employee', async (t) => {
+  const {parts, hr, official, treasury, page} = await hrDesk(t)
+  const {id: employeeId} = await officialIn(parts, 2, treasury, employee)
+  const order = (await hr.post('/personnel/orders', {...raise, kind: 'promote'})).location
+  const add = (officialId: string, more = {}) =>
+    hr.post(`${order}/lines`, {officialId, toPositionLevel: 'อาวุโส', ...confirmed, ...more})
+  t.regex((await add(official.id)).text, /ระดับ อาวุโส ไม่มีในประเภท วิชาการ/)
+  t.regex((await add(employeeId, {toPositionType: 'ทั่วไป'})).text, /พนักงานราชการไม่มีประเภทตำแหน่งและระดับ/)
+  const file = csv('เลขประจำตัวประชาชน,ชื่อและนามสกุล,ระดับใหม่', `${idOf(2)},,อาวุโส`)
+  const {items} = await page((await hr.upload(`${order}/annexes`, {}, file)).location ?? '')
+  t.like(items[0].problems, [{column: 'ระดับใหม่'}])
+  t.is((await add(official.id, {toPositionType: 'ทั่วไป'})).status, 303)
+})
+
+test('an order warns of a title with another level, and of a number that somebody else keeps', async (t) => {
+  const {parts, hr, official, treasury, page} = await hrDesk(t)
+  const other = await officialIn(parts, 2, treasury)
+  const order = (await hr.post('/personnel/orders', {...raise, kind: 'relocate'})).location ?? ''
+  const line = {officialId: official.id, toUnitId: treasury, toPositionNumber: '1002'}
+  t.true(asksBack(await hr.post(`${order}/lines`, {...line, toPositionTitle: 'นิติกรปฏิบัติการ'})))
+  t.is((await hr.post(`${order}/lines`, {...line, toPositionTitle: 'นิติกรชำนาญการ'})).status, 303)
+  t.regex((await page(order)).lines[0].warning, /เลขที่ตำแหน่ง 1002 มีผู้อื่นครอง/)
+  await hr.post(`${order}/lines`, {...line, officialId: other.id, toPositionNumber: '1001'})
+  t.like((await page(order)).lines, [{warning: null}, {warning: null}], 'they change places')
+})
+
+test('a renewed contract may end no later than one that is typed into the file', async (t) => {
+  const {parts, hr, treasury, page} = await hrDesk(t)
+  const {id: officialId} = await officialIn(parts, 2, treasury, employee)
+  const order = (await hr.post('/personnel/orders', {...raise, kind: 'renew'})).location ?? ''
+  await hr.post(`${order}/lines`, {officialId, untilOn: '30/9/2583'})
+  t.regex((await page(order)).notice.items[0].text, /ล่วงหน้าเกินหกปี/)
+  t.is((await hr.post(`${order}/proposal`, {route: 'governor'})).status, 422)
+})
+
+test('the forms of an official ask back once, together with their other mistakes', async (t) => {
+  const {hr, official, treasury, file} = await hrDesk(t)
+  const added = filledForm(2, treasury, {salary: '218,100'})
+  const answer = await hr.post('/personnel/officials', {...added, birthDate: ''})
+  t.true(asksBack(answer))
+  t.regex(answer.text, aboveCeiling)
+  t.deepEqual(await htmlProblems(answer.text), [])
+  t.is((await hr.post('/personnel/officials', {...added, ...confirmed})).status, 303)
+  const pay = {salary: '218,100', salaryManner: 'correction'}
+  t.true(asksBack(await correct(hr, official.id, pay)))
+  t.is((await correct(hr, official.id, {...pay, ...confirmed})).status, 303)
+  t.is((await correct(hr, official.id, {phone: '042-111-111'})).status, 303)
+  t.is((await file())?.salary, 21_810_000)
+})
+
+test('a salary that is taken over from DPIS is asked back', async (t) => {
+  const {hr, page, file} = await hrDesk(t)
+  const dpis = csv('per_cardno,per_name,per_surname,per_salary', `${idOf(1)},สมชาย,ใจดี,218100`)
+  const sent = await hr.upload('/personnel/liaison/comparisons/new', {system: 'DPIS', covers: 'named'}, dpis)
+  const at = sent.location ?? ''
+  const decision = {ids: (await page(at)).items[0].id, right: 'theirs'}
+  t.true(asksBack(await hr.post(at, decision)))
+  t.is((await hr.post(at, {...decision, ...confirmed})).status, 303)
+  t.is((await file())?.salary, 21_810_000)
+})
+
+test('the import warns of what only the file shows: pay far from the stored one, and a former name', async (t) => {
+  const {parts, hr, official, treasury} = await hrDesk(t)
+  await officialIn(parts, 2, treasury, employee)
+  const name = {formerTitle: 'นาย', formerFirstName: 'สมชาย', formerSurname: 'ใจดี', nameCause: 'choice'}
+  const renamed = {...name, newTitle: 'นาย', newFirstName: 'สมชาย', newSurname: 'รักไทย', validFrom: '1/2/2566'}
+  await hr.post(`/personnel/officials/${official.id}/entries/name`, renamed)
+  t.true(asksBack(await correct(hr, official.id, {surname: 'ใจดี'})))
+  const same = {firstName: 'สมชาย', surname: 'ใจดี', salary: 218_100}
+  const fields = ['nationalId', 'title', 'firstName', 'surname', 'birthDate', 'enteredOn', 'unit', 'salary'] as const
+  const workbook = await fileOf([person(1, same), person(2, same)], fields)
+  const {warnings} = await importOfficials(parts, await consoleCaller(parts), workbook)
+  t.deepEqual(
+    warnings.map(({row, column}) => `${row} ${column}`),
+    ['2 เงินเดือน', '2 นามสกุล', '3 เงินเดือน'],
+  )
+})
+
+test('the file says when the wage of its latest step is not the pay', async (t) => {
+  const {parts, hr, treasury, page} = await hrDesk(t)
+  const {id} = await officialIn(parts, 2, treasury, {personnelType: 'ลูกจ้างประจำ', salary: '21,180'})
+  const file = `/personnel/officials/${id}`
+  const step = {wageGroup: 'basic', wageStep: '12'}
+  await hr.post(`${file}/entries/wage`, {...step, wageAmount: '21,180', validFrom: '1/4/2569'})
+  t.deepEqual((await page(file)).notices, [])
+  await hr.post(`${file}/entries/wage`, {...step, wageAmount: '218,100', validFrom: '1/10/2569'})
+  t.regex((await page(file)).notices[0].text, /218,100.*21,180/)
+})

@@ -1,0 +1,399 @@
+// The personnel workbook in the forms in which offices keep it.
+import assert from 'node:assert/strict'
+import test from 'ava'
+import * as fc from 'fast-check'
+import {type Cell, isDateCell, type Merge, type Sheet} from '#lib/sheets'
+import {openQuestions} from '#lib/tables'
+import {readOfficials} from '#modules/personnel/workbook/read-officials.ts'
+import type {WorkbookReading} from '#modules/personnel/workbook/reading.ts'
+import {daysBetween, formatDay} from '#thai'
+import {exampleUnits} from '../../../../bench/officials-generator.ts'
+import {idOf} from '../../../support/personnel-file.ts'
+import {type CleanTable, cleanTable, formFile, laidOut, layouts} from '../../../support/table-forms.ts'
+import {officialOf, read, readSheetOf, sheetOf, today, units} from './one-row.ts'
+
+const asked = ({table}: WorkbookReading) => openQuestions(table).map(({id}) => id)
+const remarked = ({table}: WorkbookReading) => table.remarks.map(({problem}) => problem.key.replace('table.', ''))
+const unitsOf = ({rows}: WorkbookReading) => rows.map(({official}) => official.unitId)
+const births = ({rows}: WorkbookReading) => rows.map(({official}) => official.birthDate)
+
+const sheet = (rows: Cell[][], name = 'Sheet1', merges: Merge[] = []): Sheet => ({
+  name,
+  from1904: false,
+  merges,
+  rows: rows.map((cells, at) => ({row: at + 1, cells})),
+})
+const head = ['ที่', 'ชื่อ-สกุล', '1. เลขประจำตัวประชาชน (13 หลัก)', 'ว/ด/ป เกิด', 'วันที่บรรจุ']
+const one = (number: number, ...more: Cell[]) => [
+  number,
+  'นายสมชาย ณ นคร',
+  idOf(number),
+  '5/3/2531',
+  '1/10/2555',
+  ...more,
+]
+const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
+
+test('an office that stands only in the title or the name of the sheet holds for all, and is asked for where these differ', (t) => {
+  for (const title of [
+    `บัญชีรายชื่อข้าราชการ${treasury} ปี 2570`,
+    'หน่วยงาน: สนง.คลัง จ.มุกดาหาร',
+    'ทะเบียนบุคลากร สำนักงานคลังจังหวัด',
+  ])
+    t.deepEqual(unitsOf(read(sheet([[title], head, one(1)]))), ['treasury'], title)
+  t.deepEqual(unitsOf(read([sheet([head, one(1)], 'สสจ.'), sheet([head, one(2)], 'คลังจังหวัด')])), ['health', 'treasury'])
+  const unsure = sheet([[treasury], head, one(1)], 'สสจ.')
+  t.is(asked(read(unsure)).length, 1)
+  t.like(read(unsure), {read: 0, problems: [{column: 'หน่วยงาน', row: 2}]})
+  t.deepEqual(unitsOf(read(unsure, {[asked(read(unsure))[0]!]: treasury})), ['treasury'])
+})
+
+test('lines between give office, group and kind of staff; under an unknown one nobody joins the office above', (t) => {
+  const lines = [
+    ['1. สำนักงานจังหวัด (2 คน)'],
+    one(1),
+    [null, 'กลุ่มงานบริหารทรัพยากรบุคคล'],
+    one(2),
+    [null, treasury],
+    ['พนักงานราชการ'],
+    one(3),
+  ]
+  for (const unknown of [['ด่านศุลกากร'], [null, 'ด่านศุลกากร']]) {
+    const reading = read(sheet([head, ...lines, unknown, one(4), one(5)]))
+    t.deepEqual(unitsOf(reading), ['office', 'hr', 'treasury'])
+    t.like(reading.rows[2]?.official, {personnelType: 'พนักงานราชการ', surname: 'ณ นคร'})
+    t.like(openQuestions(reading.table), [{value: 'ด่านศุลกากร', rows: 2}])
+  }
+})
+
+test('a kind of staff from a line between does not pass on to the next office', (t) => {
+  const {rows} = read(sheet([head, [treasury], ['พนักงานราชการ'], one(1), ['สำนักงานจังหวัด'], one(2)]))
+  t.deepEqual(
+    rows.map(({present}) => present.includes('personnelType')),
+    [true, false],
+  )
+})
+
+test('a signature before the next printed page is no office', (t) => {
+  const foot = [
+    [null, null, null, 'ลงชื่อ ........'],
+    [null, null, null, 'หัวหน้าสำนักงานจังหวัดมุกดาหาร'],
+  ]
+  t.deepEqual(unitsOf(read(sheet([[treasury], head, one(1), ...foot, [treasury], head, one(2)]))), [
+    'treasury',
+    'treasury',
+  ])
+})
+
+test('vacant posts, subtotals and signatures are counted, not refused; somebody called รวมพร is read', (t) => {
+  const rows = [
+    one(1, 'นิติกร'),
+    [2, '- ว่าง -', null, null, null, 'นิติกร'],
+    [3, null, null, null, null, 'นิติกร'],
+    [4, 'ตำแหน่งว่าง', '-', '-', '-', 'นิติกร'],
+    one(5, 'นิติกร'),
+    [null, `รวม${treasury}`, '2 คน'],
+    [null, 'ลงชื่อ', null, 'ผู้จัดทำ'],
+    [null, 'นางวันเพ็ญ ทองดี'],
+  ]
+  const reading = read(sheet([[treasury], [...head, 'ตำแหน่ง'], ...rows]))
+  t.like(reading, {read: 2, refused: {length: 0}})
+  t.deepEqual(
+    reading.table.remarks
+      .filter(({problem}) => problem.key.includes('.rows.'))
+      .map(({problem}) => problem.values?.rows),
+    ['4, 5, 6', '8', '9, 10'],
+  )
+  t.is(readSheetOf({เลขประจำตัวประชาชน: null, คำนำหน้า: null, ชื่อ: 'รวมพร'}).refused.length, 1)
+})
+
+test('a second table on the sheet has its own order of columns and its own title', (t) => {
+  const reading = read(
+    sheet([[treasury], head, one(1), ['สำนักงานจังหวัดมุกดาหาร'], head.toReversed(), one(2).toReversed()]),
+  )
+  t.deepEqual(
+    [unitsOf(reading), births(reading)],
+    [
+      ['treasury', 'office'],
+      ['1988-03-05', '1988-03-05'],
+    ],
+  )
+})
+
+test('a name under one merged heading and a day in three columns are joined, also where a text file has no merged cells', (t) => {
+  const rows = [
+    ['เลขบัตรประชาชน', 'ชื่อ - สกุล', null, null, 'วันเกิด', null, null, 'วันบรรจุ', 'สังกัด'],
+    [null, null, null, null, 'วัน', 'เดือน', 'ปี'],
+    [idOf(1), 'นาย', 'สมชาย', 'ใจดี', 5, 'มี.ค.', 2531, '1/10/2555', treasury],
+  ]
+  for (const merges of [
+    [],
+    [
+      {top: 1, bottom: 2, left: 1, right: 3},
+      {top: 1, bottom: 1, left: 4, right: 6},
+    ],
+  ])
+    t.like(read(sheet(rows, '', merges)).rows[0]?.official, {
+      title: 'นาย',
+      firstName: 'สมชาย',
+      surname: 'ใจดี',
+      birthDate: '1988-03-05',
+    })
+})
+
+test('a needed column is known by its values; an optional one is asked about, and that of somebody else is not', (t) => {
+  const table = sheet([
+    ['ที่', 'บุคคล', 'รหัส', 'วันเกิด', 'วันบรรจุ', 'อยู่ที่', 'ติดต่อ', 'โทรศัพท์ (คู่สมรส)'],
+    one(1, treasury, '0812345671', '0812345672'),
+  ])
+  const reading = read(table)
+  t.like(reading.rows[0]?.official, {nationalId: idOf(1), firstName: 'สมชาย', unitId: 'treasury', phone: null})
+  t.deepEqual(asked(reading), ['column:officials:ติดต่อ'])
+  t.is(read(table, {'column:officials:ติดต่อ': 'phone'}).rows[0]?.official.phone, '0812345671')
+  t.false(JSON.stringify(reading.table).includes(idOf(1)), 'the page shows no whole id')
+})
+
+test('a heading with two meanings has that of its words, and none if they belie it', (t) => {
+  t.is(officialOf({ประเภทบุคลากร: undefined, ประเภท: 'ลูกจ้างประจำ'}).personnelType, 'ลูกจ้างประจำ')
+  t.is(officialOf({ประเภทตำแหน่ง: undefined, ระดับ: 'สูง', ประเภท: 'อำนวยการ'}).positionType, 'อำนวยการ')
+  t.is(officialOf({สถานะ: undefined, สถานภาพ: 'โสด'}).status, 'ปฏิบัติราชการ')
+})
+
+test('a table without headings loses no row', (t) => {
+  const table = sheet([one(1, treasury), one(2, treasury)])
+  t.deepEqual(asked(read(table)), ['column:officials:@D', 'column:officials:@E'])
+  t.is(read(table, {'column:officials:@D': 'birthDate', 'column:officials:@E': 'enteredOn'}).rows.length, 2)
+})
+
+test('empty cells beneath an office are asked about once', (t) => {
+  const table = sheet([[...head, 'สังกัด'], one(1, treasury), one(2), one(3)])
+  t.like(openQuestions(read(table).table), [{id: 'above:unit', rows: 2}])
+  t.is(read(table, {'above:unit': 'asAbove'}).rows.length, 3)
+})
+
+test('a sheet that is not read is named, and one can be left out', (t) => {
+  const whole = (name: string) => sheet([[...head, 'สังกัด'], one(1, treasury)], name)
+  const lacking = sheet(
+    [
+      ['ชื่อ-สกุล', 'ตำแหน่ง'],
+      ['นายสมชาย ใจดี', 'นิติกร'],
+    ],
+    'ย่อ',
+  )
+  const reading = read([lacking, whole('2569'), whole('2570'), {...sheet([], 'ลับ'), hidden: true}], {
+    'sheet:2569': 'unread',
+  })
+  t.like(reading, {read: 1, table: {sheets: ['2570']}})
+  t.deepEqual(remarked(reading).slice(1), ['remark.lackingTable', 'remark.unreadSheet', 'remark.hiddenSheet'])
+})
+
+const born = (...cells: Cell[]) => sheetOf(...cells.map((วันเกิด) => ({วันเกิด, วันที่ดำรงตำแหน่งปัจจุบัน: undefined})))
+
+test('days that prove both orders are never read as a mixture', (t) => {
+  const table = born('25/7/1984', '7/25/1984', '3/5/1990')
+  t.deepEqual([births(read(table)), asked(read(table))], [[], ['order:birthDate']])
+  t.deepEqual(births(read(table, {'order:birthDate': 'monthFirst'})), ['1984-07-25', '1990-03-05'])
+})
+
+test('one Buddhist day with the month first does not turn the other columns', (t) => {
+  t.deepEqual(asked(read(born('5/13/2531'))), [])
+  t.deepEqual(asked(readSheetOf({วันเกิด: '5/13/2531'})), ['order:positionSince'])
+})
+
+test('what a spreadsheet with American settings made of typed days is asked about', (t) => {
+  const swapped = born('25/7/1984', {date: '1990-05-03'}, {date: '1975-06-12'})
+  t.deepEqual(births(read(swapped)), ['1984-07-25'])
+  t.deepEqual(births(read(swapped, {'swapped:birthDate': 'swapped'})), ['1984-07-25', '1990-03-05', '1975-12-06'])
+  const early = born({date: '1930-01-01'}, {date: '2018-12-26'})
+  t.deepEqual(births(read(early)), [])
+  t.deepEqual(births(read(early, {'typedBuddhist:birthDate': 'typedBuddhist'})), ['1987-01-01', '1975-12-26'])
+})
+
+test('errors and dates are no titles in a text file either', (t) => {
+  for (const ตำแหน่ง of [
+    '#N/A',
+    'Err:502',
+    'NULL',
+    '1-ม.ค.',
+    '5/1/2569',
+    '"',
+    {bad: 'bytes', text: 'นิติ\ufffdร'} as const,
+  ])
+    t.like(readSheetOf({ตำแหน่ง}).problems, [{column: 'ตำแหน่ง'}])
+})
+
+test('a level is taken off a title only where it is one', (t) => {
+  const lacking = {ประเภทตำแหน่ง: undefined, ระดับ: undefined}
+  for (const ตำแหน่ง of [
+    'นิติกรชำนาญการพิเศษ',
+    'นิติกร ชพ.',
+    'นิติกร/ชำนาญการพิเศษ',
+    'นิติกร (ระดับชำนาญการพิเศษ)',
+    'นิติกร\nชำนาญการพิเศษ',
+  ])
+    t.like(officialOf({...lacking, ตำแหน่ง}), {positionTitle: 'นิติกร', positionLevel: 'ชำนาญการพิเศษ'}, ตำแหน่ง)
+  t.is(officialOf({...lacking, ตำแหน่ง: 'เจ้าหน้าที่ห้องปฏิบัติการ'}).positionLevel, null)
+  t.is(officialOf({ประเภทบุคลากร: 'พนักงานราชการ', ตำแหน่ง: 'พนักงานปฏิบัติงาน'}).positionTitle, 'พนักงานปฏิบัติงาน')
+  t.like(readSheetOf({ตำแหน่ง: 'นิติกรปฏิบัติการ'}).warnings, [{problem: {key: 'workbook.positionTitle.otherLevel'}}])
+})
+
+test('an office beyond the reach of the sender is not called missing, and not asked about', (t) => {
+  const own = units.map((unit) => (unit.id === 'treasury' ? unit : {...unit, barred: 'outOfReach' as const}))
+  const reading = readOfficials([sheetOf({})], {units: own, today})
+  t.deepEqual([reading.problems.map(({problem}) => problem.key), asked(reading)], [['listed.unit.outOfReach'], []])
+})
+
+test('a long file asks no more than a short one, the nearest choice first', (t) => {
+  const questions = (length: number, office: (at: number) => string) =>
+    openQuestions(read(sheet([[...head, 'สังกัด'], ...Array.from({length}, (_, at) => one(at, office(at)))])).table)
+  for (const rows of [10, 3000]) {
+    const all = questions(rows, (at) => (at % 2 ? 'สสจ.' : 'ส ส จ'))
+    t.like(all, {length: 1, 0: {rows, choices: [{value: 'health'}]}})
+  }
+  t.is(questions(600, (at) => `ด่าน ${at}`).length, 50)
+})
+
+test('swapped days in one column put the others in doubt, and so does the month first in a column that is not read', (t) => {
+  const entered = {วันบรรจุ: {date: '2012-01-10'}, วันที่ดำรงตำแหน่งปัจจุบัน: undefined}
+  const cells: Cell[] = ['25/7/1984', {date: '1990-05-03'}, {date: '1975-06-12'}]
+  t.deepEqual(asked(readSheetOf(...cells.map((วันเกิด) => ({...entered, วันเกิด})))), [
+    'swapped:birthDate',
+    'swapped:enteredOn',
+  ])
+  t.deepEqual(asked(readSheetOf({...entered, วันเกิด: '11/9/1986', Timestamp: '12/25/2026 10:00:00'})), [
+    'order:birthDate',
+  ])
+})
+
+test('a title that goes on in the next row is not cut', (t) => {
+  const table = sheet([
+    [treasury],
+    [...head, 'ตำแหน่ง'],
+    one(1, 'นิติกรชำนาญการ'),
+    [null, null, null, null, null, 'พิเศษ'],
+    one(2, 'นิติกร'),
+  ])
+  t.like(read(table), {read: 2, refused: [{row: 3}]})
+  const level = (continued: string) => read(table, {continued}).rows[0]?.official.positionLevel
+  t.deepEqual(['joined', 'apart'].map(level), ['ชำนาญการพิเศษ', 'ชำนาญการ'])
+})
+
+test('a post or a note after a name is no part of the surname', (t) => {
+  const named = (ชื่อ: string) => readSheetOf({คำนำหน้า: undefined, นามสกุล: undefined, ตำแหน่ง: undefined, ชื่อ})
+  t.like(named('นายสมชาย ใจดี\nนิติกร').rows[0]?.official, {surname: 'ใจดี', positionTitle: 'นิติกร'})
+  t.is(named('นายสมชาย\nใจดี\nณ นคร').rows[0]?.official.surname, 'ใจดี ณ นคร')
+  for (const note of ['(ช่วยราชการ)', '\nลาคลอด', ' *'])
+    t.like(named(`นายสมชาย ใจดี${note}`), {rows: [{official: {surname: 'ใจดี'}}], warnings: [{column: 'นามสกุล'}]})
+})
+
+test('an office between the rows may be marked or counted; one that a note or a sender line mentions is none', (t) => {
+  const under = (line: Cell[]) => unitsOf(read(sheet([head, ['สำนักงานจังหวัด'], one(1), line, one(2)])))[1]
+  for (const line of [
+    [`* ${treasury}`],
+    [`(${treasury})`],
+    ['กระทรวงการคลัง', 'กรมบัญชีกลาง', treasury],
+    [2, treasury, 'จำนวน', 4, 'คน'],
+  ])
+    t.is(under(line), 'treasury', String(line))
+  t.is(under([`* ไปช่วยราชการที่${treasury}`]), 'office')
+  t.is(read(sheet([[`จัดทำโดย ${treasury}`], head, one(1)])).read, 0)
+})
+
+test('a heading with more words in brackets yields to a plain one', (t) => {
+  const seconded = {หน่วยงาน: undefined, กลุ่มงาน: undefined, 'หน่วยงาน (ที่ไปช่วยราชการ)': 'สำนักงานจังหวัด', สังกัด: treasury}
+  t.is(officialOf(seconded).unitId, 'treasury')
+})
+
+test('a title tells the kind of staff, and that amounts are not in baht', (t) => {
+  const reading = read(sheet([[`รายชื่อพนักงานราชการ ${treasury}`], ['หน่วย : พันบาท'], [...head, 'เงินเดือน'], one(1, 18.5)]))
+  t.like(reading.rows[0]?.official, {personnelType: 'พนักงานราชการ', salary: null})
+  t.true(remarked(reading).includes('remark.notBaht'))
+})
+
+type Change = (table: CleanTable) => CleanTable
+
+const inColumn =
+  (
+    heading: string,
+    write: (cell: string, beside: (other: string) => Cell) => Cell,
+    renamed = heading,
+    ...dropped: string[]
+  ): Change =>
+  ({headings, rows}) => {
+    const isKept = (_: unknown, at: number) => !dropped.includes(headings[at]!)
+    const written = (cells: Cell[]) =>
+      cells.map((cell, at) =>
+        headings[at] === heading && cell ? write(String(cell), (other) => cells[headings.indexOf(other)] ?? '') : cell,
+      )
+    return {
+      headings: headings.map((each) => (each === heading ? renamed : each)).filter(isKept),
+      rows: rows.map((cells) => written(cells).filter(isKept)),
+    }
+  }
+
+const short: Record<string, string> = {
+  ปฏิบัติการ: 'ปก.',
+  ชำนาญการ: 'ชก',
+  ชำนาญการพิเศษ: 'K3',
+  ปฏิบัติงาน: 'ปง.',
+  ชำนาญงาน: 'ชง.',
+}
+const writings: Record<string, Change> = {
+  wholeName: inColumn(
+    'ชื่อ',
+    (name, beside) => `${beside('คำนำหน้า')}${name}  ${beside('นามสกุล')}`,
+    'ชื่อ - สกุล',
+    'คำนำหน้า',
+    'นามสกุล',
+  ),
+  levelOnTitle: inColumn('ตำแหน่ง', (title, beside) => title + beside('ระดับ'), 'ชื่อตำแหน่ง', 'ประเภทตำแหน่ง', 'ระดับ'),
+  shortLevels: inColumn('ระดับ', (level) => short[level]!),
+  idAsNumber: inColumn('เลขประจำตัวประชาชน', Number, 'เลขบัตรประชาชน'),
+  phoneAsNumber: inColumn('โทรศัพท์', Number, 'เบอร์โทร'),
+  decimals: inColumn('เลขที่ตำแหน่ง', (number) => `${number}.0`, 'ตำแหน่งเลขที่'),
+  office: inColumn('หน่วยงาน', (name) => name.replace('สำนักงาน', 'สนง.\n').replace('มุกดาหาร', ''), 'สังกัด'),
+  status: inColumn('สถานะ', () => 'ปกติ'),
+  reversed: ({headings, rows}) => ({headings: headings.toReversed(), rows: rows.map((cells) => cells.toReversed())}),
+}
+const days: Record<string, (day: string) => Cell> = {
+  cell: (date) => ({date}),
+  serial: (day) => daysBetween('1899-12-30', day),
+  english: (day) => formatDay(day, 'en', 'long'),
+  monthFirst: (day) => `${day.slice(5, 7)}/${day.slice(8)}/${day.slice(0, 4)}`,
+  shortBuddhist: (day) => formatDay(day, 'th', 'numeric').replace(/\d\d(\d\d)$/, '$1'),
+  shortChristian: (day) => formatDay(day, 'en', 'short').replace(/\d\d(\d\d)$/, '$1'),
+}
+
+test('a table in any mixture of forms gives what the clean one gives, or asks', async (t) => {
+  const clean = await cleanTable(formFile('00-base.xlsx'))
+  const options = {units: exampleUnits(), today}
+  const officials = ({rows}: WorkbookReading) => rows.map(({official}) => official)
+  const right = officials(readOfficials(laidOut(clean, []), options))
+  t.is(right.length, 8)
+  const mixture = [
+    fc.subarray([...layouts]),
+    fc.subarray(Object.keys(writings)),
+    fc.constantFrom(...Object.keys(days)),
+  ] as const
+  fc.assert(
+    fc.property(...mixture, (layout, written, day) => {
+      const dated = clean.rows.map((cells) => cells.map((cell) => (isDateCell(cell) ? days[day]!(cell.date) : cell)))
+      const sheets = laidOut(
+        written.reduce((table, name) => writings[name]!(table), {...clean, rows: dated}),
+        layout,
+      )
+      const first = readOfficials(sheets, options)
+      // only a sheet whose own days prove no order leaves anything to ask
+      assert.deepEqual(
+        asked(first).filter((id) => day !== 'monthFirst' || !id.startsWith('order:')),
+        [],
+      )
+      const reading = readOfficials(sheets, {
+        ...options,
+        answers: Object.fromEntries(asked(first).map((id) => [id, day])),
+      })
+      assert.deepEqual([officials(reading), reading.problems], [right, []])
+    }),
+    {numRuns: 150, seed: 2570},
+  )
+})

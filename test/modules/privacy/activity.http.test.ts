@@ -1,0 +1,56 @@
+import {readFileSync} from 'node:fs'
+import test from 'ava'
+import {translator} from '#core'
+import {placeOfTable, pointsToPerson} from '#modules/privacy/activity/activity.tables.ts'
+import {processingRecord} from '#modules/privacy/live.store.ts'
+import {refusedAt} from '../../support/dockets.ts'
+import {addressOf, privacyOffice, sheetOf} from '../../support/privacy.ts'
+
+const at = '/duties/privacy/activities'
+const completed = {purpose: 'จัดทำทะเบียน <b>', basis: 'public-task', recipients: 'ก.พ.', keeping: '10 ปี'}
+
+test('every table that points to an official or an account belongs to an activity', (t) => {
+  const tables = readFileSync('migrations/tables.txt', 'utf8')
+    .trim()
+    .split('\n')
+    .map((line) => line.split(' '))
+  const personal = tables.filter(pointsToPerson).map(([name = '']) => name)
+  t.true(personal.includes('official_salary') && personal.includes('session'))
+  t.deepEqual(
+    personal.filter((name) => !placeOfTable(name)),
+    [],
+    'name them in src/modules/privacy/activity/activity.tables.ts',
+  )
+})
+
+test('the officer completes what the program wrote and adds what lies outside; everybody reads it', async (t) => {
+  const {guardian, accused, parts} = await privacyOffice(t)
+  const {id: provinceId} = await parts.db
+    .selectFrom('unit')
+    .select('id')
+    .where('parentId', 'is', null)
+    .executeTakeFirstOrThrow()
+  const live = () =>
+    processingRecord({parts, db: parts.db, provinceId, fiscalYear: 2570, on: '2027-01-15', t: translator('th')})
+  t.is(await live(), null)
+  t.regex((await accused.get(`${at}/personnel`)).text, /ประวัติเงินเดือน.*เงินเดือน/s)
+  t.is((await accused.postJson(`${at}/personnel/edit`, completed)).status, 403)
+  t.deepEqual(refusedAt(await guardian.postJson(`${at}/personnel/edit`, {})), [
+    'purpose',
+    'basis',
+    'recipients',
+    'keeping',
+  ])
+  t.is((await guardian.postJson(`${at}/personnel/edit`, {...completed, version: 0})).status, 200)
+  const second = await guardian.post(`${at}/personnel/edit`, {...completed, purpose: 'อีกแท็บ', version: '0'})
+  t.is(second.status, 409)
+  t.regex(second.text, /อีกแท็บ/)
+
+  const outside = {...completed, name: 'กล้องวงจรปิด', whom: 'ผู้มาติดต่อ', held: 'ภาพ'}
+  const address = addressOf(await guardian.postJson(`${at}/new`, outside))
+  t.regex(sheetOf(await accused.get(`${at}/print`)), /จัดทำทะเบียน &lt;b&gt;.*กล้องวงจรปิด/s)
+  t.is((await accused.get(`${at}/print?as=word`)).status, 200)
+  await guardian.postJson(`${address}/edit`, {...outside, ended: 'yes', version: 1})
+  t.regex(JSON.stringify(await live()), /จัดทำทะเบียน/)
+  t.notRegex(JSON.stringify(await live()), /กล้องวงจรปิด/)
+})

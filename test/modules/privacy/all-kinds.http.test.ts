@@ -1,0 +1,57 @@
+import test from 'ava'
+import {checkAll} from '#modules/compliance'
+import {kinds, offeredKinds} from '#modules/privacy/retention/retention.ts'
+import {verifyTrail} from '#services/history'
+import {runJobs} from '#services/jobs'
+import {serve} from '../../support/app.ts'
+import {onceOf} from '../../support/database.ts'
+import {disposalsIn} from '../../support/disposals.ts'
+import {exampleProvince, seeded} from '../../support/example.ts'
+import {signedIn} from '../../support/people.ts'
+
+onceOf(test)('records of all kinds go one after the other, and figures that lack them say so', async (t) => {
+  t.timeout(240_000)
+  const parts = await seeded(t, exampleProvince)
+  const {db} = parts
+  const nobody = await serve(t, parts)
+  const as = (account = '') => signedIn(parts, nobody, account)
+  const [chief, governor] = [await as('head-of-office'), await as('governor')]
+  const {listed} = disposalsIn(t, parts, {chief, governor})
+  const outcomes = async () =>
+    (await db.selectFrom('ruleResult').select(['ruleId', 'subjectId', 'outcome']).execute()).map((row) =>
+      Object.values(row).join(' '),
+    )
+  await db.updateTable('interest').set({givenUpOn: '2027-01-15'}).execute()
+  Object.assign(parts.clock, {today: () => '2038-01-16'})
+  await runJobs(parts)
+  await checkAll(parts, {full: true})
+  const before = new Set(await outcomes())
+
+  for (const {kind, lister, direct} of kinds.filter((each) => offeredKinds(parts).includes(each.kind))) {
+    const list = await listed(await as(lister), kind)
+    if (direct) t.is(await list.sign(governor, {outcome: 'approve'}), 200)
+    else await list.approve()
+    t.deepEqual(new Set(await list.destroy()), new Set(['destroyed']), kind)
+  }
+  await checkAll(parts, {full: true})
+  t.deepEqual(
+    (await outcomes()).filter((each) => !before.has(each)),
+    [],
+  )
+  t.deepEqual(await db.selectFrom('job').select('kind').where('state', '=', 'failed').execute(), [])
+  t.deepEqual((await verifyTrail(db, parts.slices)).problems, [])
+
+  const gap = /ถูกทำลายแล้ว ตัวเลขนี้จึงไม่รวม/
+  const said = [
+    ['hr-head', '/integrity/gifts', /gifts\?year(=|&#x3D;)2569/],
+    ['hr-head', '/integrity/gifts?year=2569', /ถูกทำลายตามบัญชีที่ได้รับอนุมัติแล้ว \d ฉบับ/],
+    ['hr-head', '/duties/development/plan/print?year=2570', /แบบประเมินของปีงบประมาณ 2569 ถูกทำลาย/],
+    ['chief-auditor', '/audit/torts?state=closed', gap],
+    ['chief-auditor', '/audit/schedule/print?year=2569', gap],
+  ] as const
+  const silent = []
+  for (const [who, page, words] of said) if (!words.test((await (await as(who)).get(page)).text)) silent.push(page)
+  t.deepEqual(silent, [])
+  for (const page of ['/audit/torts', '/audit/schedule/print'])
+    t.notRegex((await (await as('chief-auditor')).get(page)).text, gap)
+})

@@ -1,0 +1,122 @@
+import test, {type ExecutionContext} from 'ava'
+import {translator} from '#core'
+import {checkAll} from '#modules/compliance'
+import {privacyReport} from '#modules/privacy/live.store.ts'
+import {verifyTrail} from '#services/history'
+import {testParts} from '../../support/app.ts'
+import {appraisalOffice, doJobs, provinceName} from '../../support/appraisals.ts'
+import {onceOf} from '../../support/database.ts'
+import {at, disposalsIn} from '../../support/disposals.ts'
+import {samples} from '../../support/files.ts'
+import {htmlProblems} from '../../support/html.ts'
+import {send} from '../../support/meetings.ts'
+import {person} from '../../support/people.ts'
+import {breachesAt} from '../../support/privacy.ts'
+import {columnsLike, rowsWith, tablesAmong} from '../../support/remains.ts'
+
+const runOut = '2037-01-16'
+const idOf = (address: string) => address.split('/').at(-1) ?? ''
+
+const factsWith = (word: string, risk = 'high') => ({
+  ...Object.fromEntries(
+    ['title', 'riskReason', 'nature', 'contact', 'effects', 'measures'].map((name) => [name, word]),
+  ),
+  ...{knownOn: '4/1/2570', knownTime: '14.30', kinds: 'confidentiality', persons: '18', risk},
+})
+
+async function office(t: ExecutionContext) {
+  const made = await appraisalOffice(t, {today: '2027-01-15'})
+  const {parts, nobody, id, governor} = made
+  const as = async (role: 'head-of-office' | 'privacy-officer') =>
+    nobody.as((await person(parts, {roles: [role], unitId: id(provinceName)})).cookie)
+  const [dpo, chief] = [await as('privacy-officer'), await as('head-of-office')]
+  const steps = disposalsIn(t, parts, {chief, governor})
+  // whatever the real day is, what is written is written on the day of the test
+  const writtenOn = (day: string) => Object.assign(parts.clock, {inTrail: () => `${day}T03:00:00.000Z`})
+  return {
+    ...made,
+    ...steps,
+    dpo,
+    writtenOn,
+    on: (today: string) => Object.assign(parts.clock, {today: () => today}),
+    offered: () => steps.offered(dpo, 'data-breach'),
+    record: (fields: Record<string, string>) => send(t, dpo, `${breachesAt}/new`, fields),
+    notify: (address: string, word: string) =>
+      send(t, dpo, `${address}/notice`, {notifiedOn: '9/1/2570', notifiedTime: '9.00', letter: word, lateReason: word}),
+    tell: (address: string, word: string) =>
+      send(t, dpo, `${address}/telling`, {toldOn: '15/1/2570', toldHow: word, remedy: word}),
+  }
+}
+
+test('a breach goes with its notices, evidence and results; the figures of its year and the next one stay', async (t) => {
+  const {parts, id, dpo, hr, clerk, on, record, notify, tell, listed, hold} = await office(t)
+  async function whole(word: string) {
+    const address = await record(factsWith(word))
+    await doJobs(t, parts)
+    await notify(address, word)
+    await send(t, dpo, `${address}/supplement`, {lastSentOn: '10/1/2570', letter: word})
+    await tell(address, word)
+    const file = {field: 'files', name: `${word}.png`, bytes: samples.png}
+    t.is((await hr.upload(`${address}/attach`, {}, file)).status, 303)
+    return address
+  }
+  const word = 'ควายเผือก'
+  const [address, other] = [await whole(word), await whole('ช้างน้ำ')]
+  await checkAll(parts, {asOf: '2027-01-12'})
+  // evidence is attached on the real day
+  on('2100-01-01')
+  const reference = other.slice(-8)
+  t.true((await dpo.get(other)).text.includes(`>${reference}<`))
+  await hold(dpo, 'record', {kind: 'data-breach', reference: reference.toLowerCase()})
+  const list = await listed(dpo, 'data-breach')
+  await list.approve()
+  await checkAll(parts, {full: true})
+  const asked = {parts, db: parts.db, provinceId: id(provinceName), fiscalYear: 2570, on: runOut, t: translator('th')}
+  const [before, figures] = [await rowsWith(parts), await privacyReport(asked)]
+  for (const table of ['rule_result', 'rule_result_past', 'rule_result_of_day', 'issued_paper', 'event_payload'])
+    t.true(tablesAmong(before, [word]).includes(table), table)
+
+  t.deepEqual(await list.destroy(), ['destroyed'])
+  await checkAll(parts, {full: true})
+  const after = await rowsWith(parts)
+  t.deepEqual(tablesAmong(after, [word]), [])
+  t.deepEqual(tablesAmong(after, [idOf(address)]), ['data_breach', 'disposal_line', 'event'])
+  t.is(after.filter((line) => /^file(_chunk)? /.test(line)).length, 2)
+  const changed = before.filter((line) => !after.includes(line))
+  t.deepEqual(tablesAmong(changed, [idOf(other), 'ช้างน้ำ']), [])
+  t.deepEqual(await privacyReport(asked), figures)
+  t.deepEqual((await verifyTrail(parts.db)).problems, [])
+
+  for (const who of [dpo, hr]) {
+    const {text} = await who.get(address)
+    t.regex(text, /ถูกทำลายตามบัญชีที่ได้รับอนุมัติ/)
+    t.deepEqual(await htmlProblems(text), [])
+  }
+  t.is((await clerk.get(address)).status, 404)
+  for (const page of ['papers/notice', 'papers/telling', 'facts', 'extract'])
+    t.is((await dpo.get(`${address}/${page}`)).status, 404, page)
+  t.is((await dpo.postJson(`${address}/facts`, factsWith(word))).status, 404)
+  t.regex((await dpo.get(breachesAt)).text, /\(ทำลายแล้ว\)/)
+  for (const page of ['/', '/trail', at]) t.is((await dpo.get(page)).status, 200, page)
+})
+
+test('a breach ends when nothing is owed, on the last day on which it was written to', async (t) => {
+  const {dpo, on, writtenOn, record, notify, tell, offered, hold} = await office(t)
+  writtenOn('2027-01-15')
+  const [address, harmless] = [await record(factsWith('นางบัว ใจดี')), await record(factsWith('ก', 'none'))]
+  await notify(address, 'ข')
+  on('2037-01-15')
+  t.deepEqual(await offered(), [])
+  on(runOut)
+  t.deepEqual(await offered(), [idOf(harmless)])
+  await tell(address, 'ข')
+  writtenOn(runOut)
+  await send(t, dpo, `${harmless}/facts`, factsWith('ค', 'none'))
+  t.deepEqual(await offered(), [idOf(address)])
+  await hold(dpo, 'person', {person: 'บัว ใจดี'})
+  t.deepEqual(await offered(), [])
+})
+
+onceOf(test)('no table points to a breach, so its destruction has none to empty', async (t) => {
+  t.deepEqual(await columnsLike(await testParts(t), /^data_breach_|[._]breach_id$/), [])
+})

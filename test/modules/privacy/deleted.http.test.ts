@@ -1,0 +1,230 @@
+// Records about one person, which are deleted whole.
+
+import test, {type ExecutionContext} from 'ava'
+import {checkAll} from '#modules/compliance'
+import {openDuty} from '#modules/duties'
+import {drawLive} from '#modules/duties/evidence/live.ts'
+import {recordOrder} from '#modules/personnel/order/draft/draft.actions.ts'
+import {applyOrder} from '#modules/personnel/order/effect/effect.actions.ts'
+import {addLine} from '#modules/personnel/order/line/line.actions.ts'
+import {enforceRecorded} from '#modules/personnel/order/order.actions.ts'
+import {runJobs} from '#services/jobs'
+import {addDays, addYears, bangkokDay} from '#thai'
+import {type Client, testParts} from '../../support/app.ts'
+import {onceOf} from '../../support/database.ts'
+import {destroying} from '../../support/destroying.ts'
+import {at} from '../../support/disposals.ts'
+import {docketOffice} from '../../support/dockets.ts'
+import {samples} from '../../support/files.ts'
+import {htmlProblems} from '../../support/html.ts'
+import {lineOf, orderHead} from '../../support/orders.ts'
+import {person} from '../../support/people.ts'
+import {pointingTo, rowsWith, tablesWith} from '../../support/remains.ts'
+
+const [word, other] = ['ควายเผือก', 'ช้างเผือก']
+const runOut = '2037-01-16'
+const idOf = (address: string) => address.slice(-26)
+
+async function office(t: ExecutionContext) {
+  const made = await docketOffice(t)
+  const {parts, head, chief, province, colleague} = made
+  const lists = destroying(t, parts, made)
+  const [who, dpo] = [await colleague('ซื่อ ตรงดี'), await colleague('คุ้ม ครองดี', ['privacy-officer'])]
+  async function send(by: Client, path: string, fields: Record<string, string> = {}) {
+    const {status, location, text} = await by.post(path, fields)
+    t.is(status, 303, text)
+    return location ?? ''
+  }
+
+  /** That these are offered, unless the first is held by its code or all by the name of their official. */
+  async function offers(kind: string, ids: string[]) {
+    t.deepEqual(await lists.offered(kind), ids)
+    const record = await lists.hold(head, 'record', {kind, reference: ids[0]?.slice(-8).toLowerCase() ?? ''})
+    t.deepEqual(await lists.offered(kind), ids.slice(1))
+    await record.release()
+    const person = await lists.hold(dpo, 'person', {person: 'ซื่อ ตรงดี'})
+    t.deepEqual(await lists.offered(kind), [])
+    await person.release()
+  }
+
+  /** Destroys what has run out: its words go, those of the other stay, and only HR is told that it was there. */
+  async function goes(kind: string) {
+    const neighbour = async () => (await rowsWith(parts, other)).filter((row) => !row.startsWith('rule_result'))
+    const before = await neighbour()
+    t.true(before.length > 0 && (await tablesWith(parts, word)).length > 0)
+    for (const address of await lists.destroyed(kind)) {
+      const {text} = await head.get(address)
+      t.regex(text, /ถูกทำลายตามบัญชีที่ได้รับอนุมัติ/)
+      t.notRegex(text, /ตรงดี/)
+      t.deepEqual(await htmlProblems(text), [])
+      for (const reader of [who, chief]) t.is((await reader.get(address)).status, 404)
+      const left = (await tablesWith(parts, idOf(address))).filter((table) => !['event', 'legal_hold'].includes(table))
+      t.deepEqual(left, ['deleted_record', 'disposal_line'])
+    }
+    t.deepEqual([await tablesWith(parts, word), await neighbour()], [[], before])
+  }
+  const live = async (page: string, fiscalYear = 2570) =>
+    JSON.stringify(await drawLive(parts, parts.db, province, {page, fiscalYear}))
+  return {...made, ...lists, who, send, offers, goes, live}
+}
+
+const gift = (words: string) => ({
+  ...{what1: words, value1: '500', giver: words, giverIs: 'other', giverAddress: words, occasion: words},
+  ...{receivedOn: '1/1/2570', receiver: words, relation: words},
+})
+
+test('a closed gift goes with its file and what the rules found; its year still counts it', async (t) => {
+  const {parts, who, governor, send, on, offered, offers, goes, live} = await office(t)
+  const file = {field: 'files', name: `${word}.png`, bytes: samples.png}
+  const address = (await who.upload('/integrity/gifts/new', gift(word), file)).location ?? ''
+  const waiting = await send(who, '/integrity/gifts/new', gift(other))
+  await runJobs(parts)
+  await checkAll(parts, {asOf: '2027-01-20'})
+  for (const each of [address, waiting]) await send(governor, `${each}/decision`, {ruling: 'returned', version: '1'})
+  on('2027-01-25')
+  await send(who, `${address}/settlement`, {
+    outcome: 'returned',
+    settledOn: '20/1/2570',
+    settledWords: word,
+    version: '2',
+  })
+  await runJobs(parts)
+  t.true((await tablesWith(parts, word)).includes('rule_result'))
+  on('2037-01-20')
+  t.deepEqual(await offered('gift'), [])
+  on('2037-01-21')
+  await offers('gift', [idOf(address)])
+  await goes('gift')
+  t.deepEqual(await parts.db.selectFrom('fileChunk').selectAll().execute(), [])
+  t.regex(await live('gift-report'), /ของกำนัล 2 ครั้ง.*ถูกทำลาย.* 1 ฉบับ/)
+})
+
+test('a withdrawn gift is kept from the day of its withdrawal, and counts in no year', async (t) => {
+  const {parts, who, send, on, offered, goes, live} = await office(t)
+  const today = bangkokDay(parts.clock.now())
+  on(addDays(today, -30))
+  const report = (words: string) => send(who, '/integrity/gifts/new', {...gift(words), receivedOn: '1/1/2565'})
+  await send(who, `${await report(word)}/withdrawal`, {reason: word, version: '1'})
+  await report(other)
+  on(addYears(today, 10))
+  t.deepEqual(await offered('gift'), [])
+  on(addDays(addYears(today, 10), 2))
+  await goes('gift')
+  t.regex(await live('gift-report', 2565), /ของกำนัล 1 ครั้ง.*อยู่ระหว่างดำเนินการ/)
+})
+
+async function interestOffice(t: ExecutionContext) {
+  const made = await office(t)
+  const {parts, who, send} = made
+  const page = `/integrity/interests/officials/${who.officialId}`
+  async function declared(party: string, words: string, ends = true) {
+    await send(who, `${page}/new`, {nature: 'job', heldBy: 'self', party, words})
+    const {id} = await parts.db.selectFrom('interest').select('id').orderBy('id', 'desc').executeTakeFirstOrThrow()
+    if (ends) await send(who, `/integrity/interests/${id}/end`, {givenUpOn: '1/1/2570', reason: words, version: '1'})
+    return id
+  }
+  return {...made, page, declared}
+}
+
+test('an ended interest goes out of the history that it shares with the others of its official', async (t) => {
+  const {head, who, page, declared, on, offered, offers, goes} = await interestOffice(t)
+  await declared('ร้านโขง', other, false)
+  const ids = [await declared('ร้านโขง', word), await declared(word, word), await declared(word, word)]
+  on('2037-01-15')
+  t.deepEqual(await offered('interest'), [])
+  on(runOut)
+  t.regex((await head.get(`/integrity/interests/officials/${ids[0]}`)).text, /ตรงดี/)
+  await offers('interest', ids)
+  await goes('interest')
+  t.regex((await who.get(page)).text, /ทำลายตามบัญชีที่อนุมัติ/)
+})
+
+test('the reason for which a held interest ended stays when another one like it goes', async (t) => {
+  const {parts, head, declared, on, hold, destroyed} = await interestOffice(t)
+  const held = await declared('ร้านโขง', other)
+  await declared('ร้านโขง', word)
+  const before = await rowsWith(parts, other)
+  on(runOut)
+  await hold(head, 'record', {kind: 'interest', reference: held.slice(-8)})
+  await destroyed('interest')
+  t.deepEqual(await rowsWith(parts, other), before)
+})
+
+test('an interest that was affirmed for a listed post stays with that change of post', async (t) => {
+  const {parts, who, province, bySystem, send, declared, on, offered} = await interestOffice(t)
+  await bySystem(async (work) => {
+    const id = await recordOrder(work, parts, province, orderHead({kind: 'promote'}))
+    const director = {toPositionTitle: 'ผู้อำนวยการกอง', toPositionType: 'อำนวยการ', toPositionLevel: 'ต้น'} as const
+    await addLine(work, id, lineOf(who.officialId, director))
+    await enforceRecorded(work, id, {version: 1})
+    await applyOrder(work, id)
+  })
+  await declared(word, word)
+  on('2038-01-01')
+  t.deepEqual(await offered('interest'), [])
+  on('2027-01-15')
+  const {id} = await parts.db.selectFrom('postChange').select('id').executeTakeFirstOrThrow()
+  await send(who, `/integrity/post-changes/${id}/declaration`, {affirmed: 'yes', version: '1'})
+  on('2027-01-16')
+  const later = await declared(other, other)
+  on('2038-01-01')
+  t.deepEqual(await offered('interest'), [later])
+})
+
+test('an answered question goes with its advice; the report of its year still counts it', async (t) => {
+  const {parts, who, officer, province: unitId, bySystem, send, on, offered, offers, goes, live} = await office(t)
+  const year = await bySystem((work) => openDuty(work, parts, {unitId, kind: 'ethics', fiscalYear: 2570}))
+  await send(officer, `/duties/ethics/years/${year}/responsible`, {responsible: 'กลุ่มงาน'})
+  for (const question of [word, other]) await send(who, '/duties/ethics/questions/new', {question})
+  const {id} = await parts.db.selectFrom('ethicsQuestion').select('id').orderBy('id').executeTakeFirstOrThrow()
+  await send(officer, `/duties/ethics/questions/${id}/answer`, {answer: word, forAll: word, version: '1'})
+  const report = await live('ethics-report')
+  t.regex(report, /2 เรื่อง ตอบแล้ว 1/)
+  on('2037-01-15')
+  t.deepEqual(await offered('advice'), [])
+  on(runOut)
+  await offers('advice', [id])
+  await goes('advice')
+  t.is(await live('ethics-report'), report)
+})
+
+test('a head of HR over one agency has no part in the lists and holds of what she reads only there', async (t) => {
+  const {parts, who, head, nobody, treasury, send, on, listed, hold} = await office(t)
+  const narrow = nobody.as((await person(parts, {roles: ['hr-head'], unitId: treasury})).cookie)
+  await send(who, '/duties/development/plans')
+  on('2037-10-01')
+  const list = await listed('development-plan')
+  await list.approve()
+  const held = await hold(head, 'kind', {kind: 'appraisal'})
+  const forms = ['appraisal', 'development-plan'].map((kind) => `${at}/retention/${kind}/list`)
+  for (const page of [list.address, `${list.address}/destroy`, held.address, ...forms])
+    t.is((await narrow.get(page)).status, 404, page)
+  t.is((await narrow.get(`${at}/retention/gift/list`)).status, 200)
+})
+
+test('a plan goes ten years after its year, and the figures say that they lack it', async (t) => {
+  const {who, head, send, on, offered, offers, goes, live} = await office(t)
+  const plans = '/duties/development/plans'
+  async function planned(words: string, year: number) {
+    const [plan, day] = [await send(who, plans), `1/4/${year}`]
+    await send(who, `${plan}/activities/new`, {need: words, way: words, startsOn: day, endsOn: day, version: '1'})
+    return plan
+  }
+  const plan = await planned(word, 2570)
+  await send(head, `${plan}/paper`, {signedOn: '15/1/2570', version: '2'})
+  on('2028-01-15')
+  await planned(other, 2571)
+  on('2037-09-30')
+  t.deepEqual(await offered('development-plan'), [])
+  on('2037-10-01')
+  await offers('development-plan', [idOf(plan)])
+  await goes('development-plan')
+  t.regex(await live('development-report'), /มี 1 รายการ.*ถูกทำลาย/)
+  for (const page of [plans, '/duties/development'])
+    t.regex((await head.get(`${page}?year=2570`)).text, /มี 1 รายการ.*ถูกทำลาย/)
+})
+
+onceOf(test)('no table points to one of them but the activities of a plan', async (t) => {
+  const tables = ['gift', 'interest', 'ethics_question', 'individual_plan', 'plan_activity']
+  t.deepEqual(await pointingTo(await testParts(t), tables), ['plan_activity'])
+})

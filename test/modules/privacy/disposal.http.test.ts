@@ -1,0 +1,315 @@
+import test, {type ExecutionContext} from 'ava'
+import fc from 'fast-check'
+import {system} from '#core'
+import {countMatters} from '#modules/damrongtham/report/report.store.ts'
+import {periodOf} from '#modules/damrongtham/report/report.ts'
+import {keptUntil, offeredKinds, runOutBy} from '#modules/privacy/retention/retention.ts'
+import {storeFile} from '#services/files'
+import {verifyTrail} from '#services/history'
+import {planJob, runJobs} from '#services/jobs'
+import {addDays} from '#thai'
+import shipped from '../../../rules/parameters/retention.json' with {type: 'json'}
+import {serve} from '../../support/app.ts'
+import {onceOf} from '../../support/database.ts'
+import {at, disposalsIn} from '../../support/disposals.ts'
+import {exampleProvince, seeded} from '../../support/example.ts'
+import {samples} from '../../support/files.ts'
+import {htmlProblems} from '../../support/html.ts'
+import {linkOffice} from '../../support/links.ts'
+import {signedIn} from '../../support/people.ts'
+import {petitionsIn} from '../../support/petitions.ts'
+import {tablesWith} from '../../support/remains.ts'
+
+const closed = {state: 'closed', outcome: 'solved', closedOn: '2027-01-15'} as const
+const runOut = '2037-01-16'
+
+async function office(t: ExecutionContext, closedMatters = 0) {
+  const made = await linkOffice(t)
+  const matters = []
+  for (let count = 0; count < closedMatters; count += 1) {
+    const matter = await made.matter({}, {name: `นางบัว ที่${'กขคง'[count]}`, address: null, phone: null, email: null})
+    await matter.put(closed)
+    matters.push(matter)
+  }
+  if (closedMatters > 0) made.on(runOut)
+  const dpo = await made.as('privacy-officer')
+  return {...made, ...disposalsIn(t, made.parts, made), dpo, matters, ids: matters.map(({id}) => id)}
+}
+
+test('a record has run out on the day after its last, also around 29 February', (t) => {
+  const holds = fc.property(
+    fc.nat(1500),
+    fc.integer({min: 10, max: 13}),
+    fc.integer({min: -2, max: 2}),
+    (days, years, off) => {
+      const endedOn = addDays('2024-02-26', days % 2 ? days : days % 7)
+      const today = addDays(keptUntil(endedOn, years), off)
+      t.is(endedOn <= runOutBy(today, years), off > 0, `${endedOn} ${years} ${today}`)
+    },
+  )
+  fc.assert(holds, {seed: 78, numRuns: 400})
+})
+
+test('a matter goes with its letters, files and those joined to it; the trail verifies and says so', async (t) => {
+  const made = await office(t)
+  const {parts, head, officer, contact, nobody, sorted, matter, on, offered, listed} = made
+  const {take} = await petitionsIn(t, made)
+  const word = 'ควายเผือก'
+  const one = await sorted({title: word, what: word, spot: word, replyWay: 'letter'})
+  const [joined, other] = [await matter({what: word}), await matter()]
+  await joined.put({state: 'joined', joinedToId: one.id})
+  const link = await one.sent({title: word, what: word})
+  await link.act(contact, 'progress', {words: word, onDay: '15/1/2570'})
+  const visit = {visitedOn: '15/1/2570', place: word, visitors: word, found: word}
+  t.is(
+    (await officer.upload(`${one.address}/visits/new`, visit, {field: 'files', name: 'a.png', bytes: samples.png}))
+      .status,
+    303,
+  )
+  await take(one, 'telling', {what: 'progress', way: 'letter', letter: 'มห 0017/1', words: word})
+  await one.put(closed)
+  const paper = await link.paper()
+  t.true((await tablesWith(parts, word)).includes('issued_paper'))
+  const entries = parts.db.selectFrom('searchEntry').select('id').where('id', 'in', [one.id, link.id])
+  t.is((await entries.execute()).length, 2)
+  await t.throwsAsync(parts.db.deleteFrom('issuedPaper').execute(), {message: /append-only/})
+
+  on('2037-01-15')
+  t.deepEqual(await offered(head), [])
+  on(runOut)
+  const list = await listed(head)
+  t.deepEqual(await offered(head), [])
+  t.deepEqual([await list.order(), (await head.get(`${list.address}/destroy`)).status], [409, 409])
+  const {id: memo} = await parts.db
+    .selectFrom('decision')
+    .select('id')
+    .where('matter', '=', 'disposal-list')
+    .executeTakeFirstOrThrow()
+  t.regex((await head.get(`/decisions/${memo}`)).text, /ไม่น้อยกว่า 10 ปี ตามระเบียบ/)
+  await list.approve()
+  t.deepEqual(await list.destroy(), ['destroyed'])
+
+  t.deepEqual([await tablesWith(parts, word), await entries.execute()], [[], []])
+  for (const table of ['file', 'fileChunk', 'issuedPaper', 'link'] as const)
+    t.deepEqual(await parts.db.selectFrom(table).selectAll().execute(), [], table)
+  const named = await parts.db
+    .selectFrom('petitioner')
+    .select('matterId')
+    .where('identitySealed', 'is not', null)
+    .execute()
+  t.deepEqual(named, [{matterId: other.id}])
+  const payloads = parts.db.selectFrom('event').innerJoin('eventPayload', 'eventId', 'event.id').select('type')
+  t.deepEqual(await payloads.where('subjectId', 'in', [one.id, joined.id, link.id, paper.id]).execute(), [])
+  const verified = await verifyTrail(parts.db)
+  t.true(verified.ok && verified.disposed > 5)
+
+  for (const address of [one.address, joined.address]) {
+    const {text} = await head.get(address)
+    t.regex(text, /ถูกทำลายตามบัญชีที่ได้รับอนุมัติเมื่อวันที่ 16 ม.ค. 2580[\s\S]*ทำลายตามบัญชีที่อนุมัติ/)
+    t.deepEqual(await htmlProblems(text), [])
+  }
+  t.regex((await head.get('/damrongtham/matters')).text, /\(ทำลายแล้ว\)/)
+  t.is((await head.postJson(`${one.address}/reopening`, {words: 'อีกครั้ง', version: 9})).status, 403)
+  t.is((await nobody.postJson('/tell/follow', {code: one.code})).status, 422)
+  t.regex(
+    (await head.get(`${list.address}/print`)).text,
+    /บัญชีหนังสือขอทำลาย ที่ 1\/2580[\s\S]*1\/2570, 2\/2570[\s\S]*ทำลายแล้ว/,
+  )
+  for (const page of ['retention', 'disposals', 'holds'].map((name) => `${at}/${name}`).concat(list.address))
+    t.deepEqual(await htmlProblems((await head.get(page)).text), [], page)
+})
+
+test('what is held is not listed; a hold or a reopening after the approval keeps it too', async (t) => {
+  const {head, dpo, matters, ids, offered, listed, hold} = await office(t, 4)
+  const kind = await hold(dpo, 'kind', {kind: 'matter'})
+  t.deepEqual(await offered(head), [])
+  t.is((await head.post(`${at}/retention/matter/list`, {records: ids})).status, 422)
+  t.deepEqual([await kind.release(head), await kind.release(), await kind.release()], [403, 200, 409])
+  t.is((await dpo.get(`${kind.address}/release`)).status, 409)
+  const list = await listed(head)
+  await list.approve()
+
+  const record = await hold(head, 'record', {kind: 'matter', reference: '๑/2570'})
+  const person = await hold(dpo, 'person', {person: 'น.ส.บัว  ที่ข'})
+  await matters[2]?.put({state: 'ours', closedOn: null})
+  t.deepEqual(await list.destroy(), ['held', 'held', 'changed', 'destroyed'])
+  t.is((await matters[0]?.page())?.destroyedOn, undefined)
+  t.deepEqual(await offered(head), [])
+  await record.release()
+  await person.release()
+  t.deepEqual(await offered(head), ids.slice(0, 2))
+})
+
+test('a hold finds a person however his title was typed, and a title is no first name', async (t) => {
+  const {head, dpo, ids, offered, hold} = await office(t, 2)
+  for (const title of [
+    'นางสาว ',
+    'น.ส. ',
+    'นาย ',
+    'ดร.',
+    'ผศ.ดร. ',
+    'ว่าที่ ร.ต.หญิง ',
+    'พ.ต.อ. ',
+    'นายแพทย์',
+    'ศาสตราจารย์ ',
+  ]) {
+    const {release} = await hold(dpo, 'person', {person: `${title}บัว ที่ก`})
+    t.deepEqual(await offered(head), ids.slice(1), title)
+    await release()
+  }
+  for (const person of ['นาย ก', 'นางสาว บัว'])
+    t.is((await dpo.postJson(`${at}/holds/new/person`, {person, reason: 'คดี'})).status, 422, person)
+})
+
+test('nobody sees both a hold on a person and the list that it shortens', async (t) => {
+  const {head, officer, dpo, governor, listed, hold} = await office(t, 2)
+  const person = await hold(dpo, 'person', {person: 'บัว ที่ก'})
+  const list = await listed(head)
+  for (const who of [head, governor]) {
+    t.is((await who.get(person.address)).status, 404)
+    for (const page of [`${at}/holds`, '/trail']) t.notRegex((await who.get(page)).text, /ที่ก</)
+  }
+  for (const who of [dpo, officer])
+    for (const page of [list.address, `${list.address}/print`, `${at}/retention/matter/list`])
+      t.is((await who.get(page)).status, 404)
+  t.is((await governor.post(`${list.address}/destroy`, {archives: 'x', version: '1'})).status, 403)
+  const wrong = async (who: typeof dpo, scope: string, fields: object) =>
+    Object.keys((await who.postJson(`${at}/holds/new/${scope}`, fields)).json().error.fields).sort()
+  t.deepEqual(await wrong(dpo, 'person', {person: 'นางบัว'}), ['person', 'reason'])
+  t.deepEqual(await wrong(head, 'record', {kind: 'matter', reference: '9/2570'}), ['reason', 'reference'])
+  t.deepEqual(await wrong(head, 'kind', {kind: 'traffic-log', reason: 'x'}), ['kind'])
+})
+
+test('a list that is rejected or given up destroys nothing, and its records can be listed again', async (t) => {
+  const {parts, head, chief, governor, ids, offered, listed} = await office(t, 1)
+  const rejected = await listed(head)
+  await rejected.sign(chief, {outcome: 'agree'})
+  await rejected.sign(governor, {outcome: 'reject', words: 'ให้เก็บไว้ก่อน'})
+  t.is(await rejected.order(), 409)
+  await planJob(parts.db, {kind: 'retention.destroy', payload: {id: (await rejected.page()).id}})
+  await runJobs(parts)
+  const returned = await listed(head)
+  await returned.sign(chief, {outcome: 'return', returnTo: '0', words: 'ทบทวน'})
+  t.deepEqual([(await returned.page()).state, await returned.step('give-up', {reason: 'จะทำใหม่'})], ['returned', 200])
+  const ordered = await listed(head)
+  await ordered.approve()
+  await ordered.order()
+  await ordered.step('give-up', {reason: 'สั่งผิด'})
+  await runJobs(parts)
+  t.deepEqual([await ordered.fates(), await offered(head)], [['stays'], ids])
+})
+
+test('a period is no shorter than the law asks, and a longer one holds for an approved list', async (t) => {
+  const {parts, head, dpo, listed} = await office(t, 1)
+  const list = await listed(head)
+  await list.approve()
+  const set = (years: number, who = dpo, kind = 'matter') =>
+    who.postJson(`${at}/retention/${kind}`, {years, reason: 'ตามตารางของกระทรวง', version: 0})
+  const tried = [await set(9), await set(15, head), await set(15, dpo, 'order'), await set(15), await set(20)]
+  t.deepEqual(
+    tried.map(({status}) => status),
+    [422, 404, 404, 200, 409],
+  )
+  t.deepEqual(await list.destroy(), ['changed'])
+  for (const [who, page] of [
+    [head, list.address],
+    [head, `${at}/retention`],
+    [dpo, `${at}/retention/matter`],
+  ] as const)
+    t.regex((await who.get(page)).text, /งานสารบรรณ.{0,40}ยังไม่ได้ตรวจสอบกับตัวบท/, page)
+  const {kinds} = (await head.getJson(`${at}/retention`)).json()
+  const of = Object.fromEntries(kinds.map((row: Record<string, string>) => [row.kind, [row.period, row.way]]))
+  t.like(of, {matter: ['15 ปี', 'list'], docket: ['10 ปี', 'list'], order: ['ตลอดไป', 'never']})
+  const ending = shipped.kinds.filter(({years, lister}) => years && lister).map(({kind}) => kind)
+  t.deepEqual(
+    [offeredKinds(parts), kinds.filter(({way}: never) => way === 'list').map(({kind}: never) => kind)],
+    [ending, ending],
+  )
+})
+
+test('after a fault each record is whole or gone, and the list is carried on', async (t) => {
+  const {parts, head, matters, listed} = await office(t, 2)
+  const list = await listed(head)
+  await list.approve()
+  parts.listeners.push({
+    listen(_work, events) {
+      if (events.some(({subjectId}) => subjectId === matters[1]?.id)) throw new Error('the power is gone')
+    },
+  })
+  await list.order()
+  await runJobs(parts)
+  t.deepEqual(await list.fates(), ['destroyed', 'listed'])
+  t.regex((await head.get(matters[1]?.address ?? '')).text, /น้ำเซาะถนนขาด/)
+  t.deepEqual((await verifyTrail(parts.db)).problems, [])
+  parts.listeners.pop()
+  await parts.db.updateTable('job').set({runAt: parts.clock.now()}).execute()
+  await runJobs(parts)
+  t.deepEqual([await list.fates(), (await list.page()).state], [['destroyed', 'destroyed'], 'destroyed'])
+})
+
+test('a request about personal data is held by its code, and goes with its letter and file', async (t) => {
+  const {parts, dpo, on, offered, listed, hold} = await office(t)
+  const word = 'ควายเผือก'
+  const asked = {kind: 'see', from: 'public', applicant: word, contact: word, identifiedBy: word, words: word}
+  const scan = {field: 'files', name: `${word}.png`, bytes: samples.png}
+  const address = (await dpo.upload(`${at}/requests/new`, {...asked, receivedOn: '15/1/2570'}, scan)).location ?? ''
+  t.is((await dpo.post(`${address}/answer`, {state: 'granted', answer: word, answeredOn: '15/1/2570'})).status, 303)
+  on(runOut)
+  t.regex((await dpo.get(address)).text, new RegExp(`>${address.slice(-8)}<`))
+  const held = await hold(dpo, 'record', {kind: 'data-request', reference: address.slice(-8).toLowerCase()})
+  t.deepEqual(await offered(dpo, 'data-request'), [])
+  await held.release()
+  const list = await listed(dpo, 'data-request')
+  await list.approve()
+  t.deepEqual(await list.destroy(), ['destroyed'])
+  t.deepEqual(await tablesWith(parts, word), [])
+  t.deepEqual(await parts.db.selectFrom('file').selectAll().execute(), [])
+  t.is((await dpo.getJson(address)).json().destroyedOn, runOut)
+  t.deepEqual([(await dpo.get(`${address}/letter`)).status, (await dpo.get(`${at}/requests`)).status], [404, 200])
+})
+
+test('uploaded tables outlast their days while their kind is held', async (t) => {
+  const {parts, dpo, bySystem, hold} = await office(t)
+  const file = {name: 'a.csv', bytes: Buffer.from('a'), mediaType: 'text/csv', subject: 'SentTable', subjectId: 'a'}
+  await bySystem((work) => storeFile(work, {...file, unitId: null, expiresAt: '2020-01-01T00:00:00.000Z'}))
+  async function leftAfterNight() {
+    await planJob(parts.db, {kind: 'files.forget'})
+    await runJobs(parts)
+    return (await parts.db.selectFrom('file').select('id').execute()).length
+  }
+  const held = await hold(dpo, 'kind', {kind: 'working-copy'})
+  t.is(await leftAfterNight(), 1)
+  await held.release()
+  t.is(await leftAfterNight(), 0)
+})
+
+onceOf(test)(
+  'with all that has ended in the example destroyed, its pages open, its figures are the same and its trail verifies',
+  async (t) => {
+    t.timeout(120_000)
+    const parts = await seeded(t, exampleProvince)
+    const nobody = await serve(t, parts)
+    const as = (account: string) => signedIn(parts, nobody, account)
+    const [head, chief, governor] = [await as('centre-head'), await as('head-of-office'), await as('governor')]
+    const {listed} = disposalsIn(t, parts, {chief, governor})
+    Object.assign(parts.clock, {today: () => runOut})
+    const figures = async () =>
+      countMatters(parts.db, await parts.abilityOf(system), periodOf({year: '2569'}, '2027-01-15'))
+    const before = await figures()
+    t.true(before.length > 5)
+    for (const kind of ['matter', 'permission-request']) {
+      const list = await listed(head, kind)
+      await list.approve()
+      t.deepEqual(new Set(await list.destroy()), new Set(['destroyed']))
+      for (const {href} of (await list.page()).lines) t.is((await head.getJson(href)).json().destroyedOn, runOut)
+    }
+    t.deepEqual(await figures(), before)
+    t.deepEqual((await verifyTrail(parts.db, parts.slices)).problems, [])
+    const secretary = await as('secretary')
+    const meetings = await parts.db.selectFrom('meeting').select('id').execute()
+    for (const {id} of meetings) t.true((await secretary.get(`/meetings/${id}`)).status < 500)
+    for (const who of [head, chief, await as('district-contact')])
+      for (const page of ['/', '/trail', '/decisions', '/compliance', '/damrongtham', '/damrongtham/matters'])
+        t.true((await who.get(page)).status < 500, page)
+  },
+)

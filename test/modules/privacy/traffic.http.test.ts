@@ -1,0 +1,103 @@
+import {read, utils} from '@e965/xlsx'
+import test, {type ExecutionContext} from 'ava'
+import {newId} from '#lib'
+import {checkAll} from '#modules/compliance'
+import {writeTraffic} from '#modules/privacy/traffic/recorder.ts'
+import {insertLines} from '#modules/privacy/traffic/traffic.store.ts'
+import {dayNow, startOf} from '#modules/privacy/traffic/traffic.ts'
+import {planJob, runJobs} from '#services/jobs'
+import {addDays} from '#thai'
+import {disposalsIn} from '../../support/disposals.ts'
+import {person} from '../../support/people.ts'
+import {openCentre} from '../../support/petitions.ts'
+
+async function office(t: ExecutionContext) {
+  const made = await openCentre(t)
+  const {parts, nobody} = made
+  const today = dayNow(parts.clock)
+  const admin = nobody.as((await person(parts, {roles: ['administrator'], name: 'ผู้ดูแล ระบบ'})).cookie)
+  const kept = () => parts.db.selectFrom('trafficLine').selectAll().orderBy('at').orderBy('id').execute()
+  const line = {accountId: null, address: '10.0.0.1', method: 'GET', page: '/', status: 200}
+  const lineAt = (at: string, actor: string) => insertLines(parts.db, [{...line, at, actor}])
+  const ago = (days: number) => startOf(addDays(today, -days))
+  async function night() {
+    await planJob(parts.db, {kind: 'traffic.forget'})
+    await runJobs(parts)
+    return (await kept()).filter(({at}) => at < ago(0)).map(({actor}) => actor)
+  }
+  async function outcome() {
+    await checkAll(parts, {full: true})
+    const results = parts.db.selectFrom('ruleResult').select('outcome').where('subject', '=', 'traffic-log')
+    return (await results.executeTakeFirstOrThrow()).outcome
+  }
+  return {...made, admin, today, kept, lineAt, ago, night, outcome}
+}
+
+test('the log says who opened which page, and nothing that was typed or that tells of a complaint', async (t) => {
+  const {parts, admin, nobody, officer, as, matter, send, kept} = await office(t)
+  const [{address}, hr] = [await matter(), await as('hr-head')]
+  await admin.get('/accounts?q=secret')
+  await admin.get('/no/such/secret')
+  await admin.get(`/files/${newId()}`)
+  await admin.post('/links/secret')
+  await nobody.post('/sign-in', {accountName: 'secret', password: 'secret'})
+  await officer.get(`${address}/handover`)
+  for (const path of ['/report', '/tell', '/integrity', '/Integrity/dockets/x']) await hr.get(path)
+  for (const path of ['/', '/sign-in', '/report']) await nobody.get(path)
+  await send()
+  t.deepEqual(await kept(), [], 'no page waits for the log')
+  await Promise.all([writeTraffic(parts), writeTraffic(parts)])
+  const lines = await kept()
+  t.deepEqual(
+    lines.map(({method, page}) => `${method} ${page}`),
+    ['GET /accounts', 'GET -', 'GET /files/:id', 'POST /links/:token', 'POST /sign-in', 'GET /damrongtham'],
+  )
+  t.like(lines, [{actor: 'ผู้ดูแล ระบบ', address: '127.0.0.1', status: 200}, {status: 404}, {status: 404}])
+  t.notRegex(JSON.stringify(lines), /secret/)
+})
+
+test('lines are kept for 90 whole days and then go, unless they are held', async (t) => {
+  const made = await office(t)
+  const {parts, as, lineAt, ago, night, outcome} = made
+  const [{hold}, dpo] = [disposalsIn(t, parts, made), await as('privacy-officer')]
+  await lineAt(ago(200), 'นายดำ แดง')
+  await lineAt(new Date(Date.parse(ago(90)) - 1).toISOString(), 'too old')
+  await lineAt(ago(90), 'kept')
+  const [kind, named] = [await hold(dpo, 'kind', {kind: 'traffic-log'}), await hold(dpo, 'person', {person: 'ดำ แดง'})]
+  t.deepEqual(await night(), ['นายดำ แดง', 'too old', 'kept'])
+  await kind.release()
+  t.deepEqual(await night(), ['นายดำ แดง', 'kept'])
+  await named.release()
+  t.deepEqual([await night(), await outcome()], [['kept'], 'met'])
+})
+
+test('a young log meets the rule until lines are missing, and the next night does not hide that', async (t) => {
+  const {parts, lineAt, ago, night, outcome} = await office(t)
+  await lineAt(ago(30), 'first')
+  await lineAt(ago(10), 'second')
+  await night()
+  t.is(await outcome(), 'met')
+  await parts.db.deleteFrom('trafficLine').where('actor', '=', 'first').execute()
+  t.is(await outcome(), 'breached')
+  await night()
+  t.is(await outcome(), 'breached')
+})
+
+test('the administrator takes out a period, with his reason on the trail', async (t) => {
+  const {admin, governor, today, lineAt, ago} = await office(t)
+  await lineAt(ago(3), 'before')
+  await lineAt(ago(2), '=1+1')
+  await lineAt(ago(1), 'after')
+  const day = addDays(today, -2)
+  const asked = {fromDay: day, toDay: day, reason: 'พนักงานเจ้าหน้าที่ขอ'}
+  t.is((await governor.post('/traffic', asked)).status, 404)
+  const wrong = await admin.postJson('/traffic', {fromDay: today, toDay: day})
+  t.deepEqual(Object.keys(wrong.json().error.fields).sort(), ['reason', 'toDay'])
+  t.is((await admin.post('/traffic', {...asked, fromDay: '2020-01-01', toDay: '2020-01-02'})).status, 422)
+  const headers = {cookie: admin.cookie ?? '', origin: admin.url}
+  const answer = await fetch(`${admin.url}/traffic`, {method: 'POST', headers, body: new URLSearchParams(asked)})
+  const [sheet = {}] = Object.values(read(await answer.bytes()).Sheets)
+  t.regex(utils.sheet_to_csv(sheet), /^[^\n]+\n[\d/]+,00:00:00,=1\+1,,10\.0\.0\.1,GET,\/,200$/)
+  const [, event = ''] = /href="(\/trail\/\w{26})"/.exec((await governor.get('/trail?subject=TrafficLog')).text) ?? []
+  t.regex((await governor.get(event)).text, /นำข้อมูลจราจรออก[\s\S]*พนักงานเจ้าหน้าที่ขอ/)
+})

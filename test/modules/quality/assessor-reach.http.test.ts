@@ -1,0 +1,180 @@
+import test from 'ava'
+import {type Action, can, type Subject} from '#core'
+import {newId} from '#lib'
+import {ledgerAddress} from '#modules/audit/ledger/ledger.ts'
+import {actorOfAccount, sessionCookie} from '#services/accounts'
+import {openSession} from '#services/accounts/session.store.ts'
+import {addresses} from '../../support/addresses.ts'
+import {partsOn, serve} from '../../support/app.ts'
+import {invited} from '../../support/assessors.ts'
+import {idIn, read, send} from '../../support/audit-plans.ts'
+import {onceOf} from '../../support/database.ts'
+import {findingIn} from '../../support/judged-work.ts'
+import {ledgerOf} from '../../support/ledgers.ts'
+
+/** What the assessor may open: the assessment he was chosen for, and the pages of the sampled engagement. */
+const ofAssessment =
+  /^(GET|POST) \/audit\/quality\/assessments\/:id(\/(sample|notes|scores|practices|draft|conclusion|reopening|print).*)?$/
+const ofSampled = /^GET \/audit\/engagements\/:id(\/.*)?$/
+/** The lists that lead him there, and the standards. */
+const lists = [
+  'GET /audit/quality',
+  'GET /audit/quality/standards',
+  'GET /audit/quality/assessments',
+  'GET /audit/engagements',
+  'GET /audit/engagements/filters',
+]
+
+onceOf(test)(
+  'an assessor opens his assessment and its sampled engagements, and no other address of the house',
+  async (t) => {
+    const {outsider, assessment, sampled, others, chief} = await invited(t)
+    const own = idIn(assessment)
+    const elsewhere = idIn((await chief.client.post('/audit/quality/assessments', {year: '2570'})).location ?? '')
+    const found: string[] = []
+    const ask = async (method: string, target: string) => {
+      const {status} =
+        method === 'GET' ? await outsider.client.get(target) : await outsider.client.post(target, {version: '1'})
+      // 422: the form was refused before anybody looked for the record
+      const refused = [403, 404, ...(method === 'POST' ? [422] : [])]
+      if (!refused.includes(status)) found.push(`${method} ${target} ${status}`)
+    }
+    for (const [address, may] of Object.entries(addresses)) {
+      if (may === 'public' || may === 'everybody' || lists.includes(address)) continue
+      const [method = '', path = ''] = address.split(' ')
+      const of = (id: string) => path.replace(':id', id).replace(/:\w+/g, () => newId())
+      await ask(method, of(newId()))
+      // another assessment, and an engagement that was not drawn, do not exist for him
+      if (path.startsWith('/audit/quality/assessments/:id')) await ask(method, of(elsewhere))
+      if (path.startsWith('/audit/engagements/:id')) await ask(method, of(others[0] ?? ''))
+      if (path.startsWith('/audit/quality/assessments/:id') && !ofAssessment.test(address)) await ask(method, of(own))
+      if (path.startsWith('/audit/engagements/:id') && !ofSampled.test(address)) await ask(method, of(sampled[0] ?? ''))
+    }
+    t.deepEqual(found, [])
+  },
+)
+
+const linksIn = (html: string) =>
+  new Set([...html.matchAll(/<a[^>]* href="(\/[^"#]*)/g)].map(([, href = '']) => href.replaceAll('&amp;', '&')))
+
+test('his lists hold what was opened to him, and nothing beside it', async (t) => {
+  const {outsider, assessment, sampled} = await invited(t)
+  const hrefs = (page: {items: {href: string}[]}) => page.items.map(({href}) => href).sort()
+  t.deepEqual(hrefs(await read(outsider, '/audit/quality/assessments')), [assessment])
+  const list = await read(outsider, '/audit/engagements?year=2569')
+  t.deepEqual(hrefs(list), sampled.map((id) => `/audit/engagements/${id}`).sort())
+  t.is(list.lead, 'งานตรวจสอบที่เปิดให้ท่านดู')
+  const page = await read(outsider, `/audit/engagements/${sampled[0]}`)
+  for (const {href} of page.rooms) t.is((await outsider.client.get(href)).status, 200, href)
+  for (const shown of ['/', assessment, `${assessment}/sample`, '/audit/quality/standards'])
+    for (const href of linksIn((await outsider.client.get(shown)).text))
+      t.true((await outsider.client.get(href)).status < 400, `${shown} leads to ${href}`)
+  const records = (await read(outsider, '/trail')).items.map(({record}: {record: {kind: string}}) => record.kind)
+  t.deepEqual([...new Set(records)].sort(), ['บทบาท', 'หน่วยงาน'])
+})
+
+onceOf(test)('he reads the ledgers on which the papers of his sample rest, and no others', async (t) => {
+  const {parts, outsider, sampled, others, unit} = await invited(t)
+  const statuses = []
+  for (const id of [sampled[0] ?? '', others[0] ?? '']) {
+    const ledger = await ledgerOf(parts, {id, unitId: unit}, 'payments', [{day: '2026-10-05', amount: 100}])
+    for (const page of ['', '/tests']) statuses.push((await outsider.client.get(ledgerAddress(ledger) + page)).status)
+  }
+  t.deepEqual(statuses, [200, 200, 404, 404])
+})
+
+test('he opens what proves conformance beside each score, until it is withdrawn', async (t) => {
+  const {outsider, chief, assessment} = await invited(t)
+  const given = {conforms: 'yes', words: 'คำสั่งจังหวัดที่ 12/2568', fromDay: '1/1/2570', toDay: ''}
+  const bytes = Buffer.from('%PDF-1.4\n1 0 obj<<>>endobj\ntrailer<<>>\n%%EOF')
+  const form = '/audit/quality/standards/7.2/evidence/new'
+  t.is((await chief.client.upload(form, given, {field: 'files', name: 'คำสั่ง.pdf', bytes})).status, 303)
+  await send(t, chief, `${assessment}/start`)
+  const proofs = async () => (await read(outsider, `${assessment}/practices/1210.1`)).evidence.proofs
+  const proof = (await proofs()).find(({name}: {name: string}) => name === given.words)
+  t.is((await outsider.client.get(proof.files[0].href)).status, 200)
+  t.is((await outsider.client.get('/audit/quality/standards/7.2')).status, 404, 'the unit’s own page')
+  const [added] = (await read(chief, '/audit/quality/standards/7.2')).standards[0].evidence
+  await send(t, chief, added.withdraw, {reason: 'คำสั่งถูกยกเลิก', version: '1'})
+  t.false((await proofs()).some(({name}: {name: string}) => name === given.words))
+})
+
+const subjects: Subject[] = [
+  'Engagement',
+  'WorkingPaper',
+  'Finding',
+  'QualityAssessment',
+  'AssessorNote',
+  'Assessor',
+  'Official',
+]
+const actions: Action[] = [
+  'read',
+  'inspect',
+  'work',
+  'review',
+  'lead',
+  'keep',
+  'score',
+  'sample',
+  'write',
+  'grant',
+  'draft',
+]
+
+test('whatever a row holds, he may do nothing with it unless it is of his assessment or its sample', async (t) => {
+  const {parts, outsider, assessment, sampled, others, unit, agencyId, place} = await invited(t)
+  const actor = await actorOfAccount(parts.db, outsider.accountId, parts.clock.today())
+  if (!actor) return t.fail()
+  const ability = await parts.abilityOf(actor)
+  const own = new Set([idIn(assessment), ...sampled])
+  const ids = [idIn(assessment), ...sampled, ...others, newId(), null]
+  let allowed = 0
+  for (const subject of subjects)
+    for (const action of actions)
+      for (const id of ids)
+        for (const engagementId of ids)
+          for (const accountId of [outsider.accountId, newId(), null]) {
+            const row = {
+              id,
+              engagementId,
+              assessmentId: id,
+              accountId,
+              unitId: unit,
+              agencyId,
+              onPaper: 0,
+              kind: 'peer',
+            }
+            if (!can(ability, action, subject, row)) continue
+            allowed++
+            const key = subject === 'WorkingPaper' || subject === 'Finding' ? engagementId : id
+            t.true(key !== null && own.has(key), `${action} ${subject} ${JSON.stringify(row)}`)
+            if (subject === 'AssessorNote') t.is(accountId, outsider.accountId)
+          }
+  t.true(allowed > 0)
+  const [mine, hidden] = [
+    await findingIn(parts, place, {engagementId: sampled[0] ?? ''}),
+    await findingIn(parts, place, {engagementId: others[0] ?? ''}),
+  ]
+  t.is((await outsider.client.get(`/audit/findings/${mine}`)).status, 200)
+  t.is((await outsider.client.get(`/audit/findings/${hidden}`)).status, 404)
+})
+
+test('the day after his time is over the open page answers no more, and says whom to ask', async (t) => {
+  const {parts, outsider, assessment, sampled} = await invited(t)
+  const later = partsOn(parts.db, {today: '2027-07-01'})
+  const client = await serve(t, later)
+  const token = await openSession(parts.db, {
+    accountId: outsider.accountId,
+    now: later.clock.now(),
+    address: '127.0.0.1',
+    agent: 'test',
+  })
+  const then = client.as(`${sessionCookie}=${token}`)
+  for (const address of [assessment, `${assessment}/notes`, `/audit/engagements/${sampled[0]}`]) {
+    const answer = await then.get(address)
+    t.is(answer.status, 403, address)
+    t.regex(answer.text, /สิ้นสุดเมื่อ 30 มิ\.ย\. 2570/)
+  }
+  t.is((await then.post(`${assessment}/notes`, {words: 'พิมพ์ค้างไว้', version: '0'})).status, 403)
+})

@@ -1,0 +1,153 @@
+import test from 'ava'
+import {conclude, score} from '../../support/assessments.ts'
+import {assessedUnit, assessor, assessors, invited, selected} from '../../support/assessors.ts'
+import {idIn, problemsOf, read, send} from '../../support/audit-plans.ts'
+import {officialIn} from '../../support/officials.ts'
+
+test('an assessor is registered once with everything that ties him, and only the head of the unit keeps the register', async (t) => {
+  const {chief, auditor, governor, register, staff} = await assessedUnit(t)
+  const empty = problemsOf((await chief.client.post(assessors, assessor({name: '', office: ''}))).text)
+  t.is(empty.split('; ').length, 2, empty)
+  t.is((await chief.client.post(assessors, assessor({declaredOn: '16/1/2570'}))).status, 422, 'still to come')
+  const id = await register()
+  const page = await read(auditor, `${assessors}/${id}`)
+  t.like(page, {title: 'นางสาวพิมพ์ใจ รัตนากร', ties: null, badge: {tone: 'good'}, edit: null})
+  t.is((await read(governor, assessors)).items.length, 1)
+  t.is((await auditor.client.post(assessors, assessor())).status, 403)
+  for (const role of ['hr-head', 'administrator', 'unit-head', 'head-of-office'] as const) {
+    const stranger = await staff(role, 'คนอื่น')
+    for (const address of [assessors, `${assessors}/${id}`, `${assessors}/new`])
+      t.is((await stranger.client.get(address)).status, 404, `${role} ${address}`)
+  }
+})
+
+test('who works here, bears the name of somebody who does, has kin here, or whose unit we assessed is not independent', async (t) => {
+  const {parts, chief, agencyId, register, unit, choose} = await assessedUnit(t)
+  const official = await officialIn(parts, agencyId, {title: 'นางสาว', firstName: 'พิมพ์ใจ', surname: 'รัตนากร'})
+  const id = await register()
+  const [tie] = (await read(chief, `${assessors}/${id}`)).ties.items
+  t.regex(tie.text, /ชื่อตรงกับ.*สำนักงานคลังจังหวัดมุกดาหาร/)
+  t.regex(problemsOf((await choose(id)).text), /ชื่อตรงกับ/)
+  t.is(tie.href, `${assessors}/${id}/namesakes/${official}`)
+  const {form} = await read(chief, tie.href)
+  await send(t, chief, tie.href, {isHe: 'yes', reason: 'ตรวจเลขประจำตัวแล้ว', version: String(form.version)})
+  t.regex((await read(chief, `${assessors}/${id}`)).ties.items[0].text, /เป็นบุคลากรของจังหวัดนี้/)
+  const again = String((await read(chief, `${assessors}/${id}/edit`)).form.version)
+  await send(t, chief, tie.href, {isHe: 'no', reason: 'คนละเลขประจำตัว', version: again})
+  t.is((await read(chief, `${assessors}/${id}`)).ties, null)
+
+  const kin = await register({name: 'นายอื่น ไกล', kin: 'นางใกล้ ไกล'})
+  t.regex((await read(chief, `${assessors}/${kin}`)).ties.items[0].text, /มีญาติ/)
+  const each = await register({name: 'นายหนึ่ง เดียว', office: 'ตรวจสอบภายในจังหวัดสกลนคร', assessedByUsOn: '1/6/2567'})
+  const colleague = await register({name: 'นายสอง เดียว', office: 'ตรวจสอบภายใน จังหวัดสกลนคร'})
+  for (const one of [each, colleague])
+    t.regex((await read(chief, `${assessors}/${one}`)).ties.items[0].text, /ประเมินกันเอง/)
+  const silent = await register({name: 'นายไม่ รับรอง', declaredOn: ''})
+  t.regex((await read(chief, `${assessors}/${silent}`)).ties.items[0].text, /ยังไม่ได้รับรองความเป็นอิสระ/)
+  const left = await register({name: 'นายเคย อยู่', workedUntil: '15/1/2565'})
+  t.regex((await read(chief, `${assessors}/${left}`)).ties.items[0].text, /เคยปฏิบัติงานในจังหวัดนี้จนถึง/)
+  const past = await register({name: 'นายเคย นานแล้ว', workedUntil: '14/1/2565'})
+  t.is((await read(chief, `${assessors}/${past}`)).ties, null, 'more than five years ago')
+  t.truthy(unit)
+})
+
+test('whoever is chosen is independent, qualified, has an account of his own from outside, and a last day', async (t) => {
+  const {parts, chief, auditor, staff, register, choose, accountNameOf, assessment} = await assessedUnit(t)
+  const id = await register()
+  const outsider = await staff(null, 'ผู้ประเมิน')
+  const accountName = await accountNameOf(outsider)
+  const untrained = await register({name: 'นายไม่ อบรม', qualifications: ['internal-audit']})
+  t.regex(problemsOf((await choose(untrained, {accountName})).text), /ผ่านการอบรมการประเมินคุณภาพ/)
+  t.regex(problemsOf((await choose(id)).text), /กรอกชื่อผู้ใช้/)
+  t.regex(problemsOf((await choose(id, {accountName: 'nobody'})).text), /ไม่มีบัญชีชื่อนี้/)
+  t.regex(problemsOf((await choose(id, {accountName: await accountNameOf(auditor)})).text), /ของบุคลากรในจังหวัด/)
+  t.regex(problemsOf((await choose(id, {accountName, toDay: '16/1/2571'})).text), /ไม่เกิน 12 เดือน/)
+  t.regex(problemsOf((await choose(id, {accountName, fromDay: '1/1/2570', toDay: '14/1/2570'})).text), /ผ่านไปแล้ว/)
+  t.is((await auditor.client.post(`${assessment}/assessors`, selected(id, {accountName}))).status, 403)
+  t.is((await choose(id, {accountName})).status, 303)
+  t.regex(problemsOf((await choose(id, {accountName})).text), /ได้รับเลือกไว้แล้ว.*มีหัวหน้าคณะ.*ใช้บัญชีนี้อยู่/)
+  const grant = await parts.db
+    .selectFrom('roleGrant')
+    .selectAll()
+    .where('accountId', '=', outsider.accountId)
+    .executeTakeFirstOrThrow()
+  t.like(grant, {role: 'external-assessor', scopeKind: 'quality-assessment', toDay: '2027-06-30'})
+  const [member] = (await read(chief, `${assessment}/assessors`)).members
+  t.like(member, {badge: {tone: 'good'}, reason: 'มีประสบการณ์ประเมินสามจังหวัด'})
+})
+
+test('an assessor who turns out to be related in mid-course is shown to the chief auditor with what to do, and ended at once', async (t) => {
+  const {parts, chief, outsider, assessment, agencyId} = await invited(t)
+  t.is((await outsider.client.get(assessment)).status, 200)
+  await officialIn(parts, agencyId, {title: 'นางสาว', firstName: 'พิมพ์ใจ', surname: 'รัตนากร'})
+  const page = await read(chief, `${assessment}/assessors`)
+  t.regex(page.notices[0].title, /พิมพ์ใจ.*กระทบความเป็นอิสระ/)
+  t.regex(page.notices[0].text, /ให้ผู้นี้พ้นจากการประเมิน/)
+  t.true((await read(chief, '/')).awaits.some(({label}: {label: string}) => /ผู้ประเมินจากภายนอก/.test(label)))
+  const [{href}] = page.notices[0].items
+  t.is((await chief.client.post(href, {reason: '', version: '1'})).status, 422)
+  await send(t, chief, href, {reason: 'เป็นบุคลากรของจังหวัด', version: '1'})
+  t.is((await chief.client.post(href, {reason: 'อีกครั้ง', version: '2'})).status, 409)
+  const refused = await outsider.client.get(assessment)
+  t.is(refused.status, 403, 'the page he had open answers no more')
+  t.regex(refused.text, /สิทธิ์ของท่าน.*สิ้นสุด.*ติดต่อหัวหน้าหน่วยตรวจสอบภายใน/)
+})
+
+test('everything an assessor opens stands in the trail of those who may know of it, once a day', async (t) => {
+  const {chief, governor, outsider, assessment, sampled} = await invited(t)
+  const [engagement = ''] = sampled
+  for (const _ of [1, 2]) t.is((await outsider.client.get(`/audit/engagements/${engagement}/papers`)).status, 200)
+  await outsider.client.get(assessment)
+  const {views} = await read(chief, `${assessment}/assessors`)
+  for (const who of [chief, governor]) {
+    const {items} = await read(who, views)
+    t.is(items.length, 2)
+    t.true(items.every(({what}: {what: string}) => what === 'ผู้ประเมินเปิดดูข้อมูล'))
+  }
+  t.is((await read(outsider, views)).items.length, 0)
+})
+
+test('notes are the assessor’s own: the unit finds neither them nor the page', async (t) => {
+  const {chief, governor, outsider, assessment, staff, register, choose, accountNameOf} = await invited(t)
+  const notes = `${assessment}/notes`
+  t.is((await outsider.client.post(notes, {words: ''})).status, 422)
+  await send(t, outsider, notes, {about: '1110', words: 'ถามเรื่องการรายงานตรง', version: '0'})
+  const second = await staff(null, 'ผู้ประเมินอีกคน')
+  const other = await register({name: 'นายอีก คน'})
+  t.is((await choose(other, {role: 'member', accountName: await accountNameOf(second)})).status, 303)
+  t.is((await read(second, notes)).items.length, 0)
+  const [note] = (await read(outsider, notes)).items
+  t.like(note, {about: '1110', words: 'ถามเรื่องการรายงานตรง'})
+  for (const who of [chief, governor]) {
+    t.is((await who.client.get(notes)).status, 404)
+    t.notRegex((await who.client.get('/trail')).text, /ถามเรื่องการรายงานตรง/)
+  }
+  t.is(
+    (await second.client.post(`${notes}/${idIn(note.edit.replace('/edit', ''))}/removal`, {version: '1'})).status,
+    404,
+  )
+  await send(t, outsider, note.edit, {about: '', words: 'ตอบแล้ว', version: '1'})
+  t.is((await outsider.client.post(note.removal.action, {version: '1'})).status, 409)
+  await send(t, outsider, note.removal.action, {version: '2'})
+  t.is((await read(outsider, notes)).items.length, 0)
+})
+
+test('the report names who assessed', async (t) => {
+  const {chief, auditor, outsider, assessment} = await invited(t)
+  const named = async (address: string) =>
+    (await read(chief, `${address}/print`)).document.blocks[0].rows.filter(({label}: {label: string}) =>
+      label.includes('ผู้ประเมิน'),
+    )
+  await send(t, chief, `${assessment}/start`)
+  await score(t, outsider, assessment, '4')
+  await send(t, outsider, `${assessment}/draft`, {version: '2'})
+  await send(t, chief, `${assessment}/answers`, {})
+  await conclude(t, outsider, assessment)
+  t.deepEqual(await named(assessment), [
+    {label: 'หัวหน้าคณะผู้ประเมิน', value: 'นางสาวพิมพ์ใจ รัตนากร หัวหน้าหน่วยตรวจสอบภายใน หน่วยตรวจสอบภายในจังหวัดนครพนม'},
+  ])
+  const own = await send(t, chief, '/audit/quality/assessments', {year: '2570'})
+  await score(t, auditor, own, '4')
+  await conclude(t, chief, own)
+  t.deepEqual(await named(own), [{label: 'ผู้ประเมิน', value: 'ผู้ตรวจสอบ'}])
+})

@@ -1,0 +1,69 @@
+import test from 'ava'
+import {assessedUnit, draw, invited} from '../../support/assessors.ts'
+import {problemsOf, read, send} from '../../support/audit-plans.ts'
+import {past} from '../../support/findings.ts'
+import {engagementIn} from '../../support/judged-work.ts'
+
+const idsOf = (page: {items: {id: string}[]}) => page.items.map(({id}) => id).sort()
+
+test('a sample is drawn by groups out of completed work, never of what was cancelled, and drawn again by its seed', async (t) => {
+  const {parts, place, chief, auditor, assessment, engagements} = await assessedUnit(t)
+  const cancelled = {state: 'cancelled', cancelledOn: '2026-03-01', cancelReason: 'ซ้ำ'} as const
+  const given = await engagementIn(parts, place, {...cancelled, reportDecidedOn: '2026-02-10'})
+  await engagementIn(parts, place, {title: 'ยังไม่เสร็จ'})
+  const sample = `${assessment}/sample`
+  t.regex(problemsOf((await chief.client.post(sample, draw({fromDay: '1/1/2560', toDay: '1/1/2561'}))).text), /ไม่มีงาน/)
+  t.is((await auditor.client.post(sample, draw())).status, 403)
+  await send(t, chief, sample, draw({size: '20'}))
+  const all = await read(chief, sample)
+  t.deepEqual(idsOf(all), [...engagements].sort())
+  t.deepEqual(
+    all.strata.map(({count, drawn}: {count: number; drawn: number}) => [count, drawn]),
+    [
+      [4, 4],
+      [2, 2],
+      [1, 1],
+    ],
+  )
+  t.is((await chief.client.post(sample, draw({version: '1'}))).status, 422, 'again only with a reason')
+  t.is((await chief.client.post(sample, draw({reason: 'x'}))).status, 409)
+  await send(t, chief, sample, draw({version: '1', reason: 'มากเกินไป'}))
+  const first = idsOf(await read(chief, sample))
+  t.is(first.length, 3)
+  await send(t, chief, sample, draw({version: '2', reason: 'ลองค่าอื่น', seed: 'อื่น', size: '4'}))
+  await send(t, chief, sample, draw({version: '3', reason: 'กลับค่าเดิม'}))
+  t.deepEqual(idsOf(await read(chief, sample)), first, 'the same seed, the same engagements')
+  const add = await chief.client.post(`${sample}/engagements`, {engagementId: given, reason: 'อยากดู'})
+  t.regex(problemsOf(add.text), /งานนี้ถูกยกเลิก/)
+})
+
+test('an engagement that was cancelled since is shown, and another of its group drawn in its place', async (t) => {
+  const {parts, chief, outsider, assessment, sampled, others} = await invited(t)
+  const sample = `${assessment}/sample`
+  const [gone = ''] = sampled
+  await past(parts, (db) => db.updateTable('engagement').set({state: 'cancelled'}).where('id', '=', gone).execute())
+  const page = await read(outsider, sample)
+  t.regex(page.notice.title, /ถูกยกเลิก/)
+  t.is(page.add, null, 'an assessor does not look through what there is')
+  await send(t, outsider, page.notice.items[0].href, {reason: 'งานถูกยกเลิก'})
+  const after = await read(outsider, sample)
+  t.is(after.notice, null)
+  t.is(after.dropped.length, 1)
+  t.false(idsOf(after).includes(gone))
+  t.is((await outsider.client.get(`/audit/engagements/${gone}`)).status, 404)
+  const added = idsOf(after).filter((id) => others.includes(id))
+  t.is(added.length, 1)
+  t.is((await outsider.client.get(`/audit/engagements/${added[0]}`)).status, 200)
+  t.is((await chief.client.post(page.notice.items[0].href, {reason: 'อีกครั้ง'})).status, 409)
+})
+
+test('an assessor may ask for one more completed engagement, which the chief auditor opens with the reason', async (t) => {
+  const {chief, outsider, assessment, others} = await invited(t)
+  const [wanted = ''] = others
+  const given = {engagementId: wanted, reason: 'มีข้อร้องเรียน'}
+  t.is((await outsider.client.post(`${assessment}/sample/engagements`, given)).status, 403)
+  t.is((await outsider.client.get(`/audit/engagements/${wanted}`)).status, 404)
+  await send(t, chief, `${assessment}/sample/engagements`, given)
+  t.is((await outsider.client.get(`/audit/engagements/${wanted}`)).status, 200)
+  t.is((await chief.client.post(`${assessment}/sample/engagements`, given)).status, 422)
+})

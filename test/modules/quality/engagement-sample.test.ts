@@ -1,0 +1,65 @@
+import test from 'ava'
+import fc from 'fast-check'
+import {drawEngagements, type Member, nextOf, sharesOf} from '#modules/quality/sample/engagement-sample.ts'
+
+const populations = fc
+  .array(fc.constantFrom('compliance', 'financial', 'performance', 'it'), {minLength: 1, maxLength: 60})
+  .map((strata): Member[] => strata.map((stratum, at) => ({id: String(at).padStart(4, '0'), stratum})))
+
+const countsOf = (population: readonly Member[]) =>
+  new Map([...Map.groupBy(population, ({stratum}) => stratum)].map(([name, members]) => [name, members.length]))
+
+test('each group has its share, never more than there are, and at least one where the sample is large enough', (t) => {
+  fc.assert(
+    fc.property(populations, fc.integer({min: 1, max: 70}), (population, size) => {
+      const counts = countsOf(population)
+      const shares = sharesOf(counts, size)
+      const drawn = [...shares.values()].reduce((sum, share) => sum + share, 0)
+      t.is(drawn, Math.min(size, population.length))
+      for (const [name, count] of counts) {
+        const share = shares.get(name) ?? 0
+        t.true(share <= count)
+        if (size >= counts.size) t.true(share >= 1)
+      }
+    }),
+  )
+})
+
+test('the same population, size and seed draw the same engagements, in whatever order they are told', (t) => {
+  fc.assert(
+    fc.property(populations, fc.integer({min: 1, max: 20}), fc.string(), (population, size, seed) => {
+      const drawn = drawEngagements(population, size, seed)
+      t.deepEqual(drawEngagements([...population], size, seed), drawn)
+      t.is(new Set(drawn.map(({id}) => id)).size, drawn.length)
+    }),
+  )
+})
+
+test('a seed draws these engagements for ever', (t) => {
+  const population = Array.from({length: 12}, (_, at) => ({
+    id: `E${at + 10}`,
+    stratum: at % 3 === 0 ? 'it' : 'financial',
+  }))
+  t.deepEqual(
+    drawEngagements(population, 4, 'มุกดาหาร').map(({id}) => id),
+    ['E11', 'E14', 'E17', 'E13'],
+  )
+})
+
+test('what is given up is followed by the next of its group, until there is none', (t) => {
+  fc.assert(
+    fc.property(populations, fc.string(), (population, seed) => {
+      const [first] = drawEngagements(population, 1, seed)
+      if (!first) return t.fail()
+      const members = population.filter(({stratum}) => stratum === first.stratum)
+      const taken = new Set<string>()
+      for (const _ of members) {
+        const next = nextOf(population, first.stratum, taken, seed)
+        t.is(next?.stratum, first.stratum)
+        taken.add(next?.id ?? '')
+      }
+      t.is(taken.size, members.length)
+      t.is(nextOf(population, first.stratum, taken, seed), null)
+    }),
+  )
+})

@@ -1,0 +1,252 @@
+import test from 'ava'
+import {conclude, practice, score} from '../../support/assessments.ts'
+import {auditOffice} from '../../support/audit-office.ts'
+import {read, send, takenNote} from '../../support/audit-plans.ts'
+import {past} from '../../support/findings.ts'
+import {assessed, external, externals} from '../../support/quality.ts'
+
+const awaits = async (who: Parameters<typeof read>[0]): Promise<string[]> =>
+  (await read(who, '/')).awaits.map(({label}: {label: string}) => label)
+
+const codesOf = (page: {groups: {items: {code: string}[]}[]}): string[] =>
+  page.groups.flatMap(({items}) => items.map(({code}) => code))
+
+test('an assessment from outside is drafted, answered and concluded, and goes to the governor and the Department', async (t) => {
+  const {chief, auditor, governor, assessor, assessment} = await assessed(t)
+  t.is((await chief.client.get(`${assessment}/scores`)).status, 403, 'nobody scores his own unit')
+  t.like(await read(auditor, assessment), {
+    title: 'การประเมินโดยหน่วยตรวจสอบภายในจังหวัดอื่น ปีงบประมาณ 2570',
+    lead: 'ผู้ประเมินกำลังให้คะแนน เมื่อส่งร่างผลแล้ว หน่วยตรวจสอบภายในชี้แจงได้เป็นรายข้อ',
+  })
+  await score(t, assessor, assessment, '4')
+  t.regex((await read(assessor, assessment)).lead, /^ให้คะแนนครบทุกข้อแล้ว ส่งร่างผล/)
+  const [first = ''] = codesOf(await read(assessor, assessment))
+  await practice(t, assessor, assessment, first, {score: '2', gap: 'ไม่ได้เผยแพร่', remedy: 'เผยแพร่กฎบัตร'})
+  const early = await assessor.client.post(`${assessment}/conclusion`, {
+    summary: 'ดี',
+    completedOn: '15/1/2570',
+    version: '2',
+  })
+  t.is(early.status, 409, 'the unit was not heard')
+  await send(t, assessor, `${assessment}/draft`, {version: '2'})
+  t.is((await assessor.client.post(`${assessment}/scores`, {})).status, 409)
+  const answer = `${assessment}/practices/${first}/answer`
+  t.is((await assessor.client.get(answer)).status, 403)
+  const asked = {text: `${first} ไม่ได้เผยแพร่`, href: answer}
+  t.deepEqual((await read(auditor, assessment)).remarks.items, [asked], 'what it will want to answer')
+  const {form} = await read(auditor, answer)
+  await send(t, auditor, answer, {answer: 'เผยแพร่แล้วเมื่อเดือนตุลาคม', version: String(form.version)})
+  t.regex((await read(auditor, assessment)).remarks.items[0].text, /ชี้แจงแล้ว/)
+  await send(t, auditor, `${assessment}/answers`, {})
+  t.regex((await read(assessor, assessment)).remarks.items[0].text, /เผยแพร่แล้วเมื่อเดือนตุลาคม/)
+  await practice(t, assessor, assessment, first, {score: '3'})
+  t.regex((await read(assessor, `${assessment}/practices/${first}`)).draft, /2/)
+  const preparing = /^ขั้นตอนเตรียมรับการประเมิน/
+  t.true((await awaits(chief)).some((label) => preparing.test(label)))
+  await conclude(t, assessor, assessment)
+  t.false(
+    (await awaits(chief)).some((label) => preparing.test(label)),
+    'nothing is left to prepare',
+  )
+  t.true((await awaits(chief)).includes('ผลการประเมินคุณภาพรอเสนอผู้ว่าราชการจังหวัด'))
+  const paper = await send(t, chief, `${assessment}/proposal`, {route: 'governor', note: ''})
+  t.is((await chief.client.get(`${assessment}/letter`)).status, 404, 'the governor comes first')
+  await send(t, governor, `${paper}/signature`, takenNote)
+  const letter = await chief.client.get(`${assessment}/letter`)
+  t.regex(letter.text, /อธิบดีกรมบัญชีกลาง[\s\S]*เผยแพร่แล้วเมื่อเดือนตุลาคม/)
+  const {version} = (await read(chief, `${assessment}/sending`)).form
+  const sent = {sentLetter: 'มห 0017.5/120', sentOn: '14/1/2570', version: String(version)}
+  t.is((await chief.client.post(`${assessment}/sending`, sent)).status, 422, 'before it was reported')
+  await send(t, chief, `${assessment}/sending`, {...sent, sentOn: '15/1/2570'})
+  t.true((await chief.client.get(`${assessment}/letter`)).text.includes('<span>ที่ มห 0017.5/120<'), 'its number')
+  const cycle = (await read(chief, '/audit/quality/assessments')).cycle
+  t.is(cycle.dueOn, '2032-01-15', 'five years later')
+})
+
+test('a draft goes out only when every low score has its gap, which the unit can answer', async (t) => {
+  const {parts, auditor, assessor, assessment} = await assessed(t)
+  await score(t, assessor, assessment, '4', {'1000.2': '1', '2500.1': '2'})
+  const edit = (code: string) => `${assessment}/practices/${code}/edit`
+  const page = await read(assessor, assessment)
+  t.like(page, {sendDraft: null, lacks: {title: 'ยังส่งร่างผลให้ชี้แจงไม่ได้ เหลือ 2 ข้อ'}})
+  t.deepEqual(page.lacks.items[0], {text: '1000.2 คะแนนต่ำ ต้องระบุปัญหาที่พบและข้อเสนอแนะ', href: edit('1000.2')})
+  const early = await assessor.client.postJson(`${assessment}/draft`, {version: '2'})
+  t.is(early.status, 409)
+  t.regex(early.json().error.message, /1000\.2, 2500\.1/)
+  const found = {gap: 'ทบทวนช้า', remedy: 'กำหนดเดือนทบทวน'}
+  t.is(await practice(t, assessor, assessment, '1000.2', found), edit('2500.1'), 'the next one that lacks its gap')
+  await practice(t, assessor, assessment, '2500.1', found)
+  await send(t, assessor, `${assessment}/draft`, {version: '2'})
+  t.is((await read(auditor, assessment)).remarks.items.length, 2)
+
+  await past(parts, (db) => db.updateTable('practiceScore').set({gap: null, remedy: null}).execute())
+  const {remarks} = await read(auditor, assessment)
+  t.is(remarks.title, 'ผู้ประเมินพบปัญหา 2 ข้อ ชี้แจงได้เป็นรายข้อ', 'of a draft that went out without its gaps')
+  t.is(remarks.items[0].text, '1000.2 ได้ 1 คะแนน โดยผู้ประเมินไม่ได้ระบุปัญหาที่พบ')
+})
+
+test('an assessor finds the assessment he was asked for, and nothing else of the unit', async (t) => {
+  const {chief, assessor, assessment, governor} = await assessed(t)
+  const own = await send(t, chief, '/audit/quality/assessments', {year: '2570'})
+  const list = await read(assessor, '/audit/quality/assessments')
+  t.deepEqual(
+    list.items.map(({href}: {href: string}) => href),
+    [assessment],
+  )
+  t.like(list, {cycle: null, begin: null, prepare: null, comparison: null})
+  t.like(await read(assessor, assessment), {steps: null, actions: null, earlier: [], papers: []})
+  for (const address of [
+    own,
+    `${own}/scores`,
+    '/audit/quality/assessments/comparison',
+    '/audit/quality/assessments/new',
+    '/audit/quality/improvements',
+    '/audit/findings',
+    // no engagement has been sampled yet
+    '/audit/engagements',
+  ])
+    t.true([403, 404].includes((await assessor.client.get(address)).status), address)
+  t.is((await assessor.client.post(`${assessment}/start`, {})).status, 403)
+  t.is((await governor.client.get(`${assessment}/scores`)).status, 403)
+})
+
+test('to everybody else there are no assessments', async (t) => {
+  const {assessment, staff, id} = await assessed(t)
+  const strangers = [
+    await staff('unit-head', 'คลังจังหวัด', {unitId: id('สำนักงานคลังจังหวัดมุกดาหาร')}),
+    await staff('head-of-office', 'หัวหน้าสำนักงาน', {unitId: id('สำนักงานจังหวัดมุกดาหาร')}),
+    await staff('hr-head', 'ฝ่ายบุคคล'),
+    await staff('deputy-governor', 'รองผู้ว่า'),
+    await staff('administrator', 'ผู้ดูแล'),
+  ]
+  for (const {client} of strangers)
+    for (const address of [
+      assessment,
+      `${assessment}/scores`,
+      `${assessment}/print`,
+      '/audit/quality/assessments',
+      '/audit/quality/assessments/new',
+      '/audit/quality/assessments/comparison',
+      `${externals}/new`,
+      '/audit/quality/improvements',
+    ])
+      t.is((await client.get(address)).status, 404, address)
+})
+
+test('where the assessors work on paper, the head of the unit enters what they found, with its day', async (t) => {
+  const {chief, auditor} = await auditOffice(t)
+  const assessment = await send(t, chief, externals, external({kind: 'comptroller-general'}))
+  t.is((await chief.client.get(`${assessment}/scores`)).status, 409, 'it has not begun')
+  await send(t, chief, `${assessment}/start`)
+  t.is((await auditor.client.get(`${assessment}/scores`)).status, 403)
+  await score(t, chief, assessment, '5')
+  const typed = {summary: 'ดีเยี่ยม', version: '2'}
+  t.is((await chief.client.post(`${assessment}/conclusion`, {...typed, completedOn: '16/1/2570'})).status, 422)
+  await send(t, chief, `${assessment}/conclusion`, {...typed, completedOn: '20/12/2569'})
+  t.like(await read(chief, assessment), {result: {band: 'ดีเยี่ยม'}, actions: []})
+})
+
+test('the last assessment is entered from its papers, with the day the governor saw it there', async (t) => {
+  const {chief} = await auditOffice(t)
+  const of = {kind: 'comptroller-general', year: '2565', dueOn: '30/6/2565'}
+  const assessment = await send(t, chief, externals, external(of))
+  await score(t, chief, assessment, '4')
+  const {form} = await read(chief, `${assessment}/conclusion`)
+  const typed = {summary: 'ดี', completedOn: '30/6/2565', improvementPlanOn: '1/8/2565', version: String(form.version)}
+  const wrong = await chief.client.post(`${assessment}/conclusion`, {...typed, reportedOn: '1/6/2565'})
+  t.is(wrong.status, 422, 'before it was completed')
+  await send(t, chief, `${assessment}/conclusion`, {...typed, reportedOn: '2/8/2565'})
+  t.like(await read(chief, assessment), {badge: {label: 'รายงานแล้ว'}, propose: null})
+  t.is((await chief.client.get(`${assessment}/letter`)).status, 200)
+  await send(t, chief, `${assessment}/reopening`, {})
+  t.is((await read(chief, assessment)).result.band, null, 'what was mistyped may be put right')
+
+  const now = await send(t, chief, externals, external({kind: 'comptroller-general'}))
+  await send(t, chief, `${now}/start`)
+  await score(t, chief, now, '4')
+  const {version} = (await read(chief, `${now}/conclusion`)).form
+  const past = {...typed, completedOn: '15/1/2570', improvementPlanOn: '', reportedOn: '15/1/2570'}
+  const refused = await chief.client.post(`${now}/conclusion`, {...past, version: String(version)})
+  t.is(refused.status, 422, 'the governor sees it here')
+})
+
+test('to validate a self-assessment the assessors begin with what the unit wrote, and score anew', async (t) => {
+  const {chief} = await auditOffice(t)
+  const validated = external({kind: 'comptroller-general', form: 'validated-self-assessment'})
+  const assessment = await send(t, chief, externals, validated)
+  t.is((await chief.client.post(`${assessment}/start`, {})).status, 409, 'there is nothing to validate')
+  const own = await send(t, chief, '/audit/quality/assessments', {year: '2570'})
+  await score(t, chief, own, '4')
+  await conclude(t, chief, own)
+  await send(t, chief, `${assessment}/start`)
+  const [first = ''] = codesOf(await read(chief, assessment))
+  const {form} = await read(chief, `${assessment}/practices/${first}/edit`)
+  t.like(form.fields, {score: {value: ''}, reason: {value: `เหตุผลของ ${first}`}})
+})
+
+test('the steps are counted back from the day it is due, each with an owner and a day of its own', async (t) => {
+  const {chief, auditor, governor} = await auditOffice(t)
+  const assessment = await send(t, chief, externals, external({kind: 'comptroller-general', dueOn: '30/6/2571'}))
+  const {steps} = await read(chief, assessment)
+  t.is(steps[0].dueOn, '30 มี.ค. 2570', 'fifteen months before')
+  t.is(steps.at(-1).dueOn, '30 มิ.ย. 2571')
+  const step = steps[0].href
+  const {form} = await read(auditor, step)
+  const [owner] = form.fields.ownerId.options
+  const typed = {
+    name: steps[0].name,
+    dueOn: '1/3/2570',
+    ownerId: owner.value,
+    documents: 'หนังสือสมัคร',
+    doneOn: '16/1/2570',
+    reference: '',
+    note: '',
+    version: '1',
+  }
+  t.is((await auditor.client.post(step, typed)).status, 422, 'it was not done tomorrow')
+  t.is((await governor.client.post(step, {...typed, doneOn: ''})).status, 403)
+  await send(t, auditor, step, {...typed, doneOn: '15/1/2570', reference: 'มห 0017.5/9'})
+  t.is((await auditor.client.post(step, {...typed, doneOn: ''})).status, 409, 'somebody was faster')
+  const [, second] = steps
+  await send(t, auditor, `${second.href}/removal`)
+  const after = (await read(chief, assessment)).steps
+  t.like(after[0], {owner: owner.label, reference: 'มห 0017.5/9', badge: {label: 'เสร็จแล้ว'}})
+  t.is(after.length, steps.length - 1)
+})
+
+test('steps lead to the self-assessment and to readiness, and one that is concluded offers to tick its step', async (t) => {
+  const {chief, governor} = await auditOffice(t)
+  const assessment = await send(t, chief, externals, external({kind: 'comptroller-general', dueOn: '30/6/2571'}))
+  const stepCalled = async (who: typeof chief, name: string) =>
+    (await read(who, assessment)).steps.find((step: {name: string}) => step.name === name)
+  const assess = 'ประเมินตนเองตามแบบของผู้ประเมิน'
+  t.like(await stepCalled(chief, 'รวบรวมเอกสารหลักฐาน'), {work: {href: '/audit/quality'}, tick: null})
+  t.like(await stepCalled(chief, assess), {work: {href: '/audit/quality/assessments/new'}, tick: null})
+  t.is((await stepCalled(governor, assess)).work, null)
+  const own = await send(t, chief, '/audit/quality/assessments', {year: '2570'})
+  t.like(await stepCalled(chief, assess), {work: {href: own}, tick: null})
+  await score(t, chief, own, '4')
+  await conclude(t, chief, own)
+  const {href, tick} = await stepCalled(chief, assess)
+  t.regex(tick, /^สรุปผลแล้วเมื่อ 15 ม.ค. 2570/)
+  t.like(await read(chief, href), {work: {href: own}, form: {fields: {doneOn: {value: '15/1/2570'}}}})
+})
+
+test('a unit never assessed counts from its establishment, and is warned a year before the day', async (t) => {
+  const {parts, chief, governor, unit} = await auditOffice(t)
+  const established = (day: string | null) =>
+    past(parts, (db) => db.updateTable('unit').set({openedOn: day}).where('id', '=', unit).execute())
+  const tile = async () =>
+    (await governor.client.get('/')).text.match(/(ต้อง|เกินกำหนด)ประเมินคุณภาพจากภายนอก/)?.[0] ?? null
+  await established(null)
+  t.is((await read(chief, '/audit/quality/assessments')).cycle.dueOn, null)
+  t.is(await tile(), null)
+  await established('2023-01-16')
+  t.is((await read(chief, '/audit/quality/assessments')).cycle.tone, 'good')
+  t.is(await tile(), null)
+  await established('2023-01-15')
+  t.is((await read(chief, '/audit/quality/assessments')).cycle.tone, 'attention')
+  t.is(await tile(), 'ต้องประเมินคุณภาพจากภายนอก')
+  await established('2022-01-14')
+  t.is(await tile(), 'เกินกำหนดประเมินคุณภาพจากภายนอก')
+})

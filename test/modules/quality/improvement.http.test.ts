@@ -1,0 +1,102 @@
+import test, {type ExecutionContext} from 'ava'
+import {conclude, practice, score} from '../../support/assessments.ts'
+import {auditOffice, type Staff} from '../../support/audit-office.ts'
+import {read, send} from '../../support/audit-plans.ts'
+import {upload} from '../../support/others.ts'
+
+const assessments = '/audit/quality/assessments'
+
+/** A self-assessment that was concluded with one improvement. */
+async function improving(t: ExecutionContext) {
+  const office = await auditOffice(t)
+  const {chief} = office
+  const assess = async (year: string, who: Staff, gap: string | null) => {
+    const address = await send(t, who, assessments, {year})
+    await score(t, who, address, '4')
+    const code: string = (await read(who, address)).groups[0].items[0].code
+    if (gap) await practice(t, who, address, code, {gap, remedy: `แก้${gap}`})
+    await conclude(t, chief, address)
+    return address
+  }
+  const first = await assess('2569', chief, 'กฎบัตรไม่ได้ทบทวน')
+  const [action] = (await read(chief, first)).actions
+  return {...office, assess, first, action: action.href as string}
+}
+
+/** Makes an official responsible for the improvement. */
+async function plan(t: ExecutionContext, chief: Staff, action: string, owner: string) {
+  const {form} = await read(chief, `${action}/plan`)
+  const {value: remedy} = form.fields.remedy
+  await send(t, chief, `${action}/plan`, {remedy, ownerId: owner, dueOn: '31/3/2570', version: String(form.version)})
+}
+
+const followed = {onDay: '15/1/2570', words: 'ทบทวนและเผยแพร่แล้ว'}
+
+test('what is to be improved gets an owner and a day, is followed up, and is closed by somebody else', async (t) => {
+  const {chief, auditor, first, action} = await improving(t)
+  const owner = auditor.caller.actor.officialId ?? ''
+  const day = async () =>
+    (await read(chief, first)).facts.find(({label}: {label: string}) => label === 'จัดทำแผนปรับปรุง').value
+  t.is(await day(), null)
+  t.is((await auditor.client.get(`${action}/plan`)).status, 403)
+  await plan(t, chief, action, owner)
+  t.is(await day(), '15 มกราคม พ.ศ. 2570', 'the plan is made with its last owner')
+  t.is((await chief.client.post(`${action}/verification`, {...followed, outcome: 'closed', version: '2'})).status, 409)
+  await send(t, auditor, `${action}/follow-ups`, {...followed, outcome: 'done', version: '2'})
+  const own = await auditor.client.post(`${action}/verification`, {...followed, outcome: 'closed', version: '3'})
+  t.is(own.status, 403, 'it is his own')
+  await send(t, chief, `${action}/verification`, {...followed, outcome: 'not-done', version: '3'})
+  t.is((await read(chief, action)).badge.label, 'กำลังดำเนินการ')
+  await send(t, auditor, `${action}/follow-ups`, {...followed, outcome: 'done', version: '4'})
+  await send(t, chief, `${action}/verification`, {...followed, outcome: 'closed', version: '5'})
+  const page = await read(chief, action)
+  t.is(page.badge.label, 'เสร็จแล้ว')
+  t.is(page.followUps.length, 4)
+  t.is((await auditor.client.get(`${action}/follow-ups/new`)).status, 409)
+  t.is((await read(chief, '/audit/quality/improvements')).total, 0)
+  t.is((await read(chief, '/audit/quality/improvements?show=closed')).total, 1)
+})
+
+test('what is still open goes on in the plan of the next assessment, with its owner and day', async (t) => {
+  const {chief, auditor, assess, action} = await improving(t)
+  await plan(t, chief, action, auditor.caller.actor.officialId ?? '')
+  const second = await assess('2570', auditor, null)
+  const [carried] = (await read(chief, second)).actions
+  t.like(carried, {remedy: 'แก้กฎบัตรไม่ได้ทบทวน', dueOn: '31 มี.ค. 2570', badge: {label: 'กำลังดำเนินการ'}})
+  t.not(carried.href, action)
+  const before = await read(chief, action)
+  t.like(before, {badge: {label: 'ยกไปแผนถัดไป'}, follow: null, plan: null})
+  t.regex(before.followUps[0].words, /2570/)
+  t.is((await read(chief, '/audit/quality/improvements')).total, 1)
+})
+
+test('an improvement that is carried on keeps its evidence', async (t) => {
+  const {chief, auditor, assess, action} = await improving(t)
+  await plan(t, chief, action, auditor.caller.actor.officialId ?? '')
+  t.is(
+    (await upload(auditor, `${action}/follow-ups`, {...followed, outcome: 'done', version: '2'}, 'กฎบัตร.txt')).status,
+    303,
+  )
+  const [carried] = (await read(chief, await assess('2570', auditor, null))).actions
+  const {files} = await read(chief, carried.href)
+  t.like(files, [{name: 'กฎบัตร.txt'}])
+  t.is((await chief.client.get(files[0].href)).status, 200)
+})
+
+test('cycles stand side by side, the change of each standard told', async (t) => {
+  const {chief, auditor, assess} = await improving(t)
+  const second = await assess('2570', auditor, 'ยังไม่ได้เผยแพร่')
+  const [code = ''] = (await read(chief, second)).groups[0].items.map((each: {code: string}) => each.code)
+  await send(t, chief, `${second}/reopening`)
+  await practice(t, auditor, second, code, {score: '5'})
+  await conclude(t, chief, second)
+  const {columns, items} = await read(chief, `${assessments}/comparison`)
+  t.deepEqual(
+    columns.map(({name}: {name: string}) => name),
+    ['ประเมินตนเอง ปีงบประมาณ 2569', 'ประเมินตนเอง ปีงบประมาณ 2570'],
+  )
+  t.regex(items[0].cells[1].change, /^▲/)
+  t.is(items[1].cells[1].change, null)
+  t.is((await read(chief, second)).actions.length, 1, 'concluded twice, planned once')
+  t.is((await read(chief, `${assessments}/comparison?which=external`)).columns.length, 0)
+})

@@ -1,0 +1,144 @@
+import test from 'ava'
+import {conclude, practice, score, scored} from '../../support/assessments.ts'
+import {auditOffice} from '../../support/audit-office.ts'
+import {problemsOf, read, send, sendBack, takenNote} from '../../support/audit-plans.ts'
+import {past} from '../../support/findings.ts'
+
+const assessments = '/audit/quality/assessments'
+
+type Awaits = {label: string; href: string}
+const isLike = (one: Awaits) => (other: Awaits) => other.label === one.label && other.href === one.href
+
+test('the unit assesses itself, concludes by the scale’s rule, plans what lacks, and reports to the governor', async (t) => {
+  const {chief, auditor, governor} = await auditOffice(t)
+  const own = await send(t, auditor, assessments, {year: '2570'})
+  const {groups} = await read(auditor, own)
+  const first = groups[0].items[0].code
+  await score(t, auditor, own, '4', {[first]: '2'})
+  t.like(await read(chief, own), {lacks: {items: [{href: `${own}/practices/${first}/edit`}]}})
+  const early = await chief.client.post(`${own}/conclusion`, {summary: 'ดี', completedOn: '15/1/2570', version: '1'})
+  t.is(early.status, 409, 'a low score has no remedy')
+  t.regex(problemsOf(early.text), /ยังมีข้อที่ขาด/)
+  await practice(t, auditor, own, first, {gap: 'กฎบัตรไม่ได้ทบทวน', remedy: 'ทบทวนกฎบัตรในเดือนกันยายน'})
+  t.is((await auditor.client.get(`${own}/conclusion`)).status, 403, 'its head concludes')
+  t.regex((await read(auditor, own)).lead, /รอหัวหน้าหน่วยตรวจสอบภายในสรุปผล/)
+  const toConclude = {label: 'ประเมินตนเองครบทุกข้อแล้ว รอท่านสรุปผล', href: own}
+  t.true((await read(chief, '/')).awaits.some(isLike(toConclude)))
+  t.false((await read(auditor, '/')).awaits.some(isLike(toConclude)))
+  await conclude(t, chief, own)
+  const page = await read(chief, own)
+  const count = groups.flatMap(({items}: {items: object[]}) => items).length
+  t.is(page.result.percent.toFixed(1), ((((count - 1) * 4 + 2) * 100) / (count * 5)).toFixed(1))
+  t.like(page, {badge: {label: 'สรุปผลแล้ว'}, result: {band: 'ดี'}, actions: [{practice: first, owner: null}]})
+  const paper = await send(t, chief, `${own}/proposal`, {route: 'governor', note: ''})
+  t.is((await auditor.client.post(`${own}/scores`, {})).status, 409)
+  await send(t, governor, `${paper}/signature`, sendBack)
+  t.is((await read(chief, own)).badge.label, 'สรุปผลแล้ว', 'sent back it may be opened again')
+  const again = await send(t, chief, `${own}/proposal`, {route: 'governor', note: ''})
+  const answers = (await read(governor, again)).sign.form.fields.outcome.options
+  t.deepEqual(
+    answers.map(({label}: {label: string}) => label),
+    ['รับทราบ', 'ส่งกลับให้แก้ไข'],
+    'a report for information is not approved',
+  )
+  await send(t, governor, `${again}/signature`, takenNote)
+  t.is((await read(governor, again)).badge.label, 'รับทราบแล้ว')
+  t.is((await read(governor, own)).badge.label, 'รายงานแล้ว')
+  const unplanned = {label: 'ข้อปรับปรุงคุณภาพที่ยังไม่มีผู้รับผิดชอบ', href: '/audit/quality/improvements'}
+  t.true((await read(chief, '/')).awaits.some(isLike(unplanned)))
+  t.like(await read(chief, own), {actions: [{badge: {label: 'ยังไม่มีผู้รับผิดชอบ'}}]})
+  t.regex((await read(chief, own)).lead, /กำหนดผู้รับผิดชอบ/)
+  const print = await governor.client.get(`${own}/print`)
+  t.regex(print.text, /ทบทวนกฎบัตรในเดือนกันยายน/)
+})
+
+test('a self-assessment is made once a year, of a year that has begun', async (t) => {
+  const {auditor, governor} = await auditOffice(t)
+  await send(t, auditor, assessments, {year: '2570'})
+  t.is((await auditor.client.post(assessments, {year: '2570'})).status, 422)
+  t.is((await auditor.client.post(assessments, {year: '2571'})).status, 422)
+  t.is((await governor.client.post(assessments, {year: '2569'})).status, 403)
+})
+
+test('beside each practice of the table stand the score before and what the records show', async (t) => {
+  const {chief, auditor} = await auditOffice(t)
+  const before = await send(t, auditor, assessments, {year: '2569'})
+  await score(t, auditor, before, '4')
+  await conclude(t, chief, before)
+  const own = await send(t, auditor, assessments, {year: '2570'})
+  const [line] = (await read(auditor, `${own}/scores`)).groups[0].rows
+  t.regex(line.hints, /^ข้อมูลในระบบแสดงได้ \d+% · คะแนนครั้งก่อน 4$/)
+})
+
+test('of two who fill in the table at once, each keeps his own lines and sees the other’s', async (t) => {
+  const {chief, auditor} = await auditOffice(t)
+  const own = await send(t, auditor, assessments, {year: '2570'})
+  const codes: string[] = (await read(auditor, own)).groups[0].items.map(({code}: {code: string}) => code)
+  const [one = '', two = ''] = codes
+  const asSeen = await scored(auditor, own, '')
+  const untouched = Object.fromEntries(
+    Object.entries(asSeen).map(([name, value]) => [name, /^reason/.test(name) ? '' : value]),
+  )
+  await send(t, chief, `${own}/scores`, {...untouched, [`score-${one}`]: '3'})
+  await send(t, auditor, `${own}/scores`, {...untouched, [`score-${two}`]: '5'})
+  const scores = (await read(auditor, own)).groups[0].items.map(({score}: {score: string}) => score)
+  t.deepEqual(scores.slice(0, 2), ['3', '5'])
+  const both = await auditor.client.post(`${own}/scores`, {...untouched, [`score-${one}`]: '4'})
+  t.is(both.status, 422)
+  t.regex(problemsOf(both.text), /หัวหน้าตรวจสอบ แก้ไขระหว่างนี้ คะแนนตอนนี้คือ 3/)
+})
+
+test('what cannot be read in the table of scores is told line by line, and what was typed stays', async (t) => {
+  const {auditor} = await auditOffice(t)
+  const own = await send(t, auditor, assessments, {year: '2570'})
+  const [one = '', two = ''] = (await read(auditor, own)).groups[0].items.map(({code}: {code: string}) => code)
+  const lines = await scored(auditor, own, '4', {[one]: '9', [two]: 'ดี'})
+  const refused = await auditor.client.post(`${own}/scores`, lines)
+  t.is(refused.status, 422)
+  t.is(problemsOf(refused.text).split('; ').length, 2)
+  t.regex(refused.text, new RegExp(`value="เหตุผลของ ${one}"`))
+})
+
+test('a gap is named with its remedy, and a practice is reached by its code alone', async (t) => {
+  const {auditor} = await auditOffice(t)
+  const own = await send(t, auditor, assessments, {year: '2570'})
+  const [one = ''] = (await read(auditor, own)).groups[0].items.map(({code}: {code: string}) => code)
+  const {fields} = (await read(auditor, `${own}/practices/${one}/edit`)).form
+  for (const name of ['score', 'reason'])
+    t.regex(fields[name].help, /ก่อนสรุปผล/, 'it is optional for the time being alone')
+  const typed = {score: '1', reason: 'ไม่มีกฎบัตร', evidence: '', gap: '', remedy: '', version: '1'}
+  const refused = await auditor.client.post(`${own}/practices/${one}/edit`, typed)
+  t.is(refused.status, 422)
+  t.is(problemsOf(refused.text).split('; ').length, 2)
+  for (const code of ['9999.9', '%00', 'x'.repeat(300)])
+    t.is((await auditor.client.get(`${own}/practices/${code}`)).status, 404)
+})
+
+test('an assessment begun by mistake is given up with a reason, one that is concluded is not', async (t) => {
+  const {chief, auditor} = await auditOffice(t)
+  const own = await send(t, auditor, assessments, {year: '2570'})
+  t.is((await auditor.client.get(`${own}/removal`)).status, 403)
+  t.is((await chief.client.post(`${own}/removal`, {reason: '', version: '1'})).status, 422)
+  await send(t, chief, `${own}/removal`, {reason: 'เลือกปีผิด', version: '1'})
+  t.is((await chief.client.get(own)).status, 404)
+  const next = await send(t, auditor, assessments, {year: '2570'})
+  await score(t, auditor, next, '5')
+  await conclude(t, chief, next)
+  t.is((await chief.client.post(`${next}/removal`, {reason: 'ไม่ใช้', version: '2'})).status, 409)
+})
+
+test('when other standards come into force meanwhile it may go on, or take them and keep what was written', async (t) => {
+  const {parts, chief, auditor} = await auditOffice(t)
+  const own = await send(t, auditor, assessments, {year: '2570'})
+  await practice(t, auditor, own, '1000.1', {score: '2', gap: 'ไม่ได้เผยแพร่', remedy: 'เผยแพร่กฎบัตร'})
+  await past(parts, (db) => db.updateTable('qualityAssessment').set({edition: 'global-2024'}).execute())
+  const page = await read(chief, own)
+  t.regex(page.replaced.callout.title, /มาตรฐานการตรวจสอบภายในสำหรับหน่วยงานของรัฐ/)
+  t.is((await read(auditor, own)).replaced.adopt, null, 'its head says by which')
+  t.is((await chief.client.post(`${own}/edition`, {version: '9'})).status, 409)
+  await send(t, chief, `${own}/edition`, {version: '1'})
+  t.is((await read(chief, own)).replaced, null)
+  const {form} = await read(auditor, `${own}/practices/1000.1/edit`)
+  t.like(form.fields, {gap: {value: 'ไม่ได้เผยแพร่'}, remedy: {value: 'เผยแพร่กฎบัตร'}})
+  t.is((await chief.client.post(`${own}/edition`, {version: '2'})).status, 409, 'there is no other')
+})

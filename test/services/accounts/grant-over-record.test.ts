@@ -1,0 +1,33 @@
+import test from 'ava'
+import {inWork} from '#core'
+import {newId} from '#lib'
+import {grantOverRecord} from '#services/accounts'
+import {testParts} from '../../support/app.ts'
+import {person} from '../../support/people.ts'
+import {province} from '../../support/province.ts'
+
+test('nobody gives himself a role over a record, although he gives it to others', async (t) => {
+  const parts = await testParts(t)
+  const {units} = await province(parts)
+  const unitId = units[0]?.provinceId ?? ''
+  const secretary = await person(parts, {roles: ['committee-secretary'], unitId})
+  const other = await person(parts)
+  const give = (accountId: string) =>
+    inWork(parts, secretary.caller, (work) =>
+      grantOverRecord(
+        work,
+        accountId,
+        {
+          role: 'committee-member',
+          scopeKind: 'committee',
+          scopeId: newId(),
+          fromDay: work.today,
+          toDay: null,
+          reason: null,
+        },
+        unitId,
+      ),
+    )
+  await t.notThrowsAsync(give(other.accountId))
+  await t.throwsAsync(give(secretary.accountId), {message: /notSelf/})
+})

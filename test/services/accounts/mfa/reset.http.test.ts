@@ -1,0 +1,93 @@
+import test from 'ava'
+import {inWork} from '#core'
+import {resetFactor} from '#services/accounts'
+import {tokensAddress} from '#services/api/token.ts'
+import {consoleCaller} from '../../../support/console.ts'
+import {factorOffice, holding, isIn} from '../../../support/factor.ts'
+import {person} from '../../../support/people.ts'
+import {giveAddress, withMail} from '../../../support/smtp.ts'
+
+const reason = 'โทรศัพท์ตกน้ำ'
+
+test('the administrator resets a factor, and its owner is told before he goes on', async (t) => {
+  const {parts, nobody, admin, asAdmin, owner, signIn} = await factorOffice(t)
+  const smtp = await withMail(t, parts)
+  const who = await owner()
+  await giveAddress(parts, who.accountId, 'owner@example.go.th')
+  const address = `/accounts/${who.accountId}/factor-reset`
+  t.true((await asAdmin.get(`/accounts/${who.accountId}`)).text.includes(address))
+  t.is((await nobody.as((await person(parts, {roles: ['governor']})).cookie).post(address, {reason})).status, 404)
+  t.is((await who.client.post(address, {reason})).status, 403)
+  t.is((await asAdmin.post(address)).status, 422)
+  t.is((await asAdmin.post(address, {reason})).status, 303)
+  t.is((await asAdmin.post(address, {reason})).status, 409)
+  t.false(await isIn(who.client))
+  t.regex((await smtp.deliver())[0]?.subject ?? '', /ถูกล้างเมื่อ/)
+
+  const atGate = await signIn(who)
+  t.true((await atGate.get('/sign-in/factor')).text.includes(`โดย ${admin.caller.actor.name} เหตุผล: ${reason}`))
+  t.true(await isIn(holding(atGate, await atGate.post('/sign-in/factor'))))
+  t.true((await (await signIn(who)).get('/account/factor')).text.includes(reason))
+})
+
+test('for a powerful role a second person decides, within three days', async (t) => {
+  const {parts, nobody, admin, asAdmin, owner, signIn, pass, wait} = await factorOffice(t)
+  const who = await owner(['auditor'])
+  const as = async (...roles: ('governor' | 'hr-head' | 'administrator')[]) =>
+    nobody.as((await person(parts, {roles, name: 'ผู้ยืนยัน'})).cookie)
+  const [governor, stranger, both] = [await as('governor'), await as('hr-head'), await as('administrator', 'governor')]
+  async function ask(by = asAdmin): Promise<string> {
+    await by.post(`/accounts/${who.accountId}/factor-reset`, {reason})
+    return (await governor.getJson('/accounts/confirmations')).json().items[0].href
+  }
+  const first = await ask(both)
+  t.true((await governor.get('/')).text.includes('ที่รอท่านยืนยัน'))
+  t.regex((await who.client.get('/account/factor')).text, /รอบุคคลที่สองยืนยัน/)
+  const refused = [asAdmin, both, who.client, stranger].map((it) => it.post(first, {answer: 'confirmed'}))
+  t.deepEqual(
+    (await Promise.all(refused)).map(({status}) => status),
+    [403, 403, 404, 404],
+  )
+  t.is((await governor.post(first, {answer: 'refused'})).status, 422)
+  await governor.post(first, {answer: 'refused', reason: 'เจ้าของไม่ได้ขอ'})
+  t.is((await governor.post(first, {answer: 'confirmed'})).status, 409)
+  t.is((await pass(who, who.codes[0] ?? '')).status, 303)
+
+  const second = await ask()
+  wait(3 * 86_400)
+  const late = await as('governor')
+  t.is((await late.post(second, {answer: 'confirmed'})).status, 409)
+  await (await signIn(admin)).post(`/accounts/${who.accountId}/factor-reset`, {reason})
+  const [{href}] = (await late.getJson('/accounts/confirmations')).json().items
+  t.true((await late.get(href)).text.includes(reason))
+  await late.post(href, {answer: 'confirmed'})
+  t.regex((await (await signIn(who)).get('/sign-in/factor')).text, /ยืนยันโดย ผู้ยืนยัน/)
+})
+
+test('the command line frees an administrator, and is no second person', async (t) => {
+  const {parts, owner, signIn, demand, addApp} = await factorOffice(t)
+  const [admin, auditor] = [await owner(['administrator']), await owner(['auditor'])]
+  await person(parts, {roles: ['governor']})
+  await demand(['administrator'])
+  const caller = await consoleCaller(parts)
+  const reset = (id: string) => inWork(parts, caller, (work) => resetFactor(parts, work, id, reason))
+  t.deepEqual([await reset(admin.accountId), await reset(auditor.accountId)], [{waits: false}, {waits: true}])
+  t.true(await isIn((await addApp(await signIn(admin))).client))
+  t.true(await isIn(auditor.client))
+})
+
+test('a token or a feed is made only once a factor that is due was given, and the token ends with a reset', async (t) => {
+  const {parts, nobody, asAdmin, demand, addApp} = await factorOffice(t)
+  const who = await person(parts, {roles: ['hr-head']})
+  const client = nobody.as(who.cookie)
+  const make = () =>
+    client.postJson(tokensAddress, {name: 'ตาราง', areas: ['personnel'], access: 'read', lastDay: '1/3/2570'})
+  await demand(['hr-head'])
+  t.deepEqual([(await make()).status, (await client.postJson('/account/calendar')).status], [409, 409])
+  await addApp(client)
+  const headers = {authorization: `Bearer ${(await make()).json().token}`, accept: 'application/json'}
+  t.is((await nobody.get('/personnel/officials', headers)).status, 200)
+  for (const path of ['/account/factor', '/sign-in/factor/app']) t.is((await nobody.get(path, headers)).status, 403)
+  await asAdmin.post(`/accounts/${who.accountId}/factor-reset`, {reason})
+  t.is((await nobody.get('/personnel/officials', headers)).status, 401)
+})

@@ -1,0 +1,81 @@
+import type {ExecutionContext} from 'ava'
+import type {Parts, Role, Slice} from '#core'
+import {type Clock, newId} from '#lib'
+import {identity} from '#services/accounts'
+import {hashPassword} from '#services/accounts/password.ts'
+import {type Answer, type Client, serve, testDay, testParts} from '../../support/app.ts'
+import {person} from '../../support/people.ts'
+
+/** A clock that stands still until the test moves it. */
+export type MovedClock = Clock & {forward(seconds: number): void}
+
+function movedClock(): MovedClock {
+  let instant = Date.parse(`${testDay}T02:00:00.000Z`)
+  return {
+    now: () => new Date(instant).toISOString(),
+    today: () => new Date(instant + 7 * 3_600_000).toISOString().slice(0, 10),
+    forward: (seconds) => {
+      instant += seconds * 1000
+    },
+  }
+}
+
+/** A stand-in for the first page, to see whether a session is open. */
+const home: Slice = {
+  name: 'home',
+  pages: {
+    under: [''],
+    read: async () => (router) => {
+      router.get('/', (ctx) => {
+        ctx.body = {name: ctx.state.account?.name}
+      })
+    },
+  },
+}
+
+export type Office = {parts: Parts; clock: MovedClock; client: Client}
+
+/** An installation with nothing but identity, on a clock of its own. */
+export async function office(t: ExecutionContext, options: {demo?: boolean; slices?: Slice[]} = {}): Promise<Office> {
+  const parts = await testParts(t, {slices: [identity, home, ...(options.slices ?? [])], demo: options.demo === true})
+  const clock = movedClock()
+  parts.clock = clock
+  return {parts, clock, client: await serve(t, parts)}
+}
+
+export const password = 'สะพานมิตรภาพ ข้ามโขง'
+let hash: Promise<string> | undefined
+
+/** An account that signs in with `password`, with a role or without. */
+export async function account(parts: Parts, accountName: string, roles: Role[] = [], unitId: string | null = null) {
+  hash ??= hashPassword(password)
+  const made = await person(parts, {roles, unitId, name: `ผู้ทดสอบ ${accountName}`})
+  await parts.db
+    .updateTable('account')
+    .set({accountName, passwordHash: await hash})
+    .where('id', '=', made.accountId)
+    .execute()
+  return made
+}
+
+export async function unit(parts: Parts, name = 'สำนักงานคลังจังหวัดมุกดาหาร'): Promise<string> {
+  const id = newId()
+  const empty = {abbreviation: null, parentId: null, reportsToId: null, openedOn: null, closedOn: null}
+  await parts.db
+    .insertInto('unit')
+    .values({id, name, provinceId: id, ministry: 'กระทรวงการคลัง', kind: 'agency', version: 1, ...empty})
+    .execute()
+  return id
+}
+
+/** The cookies that an answer sets, as a browser would send them back. */
+export const cookiesOf = (answer: Answer): string =>
+  answer.headers
+    .getSetCookie()
+    .map((cookie) => cookie.split(';')[0] ?? '')
+    .filter((pair) => !pair.endsWith('='))
+    .join('; ')
+
+/** The types of all events, the oldest first. */
+export const eventTypes = async (parts: Parts): Promise<string[]> =>
+  (await parts.db.selectFrom('event').select('type').orderBy('id').execute()).map(({type}) => type)

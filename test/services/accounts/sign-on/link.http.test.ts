@@ -1,0 +1,153 @@
+import test from 'ava'
+import {inWork} from '#core'
+import {grantRole, linkFor} from '#services/accounts'
+import {tieAccount} from '#services/accounts/account.actions.ts'
+import {codeOf} from '../../../support/factor.ts'
+import {idOf} from '../../../support/personnel-file.ts'
+import {giveAddress, minutesLater} from '../../../support/smtp.ts'
+import {programOf} from '../../../support/tokens.ts'
+import {office, owner, password} from './office.ts'
+
+const proof = '/sign-on/proof'
+const nobodyFound = /ไม่พบบัญชีที่ใช้งานอยู่/
+
+test('the first time the national id finds the account, afterwards the subject does, and neither is stored', async (t) => {
+  const {parts, provider, pid, browser, links} = await office(t)
+  const first = await browser().signOn(pid, '/sign-on?to=/account')
+  t.is(first.at.pathname, '/account')
+  t.regex(first.text, /ผู้ใช้ somchai/)
+  t.regex(first.text, /เชื่อมแล้วด้วยเลขประจำตัวประชาชน/)
+  provider.people[pid] = {pid: idOf(2)}
+  const again = await browser().signOn(pid, '/sign-on?to=//elsewhere.invalid')
+  t.is(again.at.pathname, '/')
+  t.regex(again.text, /ผู้ใช้ somchai/)
+  t.is((await links()).length, 1)
+  const told = await parts.db.selectFrom('eventPayload').selectAll().execute()
+  t.false(JSON.stringify([await links(), told]).includes(pid))
+})
+
+test('an address finds an account only when both sides have confirmed it; a name never does', async (t) => {
+  const {parts, provider, unitId, browser, pid, links} = await office(t)
+  await giveAddress(parts, (await owner(parts, unitId, 'malee', null)).accountId, 'malee@office.example')
+  const email = 'Malee@office.example'
+  provider.people = {
+    unverified: {email, email_verified: false},
+    unsaid: {email},
+    word: {email, email_verified: 'false'},
+    unconfirmed: {email: 'other@office.example', email_verified: true},
+    somchai: {name: 'ผู้ใช้ somchai'},
+    two: {pid, email, email_verified: true},
+  }
+  for (const subject of Object.keys(provider.people)) {
+    const stranger = browser()
+    const {status, text} = await stranger.signOn(subject)
+    t.deepEqual([status, stranger.isIn(), nobodyFound.test(text)], [403, false, true], subject)
+  }
+  t.deepEqual(await links(), [])
+  provider.people.malee = {email, email_verified: true}
+  t.regex((await browser().signOn('malee', '/sign-on?to=/account')).text, /เชื่อมแล้วด้วยอีเมล/)
+})
+
+test('whoever has the national id of the governor’s file gets in only with the governor’s password, asked once', async (t) => {
+  const {pid, browser, links} = await office(t, ['governor'])
+  const his = browser()
+  t.is((await his.signOn(pid, '/sign-on?to=/account')).at.pathname, proof)
+  t.is((await his.go(proof, {accountName: 'somchai', password: 'ไม่ใช่รหัสผ่านนี้'})).status, 422)
+  t.regex((await his.go(proof, {accountName: 'admin', password})).text, /ไม่ใช่บัญชีของผู้ที่เพิ่งยืนยันตัวตน/)
+  t.is((await browser().go(proof, {accountName: 'somchai', password})).status, 409)
+  t.deepEqual([his.isIn(), await links()], [false, []])
+  t.is((await his.go(proof, {accountName: 'somchai', password})).at.pathname, '/account')
+  t.is((await browser().signOn(pid)).at.pathname, '/')
+})
+
+test('a link made without the password ends with its sessions and tokens once the account gets a role', async (t) => {
+  const {parts, client, provider, pid, unitId, browser, somchai, admin} = await office(t)
+  const his = browser()
+  await his.signOn(pid)
+  const program = await programOf(client.as(his.cookies()))
+  const grant = {
+    role: 'auditor',
+    scopeKind: 'unit',
+    scopeId: unitId,
+    fromDay: '2027-02-01',
+    toDay: null,
+    reason: 'ย้าย',
+  } as const
+  // as by a command that knows of no provider
+  parts.config.provider = null
+  await inWork(parts, admin.caller, (work) => grantRole(work, somchai.accountId, grant))
+  parts.config.provider = provider.config
+  t.is((await program.get('/personnel/officials')).status, 401)
+  t.is((await his.go('/account')).at.pathname, '/sign-in')
+  t.is((await browser().signOn(pid)).at.pathname, proof)
+})
+
+test('whoever came in by a file is out once the account is tied to another', async (t) => {
+  const {parts, pid, browser, somchai, admin} = await office(t)
+  const his = browser()
+  await his.signOn(pid)
+  await inWork(parts, admin.caller, (work) => tieAccount(work, somchai.accountId, {officialId: null}))
+  t.is((await his.go('/account')).at.pathname, '/sign-in')
+})
+
+test('the provider leads only to the gate of the second factor, the first time and again', async (t) => {
+  const {parts, client, pid, browser, somchai} = await office(t, ['hr-head'])
+  const [own, gate] = [client.as(somchai.cookie), '/sign-in/factor']
+  const {key} = (await own.getJson(`${gate}/app`)).json()
+  const {codes} = (await own.postJson(`${gate}/app`, {code: codeOf(key, parts.clock.now())})).json()
+  const [first, again] = [browser(), browser()]
+  await first.signOn(pid, '/sign-on?to=/account')
+  const arrived = [
+    [first, await first.go(proof, {accountName: 'somchai', password}), codeOf(key, parts.clock.now(), 30)],
+    [again, await again.signOn(pid, '/sign-on?to=/account'), codes.split('\n')[0]],
+  ] as const
+  for (const [his, {at}, code] of arrived) {
+    t.deepEqual([at.pathname, (await his.go('/personnel/officials')).at.pathname], [gate, gate])
+    t.is((await his.go(at.href, {code})).at.pathname, '/account')
+  }
+})
+
+test('a second person with the id of a linked account, and the first after he ended his link, need the password', async (t) => {
+  const {parts, provider, pid, browser} = await office(t)
+  const [here, there, late] = [browser(), browser(), browser()]
+  await here.signOn(pid)
+  await there.signOn(pid)
+  provider.people.other = {pid}
+  t.is((await browser().signOn('other')).at.pathname, proof)
+  t.regex((await here.go('/account/sign-on/removal', {})).text, /ยกเลิกการเชื่อมแล้ว.*ยังไม่ได้เชื่อม/s)
+  t.is((await here.go('/account/sign-on/removal', {})).status, 409)
+  t.is((await there.go('/account')).at.pathname, '/sign-in')
+  t.is((await late.signOn(pid)).at.pathname, proof)
+  minutesLater(parts, 16)
+  t.regex((await late.go(proof, {accountName: 'somchai', password})).text, /หมดเวลา/)
+  t.false(late.isIn())
+})
+
+test('a reset of the password ends the link, and a closed account lets nobody in', async (t) => {
+  const {parts, client, pid, browser, somchai, admin} = await office(t)
+  await browser().signOn(pid)
+  const {token} = await inWork(parts, admin.caller, (work) => linkFor(work, somchai.accountId))
+  await browser().go(`/links/${token}`, {password, passwordAgain: password})
+  const his = browser()
+  t.is((await his.signOn(pid)).at.pathname, proof)
+  await his.go(proof, {accountName: 'somchai', password})
+  await client.as(admin.cookie).post(`/accounts/${somchai.accountId}/closure`, {reason: 'เกษียณ'})
+  t.regex((await browser().signOn(pid)).text, nobodyFound)
+})
+
+test('with passwords off, administrators and outsiders still use theirs, and all do once they are on again', async (t) => {
+  const {parts, client, unitId, admin, provider} = await office(t)
+  await owner(parts, unitId, 'outsider', null, ['external-assessor'])
+  const set = (value: string, version: string) =>
+    client.as(admin.cookie).post('/settings/signOn.passwords', {value, version, reason: 'มติ'})
+  const status = async (accountName: string) => (await client.post('/sign-in', {accountName, password})).status
+  await set('off', '')
+  t.deepEqual([await status('somchai'), await status('admin'), await status('outsider')], [409, 303, 303])
+  parts.config.provider = null
+  t.is(await status('somchai'), 303)
+  t.notRegex((await client.get('/sign-in')).text, /sign-on/)
+  parts.config.provider = provider.config
+  await set('on', '1')
+  t.is(await status('somchai'), 303)
+  t.deepEqual(provider.asked, [])
+})

@@ -1,0 +1,105 @@
+import test from 'ava'
+import {ConfigError, readConfig, translator} from '#core'
+import {variables} from '#services/accounts/sign-on/trial.routes.ts'
+import {onceOf} from '../../../support/database.ts'
+import {clientSecret, type TestProvider} from '../../../support/provider.ts'
+import {office} from './office.ts'
+
+const once = onceOf(test)
+const words = (key: string) => translator('th')(`signOn.${key}`, {name: 'ThaiD', ...variables})
+const minutes = (count: number) => Math.floor(Date.now() / 1000) + count * 60
+
+type Fault = [how: Partial<TestProvider>, told: string, why: string]
+
+once('a provider that lies or fails lets nobody in: people read what to do, the administrator why', async (t) => {
+  const {provider, pid, browser, admin, links} = await office(t)
+  const faults: Fault[] = [
+    [{lie: 'forged'}, 'untrusted', 'signature'],
+    [{lie: 'unsigned'}, 'untrusted', 'signature'],
+    [{lie: {iss: 'https://other.invalid'}}, 'untrusted', 'issuer'],
+    [{lie: {aud: 'other'}}, 'untrusted', 'audience'],
+    [{lie: {nonce: 'other'}}, 'untrusted', 'nonce'],
+    [{lie: {nonce: undefined}}, 'untrusted', 'nonce'],
+    [{lie: {sub: 'other'}}, 'untrusted', 'unreadable'],
+    [{lie: {iat: minutes(-70), exp: minutes(-60)}}, 'clock', 'clock'],
+    [{lie: {iat: minutes(60), exp: minutes(70)}}, 'clock', 'clock'],
+    ...['/', '/token', '/jwks', '/me'].flatMap((at): Fault[] => [
+      [{trouble: {at, how: 'down'}}, 'down', 'down'],
+      [{trouble: {at, how: 'fails'}}, 'down', 'down'],
+      [{trouble: {at, how: 'babbles'}}, 'untrusted', 'unreadable'],
+    ]),
+  ]
+  for (const [how, told, why] of faults) {
+    Object.assign(provider, {lie: null, trouble: null}, how)
+    const his = browser()
+    const {status, text} = await his.signOn(pid)
+    t.deepEqual([status, his.isIn(), text.includes(words(`fault.${told}`))], [409, false, true], JSON.stringify(how))
+    const trial = await browser(admin.cookie).signOn(pid, '/sign-on/trial')
+    t.deepEqual([trial.status, trial.text.includes(words(`why.${why}`))], [200, true], JSON.stringify(how))
+  }
+  t.deepEqual(await links(), [])
+  Object.assign(provider, {trouble: null, lie: {iat: minutes(-3), exp: minutes(-2)}})
+  t.is((await browser().signOn(pid)).at.pathname, '/')
+})
+
+once('a provider that hangs is given up, and the sign-in page never asks it', async (t) => {
+  const {client, provider, browser} = await office(t)
+  provider.trouble = {at: '/', how: 'hangs'}
+  provider.config.patience = 1
+  t.regex((await client.get('/sign-in')).text, /เข้าสู่ระบบด้วย ThaiD/)
+  t.deepEqual(provider.asked, [])
+  t.true((await browser().go('/sign-on')).text.includes(words('fault.down')))
+})
+
+test('an answer counts once and only in the browser that asked, even where the provider takes a code twice', async (t) => {
+  const {client, provider, pid, browser} = await office(t)
+  const [his, other] = [browser(), browser()]
+  const {at} = await his.signOn(pid, '/sign-on', '/sign-on/return')
+  const copied = client.as(his.cookies())
+  const others = await other.signOn(pid, '/sign-on', '/sign-on/return')
+  for (const wrong of [at.href, '/sign-on/return', '/sign-on/return?state=a&state=b&code=%00'])
+    t.true((await other.go(wrong)).text.includes(words('fault.stale')))
+  t.is((await his.go(at.href)).at.pathname, '/')
+  for (const repeats of [true, false]) {
+    provider.repeats = repeats
+    t.true((await copied.get(at.pathname + at.search)).text.includes(words('fault.stale')))
+  }
+  provider.repeats = true
+  t.true((await other.go(others.at.href)).text.includes(words('fault.untrusted')))
+  t.false(other.isIn())
+  t.true((await browser().signOn('')).text.includes(words('fault.denied')))
+})
+
+test('the trial shows each step, signs nobody in and shows neither secret nor national id', async (t) => {
+  const {parts, provider, pid, browser, admin, somchai, links} = await office(t)
+  const his = browser(admin.cookie)
+  const {text} = await his.signOn(pid, '/sign-on/trial')
+  t.is(text.match(/>ผ่าน</g)?.length, 6)
+  t.regex(text, /จะเชื่อมกับบัญชี somchai/)
+  t.regex(text, /x-xxxx-xxxxx-/)
+  t.false(text.includes(pid) || text.includes(clientSecret.slice(0, -1)))
+  t.true(his.cookies().includes(admin.cookie))
+  t.deepEqual(await links(), [])
+  t.is((await browser(somchai.cookie).go('/sign-on/trial')).status, 404)
+  parts.config.provider = {...provider.config, clientSecret: 'wrong', trialOnly: true}
+  t.true((await browser(admin.cookie).signOn(pid, '/sign-on/trial')).text.includes(words('why.client')))
+  t.notRegex((await browser().go('/sign-on')).text, /ThaiD/)
+})
+
+once('ThaiD is known by its name or address, and wrong variables are named without their values', (t) => {
+  const read = (OIDC_ISSUER: string) => readConfig({OIDC_ISSUER, OIDC_CLIENT_ID: 'a', OIDC_CLIENT_SECRET: 'b'}).provider
+  t.like(read('ThaiD'), {name: 'ThaiD', scopes: 'openid pid', nationalIdClaim: 'pid', trialOnly: false})
+  t.deepEqual(read(read('thaid')?.issuer ?? ''), read('thaid'))
+  t.like(read(read('thaid-sandbox')?.issuer ?? ''), {trialOnly: true})
+  t.like(read('https://sso.invalid/realm'), {name: 'sso.invalid', scopes: 'openid email', nationalIdClaim: null})
+  for (const wrong of [
+    'http://sso.invalid',
+    'https://me:hidden@sso.invalid',
+    'https://sso.invalid/.well-known/x',
+    'hidden',
+  ]) {
+    const {message} = t.throws(() => readConfig({OIDC_ISSUER: wrong}), {instanceOf: ConfigError})
+    t.regex(message, /^OIDC_ISSUER.*\nOIDC_CLIENT_ID.*\nOIDC_CLIENT_SECRET/)
+    t.notRegex(message, /hidden/)
+  }
+})

@@ -1,0 +1,217 @@
+import {execFile} from 'node:child_process'
+import {readFileSync} from 'node:fs'
+import {promisify} from 'node:util'
+import {Validator} from '@seriousme/openapi-schema-validator'
+import test from 'ava'
+import {z} from 'zod'
+import type {Parts} from '#core'
+import {identityOf} from '#modules/damrongtham/matter/petitioner.ts'
+import {readableNationalId} from '#modules/personnel'
+import {allRoutes} from '#services/api/description.ts'
+import {curlExample, powerQueryExample} from '#services/api/examples.ts'
+import {areaOf} from '#services/api/reach.ts'
+import {routesOf} from '#web'
+import {addresses, who} from '../../support/addresses.ts'
+import {type Client, serve, testParts} from '../../support/app.ts'
+import {onceOf} from '../../support/database.ts'
+import {exampleProvince, seeded} from '../../support/example.ts'
+import {installed} from '../../support/installed.ts'
+import {person, signedIn} from '../../support/people.ts'
+import {programOf} from '../../support/tokens.ts'
+
+const once = onceOf(test)
+
+/** What is wrong with a value by a schema of the document. */
+const faults = (schema: object, value: unknown) =>
+  z.fromJSONSchema(schema as never).safeParse(value).error?.issues ?? []
+
+once('the description is valid OpenAPI 3.1, with every address and its path parameters', async (t) => {
+  const parts = await testParts(t)
+  await person(parts)
+  const nobody = await serve(t, parts)
+  const document = (await nobody.get('/api/openapi.json')).json()
+  const validator = new Validator()
+  t.deepEqual(await validator.validate(structuredClone(document)), {valid: true})
+  t.is(validator.version, '3.1')
+  const {paths, components} = document
+  t.is(Object.values<object>(paths).flatMap(Object.keys).length, Object.keys(addresses).length)
+  for (const [address, may] of Object.entries(addresses)) {
+    const [method = '', path = ''] = address.split(' ')
+    const {parameters, security, 'x-form': form} = paths[path.replace(/:(\w+)/g, '{$1}')][method.toLowerCase()]
+    const named = parameters.flatMap((each: {in: string; name: string}) => (each.in === 'path' ? `:${each.name}` : []))
+    t.deepEqual(named, [...(path.match(/:\w+/g) ?? [])], address)
+    if (may !== 'public') t.deepEqual(security[0], {session: []}, address)
+    if (form) t.truthy(paths[form].get, address)
+    if (/^\/(integrity|accounts?|decisions)\b/.test(path)) t.is(security.length, 1, address)
+  }
+  t.like(paths['/meetings'].post, {
+    'x-form': '/meetings/new',
+    security: [{session: []}, {token: ['committee', 'write']}],
+  })
+  t.deepEqual(faults(components.schemas.Refusal, (await nobody.getJson('/meetings')).json()), [])
+})
+
+const readers = {
+  '/personnel/officials': 'hr-head',
+  '/personnel/positions': 'hr-head',
+  '/personnel/orders': 'hr-head',
+  '/compliance/results': 'hr-head',
+  '/audit/findings': 'chief-auditor',
+  '/meetings': 'secretary',
+  '/damrongtham/matters': 'centre-head',
+}
+
+const anyId = '01ARZ3NDEKTSV4RRFFQ69G5FAV'
+const values: Record<string, string> = {year: '2500', asOf: '2020-01-01', knownOn: '2020-01-01'}
+
+type Parameter = {name?: string; schema: {enum?: string[]}}
+
+once("the example's lists answer as they are described", async (t) => {
+  const parts = await seeded(t, exampleProvince)
+  const nobody = await serve(t, parts)
+  const {paths} = (await nobody.get('/api/openapi.json')).json()
+  const described = Object.keys(paths).filter((path) => paths[path].get?.tags.includes('lists'))
+  t.deepEqual(described.sort(), Object.keys(readers).sort())
+  for (const [path, account] of Object.entries(readers)) {
+    const program = await programOf(await signedIn(parts, nobody, account), {access: 'read'})
+    const {responses, parameters} = paths[path].get
+    const {schema} = responses[200].content['application/json']
+    const read = async (address: string) => {
+      const page = (await program.get(address)).json()
+      t.deepEqual(faults(schema, page), [], address)
+      return page
+    }
+    const first = await read(path)
+    t.deepEqual(Object.keys(first.items[0]).sort(), schema.properties.items.items.required.toSorted(), path)
+    const ids = new Set<string>()
+    for (let page = first; page; page = page.next && (await read(page.next))) for (const {id} of page.items) ids.add(id)
+    t.is(ids.size, first.total ?? ids.size, path)
+    const [{rule, record}] = first.items
+    const known: Record<string, string> = {...values, rule: rule?.id, subject: record?.subject}
+    for (const {name, schema} of (parameters as Parameter[]).filter(
+      ({name}) => !/after|before/.test(name ?? 'after'),
+    )) {
+      const answers = [JSON.stringify(first)]
+      for (const value of schema.enum ?? [known[name ?? ''] ?? anyId])
+        answers.push(JSON.stringify(await read(`${path}?${name}=${encodeURIComponent(value)}`)))
+      t.true(new Set(answers).size > 1, `${path} heeds ${name}`)
+    }
+  }
+})
+
+type Schema = {$ref?: string; properties?: object; anyOf?: Schema[]; allOf?: Schema[]; items?: Schema; enum?: string[]}
+type Field = {name: string; kind: string; options: {value: string}[]}
+
+/** A page of each route that the example's people come to by links, as JSON. */
+async function* pagesIn(parts: Parts, nobody: Client, routeOf: (href: string) => string) {
+  const seen = new Set<string>()
+  for (const account of ['hr-head', 'chief-auditor', 'centre-head'] as const) {
+    const client = await signedIn(parts, nobody, account)
+    const own = Object.entries(addresses).filter(([each, may]) => /^GET [^:.]+$/.test(each) && who(may, account))
+    const ahead = new Map(own.map(([address]) => [address.slice(4), address.slice(4)]))
+    for (const [route, href] of ahead) {
+      const page = seen.has(route) ? null : await client.getJson(href)
+      if (page?.status !== 200 || !page.headers.get('content-type')?.includes('json')) continue
+      for (const [, to = ''] of page.text.matchAll(/"(\/[a-z][\w/-]+)"/g)) ahead.set(routeOf(to), to)
+      seen.add(route)
+      yield [route, page.json()] as const
+    }
+  }
+}
+
+once("the example's pages answer, and its forms ask, as they are described", async (t) => {
+  const parts = await seeded(t, exampleProvince)
+  const [nobody, {stack}] = [await serve(t, parts), await routesOf(parts)]
+  const document = (await nobody.get('/api/openapi.json')).text.replaceAll('#/components/schemas/', '#/$defs/')
+  const {paths, components} = JSON.parse(document)
+  const $defs = components.schemas
+  const routeOf = (href: string, method = 'GET') =>
+    String(stack.find((it) => it.methods.includes(method) && it.match(href))?.path ?? '/').replace(/:(\w+)/g, '{$1}')
+  const fieldsOf = ({$ref, properties = {}, anyOf = [], allOf = []}: Schema = {}): [string, Schema][] => [
+    ...Object.entries(properties),
+    ...[...anyOf, ...allOf, ...($ref ? [$defs[$ref.slice(8)]] : [])].flatMap(fieldsOf),
+  ]
+  const advice = 'if a page or a form was changed: npm run describe'
+  const [wrong, named]: [unknown[], boolean[]] = [[], []]
+  let pages = 0
+  for await (const [route, page] of pagesIn(parts, nobody, routeOf)) {
+    const schema = paths[route].get.responses[200].content?.['application/json'].schema
+    pages++
+    if (fieldsOf(schema).length === 0) wrong.push([route, 'is not described'])
+    else wrong.push(...faults({...schema, $defs}, page).map(({path, message}) => [route, path.join('.'), message]))
+    if (!page.form?.submission || !page.action) continue
+    wrong.push(...faults($defs.Form, page.form))
+    const body = paths[routeOf(page.action.split('?')[0], 'POST')].post?.requestBody.content?.['application/json']
+    for (const {name, kind, options} of page.form.list as Field[]) {
+      const said = fieldsOf(body?.schema).flatMap(([each, it]) => (each === name ? (it.items ?? it) : []))
+      if (kind !== 'file' && !/\d/.test(name)) named.push(said.length > 0)
+      const isRefused = (value: string) =>
+        value && said.length > 0 && said.every((it) => it.enum?.includes(value) === false)
+      wrong.push(...options.filter(({value}) => isRefused(value)).map(({value}) => [route, name, value]))
+    }
+  }
+  t.deepEqual(wrong, [], advice)
+  const described = named.filter(Boolean).length
+  t.log(`${pages} pages; ${described} of ${named.length} fields`)
+  t.true(pages > 300 && described > 0.8 * named.length, advice)
+})
+
+once('no address is open to tokens until somebody has decided so', async (t) => {
+  const parts = await testParts(t)
+  const open = (await allRoutes(parts)).filter(({method, path}) => areaOf(parts.slices, method, path) !== null)
+  const byPath = Map.groupBy(open, ({path}) => path)
+  const found = [...byPath].map(([path, routes]) => [path, ...routes.map(({method}) => method).sort()].join(' '))
+  const file = 'test/services/api/open-to-tokens.txt'
+  const advice = `If people sign there or see what is sealed, add it to programs.closed of its slice; else to ${file}`
+  t.deepEqual(found.sort(), readFileSync(file, 'utf8').trimEnd().split('\n'), advice)
+})
+
+once('whatever links a program follows, it meets no docket, national id or petitioner', async (t) => {
+  const parts = await seeded(t, exampleProvince)
+  const [{db, keys}, nobody] = [parts, await serve(t, parts)]
+  const secrets = [
+    ...(await db.selectFrom('docket').select('id').execute()).map(({id}) => id),
+    ...(await db.selectFrom('docketStep').select('id').execute()).map(({id}) => id),
+    ...(await db.selectFrom('official').selectAll().execute()).map((row) => readableNationalId(keys, row)),
+    ...(await db.selectFrom('petitioner').selectAll().execute()).map((row) => identityOf(keys, row)?.name),
+  ]
+  const secret = new RegExp(secrets.filter(Boolean).join('|'))
+  const lists = Object.keys(addresses).flatMap((address) => (/^GET [^:]+$/.test(address) ? address.slice(4) : []))
+  for (const account of ['hr-head', 'governor', 'secretary', 'centre-head']) {
+    const program = await programOf(await signedIn(parts, nobody, account), {access: 'read'})
+    const byKind = new Map(lists.map((path) => [path, path]))
+    let opened = 0
+    for (const path of byKind.values()) {
+      const {status, text, headers} = await program.get(path)
+      t.deepEqual([status < 500, headers.getSetCookie(), secret.exec(text)?.[0]], [true, [], undefined], path)
+      opened += Number(status === 200)
+      for (const [, href = ''] of text.matchAll(/"(\/[a-z][\w/.-]+)"/g)) {
+        const kind = href.replace(/[0-9A-Z]{26}|\d+|(?<=rules\/).+/g, ':')
+        if (!byKind.has(kind)) byKind.set(kind, href)
+      }
+    }
+    t.true(opened > 20, `${account} opens ${opened}`)
+  }
+})
+
+const manual = readFileSync('docs/connections.md', 'utf8')
+
+once('the manual has the examples of the page', (t) => {
+  t.true(manual.includes(curlExample('$MUKDA_URL')))
+  t.true(manual.includes(powerQueryExample('https://mukda.example.go.th')))
+})
+
+if (installed('curl') && installed('jq'))
+  once('the example in curl, as the manual has it, reads every page, or fails', async (t) => {
+    const parts = await seeded(t, exampleProvince)
+    const hr = await signedIn(parts, await serve(t, parts), 'hr-head')
+    const {secret} = await programOf(hr, {areas: ['personnel'], access: 'read'})
+    const [, script = ''] = /```sh\n(\(\s+next=.+?)```/s.exec(manual) ?? []
+    const env = {PATH: process.env.PATH, MUKDA_URL: hr.url, MUKDA_TOKEN: secret}
+    const lines = (await promisify(execFile)('sh', ['-c', script], {env})).stdout.trimEnd().split('\n')
+    const {items, total} = (await hr.getJson('/personnel/officials')).json()
+    t.true(total > items.length)
+    t.is(lines.length, total)
+    t.is(lines[0], `"${items[0].name}","${items[0].position}","${items[0].unit}"`)
+    await t.throwsAsync(promisify(execFile)('sh', ['-c', script], {env: {...env, MUKDA_TOKEN: ''}}), {message: /401/})
+  })

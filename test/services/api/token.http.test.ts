@@ -1,0 +1,244 @@
+import test, {type ExecutionContext} from 'ava'
+import {inWork, nameInTrail, type Role} from '#core'
+import {newId} from '#lib'
+import {writeTraffic} from '#modules/privacy/traffic/recorder.ts'
+import {makeToken} from '#services/api'
+import {longestName, mostTokens} from '#services/api/token.ts'
+import {type Client, serve, testParts} from '../../support/app.ts'
+import {villager} from '../../support/centre.ts'
+import {consoleCaller} from '../../support/console.ts'
+import {onceOf} from '../../support/database.ts'
+import {refusedAt} from '../../support/dockets.ts'
+import {codeOf, factorOffice} from '../../support/factor.ts'
+import {linkOffice} from '../../support/links.ts'
+import {person} from '../../support/people.ts'
+import {onDay, takeOver} from '../../support/secrecy.ts'
+import {giveAddress, withMail} from '../../support/smtp.ts'
+import {subcommitteeOffice} from '../../support/subcommittee.ts'
+import {programOf, programWith, usualToken} from '../../support/tokens.ts'
+import {seededUnits} from '../../support/units.ts'
+
+const once = onceOf(test)
+const officials = '/personnel/officials'
+
+async function office(t: ExecutionContext) {
+  const parts = await testParts(t)
+  const province = (await seededUnits(parts)).named('จังหวัดมุกดาหาร').id
+  const nobody = await serve(t, parts)
+  async function as(...roles: Role[]) {
+    const {cookie, accountId} = await person(parts, {roles, unitId: province, name: 'นางสมศรี ใจดี'})
+    return {...nobody.as(cookie), accountId}
+  }
+  return {parts, province, nobody, as, hr: await as('hr-head'), admin: await as('administrator')}
+}
+
+const listOf = async (who: Client, address = '/account/tokens') => (await who.getJson(address)).json()
+const newUnit = (parentId: string) => ({name: 'กลุ่มงานทดสอบ', kind: 'group', parentId, submission: newId()})
+
+test('a token is shown once, is kept nowhere, and tells when it was last used', async (t) => {
+  const {parts, hr} = await office(t)
+  const form = {...usualToken, submission: newId()}
+  const [secret = ''] = /mukda_[\w-]{43}/.exec((await hr.post('/account/tokens', form)).text) ?? []
+  t.like(await hr.post('/account/tokens', form), {status: 303, location: '/account/tokens'})
+  t.like(await listOf(hr), {items: {length: 1, 0: {name: usualToken.name, state: 'live', lastUsedAt: null}}})
+  const {status, headers, json} = await programWith(hr, secret).get(`${officials}?lang=en`)
+  t.deepEqual([status, headers.getSetCookie(), json().items], [200, [], []])
+  t.truthy((await listOf(hr)).items[0].lastUsedAt)
+  t.false((await hr.get('/account/tokens')).text.includes(secret))
+  const {tokenHash} = await parts.db.selectFrom('apiToken').select('tokenHash').executeTakeFirstOrThrow()
+  const kept = async (table: 'apiToken' | 'event' | 'eventPayload') =>
+    JSON.stringify(await parts.db.selectFrom(table).selectAll().execute())
+  t.false(`${await kept('apiToken')}${await kept('event')}${await kept('eventPayload')}`.includes(secret.slice(6)))
+  t.false((await kept('eventPayload')).includes(tokenHash))
+})
+
+test('all that is wrong with a new token is told at once, and their number is limited', async (t) => {
+  const {hr} = await office(t)
+  const refused = async (fields: object) => refusedAt(await hr.postJson('/account/tokens', fields))
+  t.deepEqual(await refused({}), ['name', 'areas', 'access', 'lastDay'])
+  t.deepEqual(await refused({...usualToken, areas: ['integrity'], lastDay: '2028-01-16'}), ['areas', 'lastDay'])
+  t.deepEqual(await refused({...usualToken, lastDay: '14/1/2570'}), ['lastDay'])
+  t.regex((await hr.post('/account/tokens', {...usualToken, lastDay: ''})).text, /value="รายงานใน Excel"/)
+  for (let made = 0; made < mostTokens; made++) await programOf(hr, {lastDay: '2028-01-15'})
+  t.is((await hr.postJson('/account/tokens', usualToken)).status, 409)
+})
+
+once('whoever finds a session open makes no token without a fresh proof', async (t) => {
+  const {parts, owner, wait} = await factorOffice(t)
+  const {client, key} = await owner(['hr-head'])
+  const proof = '/sign-in/factor?to=%2Faccount%2Ftokens%2Fnew'
+  wait(600)
+  t.is((await client.get('/account/tokens/new')).location, proof)
+  t.is((await client.post('/account/tokens', usualToken)).location, proof)
+  t.deepEqual((await listOf(client)).items, [])
+  t.is((await client.post(proof, {code: codeOf(key, parts.clock.now())})).location, '/account/tokens/new')
+  t.is((await client.post('/account/tokens', usualToken)).status, 201)
+})
+
+once('its owner is told of a new token by a mail that holds neither it nor its name', async (t) => {
+  const {parts, hr} = await office(t)
+  const smtp = await withMail(t, parts)
+  await giveAddress(parts, hr.accountId, 'somsri@office.example')
+  const {secret} = await programOf(hr)
+  const mails = await smtp.deliver()
+  const [subject, links] = ['มีการสร้างโทเค็นสำหรับบัญชีของท่าน', ['https://mukda.example.go.th/account/tokens']]
+  t.like(mails, {length: 1, 0: {rcpt: 'somsri@office.example', subject, links}})
+  t.notRegex(`${mails[0]?.text}${mails[0]?.html}`, new RegExp(`${secret}|${usualToken.name}`))
+})
+
+once('refused tokens stand in the traffic log, but not on the way to a docket or a complaint', async (t) => {
+  const {parts, hr} = await office(t)
+  const [program, wrong] = [await programOf(hr), programWith(hr, 'mukda_wrong')]
+  for (const each of [program, wrong]) for (const path of ['/accounts', '/integrity', '/report']) await each.get(path)
+  await hr.post('/account/tokens', {}, {origin: 'http://elsewhere.invalid'})
+  await hr.post('/report', {}, {origin: ''})
+  await writeTraffic(parts)
+  t.deepEqual(await parts.db.selectFrom('trafficLine').select(['actor', 'status']).orderBy('id').execute(), [
+    {actor: 'นางสมศรี ใจดี', status: 201},
+    {actor: `นางสมศรี ใจดี (API: ${usualToken.name} #${program.id.slice(-6)})`, status: 403},
+    {actor: null, status: 401},
+    {actor: null, status: 403},
+  ])
+})
+
+once('the longest names of owner and token fit into the trail', (t) => {
+  t.is(nameInTrail({name: 'ก'.repeat(255), token: {id: newId(), name: 'ข'.repeat(longestName)}}).length, 255)
+})
+
+test('a token keeps to its areas and its access, and to what its account may do today', async (t) => {
+  const {parts, province, hr, as} = await office(t)
+  const reader = await programOf(hr, {areas: ['personnel'], access: 'read'})
+  t.is((await reader.get(officials)).status, 200)
+  t.is((await reader.get('/api/openapi.json')).status, 200)
+  t.is((await reader.get('/compliance/results')).status, 403)
+  t.is((await reader.post('/personnel/units', newUnit(province))).status, 403)
+  t.is((await (await programOf(await as())).get('/personnel/orders')).status, 403)
+  await parts.db.updateTable('roleGrant').set({toDay: '2027-01-15'}).where('accountId', '=', hr.accountId).execute()
+  t.is((await reader.get('/personnel/orders')).status, 200)
+  onDay(parts, '2027-01-16')
+  t.is((await reader.get('/personnel/orders')).status, 403)
+})
+
+test('no token reaches accounts, tokens, signatures, dockets or what is sealed, however it is spelt', async (t) => {
+  const {as} = await office(t)
+  const program = await programOf(await as('administrator', 'hr-head', 'governor', 'chief-auditor', 'centre-head'))
+  const closed = `GET /, GET /account/tokens, POST /account/tokens, GET /api/tokens, GET /accounts, POST /accounts,
+    POST /sign-in, POST /report, GET /trail, GET /files/:id, GET /settings, GET /integrity/cases, GET /INTEGRITY/cases,
+    POST /decisions/:id/signature, POST /audit/engagements/:id/papers/:id/Signature/, POST /agreements/:id/signature,
+    POST /personnel/officials/:id/revelation, GET /personnel/officials/export.csv, GET /personnel/officials/%65xport.xlsx,
+    POST /damrongtham/matters/:id/reveal, POST /damrongtham/matters, GET /duties/privacy/requests/:id/copy`
+  const {message} = (await program.get('/accounts')).json().error
+  for (const address of closed.split(/,\s+/)) {
+    const [method, path = ''] = address.replaceAll(':id', newId()).split(' ')
+    const {status, json} = await (method === 'GET' ? program.get(path) : program.post(path))
+    t.deepEqual([status, json().error], [403, {kind: 'forbidden', message, fields: {}}], address)
+  }
+})
+
+test('the trail says which token acted, and a change shows no page beyond the token', async (t) => {
+  const {parts, officer, matter} = await linkOffice(t)
+  const [program, {id, address}] = [await programOf(officer, {name: 'ตู้รับเรื่อง'}), await matter()]
+  const {version} = await parts.db.selectFrom('matter').select('version').executeTakeFirstOrThrow()
+  const noted = await program.post(`${address}/noting`, {words: 'โทรแล้ว', version: String(version)})
+  t.is(noted.status, 200, noted.text)
+  const {items} = await listOf(officer, `/trail?subject=Matter&id=${id}`)
+  t.true(items[0].who.endsWith(` (API: ตู้รับเรื่อง #${program.id.slice(-6)})`), items[0].who)
+  const {hr} = await office(t)
+  const planned = await (await programOf(hr)).post('/compliance/results/export')
+  t.deepEqual(planned.json(), {location: planned.location})
+  t.regex(planned.location ?? '', /^\/jobs\//)
+})
+
+test('a cookie counts for nothing beside a token, and without one still needs our own origin', async (t) => {
+  const {hr, as, province} = await office(t)
+  const send = async (authorization: string) =>
+    (await hr.post('/personnel/units', newUnit(province), {authorization, origin: ''})).status
+  t.is(await send(''), 403)
+  t.is(await send('Bearer of-a-proxy'), 403)
+  t.is(await send('Bearer mukda_wrong'), 401)
+  const {secret} = await programOf(await as())
+  t.is((await hr.get('/personnel/orders', {authorization: `Bearer ${secret}`})).status, 403)
+  t.is((await hr.get('/personnel/orders', {authorization: 'Bearer of-a-proxy'})).status, 200)
+  t.is((await hr.as(null).get('/sign-in', {authorization: 'Bearer of-a-proxy'})).status, 200)
+  const {status, headers, json} = await programWith(hr, 'wrong').get(officials)
+  t.deepEqual([status, json().error.kind], [401, 'unauthenticated'])
+  t.regex(headers.get('www-authenticate') ?? '', /^Bearer/)
+})
+
+test('its owner and the administrator revoke a token, nobody else does, and it ends with its last day', async (t) => {
+  const {parts, hr, admin, as} = await office(t)
+  const [one, other, last] = [await programOf(hr), await programOf(hr), await programOf(hr, {lastDay: '2027-01-15'})]
+  const revoke = (who: Client, {id}: {id: string}) => who.post(`/account/tokens/${id}/revocation`)
+  const statuses = () => Promise.all([one, other, last].map(async (each) => (await each.get(officials)).status))
+  const governor = await as('governor')
+  t.deepEqual([(await revoke(governor, one)).status, (await governor.get('/api/tokens')).status], [404, 404])
+  t.deepEqual([(await listOf(admin)).items, await statuses()], [[], [200, 200, 200]])
+  t.like((await listOf(admin, '/api/tokens')).items, {length: 3, 0: {owner: 'นางสมศรี ใจดี'}})
+  t.is((await revoke(hr, one)).location, '/account/tokens')
+  t.is((await revoke(admin, other)).location, '/api/tokens')
+  t.is((await revoke(hr, other)).status, 409)
+  t.deepEqual(await statuses(), [401, 401, 200])
+  onDay(parts, '2027-01-16')
+  t.deepEqual(await statuses(), [401, 401, 401])
+  t.like((await listOf(hr)).items, [{state: 'expired'}, {state: 'ended'}, {state: 'ended'}])
+})
+
+test('tokens end for good with their account, and when its password is set by a link', async (t) => {
+  const {admin, as} = await office(t)
+  const [closed, reset, third] = [await as(), await as(), await as()]
+  const programs = [await programOf(closed), await programOf(reset), await programOf(third)]
+  t.is((await admin.post(`/accounts/${closed.accountId}/closure`, {reason: 'ย้าย'})).status, 303)
+  t.is((await admin.post(`/accounts/${closed.accountId}/reopening`)).status, 303)
+  await takeOver(admin, reset)
+  const works = async ({get}: (typeof programs)[0]) => (await get('/api/openapi.json')).status
+  t.deepEqual(await Promise.all(programs.map(works)), [401, 401, 200])
+})
+
+test('a token from the command line stands before its owner until he has seen it, even when revoked', async (t) => {
+  const {parts, hr, admin} = await office(t)
+  const {id} = await inWork(parts, await consoleCaller(parts), (work) =>
+    makeToken(work, parts, hr.accountId, {...usualToken, access: 'read'}),
+  )
+  const isTold = async () => (await hr.get('/')).text.includes('มีผู้สร้างโทเค็นในนามของท่าน')
+  t.is((await admin.post(`/account/tokens/${id}/revocation`)).status, 303)
+  t.is((await admin.post(`/account/tokens/${id}/acknowledgement`)).status, 403)
+  t.true(await isTold())
+  t.like((await listOf(hr, '/trail?subject=Token')).items, [{what: 'เพิกถอนโทเค็น'}, {what: 'สร้างโทเค็น'}])
+  t.regex((await hr.get('/account/tokens')).text, /รายงานใน Excel” สร้างเมื่อ .+ โดย .*test/)
+  t.is((await hr.post(`/account/tokens/${id}/acknowledgement`)).status, 303)
+  t.false(await isTold())
+})
+
+test("a docket's item in a meeting is closed to the tokens of those who read it", async (t) => {
+  const {reported, meeting, members, secretary, accused} = await subcommitteeOffice(t)
+  const programs = [await programOf(secretary), await programOf(members[1] as Client)]
+  const docket = await reported()
+  await docket.take('sent-to-committee', {to: 'province', words: 'เห็นควรไล่ออก'}, undefined, docket.accusedIds[0])
+  t.deepEqual((await programs[0]?.get('/meetings/offers'))?.json().items, [])
+  const held = await meeting()
+  const item = await held.place()
+  await held.invite()
+  await held.open()
+  await held.resolve(item)
+  await held.end()
+  t.is((await secretary.post(`${held.address}/minutes`)).status, 303)
+  const secret = new RegExp(`ไล่ออก|${accused.name}|${docket.reference}`)
+  t.regex((await secretary.getJson(item)).text, secret)
+  for (const program of programs) {
+    t.deepEqual([(await program.get(held.address)).status, (await program.get(item)).status], [200, 404])
+    for (const page of ['', '/now', '/print', '/invitation', '/minutes', '/minutes/print', '/minutes/edit', '/record'])
+      t.notRegex((await program.get(held.address + page)).text, secret, page)
+    t.notRegex((await program.get('/resolutions')).text, secret)
+  }
+})
+
+test("an agency's program reads its letter without the informant", async (t) => {
+  const {sorted, contact} = await linkOffice(t)
+  const {address} = await (await sorted({mayShare: 1})).sent()
+  const program = await programOf(contact)
+  for (const page of [address, `${address}/print`]) {
+    t.true((await contact.getJson(page)).text.includes(villager.name ?? '?'), page)
+    const {status, text} = await program.get(page)
+    t.deepEqual([status, text.includes(villager.name ?? '')], [200, false], page)
+  }
+})

@@ -1,0 +1,175 @@
+import test from 'ava'
+import fc from 'fast-check'
+import {slices} from '#app/modules.ts'
+import {type Caller, inWork, offices, type Parts, type Work} from '#core'
+import {Refusal} from '#lib'
+import {type DecisionTable, propose, type RouteTemplate, recordOnPaper, sign, stepsOf} from '#services/approvals'
+import {recallPaper} from '#services/approvals/decision.actions.ts'
+import {currentRound} from '#services/approvals/decision.ts'
+import type {DecisionStepTable} from '#services/approvals/tables.ts'
+import {testParts} from '../../support/app.ts'
+import {runs} from '../../support/database.ts'
+import {person, type TestPerson} from '../../support/people.ts'
+import {province} from '../../support/province.ts'
+import {purchases} from '../../support/purchases.ts'
+
+/** A paper that two offices sign, one for each side. */
+const twoSided = offices.flatMap((maker, at) =>
+  offices.slice(at + 1).map((receiver): RouteTemplate => {
+    const steps = [maker, receiver].map((office) => ({office, kind: 'signature' as const}))
+    return {id: `${maker} ${receiver}`, label: 'audit.route.governor', steps}
+  }),
+)
+
+/** Every route that leads through some of the offices that give opinions to one that may decide. */
+const decided = offices.slice(1).flatMap((last, at): RouteTemplate[] =>
+  [0, 1, 2, 3, 4, 5, 6, 7].flatMap((choice) => {
+    const before = offices.slice(0, at + 1).filter((_, bit) => choice & (1 << bit))
+    if (choice >= 1 << (at + 1)) return []
+    const steps = [
+      ...before.map((office) => ({office, kind: 'opinion' as const})),
+      {office: last, kind: 'decision' as const},
+    ]
+    return [{id: `${last} ${choice}`, label: 'audit.route.governor', steps}]
+  }),
+)
+
+const routes = [...decided, ...twoSided]
+
+/** Usually an answer that the office may give, sometimes one that it may not. */
+const answers = {
+  yes: {opinion: 'agree', signature: 'sign', decision: 'approve', information: 'note', orders: 'order'},
+  no: {opinion: 'disagree', signature: 'decline', decision: 'reject', information: 'return', orders: 'note'},
+  back: {opinion: 'return', signature: 'return', decision: 'return', information: 'return', orders: 'return'},
+  amiss: {opinion: 'approve', signature: 'approve', decision: 'sign', information: 'order', orders: 'approve'},
+} as const
+const act = fc.record({
+  how: fc.constantFrom('sign', 'sign', 'sign', 'sign', 'sign', 'pen', 'recall', 'leave', 'come'),
+  // the fifth person holds every office
+  who: fc.constantFrom(0, 1, 2, 3, 4, 4, 4, 5, 5, 6, 7),
+  answer: fc.constantFrom('yes', 'yes', 'yes', 'no', 'no', 'back', 'back', 'amiss') as fc.Arbitrary<
+    keyof typeof answers
+  >,
+  returnTo: fc.constantFrom('0', '0', '1', '2', '3'),
+  stale: fc.constantFrom(0, 0, 0, 0, 0, 1),
+})
+
+type Act = typeof act extends fc.Arbitrary<infer A> ? A : never
+
+test('whatever is done in whatever order, a paper is at one office at most, and approved only by who decides', async (t) => {
+  const bought = purchases(routes as never)
+  const parts = await testParts(t, {slices: [...slices, bought.slice]})
+  const {id} = await province(parts)
+  const unitId = id('จังหวัดมุกดาหาร')
+  const holders: TestPerson[] = []
+  for (const office of offices) holders.push(await person(parts, {roles: [office], unitId}))
+  // one person holds every office, another holds two
+  holders.push(
+    await person(parts, {roles: [...offices], unitId}),
+    await person(parts, {roles: ['deputy-governor', 'governor'], unitId}),
+  )
+  const front = await person(parts, {roles: ['front-office', 'deputy-governor'], unitId})
+  holders.push(front, await person(parts))
+  const ends = new Map<string, number>()
+  await fc.assert(
+    fc.asyncProperty(
+      fc.constantFrom(...routes),
+      fc.constantFrom(undefined, undefined, 'information' as const, 'orders' as const),
+      fc.constantFrom(...holders),
+      fc.array(act, {minLength: 8, maxLength: 20}),
+      async (route, asks, proposer, acts) => {
+        await parts.db.updateTable('roleGrant').set({toDay: null}).execute()
+        const subjectId = bought.make(unitId, null, asks)
+        const proposal = {matter: 'purchase', subjectId, route: route.id, note: null}
+        const made = await attempt(parts, proposer.caller, (work) => propose(work, parts, proposal))
+        if (!made) return
+        const before = bought.ended.length
+        for (const each of acts) {
+          await doAct(parts, made, each, {holders, proposer, front})
+          await holdsStill(parts, made)
+        }
+        const ended = bought.ended.slice(before).at(-1)?.state ?? 'open'
+        t.true(bought.ended.length - before <= 1, 'a paper ends once')
+        ends.set(ended, (ends.get(ended) ?? 0) + 1)
+      },
+    ),
+    {numRuns: runs(150)},
+  )
+  if (runs(150) < 150) return
+  for (const state of ['approved', 'noted', 'ordered', 'rejected', 'returned', 'recalled', 'open'])
+    t.true(ends.has(state), `some papers end ${state}: ${JSON.stringify([...ends])}`)
+})
+
+type People = {holders: TestPerson[]; proposer: TestPerson; front: TestPerson}
+
+async function doAct(parts: Parts, id: string, {how, who, answer, returnTo, stale}: Act, people: People) {
+  const {holders, proposer, front} = people
+  const actor = holders[who] ?? proposer
+  const {version} = await decisionAt(parts, id)
+  const kind = (await stepsOf(parts.db, id)).find(({state}) => state === 'current')?.kind ?? 'decision'
+  const given = {outcome: answers[answer][kind], words: 'เหตุผล', returnTo, version: version - stale}
+  const signedOn = parts.clock.today()
+  if (how === 'sign') await attempt(parts, actor.caller, (work) => sign(work, parts, id, given))
+  if (how === 'pen')
+    await attempt(parts, front.caller, (work) =>
+      recordOnPaper(work, parts, id, {...given, signer: actor.accountId, signedOn}),
+    )
+  if (how === 'recall' && who === 0)
+    await attempt(parts, proposer.caller, (work) => recallPaper(work, parts, id, {reason: 'ขอคืน', version}))
+  if (how === 'leave' || how === 'come')
+    await parts.db
+      .updateTable('roleGrant')
+      .set({toDay: how === 'leave' ? '2027-01-14' : null})
+      .where('accountId', '=', actor.accountId)
+      .execute()
+}
+
+/** Null if it was refused, in which case nothing may have changed. */
+async function attempt<T>(parts: Parts, caller: Caller, doIt: (work: Work) => Promise<T>): Promise<T | null> {
+  const ability = await parts.abilityOf(caller.actor)
+  try {
+    return await inWork(parts, {...caller, ability}, doIt)
+  } catch (error) {
+    if (error instanceof Refusal) return null
+    throw error
+  }
+}
+
+const decisionAt = (parts: Parts, id: string) =>
+  parts.db.selectFrom('decision').selectAll().where('id', '=', id).executeTakeFirstOrThrow()
+
+async function holdsStill(parts: Parts, id: string): Promise<void> {
+  const decision = await decisionAt(parts, id)
+  const steps = await stepsOf(parts.db, id)
+  const problem = problemOf(decision, steps)
+  if (problem)
+    throw new Error(
+      `${problem}: ${JSON.stringify(steps.map(({place, round, state, outcome: of}) => [place, round, state, of]))}`,
+    )
+}
+
+function problemOf(decision: DecisionTable, steps: DecisionStepTable[]): string | null {
+  const at = steps.filter(({state}) => state === 'current')
+  const last = currentRound(steps)
+  const end = last.at(-1)
+  if (at.length !== (decision.state === 'open' ? 1 : 0)) return `${decision.state}, at ${at.length} offices`
+  if (decision.state !== 'open' && steps.some(({state}) => state === 'coming')) return 'ended with offices to come'
+  if (steps.some((step) => step.state === 'coming' && !last.includes(step))) return 'an earlier round to come'
+  const judged = steps.filter(({kind, place}) => kind !== 'signature' || place === end?.place)
+  if (judged.some(({signedBy}) => signedBy !== null && signedBy === decision.proposedBy)) return 'signed his own'
+  if (steps.some(({kind, outcome: of}) => kind === 'opinion' && (of === 'approve' || of === 'reject')))
+    return 'an opinion decided'
+  if (steps.some(({state, signedBy}) => (state === 'done') !== (signedBy !== null))) return 'done and not signed'
+  if (steps.some(({kind, state}) => kind !== 'opinion' && state === 'passed-over')) return 'a decision passed over'
+  if (new Set(steps.map(({place, round}) => `${place} ${round}`)).size < steps.length) return 'a step twice'
+  if (decision.state === 'noted') return end?.outcome === 'note' ? null : 'noted by nobody'
+  if (decision.state === 'ordered') return end?.outcome === 'order' ? null : 'ordered by nobody'
+  if (decision.state !== 'approved') return null
+  if (end?.outcome !== (end?.kind === 'signature' ? 'sign' : 'approve')) return 'approved by nobody'
+  const sides = last.filter(({kind}) => kind === 'signature')
+  if (sides.some(({outcome: of}) => of !== 'sign')) return 'a side has not signed'
+  if (new Set(sides.map(({signedBy}) => signedBy)).size < sides.length) return 'both sides signed by one'
+  if (last.some(({state}) => state !== 'done' && state !== 'passed-over')) return 'approved before all had said'
+  if (last.some(({outcome: of}) => of === 'return')) return 'approved over a return'
+  return null
+}

@@ -1,0 +1,158 @@
+import {mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync} from 'node:fs'
+import {tmpdir} from 'node:os'
+import {join} from 'node:path'
+import {setImmediate as turn} from 'node:timers/promises'
+import test, {type ExecutionContext} from 'ava'
+import {inSnapshot, inWork, openDatabase, tablesOf} from '#core'
+import {seedProvince} from '#example/province.ts'
+import {newId} from '#lib'
+import {restoreBackup} from '#services/backup'
+import {makeBackup} from '#services/backup/backup.ts'
+import {DamagedBackup, ForeignBackup, NotEmpty} from '#services/backup/command.ts'
+import {storeFile} from '#services/files'
+import {runJobs} from '#services/jobs'
+import {serve, testParts} from '../../support/app.ts'
+import {consoleCaller} from '../../support/console.ts'
+import {emptyAddress, onceOf} from '../../support/database.ts'
+import {seeded} from '../../support/example.ts'
+import {samples} from '../../support/files.ts'
+import {person} from '../../support/people.ts'
+
+type Open = ReturnType<typeof openDatabase>
+
+function folderFor(t: ExecutionContext): string {
+  const folder = mkdtempSync(join(tmpdir(), 'mukda-backup-'))
+  t.teardown(() => rmSync(folder, {recursive: true, force: true}))
+  return folder
+}
+
+function opened(t: ExecutionContext, address: string): Open {
+  const db = openDatabase(address)
+  t.teardown(() => db.destroy())
+  return db
+}
+
+/** All rows of all tables, in an order that does not depend on the database. */
+const contentOf = async (db: Open): Promise<Record<string, string[]>> => {
+  const tables = (await tablesOf(db)).map((line) => line.split(' ')[0] ?? '')
+  return inSnapshot(db, async (rowsOf) => {
+    const content: Record<string, string[]> = {}
+    for (const table of tables) {
+      const rows = await Array.fromAsync(rowsOf(table), (row) =>
+        JSON.stringify(
+          Object.entries(row).sort(([a], [b]) => (a < b ? -1 : 1)),
+          (_, value) =>
+            value?.type === 'Buffer' || value instanceof Uint8Array
+              ? Buffer.from(value.data ?? value).toString('hex')
+              : value,
+        ),
+      )
+      content[table] = rows.sort()
+    }
+    return content
+  })
+}
+
+test('an office moves to the other kind of database and back, and every row is as it was', async (t) => {
+  t.timeout(120_000)
+  const parts = await seeded(t, seedProvince)
+  const {db, keys, clock} = parts
+  await inWork(parts, await consoleCaller(parts), (work) =>
+    storeFile(work, {name: 'scan.pdf', bytes: samples.pdf, subject: 'Official', subjectId: newId(), sealWith: keys}),
+  )
+  const folder = folderFor(t)
+  const before = await contentOf(db)
+  const made = await makeBackup({db, keys, clock}, join(folder, 'first.backup'))
+  t.is(made.records, Object.values(before).flat().length)
+  t.is(made.attachments, 1)
+
+  const beside = opened(t, `sqlite:${join(folder, 'beside.db')}`)
+  t.like(await restoreBackup(beside, keys, made.file), {records: made.records, attachments: made.attachments})
+  t.deepEqual(await contentOf(beside), before)
+
+  const back = opened(t, await emptyAddress())
+  const second = await makeBackup({db: beside, keys, clock}, join(folder, 'second.backup'))
+  await restoreBackup(back, keys, second.file)
+  t.deepEqual(await contentOf(back), before)
+  await t.throwsAsync(restoreBackup(back, keys, second.file), {instanceOf: NotEmpty})
+})
+
+test('a backup made while people write holds what was there at one moment', async (t) => {
+  const parts = await testParts(t)
+  const caller = await consoleCaller(parts)
+  const write = (at: number) =>
+    inWork(parts, caller, async (work) => {
+      const name = `name-${at}`
+      const row = {
+        passwordHash: null,
+        officialId: null,
+        lang: 'th',
+        accessVersion: 1,
+        createdAt: work.now,
+        closedAt: null,
+      }
+      const ids = [`${at}a`, `${at}b`].map((id) => id.padEnd(26, '-'))
+      // two rows of one work: a backup has both or neither
+      for (const id of ids)
+        await work.db
+          .insertInto('account')
+          .values({...row, id, accountName: id, name, version: 1} as never)
+          .execute()
+      work.record({type: 'test.account.made', subject: 'Account', subjectId: ids[0] ?? '', unitId: null})
+    })
+  for (let at = 0; at < 30; at++) await write(at)
+  const folder = folderFor(t)
+  let isWriting = true
+  const writing = (async () => {
+    for (let at = 100; isWriting; at++) {
+      await write(at)
+      // as between requests
+      await turn()
+    }
+  })()
+  const made = await makeBackup(parts, join(folder, 'busy.backup'))
+  isWriting = false
+  await writing
+  const restored = opened(t, `sqlite:${join(folder, 'busy.db')}`)
+  await restoreBackup(restored, parts.keys, made.file)
+  const rows = await restored.selectFrom('account').select('name').execute()
+  const counts = Map.groupBy(rows, ({name}) => name)
+  t.true([...counts.values()].every((both) => both.length === 2))
+  t.true(counts.size >= 30)
+})
+
+onceOf(test)('the administrator backs up from the page, and the oldest backups go', async (t) => {
+  const parts = await testParts(t)
+  const backupDir = folderFor(t)
+  for (let day = 1; day < 10; day++) writeFileSync(join(backupDir, `mukda-2026-12-0${day}.backup`), 'old')
+  writeFileSync(join(backupDir, 'notes.txt'), 'kept')
+  const office = {...parts, config: {...parts.config, backupDir}}
+  const admin = (await serve(t, office)).as((await person(parts, {roles: ['administrator']})).cookie)
+  t.regex((await admin.get('/health')).text, /action="\/health\/backups"/)
+  t.is((await admin.post('/health/backups', {})).status, 303)
+  await runJobs(office)
+  const files = readdirSync(backupDir).sort()
+  t.deepEqual(
+    [files.length, files.at(0), files.at(-2)],
+    [8, 'mukda-2026-12-04.backup', `mukda-${parts.clock.today()}.backup`],
+  )
+  t.regex((await admin.get('/health')).text, /สำเนาสำรอง[\s\S]*ครั้งล่าสุด/)
+})
+
+onceOf(test)('a damaged backup, or one of another key, is refused before anything is written', async (t) => {
+  const parts = await testParts(t)
+  const folder = folderFor(t)
+  const {file} = await makeBackup(parts, join(folder, 'whole.backup'))
+  const whole = readFileSync(file)
+  const db = opened(t, await emptyAddress())
+  const damaged = join(folder, 'damaged.backup')
+  const changed = Buffer.from(whole)
+  changed[whole.length - 40] = (changed[whole.length - 40] ?? 0) ^ 1
+  for (const bytes of [changed, whole.subarray(0, -60), whole.subarray(0, 20), Buffer.from('text'), Buffer.alloc(0)]) {
+    writeFileSync(damaged, bytes)
+    await t.throwsAsync(restoreBackup(db, parts.keys, damaged), {instanceOf: DamagedBackup}, `${bytes.length} bytes`)
+  }
+  const others = {...parts.keys, index: Buffer.alloc(32, 9)}
+  await t.throwsAsync(restoreBackup(db, others, file), {instanceOf: ForeignBackup})
+  t.deepEqual(await tablesOf(db), [])
+})

@@ -1,0 +1,179 @@
+import test, {type ExecutionContext} from 'ava'
+import {pino} from 'pino'
+import {slices} from '#app/modules.ts'
+import type {Slice} from '#core'
+import {meetingEntry} from '#modules/committee'
+import {writeTraffic} from '#modules/privacy/traffic/recorder.ts'
+import {entryForMail, plainDeadline} from '#services/calendar'
+import type {Task} from '#services/tasks'
+import {serve, testParts} from '../../support/app.ts'
+import {idIn, read, send as sendAs} from '../../support/audit-plans.ts'
+import {entriesIn, feedOf, fetched} from '../../support/calendars.ts'
+import {engagementOffice, fill} from '../../support/engagement-walk.ts'
+import {committeeOf, matter, send} from '../../support/meetings.ts'
+import {person} from '../../support/people.ts'
+import {placing} from '../../support/schedule.ts'
+import {takeOver} from '../../support/secrecy.ts'
+
+const page = '/account/calendar'
+
+async function somebody(t: ExecutionContext, options: Parameters<typeof testParts>[1] = {}) {
+  const parts = await testParts(t, options)
+  const nobody = await serve(t, parts)
+  const {cookie, accountId} = await person(parts)
+  return {parts, nobody, accountId, own: nobody.as(cookie)}
+}
+
+test('an address is shown once, tells its last use, and ends when it is renewed or revoked', async (t) => {
+  const {own, nobody} = await somebody(t)
+  const lastUse = async () => (await own.getJson(page)).json().facts[1].value
+  const first = await feedOf(own)
+  t.false((await own.get(page)).text.includes(first))
+  t.is(await lastUse(), 'ยังไม่เคยดึงข้อมูล')
+  t.deepEqual((await fetched(t, own, first)).entries, [])
+  t.regex(await lastUse(), /น\.$/)
+
+  const otherTab = await own.post(page, {version: '0'})
+  t.deepEqual([otherTab.status, otherTab.text.includes('อีกหน้าต่างหนึ่ง')], [409, true])
+  await fetched(t, own, first)
+
+  const second = await feedOf(own)
+  await fetched(t, own, second)
+  await send(t, own, `${page}/removal`)
+  for (const path of [first, second, '/calendar/x.ics', '/calendar/%E0%00.ics'])
+    t.is((await nobody.get(path)).status, 404, path)
+})
+
+test('the feed of a closed account is gone, also when the account is opened again', async (t) => {
+  const {parts, own, nobody, accountId} = await somebody(t)
+  const admin = nobody.as((await person(parts, {roles: ['administrator']})).cookie)
+  const path = await feedOf(own)
+  await send(t, admin, `/accounts/${accountId}/closure`, {reason: 'ย้าย', version: '1'})
+  t.is((await nobody.get(path)).status, 404)
+  await send(t, admin, `/accounts/${accountId}/reopening`, {version: '2'})
+  t.is((await nobody.get(path)).status, 404)
+})
+
+test('a feed ends when its account gets a password by a link', async (t) => {
+  const {parts, own, nobody, accountId} = await somebody(t)
+  const admin = nobody.as((await person(parts, {roles: ['administrator']})).cookie)
+  const path = await feedOf(own)
+  await takeOver(admin, {accountId})
+  t.is((await nobody.get(path)).status, 404)
+})
+
+test('the token is in no table and no log, even when the feed fails', async (t) => {
+  const lines: string[] = []
+  const failing: Slice = {name: 'failing', calendar: {entries: () => Promise.reject(new Error('away'))}}
+  const log = pino({level: 'debug'}, {write: (line) => void lines.push(line)})
+  const {parts, own} = await somebody(t, {log, slices: [...slices, failing]})
+  const made = await own.postJson(page, {submission: '0'.repeat(26)})
+  const token = /([\w-]{43})\.ics$/.exec(made.json().link)?.[1] ?? ''
+  // half a feed would take the other half out of the calendar
+  for (const word of ['calendar', 'Calendar']) t.is((await own.get(`/${word}/${token}.ics`)).status, 500)
+  await writeTraffic(parts)
+  for (const {name} of await parts.db.introspection.getTables())
+    lines.push(
+      JSON.stringify(
+        await parts.db
+          .selectFrom(name as 'event')
+          .selectAll()
+          .execute(),
+      ),
+    )
+  t.true(lines.join().includes('/calendar/...'))
+  t.false(lines.join().includes(token))
+})
+
+test('a deadline that moves is the same entry with a higher sequence, and has no words that were typed', async (t) => {
+  const label = {key: 'myWork.reply', values: {title: 'นายสมชาย'}}
+  const task: Task = {label, about: label, href: '/one', dueOn: '2027-02-01'}
+  const tasks = async () => [task, {...task, href: '/undated', dueOn: null}]
+  const more: Slice[] = [
+    {name: 'open', tasks, calendar: {deadline: plainDeadline}},
+    {name: 'silent', tasks},
+  ]
+  const {own} = await somebody(t, {slices: [...slices, ...more]})
+  const path = await feedOf(own)
+  const {entries: before} = await fetched(t, own, path)
+  t.like(before, [{summary: 'ครบกำหนด: งานที่รอท่านในระบบ', start: '2027-02-01', sequence: 1}])
+  t.deepEqual((await fetched(t, own, path)).entries, before)
+  task.dueOn = '2027-02-08'
+  const {entries: after} = await fetched(t, own, path)
+  t.deepEqual(after, [{...before[0], start: '2027-02-08', end: '2027-02-09', sequence: 2}])
+})
+
+async function planned(t: ExecutionContext, kind = 'ocsc-subcommittee') {
+  const office = await committeeOf(t, {members: 1, kind})
+  const {secretary, committeeId, members} = office
+  const when = {heldOn: '25/1/2570', startsAt: '09:30', place: 'ห้องแก้วมุกดา, ชั้น 5'}
+  const meeting = await send(t, secretary, '/meetings', {committeeId, ...when})
+  const member = members[0]?.client ?? secretary
+  const path = await feedOf(member)
+  const call = () => send(t, secretary, `${meeting}/notice`, {letter: 'ว 12', sentOn: '5/1/2570', version: '1'})
+  return {...office, meeting, call, his: () => fetched(t, member, path)}
+}
+
+test('a meeting is one entry in feed and mail, from its notice to its cancellation', async (t) => {
+  const {parts, secretary, meeting, call, his} = await planned(t)
+  await send(t, secretary, `${meeting}/items`, matter({title: 'เรื่องของนายสมปอง'}))
+  t.like((await fetched(t, secretary, await feedOf(secretary))).entries, [{status: 'TENTATIVE'}])
+  t.deepEqual((await his()).entries, [])
+  const uid = `meeting-${idIn(meeting)}@mukda`
+  const both = async (method: string, wanted: object) => {
+    const {entries, text} = await his()
+    t.like(entries, [{uid, ...wanted}])
+    t.notRegex(text, /สมปอง|ติดราชการ/)
+    const entry = await meetingEntry(parts.db, idIn(meeting))
+    const mail = entry && (await entryForMail(parts, entry, {from: 'มุกดา <mukda@example.org>', to: 'a@example.org'}))
+    t.regex(mail?.content ?? '', new RegExp(`METHOD:${method}.*ORGANIZER.*ATTENDEE`, 's'))
+    t.deepEqual(entriesIn(t, mail?.content ?? ''), [{...entries[0], url: ''}])
+  }
+  await call()
+  await both('REQUEST', {sequence: 2, start: '2027-01-25T02:30:00.000Z', location: 'ห้องแก้วมุกดา, ชั้น 5'})
+  const moved = {heldOn: '1/2/2570', startsAt: '06:00', place: 'ห้องเล็ก', letter: 'ว 13', sentOn: '15/1/2570'}
+  await send(t, secretary, `${meeting}/postponement`, {...moved, reason: 'ติดราชการ', version: '2'})
+  await both('REQUEST', {sequence: 3, start: '2027-01-31T23:00:00.000Z', status: 'CONFIRMED'})
+  await send(t, secretary, `${meeting}/cancellation`, {reason: 'ติดราชการ', version: '3'})
+  await both('CANCEL', {sequence: 4, status: 'CANCELLED'})
+})
+
+test('an inquiry meets without name or place, and a member who has left sees no meeting', async (t) => {
+  const {parts, call, his} = await planned(t, 'fact-finding')
+  await call()
+  t.like((await his()).entries, [{summary: 'การประชุม', location: ''}])
+  await parts.db.updateTable('roleGrant').set({toDay: '2027-01-14'}).where('role', '=', 'committee-member').execute()
+  t.deepEqual((await his()).entries, [])
+})
+
+test('an audit has no agency until it is announced, and the agency gets the days of its requests', async (t) => {
+  const office = await engagementOffice(t)
+  const {chief, auditor, contact} = office.people
+  const id = idIn(office.engagement)
+  await sendAs(t, chief, '/audit/schedule/slots', placing(`engagement.${id}`, auditor.caller.actor.officialId ?? ''))
+  const [his, theirs] = [await feedOf(auditor.client), await feedOf(contact.client)]
+  const before = await fetched(t, auditor.client, his)
+  t.like(before.entries, [{summary: 'ปฏิบัติงานตามตาราง', start: '2027-11-02', end: '2027-12-01'}])
+  t.false(before.text.includes(id))
+  t.deepEqual((await fetched(t, contact.client, theirs)).entries, [])
+
+  const {editPlan, addObjective} = await read(auditor, office.engagement)
+  await fill(t, auditor, editPlan, {scope: 'ปีงบประมาณ 2570', criteria: 'ระเบียบพัสดุ', risks: 'ซื้อซ้ำ'})
+  await fill(t, auditor, addObjective, {objective: 'ให้มั่นใจว่าตรวจรับครบถ้วน'})
+  await fill(t, chief, (await read(chief, office.engagement)).gate.go.href, {onDay: '15/1/2570', letter: 'มห 0017.6/1'})
+  const [after] = (await fetched(t, auditor.client, his)).entries
+  t.is(after?.uid, before.entries[0]?.uid)
+  t.regex(after?.summary ?? '', /^ตรวจสอบ.+: .+/)
+  t.true(Number(after?.sequence) > Number(before.entries[0]?.sequence))
+  await fill(t, auditor, `${office.engagement}/requests/new`, {
+    what: 'ใบเบิกของนายสมปอง',
+    askedOn: '15/1/2570',
+    dueOn: '1/2/2570',
+  })
+  const asked = await fetched(t, contact.client, theirs)
+  t.like(asked.entries, [{summary: 'ครบกำหนด: ส่งเอกสารให้ผู้ตรวจสอบภายใน', start: '2027-02-01'}])
+  t.false(asked.text.includes('สมปอง'))
+
+  await fill(t, chief, `${office.engagement}/cancellation`, {reason: 'ยุบหน่วยงาน', onDay: '15/1/2570'})
+  t.like((await fetched(t, auditor.client, his)).entries, [{uid: after?.uid, status: 'CANCELLED'}])
+})

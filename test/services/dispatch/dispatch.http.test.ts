@@ -1,0 +1,255 @@
+import test, {type ExecutionContext} from 'ava'
+import type {Parts} from '#core'
+import {wipe} from '#services/disposal'
+import {runJobs} from '#services/jobs'
+import type {Client} from '../../support/app.ts'
+import {villager} from '../../support/centre.ts'
+import {engagementOffice, stages} from '../../support/engagement-walk.ts'
+import {past} from '../../support/findings.ts'
+import {letter, linkOffice} from '../../support/links.ts'
+import {heldMeeting, matter, problemsIn, send} from '../../support/meetings.ts'
+import {person} from '../../support/people.ts'
+import {unreadable} from '../../support/readable.ts'
+import {giveAddress, minutesLater, type Received, withMail} from '../../support/smtp.ts'
+import {documentOf} from '../../support/word.ts'
+
+type Paper = {href: string; behind: object | null; secret: boolean; ways: {recipient: string; state: string}[]}
+
+const papersOn = async (who: Client, page: string): Promise<Paper[]> =>
+  (await who.getJson(page)).json().panels.find(({view}: {view: string}) => view === 'dispatch/_panel')?.model.papers ??
+  []
+
+/** The form as it is offered. */
+async function offered(who: Client, href = '') {
+  const {text} = await who.get(href)
+  const ticked = [...text.matchAll(/<input[^>]*name="accounts"[^>]*>/g)].filter(([tag]) => tag.includes('checked'))
+  return {
+    accounts: ticked.map(([tag]) => /value="(\w+)"/.exec(tag)?.[1] ?? ''),
+    stand: /name="stand" value="([^"]*)"/.exec(text)?.[1] ?? '',
+  }
+}
+
+async function mail(t: ExecutionContext, who: Client, href = '', addresses = '') {
+  const answer = await who.post(href, {...(await offered(who, href)), addresses})
+  t.is(answer.status, 303, problemsIn(answer.text))
+}
+
+const wordFiles = (got?: Received) => got?.attachments.filter(({filename}) => filename?.endsWith('.docx')) ?? []
+
+/** All that a mail says. */
+async function wordsOf(got?: Received): Promise<string> {
+  const papers = await Promise.all(wordFiles(got).map(({content}) => documentOf(content)))
+  const names = wordFiles(got).map(({filename}) => filename)
+  return [
+    got?.subject,
+    got?.text,
+    entryOf(got),
+    ...names,
+    ...papers.map((xml) => xml.replace(/<[^>]+>|\u200b/g, '')),
+  ].join('\n')
+}
+
+const entryOf = (got?: Received) =>
+  String(got?.attachments.find(({filename}) => filename?.endsWith('.ics'))?.content ?? '').replaceAll('\r\n ', '')
+
+async function followed(parts: Parts) {
+  minutesLater(parts, 20)
+  await runJobs(parts)
+  const rows = await parts.db
+    .selectFrom('event')
+    .innerJoin('eventPayload', 'eventPayload.eventId', 'event.id')
+    .select(['type', 'subject', 'body'])
+    .where('type', 'like', 'dispatch.%')
+    .orderBy('event.id')
+    .execute()
+  return rows.map(({type, subject, body}) => ({type, subject, ...JSON.parse(body)}))
+}
+
+test('the letters of an audit reach the agency, and the distribution list holds only what the server took', async (t) => {
+  const office = await engagementOffice(t)
+  const {parts, engagement, people} = office
+  for (const stage of stages) await stage.come(t, office)
+  const auditor = people.auditor.client
+  t.deepEqual(await papersOn(auditor, engagement), [], 'nothing is offered without mail')
+  const smtp = await withMail(t, parts)
+  await giveAddress(parts, people.contact.accountId, 'contact@example.go.th')
+  const papers = await papersOn(auditor, engagement)
+  const href = papers[0]?.href ?? ''
+  t.is(papers.length, 3)
+  for (const who of [people.governor, people.contact, people.peer, people.hr, people.administrator]) {
+    t.is((await who.client.get(href)).status, 404)
+    t.is((await who.client.post(href, {addresses: 'a@example.go.th'})).status, 404)
+  }
+  t.is((await auditor.get(href.replace('Engagement', 'constructor'))).status, 404)
+  t.regex((await auditor.get(href)).text, /ยังไม่มีอีเมลในระบบ: .*หัวหน้าหน่วยรับตรวจ/)
+
+  const wrong = await auditor.post(href, {accounts: people.hr.accountId, addresses: 'a@example.go.th\nBcc:x@y'})
+  t.is(wrong.status, 422)
+  t.regex(wrong.text, /ไม่อยู่ในรายชื่อ[\s\S]*Bcc:x@y ไม่ใช่อีเมล[\s\S]*a@example.go.th/)
+  t.is((await auditor.post(href, {})).status, 422)
+
+  const otherTab = await offered(auditor, href)
+  smtp.refuse.set('typo@example.go.th', 550)
+  await mail(t, auditor, href, 'typo@example.go.th, CONTACT@example.go.th')
+  t.is((await auditor.post(href, otherTab)).status, 409)
+  const got = await smtp.deliver()
+  t.like(got, [{rcpt: 'contact@example.go.th'}])
+  t.is(got.length, 1)
+  t.regex(await wordsOf(got[0]), /จะเข้าตรวจสอบ/)
+  const events = await followed(parts)
+  t.deepEqual(events.map(({type}) => type).sort(), [
+    'dispatch.mail.failed',
+    'dispatch.mail.queued',
+    'dispatch.mail.sent',
+  ])
+  t.deepEqual(events.flatMap(unreadable), [])
+  t.is((await followed(parts)).length, 3, 'told once')
+  const listed = await parts.db.selectFrom('distribution').selectAll().where('way', '=', 'e-mail').execute()
+  t.deepEqual(
+    listed.map(({paper, recipient}) => [paper, recipient]),
+    [['notice', people.contact.caller.actor.name]],
+  )
+  t.regex((await auditor.get('/')).text, /ส่งหนังสือทางอีเมลไม่สำเร็จ/)
+  t.notRegex((await people.chief.client.get('/')).text, /ส่งหนังสือทางอีเมลไม่สำเร็จ/)
+  t.deepEqual((await offered(auditor, href)).accounts, [], 'who has it is not ticked again')
+  await mail(t, auditor, href, 'right@example.go.th')
+  t.notRegex((await auditor.get('/')).text, /ส่งหนังสือทางอีเมลไม่สำเร็จ/)
+
+  for (const paper of papers.slice(1)) await mail(t, auditor, paper.href)
+  smtp.mode = 'down'
+  await smtp.deliver()
+  minutesLater(parts, 61)
+  t.regex((await auditor.get('/')).text, /ยังไม่ออกจากระบบ/)
+  smtp.mode = 'up'
+  t.deepEqual(
+    (await smtp.deliver()).map((each) => wordFiles(each).length),
+    [1, 1, 1],
+  )
+})
+
+const items = [
+  matter({title: 'แนวทางการพัฒนา'}),
+  matter({title: 'เรื่องของนายปิติ', parties: 'ปิติ ยินดี'}),
+  matter({title: 'ลงโทษทางวินัย', secrecy: 'secret'}),
+]
+
+async function committee(t: ExecutionContext, given: Parameters<typeof heldMeeting>[1]) {
+  const office = await heldMeeting(t, given)
+  const smtp = await withMail(t, office.parts)
+  for (const [at, name] of [[0, 'chair'] as const, [3, 'piti'] as const])
+    await giveAddress(office.parts, office.members[at]?.accountId ?? '', `${name}@example.go.th`)
+  async function sent(at = 0, page = office.meeting) {
+    await mail(t, office.secretary, (await papersOn(office.secretary, page))[at]?.href, 'outside@example.go.th')
+    return Object.fromEntries((await smtp.deliver()).map((got) => [got.rcpt.split('@')[0], got])) as Record<
+      string,
+      Received
+    >
+  }
+  return {...office, sent}
+}
+
+test('an invitation carries its entry, which a postponement moves and a cancellation strikes out', async (t) => {
+  const {secretary, meeting, members, sent} = await committee(t, {items: items.slice(0, 2), there: 0})
+  t.deepEqual(await papersOn(members[0]?.client ?? secretary, meeting), [])
+  const first = await sent()
+  t.is(wordFiles(first.chair).length, 2)
+  t.regex(await wordsOf(first.chair), /เรื่องของนายปิติ/)
+  for (const got of [first.piti, first.outside]) {
+    t.regex(await wordsOf(got), /แนวทางการพัฒนา/)
+    t.notRegex(await wordsOf(got), /เรื่องของนายปิติ/)
+  }
+  t.regex(entryOf(first.chair), /METHOD:REQUEST[\s\S]*DTSTART:20270115T023000Z/)
+
+  const moved = {heldOn: '29/1/2570', startsAt: '13:30', place: 'ห้องเดิม', letter: 'ว 13', sentOn: '15/1/2570'}
+  await send(t, secretary, `${meeting}/postponement`, {...moved, reason: 'ติดราชการ', version: '2'})
+  t.truthy((await papersOn(secretary, meeting))[0]?.behind)
+  const second = await sent()
+  t.falsy((await papersOn(secretary, meeting))[0]?.behind)
+  t.regex(await wordsOf(second.chair), /DTSTART:20270129T063000Z[\s\S]*จึงขอเลื่อนการประชุม/)
+
+  await send(t, secretary, `${meeting}/cancellation`, {reason: 'ไม่มีเรื่อง', version: '3'})
+  const entries = [first, second, await sent()].map(({chair}) => entryOf(chair))
+  t.regex(entries[2] ?? '', /METHOD:CANCEL/)
+  t.is(new Set(entries.map((text) => /UID:.*/.exec(text)?.[0])).size, 1)
+  t.deepEqual(
+    entries.map((text) => /SEQUENCE:(\d+)/.exec(text)?.[1]),
+    ['2', '3', '4'],
+  )
+})
+
+test('a secret item is in no invitation, no minutes and no letter that go by mail', async (t) => {
+  const {parts, secretary, meeting, sent, items: pages} = await committee(t, {items})
+  const invited = await sent()
+  t.deepEqual(
+    wordFiles(invited.chair).map(({filename}) => filename?.slice(0, 11)),
+    ['ระเบียบวาระ'],
+  )
+  await send(t, secretary, `${meeting}/opening`)
+  for (const page of pages) {
+    await send(t, secretary, `${page}/opening`)
+    await send(t, secretary, `${page}/resolution`, {way: 'assent', text: 'เห็นชอบตามที่เสนอ', version: '1'})
+  }
+  await send(t, secretary, `${meeting}/ending`)
+  await send(t, secretary, `${meeting}/minutes`)
+  t.like(await papersOn(secretary, meeting), [{href: null}, undefined], 'a draft does not go')
+  await send(t, secretary, `${meeting}/minutes/sending`)
+  const minutes = await sent(1)
+  t.regex(await wordsOf(minutes.chair), /เรื่องของนายปิติ[\s\S]*เรื่องที่ 4.3 ไม่ได้ส่งมา/)
+  for (const got of [minutes.piti, minutes.outside]) t.regex(await wordsOf(got), /เรื่องที่ 4.2, 4.3 ไม่ได้ส่งมา/)
+  for (const got of [invited, minutes].flatMap(Object.values)) t.notRegex(await wordsOf(got), /ลงโทษทางวินัย/)
+
+  const resolutions = await parts.db.selectFrom('resolution').select('id').orderBy('id').execute()
+  const words = {concerned: 'เทศบาล', addressee: 'นายกเทศมนตรี', text: 'เพื่อทราบ', signer: 'ประธาน', sentOn: '15/1/2570'}
+  for (const {id} of resolutions) await send(t, secretary, `/resolutions/${id}/letters`, {...words, letter: 'มห 55'})
+  t.regex(await wordsOf((await sent(0, pages[0])).outside), /มห 55[\s\S]*แนวทางการพัฒนา/)
+  t.like(await papersOn(secretary, pages[2] ?? ''), [{href: null, secret: true}])
+  const secret = await parts.db
+    .selectFrom('resolutionLetter')
+    .selectAll()
+    .orderBy('id', 'desc')
+    .executeTakeFirstOrThrow()
+  const forced = await secretary.post(`/dispatch/Resolution/${secret.resolutionId}/${secret.id}`, {addresses: 'a@b.th'})
+  t.is(forced.status, 409)
+})
+
+test('the letter of a matter that is closed to somebody does not go by mail', async (t) => {
+  const {parts, officer, sorted} = await linkOffice(t)
+  await withMail(t, parts)
+  const matter = await sorted()
+  const link = await matter.sent()
+  const href = (await papersOn(officer, link.address))[0]?.href ?? ''
+  const {version} = (await officer.getJson(`${matter.address}/concern`)).json().form
+  await officer.postJson(`${matter.address}/concern`, {named: ['governor'], version})
+  t.is((await officer.get(href)).status, 409)
+})
+
+test('a Service Link letter goes without its informant, and not at all once its matter is hidden', async (t) => {
+  const {parts, officer, district, sorted} = await linkOffice(t)
+  const smtp = await withMail(t, parts)
+  const contact = await person(parts, {roles: ['centre-contact'], unitId: district})
+  await giveAddress(parts, contact.accountId, 'district@example.go.th')
+  const told = await sorted({mayShare: 1})
+  const link = await told.proposed()
+  t.deepEqual(await papersOn(officer, link.address), [], 'not before it is signed')
+  await link.sign()
+  const agency = officer.as(contact.cookie)
+  t.true((await agency.get(`${link.address}/print`)).text.includes(villager.phone ?? '?'))
+  const href = (await papersOn(officer, link.address))[0]?.href ?? ''
+  t.is((await agency.get(href)).status, 404)
+  await mail(t, officer, href)
+  const [got] = await smtp.deliver()
+  const words = await wordsOf(got)
+  t.true(words.includes(letter.what))
+  for (const known of [villager.name, villager.address, villager.phone]) t.false(words.includes(known ?? ''))
+  t.false(`${got?.subject} ${got?.text}`.includes(letter.title))
+
+  await mail(t, officer, href, 'saraban@example.go.th')
+  await told.put({state: 'handed-over'})
+  t.deepEqual(await smtp.deliver(), [])
+  t.deepEqual(await parts.db.selectFrom('dispatch').select('id').execute(), [])
+
+  const other = await (await sorted()).sent()
+  await mail(t, officer, (await papersOn(officer, other.address))[0]?.href)
+  await past(parts, (_, work) => wipe(work, {Link: [other.id]}))
+  t.deepEqual(await parts.db.selectFrom('dispatch').select('id').execute(), [], 'nor is a destroyed one remembered')
+})

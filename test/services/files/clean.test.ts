@@ -1,0 +1,102 @@
+import {buffer} from 'node:stream/consumers'
+import {read, write} from '@e965/xlsx'
+import test from 'ava'
+import {Document, ExternalHyperlink, ImageRun, InsertedTextRun, Packer, Paragraph, type ParagraphChild} from 'docx'
+import fc from 'fast-check'
+import {openParts} from '#lib/sheets/parse/zip-parts.ts'
+import {cleanUploads} from '#services/files'
+import {cleanFile} from '#services/files/clean/index.ts'
+import * as made from '../../support/telling-files.ts'
+
+const {maker} = made
+
+const telling = () => ({
+  jpg: made.jpeg(),
+  png: made.png(maker),
+  webp: made.riff('WEBP', {VP8X: '\x1c\0\0\0\0\0\0\0\0\0', 'VP8 ': 'draw', EXIF: maker}),
+  wav: made.riff('WAVE', {'fmt ': 'form', LIST: maker, data: 'play'}),
+  mp3: made.mp3(),
+  m4a: made.m4a(),
+  pdf: made.pdf(),
+})
+
+test('pictures, recordings and papers lose their maker and their name', async (t) => {
+  const uploads = Object.entries(telling()).map(([kind, bytes]) => ({field: 'files', name: `${maker}.${kind}`, bytes}))
+  for (const {bytes} of uploads) t.true(bytes.includes(maker))
+  for (const {name, bytes, isClean} of await cleanUploads(uploads))
+    t.deepEqual([isClean, bytes.includes(maker), /^ไฟล์-\d\.\w+$/.test(name)], [true, false, true], name)
+})
+
+test('what a file shows or plays stays, the right way up and at its place', async (t) => {
+  const files = telling()
+  const cleaned = async (kind: keyof typeof files) => (await cleanFile(kind, Buffer.from(files[kind]))).bytes
+  t.deepEqual((await cleaned('jpg')).subarray(12), Buffer.concat([made.turned, made.drawn]))
+  t.deepEqual(await cleaned('png'), made.png())
+  t.deepEqual(await cleaned('webp'), made.riff('WEBP', {VP8X: '\x10\0\0\0\0\0\0\0\0\0', 'VP8 ': 'draw'}))
+  t.deepEqual(await cleaned('wav'), made.riff('WAVE', {'fmt ': 'form', data: 'play'}))
+  t.deepEqual(await cleaned('mp3'), made.sound)
+  t.is((await cleaned('m4a')).indexOf(made.sound), files.m4a.indexOf(made.sound))
+  t.false((await cleaned('m4a')).includes('MADE'))
+  t.is((await cleaned('pdf')).indexOf('trailer'), files.pdf.indexOf('trailer'))
+})
+
+test('where something may be left, the file is not called clean', async (t) => {
+  const doubtful: [string, Buffer][] = [
+    ['heic', Buffer.from('anything')],
+    ['mov', made.m4a('meta')],
+    ['mp3', Buffer.concat([made.sound, Buffer.from(`${maker}APETAGEX`)])],
+    ['jpg', made.jpeg().subarray(0, 60)],
+    ['pdf', made.pdf(`5 0 obj\n<</Type/Annot/T(${maker})>>\nendobj\n`)],
+    ['pdf', made.pdf(made.packedObject(`<</Type/Annot/T(${maker})>>`))],
+    ['pdf', made.pdf(`${made.packedObject(`<</Company(${maker})>>`)}trailer<</Info 9 0 R>>`)],
+    ['pdf', made.pdf(`5 0 obj\n<<>>\nstream\n${made.jpeg().toString('latin1')}\nendstream\nendobj\n`)],
+  ]
+  for (const [at, [kind, bytes]] of doubtful.entries()) t.false((await cleanFile(kind, bytes)).isClean, `${at} ${kind}`)
+  t.true((await cleanFile('pdf', made.pdf(made.packedObject('<</Type/Page>>')))).isClean)
+})
+
+test('a Word file loses its authors, also those of comments, changes and pictures', async (t) => {
+  const word = (...children: ParagraphChild[]) =>
+    Packer.toBuffer(
+      new Document({
+        creator: maker,
+        lastModifiedBy: maker,
+        comments: {children: [{id: 0, author: maker, date: new Date(0), children: [new Paragraph('ดูหน้านี้')]}]},
+        sections: [{children: [new Paragraph({children})]}],
+      }),
+    )
+  const given = await word(
+    new InsertedTextRun({text: 'ขอเงิน', id: 1, author: maker, date: '2026-01-01T00:00:00Z'}),
+    new ImageRun({type: 'png', data: made.png(maker), transformation: {width: 1, height: 1}}),
+  )
+  const {bytes, isClean} = await cleanFile('docx', given)
+  const parts = await openParts(bytes, 1e7)
+  const all = Buffer.concat(await Promise.all(parts.names.map((name) => buffer(parts.read(name)))))
+  t.deepEqual([isClean, all.includes(maker), all.includes('ขอเงิน'), all.includes('ดูหน้านี้')], [true, false, true, true])
+  const linked = await word(new ExternalHyperlink({link: 'file:///C:/Users/somsri/a.xlsx', children: []}))
+  t.false((await cleanFile('docx', linked)).isClean)
+})
+
+test('a workbook loses its author; one with comments is not clean, as they begin with a name', async (t) => {
+  const workbook = (cell: object) =>
+    write(
+      {SheetNames: ['a'], Sheets: {a: {'!ref': 'A1', A1: {t: 'n', v: 5000, ...cell}}}, Props: {Author: maker}},
+      {type: 'buffer', bookType: 'xlsx'},
+    )
+  const {bytes, isClean} = await cleanFile('xlsx', workbook({}))
+  const back = read(bytes)
+  t.deepEqual([isClean, back.Props?.Author, back.Sheets.a?.A1.v], [true, undefined, 5000])
+  t.false((await cleanFile('xlsx', workbook({c: [{a: maker, t: `${maker}: ดูช่องนี้`}]}))).isClean)
+})
+
+test('no damage to a file makes a fault', async (t) => {
+  const kinds = Object.keys(telling()) as (keyof ReturnType<typeof telling>)[]
+  await fc.assert(
+    fc.asyncProperty(fc.constantFrom(...kinds), fc.nat(), fc.nat(255), fc.nat(), async (kind, at, byte, end) => {
+      const bytes = telling()[kind]
+      bytes[at % bytes.length] = byte
+      t.true(Buffer.isBuffer((await cleanFile(kind, bytes.subarray(0, end % (2 * bytes.length)))).bytes))
+    }),
+    {seed: 55, numRuns: 300},
+  )
+})

@@ -1,0 +1,46 @@
+import test from 'ava'
+import {readViews, viewsFolder} from '#web/rendering/read-views.ts'
+import {serve} from '../../support/app.ts'
+import {auditOffice} from '../../support/audit-office.ts'
+import {onceOf} from '../../support/database.ts'
+import {htmlProblems} from '../../support/html.ts'
+import {person} from '../../support/people.ts'
+
+const evidence = '/audit/quality/standards/7.2/evidence/new'
+const said = (html: string) => /<p [^>]*id="f-files-limit">(.*?)<\/p>/.exec(html)?.[1]?.replace(/<[^>]*>/g, '')
+
+test('a field for attachments says the limit that the office has set, before anything is chosen', async (t) => {
+  const {parts, chief} = await auditOffice(t)
+  const page = (await chief.client.get(evidence)).text
+  t.is(said(page), 'ไฟล์ละไม่เกิน 25 MB ครั้งละไม่เกิน 20 ไฟล์')
+  t.deepEqual(await htmlProblems(page), [])
+  const admin = (await serve(t, parts)).as((await person(parts, {roles: ['administrator']})).cookie)
+  await admin.post('/settings/files.megabytes', {value: '10', reason: 'เครือข่ายช้า'})
+  t.is(said((await chief.client.get(`${evidence}?lang=en`)).text), 'At most 10 MB a file, and 20 files at a time')
+})
+
+test('there is one field for files, so that none is without its limit', (t) => {
+  const views = [...readViews(viewsFolder)].filter(([, source]) => source.includes('type="file"'))
+  t.deepEqual(
+    views.map(([name]) => name),
+    ['partials/form/file'],
+  )
+})
+
+onceOf(test)('without scripts, what was typed comes back with the refusal of a file of any size', async (t) => {
+  const {parts, chief} = await auditOffice(t)
+  const sent = async (files: Blob[]) => {
+    const body = new FormData()
+    for (const [at, file] of files.entries()) body.append('files', file, `ภาพ${at + 1}.pdf`)
+    body.append('words', 'กฎบัตรที่ลงนามแล้ว')
+    const {url, cookie} = chief.client
+    const answer = await fetch(url + evidence, {method: 'POST', body, headers: {origin: url, cookie: cookie ?? ''}})
+    const text = await answer.text()
+    t.is(answer.status, 413)
+    t.true(text.includes('กฎบัตรที่ลงนามแล้ว</textarea>'))
+    return /id="f-files-error">.*?<span>(.*?)<\/span>/s.exec(text)?.[1] ?? ''
+  }
+  t.regex(await sent([new Blob(['%PDF-1.4']), new Blob([new Uint8Array(65 * 1024 * 1024)])]), /“ภาพ2\.pdf” ใหญ่เกิน/)
+  t.regex(await sent(Array.from({length: 21}, () => new Blob(['%PDF-1.4']))), /20 ไฟล์.*ภาพ21\.pdf/)
+  t.deepEqual(await parts.db.selectFrom('file').select('id').execute(), [])
+})

@@ -1,0 +1,77 @@
+import test from 'ava'
+import {can, inWork, type Role, readAreas, roles} from '#core'
+import {recordKinds} from '#services/history'
+import {readingTypes} from '#services/history/words.ts'
+import {serve, testParts} from '../../support/app.ts'
+import {onceOf} from '../../support/database.ts'
+import {officialIn} from '../../support/official-form.ts'
+import {paperOffice, recordPen} from '../../support/paper-office.ts'
+import {person} from '../../support/people.ts'
+import {office} from '../../support/personnel-file.ts'
+import {province} from '../../support/province.ts'
+import {trailOf} from '../../support/stored-files.ts'
+
+test('who looked at an official or exported the register is shown to HR and the owner, not to other readers', async (t) => {
+  const parts = await testParts(t)
+  const {id, units} = await province(parts)
+  const official = await officialIn(parts, 1, id(office))
+  const unitId = units[0]?.id ?? ''
+  const client = await serve(t, parts)
+  const as = async (role: Role) => client.as((await person(parts, {roles: [role], unitId})).cookie)
+  const looker = await person(parts, {roles: ['hr-officer'], unitId, name: 'ผู้เปิดดู'})
+  const owner = client.as((await person(parts, {officialId: official.id})).cookie)
+  await client.as(looker.cookie).post(`/personnel/officials/${official.id}/revelation`)
+  await inWork(parts, looker.caller, async (work) =>
+    work.record({type: 'personnel.official.exported', subject: 'Unit', subjectId: unitId, unitId}),
+  )
+  const seen = async (reader: typeof client) =>
+    [await trailOf(reader, 'Official', official.id), await trailOf(reader, 'Unit', unitId)].map((events) =>
+      events.some(({who}) => who === 'ผู้เปิดดู'),
+    )
+  t.deepEqual(await seen(await as('hr-head')), [true, true])
+  t.deepEqual(await seen(await as('head-of-office')), [true, true], 'he answers for breaches of personal data')
+  t.deepEqual(await seen(owner), [true, false])
+  for (const role of ['unit-head', 'auditor', 'governor'] as const)
+    t.deepEqual(await seen(await as(role)), [false, false], role)
+})
+
+test('who read a paper or took its scan is shown to whoever proposed it, not to the others who sign', async (t) => {
+  const papers = await paperOffice(t)
+  const {clerk, governor, staff} = papers
+  const deputy = await staff('deputy-governor', 'รองผู้ว่า')
+  const paper = await papers.proposed({route: 'deputy'})
+  await deputy.client.get(paper)
+  await recordPen(papers, await staff('front-office', 'หน้าห้อง'), paper, {
+    signer: deputy,
+    outcome: 'agree',
+    signedOn: '15/1/2570',
+  })
+  await deputy.client.get((await deputy.client.getJson(paper)).json().files[0].href)
+  const ofDeputy = async ({client}: typeof clerk) =>
+    (await trailOf(client, 'Decision', paper)).filter(({who}) => who === 'รองผู้ว่า').length
+  t.deepEqual([await ofDeputy(clerk), await ofDeputy(governor)], [2, 0])
+})
+
+onceOf(test)('some role sees who downloaded the files of each confidential kind of record', async (t) => {
+  const parts = await testParts(t)
+  const {units} = await province(parts)
+  const unitId = units[0]?.id ?? ''
+  const ofOffice = roles.filter((role) => !['committee-member', 'external-assessor', 'peer-reviewer'].includes(role))
+  const {ability} = (await person(parts, {roles: ofOffice, unitId})).caller
+  const unwatched = [...recordKinds(parts)]
+    .filter(([subject, {confidential}]) => confidential && !can(ability, 'read', 'Reading', {subject, unitId}))
+    .map(([subject]) => subject)
+  // only one person reads an export or a sent table; a paper has its own rule; the other two have no files
+  t.deepEqual(unwatched.sort(), ['Accused', 'Decision', 'EthicsBreach', 'Export', 'SentTable'])
+})
+
+test('every event whose words say that somebody looked or took a copy counts as a reading', (t) => {
+  const flat = (tree: unknown, path: string): string[][] =>
+    typeof tree === 'string'
+      ? [[path, tree]]
+      : Object.entries(tree as object).flatMap(([name, more]) => flat(more, path ? `${path}.${name}` : name))
+  const missed = flat(readAreas('en').event, '')
+    .filter(([, text = '']) => /\b(viewed|looked at|downloaded|exported|revealed)\b/i.test(text))
+    .filter(([type = '']) => !readingTypes().includes(type))
+  t.deepEqual(missed, [])
+})

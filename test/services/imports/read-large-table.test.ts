@@ -1,0 +1,58 @@
+import test from 'ava'
+import {type Cell, limits, type Sheet} from '#lib/sheets'
+import {parseSheets} from '#lib/sheets/parse'
+import {readLargeTable, readTable, type TableRow} from '#lib/tables'
+import {ledgerForm} from '#modules/audit/ledger/ledger-form.ts'
+import {mixtures} from '../../support/table-answers.ts'
+import {laidOut, workbookOf} from '../../support/table-forms.ts'
+
+const form = ledgerForm('payments')
+const options = {today: '2027-01-15'}
+const headings = ['เลขที่เอกสาร', 'วันที่', 'ผู้รับเงิน', 'จำนวนเงิน']
+const payments = (count: number, day: (at: number) => Cell = () => ({date: '2026-10-05'})): Cell[][] =>
+  Array.from({length: count}, (_, at) => [`ฎ.${at + 1}`, day(at), `ร้านที่ ${Math.floor(at / 7)} การค้า`, 500 + at])
+
+const sheetOf = (rows: Cell[][]): Sheet[] => [
+  {name: 'ก', from1904: false, rows: rows.map((cells, at) => ({row: at + 1, cells}))},
+]
+
+async function readPacked(bytes: Uint8Array, mostRows = 1000) {
+  const sheets = await parseSheets(bytes, {...limits, unpackedRows: 11})
+  const rows: TableRow[] = []
+  const reading = readLargeTable(sheets, {...form, mostRows}, options, (row) => rows.push(row))
+  return {rows, reading, packed: sheets.some(({packed}) => packed)}
+}
+
+test('a table whose rows are packed is read as one that is held, in any mixture of layouts', async (t) => {
+  for (const forms of mixtures.slice(0, 20)) {
+    const bytes = workbookOf(laidOut({headings, rows: payments(170)}, forms))
+    const held = readTable(await parseSheets(bytes), form, options)
+    const {rows, reading, packed} = await readPacked(bytes)
+    t.true(packed)
+    t.is(rows.length, 170, forms.join())
+    t.deepEqual(rows, held.rows, forms.join())
+    t.deepEqual(reading.remarks, held.reading.remarks, forms.join())
+  }
+})
+
+test('one day far down proves the month first for all rows above it', async (t) => {
+  const days = payments(300, (at) => (at === 290 ? '10/25/2026' : '10/5/2026'))
+  const {rows} = await readPacked(workbookOf(sheetOf([headings, ...days])))
+  t.deepEqual([...new Set(rows.map(({values}) => values.day))], ['2026-10-05', '2026-10-25'])
+})
+
+test('tables far down a sheet are read under their own headings, and no row between is lost', async (t) => {
+  const turned = [headings, ...payments(150)].map((cells) => cells.toReversed())
+  const bytes = workbookOf(sheetOf([headings, ...payments(150), ['งวดที่สอง'], ...turned, headings, ...payments(150)]))
+  const {rows} = await readPacked(bytes)
+  const amounts = payments(150).map((cells) => String(cells[3]))
+  t.deepEqual(
+    rows.map(({values}) => values.amount),
+    [...amounts, ...amounts, ...amounts],
+  )
+})
+
+test('more rows than the form takes are refused', async (t) => {
+  const bytes = workbookOf(sheetOf([headings, ...payments(101)]))
+  await t.throwsAsync(readPacked(bytes, 100), {message: /tooManyRows/})
+})

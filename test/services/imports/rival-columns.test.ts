@@ -1,0 +1,94 @@
+import test from 'ava'
+import type {Cell} from '#lib/sheets'
+import {type Answers, openQuestions, readTable, type TableForm} from '#lib/tables'
+import {ledgerForm} from '#modules/audit/ledger/ledger-form.ts'
+import {officialsForm} from '#modules/personnel/workbook/officials-form.ts'
+import {isLasting} from '#services/imports/answer/answer.ts'
+
+const today = '2027-01-15'
+
+function read(form: TableForm, lines: Cell[][], answers: Answers = {}) {
+  const sheet = {name: 'ก', from1904: false, rows: lines.map((cells, at) => ({row: at + 1, cells}))}
+  const {reading, rows} = readTable([sheet], form, {answers, today})
+  const open = openQuestions(reading)
+  return {open, columns: open.map(({column}) => column), values: rows[0]?.values, problems: reading.problems}
+}
+
+const contracts = ledgerForm('contracts') as TableForm
+const payments = ledgerForm('payments') as TableForm
+
+test('of an e-GP export the amount is the contract’s, not that of its whole project', (t) => {
+  const {columns, values} = read(contracts, [
+    [
+      'รหัสโครงการ',
+      'ชื่อโครงการจัดซื้อจัดจ้าง',
+      'วงเงินงบประมาณ (บาท)',
+      'ราคากลาง (บาท)',
+      'ราคาที่ตกลงซื้อ / จ้าง ซึ่งรวมทุกสัญญาในโครงการ (บาท)',
+      'วันที่ลงนามในสัญญา',
+      'วงเงินงบประมาณในสัญญา (บาท)',
+    ],
+    ['68010000001', 'ซื้อกระดาษ', 9000, 8000, 7000, '2/12/2568', 1500],
+  ])
+  t.deepEqual(columns, [])
+  t.like(values, {amount: '1500', description: 'ซื้อกระดาษ'})
+})
+
+test('two columns that could both be the amount are asked about, and no others; one answer settles it', (t) => {
+  const pairs = [
+    [contracts, 'ราคาตกลงซื้อ/จ้าง', 'งบสัญญา(บาท)'],
+    [contracts, 'ราคาที่ตกลง', 'มูลค่างานตามสัญญา'],
+    [payments, 'จำนวนเงิน', 'ยอดสุทธิ'],
+    [payments, 'จำนวนเงิน', 'จำนวนเงิน (หลังหักภาษี)'],
+    [payments, 'ยอดขอเบิก', 'ยอดเงินที่โอนจริง'],
+  ] as const
+  for (const [form, one, other] of pairs) {
+    const lines = [
+      ['วันที่', 'ปีงบประมาณ', one, other],
+      ['2/12/2568', 2569, 700, 150],
+    ]
+    const {open, columns, values, problems} = read(form, lines)
+    t.deepEqual(columns, [one, other])
+    t.is(values, undefined)
+    t.like(problems, [{problem: {key: 'workbook.heading.rivals', values: {names: `“${one}”, “${other}”`}}}])
+    for (const [at, {id}] of open.entries())
+      t.like(read(form, lines, {[id]: 'amount'}), {columns: {length: 0}, values: {amount: ['700', '150'][at]}})
+  }
+})
+
+test('the choice of a column under its declared heading is kept with its file, since the office keeps none', (t) => {
+  const {open} = read(payments, [
+    ['วันที่', 'จำนวนเงิน', 'ยอดสุทธิ'],
+    ['2/12/2568', 700, 150],
+  ])
+  t.deepEqual(open.map(isLasting), [false, true])
+})
+
+test('two everyday headings of any field are asked about, in any table', (t) => {
+  const days = [
+    ['วันที่เอกสาร', 'วันที่จ่าย', 'จำนวนเงิน'],
+    ['2/12/2568', '9/12/2568', 700],
+  ]
+  t.deepEqual(read(payments, days).columns, ['วันที่เอกสาร', 'วันที่จ่าย'])
+  const officials = officialsForm([], today) as TableForm
+  const optional = {...officials, columns: officials.columns.map((column) => ({...column, needed: false}))}
+  const {columns, values} = read(optional, [
+    ['ชื่อ', 'นามสกุล', 'เงินเดือน', 'อัตราเงินเดือน', 'วุฒิ', 'ระดับการศึกษา'],
+    ['สมชาย', 'ใจดี', 21_180, 22_000, 'ศศ.บ.', 'ปริญญาตรี'],
+  ])
+  t.deepEqual(columns, ['เงินเดือน', 'อัตราเงินเดือน', 'วุฒิ', 'ระดับการศึกษา'])
+  t.is(values?.salary, undefined)
+})
+
+test('an empty column, a tax, and what was lent beside what is owed raise no question', (t) => {
+  const paid = [
+    ['วันที่', 'จำนวนเงิน', 'ยอดสุทธิ', 'จำนวนเงินภาษี'],
+    ['2/12/2568', 700, null, 7],
+  ]
+  t.like(read(payments, paid), {columns: {length: 0}, values: {amount: '700'}})
+  const lent = [
+    ['วันที่', 'จำนวนเงินยืม', 'คงค้าง'],
+    ['2/12/2568', 700, 150],
+  ]
+  t.like(read(ledgerForm('advances') as TableForm, lent), {columns: {length: 0}, values: {amount: '150'}})
+})

@@ -1,0 +1,26 @@
+import test from 'ava'
+import fc from 'fast-check'
+import {slices} from '#app/modules.ts'
+import {translator} from '#core'
+import {nextNight} from '#services/jobs/job.ts'
+import {bangkokMinute} from '#thai'
+
+test('the next night begins at one in the morning in Bangkok, within a day', (t) => {
+  t.is(nextNight('2027-01-15T17:59:59.999Z'), '2027-01-15T18:00:00.000Z')
+  t.is(nextNight('2027-01-15T18:00:00.000Z'), '2027-01-16T18:00:00.000Z')
+  t.is(nextNight('2027-12-31T23:00:00.000Z'), '2028-01-01T18:00:00.000Z')
+  fc.assert(
+    fc.property(fc.date({min: new Date('2020-01-01'), max: new Date('2090-01-01'), noInvalidDate: true}), (date) => {
+      const night = nextNight(date.toISOString())
+      const wait = Date.parse(night) - date.getTime()
+      t.is(bangkokMinute(night).slice(11), '01:00')
+      t.true(wait > 0 && wait <= 86_400_000)
+    }),
+  )
+})
+
+test('every kind of work has a name, for whoever looks after the installation', (t) => {
+  const kinds = slices.flatMap(({jobs}) => Object.keys(jobs ?? {}))
+  t.true(kinds.length > 0)
+  for (const lang of ['th', 'en'] as const) for (const kind of kinds) t.truthy(translator(lang)(`job.kind.${kind}`))
+})

@@ -1,0 +1,46 @@
+import test from 'ava'
+import {ConfigError, readConfig} from '#core'
+
+const good = {
+  SMTP_URL: 'smtp://mukda:s3cret%2F@mail.example.go.th',
+  MAIL_FROM: 'สำนักงานจังหวัด <mukda@example.go.th>',
+  PUBLIC_URL: 'https://mukda.example.go.th/',
+}
+
+test('TLS is demanded of every server but one on this machine', (t) => {
+  t.deepEqual(readConfig(good).mail, {
+    host: 'mail.example.go.th',
+    port: 587,
+    tls: 'demanded',
+    auth: {user: 'mukda', pass: 's3cret/'},
+    ca: null,
+    from: {name: 'สำนักงานจังหวัด', address: 'mukda@example.go.th'},
+    site: 'https://mukda.example.go.th',
+  })
+  const tlsOf = (SMTP_URL: string) => readConfig({...good, SMTP_URL}).mail?.tls
+  const urls = ['smtps://mail.example', 'smtp://127.0.0.1:25', 'smtp://[::1]', 'smtp://127.0.0.1.example']
+  t.deepEqual(urls.map(tlsOf), ['at-once', 'none', 'none', 'demanded'])
+  t.is(readConfig({}).mail, null)
+})
+
+test('wrong values stop the start all at once, and never show the password', (t) => {
+  const wrongOf = (env: Record<string, string>, demo = false) =>
+    t.throws(() => readConfig(env, {demo}), {instanceOf: ConfigError}).wrong
+  const urls = [
+    'http://u:s3cret@h',
+    'smtp://u:s3cret/x@h',
+    'smtp://u:s3cret%@h',
+    'smtp://u:s3cret@h?ignoreTLS=true',
+    's3cret',
+  ]
+  for (const SMTP_URL of urls) {
+    const wrong = wrongOf({SMTP_URL, MAIL_FROM: 'mukda', SMTP_CA: 'package.json'})
+    t.deepEqual(
+      wrong.map((line) => /^\w+/.exec(line)?.[0]),
+      ['SMTP_URL', 'MAIL_FROM', 'SMTP_CA', 'SMTP_URL'],
+    )
+    t.notRegex(wrong.join(), /s3cret/)
+  }
+  t.regex(wrongOf({MAIL_FROM: good.MAIL_FROM}).join(), /need SMTP_URL/)
+  t.regex(wrongOf({SMTP_URL: good.SMTP_URL}, true).join(), /refused in the demo/)
+})

@@ -1,0 +1,232 @@
+import {mkdtempSync, rmSync} from 'node:fs'
+import {tmpdir} from 'node:os'
+import {join} from 'node:path'
+import {setTimeout as pause} from 'node:timers/promises'
+import test, {type ExecutionContext} from 'ava'
+import type {SMTPServerOptions} from 'smtp-server'
+import {inWork, openDatabase} from '#core'
+import {newId} from '#lib'
+import {restoreBackup} from '#services/backup'
+import {makeBackup} from '#services/backup/backup.ts'
+import {planJob, runJobs} from '#services/jobs'
+import {forgetMailAbout, type Mail, mailAbout, queueMail, sendDue} from '#services/mail'
+import {keepSending} from '#services/mail/keep-sending.ts'
+import {dueMail, holdMail} from '#services/mail/outbox.store.ts'
+import {partsOn, serve, testParts} from '../../support/app.ts'
+import {emptyAddress, onceOf} from '../../support/database.ts'
+import {person} from '../../support/people.ts'
+import {giveAddress, minutesLater, withMail} from '../../support/smtp.ts'
+
+const once = onceOf(test)
+const day = 24 * 60
+
+async function office(t: ExecutionContext, options: SMTPServerOptions = {}) {
+  const parts = await testParts(t)
+  const smtp = await withMail(t, parts, undefined, options)
+  const {accountId, caller, cookie} = await person(parts)
+  await giveAddress(parts, accountId, 'somchai@example.go.th')
+  const about = {subject: 'Letter', id: newId()}
+  const usual = {to: {accountId}, subject: 'เชิญประชุม', text: 'เรียน กรรมการ', about}
+  const queue = (...mails: Partial<Mail>[]) =>
+    inWork(parts, caller, async (work) => {
+      for (const mail of mails) await queueMail(work, parts, {...usual, ...mail})
+    })
+  const fates = async () => (await mailAbout(parts.db, parts.keys, about)).map(({state, why}) => `${state} ${why}`)
+  const pieces = () => parts.db.selectFrom('mailPiece').select('bytes').execute()
+  return {parts, smtp, accountId, caller, cookie, about, usual, queue, fates, pieces}
+}
+
+const many = (count: number) => Array.from({length: count}, (_, at) => ({to: {address: `n${at}@example.go.th`}}))
+
+test('a mail goes once, over TLS, with its Thai subject, text and files, and what it said is then forgotten', async (t) => {
+  const {smtp, queue, fates, pieces} = await office(t)
+  const bytes = Uint8Array.from({length: 700_000}, (_, at) => at % 251)
+  const calendar = {method: 'REQUEST', text: 'BEGIN:VCALENDAR\r\nMETHOD:REQUEST\r\nEND:VCALENDAR\r\n'} as const
+  await queue({attachments: [{name: 'หนังสือ.pdf', type: 'application/pdf', bytes}], calendar})
+  t.false((await pieces()).some((piece) => Buffer.from(piece.bytes).includes('VCALENDAR')))
+  const [mail] = await smtp.deliver()
+  t.like(mail, {rcpt: 'somchai@example.go.th', subject: 'เชิญประชุม', text: 'เรียน กรรมการ', secure: true})
+  t.true(mail?.attachments.find(({filename}) => filename === 'หนังสือ.pdf')?.content.equals(bytes))
+  t.true(mail?.attachments.some(({contentType}) => contentType === 'text/calendar'))
+  t.deepEqual([await smtp.deliver(), await fates(), await pieces()], [[], ['sent null'], []])
+})
+
+test('nothing goes for work that was rolled back, twice for one key, too late, or about a forgotten record', async (t) => {
+  const {parts, smtp, caller, usual, about, queue} = await office(t)
+  const failing = inWork(parts, caller, (work) => queueMail(work, parts, usual).then(() => Promise.reject(new Error())))
+  await t.throwsAsync(failing)
+  await queue(
+    {once: 'a'},
+    {once: 'a'},
+    {once: 'a', to: {address: 'b@example.go.th'}},
+    {until: '2020-01-01T00:00:00.000Z'},
+  )
+  t.deepEqual((await smtp.deliver()).map(({rcpt}) => rcpt).sort(), ['b@example.go.th', 'somchai@example.go.th'])
+  await queue({})
+  await inWork(parts, caller, (work) => forgetMailAbout(work.db, about.subject, [about.id]))
+  t.deepEqual(await smtp.deliver(), [])
+})
+
+once('what is typed into a subject or an address adds no header and no addressee', async (t) => {
+  const {smtp, queue, fates} = await office(t)
+  await queue({subject: 'ก\r\nBcc: x@example.go.th'}, {to: {address: 'a@example.go.th, b@example.go.th'}})
+  const mails = await smtp.deliver()
+  t.deepEqual(
+    mails.map(({rcpt, bcc}) => [rcpt, bcc]),
+    [['somchai@example.go.th', undefined]],
+  )
+  t.deepEqual(await fates(), ['sent null', 'failed refused'])
+})
+
+test('two programs on one database send each mail once, over a few connections', async (t) => {
+  const {parts, smtp, queue} = await office(t)
+  await queue(...many(40))
+  await Promise.all([sendDue(parts), sendDue({...parts})])
+  t.deepEqual([smtp.received.length, new Set(smtp.received.map(({rcpt}) => rcpt)).size], [40, 40])
+  t.true(smtp.connections <= 8)
+})
+
+test('the mail of a program that died is taken over when its lease ends', async (t) => {
+  const {parts, smtp, queue} = await office(t)
+  await queue({})
+  const soon = new Date(Date.now() + 5 * 60_000).toISOString()
+  for (const mail of await dueMail(parts.db, parts.clock.now())) await holdMail(parts.db, mail, newId(), soon)
+  t.is((await smtp.deliver()).length, 0)
+  minutesLater(parts, 6)
+  t.is((await smtp.deliver()).length, 1)
+})
+
+test('while the server is down for a day the pauses grow, and then everything goes', async (t) => {
+  const {parts, smtp, queue, fates} = await office(t)
+  smtp.mode = 'down'
+  await queue(...many(12))
+  const pauses: number[] = []
+  while (pauses.length < 8) {
+    await smtp.deliver()
+    const rows = await parts.db.selectFrom('mail').select('dueAt').orderBy('dueAt', 'desc').execute()
+    pauses.push(Math.ceil((Date.parse(rows[0]?.dueAt ?? '') - Date.parse(parts.clock.now())) / 60_000))
+    minutesLater(parts, pauses.length === 8 ? day : (pauses.at(-1) ?? 0))
+  }
+  t.deepEqual(pauses, [1, 2, 4, 8, 16, 32, 60, 60])
+  t.deepEqual(new Set(await fates()), new Set(['waiting down']))
+  await smtp.deliver()
+  smtp.mode = 'up'
+  // the first mail that goes ends the pause of the others
+  await queue({})
+  t.is((await smtp.deliver()).length, 13)
+})
+
+test('after five days a mail has failed, two weeks later its content is gone, and at last its row', async (t) => {
+  const {parts, smtp, queue, fates, pieces} = await office(t)
+  smtp.mode = 'down'
+  await queue({}, {about: undefined as never})
+  const later = async (days: number) => {
+    await smtp.deliver()
+    minutesLater(parts, days * day + 1)
+    await smtp.deliver()
+    await planJob(parts.db, {kind: 'mail.forget'})
+    await runJobs(parts)
+    return [await fates(), (await pieces()).length, (await parts.db.selectFrom('mail').select('id').execute()).length]
+  }
+  t.deepEqual(await later(5), [['failed down'], 2, 2])
+  t.deepEqual(await later(14), [['dropped down'], 0, 2])
+  t.deepEqual(await later(90), [['dropped down'], 0, 1])
+})
+
+test('a refused address stops nobody else, and one refused for now is tried again', async (t) => {
+  const {parts, smtp, queue, fates} = await office(t)
+  smtp.refuse.set('n0@example.go.th', 550).set('n1@example.go.th', 450)
+  await queue(...many(3))
+  t.is((await smtp.deliver()).length, 1)
+  t.deepEqual(await fates(), ['failed refused', 'waiting later', 'sent null'])
+  smtp.refuse.clear()
+  minutesLater(parts, 2)
+  t.deepEqual(
+    (await smtp.deliver()).map(({rcpt}) => rcpt),
+    ['n1@example.go.th'],
+  )
+})
+
+test('the address is looked up when the mail is sent: a changed one is followed, a closed account gets nothing', async (t) => {
+  const {parts, smtp, accountId, queue, fates} = await office(t)
+  const [closed, bare] = [await person(parts), await person(parts)]
+  await giveAddress(parts, closed.accountId, 'gone@example.go.th')
+  await queue({}, {to: {accountId: closed.accountId}}, {to: {accountId: bare.accountId}})
+  await giveAddress(parts, accountId, 'new@example.go.th')
+  await parts.db.updateTable('account').set({closedAt: parts.clock.now()}).where('id', '=', closed.accountId).execute()
+  t.deepEqual(
+    (await smtp.deliver()).map(({rcpt}) => rcpt),
+    ['new@example.go.th'],
+  )
+  t.deepEqual(await fates(), ['sent null', 'dropped closed', 'dropped noAddress'])
+})
+
+test('a server that hangs holds up no page and no job, and the mail comes again under the same Message-ID', async (t) => {
+  const {parts, smtp, cookie, queue, fates} = await office(t)
+  smtp.mode = 'hang-after-data'
+  await queue({})
+  const closing = new AbortController()
+  const sending = sendDue(parts, {closing: closing.signal})
+  while (smtp.received.length === 0) await pause(10)
+  t.is((await (await serve(t, parts)).as(cookie).get('/account')).status, 200)
+  await planJob(parts.db, {kind: 'jobs.forget'})
+  t.is((await runJobs(parts)).length, 1)
+  t.deepEqual(await fates(), ['waiting null'])
+  closing.abort()
+  await sending
+  t.deepEqual(await fates(), ['waiting silent'])
+  smtp.mode = 'up'
+  minutesLater(parts, 2)
+  const [again] = await smtp.deliver()
+  t.regex(again?.messageId ?? '', /^<\w+@example\.go\.th>$/)
+  t.is(again?.messageId, smtp.received[0]?.messageId)
+})
+
+once(
+  'nothing is handed to a server without TLS or with an unknown certificate, and each fault has its name',
+  async (t) => {
+    const cases: [string, SMTPServerOptions, object][] = [
+      ['waiting tls', {disabledCommands: ['STARTTLS'], allowInsecureAuth: true}, {}],
+      ['waiting tls', {}, {ca: null}],
+      ['waiting tls', {secure: true}, {ca: null}],
+      ['waiting tls', {}, {tls: 'at-once'}],
+      ['waiting signIn', {}, {auth: {user: 'mukda', pass: 'wrong'}}],
+      ['waiting signIn', {}, {auth: null}],
+      ['waiting sender', {onMailFrom: (_from, _session, done) => done(new Error('no'))}, {}],
+      ['waiting silent', {onConnect() {}}, {}],
+      ['sent null', {secure: true}, {}],
+      ['sent null', {authOptional: true}, {tls: 'none', ca: null, auth: null}],
+    ]
+    for (const [fate, options, config] of cases) {
+      const {parts, smtp, queue, fates} = await office(t, options)
+      Object.assign(smtp.config, config)
+      await queue({})
+      await sendDue(parts, options.onConnect ? {patienceMs: 100} : {})
+      t.deepEqual([await fates(), smtp.received.length], [[fate], fate === 'sent null' ? 1 : 0], JSON.stringify(config))
+    }
+  },
+)
+
+once('the program sends by itself until it is stopped', async (t) => {
+  const {parts, queue, fates} = await office(t)
+  const stop = keepSending(parts, 10)
+  await queue({})
+  while ((await fates())[0] === 'waiting null') await pause(10)
+  await stop()
+  t.deepEqual(await fates(), ['sent null'])
+})
+
+test('a restored backup does not send what waited in it', async (t) => {
+  const {parts, smtp, about, queue} = await office(t)
+  const folder = mkdtempSync(join(tmpdir(), 'mukda-mail-'))
+  t.teardown(() => rmSync(folder, {recursive: true}))
+  await queue({})
+  const {file} = await makeBackup(parts, join(folder, 'backup'))
+  const db = openDatabase(await emptyAddress())
+  t.teardown(() => db.destroy())
+  await restoreBackup(db, parts.keys, file)
+  const restored = partsOn(db, {keys: parts.keys})
+  restored.config.mail = smtp.config
+  t.is(await sendDue(restored), 0)
+  t.like(await mailAbout(db, parts.keys, about), [{state: 'dropped', why: 'restored'}])
+})

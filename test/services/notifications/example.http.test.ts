@@ -1,0 +1,56 @@
+import test from 'ava'
+import {translator} from '#core'
+import {actorOfAccount} from '#services/accounts'
+import {serve} from '../../support/app.ts'
+import {onceOf} from '../../support/database.ts'
+import {exampleProvince, seeded} from '../../support/example.ts'
+import {mailOf, withNotices} from '../../support/notices.ts'
+import {signedIn} from '../../support/people.ts'
+
+const words = translator('th')
+
+onceOf(test)('each notice of the example leads only to what its reader may read, and names nothing', async (t) => {
+  const parts = await seeded(t, exampleProvince)
+  const nobody = await serve(t, parts)
+  const mails = await (await withNotices(t, parts, nobody.url)).morning(parts.clock.today())
+  const accounts = await parts.db.selectFrom('account').selectAll().where('closedAt', 'is', null).execute()
+  const surnames = (await parts.db.selectFrom('official').select(['firstName', 'surname']).execute()).map(
+    ({firstName, surname}) => `${firstName} ${surname}`,
+  )
+  t.true(mails.length >= 15, `${mails.length} mails`)
+  for (const {id, accountName} of accounts) {
+    const client = await signedIn(parts, nobody, accountName)
+    const {days, awaits} = (await client.getJson('/')).json()
+    const mine: {href: string}[] = [...awaits, ...days.flatMap(({items}: {items: object[]}) => items)]
+    const own = mails.filter(({rcpt}) => rcpt === mailOf(id))
+    t.is(own.length, mine.length > 0 ? 1 : 0, accountName)
+    const lines: {text: string}[] = (await client.getJson('/line')).json().lines
+    const all = [...own.flatMap(({subject, text}) => [subject, text]), ...lines.map(({text}) => text)].join('\n')
+
+    for (const link of new Set(all.match(/http:\S+/g))) {
+      const path = link.slice(nobody.url.length)
+      t.true(['/', '/account/notices', ...mine.map(({href}) => href)].includes(path), `${accountName} ${path}`)
+      t.notRegex(path, /^\/(integrity|damrongtham)|tort/)
+      t.is((await client.get(path)).status, 200, `${accountName} ${path}`)
+      t.not((await nobody.get(path)).status, 200, path)
+    }
+
+    const actor = await actorOfAccount(parts.db, id, parts.clock.today())
+    if (!actor) throw new Error(accountName)
+    const caller = {actor, ability: await parts.abilityOf(actor), address: null, requestId: null}
+    const hidden = [...surnames, ...accounts.map(({name}) => name).filter((name) => name.includes(' '))]
+    for (const slice of parts.slices) {
+      const tasks = (await slice.tasks?.(parts, caller)) ?? []
+      const labels = [...tasks, ...((await slice.tiles?.(parts, caller)) ?? [])].map(({label}) => label)
+      const values = [...labels, ...tasks.map(({about}) => about)].flatMap(({values}) => Object.values(values ?? {}))
+      hidden.push(...values.map(String).filter((it) => it.length > 8 && /[ก-๙]/.test(it)))
+      if (slice.discreet) hidden.push(...tasks.map(({label}) => words(label.key, label.values)))
+    }
+    t.deepEqual(
+      hidden.filter((it) => all.includes(it)),
+      [],
+      accountName,
+    )
+    t.notRegex(all, /\{\{|\$t\(|undefined|…/)
+  }
+})

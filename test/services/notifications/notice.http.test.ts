@@ -1,0 +1,243 @@
+import test, {type ExecutionContext} from 'ava'
+import {slices} from '#app/modules.ts'
+import {inWork, type Slice} from '#core'
+import {planJob, runJobs} from '#services/jobs'
+import {usual} from '#services/notifications/notice.ts'
+import {digestJob} from '#services/notifications/planning.ts'
+import type {Task, Tile} from '#services/tasks'
+import {serve, testParts} from '../../support/app.ts'
+import {read, send} from '../../support/audit-plans.ts'
+import {docketOffice} from '../../support/dockets.ts'
+import {auditedAgency} from '../../support/follow-up.ts'
+import {committeeOf, matter, send as post} from '../../support/meetings.ts'
+import {mailOf, withNotices} from '../../support/notices.ts'
+import {person} from '../../support/people.ts'
+import {minutesLater, type Received} from '../../support/smtp.ts'
+
+const site = 'https://mukda.example.go.th'
+const to = (mails: Received[], {accountId}: {accountId: string}) => mails.filter(({rcpt}) => rcpt === mailOf(accountId))
+const paths = (mail?: Received) => mail?.links.map((link) => link.slice(site.length)).slice(0, -1)
+
+const task = (href: string, more: Partial<Task> = {}): Task => ({
+  label: {key: 'myWork.reply', values: {title: 'คำลับ'}},
+  about: {key: 'myWork.within', values: {title: 'คำลับ'}},
+  href,
+  dueOn: null,
+  ...more,
+})
+
+/** Somebody with three roles, and a slice that knows nothing of notices. */
+async function desk(t: ExecutionContext) {
+  const work = {tasks: [] as Task[], tiles: [] as Tile[], asked: [] as (string | null)[], fails: false}
+  const slice: Slice = {
+    name: 'plain',
+    tiles: async (_, {actor}) => (actor.accountId === me.accountId ? work.tiles : []),
+    async tasks(_, {actor}) {
+      work.asked.push(actor.accountId)
+      if (work.fails) throw new Error('broken')
+      return actor.accountId === me.accountId ? work.tasks : []
+    },
+  }
+  const parts = await testParts(t, {
+    slices: [...slices.filter((it) => !it.tiles || ['notice', 'settings'].includes(it.name)), slice],
+  })
+  const me = await person(parts, {roles: ['auditor', 'hr-officer', 'front-office']})
+  const bystander = await person(parts)
+  const notices = await withNotices(t, parts)
+  const client = (await serve(t, parts)).as(me.cookie)
+  const change = (then = () => {}) =>
+    inWork(parts, me.caller, async ({record, flush}) => {
+      record({type: 'test.unit.changed', subject: 'Unit', subjectId: '01ARZ3NDEKTSV4RRFFQ69G5FAV'})
+      await flush()
+      then()
+    })
+  const changed = () => change().then(notices.soon)
+  return {parts, me, bystander, work, client, change, changed, ...notices}
+}
+
+test('a backlog is one short mail, for somebody with three roles too, and nothing is told twice', async (t) => {
+  const {work, me, soon, changed, morning} = await desk(t)
+  work.tasks = Array.from({length: 40}, (_, at) => task(`/t/${at}`, {dueOn: `2026-1${at % 3}-${10 + (at % 20)}`}))
+  work.tasks.push(task('/later'))
+  t.deepEqual(await soon(), [])
+  const mails = await changed()
+  t.is(mails.length, 1)
+  t.is(to(mails, me)[0]?.links.length, 14)
+  t.false(mails[0]?.text?.includes('คำลับ'))
+  t.deepEqual([await changed(), await morning('2027-01-16')], [[], []])
+})
+
+test('each kind comes at its pace: at once, the next morning, on Monday, or never', async (t) => {
+  const {work, client, changed, morning} = await desk(t)
+  t.is((await client.post('/account/notices', {...usual, returned: 'week', asked: 'never'})).status, 303)
+  const of = (notice: Task['notice'], key: string) =>
+    task(`/${notice ?? 'other'}`, {...(notice && {notice}), label: {key}})
+  work.tasks = [of('meeting', 'notice.for.meeting')]
+  t.deepEqual((await changed()).map(paths), [['/meeting']])
+  work.tasks = [of('decide', 'notice.for.paper'), of('returned', 'auditee.task.returned')]
+  work.tasks.push(of('asked', 'notice.for.request'), of(undefined, 'myWork.tort'))
+  t.deepEqual((await changed()).map(paths), [['/decide']])
+  t.deepEqual((await morning('2027-01-16')).map(paths), [['/other', '/decide']])
+  t.deepEqual(await morning('2027-01-17'), [])
+  // the program was not running on Monday
+  t.deepEqual((await morning('2027-01-19')).map(paths), [['/returned', '/decide', '/other']])
+  t.deepEqual(await morning('2027-01-25'), [])
+})
+
+test('a deadline is told the weekday before, and once more when it has passed', async (t) => {
+  const {work, morning} = await desk(t)
+  work.tasks = [task('/t', {dueOn: '2027-01-25'})]
+  const said = []
+  for (const day of [20, 21, 22, 23, 25, 26, 27]) said.push((await morning(`2027-01-${day}`))[0]?.subject)
+  const [plain, near, late] = ['วันที่', 'ใกล้ถึงกำหนด', 'เกินกำหนด'].map((it) => `มุกดา: ตอบหนังสือ · ${it} 25 ม.ค. 2570`)
+  t.deepEqual(said, [plain, undefined, near, undefined, undefined, late, undefined])
+})
+
+test('a deadline after a holiday of the office is told on the last working day', async (t) => {
+  const {parts, work, client, morning} = await desk(t)
+  const head = client.as((await person(parts, {roles: ['hr-head']})).cookie)
+  await head.post('/settings/holidays', {day: '22/1/2570', name: 'งานมุกดาหาร', reason: 'ประกาศจังหวัด'})
+  work.tasks = [task('/t', {dueOn: '2027-01-25'})]
+  await morning('2027-01-20')
+  t.regex((await morning('2027-01-21'))[0]?.subject ?? '', /ใกล้ถึงกำหนด 25 ม.ค./)
+})
+
+test('a count is news when it grows or one came as another went, and not when it falls', async (t) => {
+  const {work, changed} = await desk(t)
+  const sent = []
+  for (const [count, latest] of [
+    [2, 'b'],
+    [1, 'a'],
+    [1, 'c'],
+    [2, 'c'],
+    [0, ''],
+    [1, 'a'],
+  ] as const) {
+    work.tiles = [{label: {key: 'notice.for.paper'}, count, latest, href: `/n/${count}`, tone: 'due', notice: 'decide'}]
+    sent.push((await changed()).length)
+  }
+  t.deepEqual(sent, [1, 0, 1, 1, 0, 1])
+})
+
+test('a change that fails tells nobody; one that holds asks only whom it may concern', async (t) => {
+  const {parts, work, me, bystander, change, changed, soon, morning} = await desk(t)
+  work.tasks = [task('/t', {notice: 'asked'})]
+  await t.throwsAsync(change(() => t.is(JSON.parse('{'), 0)))
+  t.deepEqual([await soon(), work.asked], [[], []])
+  t.is((await changed()).length, 1)
+  t.deepEqual(work.asked, [me.accountId])
+  t.deepEqual(await parts.db.selectFrom('noticeChange').selectAll().execute(), [])
+  await morning('2027-01-16')
+  t.true(work.asked.includes(bystander.accountId))
+})
+
+test('a slice that fails makes no old thing new, and a server that is down loses nothing', async (t) => {
+  const {parts, work, smtp, changed, soon} = await desk(t)
+  work.tasks = [task('/t', {notice: 'asked'})]
+  smtp.mode = 'down'
+  t.deepEqual(await changed(), [])
+  work.fails = true
+  await changed()
+  ;[work.fails, smtp.mode] = [false, 'up']
+  minutesLater(parts, 24 * 60)
+  t.deepEqual([(await changed()).length, await soon()], [1, []])
+})
+
+test('digests plan the next ones for 07:00, and without mail nothing is noted or planned', async (t) => {
+  const {parts, change, morning} = await desk(t)
+  const waiting = () => parts.db.selectFrom('job').select(['kind', 'runAt']).where('state', '=', 'waiting').execute()
+  await morning('2027-01-16')
+  t.deepEqual(
+    (await waiting()).map(({kind, runAt}) => [kind, runAt.slice(11)]),
+    [[digestJob, '00:00:00.000Z']],
+  )
+  parts.config.mail = null
+  await planJob(parts.db, {kind: digestJob, slot: digestJob})
+  await runJobs(parts)
+  await change()
+  t.deepEqual(await waiting(), [])
+})
+
+test('choices are kept, wrong ones are refused at their field, and a second tab is told', async (t) => {
+  const {client} = await desk(t)
+  const wrong = await client.postJson('/account/notices', {...usual, meeting: 'soon', other: ''})
+  t.deepEqual(Object.keys(wrong.json().error.fields), ['meeting', 'other'])
+  const choose = async (other: string, version: string) =>
+    (await client.post('/account/notices', {...usual, other, version})).status
+  t.deepEqual([await choose('week', '0'), await choose('never', '0'), await choose('now', '1')], [303, 409, 303])
+  t.regex((await client.get('/account/notices')).text, /name="other" type="radio" value="now" checked/)
+})
+
+test('an agency is told of a request with its day and address, and no other agency is', async (t) => {
+  const {parts, auditor, contact, stranger, address} = await auditedAgency(t)
+  const {soon} = await withNotices(t, parts)
+  await send(t, auditor, `${address}/requests`, {what: 'ใบสำคัญคำลับ', askedOn: '15/1/2570', dueOn: '29/1/2570'})
+  const mails = await soon()
+  const [{href}] = (await read(contact, '/audits')).requests
+  const [mail] = to(mails, contact)
+  t.true(mail?.text?.includes(`ส่งเอกสารที่หน่วยตรวจสอบภายในขอ · วันที่ 29 ม.ค. 2570\n${site}${href}`))
+  t.deepEqual(to(mails, stranger), [])
+  t.false(mails.some(({text}) => text?.includes('คำลับ')))
+  t.true((await contact.client.get('/')).text.includes(href))
+})
+
+test('members are told of a meeting when it is called, and again when it is postponed', async (t) => {
+  const {parts, secretary, committeeId, members} = await committeeOf(t, {members: 3})
+  const {soon} = await withNotices(t, parts)
+  const told = async () => {
+    const mails = await soon()
+    return members.flatMap((member) => to(mails, member).map(({subject}) => subject?.slice(-12)))
+  }
+  const when = {heldOn: '28/1/2570', startsAt: '09:30', place: 'ห้องแก้ว', letter: 'มห 0017/ว 12', sentOn: '15/1/2570'}
+  const meeting = await post(t, secretary, '/meetings', {committeeId, ...when})
+  await post(t, secretary, `${meeting}/items`, matter())
+  t.deepEqual(await told(), [])
+  await post(t, secretary, `${meeting}/notice`, {...when, version: '1'})
+  t.deepEqual(await told(), Array(3).fill('28 ม.ค. 2570'))
+  await post(t, secretary, `${meeting}/postponement`, {...when, heldOn: '29/1/2570', reason: 'ติดราชการ', version: '2'})
+  t.deepEqual(await told(), Array(3).fill('29 ม.ค. 2570'))
+  const later = {heldOn: '29/1/2570', startsAt: '13:30', reason: 'ห้องไม่ว่าง', version: '3'}
+  await post(t, secretary, `${meeting}/postponement`, {...when, ...later})
+  t.deepEqual(await told(), Array(3).fill('29 ม.ค. 2570'), 'to another hour')
+  const {href} = (await secretary.getJson(meeting)).json().menu.find(({label}: {label: string}) => /LINE/.test(label))
+  t.is(
+    (await secretary.getJson(href)).json().lines[0].text,
+    `ขอเชิญประชุม โปรดตอบรับ · วันที่ 29 ม.ค. 2570\n${secretary.url}${meeting}`,
+  )
+})
+
+test('of a docket its officer learns only that something waits, and accused and administrator nothing', async (t) => {
+  const {parts, docket, officer, accused, colleague} = await docketOffice(t)
+  const admin = await colleague('แอด ระบบ', ['administrator'])
+  const {soon, morning} = await withNotices(t, parts)
+  await morning('2027-01-15')
+  const shown = () => parts.db.selectFrom('mail').select('id').where('secret', '=', 0).execute()
+  const before = await shown()
+  const {id, reference} = await docket({receivedOn: '2027-01-15'})
+  const mails = [...(await soon()), ...(await morning('2027-01-16'))]
+  t.regex(to(mails, officer)[0]?.subject ?? '', /^มุกดา: มีเรื่องรอท่านดำเนินการ/)
+  for (const {text = ''} of mails) t.false([id, reference, 'integrity', 'ร้องเรียน'].some((it) => text.includes(it)))
+  t.deepEqual([to(mails, accused), to(mails, admin), await shown()], [[], [], before])
+})
+
+test('lines for LINE need no mail, and lead only to this program', async (t) => {
+  const {parts, work, client} = await desk(t)
+  parts.config.mail = null
+  work.tasks = [task('/t/1', {dueOn: '2027-02-01'}), task('/t/2', {secret: true})]
+  work.tasks.push(...['2027-03-02', '2027-03-01'].map((dueOn) => task('/t/3', {secret: true, dueOn})))
+  const {lines} = (await client.getJson('/line')).json()
+  t.deepEqual(
+    lines.map(({text}: {text: string}) => text),
+    [`ตอบหนังสือ · วันที่ 1 ก.พ. 2570\n${client.url}/t/1`, `มีเรื่องรอท่านดำเนินการ · วันที่ 1 มี.ค. 2570\n${client.url}/`],
+  )
+  t.is((await client.get('/line')).text.match(/<img src="data:image\/gif/g)?.length, 2)
+  for (const query of [
+    'for=x&to=/',
+    'for=paper',
+    'for=paper&to=//a',
+    'for=paper&to=@a',
+    'for=paper&to=/&on=2027-02-30',
+  ])
+    t.is((await client.get(`/line?${query}`)).status, 404, query)
+  t.false((await client.get('/account/notices')).text.includes('type="radio"'))
+})

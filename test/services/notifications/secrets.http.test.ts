@@ -1,0 +1,53 @@
+// That a mail could not be sent tells the administrator that something happened: of secrets he is told nothing.
+import test from 'ava'
+import {toTell, usual} from '#services/notifications/notice.ts'
+import {serve} from '../../support/app.ts'
+import {onceOf} from '../../support/database.ts'
+import {heldMeeting} from '../../support/meetings.ts'
+import {mailOf, withNotices} from '../../support/notices.ts'
+import {person} from '../../support/people.ts'
+import {subcommitteeOffice} from '../../support/subcommittee.ts'
+
+test('the administrator sees no failed mail of a docket on its way to be signed and to the committee', async (t) => {
+  const {parts, reported, colleague, chief, secretary} = await subcommitteeOffice(t)
+  const admin = await colleague('แอด ระบบ', ['administrator'])
+  const docket = await reported()
+  const {smtp, soon, morning} = await withNotices(t, parts)
+  await morning('2027-01-15')
+  for (const {id} of await parts.db.selectFrom('account').select('id').execute()) smtp.refuse.set(mailOf(id), 550)
+  await docket.send('sent-to-committee', {to: 'province', words: 'เห็นควรไล่ออก'})
+  await soon()
+  await docket.sign()
+  await morning('2027-01-16')
+  t.deepEqual((await admin.getJson('/health/mail')).json().unreached, [])
+  smtp.refuse.clear()
+  await admin.post('/health/mail/retry')
+  const mails = await smtp.deliver()
+  t.regex(mails.find(({rcpt}) => rcpt === mailOf(chief.accountId))?.subject ?? '', /เรื่องรอ.*พิจารณา/)
+  t.true(mails.some(({rcpt}) => rcpt === mailOf(secretary.accountId)))
+})
+
+onceOf(test)('a first mail that a secret sets off is secret, though it sums up everything', (t) => {
+  const one = {label: 'x', href: '/', day: null, when: null, count: 1, latest: ''}
+  const [paper, chore] = [
+    {...one, key: 'a', kind: 'decide', unlisted: true} as const,
+    {...one, key: 'b', kind: 'other', unlisted: false} as const,
+  ]
+  t.like(toTell([paper, chore], null, usual, ['now']), {news: {length: 2}, secret: true})
+  t.like(toTell([paper, chore], null, usual, ['now', 'day']), {news: {length: 2}, secret: false})
+})
+
+for (const [kind, shown] of [
+  ['fact-finding', 0],
+  ['ethics', 2],
+] as const)
+  test(`of the mails that call a committee (${kind}) the administrator sees ${shown} fail`, async (t) => {
+    const {parts, secretary, meeting, members} = await heldMeeting(t, {kind, there: 0, members: 3, items: []})
+    const admin = (await serve(t, parts)).as((await person(parts, {roles: ['administrator']})).cookie)
+    const {smtp, morning} = await withNotices(t, parts)
+    smtp.refuse.set(mailOf(members[0]?.accountId ?? ''), 550).set('outside@example.go.th', 550)
+    const form = `/dispatch/Meeting/${meeting.split('/').at(-1)}/invitation`
+    t.is((await secretary.post(form, {addresses: 'outside@example.go.th'})).status, 303)
+    await morning('2027-01-15')
+    t.is((await admin.getJson('/health/mail')).json().unreached.length, shown)
+  })

@@ -1,0 +1,35 @@
+import test from 'ava'
+import fc from 'fast-check'
+import {allowance} from '#services/portal/allowance.ts'
+import {dayOfReceipt} from '#services/portal/office-hours.ts'
+import {shippedCalendar} from '#thai'
+
+test('what comes after closing time, at a weekend or on a holiday is received when the office next opens', (t) => {
+  const received = (day: string, time: string) => dayOfReceipt(day, time, '16:30', shippedCalendar())
+  t.is(received('2027-01-14', '03:00'), '2027-01-14')
+  t.is(received('2027-01-14', '16:29'), '2027-01-14')
+  t.is(received('2027-01-14', '16:30'), '2027-01-15')
+  t.is(received('2027-01-15', '23:59'), '2027-01-18')
+  t.is(received('2027-01-16', '10:00'), '2027-01-18')
+  t.is(received('2027-04-12', '20:00'), '2027-04-16', 'Songkran')
+  t.is(received('2044-01-01', '17:00'), '2044-01-04', 'a year without a table')
+})
+
+test('an allowance lets through exactly what a bucket that drips full would', (t) => {
+  fc.assert(
+    fc.property(fc.array(fc.nat(25), {maxLength: 60}), (pauses) => {
+      const own = allowance({most: 3, seconds: 10})
+      let [now, drops] = [1000, 30]
+      for (const pause of pauses.map((each) => (each > 12 ? 0 : each))) {
+        now += pause
+        drops = Math.min(30, drops + pause)
+        t.is(own.wait('a', now * 1000), Math.max(0, 10 - drops))
+        t.is(own.wait('b', now * 1000), 0)
+        if (drops < 10) continue
+        own.take('a', now * 1000)
+        drops -= 10
+      }
+    }),
+    {seed: 55, numRuns: 50},
+  )
+})

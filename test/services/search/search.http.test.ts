@@ -1,0 +1,155 @@
+import test from 'ava'
+import {inWork, shelvesIn} from '#core'
+import {findings} from '#modules/audit/finding/finding.store.ts'
+import {noteShelved} from '#modules/personnel/official/search/index.ts'
+import {sourcesOf} from '#services/search/sources.ts'
+import {addDays} from '#thai'
+import {auditOffice} from '../../support/audit-office.ts'
+import {centreOffice} from '../../support/centre.ts'
+import {onBoth, onceOf} from '../../support/database.ts'
+import {audited, past} from '../../support/findings.ts'
+import {officialIn} from '../../support/officials.ts'
+import {found, searchFor, shelve} from '../../support/search.ts'
+
+onBoth(test)(
+  'a finding is found by parts of its words however they are typed, at once and after the night',
+  async (t) => {
+    const {parts, auditor, add} = await audited(t)
+    const address = await add({title: 'น้ำมันเชื้อเพลิงของแขวงขาดบัญชี 120 ลิตร', cause: 'ไม่บันทึกใน GFMIS ครบ 100%'})
+    await add()
+    const ways = [
+      'เชื้อเพ',
+      'ลิตร ขาดบัญ',
+      '๑๒๐',
+      'เเขวง',
+      'น\u0e4d\u0e49ามัน',
+      'เช\u0e49\u0e37อ\u200bเพลิง',
+      'gfmis',
+      'บัญชี120',
+      '0%',
+      'ลิ',
+    ]
+    for (const _ of ['loose', 'shelved']) {
+      for (const q of ways) t.deepEqual(await found(auditor.client, q, {kind: 'findings'}), [address], q)
+      for (const q of ['เชื้อเพ ถนน', '1_0', '%%', 'ลิตรสำนัก', "' or 1=1", 'ลิ\0ถนน', '😀😀'])
+        t.deepEqual(await found(auditor.client, q, {kind: 'findings'}), [], q)
+      await shelve(parts)
+    }
+    const [hit] = (await auditor.client.getJson(searchFor('gfmis'))).json().groups[0].items
+    t.is(hit.excerpt, 'ไม่บันทึกใน GFMIS ครบ 100%')
+  },
+)
+
+test('the search follows a record in its transaction: changed, issued, taken back, removed', async (t) => {
+  const {parts, auditor, add, rowOf, staff, agency} = await audited(t)
+  const address = await add({title: 'ครุภัณฑ์สูญหาย'})
+  const contact = await staff('auditee-contact', 'ผู้ประสานงาน', {unitId: agency})
+  await shelve(parts)
+  const row = await rowOf(address)
+  await t.throwsAsync(
+    inWork(
+      {...parts, listeners: [...parts.listeners, {listen: () => Promise.reject(new Error('late'))}]},
+      auditor.caller,
+      (work) => findings.change(work, row, {title: 'ยางมะตอย'}),
+    ),
+  )
+  t.deepEqual([await found(auditor.client, 'มะตอย'), await found(auditor.client, 'สูญหา')], [[], [address]])
+  await past(parts, (_, work) => findings.change(work, row, {title: 'ยางมะตอย'}))
+  t.deepEqual([await found(auditor.client, 'มะตอย'), await found(auditor.client, 'สูญหา')], [[address], []])
+  t.deepEqual(await found(contact.client, 'มะตอย'), [])
+  await past(parts, (_, work) => findings.change(work, row, {state: 'issued', issuedOn: '2027-01-10'}))
+  t.deepEqual(await found(contact.client, 'มะตอย'), [`/audits/findings/${row.id}`])
+  await past(parts, (_, work) => findings.remove(work, row))
+  t.deepEqual(await parts.db.selectFrom('searchEntry').selectAll().where('id', '=', row.id).execute(), [])
+})
+
+test('people are found surname first, with a title, page by page; by a former name only by who may know it', async (t) => {
+  const {parts, id, staff, auditor} = await auditOffice(t)
+  const unit = id('สำนักงานคลังจังหวัดมุกดาหาร')
+  const hr = await staff('hr-head', 'ฝ่ายบุคคล')
+  const officialId = await officialIn(parts, unit, {firstName: 'ประยงค์', surname: 'ทองสุก'})
+  const his = [`/personnel/officials/${officialId}`]
+  for (const q of ['ทองสุก ประยงค์', 'ทองสุกประยง', 'นายประยงค์ ทอง', 'นาย ยงค์'])
+    t.deepEqual(await found(hr.client, q), his, q)
+  await past(parts, async (db) => {
+    const row = await db.selectFrom('official').selectAll().where('id', '=', officialId).executeTakeFirstOrThrow()
+    const searchText = `${row.searchText} แก้วเก่า`
+    await db.updateTable('official').set({searchText}).where('id', '=', officialId).execute()
+    await noteShelved(db, [{...row, searchText}])
+  })
+  t.deepEqual([await found(hr.client, 'แก้วเก่า'), await found(auditor.client, 'แก้วเก่า')], [his, []])
+  t.deepEqual(await found(auditor.client, 'ทองสุก'), his)
+  for (let nth = 0; nth < 33; nth++)
+    await officialIn(parts, unit, {firstName: 'กขค'.repeat(1 + (nth % 3)), surname: 'ทองสุก'})
+  const all = await found(hr.client, 'ทองสุก')
+  t.deepEqual([all.length, new Set(all).size, all.at(-1)], [34, 34, his[0]])
+})
+
+test('records come latest first, page by page and between two days, whether they are shelved or not', async (t) => {
+  const {parts, officer, matter} = await centreOffice(t)
+  const made: {address: string; day: string}[] = []
+  for (let nth = 0; nth < 50; nth++) {
+    if (nth === 40) await shelve(parts)
+    const day = addDays('2026-12-01', (nth * 7) % 20)
+    made.push({day, address: (await matter({receivedOn: day}, null)).address})
+  }
+  made.sort((a, b) => (a.day + a.address < b.day + b.address ? 1 : -1))
+  const between = made.filter(({day}) => day >= '2026-12-03' && day <= '2026-12-17')
+  t.deepEqual(
+    await found(officer, 'นักเรียน', {kind: 'matters'}),
+    made.map(({address}) => address),
+  )
+  t.deepEqual(
+    await found(officer, 'ถนน', {from: '3/12/2569', to: '๑๗/๑๒/๒๕๖๙'}),
+    between.map(({address}) => address),
+  )
+})
+
+test('a matter is found by its number, never by its petitioner; what is hidden leaves the index', async (t) => {
+  const {parts, head, officer, contact, matter} = await centreOffice(t)
+  const {address, put} = await matter({what: 'นายฮฐฆฌปิดทางน้ำ'})
+  await shelve(parts)
+  t.deepEqual(
+    [await found(officer, '๑ / ๒๕๗๐', {kind: 'matters'}), await found(officer, 'ฮฐฆฌ')],
+    [[address], [address]],
+  )
+  t.deepEqual([await found(head, 'บัวลา'), await found(contact, 'ฮฐฆฌ')], [[], []])
+  t.is((await head.post(`${address}/hiding`, {phrases: 'ฮฐฆฌ', reason: 'เจ้าตัวขอ'})).status, 303)
+  t.deepEqual(await found(officer, 'ฮฐฆฌ'), [])
+  const traces = async () => (await shelvesIn('searchTrigram', 10).find(parts.db, 'ฮฐฆ')).length
+  t.is(await traces(), 1)
+  await shelve(parts)
+  t.deepEqual([await traces(), await found(officer, 'ปิดทางน้ำ')], [0, [address]])
+  await put({destroyedOn: '2027-01-15'})
+  await shelve(parts)
+  for (const table of ['searchEntry', 'searchTrigram'] as const)
+    t.deepEqual(await parts.db.selectFrom(table).select('id').execute(), [])
+})
+
+test('a wrong question is told all its faults at their fields, and keeps what was typed', async (t) => {
+  const {auditor} = await auditOffice(t)
+  const wrong = searchFor('ก'.repeat(201), {kind: 'dockets', from: '31/2/2570', to: '<b>'})
+  const page = await auditor.client.get(wrong)
+  t.is(page.status, 422)
+  for (const name of ['q', 'kind', 'from', 'to']) t.true(page.text.includes(`id="f-${name}-error"`), name)
+  t.true(page.text.includes('value="&lt;b&gt;"'))
+  t.is((await auditor.client.getJson(wrong)).json().error.kind, 'invalid')
+  t.like(await auditor.client.get(wrong, {'hx-request': 'true'}), {status: 200, text: ''})
+  t.is((await auditor.client.get(searchFor('a b c d e f g h i j k l mm'))).status, 422)
+  t.is((await auditor.client.get(searchFor('ตรวจ', {from: '2/1/2570', to: '1/1/2570'}))).status, 422)
+  for (const kind of ['people', 'findings', 'rules'])
+    for (const after of ['ก', "2027-01-01'", '9'.repeat(400), '0000-00-00', ' '])
+      t.is((await auditor.client.get(searchFor('หนึ่ง', {kind, after}))).status, 200)
+  t.like((await auditor.client.getJson(searchFor('ก'))).json(), {groups: [], empty: null})
+})
+
+onceOf(test)('a reader is offered only the kinds of which he may read some', async (t) => {
+  const {parts, staff} = await auditOffice(t)
+  const {options} = (await (await staff('administrator', 'ผู้ดูแล')).client.getJson('/search')).json().form.fields.kind
+  t.deepEqual(
+    options.map(({value}: {value: string}) => value),
+    ['rules'],
+  )
+  const numbers = (await sourcesOf(parts)).flatMap(({index}) => index?.part ?? [])
+  t.is(new Set(numbers).size, numbers.length, 'no two sources share a part of the index')
+})

@@ -1,0 +1,59 @@
+import {execFileSync} from 'node:child_process'
+import {mkdtempSync, rmSync, writeFileSync} from 'node:fs'
+import {tmpdir} from 'node:os'
+import {join, resolve} from 'node:path'
+import test from 'ava'
+import {newId} from '#lib'
+import {serve, testParts} from '../../support/app.ts'
+import {onceOf} from '../../support/database.ts'
+import {person} from '../../support/people.ts'
+import {province} from '../../support/province.ts'
+
+test('a language chosen in the head of a page holds for the visit, until another is chosen for the account', async (t) => {
+  const parts = await testParts(t)
+  const {cookie} = await person(parts)
+  const nobody = await serve(t, parts)
+  const chosen = await nobody.as(cookie).get('/account?lang=en')
+  const kept = /mukda_lang=en/.exec(chosen.headers.get('set-cookie') ?? '')?.[0]
+  const visitor = nobody.as(`${cookie}; ${kept}`)
+  t.regex((await visitor.get('/account')).text, /<html lang="en"/)
+  t.regex((await visitor.get('/account?lang=th')).text, /<html lang="th"/)
+  const own = await visitor.post('/account', {lang: 'th', submission: newId()})
+  t.is(own.status, 303)
+  t.regex(own.headers.get('set-cookie') ?? '', /mukda_lang=;/)
+})
+
+test('more files than a form takes are named, not dropped', async (t) => {
+  const parts = await testParts(t)
+  const client = (await serve(t, parts)).as((await person(parts)).cookie)
+  const body = new FormData()
+  for (let at = 1; at <= 23; at++) body.append('files', new Blob(['x']), `ภาพ${at}.jpg`)
+  const headers = {origin: client.url, cookie: client.cookie ?? '', accept: 'text/html'}
+  const answer = await fetch(`${client.url}/account`, {method: 'POST', body, headers})
+  t.is(answer.status, 413)
+  t.regex(await answer.text(), /ไม่เกิน 20 ไฟล์.*ภาพ21\.jpg, ภาพ22\.jpg, ภาพ23\.jpg/)
+})
+
+test('units of one name are told apart where a role is given over them', async (t) => {
+  const parts = await testParts(t)
+  await province(parts)
+  const admin = await person(parts, {roles: ['administrator']})
+  const {accountId} = await person(parts)
+  const page = await (await serve(t, parts)).as(admin.cookie).getJson(`/accounts/${accountId}/grants/new`)
+  const labels = page.json().form.fields.unitId.options.map(({label}: {label: string}) => label)
+  const shared = labels.filter((label: string) => label.startsWith('ฝ่ายบริหารทั่วไป'))
+  t.true(shared.length > 1)
+  t.is(new Set(labels).size, labels.length, shared.join())
+})
+
+onceOf(test)('settings written with Notepad are read from their first line on', (t) => {
+  const folder = mkdtempSync(join(tmpdir(), 'mukda-env-'))
+  t.teardown(() => rmSync(folder, {recursive: true, force: true}))
+  writeFileSync(join(folder, '.env'), '\uFEFFPORT=4321\r\nHOST=127.0.0.1\r\n')
+  const code = `import {loadEnvironment} from '${resolve('src/app/start.ts')}'; process.stdout.write(loadEnvironment().PORT)`
+  const {PORT: _, ...env} = process.env
+  t.is(
+    execFileSync(process.execPath, ['--input-type=module', '-e', code], {cwd: folder, env, encoding: 'utf8'}),
+    '4321',
+  )
+})
