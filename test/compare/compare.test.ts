@@ -27,6 +27,11 @@ test('ids and their codes are numbered, also inside an encoded address', (t) => 
   t.deepEqual(bodyOf(answer(`/a/${one} ?to=%2F${two} ${one} JKMN0002`)), ['/a/{id1} ?to=%2F{id2} {id1} {code2}'])
 })
 
+test('the cursor of a list loses its id and keeps its day', (t) => {
+  const cursor = Buffer.from(`2029-10-01${one}NAME`).toString('base64url')
+  t.deepEqual(bodyOf(answer(`?after=${cursor}`)), ['?after="2029-10-01{id}NAME"'])
+})
+
 test('days, times, amounts and national ids are left as they are', (t) => {
   const text = '2027-01-15T03:00:00.000Z 15 ม.ค. 2570 10:00 น. 1,250.00 25700115 9490511918381'
   t.deepEqual(bodyOf(answer(text)), [text])

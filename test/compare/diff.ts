@@ -1,5 +1,5 @@
 import {inflateRawSync} from 'node:zlib'
-import {codeStarts, normalise} from './normalise.ts'
+import {codeStarts, normalise, sameApartFromIds} from './normalise.ts'
 import type {Entry, Recording} from './recorder.ts'
 
 /** Answers of one route that differ in the same way. */
@@ -46,21 +46,25 @@ function excerpt(line: string, other: string): string {
   return `${from > 0 ? '…' : ''}${line.slice(from, from + width)}${from + width < line.length ? '…' : ''}`
 }
 
-function readerOf({entries}: Recording): (entry: Entry) => string[] {
-  const starts = codeStarts(entries.values().map(({address}) => address))
-  return ({packed}) => normalise(inflateRawSync(packed).toString(), starts)
-}
+const startsOf = ({entries}: Recording) => codeStarts(entries.values().map(({address}) => address))
 
 export function differences(before: Recording, after: Recording): Difference[] {
-  const readBefore = readerOf(before)
-  const readAfter = readerOf(after)
+  const startsBefore = startsOf(before)
+  const startsAfter = startsOf(after)
+  function diffEntries(old: Entry, now: Entry): string[] {
+    const oldText = inflateRawSync(old.packed)
+    const newText = inflateRawSync(now.packed)
+    if (sameApartFromIds(oldText, newText)) return []
+    return diffLines(normalise(oldText.toString(), startsBefore), normalise(newText.toString(), startsAfter))
+  }
+
   const found = new Map<string, Difference>()
   const add = (route: string, key: string, lines: string[]) => {
     if (lines.length > 0) found.getOrInsert([route, ...lines].join('\n'), {route, keys: [], lines}).keys.push(key)
   }
   for (const [key, old] of before.entries) {
     const now = after.entries.get(key)
-    add(old.route, key, now ? diffLines(readBefore(old), readAfter(now)) : ['- asked only before'])
+    add(old.route, key, now ? diffEntries(old, now) : ['- asked only before'])
   }
   for (const [key, {route}] of after.entries) if (!before.entries.has(key)) add(route, key, ['+ asked only after'])
   for (const route of without(before.routes, after.routes)) add(route, 'description', ['- no longer described'])
