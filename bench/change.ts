@@ -14,7 +14,7 @@ const folder = mkdtempSync(join(process.cwd(), 'data-bench-'))
 const db = openDatabase(`sqlite:${join(folder, 'bench.db')}`)
 try {
   await migrate(db)
-  const parts = {db, clock: systemClock(), listeners: []}
+  const deps = {db, clock: systemClock(), listeners: []}
   const actor = consoleActor('bench')
   const caller = {actor, ability: buildAbility([], actor, new Map()), address: null, requestId: null}
   const accountId = newId()
@@ -28,14 +28,14 @@ try {
       officialId: null,
       lang: 'th',
       accessVersion: 1,
-      createdAt: parts.clock.now(),
+      createdAt: deps.clock.now(),
       closedAt: null,
       version: 1,
     })
     .execute()
 
   const change = (n: number) =>
-    inWork(parts, caller, async (work) => {
+    inWork(deps, caller, async (work) => {
       await work.db
         .updateTable('account')
         .set({name: `bench ${n}`})

@@ -5,9 +5,9 @@ import {existsSync, mkdtempSync, readFileSync, rmSync} from 'node:fs'
 import {join} from 'node:path'
 import {DatabaseSync} from 'node:sqlite'
 import {pino} from 'pino'
-import {createParts} from '#app/deps.ts'
+import {createDeps} from '#app/deps.ts'
 import {slices} from '#app/modules.ts'
-import {inBatches, migrate, openDatabase, type Parts, readConfig} from '#core'
+import {type Deps, inBatches, migrate, openDatabase, readConfig} from '#core'
 import {periodsOf, readFacts} from '#core/rules/engine'
 import {evaluateByEngine} from '#core/rules/engine/evaluate.ts'
 import {clockOn, newId} from '#lib'
@@ -26,7 +26,7 @@ const today = '2027-01-15'
 const longestBlock = 50
 
 /** One official in twenty breaks a rule, as in a well-kept register. */
-function official(keys: Parts['keys'], unitId: string, place: number) {
+function official(keys: Deps['keys'], unitId: string, place: number) {
   const birthDate = addDays('1967-01-01', place % 12_000)
   const base = {title: 'นาย', firstName: 'สมชาย', surname: `ทดสอบ${place}`, birthDate, enteredOn: '2010-01-01'} as const
   const post = {
@@ -49,7 +49,7 @@ function official(keys: Parts['keys'], unitId: string, place: number) {
   }
 }
 
-async function fill({db, keys}: Parts) {
+async function fill({db, keys}: Deps) {
   const units = Array.from({length: 50}, () => newId())
   const root = units[0] ?? ''
   for (const id of units)
@@ -74,10 +74,10 @@ async function fill({db, keys}: Parts) {
 }
 
 /** The facts of every official, read as a check reads them. */
-async function allFacts(parts: Parts): Promise<{id: string; facts: unknown}[]> {
+async function allFacts(deps: Deps): Promise<{id: string; facts: unknown}[]> {
   const all: {id: string; facts: unknown}[] = []
   for (let after: string | null = null; ; ) {
-    const some = await judgedOfficial.facts(parts, {after, limit: 250})
+    const some = await judgedOfficial.facts(deps, {after, limit: 250})
     all.push(...some)
     after = some.at(-1)?.id ?? null
     if (some.length < 250) return all
@@ -85,11 +85,11 @@ async function allFacts(parts: Parts): Promise<{id: string; facts: unknown}[]> {
 }
 
 /** Judges the facts by all rules with the engine alone. */
-async function engineAlone(parts: Parts): Promise<() => Promise<void>> {
+async function engineAlone(deps: Deps): Promise<() => Promise<void>> {
   const {subject} = judgedOfficial
-  const calendar = await holidayCalendar(parts.db)
-  const judgings = rulesOf(catalogueOf(parts), judgedOfficial).map((rule) => ({rule, periods: periodsOf(rule, [])}))
-  const read = (await allFacts(parts)).flatMap(({facts}) => {
+  const calendar = await holidayCalendar(deps.db)
+  const judgings = rulesOf(catalogueOf(deps), judgedOfficial).map((rule) => ({rule, periods: periodsOf(rule, [])}))
+  const read = (await allFacts(deps)).flatMap(({facts}) => {
     const known = readFacts(subject, facts, today)
     return known.ok ? [known.facts] : []
   })
@@ -132,9 +132,9 @@ try {
   // the other slices keep only what is judged, so that their listeners are not measured
   const judging = slices.map(({name, judged = []}) => (name === compliance.name ? compliance : {name, judged}))
   const config = readConfig({DATA_DIR: folder, LOG_LEVEL: 'silent'}, {demo: false})
-  const parts = createParts(config, judging, {db, keys, log: pino({level: 'silent'}), clock: clockOn(today)})
-  await fill(parts)
-  await checkAll(parts, {full: true})
+  const deps = createDeps(config, judging, {db, keys, log: pino({level: 'silent'}), clock: clockOn(today)})
+  await fill(deps)
+  await checkAll(deps, {full: true})
   const rows = await db.selectFrom('ruleResult').selectAll().execute()
   const bare = new DatabaseSync(file)
   bare.exec('pragma synchronous = full; pragma cache_size = -16000')
@@ -147,15 +147,15 @@ try {
   const values = rows.map((row) => fields.map((field) => row[field as keyof typeof row]))
 
   const plainly = async () => {
-    await allFacts(parts)
+    await allFacts(deps)
     for (let from = 0; from < values.length; from += 1000) {
       bare.exec('begin immediate')
       for (const row of values.slice(from, from + 1000)) insert.run(...row)
       bare.exec('commit')
     }
   }
-  const check = () => checkAll(parts, {full: true})
-  const judgeAll = await engineAlone(parts)
+  const check = () => checkAll(deps, {full: true})
+  const judgeAll = await engineAlone(deps)
   const timed = async (act: () => Promise<unknown>, clear: boolean) => {
     if (clear) bare.exec('delete from rule_result; pragma wal_checkpoint(truncate)')
     const start = performance.now()

@@ -16,21 +16,21 @@ const people = Number(process.argv[2] ?? 5000)
 const closing: (() => unknown)[] = []
 const t = {teardown: (close: () => unknown) => closing.push(close)} as unknown as Parameters<typeof serve>[0]
 
-const parts = await seeded(t, exampleProvince)
-const officials = await parts.db.selectFrom('official').select(['id', 'unitId']).limit(people).execute()
-const taken = new Set((await parts.db.selectFrom('account').select('officialId').execute()).map((it) => it.officialId))
+const deps = await seeded(t, exampleProvince)
+const officials = await deps.db.selectFrom('official').select(['id', 'unitId']).limit(people).execute()
+const taken = new Set((await deps.db.selectFrom('account').select('officialId').execute()).map((it) => it.officialId))
 for (let at = 0; at < people; at++) {
   const {id = null, unitId = null} = officials[at % officials.length] ?? {}
   // one in ten has a role in an agency
-  await person(parts, {officialId: taken.has(id) ? null : id, unitId, roles: at % 10 === 0 ? ['unit-head'] : []})
+  await person(deps, {officialId: taken.has(id) ? null : id, unitId, roles: at % 10 === 0 ? ['unit-head'] : []})
   taken.add(id)
 }
 const task = {label: {key: 'appraisal.tile.self'}, about: {key: 'home.title'}, href: '/', dueOn: '2027-02-01'}
-parts.slices = [...parts.slices, {name: 'everybody', tasks: async () => [task]}]
+deps.slices = [...deps.slices, {name: 'everybody', tasks: async () => [task]}]
 const server = await mailServer(t)
-parts.config.mail = server
-for (const {id} of await parts.db.selectFrom('account').select('id').execute()) await giveAddress(parts, id, mailOf(id))
-const client = await signedIn(parts, await serve(t, parts), 'hr-officer')
+deps.config.mail = server
+for (const {id} of await deps.db.selectFrom('account').select('id').execute()) await giveAddress(deps, id, mailOf(id))
+const client = await signedIn(deps, await serve(t, deps), 'hr-officer')
 
 /** The mean, since a page that waits behind the digests is what people feel. */
 async function pagesWhile(goesOn: (opened: number) => boolean | Promise<boolean>): Promise<number> {
@@ -44,33 +44,33 @@ async function pagesWhile(goesOn: (opened: number) => boolean | Promise<boolean>
   return sum / opened
 }
 
-const sent = parts.db
+const sent = deps.db
   .selectFrom('mail')
   .select(({fn}) => fn.countAll<number>().as('count'))
   .where('state', '=', 'sent')
 const arrived = async () => Number((await sent.executeTakeFirstOrThrow()).count)
 
-const jobs = startJobs(parts)
-await mail.start?.(parts)
+const jobs = startJobs(deps)
+await mail.start?.(deps)
 await pagesWhile((opened) => opened < 100)
 const before = await pagesWhile((opened) => opened < 100)
 const start = performance.now()
-await planJob(parts.db, {kind: digestJob, slot: digestJob})
+await planJob(deps.db, {kind: digestJob, slot: digestJob})
 const busy = await pagesWhile(async () => (await arrived()) < people && performance.now() - start < 900_000)
 const seconds = (performance.now() - start) / 1000
 await pause(3000)
 const quiet = (before + (await pagesWhile((opened) => opened < 100))) / 2
-await Promise.all([jobs.stop(), mail.stop?.(parts)])
+await Promise.all([jobs.stop(), mail.stop?.(deps)])
 
 const detail = `${await arrived()} digests in ${seconds.toFixed(0)} s`
 report({name: 'seconds for 5,000 digests', ratio: (seconds * 5000) / people, limit: 300, atLeast: false, detail})
 const pages = `${busy.toFixed(1)} and ${quiet.toFixed(1)} ms`
 report({name: 'a page during the digests / without', ratio: busy / quiet, limit: 1.2, atLeast: false, detail: pages})
 
-const secretary = await signedIn(parts, client, 'secretary')
-const {committeeId} = await parts.db.selectFrom('meeting').select('committeeId').executeTakeFirstOrThrow()
+const secretary = await signedIn(deps, client, 'secretary')
+const {committeeId} = await deps.db.selectFrom('meeting').select('committeeId').executeTakeFirstOrThrow()
 const saving = (config: typeof server | null) => async () => {
-  parts.config.mail = config
+  deps.config.mail = config
   const {status} = await secretary.post('/meetings', {
     committeeId,
     heldOn: '1/3/2570',

@@ -16,11 +16,11 @@ const [complaints, cases] = [20_000, 3000]
 const rounds = 9
 const closing: (() => unknown)[] = []
 const t = {teardown: (close: () => unknown) => closing.push(close)} as unknown as Parameters<typeof docketOffice>[0]
-const {parts, province, bySystem, head, officer, governor, colleague} = await docketOffice(t)
+const {deps, province, bySystem, head, officer, governor, colleague} = await docketOffice(t)
 const investigator = await colleague('สอบ สวนดี')
-const today = parts.clock.today()
+const today = deps.clock.today()
 const count = complaints + cases
-const recorded = {recordedAt: parts.clock.now(), recordedByName: '-'}
+const recorded = {recordedAt: deps.clock.now(), recordedByName: '-'}
 const subjects = ['เรียกรับเงินจากผู้รับจ้าง', 'มาทำงานสายเป็นประจำ', 'ใช้รถราชการในกิจส่วนตัว', 'พูดจาไม่สุภาพต่อประชาชน']
 
 /** Ten years of them; those of the last half year are open, and one in a hundred concerns the head of HR. */
@@ -46,7 +46,7 @@ const within = <Row>(every: number, row: (nth: number) => Row) =>
   dockets.flatMap(({id}, nth) => (nth % every === 0 ? {...recorded, ...row(nth), id: newId(), docketId: id} : []))
 const as = ({accountId, officialId, name}: Colleague) => ({accountId, officialId, name})
 const accused = (nth: number) => ({officialId: newId(), name: `นายสมชาย${nth % 4000} ใจดี`})
-await parts.db.transaction().execute(async (db) => {
+await deps.db.transaction().execute(async (db) => {
   await insertMany(db, 'docket', dockets as never)
   await insertMany(db, 'accused', within(1, accused) as never)
   await insertMany(db, 'docketBar', within(1, (nth) => ({...accused(nth), why: 'accused'})) as never)
@@ -67,10 +67,10 @@ const asked: [ListName, Record<string, string>][] = [
   ['complaints', {year: '2565'}],
   ['complaints', {q: 'สมชาย1234'}],
 ]
-const {db} = parts
-const queries = countQueries(parts)
+const {db} = deps
+const queries = countQueries(deps)
 for (const [name, who] of Object.entries({head, officer, governor, investigator})) {
-  const ability = await parts.abilityOf((await actorOfAccount(db, who.accountId, today)) as never)
+  const ability = await deps.abilityOf((await actorOfAccount(db, who.accountId, today)) as never)
   for (const [list, query] of asked) {
     const wanted = readAsked(list, query)
     const address = `/integrity/${list}?${new URLSearchParams(query)}`

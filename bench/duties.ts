@@ -11,7 +11,7 @@ import {statementsOf} from './statements.ts'
 
 const closing: (() => unknown)[] = []
 const t = {teardown: (close: () => unknown) => closing.push(close)} as unknown as Parameters<typeof dutyOffice>[0]
-const {parts, hr, list, year, bySystem} = await dutyOffice(t)
+const {deps, hr, list, year, bySystem} = await dutyOffice(t)
 const item = (at: number) => ({code: `O${at}`, title: `รายงานผลการดำเนินงานประจำปี ข้อ ${at}`, due: '04-30'})
 list(
   'ethics',
@@ -30,7 +30,7 @@ await bySystem(async (work) => {
   )
 })
 
-const answer = createApp(parts).callback()
+const answer = createApp(deps).callback()
 
 /** The whole request within the program, up to the text of the page: without a network and a client. */
 async function page(): Promise<void> {
@@ -42,7 +42,7 @@ async function page(): Promise<void> {
 }
 
 for (let round = 0; round < 300; round++) await page()
-const {count, plainly} = await statementsOf(parts, page)
+const {count, plainly} = await statementsOf(deps, page)
 const [own = 0, bare = 0] = await mediansOf(page, plainly)
 const detail = `${own.toFixed(2)} and ${bare.toFixed(2)} ms`
 report({name: `a year of 500 items / its ${count} statements`, ratio: own / bare, limit: 2, atLeast: false, detail})

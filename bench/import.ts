@@ -6,7 +6,7 @@ import {copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync} from 'no
 import {join} from 'node:path'
 import {read, utils} from '@e965/xlsx'
 import {type Kysely, sql} from 'kysely'
-import {withParts} from '#app/cli/command.ts'
+import {withDeps} from '#app/cli/command.ts'
 import {inBatches, inWork, openDatabase} from '#core'
 import {parseSheets} from '#lib/sheets/parse'
 import {asking} from '#lib/tables/asking.ts'
@@ -70,13 +70,13 @@ async function measureFinding(file: string): Promise<void> {
 /** Each run has a process of its own, so that its memory can be measured. The settings name its database. */
 async function measureHere(how: string, file: string): Promise<void> {
   const bytes = readFileSync(file)
-  const run = await withParts(async (parts, caller) => {
-    if (how === 'plain') await plainTable(parts.db)
+  const run = await withDeps(async (deps, caller) => {
+    if (how === 'plain') await plainTable(deps.db)
     const start = performance.now()
     const count =
       how === 'plain'
-        ? await plainly(bytes, parts.db)
-        : (await importOfficials(parts, caller, bytes, {alone: true})).created
+        ? await plainly(bytes, deps.db)
+        : (await importOfficials(deps, caller, bytes, {alone: true})).created
     const ms = performance.now() - start
     if (count !== small && count !== large) throw new Error(`${count} officials arrived`)
     return {ms, mb: process.resourceUsage().maxRSS / 1024}
@@ -96,7 +96,7 @@ type Place = {name: string; fresh(): Promise<Record<string, string>>}
 /** A database that holds only the units of the example province. */
 async function seeded(settings: Record<string, string>): Promise<void> {
   Object.assign(process.env, settings)
-  await withParts((parts, caller) => inWork(parts, caller, (work) => seedUnits(work, units)))
+  await withDeps((deps, caller) => inWork(deps, caller, (work) => seedUnits(work, units)))
 }
 
 async function embedded(folder: string): Promise<Place> {

@@ -10,7 +10,7 @@ import {inBatches, migrate, openDatabase} from '#core'
 import {isDateCell, limits, type Row} from '#lib/sheets'
 import {parseSheets} from '#lib/sheets/parse'
 import {bangkokDay} from '#thai'
-import {partsOn} from '../test/support/app.ts'
+import {depsOn} from '../test/support/app.ts'
 import {person} from '../test/support/people.ts'
 import {province} from '../test/support/province.ts'
 import {engagementAt} from '../test/support/working-papers.ts'
@@ -34,10 +34,10 @@ async function timed(act: () => Promise<unknown>): Promise<number> {
 async function office() {
   const db = openDatabase(url)
   await migrate(db)
-  const parts = partsOn(db, {today: bangkokDay(new Date().toISOString())})
-  const {id} = await province(parts)
-  const {cookie} = await person(parts, {roles: ['chief-auditor'], unitId: id('จังหวัดมุกดาหาร')})
-  const engagement = await engagementAt(parts, id('หน่วยงานตรวจสอบภายใน'), id('สำนักงานคลังจังหวัดมุกดาหาร'), 'fieldwork')
+  const deps = depsOn(db, {today: bangkokDay(new Date().toISOString())})
+  const {id} = await province(deps)
+  const {cookie} = await person(deps, {roles: ['chief-auditor'], unitId: id('จังหวัดมุกดาหาร')})
+  const engagement = await engagementAt(deps, id('หน่วยงานตรวจสอบภายใน'), id('สำนักงานคลังจังหวัดมุกดาหาร'), 'fieldwork')
   await db.destroy()
   return {cookie, ledgers: `/audit/engagements/${engagement}/ledgers`}
 }

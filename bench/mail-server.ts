@@ -1,7 +1,7 @@
 // A real mail server in a process of its own, so that its work does not count against the program's.
 import {fork} from 'node:child_process'
 import {once} from 'node:events'
-import type {MailConfig, Parts} from '#core'
+import type {Deps, MailConfig} from '#core'
 import {withMail} from '../test/support/smtp.ts'
 
 export async function mailServer(t: {teardown(close: () => void): unknown}): Promise<MailConfig> {
@@ -10,4 +10,4 @@ export async function mailServer(t: {teardown(close: () => void): unknown}): Pro
   return (await once(server, 'message'))[0] as MailConfig
 }
 
-if (import.meta.main) process.send?.((await withMail({teardown() {}}, {config: {}} as Parts)).config)
+if (import.meta.main) process.send?.((await withMail({teardown() {}}, {config: {}} as Deps)).config)

@@ -3,7 +3,7 @@ import {setTimeout as pause} from 'node:timers/promises'
 import {inWork} from '#core'
 import {queueMail, sendDue} from '#services/mail'
 import {apartMs} from '#services/mail/keep-sending.ts'
-import {serve, testParts} from '../test/support/app.ts'
+import {serve, testDeps} from '../test/support/app.ts'
 import {person} from '../test/support/people.ts'
 import {mailServer} from './mail-server.ts'
 import {median, report} from './ratio.ts'
@@ -12,10 +12,10 @@ const count = Number(process.argv[2] ?? 5000)
 const closing: (() => unknown)[] = []
 const t = {teardown: (close: () => unknown) => closing.push(close)} as unknown as Parameters<typeof serve>[0]
 
-const parts = await testParts(t)
-parts.config.mail = await mailServer(t)
-const {caller, cookie} = await person(parts)
-const client = (await serve(t, parts)).as(cookie)
+const deps = await testDeps(t)
+deps.config.mail = await mailServer(t)
+const {caller, cookie} = await person(deps)
+const client = (await serve(t, deps)).as(cookie)
 const pagesDuring = async (act: Promise<unknown>) => {
   const taken: number[] = []
   for (const over = act.then(() => true); !(await Promise.race([over, pause(23, false)])); ) {
@@ -28,11 +28,11 @@ const pagesDuring = async (act: Promise<unknown>) => {
 await pagesDuring(pause(5000))
 const before = await pagesDuring(pause(3000))
 const words = {subject: 'งานที่รอท่านวันนี้', text: 'มีเรื่องรอท่านพิจารณา\n'.repeat(20)}
-await inWork(parts, caller, async (work) => {
-  for (let at = 0; at < count; at++) await queueMail(work, parts, {to: {address: `n${at}@example.go.th`}, ...words})
+await inWork(deps, caller, async (work) => {
+  for (let at = 0; at < count; at++) await queueMail(work, deps, {to: {address: `n${at}@example.go.th`}, ...words})
 })
 const start = performance.now()
-const sending = sendDue(parts, {apartMs})
+const sending = sendDue(deps, {apartMs})
 const busy = await pagesDuring(sending)
 const seconds = (performance.now() - start) / 1000
 const quiet = (before + (await pagesDuring(pause(3000)))) / 2

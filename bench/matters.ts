@@ -20,8 +20,8 @@ import {mediansOf, report} from './ratio.ts'
 const count = 100_000
 const closing: (() => unknown)[] = []
 const t = {teardown: (close: () => unknown) => closing.push(close)} as unknown as Parameters<typeof centreOffice>[0]
-const {parts, province, nobody} = await centreOffice(t)
-const {db, clock, keys} = parts
+const {deps, province, nobody} = await centreOffice(t)
+const {db, clock, keys} = deps
 const today = clock.today()
 const {places, topics, channels} = await listsOn(db, today)
 const titles = ['ถนนเข้าหมู่บ้านขาด', 'หนี้นอกระบบ', 'แนวเขตที่ดินทับซ้อน', 'กลิ่นจากฟาร์มหมู', 'ไฟฟ้าตกทุกเย็น']
@@ -67,10 +67,10 @@ await db.transaction().execute(async (db) => {
   await insertMany(db, 'petitioner', petitioners as never)
 })
 
-const {caller, cookie} = await person(parts, {roles: ['centre-officer'], unitId: province})
+const {caller, cookie} = await person(deps, {roles: ['centre-officer'], unitId: province})
 const officer = nobody.as(cookie)
 const {ability} = caller
-const queries = countQueries(parts)
+const queries = countQueries(deps)
 
 async function compare(address: string, read: () => Promise<unknown>, statements: Compilable[]): Promise<void> {
   const compiled = statements.map((each) => each.compile())

@@ -1,7 +1,7 @@
 // Measures everybody's first page in an office with 1,000 and in one with 100,000 officials, each with 30,000 findings: it
 // may not get slower with the office. The rows are copies of those in the example province, on the embedded database.
 import {type RawBuilder, sql} from 'kysely'
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {serve} from '../test/support/app.ts'
 import {exampleProvince, seeded} from '../test/support/example.ts'
 import {signedIn} from '../test/support/people.ts'
@@ -19,7 +19,7 @@ const t = {teardown: (close: () => unknown) => closing.push(close)} as unknown a
 type Own = Record<string, RawBuilder<unknown>>
 
 /** Adds `count` copies of the rows that meet a condition, taking these in turn. */
-async function copy({db}: Parts, table: string, count: number, own: Own, where: RawBuilder<unknown>): Promise<void> {
+async function copy({db}: Deps, table: string, count: number, own: Own, where: RawBuilder<unknown>): Promise<void> {
   const columns = (await db.introspection.getTables()).find(({name}) => name === table)?.columns ?? []
   const names = columns.map(({name}) => sql.ref(name))
   const values = columns.map(({name}) => own[name] ?? sql.ref(`model.${name}`))
@@ -34,26 +34,26 @@ const id = (letter: string) => sql`${letter} || printf('%025d', nth)`
 /** A day in the thirty years before the one on which the example province is looked at. */
 const longAgo = sql`date('2027-01-14', '-' || (nth % 10950) || ' days')`
 
-async function office(officials: number): Promise<Parts> {
-  const parts = await seeded(t, exampleProvince)
+async function office(officials: number): Promise<Deps> {
+  const deps = await seeded(t, exampleProvince)
   const others = sql`unit_id not in (select id from unit where kind = 'audit-unit')`
   // one in 35 retires each year
   const retiresOn = sql`date('2026-10-01', '+' || (nth % 35) || ' years')`
   const own = {id: id('C'), national_id_index: sql`printf('%064d', nth)`, retires_on: retiresOn}
-  await copy(parts, 'official', officials, own, others)
+  await copy(deps, 'official', officials, own, others)
   const contract = {id: id('E'), entry_id: id('E'), official_id: id('C')}
-  await copy(parts, 'official_entry', officials, contract, sql`kind = 'contract' and superseded_at is null`)
+  await copy(deps, 'official_entry', officials, contract, sql`kind = 'contract' and superseded_at is null`)
   const result = {id: id('R'), subject_id: id('C')}
-  await copy(parts, 'rule_result', officials, result, sql`subject = 'official' and ${others}`)
-  await copy(parts, 'finding', findings, {id: id('F'), closed_on: longAgo}, sql`state = 'closed'`)
-  return parts
+  await copy(deps, 'rule_result', officials, result, sql`subject = 'official' and ${others}`)
+  await copy(deps, 'finding', findings, {id: id('F'), closed_on: longAgo}, sql`state = 'closed'`)
+  return deps
 }
 
-const offices: Parts[] = []
+const offices: Deps[] = []
 for (const officials of sizes) offices.push(await office(officials))
-const doors = await Promise.all(offices.map((parts) => serve(t, parts)))
+const doors = await Promise.all(offices.map((deps) => serve(t, deps)))
 for (const account of ['hr-officer', 'chief-auditor']) {
-  const clients = await Promise.all(doors.map((door, at) => signedIn(offices[at] as Parts, door, account)))
+  const clients = await Promise.all(doors.map((door, at) => signedIn(offices[at] as Deps, door, account)))
   const taken = clients.map((): number[] => [])
   for (let round = 0; round < toWarmUp + rounds; round++)
     for (const [at, client] of clients.entries()) {

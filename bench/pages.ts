@@ -18,11 +18,11 @@ const linksOn = (html: string, kind = ''): string[] =>
     .map(([, href]) => href ?? '')
     .filter((href) => !/[0-9A-Z]{26}|\d{4}$/.test(href))
 
-const parts = await seeded(t, exampleProvince)
-const nobody = await serve(t, parts)
+const deps = await seeded(t, exampleProvince)
+const nobody = await serve(t, deps)
 const slowest = new Map<string, {ms: number; account: string}>()
 for (const {account} of demoPeople) {
-  const client = await signedIn(parts, nobody, account)
+  const client = await signedIn(deps, nobody, account)
   const menu = linksOn((await client.get('/')).text, 'class="rail-link')
   const pages = new Set(menu)
   for (const page of menu) for (const href of linksOn((await client.get(page)).text)) pages.add(href)

@@ -9,7 +9,7 @@ import {search} from '#services/search'
 import {wordsOf} from '#services/search/search.ts'
 import {hitsOf} from '#services/search/sources.ts'
 import {addDays} from '#thai'
-import {partsOn, serve} from '../test/support/app.ts'
+import {depsOn, serve} from '../test/support/app.ts'
 import {audited, finding} from '../test/support/findings.ts'
 import {searchFor, shelve} from '../test/support/search.ts'
 import {median, mediansOf, report} from './ratio.ts'
@@ -18,8 +18,8 @@ import {statementsOf} from './statements.ts'
 const count = Number(process.argv[2] ?? 1_000_000)
 const closing: (() => unknown)[] = []
 const t = {teardown: (close: () => unknown) => closing.push(close), is() {}} as unknown as Parameters<typeof audited>[0]
-const {parts, id, add, rowOf, auditor, governor, agency, address} = await audited(t)
-const {db, clock} = parts
+const {deps, id, add, rowOf, auditor, governor, agency, address} = await audited(t)
+const {db, clock} = deps
 const model = await rowOf(await add())
 const titles = ['ถนนเข้าหมู่บ้านขาด', 'หนี้นอกระบบ', 'แนวเขตที่ดินทับซ้อน', 'กลิ่นจากฟาร์มหมู', 'ไฟฟ้าตกทุกเย็น']
 const dayOf = (nth: number) => addDays(clock.today(), -Math.floor(((count - nth) * 3650) / count))
@@ -45,7 +45,7 @@ for (let from = 0; from < count; from += 10_000) {
   })
 }
 const began = performance.now()
-await shelve(parts)
+await shelve(deps)
 process.stdout.write(`${count} records were indexed in ${Math.round((performance.now() - began) / 1000)} s\n`)
 
 const year = {from: addDays(clock.today(), -2000), to: addDays(clock.today(), -1635)}
@@ -53,15 +53,15 @@ const questions = [['ฟาร์ม'], ['นอกระบบ 4324'], [String(
 for (const [q, days] of questions) {
   const question = {words: wordsOf(q), from: null, to: null, ...days, after: null, limit: 31, lang: 'th'} as const
   const ask = async () => {
-    for (const kind of ['findings', 'matters'] as const) await hitsOf(parts, governor.caller.ability, kind, question)
+    for (const kind of ['findings', 'matters'] as const) await hitsOf(deps, governor.caller.ability, kind, question)
   }
-  const {count: statements, plainly} = await statementsOf(parts, ask)
+  const {count: statements, plainly} = await statementsOf(deps, ask)
   const [own = 0, bare = 0, page = 0] = await mediansOf(ask, plainly, () => governor.client.get(searchFor(q)))
   const detail = `${own.toFixed(2)} and ${bare.toFixed(2)} ms; the page of all kinds ${page.toFixed(1)} ms`
   report({name: `${q} / its ${statements} statements`, ratio: own / bare, limit: 3, atLeast: false, detail})
 }
 
-const without = await serve(t, partsOn(db, {keys: parts.keys, slices: slices.filter((slice) => slice !== search)}))
+const without = await serve(t, depsOn(db, {keys: deps.keys, slices: slices.filter((slice) => slice !== search)}))
 const writers = [auditor.client, without.as(auditor.cookie)].map((client) => ({client, taken: [] as number[]}))
 for (let round = 0; round < 300; round++)
   for (const {client, taken} of round % 2 ? writers : writers.toReversed()) {

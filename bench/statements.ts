@@ -1,9 +1,9 @@
 import {type CompiledQuery, DeduplicateJoinsPlugin, DefaultQueryExecutor} from 'kysely'
-import {askPlainly, type Parts} from '#core'
+import {askPlainly, type Deps} from '#core'
 
 /** The statements that `act` reads with, and a way to run just these. */
-export async function statementsOf(parts: Parts, act: () => Promise<unknown>) {
-  const {db} = parts
+export async function statementsOf(deps: Deps, act: () => Promise<unknown>) {
+  const {db} = deps
   const seen: CompiledQuery[] = []
   const {executeQuery} = DefaultQueryExecutor.prototype
   DefaultQueryExecutor.prototype.executeQuery = function (this: DefaultQueryExecutor, query) {
@@ -11,9 +11,9 @@ export async function statementsOf(parts: Parts, act: () => Promise<unknown>) {
     return executeQuery.call(this, query) as never
   }
   // with a plugin, no statement is read at once past the executor
-  parts.db = db.withPlugin(new DeduplicateJoinsPlugin())
+  deps.db = db.withPlugin(new DeduplicateJoinsPlugin())
   await act()
-  parts.db = db
+  deps.db = db
   DefaultQueryExecutor.prototype.executeQuery = executeQuery
   const plainly = async () => {
     for (const {sql, parameters} of seen) await askPlainly(db, sql, parameters)

@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import {can, type Parts} from '#core'
+import {can, type Deps} from '#core'
 import {demoPeople} from '#example/people.ts'
 import {seedProvince} from '#example/province.ts'
 import {newId} from '#lib'
@@ -11,9 +11,9 @@ import {type Answer, type Client, serve} from './support/app.ts'
 import {onceOf} from './support/database.ts'
 import {seeded} from './support/example.ts'
 
-type Reader = {who: Who; client: Client; ability: Awaited<ReturnType<Parts['abilityOf']>>}
+type Reader = {who: Who; client: Client; ability: Awaited<ReturnType<Deps['abilityOf']>>}
 
-type House = {parts: Parts; readers: Reader[]; nobody: Client}
+type House = {deps: Deps; readers: Reader[]; nobody: Client}
 
 /** For what is refused before any record is read. */
 const once = onceOf(test)
@@ -24,23 +24,23 @@ let house: House
 /** The example province with somebody of every role, and nobody: built once, it takes seconds. */
 test.before(async () => {
   const t = {teardown: (close: () => unknown) => closing.push(close)} as unknown as ExecutionContext
-  const parts = await seeded(t, seedProvince)
-  const nobody = await serve(t, parts)
+  const deps = await seeded(t, seedProvince)
+  const nobody = await serve(t, deps)
   const readers: Reader[] = []
-  for (const {account} of demoPeople) readers.push(await readerFor(parts, nobody, account))
-  house = {parts, readers, nobody}
+  for (const {account} of demoPeople) readers.push(await readerFor(deps, nobody, account))
+  house = {deps, readers, nobody}
 })
 
 test.after.always(async () => {
   for (const close of closing.reverse()) await close()
 })
 
-async function readerFor(parts: Parts, nobody: Client, account: string): Promise<Reader> {
-  const accountId = (await accountIdOf(parts.db, account)) ?? ''
-  const actor = await actorOfAccount(parts.db, accountId, parts.clock.today())
+async function readerFor(deps: Deps, nobody: Client, account: string): Promise<Reader> {
+  const accountId = (await accountIdOf(deps.db, account)) ?? ''
+  const actor = await actorOfAccount(deps.db, accountId, deps.clock.today())
   if (!actor) throw new Error(account)
-  const token = await openSession(parts.db, {accountId, now: parts.clock.now(), address: '127.0.0.1', agent: 'test'})
-  return {who: account as Who, client: nobody.as(`${sessionCookie}=${token}`), ability: await parts.abilityOf(actor)}
+  const token = await openSession(deps.db, {accountId, now: deps.clock.now(), address: '127.0.0.1', agent: 'test'})
+  return {who: account as Who, client: nobody.as(`${sessionCookie}=${token}`), ability: await deps.abilityOf(actor)}
 }
 
 const methodsOf = ({stack}: Router) =>
@@ -54,23 +54,23 @@ const onServer = Boolean(process.env.TEST_DATABASE_SERVER)
 const forms = onServer ? [json] : [{}, json]
 
 test.serial('every address is known to this test, with who may open it', async (t) => {
-  const {parts} = house
-  const forStrangers = await Promise.all(doorsOf(parts).map((door) => routesBehind(door, parts)))
-  const found = [...new Set([await routesOf(parts), publicRoutesOf(parts), ...forStrangers].flatMap(methodsOf))].sort()
+  const {deps} = house
+  const forStrangers = await Promise.all(doorsOf(deps).map((door) => routesBehind(door, deps)))
+  const found = [...new Set([await routesOf(deps), publicRoutesOf(deps), ...forStrangers].flatMap(methodsOf))].sort()
   t.deepEqual(found, Object.keys(addresses).sort())
 })
 
 test.serial('a page is found by the first word of its address', async (t) => {
-  const {parts} = house
-  for (const slice of parts.slices) {
-    const words = (await routesOf(parts, [slice])).stack.map(({path}) => String(path).split('/')[1])
+  const {deps} = house
+  for (const slice of deps.slices) {
+    const words = (await routesOf(deps, [slice])).stack.map(({path}) => String(path).split('/')[1])
     t.deepEqual(new Set(words), new Set(slice.pages?.under), slice.name)
   }
 })
 
 test.serial('no address is taken by another one that stands before it', async (t) => {
-  const {parts} = house
-  const routes = [...publicRoutesOf(parts).stack, ...(await routesOf(parts)).stack]
+  const {deps} = house
+  const routes = [...publicRoutesOf(deps).stack, ...(await routesOf(deps)).stack]
   for (const route of routes) {
     const address = String(route.path).replace(/:\w+/g, newId())
     for (const method of route.methods) {
@@ -81,9 +81,9 @@ test.serial('no address is taken by another one that stands before it', async (t
 })
 
 once('nobody gets past the door: pages lead to the sign-in, programs hear 401', async (t) => {
-  const {parts, nobody} = house
+  const {deps, nobody} = house
   // for machines /health answers with one word before the door
-  for (const address of methodsOf(await routesOf(parts)).filter((each) => each !== 'GET /health')) {
+  for (const address of methodsOf(await routesOf(deps)).filter((each) => each !== 'GET /health')) {
     const [method = '', path = ''] = address.split(' ')
     const target = path.replace(/:\w+/g, newId())
     const page = method === 'GET' ? await nobody.get(target) : await nobody.post(target)
@@ -119,9 +119,9 @@ const opens = (status: number) => status === 200 || status === 303
 const isRefusal = (status: number) => status === 403 || status === 404
 
 once('a change that is not for somebody changes nothing, whatever he sends', async (t) => {
-  const {parts, readers} = house
+  const {deps, readers} = house
   const changes = Object.entries(addresses).filter(([address, may]) => address.startsWith('POST ') && may !== 'public')
-  const before = await eventsIn(parts)
+  const before = await eventsIn(deps)
   const wrong: string[] = []
   for (const [address, may] of changes) {
     for (const [at, reader] of readers.filter((each) => !who(may, each.who)).entries()) {
@@ -132,7 +132,7 @@ once('a change that is not for somebody changes nothing, whatever he sends', asy
     }
   }
   t.deepEqual(wrong, [])
-  t.is(await eventsIn(parts), before)
+  t.is(await eventsIn(deps), before)
 })
 
 once('nothing anybody sends makes a fault, and no empty form makes a record', async (t) => {
@@ -152,8 +152,8 @@ once('nothing anybody sends makes a fault, and no empty form makes a record', as
 })
 
 test.serial("another's official answers exactly as one that does not exist", async (t) => {
-  const {parts, readers} = house
-  const rows = await parts.db.selectFrom('official').selectAll().orderBy('id').limit(400).execute()
+  const {deps, readers} = house
+  const rows = await deps.db.selectFrom('official').selectAll().orderBy('id').limit(400).execute()
   for (const reader of readers) {
     const hidden = rows.find((row) => !can(reader.ability, 'read', 'Official', row))
     const seen = rows.find((row) => can(reader.ability, 'read', 'Official', row))
@@ -185,10 +185,10 @@ async function sameAsAbsent(t: ExecutionContext, reader: Reader, address: string
 const plain = (text: string, id: string) =>
   text.replaceAll(id, 'ID').replace(/[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}/g, 'REQUEST')
 
-const eventsIn = async (parts: Parts) =>
+const eventsIn = async (deps: Deps) =>
   Number(
     (
-      await parts.db
+      await deps.db
         .selectFrom('event')
         .select(({fn}) => fn.countAll().as('count'))
         .executeTakeFirstOrThrow()

@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {type Client, serve} from './support/app.ts'
 import {runs} from './support/database.ts'
 import {exampleProvince, seeded} from './support/example.ts'
@@ -47,26 +47,26 @@ const ofTheCounter = [
 
 /** What happens to people, offices and records after a paper went out. */
 const changes = {
-  'people take other names': ({db}: Parts, word: string) => db.updateTable('official').set({surname: word}).execute(),
-  'people move': async ({db}: Parts, word: string) => {
+  'people take other names': ({db}: Deps, word: string) => db.updateTable('official').set({surname: word}).execute(),
+  'people move': async ({db}: Deps, word: string) => {
     const {id} = await db.selectFrom('unit').select('id').where('parentId', 'is not', null).executeTakeFirstOrThrow()
     return db.updateTable('official').set({unitId: id, positionTitle: word}).execute()
   },
-  'offices are renamed': ({db}: Parts, word: string) => db.updateTable('unit').set({name: word}).execute(),
-  'committees are renamed': ({db}: Parts, word: string) => db.updateTable('committee').set({name: word}).execute(),
-  'members leave': ({db}: Parts) => db.updateTable('committeeMember').set({endedOn: '2026-10-01'}).execute(),
-  'engagements are reworded': ({db}: Parts, word: string) =>
+  'offices are renamed': ({db}: Deps, word: string) => db.updateTable('unit').set({name: word}).execute(),
+  'committees are renamed': ({db}: Deps, word: string) => db.updateTable('committee').set({name: word}).execute(),
+  'members leave': ({db}: Deps) => db.updateTable('committeeMember').set({endedOn: '2026-10-01'}).execute(),
+  'engagements are reworded': ({db}: Deps, word: string) =>
     db.updateTable('engagement').set({title: word, scope: word}).execute(),
-  'findings are reworded': ({db}: Parts, word: string) =>
+  'findings are reworded': ({db}: Deps, word: string) =>
     db.updateTable('finding').set({title: word, effect: word}).execute(),
 }
 
 const sheetOf = (html: string) => /<main[\s\S]*<\/main>/.exec(html)?.[0] ?? html
 
 /** The first paper of each kind in the example province. */
-async function papersOf(t: ExecutionContext, parts: Parts): Promise<{kind: string; address: string; client: Client}[]> {
-  const nobody = await serve(t, parts)
-  const forms = await Promise.all(parts.slices.flatMap(({sends}) => (sends ? [sends()] : [])))
+async function papersOf(t: ExecutionContext, deps: Deps): Promise<{kind: string; address: string; client: Client}[]> {
+  const nobody = await serve(t, deps)
+  const forms = await Promise.all(deps.slices.flatMap(({sends}) => (sends ? [sends()] : [])))
   t.deepEqual(
     forms.flatMap((some) => some.map(({name}) => name)).sort(),
     [
@@ -81,8 +81,8 @@ async function papersOf(t: ExecutionContext, parts: Parts): Promise<{kind: strin
     ].sort(),
     'each kind of paper that goes out is read here',
   )
-  const chief = await signedIn(parts, nobody, 'chief-auditor')
-  const reported = await parts.db
+  const chief = await signedIn(deps, nobody, 'chief-auditor')
+  const reported = await deps.db
     .selectFrom('qualityAssessment')
     .select(['id', 'version'])
     .where('reportedOn', 'is not', null)
@@ -91,21 +91,21 @@ async function papersOf(t: ExecutionContext, parts: Parts): Promise<{kind: strin
   t.is((await chief.post(`/audit/quality/assessments/${reported.id}/sending`, sent)).status, 303)
   const found = []
   for (const [kind, [reader, addressOf]] of Object.entries(places)) {
-    const row = await parts.db
+    const row = await deps.db
       .selectFrom('issuedPaper')
       .select('subjectId')
       .where('kind', '=', kind)
       .executeTakeFirstOrThrow()
-    found.push({kind, address: addressOf(row.subjectId), client: await signedIn(parts, nobody, reader)})
+    found.push({kind, address: addressOf(row.subjectId), client: await signedIn(deps, nobody, reader)})
   }
-  const decision = await parts.db
+  const decision = await deps.db
     .selectFrom('decision')
     .select('id')
     .where('state', '=', 'noted')
     .executeTakeFirstOrThrow()
   found.push({kind: 'decision', address: `/decisions/${decision.id}/print`, client: chief})
-  const head = await signedIn(parts, nobody, 'hr-head')
-  const steps = parts.db.selectFrom('docketStep').select(['id', 'docketId', 'kind']).where('paper', 'is not', null)
+  const head = await signedIn(deps, nobody, 'hr-head')
+  const steps = deps.db.selectFrom('docketStep').select(['id', 'docketId', 'kind']).where('paper', 'is not', null)
   const done = await steps.where('state', '=', 'done').execute()
   for (const {id, docketId, kind} of new Map(done.map((step) => [step.kind, step])).values())
     found.push({kind, address: `/integrity/dockets/${docketId}/steps/${id}/paper`, client: head})
@@ -114,8 +114,8 @@ async function papersOf(t: ExecutionContext, parts: Parts): Promise<{kind: strin
 
 test('every paper stays as it went out, whatever happens to those it names', async (t) => {
   t.timeout(120_000)
-  const parts = await seeded(t, exampleProvince)
-  const papers = await papersOf(t, parts)
+  const deps = await seeded(t, exampleProvince)
+  const papers = await papersOf(t, deps)
   const read = async () =>
     Object.fromEntries(
       await Promise.all(
@@ -129,7 +129,7 @@ test('every paper stays as it went out, whatever happens to those it names', asy
     maxLength: 3,
   })
   const holds = fc.asyncProperty(story, async (told) => {
-    for (const [name, word] of told) await changes[name as keyof typeof changes](parts, word)
+    for (const [name, word] of told) await changes[name as keyof typeof changes](deps, word)
     t.deepEqual(await read(), before)
   })
   await fc.assert(holds, {numRuns: runs(10), seed: 24})

@@ -1,8 +1,8 @@
 import test, {type ExecutionContext} from 'ava'
 import {sql} from 'kysely'
-import {confirmTables, migrate, type Parts, tablesOf} from '#core'
+import {confirmTables, type Deps, migrate, tablesOf} from '#core'
 import {wordsOf} from './support/answers.ts'
-import {partsOn, serve} from './support/app.ts'
+import {depsOn, serve} from './support/app.ts'
 import {ordered, read, send} from './support/audit-plans.ts'
 import {onceOf} from './support/database.ts'
 import {keys} from './support/example.ts'
@@ -13,7 +13,7 @@ import {releasedDatabase, upgraded} from './support/released.ts'
 const worked = new Set(['job', 'check_pending', 'session'])
 
 /** Upgrades the database, and fails if a table has lost rows or a page of somebody's first page does not open. */
-async function opensWhole(t: ExecutionContext, db: Parts['db']): Promise<Parts> {
+async function opensWhole(t: ExecutionContext, db: Deps['db']): Promise<Deps> {
   const tables = (await tablesOf(db)).map((line) => line.split(' ')[0] ?? '').filter((name) => !worked.has(name))
   const counted = async () => {
     const counts: Record<string, number> = {}
@@ -25,7 +25,7 @@ async function opensWhole(t: ExecutionContext, db: Parts['db']): Promise<Parts> 
   }
   const before = await counted()
   t.true((before.official ?? 0) > 300)
-  const parts = await upgraded(db)
+  const deps = await upgraded(db)
   await confirmTables(db)
   const after = await counted()
   t.deepEqual(
@@ -34,17 +34,17 @@ async function opensWhole(t: ExecutionContext, db: Parts['db']): Promise<Parts> 
     'nothing is missing',
   )
   t.deepEqual(await db.selectFrom('job').select('kind').where('state', '=', 'failed').execute(), [])
-  const nobody = await serve(t, parts)
+  const nobody = await serve(t, deps)
   const accounts = await db.selectFrom('account').select('accountName').execute()
   t.true(accounts.length > 15)
   for (const {accountName: account} of accounts) {
-    const client = await signedIn(parts, nobody, account)
+    const client = await signedIn(deps, nobody, account)
     const first = await client.get('/')
     t.is(first.status, 200, account)
     const links = new Set([...first.text.matchAll(/href="(\/[a-z][^"#?]*)"/g)].map(([, path]) => path ?? ''))
     for (const path of links) t.true((await client.get(path)).status < 400, `${account} ${path}`)
   }
-  return parts
+  return deps
 }
 
 test.serial('what the second released version stored opens whole', async (t) => {
@@ -53,7 +53,7 @@ test.serial('what the second released version stored opens whole', async (t) => 
 
 onceOf(test)('what the first released version stored opens whole', async (t) => {
   const db = await releasedDatabase(t, 1)
-  const parts = await opensWhole(t, db)
+  const deps = await opensWhole(t, db)
   const renewals = await db.selectFrom('job').select('state').where('kind', 'like', '%.renew-keys').execute()
   t.deepEqual(
     renewals.map(({state}) => state),
@@ -61,7 +61,7 @@ onceOf(test)('what the first released version stored opens whole', async (t) => 
   )
   const copies = await db.selectFrom('auditable').select('originId').where('copiedFrom', 'is not', null).execute()
   t.deepEqual([copies.length, new Set(copies.map(({originId}) => originId)).size], [24, 12], 'two copies of each thing')
-  const chief = await signedIn(parts, await serve(t, parts), 'chief-auditor')
+  const chief = await signedIn(deps, await serve(t, deps), 'chief-auditor')
   for (const {id, title} of await db.selectFrom('finding').select(['id', 'title']).execute())
     t.true(
       (await chief.get(`/search?kind=findings&q=${encodeURIComponent(title.slice(3, 20))}`)).text.includes(id),
@@ -73,9 +73,9 @@ onceOf(test)('what the first released version stored opens whole', async (t) => 
 onceOf(test)('its report on the way is still signed, and its engagement that awaits answers is reported', async (t) => {
   const db = await releasedDatabase(t, 1)
   await migrate(db)
-  const parts = partsOn(db, {keys})
-  const nobody = await serve(t, parts)
-  const as = async (account: string) => ({client: await signedIn(parts, nobody, account)}) as Parameters<typeof send>[1]
+  const deps = depsOn(db, {keys})
+  const nobody = await serve(t, deps)
+  const as = async (account: string) => ({client: await signedIn(deps, nobody, account)}) as Parameters<typeof send>[1]
   const [chief, governor] = [await as('chief-auditor'), await as('governor')]
   const open = db.selectFrom('decision').select('id').where('subject', '=', 'Engagement').where('state', '=', 'open')
   const paper = `/decisions/${(await open.executeTakeFirstOrThrow()).id}`

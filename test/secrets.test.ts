@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {demoPeople} from '#example/people.ts'
 import {addresses} from './support/addresses.ts'
 import {type Client, serve} from './support/app.ts'
@@ -12,7 +12,7 @@ import {documentOf} from './support/word.ts'
 type Secret = {what: string; words: string; page: string; named: Record<string, string>}
 
 /** One of each kind in the example province. */
-async function secretsIn({db}: Parts, member: Client): Promise<Secret[]> {
+async function secretsIn({db}: Deps, member: Client): Promise<Secret[]> {
   const item = await db
     .selectFrom('agendaItem')
     .innerJoin('resolution', 'resolution.itemId', 'agendaItem.id')
@@ -102,10 +102,10 @@ async function textsAt(client: Client, address: string): Promise<string[]> {
 // who may read what is decided by the same conditions on every database
 onceOf(test)('nobody finds in any form what he may not read on the page of its record', async (t: ExecutionContext) => {
   t.timeout(300_000)
-  const parts = await seeded(t, exampleProvince)
-  const nobody = await serve(t, parts)
-  const as = (account: string): Promise<Client> => signedIn(parts, nobody, account)
-  const secrets = await secretsIn(parts, await as('member'))
+  const deps = await seeded(t, exampleProvince)
+  const nobody = await serve(t, deps)
+  const as = (account: string): Promise<Client> => signedIn(deps, nobody, account)
+  const secrets = await secretsIn(deps, await as('member'))
   const told: string[] = []
   const kept = new Map<string, number>()
   for (const {account} of demoPeople) {

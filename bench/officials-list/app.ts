@@ -3,7 +3,7 @@ import {randomBytes} from 'node:crypto'
 import type {AddressInfo} from 'node:net'
 import {pino} from 'pino'
 import {createApp} from '#app/app.ts'
-import {createParts} from '#app/deps.ts'
+import {createDeps} from '#app/deps.ts'
 import {slices} from '#app/modules.ts'
 import {readConfig} from '#core'
 import {useLittleMemory} from '#lib'
@@ -11,11 +11,11 @@ import {useLittleMemory} from '#lib'
 const {createServer} = process.getBuiltinModule('node:http')
 
 const keys = {field: randomBytes(32), index: randomBytes(32), file: randomBytes(32)}
-const parts = createParts(readConfig({...process.env, LOG_LEVEL: 'info'}, {demo: false}), slices, {
+const deps = createDeps(readConfig({...process.env, LOG_LEVEL: 'info'}, {demo: false}), slices, {
   keys,
   log: pino({level: 'error'}),
 })
-const server = createServer(createApp(parts).callback())
+const server = createServer(createApp(deps).callback())
 server.keepAliveTimeout = 60_000
 useLittleMemory()
 server.listen(0, '127.0.0.1', () => process.send?.({port: (server.address() as AddressInfo).port}))

@@ -1,5 +1,5 @@
 import Koa from 'koa'
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {noteRequests} from '#modules/privacy'
 import {signedIn, whoAsks} from '#services/accounts'
 import {bearer} from '#services/api'
@@ -23,28 +23,28 @@ import {
 } from '#web'
 
 /** The whole application: what happens to a request, from top to bottom. */
-export function createApp(parts: Parts): Koa<State> {
+export function createApp(deps: Deps): Koa<State> {
   const app = new Koa<State>()
-  app.use(health(parts))
+  app.use(health(deps))
   app.use(counted())
-  app.use(begin(parts.config))
-  app.use(logged(parts))
-  app.use(securityHeaders(parts.config))
+  app.use(begin(deps.config))
+  app.use(logged(deps))
+  app.use(securityHeaders(deps.config))
   app.use(assets())
-  app.use(failures(parts))
-  if (parts.config.demo) app.use(onlyHere())
+  app.use(failures(deps))
+  if (deps.config.demo) app.use(onlyHere())
   // before anybody is looked up, so that the traffic log also has those who are refused at once
-  app.use(noteRequests(parts))
-  app.use(bearer(parts))
-  app.use(sameOrigin(parts.config))
-  app.use(doors(parts, sayFileLimit(parts)))
-  app.use(whoAsks(parts))
+  app.use(noteRequests(deps))
+  app.use(bearer(deps))
+  app.use(sameOrigin(deps.config))
+  app.use(doors(deps, sayFileLimit(deps)))
+  app.use(whoAsks(deps))
   app.use(body({fileMegabytes: uploadMegabytes}))
-  for (const {passes} of parts.slices) if (passes) app.use(passes(parts))
-  app.use(publicRoutesOf(parts).routes() as Koa.Middleware<State>)
+  for (const {passes} of deps.slices) if (passes) app.use(passes(deps))
+  app.use(publicRoutesOf(deps).routes() as Koa.Middleware<State>)
   app.use(signedIn())
-  app.use(sayFileLimit(parts))
-  app.use(pages(parts))
-  app.on('error', (err) => parts.log.error({err}))
+  app.use(sayFileLimit(deps))
+  app.use(pages(deps))
+  app.on('error', (err) => deps.log.error({err}))
   return app
 }

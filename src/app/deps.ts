@@ -1,18 +1,18 @@
 import {pino, stdSerializers} from 'pino'
-import {type Config, openDatabase, type Parts, type Slice} from '#core'
+import {type Config, type Deps, openDatabase, type Slice} from '#core'
 import {type Clock, clockOn, readKeys, systemClock} from '#lib'
 import {abilitiesOver} from '#services/accounts'
 import {createRenderer} from '#web'
 
 /** Opens what the program works with. Close it with `parts.db.destroy()`. */
-export function createParts(
+export function createDeps(
   config: Config,
   slices: Slice[],
-  own: Partial<Pick<Parts, 'db' | 'keys' | 'log'>> & {clock?: Clock} = {},
-): Parts {
+  own: Partial<Pick<Deps, 'db' | 'keys' | 'log'>> & {clock?: Clock} = {},
+): Deps {
   const db = own.db ?? openDatabase(config.databaseUrl)
   const clock = own.clock ?? (config.today ? clockOn(config.today) : systemClock())
-  const parts: Parts = {
+  const deps: Deps = {
     config,
     db,
     clock,
@@ -24,8 +24,8 @@ export function createParts(
     abilityOf: abilitiesOver(slices, {db, clock}),
   }
   for (const {listeners = []} of slices)
-    parts.listeners.push(...(typeof listeners === 'function' ? listeners(parts) : listeners))
-  return parts
+    deps.listeners.push(...(typeof listeners === 'function' ? listeners(deps) : listeners))
+  return deps
 }
 
 /** A database error carries its statement and values; names and ids do not belong in a log. */

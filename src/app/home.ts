@@ -1,6 +1,6 @@
 // My work: everybody's first page. It asks each slice for its tiles and tasks, all at once, and knows none of them.
 
-import {type Actor, type Grant, gathered, type Parts, type Slice, type Translate} from '#core'
+import {type Actor, type Deps, type Grant, gathered, type Slice, type Translate} from '#core'
 import {agencyOf} from '#modules/personnel'
 import {readSetting} from '#services/settings'
 import {type Task, type Tile, waits} from '#services/tasks'
@@ -12,37 +12,37 @@ export const home: Slice = {
   name: 'home',
   pages: {
     under: [''],
-    read: async () => (router, parts) => void router.get('/', (ctx) => showHome(ctx as Ctx, parts)),
+    read: async () => (router, deps) => void router.get('/', (ctx) => showHome(ctx as Ctx, deps)),
   },
   nav: [{label: 'layout.home', href: '/', icon: 'home', shows: () => true}],
 }
 
-async function showHome(ctx: Ctx, all: Parts): Promise<void> {
-  const parts = {...all, db: gathered(all.db)}
+async function showHome(ctx: Ctx, all: Deps): Promise<void> {
+  const deps = {...all, db: gathered(all.db)}
   const {lang, caller} = ctx.state
   const [tiles, tasks, panels, office, roles, agency] = await Promise.all([
-    fromSlices(ctx, parts, (slice) => slice.tiles?.(parts, caller)),
-    fromSlices(ctx, parts, (slice) => slice.tasks?.(parts, caller)),
-    fromSlices(ctx, parts, (slice) => slice.firstPage?.(parts, caller, lang)),
-    readSetting(parts.db, 'office.name', parts.clock.today()),
-    rolesOf(parts, caller.actor, lang),
-    agencyOf(parts, caller),
+    fromSlices(ctx, deps, (slice) => slice.tiles?.(deps, caller)),
+    fromSlices(ctx, deps, (slice) => slice.tasks?.(deps, caller)),
+    fromSlices(ctx, deps, (slice) => slice.firstPage?.(deps, caller, lang)),
+    readSetting(deps.db, 'office.name', deps.clock.today()),
+    rolesOf(deps, caller.actor, lang),
+    agencyOf(deps, caller),
   ])
-  const entries = entriesFor(parts, caller).rest
+  const entries = entriesFor(deps, caller).rest
   const found = {tiles: tiles.all, tasks: tasks.all, incomplete: tiles.incomplete || tasks.incomplete}
   const model = homePage(
-    {...found, office: agency ?? office, roles, entries, name: caller.actor.name, today: parts.clock.today(), lang},
+    {...found, office: agency ?? office, roles, entries, name: caller.actor.name, today: deps.clock.today(), lang},
     wordsFor(ctx),
   )
-  show(ctx, parts, 'home', {...model, panels: panels.all})
+  show(ctx, deps, 'home', {...model, panels: panels.all})
 }
 
 /** When one slice fails, the page still shows what the others have, and says that something is missing. */
-async function fromSlices<T>(ctx: Ctx, parts: Parts, ask: (slice: Slice) => Promise<T[]> | undefined) {
-  const asked = parts.slices.map(async (slice) => (await ask(slice)) ?? [])
+async function fromSlices<T>(ctx: Ctx, deps: Deps, ask: (slice: Slice) => Promise<T[]> | undefined) {
+  const asked = deps.slices.map(async (slice) => (await ask(slice)) ?? [])
   const answers = await Promise.allSettled(asked)
   const failed = answers.filter((answer) => answer.status === 'rejected')
-  for (const {reason} of failed) parts.log.error({err: reason, id: ctx.state.requestId}, 'tiles')
+  for (const {reason} of failed) deps.log.error({err: reason, id: ctx.state.requestId}, 'tiles')
   const all = answers.flatMap((answer) => (answer.status === 'fulfilled' ? answer.value : []))
   return {all, incomplete: failed.length > 0}
 }
@@ -50,13 +50,13 @@ async function fromSlices<T>(ctx: Ctx, parts: Parts, ask: (slice: Slice) => Prom
 export type RoleHeld = {role: string; place: string | null}
 
 /** The roles one holds today and where, in the reader's words; the place is named by whoever owns its kind. */
-async function rolesOf(parts: Parts, {grants}: Actor, lang: Lang): Promise<RoleHeld[]> {
+async function rolesOf(deps: Deps, {grants}: Actor, lang: Lang): Promise<RoleHeld[]> {
   const places = new Map<string, string>()
   for (const kind of new Set(grants.map((grant) => grant.scopeKind))) {
     const ids = grants.flatMap((grant) => (grant.scopeKind === kind && grant.scopeId ? [grant.scopeId] : []))
-    const named = parts.slices.map((slice) => slice.records?.[subjectOf(kind)]).find((record) => record?.names)
+    const named = deps.slices.map((slice) => slice.records?.[subjectOf(kind)]).find((record) => record?.names)
     if (ids.length === 0 || !named?.names) continue
-    for (const [id, name] of await named.names(parts.db, [...new Set(ids)], lang)) places.set(id, name)
+    for (const [id, name] of await named.names(deps.db, [...new Set(ids)], lang)) places.set(id, name)
   }
   const held = grants.map((grant: Grant) => ({
     role: `role.${grant.role}`,

@@ -1,4 +1,4 @@
-import {confirmKeys, confirmTables, migrate, openDatabase, type Parts} from '#core'
+import {confirmKeys, confirmTables, type Deps, migrate, openDatabase} from '#core'
 
 /**
  * Brings the database schema up to date, as the user that owns the tables where the settings name one, and checks that
@@ -7,7 +7,7 @@ import {confirmKeys, confirmTables, migrate, openDatabase, type Parts} from '#co
  * @throws Error with what to do
  */
 export async function prepare(
-  {config, db, keys}: Pick<Parts, 'config' | 'db' | 'keys'>,
+  {config, db, keys}: Pick<Deps, 'config' | 'db' | 'keys'>,
   {confirmed = true} = {},
 ): Promise<void> {
   const owner = config.migrationDatabaseUrl ? openDatabase(config.migrationDatabaseUrl) : null

@@ -2,13 +2,13 @@ import {readFileSync} from 'node:fs'
 import type {Server} from 'node:http'
 import type {AddressInfo} from 'node:net'
 import {setTimeout as pause} from 'node:timers/promises'
-import {allRecorded, type Config, isOnlyServer, type Parts} from '#core'
+import {allRecorded, type Config, type Deps, isOnlyServer} from '#core'
 import {useLittleMemory} from '#lib'
 import {loadRules} from '#modules/compliance'
 import {firstRunCode} from '#services/accounts'
 import {startJobs} from '#services/jobs'
 import {createApp} from './app.ts'
-import {createParts} from './deps.ts'
+import {createDeps} from './deps.ts'
 import {slices} from './modules.ts'
 import {prepare} from './prepare.ts'
 
@@ -22,37 +22,37 @@ const firstPageMs = 1000
  * Opens everything and starts to listen; returns the address. SIGTERM and SIGINT close it cleanly.
  * @throws Error also when it already serves and a file that came with it is wrong
  */
-export async function serve(config: Config, furnish?: (parts: Parts) => Promise<void>): Promise<string> {
+export async function serve(config: Config, furnish?: (deps: Deps) => Promise<void>): Promise<string> {
   // files created from here on are readable by this user alone
   process.umask(0o077)
-  const parts = createParts(config, slices)
+  const deps = createDeps(config, slices)
   if (!isOnlyServer(config.databaseUrl))
     process.stderr.write(
       `Another Mukda server is already working with ${config.databaseUrl}. Nothing is lost, but one is enough: please stop the other.\n`,
     )
-  await prepare(parts)
-  await furnish?.(parts)
-  const server = serverOf(config, parts)
-  for (const slice of parts.slices) await slice.start?.(parts)
+  await prepare(deps)
+  await furnish?.(deps)
+  const server = serverOf(config, deps)
+  for (const slice of deps.slices) await slice.start?.(deps)
   await listen(server, config)
   useLittleMemory()
-  const jobs = startJobs(parts)
-  closeOnSignal(server, parts, jobs.stop)
+  const jobs = startJobs(deps)
+  closeOnSignal(server, deps, jobs.stop)
   const address =
     config.publicUrl ?? `${config.tls ? 'https' : 'http'}://${hostOf(config)}:${(server.address() as AddressInfo).port}`
   process.stdout.write(`Mukda: ${address}\n`)
-  const code = config.demo ? null : await firstRunCode(parts)
+  const code = config.demo ? null : await firstRunCode(deps)
   if (code) process.stdout.write(`First run: open ${address}/setup and type this code: ${code}\n`)
   await pause(firstPageMs)
-  await loadRules(parts)
+  await loadRules(deps)
   return address
 }
 
 /** On a slow phone line a recording of 25 MB takes longer than the usual five minutes. */
 const requestTimeout = 20 * 60_000
 
-function serverOf(config: Config, parts: Parts): Server {
-  const answer = createApp(parts).callback()
+function serverOf(config: Config, deps: Deps): Server {
+  const answer = createApp(deps).callback()
   if (!config.tls) return createServer({requestTimeout}, answer)
   const {createServer: createTlsServer} = process.getBuiltinModule('node:https')
   return createTlsServer(
@@ -69,14 +69,14 @@ const listen = (server: Server, {port, host}: Config) =>
     server.listen(port, host, resolve)
   })
 
-function closeOnSignal(server: Server, parts: Parts, stopJobs: () => Promise<void>) {
+function closeOnSignal(server: Server, deps: Deps, stopJobs: () => Promise<void>) {
   const close = async () => {
     server.close()
     server.closeIdleConnections()
     await stopJobs()
     await allRecorded()
-    for (const slice of parts.slices) await slice.stop?.(parts)
-    await parts.db.destroy()
+    for (const slice of deps.slices) await slice.stop?.(deps)
+    await deps.db.destroy()
     process.exit(0)
   }
   for (const signal of ['SIGTERM', 'SIGINT'] as const) process.once(signal, () => void close())

@@ -9,9 +9,9 @@ import type {Reader} from './db/database.ts'
 import type {Ability, DefineAbilities, Ties} from './permissions/ability.ts'
 import type {Actor, Grant} from './permissions/actor.ts'
 import type {RecordKind} from './record-kind.ts'
-import type {Listener, WorkParts} from './transaction.ts'
+import type {Listener, TxDeps} from './transaction.ts'
 
-export interface Parts extends WorkParts {
+export interface Deps extends TxDeps {
   config: Config
   log: Logger
   keys: Keys
@@ -42,9 +42,9 @@ export interface Slice {
   /** Its kinds of record, by their subject in permissions. */
   records?: Record<string, RecordKind>
   /** A function, where the listeners need more than the transaction they run in. */
-  listeners?: Listener[] | ((parts: Parts) => Listener[])
+  listeners?: Listener[] | ((deps: Deps) => Listener[])
   /** Called before the program begins to serve, with the database ready. */
-  start?(parts: Parts): Promise<void>
+  start?(deps: Deps): Promise<void>
   /** Called when the program closes, before the database does. */
-  stop?(parts: Parts): Promise<void>
+  stop?(deps: Deps): Promise<void>
 }

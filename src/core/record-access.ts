@@ -1,7 +1,7 @@
 // Records who saw what. Whoever reads never waits long for somebody who writes.
 import {setTimeout as pause} from 'node:timers/promises'
 import {Refusal} from '#lib'
-import type {Parts} from './module.ts'
+import type {Deps} from './module.ts'
 import {type Caller, inWork, type Work} from './transaction.ts'
 
 /** What takes longer is written after the page was sent. */
@@ -16,11 +16,11 @@ const unwritten = new Set<Promise<void>>()
 export const allRecorded = async (): Promise<void> => void (await Promise.allSettled(unwritten))
 
 /** @throws what keeps it from being recorded, if that is known at once */
-export const recordSeen = (parts: Parts, caller: Caller, act: (work: Work) => Promise<unknown>): Promise<void> =>
-  soon(parts, untilWritten(parts, caller, act))
+export const recordSeen = (deps: Deps, caller: Caller, act: (work: Work) => Promise<unknown>): Promise<void> =>
+  soon(deps, untilWritten(deps, caller, act))
 
 /** Waits for a small write that a page makes by the way, but not long. @throws its error, if it fails by then */
-export async function soon({log}: Pick<Parts, 'log'>, write: Promise<void>): Promise<void> {
+export async function soon({log}: Pick<Deps, 'log'>, write: Promise<void>): Promise<void> {
   let isWaited = true
   const written = write.catch((error: unknown) => {
     if (isWaited) throw error
@@ -34,10 +34,10 @@ export async function soon({log}: Pick<Parts, 'log'>, write: Promise<void>): Pro
   })
 }
 
-async function untilWritten(parts: Parts, caller: Caller, act: (work: Work) => Promise<unknown>): Promise<void> {
+async function untilWritten(deps: Deps, caller: Caller, act: (work: Work) => Promise<unknown>): Promise<void> {
   for (const until = Date.now() + triedForMs; ; ) {
     try {
-      return void (await inWork(parts, caller, act))
+      return void (await inWork(deps, caller, act))
     } catch (error) {
       if (!(error instanceof Refusal && error.kind === 'busy') || Date.now() > until) throw error
     }

@@ -57,34 +57,29 @@ export const heardBy = ({hears}: Hearing, events: readonly Recorded[]): readonly
 /** The part of an event that says which record it is about. */
 export type Recorded = Pick<EventTable, 'type' | 'subject' | 'subjectId'>
 
-export type WorkParts = {db: Kysely<Database>; clock: Clock; listeners: Listener[]}
+export type TxDeps = {db: Kysely<Database>; clock: Clock; listeners: Listener[]}
 
 /**
  * Runs `act` in a transaction and commits it with its trail. After a deadlock, or when the database is busy, the whole
  * is tried again.
  * @throws Refusal as thrown by `act`, or busy after some seconds; Error when something was written and nothing recorded
  */
-export const inWork = <T>(parts: WorkParts, caller: Caller, act: (work: Work) => Promise<T>): Promise<T> =>
-  tryAgain(() => parts.db.transaction().execute((db) => attemptWork(parts, caller, db, act))).catch((error) => {
+export const inWork = <T>(deps: TxDeps, caller: Caller, act: (work: Work) => Promise<T>): Promise<T> =>
+  tryAgain(() => deps.db.transaction().execute((db) => attemptWork(deps, caller, db, act))).catch((error) => {
     throw isBusy(error) ? new Refusal('busy', {key: 'refusal.busy'}) : error
   })
 
-async function attemptWork<T>(
-  parts: WorkParts,
-  caller: Caller,
-  raw: Writer,
-  act: (work: Work) => Promise<T>,
-): Promise<T> {
+async function attemptWork<T>(deps: TxDeps, caller: Caller, raw: Writer, act: (work: Work) => Promise<T>): Promise<T> {
   let happenings: Happening[] = []
   const events: Recorded[] = []
   const written = new Set<string>()
   const db = raw.withPlugin(noticeWrites(written)) as Writer
   const {actor, ability} = caller
-  const now = parts.clock.now()
+  const now = deps.clock.now()
   const origin = {
     accountId: actor.accountId,
     actor: nameInTrail(actor),
-    at: parts.clock.inTrail?.() ?? now,
+    at: deps.clock.inTrail?.() ?? now,
     address: caller.address,
     requestId: caller.requestId,
   }
@@ -94,7 +89,7 @@ async function attemptWork<T>(
     actor,
     ability,
     now,
-    today: parts.clock.today(),
+    today: deps.clock.today(),
     require(action, subject, row, field) {
       if (can(ability, action, subject, row, field)) return
       throw forbidden()
@@ -116,7 +111,7 @@ async function attemptWork<T>(
   if (written.size > 0 && happenings.length + events.length === 0)
     throw new Error(`written without a trail record: ${[...written].join(', ')}`)
   await work.flush()
-  await tellListeners(parts.listeners, work, events)
+  await tellListeners(deps.listeners, work, events)
   if (caller.submission && typeof result === 'string')
     await db.updateTable('submission').set({location: result}).where('id', '=', caller.submission).execute()
   return result

@@ -1,5 +1,5 @@
 // The example province. It is written through the same actions as the pages, so it obeys every rule that they do.
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {demo as audit} from './audit/index.ts'
 import {demo as committee} from './committee/index.ts'
 import {demo as compliance} from './compliance/index.ts'
@@ -35,6 +35,6 @@ const steps = [
   privacy,
 ]
 
-export async function writeExample(parts: Parts): Promise<void> {
-  for (const step of steps) await step(parts)
+export async function writeExample(deps: Deps): Promise<void> {
+  for (const step of steps) await step(deps)
 }

@@ -1,13 +1,13 @@
-import {inWork, type Parts, system} from '#core'
+import {type Deps, inWork, system} from '#core'
 import {putAddress, withoutAddress} from '#services/mail'
 
 /** Left without an address, to try setting one, and so that the administrator's page has somebody to show. */
 const without = 'official'
 
 /** The people of the example, whichever slice made them, get addresses at a domain that cannot exist. */
-export async function giveAddresses(parts: Parts): Promise<void> {
-  const caller = {actor: system, ability: await parts.abilityOf(system), address: null, requestId: null}
-  await inWork(parts, caller, async (work) => {
+export async function giveAddresses(deps: Deps): Promise<void> {
+  const caller = {actor: system, ability: await deps.abilityOf(system), address: null, requestId: null}
+  await inWork(deps, caller, async (work) => {
     for (const {id, accountName} of (await withoutAddress(work.db, '', 100)).rows) {
       if (accountName === without) continue
       const email = `${accountName}@mukdahan.example`

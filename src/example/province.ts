@@ -1,5 +1,5 @@
 import {readFileSync} from 'node:fs'
-import {type Caller, console as consoleActor, inWork, type Parts, type Work} from '#core'
+import {type Caller, console as consoleActor, type Deps, inWork, type Work} from '#core'
 import {importOfficials, officialOf, readUnits, seedUnits, unitNamed} from '#modules/personnel'
 import {actorNamed, confirmGrant, grantRole, makeAccount, scopeKindOf} from '#services/accounts'
 import {addMonths, fiscalYearOf, fiscalYearStart} from '#thai'
@@ -8,34 +8,34 @@ import {type DemoPerson, demoPeople} from './people.ts'
 const data = (name: string) => readFileSync(new URL(`data/${name}`, import.meta.url))
 
 /** Builds the example province the way an office would: units, the personnel workbook, accounts with their roles. */
-export async function seedProvince(parts: Parts): Promise<void> {
-  const installer = await callerOf(parts, consoleActor('demo'))
-  await inWork(parts, installer, async (work) => seedUnits(work, await readUnits(data('units-mukdahan.csv'))))
-  await importOfficials(parts, installer, data('officials-mukdahan.xlsx'), {fileName: 'officials-mukdahan.xlsx'})
+export async function seedProvince(deps: Deps): Promise<void> {
+  const installer = await callerOf(deps, consoleActor('demo'))
+  await inWork(deps, installer, async (work) => seedUnits(work, await readUnits(data('units-mukdahan.csv'))))
+  await importOfficials(deps, installer, data('officials-mukdahan.xlsx'), {fileName: 'officials-mukdahan.xlsx'})
   // the governor comes first: nobody could confirm that role yet, and he confirms every other powerful one
-  for (const person of [...demoPeople].sort((a, b) => first(b) - first(a))) await settle(parts, installer, person)
+  for (const person of [...demoPeople].sort((a, b) => first(b) - first(a))) await settle(deps, installer, person)
 }
 
 const first = ({role}: DemoPerson) => Number(role === 'governor')
 
-async function settle(parts: Parts, installer: Caller, person: DemoPerson): Promise<void> {
-  const grant = await inWork(parts, installer, (work) => makePerson(parts, work, person))
+async function settle(deps: Deps, installer: Caller, person: DemoPerson): Promise<void> {
+  const grant = await inWork(deps, installer, (work) => makePerson(deps, work, person))
   if (!grant || person.role === 'governor') return
-  const governor = await callerOf(parts, await actorNamed(parts, 'governor'))
-  const waiting = await parts.db
+  const governor = await callerOf(deps, await actorNamed(deps, 'governor'))
+  const waiting = await deps.db
     .selectFrom('roleGrant')
     .select(['version', 'awaitsSecond'])
     .where('id', '=', grant)
     .executeTakeFirstOrThrow()
-  if (waiting.awaitsSecond) await inWork(parts, governor, (work) => confirmGrant(work, grant, waiting))
+  if (waiting.awaitsSecond) await inWork(deps, governor, (work) => confirmGrant(work, grant, waiting))
 }
 
 /** The example people have held their posts for some years, so that what they did before is on record too. */
 const inOfficeSince = (today: string) => addMonths(fiscalYearStart(fiscalYearOf(today) - 2), -3)
 
 /** Creates an account with its role. @returns the grant's id, or null for a person without a role */
-async function makePerson(parts: Parts, work: Work, {account, called, role, unit, nationalId}: DemoPerson) {
-  const official = nationalId ? await officialOf(work.db, parts.keys, nationalId) : null
+async function makePerson(deps: Deps, work: Work, {account, called, role, unit, nationalId}: DemoPerson) {
+  const official = nationalId ? await officialOf(work.db, deps.keys, nationalId) : null
   if (nationalId && !official) throw new Error(`the example workbook has no official for ${account}`)
   const made = {
     accountName: account,
@@ -50,6 +50,6 @@ async function makePerson(parts: Parts, work: Work, {account, called, role, unit
   return grantRole(work, id, {role, scopeKind, scopeId, fromDay: inOfficeSince(work.today), toDay: null, reason: null})
 }
 
-async function callerOf(parts: Parts, actor: Caller['actor']): Promise<Caller> {
-  return {actor, ability: await parts.abilityOf(actor), address: null, requestId: null}
+async function callerOf(deps: Deps, actor: Caller['actor']): Promise<Caller> {
+  return {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
 }

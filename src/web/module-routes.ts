@@ -1,17 +1,17 @@
 import type {Middleware} from 'koa'
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {once} from '#lib'
 import type {Ctx, State} from './http/context.ts'
 import {Router} from './http/router.ts'
 
 export type Routes = Router
 
-export type DefinePages = (router: Routes, parts: Parts) => void
+export type DefinePages = (router: Routes, deps: Deps) => void
 
 declare module '#core' {
   interface Slice {
     /** Middleware for every request, after the caller is known and before any route is looked up. */
-    passes?(parts: Parts): Middleware<State>
+    passes?(deps: Deps): Middleware<State>
     /** Routes that can be used without signing in. */
     publicRoutes?: DefinePages
     /**
@@ -30,30 +30,30 @@ declare module '#core' {
 }
 
 /** The routes that can be used without signing in. */
-export function publicRoutesOf(parts: Parts): Router {
+export function publicRoutesOf(deps: Deps): Router {
   const router = new Router()
-  for (const {publicRoutes} of parts.slices) publicRoutes?.(router, parts)
+  for (const {publicRoutes} of deps.slices) publicRoutes?.(router, deps)
   return router
 }
 
 /** The routes of these slices' pages, with their code loaded. */
-export async function routesOf(parts: Parts, slices = parts.slices): Promise<Router> {
+export async function routesOf(deps: Deps, slices = deps.slices): Promise<Router> {
   const router = new Router()
   for (const {pages, records = {}} of slices) {
-    for (const kind of Object.values(records)) (await kind.pages?.())?.(router, parts)
-    ;(await pages?.read())?.(router, parts)
+    for (const kind of Object.values(records)) (await kind.pages?.())?.(router, deps)
+    ;(await pages?.read())?.(router, deps)
   }
   return router
 }
 
 /** For the first word of an address, the pages below it. Words that belong to the same slices share them. */
-function pagesByWord(parts: Parts): Map<string, () => Promise<Middleware<State>>> {
+function pagesByWord(deps: Deps): Map<string, () => Promise<Middleware<State>>> {
   const bySlices = new Map<string, () => Promise<Middleware<State>>>()
   const byWord = new Map<string, () => Promise<Middleware<State>>>()
-  for (const word of parts.slices.flatMap(({pages}) => pages?.under ?? [])) {
-    const slices = parts.slices.filter(({pages}) => pages?.under.includes(word))
+  for (const word of deps.slices.flatMap(({pages}) => pages?.under ?? [])) {
+    const slices = deps.slices.filter(({pages}) => pages?.under.includes(word))
     const names = slices.map(({name}) => name).join()
-    const pages = bySlices.get(names) ?? once(async () => (await routesOf(parts, slices)).routes() as Middleware<State>)
+    const pages = bySlices.get(names) ?? once(async () => (await routesOf(deps, slices)).routes() as Middleware<State>)
     bySlices.set(names, pages)
     byWord.set(word, pages)
   }
@@ -61,8 +61,8 @@ function pagesByWord(parts: Parts): Map<string, () => Promise<Middleware<State>>
 }
 
 /** The pages for people who are signed in. A change may answer a program with the page it leads to. */
-export function pages(parts: Parts): Middleware<State> {
-  const byWord = pagesByWord(parts)
+export function pages(deps: Deps): Middleware<State> {
+  const byWord = pagesByWord(deps)
   const answer = async (ctx: Ctx, next: () => Promise<void>) => {
     const read = byWord.get(ctx.path.split('/', 2)[1]?.toLowerCase() ?? '')
     if (!read) return next()

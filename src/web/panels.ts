@@ -1,5 +1,5 @@
 // What the slices add to the page of one record.
-import type {Caller, Parts} from '#core'
+import type {Caller, Deps} from '#core'
 import type {Lang} from '#thai'
 
 /** What a higher slice adds to the page of a lower one's record: `view` is the partial that shows `model`. */
@@ -8,16 +8,11 @@ export type Panel = {view: string; model: object}
 /**
  * Panels for one record (`subject` is its name in abilities), for this caller; none where he may see nothing of them.
  */
-export type PanelsFor = (
-  parts: Parts,
-  caller: Caller,
-  of: {subject: string; id: string},
-  lang: Lang,
-) => Promise<Panel[]>
+export type PanelsFor = (deps: Deps, caller: Caller, of: {subject: string; id: string}, lang: Lang) => Promise<Panel[]>
 
 /** The panels of all slices, in their order. */
-export const panelsOf: PanelsFor = async (parts, ...asked) => {
-  const panels = parts.slices.map((slice) => slice.panels?.(parts, ...asked) ?? [])
+export const panelsOf: PanelsFor = async (deps, ...asked) => {
+  const panels = deps.slices.map((slice) => slice.panels?.(deps, ...asked) ?? [])
   return (await Promise.all(panels)).flat()
 }
 

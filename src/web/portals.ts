@@ -1,7 +1,7 @@
 // Pages for strangers. They are answered before anybody is looked up, so that one who is signed in is a stranger too.
 import {createHmac, randomBytes} from 'node:crypto'
 import type {Middleware} from 'koa'
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {networkOf, once} from '#lib'
 import {readFields} from './http/body.ts'
 import type {State} from './http/context.ts'
@@ -9,23 +9,23 @@ import {Router} from './http/router.ts'
 import type {DefinePages} from './module-routes.ts'
 
 /** Pages under one word for people without an account, of whom nothing is kept. `label` is a message key. */
-export type Door = {under: string; label: string; isOpen(parts: Parts): Promise<boolean>; read(): Promise<DefinePages>}
+export type Door = {under: string; label: string; isOpen(deps: Deps): Promise<boolean>; read(): Promise<DefinePages>}
 
-export const doorsOf = ({slices}: Pick<Parts, 'slices'>): Door[] => slices.flatMap(({door}) => door ?? [])
+export const doorsOf = ({slices}: Pick<Deps, 'slices'>): Door[] => slices.flatMap(({door}) => door ?? [])
 
-export async function routesBehind(door: Door, parts: Parts): Promise<Router> {
+export async function routesBehind(door: Door, deps: Deps): Promise<Router> {
   const router = new Router()
-  ;(await door.read())(router, parts)
+  ;(await door.read())(router, deps)
   return router
 }
 
 /** Behind a door `state.address` only tells one network from another, by a secret that ends with the process. */
-export function doors(parts: Parts, withLimit: Middleware<State>): Middleware<State> {
+export function doors(deps: Deps, withLimit: Middleware<State>): Middleware<State> {
   const secret = randomBytes(32)
   const behind = new Map(
-    doorsOf(parts).map((door) => [
+    doorsOf(deps).map((door) => [
       door.under,
-      once(async () => (await routesBehind(door, parts)).routes() as Middleware<State>),
+      once(async () => (await routesBehind(door, deps)).routes() as Middleware<State>),
     ]),
   )
   return function answerStrangers(ctx, next) {

@@ -13,10 +13,10 @@ const most = {home: 15, engagement: 12}
 onceOf(test)(
   'my work and the page of an engagement ask the database only a few times, whatever the role',
   async (t) => {
-    const parts = await seeded(t, exampleProvince)
-    const engagements = await parts.db.selectFrom('engagement').select('id').execute()
-    const queries = countQueries(parts)
-    const nobody = await serve(t, parts)
+    const deps = await seeded(t, exampleProvince)
+    const engagements = await deps.db.selectFrom('engagement').select('id').execute()
+    const queries = countQueries(deps)
+    const nobody = await serve(t, deps)
     const opened = new Set<string>()
     const asked = async (open: () => Promise<unknown>) => {
       queries.reset()
@@ -24,7 +24,7 @@ onceOf(test)(
       return queries.count()
     }
     for (const {account} of demoPeople) {
-      const client = await signedIn(parts, nobody, account)
+      const client = await signedIn(deps, nobody, account)
       const first = await asked(() => client.get('/'))
       t.true(first <= most.home, `${account} asks ${first} times at first`)
       for (const {id} of engagements) {

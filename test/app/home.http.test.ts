@@ -3,7 +3,7 @@ import {home} from '#app/home.ts'
 import type {Slice} from '#core'
 import {settings} from '#services/settings'
 import type {Tile} from '#services/tasks'
-import {serve, testParts} from '../support/app.ts'
+import {serve, testDeps} from '../support/app.ts'
 import {hrDesk} from '../support/hr-desk.ts'
 import {person} from '../support/people.ts'
 
@@ -22,9 +22,9 @@ test('what awaits somebody stands first, numbers after it, and what leads on las
     telling('one', async () => [tile('neutral', 7, '/n'), tile('due', 3, '/d'), tile('due', 0, '/nothing')]),
     telling('two', async () => [tile('breached', 1234, '/b'), tile('neutral', null, '/way')]),
   ]
-  const parts = await testParts(t, {slices})
-  const {cookie} = await person(parts, {name: 'นางสาวมุกดา ใจดี', roles: ['hr-head']})
-  const client = (await serve(t, parts)).as(cookie)
+  const deps = await testDeps(t, {slices})
+  const {cookie} = await person(deps, {name: 'นางสาวมุกดา ใจดี', roles: ['hr-head']})
+  const client = (await serve(t, deps)).as(cookie)
   const page = (await client.getJson('/')).json()
   const hrefs = (list: {href: string}[]) => list.map(({href}) => href)
   t.deepEqual(hrefs(page.awaits), ['/d', '/b'])
@@ -38,9 +38,9 @@ test('what awaits somebody stands first, numbers after it, and what leads on las
 })
 
 test('the first entry of everybody’s menu is his own work', async (t) => {
-  const parts = await testParts(t, {slices: [settings, home]})
-  const {cookie} = await person(parts, {roles: ['administrator']})
-  const page = (await (await serve(t, parts)).as(cookie).get('/')).text
+  const deps = await testDeps(t, {slices: [settings, home]})
+  const {cookie} = await person(deps, {roles: ['administrator']})
+  const page = (await (await serve(t, deps)).as(cookie).get('/')).text
   const rail = [...page.matchAll(/class="rail-link" href="([^"]+)"/g)].map(([, href]) => href)
   t.deepEqual(rail, ['/', '/settings'])
   const onPhones = [...page.matchAll(/class="way-railed"><a class="way" href="([^"]+)"/g)].map(([, href]) => href)
@@ -57,9 +57,9 @@ test('a way that the menu has no room for is on the first page', async (t) => {
       shows: () => true,
     })),
   }
-  const parts = await testParts(t, {slices: [home, ways]})
-  const {cookie} = await person(parts)
-  const page = (await (await serve(t, parts)).as(cookie).getJson('/')).json()
+  const deps = await testDeps(t, {slices: [home, ways]})
+  const {cookie} = await person(deps)
+  const page = (await (await serve(t, deps)).as(cookie).getJson('/')).json()
   t.deepEqual(
     page.links.map(({href}: {href: string}) => href),
     ['/way/6', '/way/7', '/way/8', '/account'],
@@ -77,9 +77,9 @@ test('what is needed seldom gives way first where the menu is full', async (t) =
       shows: () => true,
     })),
   }
-  const parts = await testParts(t, {slices: [home, ways]})
-  const {cookie} = await person(parts)
-  const page = (await (await serve(t, parts)).as(cookie).getJson('/')).json()
+  const deps = await testDeps(t, {slices: [home, ways]})
+  const {cookie} = await person(deps)
+  const page = (await (await serve(t, deps)).as(cookie).getJson('/')).json()
   t.deepEqual(
     page.links.map(({href}: {href: string}) => href),
     ['/way/0', '/way/3', '/account'],
@@ -97,9 +97,9 @@ test('the roles one holds are named with their place, and the office by its sett
       },
     },
   }
-  const parts = await testParts(t, {slices: [home, settings, units]})
-  const {cookie} = await person(parts, {roles: ['hr-officer'], unitId: '01ARZ3NDEKTSV4RRFFQ69G5FAV'})
-  const page = (await (await serve(t, parts)).as(cookie).getJson('/')).json()
+  const deps = await testDeps(t, {slices: [home, settings, units]})
+  const {cookie} = await person(deps, {roles: ['hr-officer'], unitId: '01ARZ3NDEKTSV4RRFFQ69G5FAV'})
+  const page = (await (await serve(t, deps)).as(cookie).getJson('/')).json()
   t.deepEqual(page.roles, [{role: 'เจ้าหน้าที่บริหารทรัพยากรบุคคล', place: 'สำนักงานคลังจังหวัดมุกดาหาร'}])
   t.is(page.office, 'สำนักงานจังหวัด')
 })
@@ -112,17 +112,17 @@ test('one slice in trouble does not take the page from everybody', async (t) => 
     }),
     telling('well', async () => [tile('due', 1, '/d')]),
   ]
-  const parts = await testParts(t, {slices})
-  const {cookie} = await person(parts, {roles: ['hr-head']})
-  const page = (await (await serve(t, parts)).as(cookie).getJson('/')).json()
+  const deps = await testDeps(t, {slices})
+  const {cookie} = await person(deps, {roles: ['hr-head']})
+  const page = (await (await serve(t, deps)).as(cookie).getJson('/')).json()
   t.true(page.incomplete)
   t.is(page.awaits.length, 1)
 })
 
 test('who has no role is told what to do about it', async (t) => {
-  const parts = await testParts(t, {slices: [home]})
-  const {cookie} = await person(parts)
-  const client = (await serve(t, parts)).as(cookie)
+  const deps = await testDeps(t, {slices: [home]})
+  const {cookie} = await person(deps)
+  const client = (await serve(t, deps)).as(cookie)
   t.regex((await client.getJson('/')).json().lost, /โปรดติดต่อผู้ดูแลระบบ/)
   t.regex((await client.get('/')).text, /โปรดติดต่อผู้ดูแลระบบ/)
 })

@@ -61,7 +61,7 @@ test.serial('an agreement goes from the province to an agency, is signed by both
   await signed(head, treasury)
   await signed(governor, treasury)
 
-  house().parts.clock.today = () => '2027-04-05'
+  house().deps.clock.today = () => '2027-04-05'
   await head.goto('/')
   await head.getByRole('link', {name: 'รายงานคำรับรองที่ครบรอบแล้ว ยังไม่ส่ง'}).click()
   await head

@@ -30,7 +30,7 @@ test.serial(
   'a round from its announcement to the last signature, everybody clicking and typing his own part',
   async (t) => {
     const office = await appraisalOffice(t)
-    const {parts, id} = office
+    const {deps, id} = office
     const committee = await screeningCommittee(t, office)
     const pageOf = ({cookie, url}: Client, viewport = {width: 1280, height: 800}) =>
       house().holding(cookie ?? '', {baseURL: url, viewport})
@@ -60,7 +60,7 @@ test.serial(
     await follow(hr, '/announcement')
     await fillIn(hr, {announcementNumber: '12/2569', announcedOn: today})
     await press(hr, '/forms')
-    await doJobs(t, parts)
+    await doJobs(t, deps)
 
     await take(official, 'เขียนตัวชี้วัดของท่าน', 'รอบที่ 1')
     await follow(official, '/indicators')

@@ -6,8 +6,8 @@ import {houseFor} from './support.ts'
 const house = houseFor()
 
 test.serial('the head of the audit unit finds a duty that must not be, and ends it', async (t) => {
-  const {as, parts} = house()
-  await runJobs(parts)
+  const {as, deps} = house()
+  await runJobs(deps)
   const page = await as('chief-auditor')
   await page.goto('/')
   await page.getByRole('link', {name: 'แผนการตรวจสอบ', exact: true}).first().click()
@@ -20,7 +20,7 @@ test.serial('the head of the audit unit finds a duty that must not be, and ends 
   await box(page, 'วันสุดท้ายของหน้าที่นี้').fill('14 ม.ค. 2570')
   await page.getByRole('button', {name: 'บันทึกวันสิ้นสุด'}).click()
   await page.getByText('บันทึกวันสิ้นสุดแล้ว').waitFor()
-  await runJobs(parts)
+  await runJobs(deps)
   await page.reload()
   t.regex(await page.locator('#duties').innerText(), /สิ้นสุดแล้ว/)
   t.is(await page.locator('.law', {hasText: 'ควบคู่กับ'}).getByText('ไม่เป็นไปตามเกณฑ์').count(), 0)

@@ -5,9 +5,9 @@ import {entriesIn} from '../support/calendars.ts'
 import {houseFor} from './support.ts'
 
 const house = houseFor({
-  async seed(parts) {
-    await seedProvince(parts)
-    await committeesDemo(parts)
+  async seed(deps) {
+    await seedProvince(deps)
+    await committeesDemo(deps)
   },
 })
 

@@ -37,7 +37,7 @@ async function submit(page: Page, typed: Typed): Promise<void> {
 
 /** Those who work on dockets, each at his own screen. */
 async function office(t: ExecutionContext) {
-  const {as, parts, url} = house()
+  const {as, deps, url} = house()
   const [officer, chief, governor] = [await as('hr-officer'), await as('head-of-office'), await as('governor')]
   const signers = [
     [chief, 'agree', /^เห็นชอบ/],
@@ -50,7 +50,7 @@ async function office(t: ExecutionContext) {
     const decision = await officer.locator('#waiting a[href^="/decisions/"]').getAttribute('href')
     for (const [page, outcome, label] of signers) {
       if (hasClicked) {
-        const row = parts.db
+        const row = deps.db
           .selectFrom('decision')
           .select('version')
           .where('id', '=', decision?.split('/')[2] ?? '')
@@ -94,15 +94,15 @@ async function office(t: ExecutionContext) {
     },
     /** Its state, that nothing waits, and that no rule is broken. */
     async isFinal() {
-      await checkSecrets(parts, {})
+      await checkSecrets(deps, {})
       await officer.goto(docket)
       const id = docket.split('/').at(-1) ?? ''
-      const {state, reference} = await parts.db
+      const {state, reference} = await deps.db
         .selectFrom('docket')
         .selectAll()
         .where('id', '=', id)
         .executeTakeFirstOrThrow()
-      const results = await parts.db
+      const results = await deps.db
         .selectFrom('ruleResult')
         .selectAll()
         .where('label', 'like', `%${reference}%`)
@@ -207,7 +207,7 @@ test.serial('a finding of ป.ป.ช. leads to dismissal without an inquiry', a
 })
 
 test.serial('an anonymous letter leads to dismissal; the appeal is won, and he is back in service', async (t) => {
-  const {as, visitor, parts} = house()
+  const {as, visitor, deps} = house()
   const {take, takeOther, opened, fileOf, isFinal} = await office(t)
   const [accused, title] = ['ปิยะ จันทร์คำดี', 'หักเงินอุดหนุนของกลุ่มอาชีพ']
   const writer = await visitor({viewport: {width: 375, height: 700}})
@@ -260,7 +260,7 @@ test.serial('an anonymous letter leads to dismissal; the appeal is won, and he i
   await take('reported-up')
   await takeOther('appealed')
 
-  parts.clock.today = () => '2027-04-20'
+  deps.clock.today = () => '2027-04-20'
   await take('appeal-decided', {letter: 'เรื่องแดงที่ 0012170', outcome: 'quashed'})
   await take('penalty-cancelled')
   const back = await fileOf(accused)

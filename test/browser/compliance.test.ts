@@ -8,7 +8,7 @@ const house = houseFor()
 const misdated = 'นายอัครเดช บุญสาราช'
 
 test.serial('a broken rule is found, understood, put right, and is then met', async (t) => {
-  const {as, parts} = house()
+  const {as, deps} = house()
   const page = await as('hr-officer')
   await page.goto('/')
   await goOnBy(page.getByRole('link', {name: 'รายการที่ไม่เป็นไปตามเกณฑ์'}))
@@ -26,7 +26,7 @@ test.serial('a broken rule is found, understood, put right, and is then met', as
   await box(page, 'เหตุผล').fill('คำนวณใหม่จากวันเกิด')
   await page.getByRole('button', {name: 'บันทึกการแก้ไข'}).click()
   await page.getByText('บันทึกการแก้ไขแล้ว').waitFor()
-  await runJobs(parts)
+  await runJobs(deps)
   await page.reload()
   const panel = page.locator('.law', {hasText: 'พ้นจากราชการวันที่'})
   t.regex(await panel.innerText(), /เป็นไปตามเกณฑ์/)
@@ -36,7 +36,7 @@ test.serial('a broken rule is found, understood, put right, and is then met', as
 })
 
 test.serial('a draft order that breaks a rule says so before it goes up, and is put right from there', async (t) => {
-  const {as, parts} = house()
+  const {as, deps} = house()
   const page = await as('hr-head')
   await page.goto('/personnel/orders?state=draft&kind=promote')
   await page.locator('tbody tr').getByRole('link').first().click()
@@ -46,7 +46,7 @@ test.serial('a draft order that breaks a rule says so before it goes up, and is 
   await page.getByRole('group', {name: 'อ้างคำสั่งมอบอำนาจ'}).getByText('ใช่', {exact: true}).click()
   await page.getByRole('button', {name: 'บันทึก'}).click()
   await page.getByText('บันทึกข้อเท็จจริงแล้ว').waitFor()
-  await runJobs(parts)
+  await runJobs(deps)
   await page.reload()
   t.is(await breached.count(), 0)
   t.is(await page.locator('.law-met').count(), 2)

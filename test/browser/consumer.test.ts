@@ -27,10 +27,10 @@ const entry = {
 } as const
 
 test.serial('a consumer’s case goes from the sheet to the sub-committee, on a phone', async (t) => {
-  const {as, parts, url} = house()
-  const unitId = (await unitNamed(parts.db, 'จ.มห'))?.id ?? ''
-  const id = await inWork(parts, await consoleCaller(parts), async (work) => {
-    const {matter} = await beginMatter(work, parts, {unitId, ...entry}, {identity: villager})
+  const {as, deps, url} = house()
+  const unitId = (await unitNamed(deps.db, 'จ.มห'))?.id ?? ''
+  const id = await inWork(deps, await consoleCaller(deps), async (work) => {
+    const {matter} = await beginMatter(work, deps, {unitId, ...entry}, {identity: villager})
     await matters.change(work, matter, {state: 'ours'})
     return matter.id
   })

@@ -10,8 +10,8 @@ import {houseFor} from './support.ts'
 
 let units: Province
 const house = houseFor({
-  seed: async (parts) => {
-    units = await province(parts)
+  seed: async (deps) => {
+    units = await province(deps)
   },
 })
 
@@ -22,9 +22,9 @@ async function press(page: Page, name: string) {
 }
 
 test.serial('the report goes from three agencies through the auditors to the signature of the governor', async (t) => {
-  const {parts, holding, url} = house()
+  const {deps, holding, url} = house()
   async function as(role: Role, name: string, unit = 'จังหวัดมุกดาหาร', width = 1280) {
-    const {cookie} = await person(parts, {roles: [role], unitId: units.id(unit), name})
+    const {cookie} = await person(deps, {roles: [role], unitId: units.id(unit), name})
     return holding(cookie, {viewport: {width, height: 800}})
   }
   const secretary = await as('control-secretary', 'นางเลขา นุการ')

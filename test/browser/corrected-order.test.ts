@@ -10,10 +10,10 @@ import {fillIn, follow, press} from './typing.ts'
 let cookie = ''
 
 const house = houseFor({
-  async seed(parts) {
-    const {named} = await seededUnits(parts)
-    await officialIn(parts, 1, named('สำนักงานคลังจังหวัดมุกดาหาร').id)
-    cookie = (await person(parts, {roles: ['hr-head'], unitId: named('จังหวัดมุกดาหาร').id})).cookie
+  async seed(deps) {
+    const {named} = await seededUnits(deps)
+    await officialIn(deps, 1, named('สำนักงานคลังจังหวัดมุกดาหาร').id)
+    cookie = (await person(deps, {roles: ['hr-head'], unitId: named('จังหวัดมุกดาหาร').id})).cookie
   },
 })
 
@@ -29,7 +29,7 @@ test.serial('HR records a transfer as she types, and corrects it after it took e
   await fillIn(page, {toDepartment: 'กรมการจัดหางาน', toSalary: '62000'})
   await fillIn(page, {unusualConfirmed: 'yes'})
   await press(page, '/enforcement')
-  await runJobs(house().parts)
+  await runJobs(house().deps)
   await follow(page, '/correction')
   await fillIn(page, {number: '254', reason: 'พิมพ์เลขสลับกัน'})
   await follow(page, '/change')

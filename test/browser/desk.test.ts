@@ -35,7 +35,7 @@ const leftOn = (page: Page) =>
   })`)
 
 test.serial('a usual matter is entered with the keyboard alone, with earlier ones shown meanwhile', async (t) => {
-  const {officer, matter, parts} = await centreOffice(t)
+  const {officer, matter, deps} = await centreOffice(t)
   await matter()
   await matter({title: 'หนี้นอกระบบ', what: 'เจ้าหนี้ข่มขู่ทุกวัน', topic: 'หนี้สิน'}, null)
   const {page, faults} = await deviceOf(t, officer, 1280)
@@ -67,14 +67,14 @@ test.serial('a usual matter is entered with the keyboard alone, with earlier one
   await page.keyboard.press('Enter')
   await page.keyboard.press('Control+Enter')
   await page.locator('.sheet').getByText('3/2570').waitFor()
-  const row = await parts.db.selectFrom('matter').selectAll().where('number', '=', 3).executeTakeFirstOrThrow()
+  const row = await deps.db.selectFrom('matter').selectAll().where('number', '=', 3).executeTakeFirstOrThrow()
   t.like(row, {title: 'น้ำเซาะถนนขาด', district: 'หนองสูง', subdistrict: 'ภูวง', topic: 'ถนน น้ำ และไฟฟ้า'})
   t.notRegex(await leftOn(page), /น้ำเซาะ|บัวลา/)
   t.deepEqual(faults, [])
 })
 
 test.serial('matters typed without a line arrive days later, each once, with their day and code', async (t) => {
-  const {officer, head, parts} = await centreOffice(t)
+  const {officer, head, deps} = await centreOffice(t)
   const {context, page, signIn, faults} = await deviceOf(t, officer, 375)
   await page.goto(entry)
   await page.locator('#offline-ready').waitFor()
@@ -112,7 +112,7 @@ test.serial('matters typed without a line arrive days later, each once, with the
     dispatchEvent(new Event('online'))
   }`)
   await lines(page, 'signed-out').waitFor({state: 'detached'})
-  const rows = () => parts.db.selectFrom('matter').selectAll().orderBy('id').execute()
+  const rows = () => deps.db.selectFrom('matter').selectAll().orderBy('id').execute()
   t.deepEqual([(await rows()).length, await lines(page, 'waiting').count()], [1, 2])
   await page.goto('/damrongtham')
   await lines(page, 'sent').getByText('1/2570').waitFor()
@@ -129,10 +129,10 @@ test.serial('matters typed without a line arrive days later, each once, with the
     all.map(({title, receivedOn}) => `${receivedOn} ${title}`),
     ['2027-01-12 ฝายแตก น้ำไม่เข้านา', '2027-01-12 ไฟฟ้าตกทุกเย็น'],
   )
-  const bars = await parts.db.selectFrom('matterBar').select('post').orderBy('post').execute()
+  const bars = await deps.db.selectFrom('matterBar').select('post').orderBy('post').execute()
   t.deepEqual(bars, [{post: 'governor'}, {post: 'head-of-office'}])
   const id = all[0]?.id ?? ''
-  t.is((await petitionerOf(parts.db, id)).receiptHash, receiptHash(parts.keys, code))
+  t.is((await petitionerOf(deps.db, id)).receiptHash, receiptHash(deps.keys, code))
   t.like((await head.getJson(`/damrongtham/matters/${id}`)).json().files, [{name: 'ฝาย.pdf'}])
   t.notRegex(await leftOn(page), /ฝาย|คำพัน|ไฟฟ้า/)
   t.deepEqual(faults, [])

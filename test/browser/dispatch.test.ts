@@ -19,10 +19,10 @@ async function pageOf(t: ExecutionContext, {url, cookie}: Client) {
 test.serial(
   'the secretary mails an invitation and learns of a refused address; a full Monday page prints on one sheet',
   async (t) => {
-    const {parts, secretary, meeting, members, unitId} = await heldMeeting(t, {there: 0})
-    const smtp = await withMail(t, parts)
+    const {deps, secretary, meeting, members, unitId} = await heldMeeting(t, {there: 0})
+    const smtp = await withMail(t, deps)
     smtp.refuse.set('typo@example.go.th', 550)
-    await giveAddress(parts, members[0]?.accountId ?? '', 'chair@example.go.th')
+    await giveAddress(deps, members[0]?.accountId ?? '', 'chair@example.go.th')
     const page = await pageOf(t, secretary)
     await page.goto(meeting)
     await page.getByRole('link', {name: 'ส่งทางอีเมล: หนังสือเชิญประชุม'}).click()
@@ -34,12 +34,12 @@ test.serial(
     await goOnBy(page.getByRole('link', {name: 'ส่งหนังสือทางอีเมลไม่สำเร็จ'}))
     t.regex(await page.locator('#dispatch').innerText(), /ส่งฉบับนี้แล้ว 1 ราย[\s\S]*ไม่รับที่อยู่นี้/)
 
-    const governor = await pageOf(t, secretary.as((await person(parts, {roles: ['governor'], unitId})).cookie))
-    const {slices} = parts
+    const governor = await pageOf(t, secretary.as((await person(deps, {roles: ['governor'], unitId})).cookie))
+    const {slices} = deps
     for (const text of ['สั้น', 'รายงานผลการตรวจสอบ '.repeat(40)]) {
       const lines = Array(99).fill({text: asText(text), note: asText('28 เม.ย. 2570'), href: '/'})
       const news = mondayParts.map((part) => ({part, count: 99, list: 'monday.list.papers', href: '/', lines}))
-      parts.slices = [...slices, {name: 'much', monday: async () => news}]
+      deps.slices = [...slices, {name: 'much', monday: async () => news}]
       await governor.goto('/monday/print')
       t.regex((await governor.pdf({preferCSSPageSize: true})).toString('latin1'), /\/Count 1\b/)
     }

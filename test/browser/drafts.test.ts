@@ -9,15 +9,15 @@ const house = houseFor({seed: async () => undefined})
 
 /** A secretary who has signed in by password, on a page of a meeting. */
 async function secretaryAt(t: ExecutionContext, path: (urls: {meeting: string; item: string}) => string) {
-  const {parts, unitId, secretary, meeting, items} = await heldMeeting(t)
+  const {deps, unitId, secretary, meeting, items} = await heldMeeting(t)
   const item = items[0] ?? ''
-  for (const name of ['somsri', 'mana']) await account(parts, name, ['committee-secretary'], unitId)
+  for (const name of ['somsri', 'mana']) await account(deps, name, ['committee-secretary'], unitId)
   const page = await house().visitor({refusals: 'expected'})
   const url = secretary.url + path({meeting, item})
   await page.goto(url)
   await signIn(page)
   await page.waitForURL(url)
-  const endSession = () => parts.db.updateTable('session').set({lastSeenAt: '2020-01-01T00:00:00.000Z'}).execute()
+  const endSession = () => deps.db.updateTable('session').set({lastSeenAt: '2020-01-01T00:00:00.000Z'}).execute()
   return {page, url, secretary, meeting, item, endSession}
 }
 

@@ -11,8 +11,8 @@ import {houseFor} from './support.ts'
 const house = houseFor()
 
 test.serial('the HR officer closes a year of ethics and ITA with six produced pages', async (t) => {
-  const {as, visitor, parts} = house()
-  parts.clock = clockOn('2027-09-28')
+  const {as, visitor, deps} = house()
+  deps.clock = clockOn('2027-09-28')
   const page = await as('hr-officer', {viewport: {width: 375, height: 700}})
   const follow = (name: string | RegExp, on: Page = page) =>
     on.locator('main').getByRole('link', {name}).first().click()
@@ -29,7 +29,7 @@ test.serial('the HR officer closes a year of ethics and ITA with six produced pa
   }
   /** What the year has left over is given up beside the page. */
   async function close(address: string) {
-    await inWork(parts, await consoleCaller(parts), async (work) => {
+    await inWork(deps, await consoleCaller(deps), async (work) => {
       const left = (await itemsOf(work.db, address.split('/').at(-1) ?? '')).filter(({state}) => state === 'open')
       for (const {id} of left) await waiveItem(work, id, null, 'ไม่มีในปีนี้')
     })
@@ -72,7 +72,7 @@ test.serial('the HR officer closes a year of ethics and ITA with six produced pa
   await send('เผยแพร่ต่อสาธารณะ')
   await close(openness)
 
-  await parts.db.updateTable('ethicsActivity').set({title: 'ชื่อที่เปลี่ยนภายหลัง'}).execute()
+  await deps.db.updateTable('ethicsActivity').set({title: 'ชื่อที่เปลี่ยนภายหลัง'}).execute()
   await page.goto(kept ?? '')
   t.regex(await page.locator('main').innerText(), /เสวนาผลประโยชน์ทับซ้อน/)
   const citizen = await visitor()

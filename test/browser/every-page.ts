@@ -30,12 +30,12 @@ export function everyPage(lang: 'th' | 'en'): void {
   ]
   for (const account of accounts)
     test.serial(`every page that ${account} can come to is sound`, async (t) => {
-      const {as, parts} = house()
+      const {as, deps} = house()
       const narrow = await as(account, phone)
       const looked = lang === 'th' ? narrow : await as(account, desk)
       const problems: string[] = []
       const patterns: string[] = []
-      for await (const {address, pattern, status, html} of walk(narrow.request, parts, lang)) {
+      for await (const {address, pattern, status, html} of walk(narrow.request, deps, lang)) {
         patterns.push(pattern)
         const isFirst = patterns.length === 1
         const {kinds, marked} = newIn(html, seen)

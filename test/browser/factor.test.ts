@@ -24,15 +24,15 @@ async function problemsOf(page: Page, title: string): Promise<string[]> {
 test.serial(
   'the office demands it; an auditor sets up an app, and comes in by its code and by a recovery code',
   async (t) => {
-    const {parts, holding, visitor} = house()
-    const admin = await holding((await withPassword(parts, ['administrator'])).cookie)
+    const {deps, holding, visitor} = house()
+    const admin = await holding((await withPassword(deps, ['administrator'])).cookie)
     await admin.goto('/settings/factor.roles')
     await admin.getByLabel('ผู้ตรวจสอบภายใน', {exact: true}).check()
     await admin.locator('#f-reason').fill('นโยบายความมั่นคงปลอดภัย')
     await admin.locator('.form-actions button').click()
     await admin.locator('.flash').waitFor()
 
-    const {accountName, accountId} = await withPassword(parts, ['auditor'])
+    const {accountName, accountId} = await withPassword(deps, ['auditor'])
     const page = await visitor({viewport: {width: 375, height: 700}})
     await page.goto('/account/password')
     await signIn(page, accountName, password)
@@ -41,14 +41,14 @@ test.serial(
     await follow(page, 'เพิ่มแอปสร้างรหัส')
     t.deepEqual(await problemsOf(page, 'เพิ่มแอปสร้างรหัส'), [])
     const key = await page.getByLabel('คีย์ตั้งค่า').inputValue()
-    await page.getByLabel('รหัส 6 หลักที่แอปแสดง').fill(codeOf(key, parts.clock.now()))
+    await page.getByLabel('รหัส 6 หลักที่แอปแสดง').fill(codeOf(key, deps.clock.now()))
     await press(page, 'ยืนยันและเริ่มใช้')
     t.deepEqual(await problemsOf(page, 'รหัสสำรอง'), [])
     const [recovery = ''] = (await page.getByLabel('รหัสสำรองของบัญชี').inputValue()).split('\n')
     await follow(page, 'เก็บรหัสแล้ว')
     await heading(page, 'เปลี่ยนรหัสผ่าน').waitFor()
 
-    for (const code of [codeOf(key, parts.clock.now(), 30), recovery]) {
+    for (const code of [codeOf(key, deps.clock.now(), 30), recovery]) {
       await signOut(page)
       await signIn(page, accountName, password)
       await page.locator('#f-code:focus').fill(code)
@@ -69,7 +69,7 @@ test.serial(
 )
 
 test.serial('somebody adds a passkey and comes in by it; its answer counts for one session', async (t) => {
-  const {accountName} = await withPassword(house().parts)
+  const {accountName} = await withPassword(house().deps)
   const page = await house().visitor({baseURL: named(), refusals: 'expected'})
   const browser = await page.context().newCDPSession(page)
   await browser.send('WebAuthn.enable')

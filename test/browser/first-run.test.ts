@@ -11,7 +11,7 @@ const another = 'ผ้าหมักโคลนของหนองสูง
 test.serial(
   'whoever reads the console makes the first administrator, who gives another person an account',
   async (t) => {
-    const {parts, visitor} = house()
+    const {deps, visitor} = house()
     const page = await visitor()
     await page.goto('/personnel/officials')
     t.is(new URL(page.url()).pathname, '/setup')
@@ -24,12 +24,12 @@ test.serial(
     await page.getByText('รหัสเริ่มต้นไม่ถูกต้อง').first().waitFor()
     t.is(await page.getByLabel('ชื่อที่แสดง').inputValue(), 'นางมาลี ดูแลดี', 'nothing typed is lost')
 
-    await page.getByLabel('รหัสเริ่มต้น').fill((await firstRunCode(parts)) ?? '')
+    await page.getByLabel('รหัสเริ่มต้น').fill((await firstRunCode(deps)) ?? '')
     await page.getByLabel('รหัสผ่าน', {exact: true}).fill(phrase)
     await page.getByLabel('รหัสผ่านอีกครั้ง', {exact: true}).fill(phrase)
     await page.getByRole('button', {name: 'สร้างบัญชีผู้ดูแลระบบ'}).click()
     await page.getByText('สร้างบัญชีผู้ดูแลระบบแล้ว').waitFor()
-    t.is(await firstRunCode(parts), null)
+    t.is(await firstRunCode(deps), null)
     t.is((await page.goto('/setup'))?.status(), 404, 'from then on the page is not there')
 
     await page.goto('/')

@@ -21,18 +21,18 @@ const ids: Record<string, string> = {}
 
 /** One office with its people; each test is a part of their week and rests on the ones before. */
 const house = houseFor({
-  async seed(parts) {
-    const {named} = await seededUnits(parts)
+  async seed(deps) {
+    const {named} = await seededUnits(deps)
     const province = named('จังหวัดมุกดาหาร').id
     const unit = named(treasury).id
     ids.treasury = unit
     const born = {เกษียณ: '1967-10-01', ปีถัดไป: '1967-10-02', สุดท้าย: '1971-10-01', หลังจากนั้น: '1971-10-02'}
     for (const [firstName, birthDate] of Object.entries(born))
-      ids[firstName] = await officialIn(parts, unit, {firstName, birthDate, enteredOn: '1992-10-01'})
+      ids[firstName] = await officialIn(deps, unit, {firstName, birthDate, enteredOn: '1992-10-01'})
     for (const firstName of ['มานะ', 'มานี', 'ปิติ', 'ชูใจ', 'วีระ'])
-      ids[firstName] = await officialIn(parts, unit, {firstName})
+      ids[firstName] = await officialIn(deps, unit, {firstName})
     const staff = async (who: string, name: string, given: Parameters<typeof person>[1]) => {
-      cookies[who] = (await person(parts, {unitId: province, name, ...given})).cookie
+      cookies[who] = (await person(deps, {unitId: province, name, ...given})).cookie
     }
     await staff('hr', 'นางสาวสุดา ทะเบียนดี', {roles: ['hr-head']})
     await staff('governor', 'นายผู้ว่า ราชการดี', {roles: ['governor']})
@@ -45,10 +45,10 @@ const as = (who: string): Promise<Page> => house().holding(cookies[who] ?? '')
 
 /** The night in which a day begins, with what is done in it. */
 async function night(day: Day): Promise<void> {
-  const {parts} = house()
-  parts.clock.today = () => day
-  await planJob(parts.db, {kind: 'personnel.apply-orders'})
-  await runJobs(parts)
+  const {deps} = house()
+  deps.clock.today = () => day
+  await planJob(deps.db, {kind: 'personnel.apply-orders'})
+  await runJobs(deps)
 }
 
 /** Looks for somebody by name, as the page of a new line asks one to, and says what becomes of him. */
@@ -99,7 +99,7 @@ test.serial('posts come from a workbook, and stand in the establishment table', 
   await page.getByRole('button', {name: 'ตรวจไฟล์'}).click()
   await page.locator('summary', {hasText: 'นำเข้า 2 ตำแหน่ง'}).click()
   await page.getByRole('button', {name: 'นำเข้า 2 ตำแหน่ง'}).click()
-  await runJobs(house().parts)
+  await runJobs(house().deps)
   await page.getByText('นำเข้าแล้ว 2 ตำแหน่ง').waitFor()
   await page.goto('/personnel/establishment')
   t.regex(await page.locator('main').innerText(), /ตำแหน่ง 2 อัตรา มีผู้ครอง 0 ว่าง 2 ระงับการใช้ 0/)

@@ -15,9 +15,9 @@ const workbook = fileURLToPath(new URL('../../src/example/data/officials-mukdaha
 
 let cookie = ''
 const house = houseFor({
-  async seed(parts) {
-    const {units} = await province(parts)
-    const officer = await account(parts, {roles: ['hr-officer'], unitId: units[0]?.id, name: 'นางสาวสุดา ทะเบียนดี'})
+  async seed(deps) {
+    const {units} = await province(deps)
+    const officer = await account(deps, {roles: ['hr-officer'], unitId: units[0]?.id, name: 'นางสาวสุดา ทะเบียนดี'})
     cookie = officer.cookie
   },
 })
@@ -27,7 +27,7 @@ async function untilSaid(page: Page, begin: () => Promise<void>, said: string): 
   await begin()
   // nobody does the job yet: the page must show that it waits, and later by itself that it is done
   await page.getByRole('progressbar').waitFor()
-  const jobs = startJobs(house().parts, {pollMs: 50})
+  const jobs = startJobs(house().deps, {pollMs: 50})
   await page.locator('.content-title').getByText(said, {exact: true}).waitFor()
   await jobs.stop()
 }
@@ -89,7 +89,7 @@ test.serial('an import is taken back for as long as nobody has worked on with it
   await page.getByLabel('ไฟล์บุคลากร').setInputFiles({name: 'คลังจังหวัด.xlsx', mimeType: workbookType, buffer})
   await untilSaid(page, () => page.getByRole('button', {name: 'ส่งไฟล์เพื่อตรวจสอบ'}).click(), 'รอการสั่งนำเข้า')
   await untilSaid(page, () => confirm(page, 'นำเข้าทะเบียนบุคลากร', 'ยืนยันการนำเข้า'), 'นำเข้าแล้ว')
-  const count = () => house().parts.db.selectFrom('official').select('id').execute()
+  const count = () => house().deps.db.selectFrom('official').select('id').execute()
   t.is((await count()).length, 392)
   await untilSaid(page, () => confirm(page, 'ยกเลิกการนำเข้า', 'ยืนยันการยกเลิก'), 'ยกเลิกการนำเข้าแล้ว')
   t.is((await count()).length, 390)
@@ -130,7 +130,7 @@ test.serial(
     await untilSaid(page, () => confirm(page, 'นำเข้าทะเบียนบุคลากร', 'ยืนยันการนำเข้า'), 'รอการสั่งนำเข้า')
     await tab(page, 'ใหม่ 8').waitFor()
     await untilSaid(page, () => confirm(page, 'นำเข้าทะเบียนบุคลากร', 'ยืนยันการนำเข้า'), 'นำเข้าแล้ว')
-    const stored = house().parts.db.selectFrom('official').selectAll().where('surname', '=', 'พลอยงาม')
+    const stored = house().deps.db.selectFrom('official').selectAll().where('surname', '=', 'พลอยงาม')
     t.like(await stored.executeTakeFirst(), {salary: 1_890_000, positionLevel: 'ปฏิบัติการ'})
 
     await send(page)

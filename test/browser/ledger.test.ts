@@ -11,7 +11,7 @@ import {houseFor} from './support.ts'
 const house = houseFor()
 
 test('an auditor brings 20,000 payments with planted errors, every test finds its own, and a hit becomes a finding', async (t) => {
-  const {as, parts} = house()
+  const {as, deps} = house()
   const {rows, planted} = plantedLedger()
   const workbook = await writeWorkbook({
     sheet: 'จ่าย',
@@ -21,14 +21,14 @@ test('an auditor brings 20,000 payments with planted errors, every test finds it
       amount === null ? unreadAmount : amount / 100,
     ]),
   })
-  const {engagementId} = await parts.db.selectFrom('ledger').select('engagementId').executeTakeFirstOrThrow()
+  const {engagementId} = await deps.db.selectFrom('ledger').select('engagementId').executeTakeFirstOrThrow()
   const page = await as('auditor')
   const click = (name: string, role: 'link' | 'button' = 'link') =>
     page.getByRole(role, {name, exact: true}).first().click()
   /** The page shows that a job waits, and goes on by itself once somebody does it. */
   const jobDone = async () => {
     await page.getByRole('progressbar').waitFor()
-    const jobs = startJobs(parts, {pollMs: 20})
+    const jobs = startJobs(deps, {pollMs: 20})
     await page.getByRole('progressbar').waitFor({state: 'detached', timeout: 90_000}).finally(jobs.stop)
   }
 

@@ -7,10 +7,10 @@ import {houseFor} from './support.ts'
 
 let cookie = ''
 const house = houseFor({
-  async seed(parts) {
-    const {named} = await seededUnits(parts)
-    await officialIn(parts, 1, named(office).id)
-    cookie = (await person(parts, {roles: ['hr-officer'], unitId: named('จังหวัดมุกดาหาร').id})).cookie
+  async seed(deps) {
+    const {named} = await seededUnits(deps)
+    await officialIn(deps, 1, named(office).id)
+    cookie = (await person(deps, {roles: ['hr-officer'], unitId: named('จังหวัดมุกดาหาร').id})).cookie
   },
 })
 
@@ -36,5 +36,5 @@ test.serial('HR compares an export, takes one value over, and ticks the other wh
   await page.getByRole('checkbox', {name: 'เงินเดือน'}).check()
   await page.getByRole('button', {name: 'ยืนยันว่าบันทึก'}).click()
   await page.getByText('ไม่มีรายการที่รอบันทึก').waitFor()
-  t.like(await house().parts.db.selectFrom('official').selectAll().execute(), [{surname: 'ใจงาม', salary: 2_547_000}])
+  t.like(await house().deps.db.selectFrom('official').selectAll().execute(), [{surname: 'ใจงาม', salary: 2_547_000}])
 })

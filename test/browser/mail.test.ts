@@ -9,11 +9,11 @@ const house = houseFor({seed: seedProvince})
 const viewport = {width: 375, height: 700}
 
 test.serial('an official confirms the address of his personnel file by the link, after signing in', async (t) => {
-  const {parts, url} = house()
-  const smtp = await withMail(t, parts, url)
-  const his = parts.db.selectFrom('account').select('officialId')
-  const id = his.where('id', '=', await accountIdOf(parts.db, 'official'))
-  await parts.db.updateTable('official').set({email: 'Somchai@example.go.th'}).where('id', 'in', id).execute()
+  const {deps, url} = house()
+  const smtp = await withMail(t, deps, url)
+  const his = deps.db.selectFrom('account').select('officialId')
+  const id = his.where('id', '=', await accountIdOf(deps.db, 'official'))
+  await deps.db.updateTable('official').set({email: 'Somchai@example.go.th'}).where('id', 'in', id).execute()
   const page = await house().as('official', {viewport})
   await page.goto('/')
   await page.getByRole('link', {name: 'ตั้งอีเมลเพื่อรับการแจ้งเตือน'}).click()
@@ -31,8 +31,8 @@ test.serial('an official confirms the address of his personnel file by the link,
 })
 
 test.serial('the administrator sends a test mail and sees it arrive', async (t) => {
-  const {parts, url} = house()
-  const smtp = await withMail(t, parts, url)
+  const {deps, url} = house()
+  const smtp = await withMail(t, deps, url)
   const page = await house().as('admin', {viewport})
   await page.goto('/')
   await page.getByRole('link', {name: 'การส่งอีเมล'}).click()

@@ -101,11 +101,11 @@ test.serial(
   'a district’s answer shows misconduct: HR gets all of the matter, and the centre sees nothing',
   async (t) => {
     const office = await sentOn(t, 'รังวัดช้าจนเสียนา')
-    const {parts, centre, address, link, linkAt, contact, officer, head, chief, governor, as} = office
+    const {deps, centre, address, link, linkAt, contact, officer, head, chief, governor, as} = office
     const hr = await as('hr-head')
     await linkAt(link).act(contact, 'answer', {words: 'ช่างเรียกค่าน้ำชา'})
     await linkAt(link).act(officer, 'accepted')
-    await checkAll(parts, {full: true})
+    await checkAll(deps, {full: true})
     await centre.page.goto(address)
     await centre.follow('ส่งมอบ')
     await centre.send({against: 'ช่างรังวัดอำเภอ'}, 'ทุจริต')
@@ -116,7 +116,7 @@ test.serial(
     const outsideHr = new Map([...pages].filter(([key]) => !/\/integrity.* as (chief|governor)/.test(key)))
     t.deepEqual(pagesWith(outsideHr, secrets), [])
 
-    const {id} = await parts.db.selectFrom('docket').select('id').executeTakeFirstOrThrow()
+    const {id} = await deps.db.selectFrom('docket').select('id').executeTakeFirstOrThrow()
     const {text} = await hr.get(`/integrity/dockets/${id}`)
     for (const words of secrets.slice(0, 3)) t.true(text.includes(words), words)
   },

@@ -6,9 +6,9 @@ import {goOnBy} from './deeds.ts'
 import {houseFor} from './support.ts'
 
 const house = houseFor({
-  async seed(parts) {
-    await seedProvince(parts)
-    await committeesDemo(parts)
+  async seed(deps) {
+    await seedProvince(deps)
+    await committeesDemo(deps)
   },
 })
 

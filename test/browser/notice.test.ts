@@ -7,11 +7,11 @@ import {mailOf, withNotices} from '../support/notices.ts'
 import {browserOfAll} from './browser.ts'
 
 test.serial('an agency learns by mail of a request, signs in and answers it from the link', async (t) => {
-  const {parts, auditor, contact, address} = await auditedAgency(t)
+  const {deps, auditor, contact, address} = await auditedAgency(t)
   const password = 'ม้าสีหมอก ข้ามโขง 2570 x'
   const known = {accountName: 'contact', passwordHash: await hashPassword(password)}
-  await parts.db.updateTable('account').set(known).where('id', '=', contact.accountId).execute()
-  const {soon} = await withNotices(t, parts, contact.client.url)
+  await deps.db.updateTable('account').set(known).where('id', '=', contact.accountId).execute()
+  const {soon} = await withNotices(t, deps, contact.client.url)
   await send(t, auditor, `${address}/requests`, {what: 'ทะเบียนคุมเงิน', askedOn: '15/1/2570', dueOn: '29/1/2570'})
   const mail = (await soon()).find(({rcpt}) => rcpt === mailOf(contact.accountId))
   t.is(mail?.subject, 'มุกดา: ส่งเอกสารที่หน่วยตรวจสอบภายในขอ · วันที่ 29 ม.ค. 2570')

@@ -9,14 +9,14 @@ import {houseFor} from './support.ts'
 
 let cookies = {owner: '', hr: ''}
 const house = houseFor({
-  async seed(parts) {
-    const {named} = await seededUnits(parts)
-    const official = await officialIn(parts, 1, named('สำนักงานคลังจังหวัดมุกดาหาร').id)
+  async seed(deps) {
+    const {named} = await seededUnits(deps)
+    const official = await officialIn(deps, 1, named('สำนักงานคลังจังหวัดมุกดาหาร').id)
     const unitId = named('จังหวัดมุกดาหาร').id
-    await person(parts, {roles: ['governor'], unitId, name: 'นายวิชัย ปกครองดี'})
+    await person(deps, {roles: ['governor'], unitId, name: 'นายวิชัย ปกครองดี'})
     cookies = {
-      owner: (await person(parts, {officialId: official.id, name: 'นายสมชาย ใจดี'})).cookie,
-      hr: (await person(parts, {roles: ['hr-officer'], unitId, name: 'นางสาวสุดา ทะเบียนดี'})).cookie,
+      owner: (await person(deps, {officialId: official.id, name: 'นายสมชาย ใจดี'})).cookie,
+      hr: (await person(deps, {roles: ['hr-officer'], unitId, name: 'นางสาวสุดา ทะเบียนดี'})).cookie,
     }
   },
 })

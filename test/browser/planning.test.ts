@@ -1,6 +1,6 @@
 import test from 'ava'
 import type {Page} from 'playwright-core'
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {actingOn} from '#example/acting.ts'
 import {signedSlip} from '#example/audit/signed-slip.ts'
 import {unitNamed} from '#modules/personnel'
@@ -81,7 +81,7 @@ const dam = 'โครงการก่อสร้างเขื่อนป�
 test.serial(
   'the audit unit plans the coming year, and the governor returns the plan once before he approves it',
   async (t) => {
-    const {as, parts} = house()
+    const {as, deps} = house()
     const chief = await as('chief-auditor')
     await chief.goto('/audit?year=2571')
     await link(chief, 'รวบรวมขอบเขตงานตรวจสอบทั้งหมด').click()
@@ -148,7 +148,7 @@ test.serial(
     await addAudit(chief)
     await propose(chief)
     await decide(governor, 'อนุมัติ')
-    await runJobs(parts)
+    await runJobs(deps)
     await chief.goto(plan)
     await chief.locator('.law', {hasText: 'ผู้มีอำนาจเมื่อ 15 มกราคม'}).waitFor()
     t.is(await chief.locator('.law-breached').count(), 0)
@@ -157,10 +157,10 @@ test.serial(
 )
 
 /** An order by which the deputy signs plans on the governor's authority. */
-async function delegate(parts: Parts): Promise<void> {
-  const act = actingOn(parts, parts.clock.today())
-  const accountId = (await accountIdOf(parts.db, 'deputy-governor')) ?? ''
-  const unitId = (await unitNamed(parts.db, 'จ.มห'))?.id ?? ''
+async function delegate(deps: Deps): Promise<void> {
+  const act = actingOn(deps, deps.clock.today())
+  const accountId = (await accountIdOf(deps.db, 'deputy-governor')) ?? ''
+  const unitId = (await unitNamed(deps.db, 'จ.มห'))?.id ?? ''
   const mandate = await act('front-office', (work, then) =>
     recordMandate(work, then, {
       ...{kind: 'delegated', office: 'governor', unitId, accountId, position: 'รองผู้ว่าราชการจังหวัดมุกดาหาร'},
@@ -174,8 +174,8 @@ async function delegate(parts: Parts): Promise<void> {
 test.serial(
   'a changed plan is signed by a deputy on paper, and the front office records it with its scan',
   async (t) => {
-    const {as, parts} = house()
-    await delegate(parts)
+    const {as, deps} = house()
+    await delegate(deps)
     const chief = await as('chief-auditor')
     await chief.goto('/audit/plans')
     await link(chief, 'แผนการตรวจสอบประจำปีงบประมาณ 2571').click()

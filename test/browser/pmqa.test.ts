@@ -16,7 +16,7 @@ async function decided(page: Page, outcome: string): Promise<void> {
 
 test.serial('a working group takes PMQA from profile to score and plan', async (t) => {
   const [hr, owner] = [await house().as('hr-officer'), await house().as('unit-head')]
-  const accounts = house().parts.db.selectFrom('account').select('id')
+  const accounts = house().deps.db.selectFrom('account').select('id')
   const {id: ownerId} = await accounts.where('accountName', '=', 'unit-head').executeTakeFirstOrThrow()
   await hr.goto('/duties/years/new')
   await fillIn(hr, {kind: 'pmqa'})

@@ -9,10 +9,10 @@ import {houseFor} from './support.ts'
 
 let cookie = ''
 const house = houseFor({
-  async seed(parts) {
-    const {named} = await seededUnits(parts)
+  async seed(deps) {
+    const {named} = await seededUnits(deps)
     const unitId = named('จังหวัดมุกดาหาร').id
-    cookie = (await account(parts, {roles: ['hr-officer'], unitId, name: 'นางสาวสุดา ทะเบียนดี'})).cookie
+    cookie = (await account(deps, {roles: ['hr-officer'], unitId, name: 'นางสาวสุดา ทะเบียนดี'})).cookie
   },
 })
 
@@ -45,7 +45,7 @@ test.serial('HR sends a workbook of posts, sees which row is wrong, and has the 
   await page.locator('summary', {hasText: 'นำเข้า 2 ตำแหน่ง'}).click()
   await page.getByRole('button', {name: 'นำเข้า 2 ตำแหน่ง'}).click()
   await page.getByRole('progressbar').waitFor()
-  const jobs = startJobs(house().parts, {pollMs: 50})
+  const jobs = startJobs(house().deps, {pollMs: 50})
   await page.getByText('นำเข้าแล้ว 2 ตำแหน่ง').waitFor()
   await jobs.stop()
   await page.getByRole('link', {name: 'ดูรายการตำแหน่ง'}).click()

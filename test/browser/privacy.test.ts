@@ -8,13 +8,13 @@ import {houseFor} from './support.ts'
 
 let cookies = {owner: '', officer: ''}
 const house = houseFor({
-  async seed(parts) {
-    const {named} = await seededUnits(parts)
+  async seed(deps) {
+    const {named} = await seededUnits(deps)
     const unitId = named('จังหวัดมุกดาหาร').id
-    const officialId = await officialIn(parts, named('สำนักงานคลังจังหวัดมุกดาหาร').id, {})
+    const officialId = await officialIn(deps, named('สำนักงานคลังจังหวัดมุกดาหาร').id, {})
     cookies = {
-      owner: (await person(parts, {officialId})).cookie,
-      officer: (await person(parts, {roles: ['privacy-officer'], unitId})).cookie,
+      owner: (await person(deps, {officialId})).cookie,
+      officer: (await person(deps, {roles: ['privacy-officer'], unitId})).cookie,
     }
   },
 })

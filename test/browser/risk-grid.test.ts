@@ -10,7 +10,7 @@ import {houseFor} from './support.ts'
 const house = houseFor()
 const grid = '/audit/risk/grid?year=2571'
 
-const unit = async () => (await auditUnits(house().parts.db))[0]?.id ?? ''
+const unit = async () => (await auditUnits(house().deps.db))[0]?.id ?? ''
 const saved = (page: Page, count: number) =>
   page
     .locator('[data-state="saved"]')
@@ -22,10 +22,10 @@ const typedIn = async (page: Page, at: number) => {
 }
 
 test.serial('two auditors score 13 subjects at once, each with one key for a score and no click', async (t) => {
-  const {as, parts} = house()
+  const {as, deps} = house()
   const unitId = await unit()
-  await actingOn(parts, parts.clock.today())('auditor', (work) => copyFromLastYear(work, unitId, 2571))
-  await manyThings(parts, unitId, 1, () => ({}))
+  await actingOn(deps, deps.clock.today())('auditor', (work) => copyFromLastYear(work, unitId, 2571))
+  await manyThings(deps, unitId, 1, () => ({}))
   const [chief, auditor] = [await as('chief-auditor'), await as('auditor')]
   const score = async (page: Page, keys: string) => {
     await page.goto(grid)
@@ -36,7 +36,7 @@ test.serial('two auditors score 13 subjects at once, each with one key for a sco
   }
   const counted = await Promise.all([score(chief, '32123'.repeat(13)), score(auditor, `${'32123'.repeat(12)}32323`)])
   t.deepEqual(counted, [65, 65])
-  const rows = await parts.db
+  const rows = await deps.db
     .selectFrom('auditable')
     .select(['assessors', 'risk'])
     .where('fiscalYear', '=', 2571)
@@ -80,8 +80,8 @@ test.serial('arrows and Enter move, Space takes the suggestion, and a second tab
 })
 
 test.serial('300 subjects are scored on a phone, page by page', async (t) => {
-  const {as, parts} = house()
-  await manyThings(parts, await unit(), 300, () => ({fiscalYear: 2572}))
+  const {as, deps} = house()
+  await manyThings(deps, await unit(), 300, () => ({fiscalYear: 2572}))
   const page = await as('auditor', {viewport: {width: 375, height: 700}, hasTouch: true, isMobile: true})
   await page.goto('/audit/risk/grid?year=2572')
   t.deepEqual(await tooWide(page), [])

@@ -17,7 +17,7 @@ const [home, decisions, officials, units, own, compliance, agreements, trail] = 
 const [plans, engagements, audited] = ['แผนการตรวจสอบ', 'งานตรวจสอบ', 'การตรวจสอบหน่วยงาน'] as const
 
 test.serial('an agency clerk sees the people of his agency alone', async (t) => {
-  const {as, parts} = house()
+  const {as, deps} = house()
   const page = await as('agency-clerk')
   await page.goto('/personnel/officials')
   await page.getByText('บุคลากร 10 คน').waitFor()
@@ -26,7 +26,7 @@ test.serial('an agency clerk sees the people of his agency alone', async (t) => 
   await seek(page, 'ปาริชาติ')
   await page.getByText('ไม่พบบุคลากรตามที่ค้นหา').waitFor()
 
-  const other = await parts.db
+  const other = await deps.db
     .selectFrom('official')
     .select('id')
     .where('surname', '=', 'อุปดีคง')
@@ -43,13 +43,13 @@ test.serial('an agency clerk sees the people of his agency alone', async (t) => 
 })
 
 test.serial('the administrator sees accounts and settings, and nothing of officials', async (t) => {
-  const {as, parts} = house()
+  const {as, deps} = house()
   const page = await as('admin')
   await page.goto('/')
   t.deepEqual(await menuOf(page), [home, units, 'ข้อมูลส่วนบุคคล', 'บัญชีผู้ใช้', 'การตั้งค่า', trail])
   await page.goto('/personnel/officials?q=ปาริชาติ')
   t.is(await page.locator('tbody tr').count(), 0)
-  const {id} = await parts.db.selectFrom('official').select('id').limit(1).executeTakeFirstOrThrow()
+  const {id} = await deps.db.selectFrom('official').select('id').limit(1).executeTakeFirstOrThrow()
   t.is((await page.goto(`/personnel/officials/${id}`))?.status(), 404)
   t.is((await page.goto('/personnel/imports'))?.status(), 403)
   await page.goto('/trail')

@@ -9,9 +9,9 @@ import {houseFor} from './support.ts'
 
 const house = houseFor({
   demo: false,
-  async seed(parts) {
-    const unitId = (await seededUnits(parts)).named('จังหวัดมุกดาหาร').id
-    await owner(parts, unitId, 'admin', idOf(1), ['administrator'])
+  async seed(deps) {
+    const unitId = (await seededUnits(deps)).named('จังหวัดมุกดาหาร').id
+    await owner(deps, unitId, 'admin', idOf(1), ['administrator'])
   },
 })
 
@@ -34,7 +34,7 @@ test.serial(
   async (t) => {
     // another site than the provider's, as cookies see it
     const url = house().url.replace('127.0.0.1', 'localhost')
-    const provider = await withProvider(t, house().parts, url)
+    const provider = await withProvider(t, house().deps, url)
     provider.people.him = {pid: idOf(1)}
     const isSound = async (page: Page, text: string) => {
       await page.getByText(text).first().waitFor()

@@ -4,7 +4,7 @@ import type {AddressInfo} from 'node:net'
 import test from 'ava'
 import type {BrowserContext, BrowserContextOptions, Page} from 'playwright-core'
 import {createApp} from '#app/app.ts'
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {exampleProvince, type Seed, seeded} from '../support/example.ts'
 import {browserOfAll} from './browser.ts'
 import {complaintsOf} from './complaints.ts'
@@ -22,7 +22,7 @@ export type HouseOptions = {
 export type Visit = BrowserContextOptions & {scripts?: 'aborted'; refusals?: 'expected'}
 
 export type House = {
-  parts: Parts
+  deps: Deps
   url: string
   /** A page of nobody. */
   visitor(visit?: Visit): Promise<Page>
@@ -59,8 +59,8 @@ const stateOf = async (page: Page) =>
 
 async function open({seed = exampleProvince, demo = true}: HouseOptions): Promise<Opened> {
   const closing: (() => Promise<void>)[] = []
-  const parts = await seeded({teardown: (close) => closing.push(close)}, seed, {demo})
-  const server = createServer(createApp(parts).callback())
+  const deps = await seeded({teardown: (close) => closing.push(close)}, seed, {demo})
+  const server = createServer(createApp(deps).callback())
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
   const browser = await browserOfAll()
@@ -86,7 +86,7 @@ async function open({seed = exampleProvince, demo = true}: HouseOptions): Promis
     return made
   }
   return {
-    parts,
+    deps,
     url,
     contexts,
     complaints,

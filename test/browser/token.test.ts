@@ -6,9 +6,9 @@ import {houseFor} from './support.ts'
 
 let cookie = ''
 const house = houseFor({
-  async seed(parts) {
-    const unitId = (await seededUnits(parts)).named('จังหวัดมุกดาหาร').id
-    cookie = (await person(parts, {roles: ['hr-head'], unitId})).cookie
+  async seed(deps) {
+    const unitId = (await seededUnits(deps)).named('จังหวัดมุกดาหาร').id
+    cookie = (await person(deps, {roles: ['hr-head'], unitId})).cookie
   },
 })
 

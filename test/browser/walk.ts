@@ -1,6 +1,6 @@
 // Every page one can come to by following links from the first.
 import type {APIRequestContext} from 'playwright-core'
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {doorsOf, publicRoutesOf, routesBehind, routesOf} from '#web'
 import {meant} from '../support/html.ts'
 
@@ -8,10 +8,10 @@ import {meant} from '../support/html.ts'
 export type Place = {address: string; pattern: string; status: number; html: string}
 
 /** Which route answers an address: pages of one route differ by their record alone. */
-async function routeFinder(parts: Parts): Promise<(path: string) => string> {
-  const router = publicRoutesOf(parts)
-  router.stack.push(...(await routesOf(parts)).stack)
-  for (const door of doorsOf(parts)) router.stack.push(...(await routesBehind(door, parts)).stack)
+async function routeFinder(deps: Deps): Promise<(path: string) => string> {
+  const router = publicRoutesOf(deps)
+  router.stack.push(...(await routesOf(deps)).stack)
+  for (const door of doorsOf(deps)) router.stack.push(...(await routesBehind(door, deps)).stack)
   return (path) => String(router.match(path, 'GET').pathAndMethod[0]?.path ?? `nowhere: ${path}`)
 }
 
@@ -26,8 +26,8 @@ const linksOf = (html: string): string[] =>
  * Walks from '/', breadth first, in a language: the first page of each route, and the first that answers a question. What
  * stands in a page is read without a browser, which takes a hundred times longer.
  */
-export async function* walk(as: APIRequestContext, parts: Parts, lang: string): AsyncGenerator<Place> {
-  const routeOf = await routeFinder(parts)
+export async function* walk(as: APIRequestContext, deps: Deps, lang: string): AsyncGenerator<Place> {
+  const routeOf = await routeFinder(deps)
   const seen = new Set<string>()
   const ahead = ['/']
   for (let href = ahead.shift(); href !== undefined; href = ahead.shift()) {

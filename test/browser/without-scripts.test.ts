@@ -38,14 +38,14 @@ test.serial('without scripts one signs in, seeks, filters and corrects', async (
 })
 
 test.serial('without scripts a workbook is sent, looked at and put into effect', async (t) => {
-  const {as, parts} = house()
+  const {as, deps} = house()
   const page = await as('hr-officer', withoutScripts)
   const buffer = Buffer.from(await fileOf([person(1), person(2, {salary: 'ตามวุฒิ'})]))
   await page.goto('/personnel/imports')
   await page.getByLabel('ไฟล์บุคลากร').setInputFiles({name: 'คลังจังหวัด.xlsx', mimeType: workbookType, buffer})
   await page.getByRole('button', {name: 'ส่งไฟล์เพื่อตรวจสอบ'}).click()
   await page.getByRole('progressbar').waitFor()
-  await runJobs(parts)
+  await runJobs(deps)
   await page.getByRole('link', {name: 'ดูความคืบหน้าล่าสุด'}).click()
   await page.locator('.content-title').getByText('รอการสั่งนำเข้า').waitFor()
   await page.getByRole('link', {name: 'ใหม่ 1', exact: true}).waitFor()
@@ -54,14 +54,14 @@ test.serial('without scripts a workbook is sent, looked at and put into effect',
   await page.locator('summary', {hasText: 'นำเข้าทะเบียนบุคลากร'}).click()
   await page.getByRole('button', {name: 'ยืนยันการนำเข้า'}).click()
   await page.getByRole('progressbar').waitFor()
-  await runJobs(parts)
+  await runJobs(deps)
   await page.getByRole('link', {name: 'ดูความคืบหน้าล่าสุด'}).click()
   await page.locator('.content-title').getByText('นำเข้าแล้ว').waitFor()
 })
 
 test.serial('pages whose scripts did not come are as sound as with them', async (t) => {
   const page = await house().as('hr-officer', {scripts: 'aborted'})
-  const {id} = await house().parts.db.selectFrom('official').select('id').limit(1).executeTakeFirstOrThrow()
+  const {id} = await house().deps.db.selectFrom('official').select('id').limit(1).executeTakeFirstOrThrow()
   const problems: string[] = []
   for (const path of ['/', '/personnel/officials', `/personnel/officials/${id}/correction`, '/compliance']) {
     await page.goto(path)

@@ -1,7 +1,7 @@
 import test from 'ava'
 import {historyOf, inWork} from '#core'
 import {newId, Refusal} from '#lib'
-import {testParts} from '../support/app.ts'
+import {testDeps} from '../support/app.ts'
 import {onceOf} from '../support/database.ts'
 import {person} from '../support/people.ts'
 
@@ -13,31 +13,31 @@ const renamed = (id: string, name: string) => ({
 })
 
 test('a change and its trail record are committed together', async (t) => {
-  const parts = await testParts(t, {slices: []})
-  const {caller, accountId} = await person(parts)
-  await inWork(parts, caller, async (work) => {
+  const deps = await testDeps(t, {slices: []})
+  const {caller, accountId} = await person(deps)
+  await inWork(deps, caller, async (work) => {
     await work.db.updateTable('account').set({name: 'ใหม่'}).where('id', '=', accountId).execute()
     work.record(renamed(accountId, 'ใหม่'))
   })
-  const [event] = await historyOf(parts.db, 'Account', accountId)
+  const [event] = await historyOf(deps.db, 'Account', accountId)
   t.is(event?.type, 'identity.account.renamed')
   t.deepEqual(event?.payload, {after: {name: 'ใหม่'}})
 })
 
 test('a change that nobody recorded is not committed', async (t) => {
-  const parts = await testParts(t, {slices: []})
-  const {caller, accountId} = await person(parts, {name: 'เดิม'})
-  const write = inWork(parts, caller, (work) =>
+  const deps = await testDeps(t, {slices: []})
+  const {caller, accountId} = await person(deps, {name: 'เดิม'})
+  const write = inWork(deps, caller, (work) =>
     work.db.updateTable('account').set({name: 'ใหม่'}).where('id', '=', accountId).execute(),
   )
   await t.throwsAsync(write, {message: /without a trail record: account/})
-  const row = await parts.db.selectFrom('account').select('name').where('id', '=', accountId).executeTakeFirstOrThrow()
+  const row = await deps.db.selectFrom('account').select('name').where('id', '=', accountId).executeTakeFirstOrThrow()
   t.is(row.name, 'เดิม')
 })
 
 test('events about other records than those somebody hears of do not reach him', async (t) => {
   const heard: string[] = []
-  const parts = await testParts(t, {
+  const deps = await testDeps(t, {
     slices: [
       {
         name: 'test',
@@ -47,16 +47,16 @@ test('events about other records than those somebody hears of do not reach him',
       },
     ],
   })
-  const {caller, accountId} = await person(parts)
+  const {caller, accountId} = await person(deps)
   const said = (subject: string) => ({type: 'test.thing.done', subject, subjectId: accountId})
-  await inWork(parts, caller, async (work) => work.record(said('Other')))
+  await inWork(deps, caller, async (work) => work.record(said('Other')))
   t.deepEqual(heard, [])
-  await inWork(parts, caller, async (work) => work.record(said('Other'), said('Thing')))
+  await inWork(deps, caller, async (work) => work.record(said('Other'), said('Thing')))
   t.deepEqual(heard, ['Thing'])
 })
 
 onceOf(test)('whoever hears of records names those that there are', async (t) => {
-  const {listeners, slices} = await testParts(t)
+  const {listeners, slices} = await testDeps(t)
   const known = new Set(slices.flatMap(({records = {}}) => Object.keys(records)))
   t.deepEqual(
     listeners.flatMap(({hears = []}) => hears.filter((subject) => !known.has(subject))),
@@ -66,14 +66,14 @@ onceOf(test)('whoever hears of records names those that there are', async (t) =>
 
 test('what was said before the end stands in the trail with the rest, and listeners hear of all of it', async (t) => {
   const heard: string[] = []
-  const parts = await testParts(t, {
+  const deps = await testDeps(t, {
     slices: [
       {name: 'test', listeners: [{listen: async (_, events) => void heard.push(...events.map(({type}) => type))}]},
     ],
   })
-  const {caller, accountId} = await person(parts)
+  const {caller, accountId} = await person(deps)
   const said = (verb: string) => ({type: `test.thing.${verb}`, subject: 'Thing', subjectId: accountId})
-  await inWork(parts, caller, async (work) => {
+  await inWork(deps, caller, async (work) => {
     work.record(said('begun'))
     await work.flush()
     await work.db.updateTable('account').set({name: 'ใหม่'}).where('id', '=', accountId).execute()
@@ -81,33 +81,33 @@ test('what was said before the end stands in the trail with the rest, and listen
     work.record(said('done'))
   })
   t.deepEqual(heard, ['test.thing.begun', 'test.thing.done'])
-  t.is((await historyOf(parts.db, 'Thing', accountId)).length, 2)
-  const broken = inWork(parts, caller, async (work) => {
+  t.is((await historyOf(deps.db, 'Thing', accountId)).length, 2)
+  const broken = inWork(deps, caller, async (work) => {
     work.record(said('begun'))
     await work.flush()
     throw new Error('broken off')
   })
   await t.throwsAsync(broken, {message: 'broken off'})
-  t.is((await historyOf(parts.db, 'Thing', accountId)).length, 2, 'with the work its trail is gone')
+  t.is((await historyOf(deps.db, 'Thing', accountId)).length, 2, 'with the work its trail is gone')
 })
 
 test('the trail refuses to be changed, shortened or replaced', async (t) => {
-  const parts = await testParts(t, {slices: []})
-  const {caller, accountId} = await person(parts)
-  await inWork(parts, caller, async (work) => work.record(renamed(accountId, 'ก')))
-  const event = await parts.db.selectFrom('event').selectAll().executeTakeFirstOrThrow()
-  await t.throwsAsync(parts.db.updateTable('event').set({type: 'other'}).execute(), {message: /append-only/})
-  await t.throwsAsync(parts.db.deleteFrom('event').execute(), {message: /append-only/})
-  await t.throwsAsync(parts.db.replaceInto('event').values(event).execute())
-  await t.throwsAsync(parts.db.updateTable('eventPayload').set({body: '{}'}).execute(), {message: /append-only/})
+  const deps = await testDeps(t, {slices: []})
+  const {caller, accountId} = await person(deps)
+  await inWork(deps, caller, async (work) => work.record(renamed(accountId, 'ก')))
+  const event = await deps.db.selectFrom('event').selectAll().executeTakeFirstOrThrow()
+  await t.throwsAsync(deps.db.updateTable('event').set({type: 'other'}).execute(), {message: /append-only/})
+  await t.throwsAsync(deps.db.deleteFrom('event').execute(), {message: /append-only/})
+  await t.throwsAsync(deps.db.replaceInto('event').values(event).execute())
+  await t.throwsAsync(deps.db.updateTable('eventPayload').set({body: '{}'}).execute(), {message: /append-only/})
 })
 
 test('the same form sent twice has one effect, and the second is told where the first went', async (t) => {
-  const parts = await testParts(t, {slices: []})
-  const {caller, accountId} = await person(parts)
+  const deps = await testDeps(t, {slices: []})
+  const {caller, accountId} = await person(deps)
   const sent = {...caller, submission: newId()}
   const rename = () =>
-    inWork(parts, sent, async (work) => {
+    inWork(deps, sent, async (work) => {
       work.record(renamed(accountId, 'ข'))
       return '/there'
     })
@@ -116,5 +116,5 @@ test('the same form sent twice has one effect, and the second is told where the 
   const refused = both.find((each) => each.status === 'rejected')?.reason as Refusal
   t.true(refused instanceof Refusal)
   t.is(refused.detail.location, '/there')
-  t.is((await historyOf(parts.db, 'Account', accountId)).length, 1)
+  t.is((await historyOf(deps.db, 'Account', accountId)).length, 1)
 })

@@ -7,12 +7,12 @@ import type {Node} from 'typescript/unstable/ast'
 import {API} from 'typescript/unstable/sync'
 import {openDatabase} from '#core'
 import {allRoutes, typedFile} from '#services/api/description.ts'
-import {partsOn} from '../support/app.ts'
+import {depsOn} from '../support/app.ts'
 import {argumentsOn, definedBy, read, seeker, shown} from './calls.ts'
 import {anyOf, type Schema, schemasBy} from './schemas.ts'
 
 const db = openDatabase('sqlite::memory:')
-const stacks = await definedBy(() => allRoutes(partsOn(db)))
+const stacks = await definedBy(() => allRoutes(depsOn(db)))
 await db.destroy()
 
 const api = new API({cwd: process.cwd()})

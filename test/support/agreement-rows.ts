@@ -1,12 +1,12 @@
 // Writes agreements directly into the tables, to test pages that only read them.
 
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {newId} from '#lib'
 import type {AgreementTable, IndicatorResultTable, IndicatorTable} from '#modules/performance/tables.ts'
 
 const recorded = {recordedAt: '2026-10-01T02:00:00.000Z', recordedByName: 'ผู้ทดสอบ'}
 
-type Db = Pick<Parts, 'db'>
+type Db = Pick<Deps, 'db'>
 
 /** By default a signed agreement of the province for fiscal year 2570. @returns its id */
 export async function agreementRow({db}: Db, unitId: string, more: Partial<AgreementTable> = {}): Promise<string> {

@@ -55,15 +55,15 @@ export const pageOf = async ({client}: Pick<Staff, 'client'>, path: string) => (
 /** The province with HR, the treasury's head and clerk, and the governor. */
 export async function agreementOffice(t: ExecutionContext, options: {today?: string} = {}) {
   const office = await auditOffice(t, options)
-  const {parts, id, staff} = office
-  await nameOffice(parts)
+  const {deps, id, staff} = office
+  await nameOffice(deps)
   const unitId = id(treasury)
   const hr = await staff('hr-head', 'ฝ่ายบุคคล', {
-    officialId: await officialIn(parts, id('สำนักงานจังหวัดมุกดาหาร'), {firstName: 'สาม'}),
+    officialId: await officialIn(deps, id('สำนักงานจังหวัดมุกดาหาร'), {firstName: 'สาม'}),
   })
   const head = await staff('unit-head', 'คลังจังหวัด', {
     unitId,
-    officialId: await officialIn(parts, unitId, {firstName: 'สี่'}),
+    officialId: await officialIn(deps, unitId, {firstName: 'สี่'}),
   })
   const clerk = await staff('agency-hr-clerk', 'เจ้าหน้าที่คลัง', {unitId})
   /** A draft of the treasury's agreement with the governor. */
@@ -87,7 +87,7 @@ export async function agreementOffice(t: ExecutionContext, options: {today?: str
     return paper
   }
   const pageVersion = (address: string) =>
-    parts.db
+    deps.db
       .selectFrom('agreement')
       .select('version')
       .where('id', '=', address.split('/').at(-1) ?? '')

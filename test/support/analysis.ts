@@ -7,14 +7,14 @@ import {fieldwork} from './working-papers.ts'
 /** An engagement in fieldwork with a confirmed ledger of these rows. */
 export async function ledgerInFieldwork(t: ExecutionContext, kind: LedgerKind, rows: readonly PlainRow[]) {
   const office = await fieldwork(t)
-  const {parts, auditor, engagementId, unit} = office
-  const ledger = await ledgerOf(parts, {id: engagementId, unitId: unit}, kind, rows)
+  const {deps, auditor, engagementId, unit} = office
+  const ledger = await ledgerOf(deps, {id: engagementId, unitId: unit}, kind, rows)
   const address = ledgerAddress(ledger)
   /** Runs one test to its end. @returns the address of its result */
   const run = async (test: string, terms: Record<string, string> = {}): Promise<string> => {
     const sent = await auditor.client.post(`${address}/tests/${test}`, terms)
     t.is(sent.status, 303, sent.text)
-    await runJobs(parts)
+    await runJobs(deps)
     return sent.location ?? ''
   }
   return {...office, ledger, address, run}

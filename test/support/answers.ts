@@ -16,9 +16,9 @@ export const sentFile = (name: string) => ({field: 'files', name, bytes: Buffer.
 /** An engagement whose report can go up as soon as its findings allow. The agency has until 10 February to answer. */
 export async function hearing(t: ExecutionContext) {
   const office = await auditedAgency(t, {fieldworkEndedOn: '2026-12-30', conclusion: 'ควรปรับปรุง'})
-  const {parts, engagementId, address, agency, auditor, chief, head, rowOf} = office
+  const {deps, engagementId, address, agency, auditor, chief, head, rowOf} = office
   const objective = {engagementId, position: 1, objective: 'เบิกจ่ายถูกต้อง', conclusion: 'ส่วนใหญ่ถูกต้อง', version: 1}
-  await past(parts, (db) =>
+  await past(deps, (db) =>
     db
       .insertInto('engagementObjective')
       .values({id: newId(), ...objective})

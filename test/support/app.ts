@@ -4,9 +4,9 @@ import type {AddressInfo} from 'node:net'
 import type {ExecutionContext} from 'ava'
 import {pino} from 'pino'
 import {createApp} from '#app/app.ts'
-import {createParts} from '#app/deps.ts'
+import {createDeps} from '#app/deps.ts'
 import {slices as allSlices} from '#app/modules.ts'
-import {type Parts, readConfig, type Slice} from '#core'
+import {type Deps, readConfig, type Slice} from '#core'
 import {clockOn} from '#lib'
 import {freshDatabase} from './database.ts'
 import {inWords} from './readable.ts'
@@ -14,30 +14,30 @@ import {inWords} from './readable.ts'
 /** The day in tests that do not choose another: Friday 15 January 2570. */
 export const testDay = '2027-01-15'
 
-type Options = {today?: string; slices?: Slice[]; demo?: boolean; log?: Parts['log']; keys?: Parts['keys']}
+type Options = {today?: string; slices?: Slice[]; demo?: boolean; log?: Deps['log']; keys?: Deps['keys']}
 
 /** The parts of the whole application, with an empty database for this test alone. */
-export const testParts = async (t: ExecutionContext, options: Options = {}): Promise<Parts> =>
-  partsOn(await freshDatabase(t), options)
+export const testDeps = async (t: ExecutionContext, options: Options = {}): Promise<Deps> =>
+  depsOn(await freshDatabase(t), options)
 
 /** One renderer for all tests of a process, so that each template is compiled once. */
-let render: Parts['render'] | undefined
+let render: Deps['render'] | undefined
 
 /** The same with a database that is already open. */
-export function partsOn(db: Parts['db'], options: Options = {}): Parts {
+export function depsOn(db: Deps['db'], options: Options = {}): Deps {
   const config = readConfig({DATA_DIR: '/nonexistent', LOG_LEVEL: 'silent'}, {demo: options.demo === true})
   const keys = options.keys ?? {field: randomBytes(32), index: randomBytes(32), file: randomBytes(32)}
   const log = options.log ?? pino({level: process.env.TEST_LOG ?? 'silent'})
-  const parts = createParts(config, options.slices ?? allSlices, {
+  const deps = createDeps(config, options.slices ?? allSlices, {
     db,
     keys,
     log,
     clock: clockOn(options.today ?? testDay),
   })
-  render ??= parts.render
-  parts.render = render
-  parts.listeners.push(inWords)
-  return parts
+  render ??= deps.render
+  deps.render = render
+  deps.listeners.push(inWords)
+  return deps
 }
 
 export type Answer = {
@@ -64,9 +64,9 @@ export type Client = {
 type SentFile = {field: string; name: string; bytes: Uint8Array}
 
 /** Serves the application on a free port until the test ends. */
-export async function serve(t: ExecutionContext, parts: Parts): Promise<Client> {
+export async function serve(t: ExecutionContext, deps: Deps): Promise<Client> {
   // on a busy machine a connection may be idle for longer than the usual five seconds
-  const server = createServer({keepAliveTimeout: 120_000}, createApp(parts).callback())
+  const server = createServer({keepAliveTimeout: 120_000}, createApp(deps).callback())
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
   t.teardown(() => {
     server.closeAllConnections()

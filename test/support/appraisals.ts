@@ -1,8 +1,8 @@
 import type {ExecutionContext} from 'ava'
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {newId} from '#lib'
 import {runJobs} from '#services/jobs'
-import {type Client, serve, testParts} from './app.ts'
+import {type Client, serve, testDeps} from './app.ts'
 import {send} from './meetings.ts'
 import {officialIn} from './officials.ts'
 import {person} from './people.ts'
@@ -21,17 +21,17 @@ export type Somebody = {id: string; client: Client}
  * the first round of 2570.
  */
 export async function appraisalOffice(t: ExecutionContext, {today = '2027-04-05'} = {}) {
-  const parts = await testParts(t, {today})
-  const {id} = await province(parts)
-  const nobody = await serve(t, parts)
+  const deps = await testDeps(t, {today})
+  const {id} = await province(deps)
+  const nobody = await serve(t, deps)
   const somebody = async (unit: string, more: object): Promise<Somebody> => {
-    const officialId = await officialIn(parts, id(unit), more)
-    return {id: officialId, client: nobody.as((await person(parts, {officialId})).cookie)}
+    const officialId = await officialIn(deps, id(unit), more)
+    return {id: officialId, client: nobody.as((await person(deps, {officialId})).cookie)}
   }
   const withRole = async (role: 'governor' | 'hr-head' | 'agency-hr-clerk' | 'administrator', unit: string | null) =>
-    nobody.as((await person(parts, {roles: [role], unitId: unit && id(unit)})).cookie)
+    nobody.as((await person(deps, {roles: [role], unitId: unit && id(unit)})).cookie)
   return {
-    parts,
+    deps,
     nobody,
     id,
     somebody,
@@ -49,43 +49,43 @@ export async function appraisalOffice(t: ExecutionContext, {today = '2027-04-05'
 export type AppraisalOffice = Awaited<ReturnType<typeof appraisalOffice>>
 
 /** Runs the planned jobs; the test fails if one of them does. */
-export async function doJobs(t: ExecutionContext, parts: Parts): Promise<void> {
-  await runJobs(parts)
-  const failed = await parts.db.selectFrom('job').selectAll().where('state', '=', 'failed').execute()
+export async function doJobs(t: ExecutionContext, deps: Deps): Promise<void> {
+  await runJobs(deps)
+  const failed = await deps.db.selectFrom('job').selectAll().where('state', '=', 'failed').execute()
   t.deepEqual(failed, [])
 }
 
 /** The first round of officials in 2570, announced, with its forms. @returns its address */
-export async function openRound(t: ExecutionContext, {parts, hr, governor, id}: AppraisalOffice): Promise<string> {
+export async function openRound(t: ExecutionContext, {deps, hr, governor, id}: AppraisalOffice): Promise<string> {
   await send(t, hr, '/appraisal/rounds', {fiscalYear: '2570', unitId: id(provinceName)})
   const {items} = (await hr.getJson('/appraisal?year=2570')).json()
   const {href} = items[0]
   const paper = await send(t, hr, `${href}/proposal`, {route: 'governor'})
   await send(t, governor, `${paper}/signature`, {outcome: 'approve', version: '1'})
-  const round = await parts.db
+  const round = await deps.db
     .selectFrom('appraisalRound')
     .select('version')
     .where('state', '=', 'approved')
     .executeTakeFirstOrThrow()
-  const today = parts.clock.today()
+  const today = deps.clock.today()
   await send(t, hr, `${href}/announcement`, {
     announcedOn: `${Number(today.slice(8))}/${Number(today.slice(5, 7))}/${Number(today.slice(0, 4)) + 543}`,
     announcementNumber: '12/2569',
     version: String(round.version),
   })
   await send(t, hr, `${href}/forms`)
-  await doJobs(t, parts)
+  await doJobs(t, deps)
   return href
 }
 
 /** The form of an official in the current round. */
-export async function formOf(parts: Parts, officialId: string) {
-  const form = await parts.db
+export async function formOf(deps: Deps, officialId: string) {
+  const form = await deps.db
     .selectFrom('appraisal')
     .selectAll()
     .where('officialId', '=', officialId)
     .executeTakeFirstOrThrow()
-  const shares = await parts.db
+  const shares = await deps.db
     .selectFrom('appraisalShare')
     .selectAll()
     .where('appraisalId', '=', form.id)
@@ -119,16 +119,16 @@ export function levels(level: string, count = {results: 2, competencies: 8}): Re
 }
 
 /** Moves an official to another unit from a certain day on, as an order would. */
-export async function moved(parts: Parts, officialId: string, unitId: string, validFrom: string): Promise<void> {
-  const before = await parts.db
+export async function moved(deps: Deps, officialId: string, unitId: string, validFrom: string): Promise<void> {
+  const before = await deps.db
     .selectFrom('officialPosting')
     .selectAll()
     .where('officialId', '=', officialId)
     .orderBy('validFrom', 'desc')
     .executeTakeFirstOrThrow()
-  await parts.db
+  await deps.db
     .insertInto('officialPosting')
     .values({...before, id: newId(), validFrom, unitId})
     .execute()
-  await parts.db.updateTable('official').set({unitId}).where('id', '=', officialId).execute()
+  await deps.db.updateTable('official').set({unitId}).where('id', '=', officialId).execute()
 }

@@ -48,9 +48,9 @@ const kinds = ['compliance', 'compliance', 'compliance', 'compliance', 'financia
 /** A unit with seven completed engagements, and an assessment by another province under way. */
 export async function assessedUnit(t: ExecutionContext, options: {today?: string} = {}) {
   const office = await auditOffice(t, options)
-  const {parts, unit, id, chief, staff} = office
+  const {deps, unit, id, chief, staff} = office
   const agencyId = id('สำนักงานคลังจังหวัดมุกดาหาร')
-  const {provinceId} = await parts.db
+  const {provinceId} = await deps.db
     .selectFrom('unit')
     .select('provinceId')
     .where('id', '=', unit)
@@ -59,12 +59,12 @@ export async function assessedUnit(t: ExecutionContext, options: {today?: string
   const done = {state: 'follow-up', reportSubmittedOn: '2026-02-01', reportDecidedOn: '2026-02-10'} as const
   const engagements: string[] = []
   for (const [at, kind] of kinds.entries())
-    engagements.push(await engagementIn(parts, place, {...done, kind, title: `งานที่ ${at + 1}`, fiscalYear: 2569}))
+    engagements.push(await engagementIn(deps, place, {...done, kind, title: `งานที่ ${at + 1}`, fiscalYear: 2569}))
   const assessment = await send(t, chief, externals, external())
   const register = async (more: Record<string, string | string[]> = {}) =>
     idIn(await send(t, chief, assessors, assessor(more)))
   const accountNameOf = async ({accountId}: Pick<Staff, 'accountId'>) =>
-    (await parts.db.selectFrom('account').select('accountName').where('id', '=', accountId).executeTakeFirstOrThrow())
+    (await deps.db.selectFrom('account').select('accountName').where('id', '=', accountId).executeTakeFirstOrThrow())
       .accountName
   const choose = async (assessorId: string, more: Record<string, string> = {}) =>
     chief.client.post(`${assessment}/assessors`, selected(assessorId, more))

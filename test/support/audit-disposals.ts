@@ -7,9 +7,9 @@ export const runOut = '2037-01-16'
 
 /** The lists of the chief auditor. */
 export async function listsOf(t: ExecutionContext, office: Awaited<ReturnType<typeof auditOffice>>) {
-  const {parts, staff, chief, governor} = office
+  const {deps, staff, chief, governor} = office
   const head = await staff('head-of-office', 'หัวหน้าสำนักงาน')
-  const lists = disposalsIn(t, parts, {chief: head.client, governor: governor.client})
+  const lists = disposalsIn(t, deps, {chief: head.client, governor: governor.client})
   const approved = async () => {
     const list = await lists.listed(chief.client, 'audit')
     t.is(await list.sign(governor.client, {outcome: 'approve'}), 200)
@@ -22,6 +22,6 @@ export async function listsOf(t: ExecutionContext, office: Awaited<ReturnType<ty
     approved,
     destroyed: async () => (await approved()).destroy(),
     offered: () => lists.offered(chief.client, 'audit'),
-    on: (day: string) => Object.assign(parts.clock, {today: () => day}),
+    on: (day: string) => Object.assign(deps.clock, {today: () => day}),
   }
 }

@@ -1,6 +1,6 @@
 import type {ExecutionContext} from 'ava'
-import type {Parts, Role, Slice} from '#core'
-import {type Client, serve, testParts} from './app.ts'
+import type {Deps, Role, Slice} from '#core'
+import {type Client, serve, testDeps} from './app.ts'
 import {officialIn} from './officials.ts'
 import {person, type TestPerson} from './people.ts'
 import {province} from './province.ts'
@@ -9,23 +9,23 @@ export type Staff = TestPerson & {client: Client}
 
 /** The example units with two auditors and a governor; `staff` adds others, by default over the whole province. */
 export async function auditOffice(t: ExecutionContext, options: {today?: string; slices?: Slice[]} = {}) {
-  const parts: Parts = await testParts(t, options)
-  const {id} = await province(parts)
+  const deps: Deps = await testDeps(t, options)
+  const {id} = await province(deps)
   const unit = id('หน่วยงานตรวจสอบภายใน')
-  const client = await serve(t, parts)
+  const client = await serve(t, deps)
   const staff = async (
     role: Role | null,
     name: string,
     where: {unitId?: string | null; officialId?: string} = {},
   ): Promise<Staff> => {
     const {unitId = id('จังหวัดมุกดาหาร'), officialId = null} = where
-    const made = await person(parts, {roles: role ? [role] : [], unitId, officialId, name})
+    const made = await person(deps, {roles: role ? [role] : [], unitId, officialId, name})
     return {...made, client: client.as(made.cookie)}
   }
   const chief = await staff('chief-auditor', 'หัวหน้าตรวจสอบ', {
-    officialId: await officialIn(parts, unit, {firstName: 'หนึ่ง'}),
+    officialId: await officialIn(deps, unit, {firstName: 'หนึ่ง'}),
   })
-  const auditor = await staff('auditor', 'ผู้ตรวจสอบ', {officialId: await officialIn(parts, unit, {firstName: 'สอง'})})
+  const auditor = await staff('auditor', 'ผู้ตรวจสอบ', {officialId: await officialIn(deps, unit, {firstName: 'สอง'})})
   const governor = await staff('governor', 'ผู้ว่า')
   /** Merges one agency into another. */
   const merge = async (from: string, into: string) => {
@@ -37,5 +37,5 @@ export async function auditOffice(t: ExecutionContext, options: {today?: string;
     })
     t.is(sent.status, 303)
   }
-  return {parts, id, unit, staff, chief, auditor, governor, merge}
+  return {deps, id, unit, staff, chief, auditor, governor, merge}
 }

@@ -1,4 +1,4 @@
-import {inWork, type Parts} from '#core'
+import {type Deps, inWork} from '#core'
 import {agencies} from '#modules/audit/agencies.ts'
 import {countYear} from '#modules/audit/audit-year.store.ts'
 import type {AuditableTable} from '#modules/audit/tables.ts'
@@ -36,13 +36,13 @@ export const scores = (score: string, more: Record<string, string> = {}) => ({
 
 /** Writes rows of an audit unit's universe; `of` gives each its own values, by its place. @returns their ids */
 export async function manyThings(
-  parts: Parts,
+  deps: Deps,
   unitId: string,
   count: number,
   of: (at: number, agencyIds: readonly string[]) => Partial<AuditableTable>,
 ): Promise<string[]> {
-  const caller = await consoleCaller(parts)
-  const known = await agencies(parts.db, caller.ability)
+  const caller = await consoleCaller(deps)
+  const known = await agencies(deps.db, caller.ability)
   const rows = Array.from({length: count}, (_, at) => {
     const row = {
       agencyId: unitId,
@@ -64,7 +64,7 @@ export async function manyThings(
       ...row,
     }
   })
-  return inWork(parts, caller, async (work) => {
+  return inWork(deps, caller, async (work) => {
     const ids = await auditables.insertAll(work, rows)
     for (const year of new Set(rows.map(({fiscalYear}) => fiscalYear))) await countYear(work.db, unitId, year)
     work.record({type: 'test.things.made', subject: 'AuditUnit', subjectId: unitId})

@@ -5,7 +5,7 @@ import {sql} from 'kysely'
 import {migrate, openDatabase} from '#core'
 import {seedProvince} from '#example/province.ts'
 import {readViews, viewsFolder} from '#web/rendering/read-views.ts'
-import {partsOn} from './app.ts'
+import {depsOn} from './app.ts'
 import {exampleProvince, keys} from './example.ts'
 import type {Report} from './example-image.ts'
 import {watchWrites} from './written.ts'
@@ -13,18 +13,18 @@ import {watchWrites} from './written.ts'
 const [name, file] = process.argv.slice(2)
 const db = openDatabase(`sqlite:${file}`)
 await migrate(db)
-const parts = partsOn(db, {keys})
-const {render} = parts
+const deps = depsOn(db, {keys})
+const {render} = deps
 const views = new Set<string>()
-parts.render = (view, model, lang) => {
+deps.render = (view, model, lang) => {
   const html = render(view, model, lang)
   // only the paper within a page is stored, so styles and scripts do not count among the inputs
   if (/<main.*\/assets\/.*<\/main>/s.test(html)) throw new Error(`The paper ${view} depends on a static file`)
   useViewsIn(`${view} ${JSON.stringify(model)}`)
   return html
 }
-const found = await watchWrites(parts)
-await (name === 'province' ? seedProvince : exampleProvince)(parts)
+const found = await watchWrites(deps)
+await (name === 'province' ? seedProvince : exampleProvince)(deps)
 await sql`pragma wal_checkpoint(truncate)`.execute(db)
 await db.destroy()
 writeFileSync(`${file}.report`, JSON.stringify({found: found(), views: [...views]} satisfies Report))

@@ -5,7 +5,7 @@ import {matters} from '#modules/damrongtham/matter/matter.store.ts'
 import {matterAddress} from '#modules/damrongtham/matter/matter.ts'
 import type {Identity} from '#modules/damrongtham/matter/petitioner.ts'
 import type {MatterTable} from '#modules/damrongtham/matter/tables.ts'
-import {type Client, serve, testParts} from './app.ts'
+import {type Client, serve, testDeps} from './app.ts'
 import {consoleCaller} from './console.ts'
 import {person} from './people.ts'
 import {seededUnits} from './units.ts'
@@ -29,12 +29,12 @@ const usual = {
 
 /** A province with its Damrongtham centre, and the contact of one district. */
 export async function centreOffice(t: ExecutionContext) {
-  const parts = await testParts(t)
-  const {named} = await seededUnits(parts)
+  const deps = await testDeps(t)
+  const {named} = await seededUnits(deps)
   const [province, district] = [named('จังหวัดมุกดาหาร').id, named('ที่ทำการปกครองอำเภอดอนตาล').id]
-  const nobody = await serve(t, parts)
-  const bySystem = async <T>(act: (work: Work) => Promise<T>) => inWork(parts, await consoleCaller(parts), act)
-  const as = async (role: Role, unitId = province) => nobody.as((await person(parts, {roles: [role], unitId})).cookie)
+  const nobody = await serve(t, deps)
+  const bySystem = async <T>(act: (work: Work) => Promise<T>) => inWork(deps, await consoleCaller(deps), act)
+  const as = async (role: Role, unitId = province) => nobody.as((await person(deps, {roles: [role], unitId})).cookie)
   const [head, officer, chief, governor] = [
     await as('centre-head'),
     await as('centre-officer'),
@@ -46,7 +46,7 @@ export async function centreOffice(t: ExecutionContext) {
   /** Registers a matter without its form. */
   async function matter(entry: Partial<Entry> = {}, identity: Identity | null = villager) {
     const {matter: row, code} = await bySystem((work) =>
-      beginMatter(work, parts, {unitId: province, ...usual, ...entry}, {identity}),
+      beginMatter(work, deps, {unitId: province, ...usual, ...entry}, {identity}),
     )
     const address = matterAddress(row.id)
     return {
@@ -59,5 +59,5 @@ export async function centreOffice(t: ExecutionContext) {
         bySystem(async (work) => matters.change(work, await matters.locked(work, row.id, null), changes)),
     }
   }
-  return {parts, named, province, district, nobody, bySystem, as, head, officer, chief, governor, contact, matter}
+  return {deps, named, province, district, nobody, bySystem, as, head, officer, chief, governor, contact, matter}
 }

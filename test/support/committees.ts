@@ -1,4 +1,4 @@
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {newId} from '#lib'
 import type {CommitteeMemberTable, CommitteeTable} from '#modules/committee/tables.ts'
 
@@ -6,7 +6,7 @@ const recorded = {recordedAt: '2026-10-01T02:00:00.000Z', recordedByName: 'à¹€à¸
 
 /** Writes a committee into the register of an office. @returns its id */
 export async function committeeIn(
-  {db}: Pick<Parts, 'db'>,
+  {db}: Pick<Deps, 'db'>,
   unitId: string,
   more: Partial<CommitteeTable> = {},
 ): Promise<string> {
@@ -29,7 +29,7 @@ export async function committeeIn(
 
 /** Gives somebody a seat on a committee, for three years from May 2567. @returns the seat's id */
 export async function memberOf(
-  {db}: Pick<Parts, 'db'>,
+  {db}: Pick<Deps, 'db'>,
   committeeId: string,
   more: Partial<CommitteeMemberTable> = {},
 ): Promise<string> {

@@ -1,7 +1,7 @@
 import {request} from 'node:http'
 import type {ExecutionContext} from 'ava'
 import {sql} from 'kysely'
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {changeSetting} from '#services/settings'
 import type {Answer, Client} from './app.ts'
 import {docketOffice} from './dockets.ts'
@@ -18,12 +18,12 @@ const visitIn = (answer: Answer) =>
 /** The office of `docketOffice` with its public page open, at ten in the morning of a Friday. */
 export async function openOffice(t: ExecutionContext) {
   const office = await docketOffice(t)
-  const {parts, bySystem, nobody} = office
+  const {deps, bySystem, nobody} = office
   const change = {value: 'on', from: null, to: null, reason: 'เปิดรับเรื่อง', version: 0}
   await bySystem((work) => changeSetting(work, 'report.open', change))
   // sessions were opened by the real clock, and must not run out
   let now = Date.now()
-  parts.clock.now = () => new Date(now).toISOString()
+  deps.clock.now = () => new Date(now).toISOString()
   const pass = (seconds: number) => {
     now += seconds * 1000
   }
@@ -33,7 +33,7 @@ export async function openOffice(t: ExecutionContext) {
     const answer = await by.postJson('/report', {...letter, ...fields})
     t.is(answer.status, 200, answer.text)
     const {code, reference} = answer.json()
-    const {id} = await parts.db
+    const {id} = await deps.db
       .selectFrom('docket')
       .select('id')
       .where('reference', '=', reference)
@@ -52,7 +52,7 @@ export async function openOffice(t: ExecutionContext) {
 }
 
 /** All that the database holds, as text. */
-export async function everythingIn({db}: Parts): Promise<string> {
+export async function everythingIn({db}: Deps): Promise<string> {
   const rows = []
   for (const {name} of await db.introspection.getTables())
     if (name !== 'file_chunk') rows.push((await sql`select * from ${sql.table(name)}`.execute(db)).rows)

@@ -1,7 +1,7 @@
-import {type Caller, console as consoleActor, type Parts} from '#core'
+import {type Caller, console as consoleActor, type Deps} from '#core'
 
 /** The command line as a caller. */
-export async function consoleCaller(parts: Parts): Promise<Caller> {
+export async function consoleCaller(deps: Deps): Promise<Caller> {
   const actor = consoleActor('test')
-  return {actor, ability: await parts.abilityOf(actor), address: null, requestId: null}
+  return {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
 }

@@ -40,7 +40,7 @@ export const sectionOf = async (who: Staff, address: string, id: string) =>
 
 /** An audit office with a secretary, and the heads of three agencies. */
 export async function controlOffice(t: ExecutionContext, office: Awaited<ReturnType<typeof auditOffice>>) {
-  const {staff, id, parts, governor, auditor, chief} = office
+  const {staff, id, deps, governor, auditor, chief} = office
   const secretary = await staff('control-secretary', 'เลขานุการ')
   const heads: Staff[] = []
   for (const name of agencyNames) heads.push(await staff('unit-head', `หัวหน้า ${heads.length + 1}`, {unitId: id(name)}))
@@ -93,8 +93,8 @@ export async function controlOffice(t: ExecutionContext, office: Awaited<ReturnT
     return {report, first, second, merge, review, reviewed, state}
   }
   const live = (name: string, fiscalYear: number) => {
-    const page = parts.slices.find((slice) => slice.name === 'control')?.live?.[name]
-    const asked = {parts, db: parts.db, provinceId: id('จังหวัดมุกดาหาร'), fiscalYear, on: parts.clock.today()}
+    const page = deps.slices.find((slice) => slice.name === 'control')?.live?.[name]
+    const asked = {deps, db: deps.db, provinceId: id('จังหวัดมุกดาหาร'), fiscalYear, on: deps.clock.today()}
     return page?.({...asked, t: translator('th')}).then((blocks) => blocks && JSON.stringify(blocks))
   }
   return {...office, secretary, send, decide, call, live}

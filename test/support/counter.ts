@@ -1,21 +1,21 @@
 import type {ExecutionContext} from 'ava'
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {counterTasks} from '#modules/damrongtham/counter/my-work.ts'
-import {partsOn, serve} from './app.ts'
+import {depsOn, serve} from './app.ts'
 import {person} from './people.ts'
 
-type Office = {parts: Parts; province: string}
+type Office = {deps: Deps; province: string}
 
-const officerOf = (parts: Parts, {province}: Office) => person(parts, {roles: ['centre-officer'], unitId: province})
+const officerOf = (deps: Deps, {province}: Office) => person(deps, {roles: ['centre-officer'], unitId: province})
 
 /** The same office on another day. */
 export async function officeOn(t: ExecutionContext, office: Office, today: string) {
-  const parts = partsOn(office.parts.db, {today, keys: office.parts.keys})
-  return {parts, officer: (await serve(t, parts)).as((await officerOf(parts, office)).cookie)}
+  const deps = depsOn(office.deps.db, {today, keys: office.deps.keys})
+  return {deps, officer: (await serve(t, deps)).as((await officerOf(deps, office)).cookie)}
 }
 
 /** The days of an officer's tasks, by what follows `words` in their names. */
-export async function tasksOf(parts: Parts, office: Office, words: string) {
-  const tasks = await counterTasks(parts, (await officerOf(parts, office)).caller)
+export async function tasksOf(deps: Deps, office: Office, words: string) {
+  const tasks = await counterTasks(deps, (await officerOf(deps, office)).caller)
   return Object.fromEntries(tasks.map(({label, dueOn}) => [label.key.replace(words, ''), dueOn]))
 }

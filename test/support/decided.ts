@@ -15,7 +15,7 @@ export const ruling = {by: 'commission', letter: 'อ. 12/2570'}
 /** An office with cases that wait for their decision. */
 export async function decidingOffice(t: ExecutionContext) {
   const office = await docketOffice(t)
-  const {parts, head, officer} = office
+  const {deps, head, officer} = office
   const accused = await office.colleague('ผิด วินัยจริง', [], {salary: 2_845_500})
 
   async function begun(grounds: 'minor' | 'serious', against: Colleague = accused) {
@@ -46,10 +46,10 @@ export async function decidingOffice(t: ExecutionContext) {
     return docket
   }
   const file = ({officialId}: Colleague = accused) =>
-    parts.db.selectFrom('official').selectAll().where('id', '=', officialId).executeTakeFirstOrThrow()
+    deps.db.selectFrom('official').selectAll().where('id', '=', officialId).executeTakeFirstOrThrow()
   const notesAddress = `${officialAddress(accused.officialId)}/entries/penalty`
   const notes = async (who: Client = head) =>
     (await who.getJson(notesAddress)).json().items.map(({what}: {what: string}) => what)
-  const orders = () => parts.db.selectFrom('personnelOrder').selectAll().orderBy('id').execute()
+  const orders = () => deps.db.selectFrom('personnelOrder').selectAll().orderBy('id').execute()
   return {...office, accused, begun, minor, serious, file, notes, notesAddress, orders}
 }

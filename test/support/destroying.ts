@@ -1,5 +1,5 @@
 import type {ExecutionContext} from 'ava'
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {checkAll} from '#modules/compliance'
 import {verifyTrail} from '#services/history'
 import {runJobs} from '#services/jobs'
@@ -9,11 +9,11 @@ import {disposalsIn} from './disposals.ts'
 type People = Record<'head' | 'chief' | 'governor', Client>
 
 /** The head of HR with her disposal lists, on a day that can be moved. */
-export function destroying(t: ExecutionContext, parts: Parts, {head, ...signers}: People) {
-  const {offered, listed, hold} = disposalsIn(t, parts, signers)
+export function destroying(t: ExecutionContext, deps: Deps, {head, ...signers}: People) {
+  const {offered, listed, hold} = disposalsIn(t, deps, signers)
   return {
     hold,
-    on: (day: string) => Object.assign(parts.clock, {today: () => day}),
+    on: (day: string) => Object.assign(deps.clock, {today: () => day}),
     offered: (kind: string) => offered(head, kind),
     listed: (kind: string) => listed(head, kind),
     /** Destroys all that has run out, and lets the rules look again. @returns the addresses on the list */
@@ -21,10 +21,10 @@ export function destroying(t: ExecutionContext, parts: Parts, {head, ...signers}
       const list = await listed(head, kind)
       await list.approve()
       t.deepEqual(new Set(await list.destroy()), new Set(['destroyed']))
-      await checkAll(parts, {full: true})
-      await runJobs(parts)
-      t.deepEqual(await parts.db.selectFrom('job').select('kind').where('state', '=', 'failed').execute(), [])
-      t.deepEqual((await verifyTrail(parts.db)).problems, [])
+      await checkAll(deps, {full: true})
+      await runJobs(deps)
+      t.deepEqual(await deps.db.selectFrom('job').select('kind').where('state', '=', 'failed').execute(), [])
+      t.deepEqual((await verifyTrail(deps.db)).problems, [])
       return (await list.page()).lines.map(({href}: {href: string}) => href)
     },
   }

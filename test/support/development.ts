@@ -9,9 +9,9 @@ export const development = '/duties/development'
 /** On 5 April 2570, with the official's form reviewed: weak in teamwork, and with a need that he wrote himself. */
 export async function appraisedOffice(t: ExecutionContext) {
   const office = await appraisalOffice(t)
-  const {parts, head, official, governor, hr} = office
+  const {deps, head, official, governor, hr} = office
   const round = await openRound(t, office)
-  const {address, share} = await formOf(parts, official.id)
+  const {address, share} = await formOf(deps, official.id)
   await sendNow(t, head.client, `${share()}/indicators`, {...indicators, agreed: 'yes'})
   await send(t, official.client, `${address}/development`, {
     need: 'การใช้ตารางคำนวณ',

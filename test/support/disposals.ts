@@ -1,16 +1,12 @@
 import type {ExecutionContext} from 'ava'
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {runJobs} from '#services/jobs'
 import type {Client} from './app.ts'
 
 export const at = '/duties/privacy'
 
 /** The steps of a disposal list, as its people take them. */
-export function disposalsIn(
-  t: ExecutionContext,
-  parts: Parts,
-  {chief, governor}: Record<'chief' | 'governor', Client>,
-) {
+export function disposalsIn(t: ExecutionContext, deps: Deps, {chief, governor}: Record<'chief' | 'governor', Client>) {
   async function offered(who: Client, kind = 'matter'): Promise<string[]> {
     const page = await who.get(`${at}/retention/${kind}/list`)
     t.is(page.status, 200)
@@ -23,7 +19,7 @@ export function disposalsIn(
     const address = sent.location ?? ''
     const page = async () => (await who.getJson(address)).json()
     async function sign(signer: Client, fields: object) {
-      const papers = parts.db.selectFrom('decision').select(['id', 'version'])
+      const papers = deps.db.selectFrom('decision').select(['id', 'version'])
       const {id, version} = await papers.where('subjectId', '=', (await page()).id).executeTakeFirstOrThrow()
       return (await signer.postJson(`/decisions/${id}/signature`, {version, ...fields})).status
     }
@@ -43,7 +39,7 @@ export function disposalsIn(
       },
       async destroy() {
         t.is(await order(), 200)
-        await runJobs(parts)
+        await runJobs(deps)
         t.is((await page()).state, 'destroyed')
         return fates()
       },

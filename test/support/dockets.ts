@@ -8,7 +8,7 @@ import {lockDocket} from '#modules/integrity/docket/held.ts'
 import {atWork, type NewStep, writeStep} from '#modules/integrity/step/step-write.ts'
 import {postsHeldOn} from '#modules/personnel'
 import type {OfficialRead} from '#modules/personnel/workbook/reading.ts'
-import {type Answer, type Client, serve, testParts} from './app.ts'
+import {type Answer, type Client, serve, testDeps} from './app.ts'
 import {consoleCaller} from './console.ts'
 import {officialIn} from './officials.ts'
 import {person} from './people.ts'
@@ -24,17 +24,17 @@ export const refusedAt = (answer: Answer): string[] => Object.keys(answer.json()
 
 /** A province with those who keep and sign dockets, and an official of the treasury to accuse. */
 export async function docketOffice(t: ExecutionContext) {
-  const parts = await testParts(t)
-  const {named} = await seededUnits(parts)
+  const deps = await testDeps(t)
+  const {named} = await seededUnits(deps)
   const [province, treasury] = [named('จังหวัดมุกดาหาร').id, named('สำนักงานคลังจังหวัดมุกดาหาร').id]
-  const nobody = await serve(t, parts)
-  const bySystem = async <T>(act: (work: Work) => Promise<T>) => inWork(parts, await consoleCaller(parts), act)
+  const nobody = await serve(t, deps)
+  const bySystem = async <T>(act: (work: Work) => Promise<T>) => inWork(deps, await consoleCaller(deps), act)
 
   async function colleague(called: string, roles: Role[] = [], more: Partial<OfficialRead> = {}): Promise<Colleague> {
     const [firstName = '', surname = ''] = called.split(' ')
-    const officialId = await officialIn(parts, more.unitId ?? treasury, {firstName, surname, ...more})
+    const officialId = await officialIn(deps, more.unitId ?? treasury, {firstName, surname, ...more})
     const name = `นาย${called}`
-    const {cookie, accountId} = await person(parts, {roles, unitId: province, officialId, name})
+    const {cookie, accountId} = await person(deps, {roles, unitId: province, officialId, name})
     return {...nobody.as(cookie), name, officialId, accountId}
   }
   const head = await colleague('หาญ ดูแลคน', ['hr-head'])
@@ -65,18 +65,18 @@ export async function docketOffice(t: ExecutionContext) {
     /** Writes a step as done, without its form and without what follows from it. */
     const write = <K extends StepName>(step: NewStep<K>, accusedId: string | null = null) =>
       bySystem(
-        async (work) => (await writeStep(work, atWork(work, parts, await lockDocket(work, id), accusedId), step)).id,
+        async (work) => (await writeStep(work, atWork(work, deps, await lockDocket(work, id), accusedId), step)).id,
       )
     const put = <K extends StepName>(kind: K, details: Details[K], onDay?: string, accusedId: string | null = null) =>
       write({kind, details, ...(onDay && {onDay})} as never, accusedId)
 
     /** Sends the form of a step as JSON; the day is today unless it is given. */
     const send = (kind: StepName, fields: Fields = {}, who: Client = officer, accusedId: string | null = null) =>
-      who.postJson(newStepAddress(id, kind, accusedId), {onDay: parts.clock.today(), ...fields})
+      who.postJson(newStepAddress(id, kind, accusedId), {onDay: deps.clock.today(), ...fields})
 
     /** Signs the paper that waits in the docket. @returns the answer to the last signature */
     async function sign(by: Client[] = [chief, governor], fields: Fields = {}): Promise<Answer> {
-      const {decisionId} = await parts.db
+      const {decisionId} = await deps.db
         .selectFrom('docketStep')
         .select('decisionId')
         .where('docketId', '=', id)
@@ -84,7 +84,7 @@ export async function docketOffice(t: ExecutionContext) {
         .executeTakeFirstOrThrow()
       const answers = []
       for (const who of by) {
-        const row = await parts.db
+        const row = await deps.db
           .selectFrom('decision')
           .selectAll()
           .where('id', '=', decisionId)
@@ -99,7 +99,7 @@ export async function docketOffice(t: ExecutionContext) {
     async function take(...sent: Parameters<typeof send>): Promise<void> {
       const answer = await send(...sent)
       t.true(answer.status < 300, `${sent[0]}: ${answer.text}`)
-      const waiting = parts.db
+      const waiting = deps.db
         .selectFrom('docketStep')
         .select('id')
         .where('docketId', '=', id)
@@ -111,7 +111,7 @@ export async function docketOffice(t: ExecutionContext) {
     return {id, reference, address, accusedIds, page, write, put, send, sign, take}
   }
   return {
-    parts,
+    deps,
     named,
     province,
     treasury,

@@ -6,23 +6,23 @@ import {inWork, type Role, type Work} from '#core'
 import {type DutyKind, dutyAddress, itemsOf} from '#modules/duties'
 import {itemAddress} from '#modules/duties/duty.ts'
 import {openDuty} from '#modules/duties/year/year.actions.ts'
-import {serve, testParts} from './app.ts'
+import {serve, testDeps} from './app.ts'
 import {consoleCaller} from './console.ts'
 import {person} from './people.ts'
 import {seededUnits} from './units.ts'
 
 /** A province with HR, the head of an agency, and a folder for lists of its own. */
 export async function dutyOffice(t: ExecutionContext) {
-  const parts = await testParts(t)
+  const deps = await testDeps(t)
   const dataDir = mkdtempSync(join(tmpdir(), 'mukda-duties-'))
   t.teardown(() => rmSync(dataDir, {recursive: true}))
-  parts.config = {...parts.config, dataDir}
-  const {named} = await seededUnits(parts)
+  deps.config = {...deps.config, dataDir}
+  const {named} = await seededUnits(deps)
   const [province, agency] = [named('จังหวัดมุกดาหาร').id, named('สำนักงานคลังจังหวัดมุกดาหาร').id]
-  const nobody = await serve(t, parts)
-  const bySystem = async <T>(act: (work: Work) => Promise<T>) => inWork(parts, await consoleCaller(parts), act)
+  const nobody = await serve(t, deps)
+  const bySystem = async <T>(act: (work: Work) => Promise<T>) => inWork(deps, await consoleCaller(deps), act)
   async function as(role: Role, unitId = province) {
-    const who = await person(parts, {roles: [role], unitId})
+    const who = await person(deps, {roles: [role], unitId})
     return Object.assign(nobody.as(who.cookie), who)
   }
 
@@ -34,14 +34,14 @@ export async function dutyOffice(t: ExecutionContext) {
 
   /** Opens a year without its form. */
   async function year(kind: DutyKind, fiscalYear = 2570, copy = false) {
-    const id = await bySystem((work) => openDuty(work, parts, {unitId: province, kind, fiscalYear, copy}))
+    const id = await bySystem((work) => openDuty(work, deps, {unitId: province, kind, fiscalYear, copy}))
     async function item(code: string) {
-      const row = (await itemsOf(parts.db, id)).find((each) => each.code === code)
+      const row = (await itemsOf(deps.db, id)).find((each) => each.code === code)
       if (!row) throw new Error(`no item ${code}`)
       return {...row, address: itemAddress(row.id)}
     }
     return {id, address: dutyAddress(id), item}
   }
   const [hr, head] = [await as('hr-officer'), await as('unit-head', agency)]
-  return {parts, named, province, agency, nobody, bySystem, as, hr, head, list, year}
+  return {deps, named, province, agency, nobody, bySystem, as, hr, head, list, year}
 }

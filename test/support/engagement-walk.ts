@@ -18,14 +18,14 @@ const evidence = {field: 'files', name: 'หลักฐาน.txt', bytes: Buff
  */
 export async function engagementOffice(t: ExecutionContext) {
   const office = await opened(t)
-  const {staff, agency, engagement, parts, chief} = office
+  const {staff, agency, engagement, deps, chief} = office
   const people = {
     chief,
     auditor: office.auditor,
     governor: office.governor,
     contact: await staff('auditee-contact', 'ผู้ประสานงาน', {unitId: agency}),
     head: await staff('unit-head', 'หัวหน้าหน่วยรับตรวจ', {unitId: agency}),
-    peer: await peer(parts, idIn(engagement), chief.client),
+    peer: await peer(deps, idIn(engagement), chief.client),
     hr: await staff('hr-head', 'ฝ่ายบุคคล'),
     administrator: await staff('administrator', 'ผู้ดูแลระบบ'),
   }
@@ -213,8 +213,8 @@ async function followUpAndClose(t: ExecutionContext, {people, engagement, made}:
   await go(t, chief, engagement, {onDay: today})
 }
 
-export const stateOf = ({parts, engagement}: Office) =>
-  parts.db
+export const stateOf = ({deps, engagement}: Office) =>
+  deps.db
     .selectFrom('engagement')
     .select(['state', 'version'])
     .where('id', '=', idIn(engagement))
@@ -237,8 +237,8 @@ const at =
 
 const ofFinding =
   (place: string, fields: Record<string, string>): Early['try'] =>
-  async ({client}, {made, parts}) => {
-    const row = await parts.db.selectFrom('finding').select('version').executeTakeFirst()
+  async ({client}, {made, deps}) => {
+    const row = await deps.db.selectFrom('finding').select('version').executeTakeFirst()
     const version = String(row?.version ?? 1)
     const where = `${place.replace(':id', made.finding ?? '01ARZ3NDEKTSV4RRFFQ69G5FAV')}`
     return place.endsWith('verification')

@@ -2,15 +2,15 @@
 
 import {copyFileSync} from 'node:fs'
 import {sql} from 'kysely'
-import {openDatabase, type Parts} from '#core'
+import {type Deps, openDatabase} from '#core'
 import {writeExample} from '#example'
 import {seedProvince} from '#example/province.ts'
-import {partsOn} from './app.ts'
+import {depsOn} from './app.ts'
 import {freshAddress} from './database.ts'
 import {imageOf} from './example-image.ts'
 import type {Found} from './written.ts'
 
-export type Seed = (parts: Parts) => Promise<void>
+export type Seed = (deps: Deps) => Promise<void>
 
 /** With what every slice adds to it, and every record checked. */
 export const exampleProvince: Seed = writeExample
@@ -26,7 +26,7 @@ export async function seeded(
   t: {teardown(close: () => Promise<void>): unknown},
   seed: Seed,
   options: {demo?: boolean} = {},
-): Promise<Parts> {
+): Promise<Deps> {
   const address = await freshAddress()
   const isKept = seed === exampleProvince || seed === seedProvince
   if (isKept) {
@@ -36,9 +36,9 @@ export async function seeded(
   }
   const db = openDatabase(address)
   t.teardown(() => db.destroy())
-  const parts = partsOn(db, {...options, keys})
-  if (!isKept) await seed(parts)
-  return parts
+  const deps = depsOn(db, {...options, keys})
+  if (!isKept) await seed(deps)
+  return deps
 }
 
 /** What the events of the example province leave untold, or without words. */

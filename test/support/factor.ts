@@ -1,10 +1,10 @@
 // People with a password and an authenticator app, in an office whose clock the test moves.
 import type {ExecutionContext} from 'ava'
 import {TOTP} from 'otpauth'
-import type {Parts, Role} from '#core'
+import type {Deps, Role} from '#core'
 import {once} from '#lib'
 import {hashPassword} from '#services/accounts/password.ts'
-import {type Answer, type Client, serve, testParts} from './app.ts'
+import {type Answer, type Client, serve, testDeps} from './app.ts'
 import {person} from './people.ts'
 
 export const password = 'ริมโขงยามเช้า หมอกลงจัด 47'
@@ -13,10 +13,10 @@ const hashed = once(() => hashPassword(password))
 export const codeOf = (key: string, now: string, seconds = 0): string =>
   new TOTP({secret: key.replaceAll(' ', '')}).generate({timestamp: Date.parse(now) + seconds * 1000})
 
-export async function withPassword(parts: Parts, roles: Role[] = []) {
-  const made = await person(parts, {roles})
+export async function withPassword(deps: Deps, roles: Role[] = []) {
+  const made = await person(deps, {roles})
   const passwordHash = await hashed()
-  await parts.db.updateTable('account').set({passwordHash}).where('id', '=', made.accountId).execute()
+  await deps.db.updateTable('account').set({passwordHash}).where('id', '=', made.accountId).execute()
   return {...made, accountName: made.accountId.toLowerCase()}
 }
 
@@ -30,21 +30,21 @@ export const holding = (client: Client, {headers}: Answer): Client =>
   )
 
 export async function factorOffice(t: ExecutionContext, options: {demo?: boolean} = {}) {
-  const parts = await testParts(t, options)
+  const deps = await testDeps(t, options)
   let now = Date.now()
-  parts.clock.now = () => new Date(now).toISOString()
-  const nobody = await serve(t, parts)
-  const admin = await withPassword(parts, ['administrator'])
+  deps.clock.now = () => new Date(now).toISOString()
+  const nobody = await serve(t, deps)
+  const admin = await withPassword(deps, ['administrator'])
   const signIn = async ({accountName}: {accountName: string}) =>
     holding(nobody, await nobody.post('/sign-in', {accountName, password}))
   async function addApp(client: Client) {
     const {key} = (await client.getJson('/sign-in/factor/app')).json()
-    const answer = await client.postJson('/sign-in/factor/app', {code: codeOf(key, parts.clock.now())})
+    const answer = await client.postJson('/sign-in/factor/app', {code: codeOf(key, deps.clock.now())})
     const {codes = '', onward} = answer.json()
     return {key: key as string, codes: codes.split('\n') as string[], onward, client: holding(client, answer)}
   }
   return {
-    parts,
+    deps,
     nobody,
     admin,
     asAdmin: nobody.as(admin.cookie),
@@ -55,7 +55,7 @@ export async function factorOffice(t: ExecutionContext, options: {demo?: boolean
     },
     /** Somebody who has set up an app, with the session in which he did. */
     async owner(roles: Role[] = []) {
-      const made = await withPassword(parts, roles)
+      const made = await withPassword(deps, roles)
       return {...made, ...(await addApp(nobody.as(made.cookie)))}
     },
     /** Gives a code at the gate of a new session. */

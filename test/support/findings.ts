@@ -1,5 +1,5 @@
 import type {ExecutionContext} from 'ava'
-import {inWork, type Parts, type Work, type Writer} from '#core'
+import {type Deps, inWork, type Work, type Writer} from '#core'
 import {newId} from '#lib'
 import {openSpecial} from '#modules/audit/engagement/engagement.actions.ts'
 import {engagements} from '#modules/audit/engagement/engagement.store.ts'
@@ -31,8 +31,8 @@ export const finding = (agencyId: string, more: Record<string, string | string[]
 })
 
 /** Writes rows directly, without the pages, to bring an engagement into a state that a test needs. */
-export const past = async (parts: Parts, act: (db: Writer, work: Work) => Promise<unknown>): Promise<void> =>
-  inWork(parts, await consoleCaller(parts), async (work) => {
+export const past = async (deps: Deps, act: (db: Writer, work: Work) => Promise<unknown>): Promise<void> =>
+  inWork(deps, await consoleCaller(deps), async (work) => {
     await act(work.db, work)
     work.record({type: 'test.rows.made', subject: 'Unit', subjectId: newId()})
   })
@@ -43,13 +43,13 @@ export async function audited(
   {today, kind = 'compliance', ...changes}: {today?: string} & Partial<EngagementTable> = {},
 ) {
   const office = await auditOffice(t, today === undefined ? {} : {today})
-  const {parts, chief, auditor, id, unit} = office
+  const {deps, chief, auditor, id, unit} = office
   const agency = id('สำนักงานคลังจังหวัดมุกดาหาร')
   const given = {title: 'ตรวจสอบการเบิกจ่าย', agencyId: agency, specialReason: 'สั่งตรวจ', personDays: 20}
-  const engagementId = await inWork(parts, chief.caller, (work) =>
+  const engagementId = await inWork(deps, chief.caller, (work) =>
     openSpecial(work, unit, {...given, kind: kind as 'compliance', specialLetter: null}),
   )
-  await past(parts, async (db, work) => {
+  await past(deps, async (db, work) => {
     await engagements.update(work, await engagements.locked(work, engagementId, null), {
       state: 'fieldwork',
       scope: 'ปีงบประมาณ 2569',
@@ -59,7 +59,7 @@ export async function audited(
       ...changes,
     })
     const base = {engagementId, fromDay: '2026-11-01', toDay: null, reason: null, version: 1}
-    const recorded = {recordedAt: parts.clock.now(), recordedByName: 'ผู้ทดสอบ'}
+    const recorded = {recordedAt: deps.clock.now(), recordedByName: 'ผู้ทดสอบ'}
     const people: [Staff, 'lead' | 'member'][] = [
       [chief, 'lead'],
       [auditor, 'member'],
@@ -75,22 +75,22 @@ export async function audited(
   const add = (more: Record<string, string | string[]> = {}) =>
     send(t, auditor, `${address}/findings`, finding(agency, more))
   const rowOf = (findingAddress: string): Promise<FindingTable> =>
-    parts.db
+    deps.db
       .selectFrom('finding')
       .selectAll()
       .where('id', '=', findingAddress.split('/').at(-1) ?? '')
       .executeTakeFirstOrThrow()
   const engagement = () =>
-    parts.db.selectFrom('engagement').selectAll().where('id', '=', engagementId).executeTakeFirstOrThrow()
+    deps.db.selectFrom('engagement').selectAll().where('id', '=', engagementId).executeTakeFirstOrThrow()
   const bring = (more: Partial<EngagementTable>) =>
-    past(parts, async (_, work) => engagements.update(work, await engagement(), more))
+    past(deps, async (_, work) => engagements.update(work, await engagement(), more))
   return {...office, agency, engagementId, address, add, rowOf, engagement, bring}
 }
 
 /** A working paper of an engagement. @returns its id */
-export async function paperOf(parts: Parts, engagement: EngagementTable, reference: string, more: object = {}) {
+export async function paperOf(deps: Deps, engagement: EngagementTable, reference: string, more: object = {}) {
   const id = newId()
-  await past(parts, (db) =>
+  await past(deps, (db) =>
     db
       .insertInto('workingPaper')
       .values({
@@ -113,7 +113,7 @@ export async function paperOf(parts: Parts, engagement: EngagementTable, referen
         state: 'draft',
         preparerId: null,
         reviewerId: null,
-        recordedAt: parts.clock.now(),
+        recordedAt: deps.clock.now(),
         recordedByName: 'ผู้ทดสอบ',
         version: 1,
         ...more,

@@ -7,7 +7,7 @@ import {audited} from './findings.ts'
 /** An audited agency with its contact and its head, and the head of another agency. */
 export async function auditedAgency(t: ExecutionContext, options: Parameters<typeof audited>[1] = {}) {
   const office = await audited(t, options)
-  const {staff, agency, id, parts, engagement, bring, chief} = office
+  const {staff, agency, id, deps, engagement, bring, chief} = office
   const contact = await staff('auditee-contact', 'ผู้ประสานงาน', {unitId: agency})
   const head = await staff('unit-head', 'หัวหน้าหน่วยรับตรวจ', {unitId: agency})
   const stranger = await staff('unit-head', 'หัวหน้าหน่วยอื่น', {unitId: id('สำนักงานที่ดินจังหวัดมุกดาหาร')})
@@ -15,7 +15,7 @@ export async function auditedAgency(t: ExecutionContext, options: Parameters<typ
   const issued = async (more: Record<string, string | string[]> = {}): Promise<string> => {
     const address = await office.add(more)
     const row = await engagement()
-    await inWork(parts, chief.caller, (work) => issueFindings(work, row, '2027-01-10'))
+    await inWork(deps, chief.caller, (work) => issueFindings(work, row, '2027-01-10'))
     await bring({state: 'response', draftIssuedOn: '2027-01-10', responseDueOn: '2027-02-10'})
     return address.split('/').at(-1) ?? ''
   }

@@ -1,7 +1,7 @@
 import type {ExecutionContext} from 'ava'
 import {officialsByIds} from '#modules/personnel/order/order.store.ts'
 import {runJobs} from '#services/jobs'
-import {serve, testParts} from './app.ts'
+import {serve, testDeps} from './app.ts'
 import {asShown, type Fields, officialIn} from './official-form.ts'
 import {person} from './people.ts'
 import {seededUnits} from './units.ts'
@@ -20,14 +20,14 @@ export const recordedPaper = {
 
 /** HR of a province with one official of the treasury, who records orders through the pages. */
 export async function hrDesk(t: ExecutionContext) {
-  const parts = await testParts(t)
-  const {named} = await seededUnits(parts)
+  const deps = await testDeps(t)
+  const {named} = await seededUnits(deps)
   const [province, treasury] = [named('จังหวัดมุกดาหาร').id, named('สำนักงานคลังจังหวัดมุกดาหาร').id]
-  const served = await serve(t, parts)
+  const served = await serve(t, deps)
   const as = async (who: Parameters<typeof person>[1]) =>
-    served.as((await person(parts, {unitId: province, ...who})).cookie)
+    served.as((await person(deps, {unitId: province, ...who})).cookie)
   const hr = await as({roles: ['hr-head']})
-  const official = await officialIn(parts, 1, treasury)
+  const official = await officialIn(deps, 1, treasury)
   const page = async (path: string) => (await hr.getJson(path)).json()
   const record = (more: Fields = {}) => hr.post('/personnel/orders/recorded', {...recordedPaper, ...more})
   /** Sends a form as it is shown, with some fields typed over. */
@@ -42,7 +42,7 @@ export async function hrDesk(t: ExecutionContext) {
   }
   async function enforce(at: string) {
     const {status} = await hr.post(`${at}/enforcement`, {version: '1'})
-    await runJobs(parts)
+    await runJobs(deps)
     return status
   }
   async function inForce(more: Fields, line: Fields = {}) {
@@ -50,6 +50,6 @@ export async function hrDesk(t: ExecutionContext) {
     t.is(await enforce(at), 303)
     return at
   }
-  const file = async (id = official.id) => (await officialsByIds(parts.db, [id])).get(id)
-  return {parts, named, province, treasury, as, hr, official, page, send, record, draft, enforce, inForce, file}
+  const file = async (id = official.id) => (await officialsByIds(deps.db, [id])).get(id)
+  return {deps, named, province, treasury, as, hr, official, page, send, record, draft, enforce, inForce, file}
 }

@@ -19,7 +19,7 @@ export const report = {found: 'มีการรับเงินจริง'
 /** The office of `docketOffice`, with three officials fit to be an inquiry committee. */
 export async function inquiryOffice(t: ExecutionContext) {
   const office = await docketOffice(t)
-  const {parts, colleague, bySystem, officer} = office
+  const {deps, colleague, bySystem, officer} = office
   const chair = await colleague('ประธาน เที่ยงธรรม', [], {positionLevel: 'ชำนาญการพิเศษ'})
   const lawyer = await colleague('นิติ รู้กฎ', [], {positionTitle: 'นิติกร'})
   const secretary = await colleague('เลขา จดครบ')
@@ -27,13 +27,13 @@ export async function inquiryOffice(t: ExecutionContext) {
 
   /** Lets the days pass. */
   function turnTo(day: string): void {
-    parts.clock.today = () => day
+    deps.clock.today = () => day
   }
 
   async function night() {
-    const id = await planJob(parts.db, {kind: 'integrity.follow-members'})
-    await runJobs(parts)
-    return parts.db.selectFrom('job').selectAll().where('id', '=', id).executeTakeFirstOrThrow()
+    const id = await planJob(deps.db, {kind: 'integrity.follow-members'})
+    await runJobs(deps)
+    return deps.db.selectFrom('job').selectAll().where('id', '=', id).executeTakeFirstOrThrow()
   }
 
   /** A case against these, with grounds found unless they are null. */
@@ -44,7 +44,7 @@ export async function inquiryOffice(t: ExecutionContext) {
     for (const who of grounds ? accusedIds : [])
       await put('grounds-decided', {grounds: grounds ?? 'minor', corruption: grounds === 'serious'}, '2026-11-02', who)
     const dossier = () => bySystem((work) => lockDocket(work, id))
-    const members = async (): Promise<Member[]> => membersOf(await dossier(), parts.clock.today())
+    const members = async (): Promise<Member[]> => membersOf(await dossier(), deps.clock.today())
     const keysOf = async (...people: Colleague[]) => {
       const all = await members()
       return people.map(({officialId}) => all.find((member) => member.officialId === officialId)?.key ?? '')

@@ -1,4 +1,4 @@
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {newId} from '#lib'
 import type {EngagementTable} from '#modules/audit/engagement/tables.ts'
 import type {FindingTable} from '#modules/audit/finding/tables.ts'
@@ -12,7 +12,7 @@ export type Place = {unitId: string; provinceId: string; agencyId: string}
 let lastNumber = 0
 
 /** By default a planned engagement in fieldwork. */
-export async function engagementIn(parts: Parts, place: Place, own: Partial<EngagementTable> = {}): Promise<string> {
+export async function engagementIn(deps: Deps, place: Place, own: Partial<EngagementTable> = {}): Promise<string> {
   const row: EngagementTable = {
     id: newId(),
     ...place,
@@ -52,12 +52,12 @@ export async function engagementIn(parts: Parts, place: Place, own: Partial<Enga
     version: 1,
     ...own,
   }
-  await parts.db.insertInto('engagement').values(row).execute()
+  await deps.db.insertInto('engagement').values(row).execute()
   return row.id
 }
 
 /** By default a complete finding, issued on 1 December 2569. */
-export async function findingIn(parts: Parts, place: Place, own: Partial<FindingTable> = {}): Promise<string> {
+export async function findingIn(deps: Deps, place: Place, own: Partial<FindingTable> = {}): Promise<string> {
   const row = {
     id: newId(),
     ...place,
@@ -80,7 +80,7 @@ export async function findingIn(parts: Parts, place: Place, own: Partial<Finding
     version: 1,
     ...own,
   }
-  await parts.db
+  await deps.db
     .insertInto('finding')
     .values(row as FindingTable)
     .execute()

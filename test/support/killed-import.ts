@@ -4,14 +4,14 @@ import {slices} from '#app/modules.ts'
 import {openDatabase, type Slice} from '#core'
 import {personnel} from '#modules/personnel'
 import {type JobRunner, runJobs} from '#services/jobs'
-import {partsOn} from './app.ts'
+import {depsOn} from './app.ts'
 
 const [address = '', keys = '', kind = ''] = process.argv.slice(2)
 
 const stopsHalfWay =
   (runner: JobRunner): JobRunner =>
-  (parts, run) =>
-    runner(parts, {
+  (deps, run) =>
+    runner(deps, {
       ...run,
       progress(done, said) {
         run.progress(done, said)
@@ -24,9 +24,9 @@ const stopsHalfWay =
 const runner = personnel.jobs?.[kind]
 if (!runner) throw new Error(`no job ${kind}`)
 const stopping: Slice = {...personnel, jobs: {...personnel.jobs, [kind]: stopsHalfWay(runner)}}
-const parts = partsOn(openDatabase(address), {
+const deps = depsOn(openDatabase(address), {
   slices: slices.map((slice) => (slice.name === 'personnel' ? stopping : slice)),
 })
 const [field, index, file] = keys.split(' ').map((key) => Buffer.from(key, 'base64url'))
 if (!field || !index || !file) throw new Error('three keys')
-await runJobs({...parts, keys: {field, index, file}})
+await runJobs({...deps, keys: {field, index, file}})

@@ -1,12 +1,12 @@
 // Begins a job, reports when it has written something, and then hangs until it is killed.
-import {createParts} from '#app/deps.ts'
+import {createDeps} from '#app/deps.ts'
 import {inWork, readConfig} from '#core'
 import {type JobRunner, jobs, runJobs} from '#services/jobs'
 
 const key = Buffer.alloc(32)
 
-const neverEnds: JobRunner = (parts, {caller}) =>
-  inWork(parts, caller, async (work) => {
+const neverEnds: JobRunner = (deps, {caller}) =>
+  inWork(deps, caller, async (work) => {
     const row = {id: work.now.replace(/\D/g, '').padEnd(26, '0'), accountId: null, at: work.now, location: null}
     await work.db.insertInto('submission').values(row).execute()
     work.record({type: 'test.mark.made', subject: 'Mark', subjectId: 'before'})
@@ -17,4 +17,4 @@ const neverEnds: JobRunner = (parts, {caller}) =>
 
 const config = readConfig({DATABASE_URL: process.argv[2], LOG_LEVEL: 'error'})
 const slices = [jobs, {name: 'test', jobs: {'test.work': neverEnds}}]
-await runJobs(createParts(config, slices, {keys: {field: key, index: key, file: key}}))
+await runJobs(createDeps(config, slices, {keys: {field: key, index: key, file: key}}))

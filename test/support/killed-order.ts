@@ -3,15 +3,15 @@
 import {openDatabase} from '#core'
 import {applyOrders} from '#modules/personnel/order/effect/effect.actions.ts'
 import type {JobRun} from '#services/jobs'
-import {partsOn} from './app.ts'
+import {depsOn} from './app.ts'
 import {consoleCaller} from './console.ts'
 
-const parts = partsOn(openDatabase(process.argv[2] ?? ''))
+const deps = depsOn(openDatabase(process.argv[2] ?? ''))
 const stops = {
   async listen() {
     process.stdout.write('before the commit\n')
     Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0)
   },
 }
-const run = {caller: await consoleCaller(parts), signal: new AbortController().signal} as JobRun
-await applyOrders({...parts, listeners: [...parts.listeners, stops]}, run)
+const run = {caller: await consoleCaller(deps), signal: new AbortController().signal} as JobRun
+await applyOrders({...deps, listeners: [...deps.listeners, stops]}, run)

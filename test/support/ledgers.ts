@@ -1,6 +1,6 @@
 // Ledgers for tests that are not about reading their file.
 
-import {insertMany, type Parts} from '#core'
+import {type Deps, insertMany} from '#core'
 import {newId} from '#lib'
 import {type LedgerKind, ledgerFields, totalField} from '#modules/audit/ledger/ledger.ts'
 import type {LedgerRowTable, LedgerTable} from '#modules/audit/ledger/tables.ts'
@@ -9,7 +9,7 @@ export type PlainRow = Partial<Pick<LedgerRowTable, (typeof ledgerFields)[number
 
 /** A confirmed ledger with these rows, beneath one row of headings. */
 export async function ledgerOf(
-  {db, clock}: Pick<Parts, 'db' | 'clock'>,
+  {db, clock}: Pick<Deps, 'db' | 'clock'>,
   engagement: {id: string; unitId: string},
   kind: LedgerKind,
   rows: readonly PlainRow[],

@@ -11,14 +11,14 @@ type Fields = Record<string, string>
 /** A centre that sends matters on, with a day that can be moved. */
 export async function linkOffice(t: ExecutionContext) {
   const office = await centreOffice(t)
-  const {parts, officer, chief, district} = office
-  const on = (day: string) => Object.assign(parts.clock, {today: () => day})
+  const {deps, officer, chief, district} = office
+  const on = (day: string) => Object.assign(deps.clock, {today: () => day})
 
   function linkAt(address: string) {
     const id = address.split('/').at(-1) ?? ''
-    const row = () => parts.db.selectFrom('link').selectAll().where('id', '=', id).executeTakeFirstOrThrow()
+    const row = () => deps.db.selectFrom('link').selectAll().where('id', '=', id).executeTakeFirstOrThrow()
     const paper = () =>
-      parts.db
+      deps.db
         .selectFrom('decision')
         .selectAll()
         .where('subjectId', '=', id)
@@ -64,7 +64,7 @@ export async function linkOffice(t: ExecutionContext) {
     }
     const stands = async () =>
       Object.values(
-        await parts.db
+        await deps.db
           .selectFrom('matter')
           .select(['state', 'agencyId'])
           .where('id', '=', matter.id)
@@ -75,8 +75,8 @@ export async function linkOffice(t: ExecutionContext) {
 
   async function night(day: string) {
     on(day)
-    await planJob(parts.db, {kind: 'damrongtham.remind'})
-    await runJobs(parts)
+    await planJob(deps.db, {kind: 'damrongtham.remind'})
+    await runJobs(deps)
   }
   const land = office.named('สำนักงานที่ดินจังหวัดมุกดาหาร').id
   return {...office, land, on, night, linkAt, sorted}

@@ -1,14 +1,14 @@
-import {inWork, type Parts, translator} from '#core'
+import {type Deps, inWork, translator} from '#core'
 import {livePagesOf} from '#services/live-pages'
 import {changeSetting, type RecordSource} from '#services/settings'
 import {consoleCaller} from './console.ts'
 
 /** A live page as its lines: headings, texts, and each row of a table. Null where it has nothing to tell. */
-export async function linesOf(of: {parts: Parts; province: string}, name: string, fiscalYear: number) {
-  const {parts, province: provinceId} = of
-  const page = livePagesOf(parts).get(name)
+export async function linesOf(of: {deps: Deps; province: string}, name: string, fiscalYear: number) {
+  const {deps, province: provinceId} = of
+  const page = livePagesOf(deps).get(name)
   if (!page) throw new Error(`no live page ${name}`)
-  const blocks = await page({parts, db: parts.db, provinceId, fiscalYear, on: parts.clock.today(), t: translator('th')})
+  const blocks = await page({deps, db: deps.db, provinceId, fiscalYear, on: deps.clock.today(), t: translator('th')})
   return (
     blocks?.flatMap(({heading = [], text = [], table}) =>
       [heading, text, table?.rows.map((row) => row.join(' | ')) ?? []].flat(),
@@ -17,7 +17,7 @@ export async function linesOf(of: {parts: Parts; province: string}, name: string
 }
 
 /** Sets the day from which the office has all these records. */
-export async function recordsBegin(parts: Parts, setting: RecordSource['setting'], value: string): Promise<void> {
+export async function recordsBegin(deps: Deps, setting: RecordSource['setting'], value: string): Promise<void> {
   const change = {value, from: null, to: null, reason: 'บันทึกย้อนหลังครบแล้ว', version: 0}
-  await inWork(parts, await consoleCaller(parts), (work) => changeSetting(work, setting, change))
+  await inWork(deps, await consoleCaller(deps), (work) => changeSetting(work, setting, change))
 }

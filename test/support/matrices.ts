@@ -44,7 +44,7 @@ export const rowsOf = async (who: Who, matrix: string): Promise<Row[]> =>
 /** An engagement of two auditors with an empty matrix. The aide writes, and the head approves. */
 export async function withMatrix(t: ExecutionContext, options: Parameters<typeof programmed>[1] = {}) {
   const office = await programmed(t, options)
-  const {parts, head, aide, aideId, address, base, engagement} = office
+  const {deps, head, aide, aideId, address, base, engagement} = office
   const matrix = `${address}/matrix`
   const rows = () => rowsOf(head, matrix)
   return {
@@ -68,6 +68,6 @@ export async function withMatrix(t: ExecutionContext, options: Parameters<typeof
       await send(t, reviewer, `${base}/review`, {content: hidden[0].value, note: ''})
     },
     bring: (more: Partial<EngagementTable>, id = engagement) =>
-      set(parts, async (work) => engagements.update(work, await engagements.locked(work, id, null), more)),
+      set(deps, async (work) => engagements.update(work, await engagements.locked(work, id, null), more)),
   }
 }

@@ -1,7 +1,7 @@
 import type {ExecutionContext} from 'ava'
-import {inWork, type Parts} from '#core'
+import {type Deps, inWork} from '#core'
 import {newId} from '#lib'
-import {type Client, serve, testParts} from './app.ts'
+import {type Client, serve, testDeps} from './app.ts'
 import {committeeIn, memberOf} from './committees.ts'
 import {consoleCaller} from './console.ts'
 import {person} from './people.ts'
@@ -14,34 +14,34 @@ export async function committeeOf(
   t: ExecutionContext,
   {kind = 'ocsc-subcommittee', members = 5, today = '2027-01-15'} = {},
 ) {
-  const parts = await testParts(t, {today})
-  const {units} = await seededUnits(parts)
+  const deps = await testDeps(t, {today})
+  const {units} = await seededUnits(deps)
   const unitId = units.find(({kind: each}) => each === 'province')?.id ?? units[0]?.id ?? ''
-  const client = await serve(t, parts)
-  const secretary = await person(parts, {roles: ['committee-secretary'], unitId, name: 'นางเลขา ถนัดจด'})
-  const committeeId = await committeeIn(parts, unitId, {kind})
+  const client = await serve(t, deps)
+  const secretary = await person(deps, {roles: ['committee-secretary'], unitId, name: 'นางเลขา ถนัดจด'})
+  const committeeId = await committeeIn(deps, unitId, {kind})
   const names = ['นายสมชาย ใจดี', 'นายวีระ กล้าหาญ', 'นางสาวมาลี รักไทย', 'นายปิติ ยินดี', 'นางชูใจ เลิศล้ำ', 'นายมานะ อดทน']
   const seats: Member[] = []
   for (const [at, name] of names.slice(0, members).entries())
     seats.push(
-      await seat(parts, client, {committeeId, name, capacity: ['chair', 'vice-chair'][at] ?? 'elected', unitId}),
+      await seat(deps, client, {committeeId, name, capacity: ['chair', 'vice-chair'][at] ?? 'elected', unitId}),
     )
-  return {parts, unitId, committeeId, members: seats, nobody: client, secretary: client.as(secretary.cookie)}
+  return {deps, unitId, committeeId, members: seats, nobody: client, secretary: client.as(secretary.cookie)}
 }
 
 type Seat = {committeeId: string; name: string; capacity: string; unitId: string}
 
 /** For somebody new, unless `who` has an account already. */
 export async function seat(
-  parts: Parts,
+  deps: Deps,
   client: Client,
   {committeeId, name, capacity, unitId}: Seat,
   who?: {accountId: string; cookie: string},
 ): Promise<Member> {
-  const {accountId, cookie} = who ?? (await person(parts, {name}))
+  const {accountId, cookie} = who ?? (await person(deps, {name}))
   const grantId = newId()
-  const now = parts.clock.now()
-  await inWork(parts, await consoleCaller(parts), async (work) => {
+  const now = deps.clock.now()
+  await inWork(deps, await consoleCaller(deps), async (work) => {
     await work.db
       .insertInto('roleGrant')
       .values({
@@ -65,7 +65,7 @@ export async function seat(
       .execute()
     work.record({type: 'test.member.made', subject: 'Committee', subjectId: committeeId, unitId})
   })
-  const id = await memberOf(parts, committeeId, {capacity, name, accountId, grantId})
+  const id = await memberOf(deps, committeeId, {capacity, name, accountId, grantId})
   return {id, accountId, name, client: client.as(cookie)}
 }
 

@@ -1,4 +1,4 @@
-import {inWork, type Parts} from '#core'
+import {type Deps, inWork} from '#core'
 import {newId} from '#lib'
 import {type Body, readOfficialForm} from '#modules/personnel/official/change/form.ts'
 import {insertOfficials} from '#modules/personnel/official/official-batch.store.ts'
@@ -34,15 +34,10 @@ export const filledForm = (number: number, unitId: string, more: Fields = {}): F
 })
 
 /** Adds an official to the register, as the form would. */
-export async function officialIn(
-  parts: Parts,
-  number: number,
-  unitId: string,
-  more: Fields = {},
-): Promise<OfficialRow> {
-  const {values} = readOfficialForm(filledForm(number, unitId, more) as Body, parts.clock.today(), true)
-  const row = newRow(parts.keys, newId(), values as OfficialRead, parts.clock.now())
-  await inWork(parts, await consoleCaller(parts), async (work) => {
+export async function officialIn(deps: Deps, number: number, unitId: string, more: Fields = {}): Promise<OfficialRow> {
+  const {values} = readOfficialForm(filledForm(number, unitId, more) as Body, deps.clock.today(), true)
+  const row = newRow(deps.keys, newId(), values as OfficialRead, deps.clock.now())
+  await inWork(deps, await consoleCaller(deps), async (work) => {
     await insertOfficials(work.db, [row], work)
     work.record({type: 'test.official.made', subject: 'Official', subjectId: row.id})
   })

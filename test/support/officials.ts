@@ -1,4 +1,4 @@
-import {inWork, type Parts} from '#core'
+import {type Deps, inWork} from '#core'
 import {newId} from '#lib'
 import {insertOfficials} from '#modules/personnel/official/official-batch.store.ts'
 import {newRow} from '#modules/personnel/official/official-row.ts'
@@ -9,7 +9,7 @@ import {idOf} from './personnel-file.ts'
 let last = 500_000
 
 /** Adds an invented official of a unit to the register; `more` replaces single values. @returns his id */
-export async function officialIn(parts: Parts, unitId: string, more: Partial<OfficialRead> = {}): Promise<string> {
+export async function officialIn(deps: Deps, unitId: string, more: Partial<OfficialRead> = {}): Promise<string> {
   last += 1
   const official: OfficialRead = {
     nationalId: idOf(last),
@@ -33,8 +33,8 @@ export async function officialIn(parts: Parts, unitId: string, more: Partial<Off
     ...more,
   }
   const id = newId()
-  await inWork(parts, await consoleCaller(parts), async (work) => {
-    await insertOfficials(work.db, [newRow(parts.keys, id, official, work.now)], work)
+  await inWork(deps, await consoleCaller(deps), async (work) => {
+    await insertOfficials(work.db, [newRow(deps.keys, id, official, work.now)], work)
     work.record({type: 'test.official.made', subject: 'Official', subjectId: id, unitId})
   })
   return id

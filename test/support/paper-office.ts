@@ -1,6 +1,6 @@
 import type {ExecutionContext} from 'ava'
 import {slices} from '#app/modules.ts'
-import {type Caller, inWork, type Parts} from '#core'
+import {type Caller, type Deps, inWork} from '#core'
 import {demo as nameOffice} from '#example/settings.ts'
 import {actorOfAccount} from '#services/accounts'
 import {propose} from '#services/approvals'
@@ -17,8 +17,8 @@ type Proposed = {by?: Staff; route?: string; matter?: string; unit?: string; amo
 export async function paperOffice(t: ExecutionContext, options: {today?: string} = {}) {
   const bought = purchases()
   const office = await auditOffice(t, {...options, slices: [...slices, bought.slice]})
-  const {parts, id, staff} = office
-  await nameOffice(parts)
+  const {deps, id, staff} = office
+  await nameOffice(deps)
   const clerk = await staff(null, 'เสมียนตรา')
   const home = id('สำนักงานจังหวัดมุกดาหาร')
   return {
@@ -29,19 +29,19 @@ export async function paperOffice(t: ExecutionContext, options: {today?: string}
     /** Proposes a purchase; returns the address of its paper. */
     async proposed({by = clerk, route = 'governor', matter = 'purchase', unit = home, amount = null}: Proposed = {}) {
       const subjectId = bought.make(unit, amount)
-      const caller = await callerNow(parts, by)
-      const made = await inWork(parts, caller, (work) =>
-        propose(work, parts, {matter, subjectId, route, note: 'โปรดพิจารณาภายในสัปดาห์นี้'}),
+      const caller = await callerNow(deps, by)
+      const made = await inWork(deps, caller, (work) =>
+        propose(work, deps, {matter, subjectId, route, note: 'โปรดพิจารณาภายในสัปดาห์นี้'}),
       )
       return `/decisions/${made}`
     },
     /** A mandate recorded by the governor, or by `by`; in force unless it must be confirmed. Returns its id. */
     async mandate(whom: Staff, given: Partial<NewMandate> = {}, by: Staff = office.governor): Promise<string> {
-      const caller = await callerNow(parts, by)
-      return inWork(parts, caller, (work) => recordMandate(work, parts, orderFor(whom, id('จังหวัดมุกดาหาร'), given)))
+      const caller = await callerNow(deps, by)
+      return inWork(deps, caller, (work) => recordMandate(work, deps, orderFor(whom, id('จังหวัดมุกดาหาร'), given)))
     },
     async confirmed(mandateId: string, by: Staff = office.governor) {
-      await inWork(parts, await callerNow(parts, by), (work) => confirmMandate(work, mandateId, {version: 1}))
+      await inWork(deps, await callerNow(deps, by), (work) => confirmMandate(work, mandateId, {version: 1}))
     },
   }
 }
@@ -65,18 +65,18 @@ export const orderFor = ({accountId}: Staff, unitId: string, more: Partial<NewMa
 })
 
 /** The person with his present abilities. */
-export async function callerNow(parts: Parts, {accountId}: Staff): Promise<Caller> {
-  const actor = await actorOfAccount(parts.db, accountId, parts.clock.today())
+export async function callerNow(deps: Deps, {accountId}: Staff): Promise<Caller> {
+  const actor = await actorOfAccount(deps.db, accountId, deps.clock.today())
   if (!actor) throw new Error('no such account')
-  return {actor, ability: await parts.abilityOf(actor), address: null, requestId: null}
+  return {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
 }
 
 export const read = async ({client}: Pick<Staff, 'client'>, path: string) => (await client.getJson(path)).json()
 
-const versionOf = async (parts: Parts, paper: string) =>
+const versionOf = async (deps: Deps, paper: string) =>
   String(
     (
-      await parts.db
+      await deps.db
         .selectFrom('decision')
         .select('version')
         .where('id', '=', paper.split('/').at(-1) ?? '')
@@ -87,8 +87,8 @@ const versionOf = async (parts: Parts, paper: string) =>
 type Signed = {outcome: string; words?: string; returnTo?: string; version?: string; submission?: string}
 
 /** Signs on the page, by default the paper's current version. */
-export async function sign({parts}: {parts: Parts}, {client}: Staff, paper: string, given: Signed): Promise<Answer> {
-  const version = given.version ?? (await versionOf(parts, paper))
+export async function sign({deps}: {deps: Deps}, {client}: Staff, paper: string, given: Signed): Promise<Answer> {
+  const version = given.version ?? (await versionOf(deps, paper))
   return client.post(`${paper}/signature`, {words: '', returnTo: '', ...given, version})
 }
 
@@ -97,13 +97,13 @@ type Scan = {name: string; bytes: Uint8Array}
 
 /** Records a signature by hand, as the front office does; null for `scan` sends none. */
 export async function recordPen(
-  {parts}: {parts: Parts},
+  {deps}: {deps: Deps},
   {client}: Staff,
   paper: string,
   {signer, ...given}: Penned,
   scan: Scan | null = {name: 'ใบสั่งการ.pdf', bytes: samples.pdf},
 ): Promise<Answer> {
-  const version = given.version ?? (await versionOf(parts, paper))
+  const version = given.version ?? (await versionOf(deps, paper))
   const fields = {words: '', returnTo: '', ...given, signer: signer.accountId, version}
   return scan
     ? client.upload(`${paper}/paper`, fields, {field: 'scan', ...scan})
@@ -111,8 +111,8 @@ export async function recordPen(
 }
 
 /** The printed lines under the latest signature. */
-export async function lastLines({parts}: {parts: Parts}, paper: string): Promise<string[]> {
-  const row = await parts.db
+export async function lastLines({deps}: {deps: Deps}, paper: string): Promise<string[]> {
+  const row = await deps.db
     .selectFrom('decisionStep')
     .select('signature')
     .where('decisionId', '=', paper.split('/').at(-1) ?? '')

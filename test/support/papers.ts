@@ -1,4 +1,4 @@
-import {type Ability, inWork, type Parts, type RecordKind, type Slice, visible, type Work} from '#core'
+import {type Ability, type Deps, inWork, type RecordKind, type Slice, visible, type Work} from '#core'
 import {newId} from '#lib'
 import type {TestPerson} from './people.ts'
 
@@ -39,22 +39,22 @@ const of =
 const named = (ids: string[]) => new Map(ids.map((id) => [id, `เอกสาร ${id.slice(-3)}`]))
 
 /** Creates records of one account; returns their ids. */
-export async function makePapers(parts: Parts, {accountId}: TestPerson, count = 1, kind = 'Paper'): Promise<string[]> {
-  const now = parts.clock.now()
+export async function makePapers(deps: Deps, {accountId}: TestPerson, count = 1, kind = 'Paper'): Promise<string[]> {
+  const now = deps.clock.now()
   const none = {result: null, error: null, said: null, slot: null, leaseUntil: null, leasedBy: null, finishedAt: null}
   const rows = Array.from({length: count}, () => ({
     ...{id: newId(), kind, state: 'done' as const, payload: '{}', progress: 0, accountId, createdAt: now, runAt: now},
     ...none,
     attempts: 0,
   }))
-  await parts.db.insertInto('job').values(rows).execute()
+  await deps.db.insertInto('job').values(rows).execute()
   return rows.map(({id}) => id)
 }
 
 type Happening = Parameters<Work['record']>[0]
 
 /** Records that something happened to each of these records. */
-export const happen = (parts: Parts, {caller}: TestPerson, ids: string[], more: Partial<Happening> = {}) =>
-  inWork(parts, caller, async (work) => {
+export const happen = (deps: Deps, {caller}: TestPerson, ids: string[], more: Partial<Happening> = {}) =>
+  inWork(deps, caller, async (work) => {
     for (const subjectId of ids) work.record({type: 'settings.setting.changed', subject: 'Paper', subjectId, ...more})
   })

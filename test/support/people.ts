@@ -1,13 +1,13 @@
-import type {Caller, Parts, Role} from '#core'
+import type {Caller, Deps, Role} from '#core'
 import {newId} from '#lib'
 import {accountIdOf, actorOn, sessionCookie} from '#services/accounts'
 import {openSession} from '#services/accounts/session.store.ts'
 import type {Client} from './app.ts'
 
 /** The client of an account that exists already, such as one of the example province. */
-export async function signedIn(parts: Parts, nobody: Client, account: string): Promise<Client> {
-  const accountId = (await accountIdOf(parts.db, account)) ?? ''
-  const token = await openSession(parts.db, {accountId, now: parts.clock.now(), address: '127.0.0.1', agent: 'test'})
+export async function signedIn(deps: Deps, nobody: Client, account: string): Promise<Client> {
+  const accountId = (await accountIdOf(deps.db, account)) ?? ''
+  const token = await openSession(deps.db, {accountId, now: deps.clock.now(), address: '127.0.0.1', agent: 'test'})
   return nobody.as(`${sessionCookie}=${token}`)
 }
 
@@ -17,13 +17,13 @@ export type TestPerson = {accountId: string; cookie: string; caller: Caller}
 
 /** An account with a session and roles over one unit and what reports to it, or everywhere if no unit is given. */
 export async function person(
-  parts: Parts,
+  deps: Deps,
   {roles = [], unitId = null, officialId = null, name}: Person = {},
 ): Promise<TestPerson> {
   const accountId = newId()
-  const now = parts.clock.now()
+  const now = deps.clock.now()
   const called = name ?? `ผู้ทดสอบ ${accountId.slice(-6)}`
-  await parts.db
+  await deps.db
     .insertInto('account')
     .values({
       id: accountId,
@@ -38,13 +38,13 @@ export async function person(
       version: 1,
     })
     .execute()
-  for (const role of roles) await grant(parts, accountId, role, unitId)
-  const token = await openSession(parts.db, {accountId, now, address: '127.0.0.1', agent: 'test'})
-  return {accountId, cookie: `${sessionCookie}=${token}`, caller: await callerFor(parts, accountId, called, officialId)}
+  for (const role of roles) await grant(deps, accountId, role, unitId)
+  const token = await openSession(deps.db, {accountId, now, address: '127.0.0.1', agent: 'test'})
+  return {accountId, cookie: `${sessionCookie}=${token}`, caller: await callerFor(deps, accountId, called, officialId)}
 }
 
-async function grant(parts: Parts, accountId: string, role: Role, unitId: string | null) {
-  await parts.db
+async function grant(deps: Deps, accountId: string, role: Role, unitId: string | null) {
+  await deps.db
     .insertInto('roleGrant')
     .values({
       id: newId(),
@@ -55,7 +55,7 @@ async function grant(parts: Parts, accountId: string, role: Role, unitId: string
       fromDay: '2020-01-01',
       toDay: null,
       grantedBy: null,
-      grantedAt: parts.clock.now(),
+      grantedAt: deps.clock.now(),
       awaitsSecond: 0,
       confirmedBy: null,
       confirmedAt: null,
@@ -67,7 +67,7 @@ async function grant(parts: Parts, accountId: string, role: Role, unitId: string
     .execute()
 }
 
-async function callerFor(parts: Parts, accountId: string, name: string, officialId: string | null): Promise<Caller> {
-  const actor = await actorOn(parts.db, {id: accountId, name, officialId}, parts.clock.today())
-  return {actor, ability: await parts.abilityOf(actor), address: null, requestId: null}
+async function callerFor(deps: Deps, accountId: string, name: string, officialId: string | null): Promise<Caller> {
+  const actor = await actorOn(deps.db, {id: accountId, name, officialId}, deps.clock.today())
+  return {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
 }

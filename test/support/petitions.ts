@@ -6,14 +6,14 @@ import {centreOffice} from './centre.ts'
 export const trouble = {title: 'ฝายแตก', what: 'น้ำไม่ถึงนาทั้งหมู่บ้าน', petitionerKind: 'unnamed', place: 'ดอนตาล ป่าไร่'}
 export const byName = {petitionerKind: 'person', name: 'นายคำพัน ไชยสุข', phone: '089-000-0077'}
 
-type Centre = Pick<Awaited<ReturnType<typeof centreOffice>>, 'parts' | 'bySystem' | 'nobody' | 'officer'>
+type Centre = Pick<Awaited<ReturnType<typeof centreOffice>>, 'deps' | 'bySystem' | 'nobody' | 'officer'>
 
 /** Opens both public pages, and gives the means to send and follow matters and to fill in their forms. */
-export async function petitionsIn(t: ExecutionContext, {parts, bySystem, nobody, officer}: Centre) {
+export async function petitionsIn(t: ExecutionContext, {deps, bySystem, nobody, officer}: Centre) {
   const change = {value: 'on', from: null, to: null, reason: 'เปิดรับเรื่อง', version: 0}
   for (const key of ['centre.open', 'report.open'] as const) await bySystem((work) => changeSetting(work, key, change))
   const visitorOf = (answer: Answer) => nobody.as(answer.headers.getSetCookie()[0]?.split(';')[0] ?? null)
-  const rowOf = (id: string) => parts.db.selectFrom('matter').selectAll().where('id', '=', id).executeTakeFirstOrThrow()
+  const rowOf = (id: string) => deps.db.selectFrom('matter').selectAll().where('id', '=', id).executeTakeFirstOrThrow()
 
   async function follow(code: string, door = '/tell') {
     const answer = await nobody.postJson(`${door}/follow`, {code})
@@ -24,7 +24,7 @@ export async function petitionsIn(t: ExecutionContext, {parts, bySystem, nobody,
   async function send(fields: object = {}) {
     const answer = await nobody.postJson('/tell', {...trouble, ...fields})
     t.is(answer.status, 200, answer.text)
-    const {id} = await parts.db.selectFrom('matter').select('id').orderBy('id', 'desc').executeTakeFirstOrThrow()
+    const {id} = await deps.db.selectFrom('matter').select('id').orderBy('id', 'desc').executeTakeFirstOrThrow()
     return {...answer.json(), id, address: `/damrongtham/matters/${id}`, visitor: visitorOf(answer)}
   }
 
@@ -32,7 +32,7 @@ export async function petitionsIn(t: ExecutionContext, {parts, bySystem, nobody,
   const post = async ({id}: {id: string}, form: string, fields: object = {}, who: Client = officer) =>
     who.postJson(`/damrongtham/matters/${id}/${form}`, {
       version: (await rowOf(id)).version,
-      onDay: parts.clock.today(),
+      onDay: deps.clock.today(),
       ...fields,
     })
 

@@ -17,7 +17,7 @@ export const panelOf = async (client: Client, path: string) =>
 /** A year of PMQA with the shipped list and its profile. */
 export async function pmqaOffice(t: ExecutionContext, fiscalYear = 2570) {
   const office = await dutyOffice(t)
-  const {parts, hr, bySystem} = office
+  const {deps, hr, bySystem} = office
   const [year, governor] = [await office.year('pmqa', fiscalYear), await office.as('governor')]
 
   /** Sends a form with the version that it shows now. */
@@ -32,7 +32,7 @@ export async function pmqaOffice(t: ExecutionContext, fiscalYear = 2570) {
   async function answer(code: string, met: number[], more: Fields = {}) {
     const {id, address} = await year.item(code)
     const link = {form: 'link', title: `หลักฐาน ${code}`, url: 'https://example.org/a'} as const
-    const evidenceId = await bySystem((work) => addEvidence(work, parts, id, link))
+    const evidenceId = await bySystem((work) => addEvidence(work, deps, id, link))
     const {fields, version} = await formOf(hr, `${address}/pmqa/answer`)
     const points = Object.keys(fields).filter((name) => name.startsWith('point-'))
     const claims = Object.fromEntries(met.map((at) => [points[at], evidenceId]))
@@ -42,7 +42,7 @@ export async function pmqaOffice(t: ExecutionContext, fiscalYear = 2570) {
 
   /** The governor's answer to the latest paper. */
   async function decide(outcome: string, more: Fields = {}) {
-    const papers = parts.db.selectFrom('decision').select(['id', 'version']).where('state', '=', 'open')
+    const papers = deps.db.selectFrom('decision').select(['id', 'version']).where('state', '=', 'open')
     const {id, version} = await papers.executeTakeFirstOrThrow()
     await sent(t, governor, `/decisions/${id}/signature`, {outcome, version: String(version), ...more})
   }

@@ -12,7 +12,7 @@ export const sheetOf = ({text}: Answer): string => /<main[\s\S]*<\/main>/.exec(t
 export async function privacyOffice(t: ExecutionContext) {
   const office = await docketOffice(t)
   const guardian = await office.colleague('พิทักษ์ ข้อมูล', ['privacy-officer'])
-  const admin = office.nobody.as((await person(office.parts, {roles: ['administrator']})).cookie)
+  const admin = office.nobody.as((await person(office.deps, {roles: ['administrator']})).cookie)
   const grant = (address: string) => guardian.postJson(`${address}/answer`, {state: 'granted', answeredOn: '15/1/2570'})
   return {...office, guardian, admin, grant}
 }

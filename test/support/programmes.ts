@@ -1,10 +1,10 @@
 import type {ExecutionContext} from 'ava'
-import {type Caller, inWork, type Parts, type Role, type Work} from '#core'
+import {type Caller, type Deps, inWork, type Role, type Work} from '#core'
 import {newId} from '#lib'
 import {addObjective, openSpecial, planEngagement} from '#modules/audit/engagement/engagement.actions.ts'
 import {engagements} from '#modules/audit/engagement/engagement.store.ts'
 import {comeInto} from '#modules/audit/engagement/step.actions.ts'
-import {type Client, serve, testParts} from './app.ts'
+import {type Client, serve, testDeps} from './app.ts'
 import {consoleCaller} from './console.ts'
 import {officialIn} from './officials.ts'
 import {person} from './people.ts'
@@ -35,8 +35,8 @@ export const meeting = (more: Record<string, string> = {}): Record<string, strin
 const recorded = (work: Work) => ({recordedAt: work.now, recordedByName: work.actor.name})
 
 /** Writes what a test needs without using the pages, with an event in the trail as for every write. */
-export const set = async (parts: Parts, act: (work: Work) => Promise<unknown>) => {
-  await inWork(parts, await consoleCaller(parts), async (work) => {
+export const set = async (deps: Deps, act: (work: Work) => Promise<unknown>) => {
+  await inWork(deps, await consoleCaller(deps), async (work) => {
     await act(work)
     work.record({type: 'test.engagement.set', subject: 'Engagement', subjectId: newId(), unitId: null})
   })
@@ -44,13 +44,13 @@ export const set = async (parts: Parts, act: (work: Work) => Promise<unknown>) =
 
 /** Puts an official on the team of an engagement. */
 export const join = (
-  parts: Parts,
+  deps: Deps,
   engagementId: string,
   officialId: string,
   role: 'lead' | 'member',
   from = '2027-01-01',
 ) =>
-  set(parts, (work) =>
+  set(deps, (work) =>
     work.db
       .insertInto('engagementMember')
       .values({
@@ -68,9 +68,9 @@ export const join = (
   )
 
 /** An auditor from outside, asked to review one engagement. */
-export async function peerOf(parts: Parts, client: Client, engagementId: string) {
-  const made = await person(parts, {name: 'ผู้สอบทานจากนครพนม'})
-  await set(parts, async (work) => {
+export async function peerOf(deps: Deps, client: Client, engagementId: string) {
+  const made = await person(deps, {name: 'ผู้สอบทานจากนครพนม'})
+  await set(deps, async (work) => {
     await work.db
       .insertInto('roleGrant')
       .values({
@@ -111,8 +111,8 @@ export async function peerOf(parts: Parts, client: Client, engagementId: string)
 }
 
 /** An engagement at the treasury office, opened by the chief auditor and fully planned except for its programme. */
-export async function opened(parts: Parts, caller: Caller, unitId: string, agencyId: string, title = 'ตรวจการจัดซื้อ') {
-  return inWork(parts, caller, async (work) => {
+export async function opened(deps: Deps, caller: Caller, unitId: string, agencyId: string, title = 'ตรวจการจัดซื้อ') {
+  return inWork(deps, caller, async (work) => {
     const id = await openSpecial(work, unitId, {
       title,
       agencyId,
@@ -131,35 +131,35 @@ type Options = {today?: string; alone?: boolean}
 
 /** An audit unit of a chief and an auditor (or of the chief alone), and an engagement with them as its team. */
 export async function programmed(t: ExecutionContext, {today, alone = false}: Options = {}) {
-  const parts = await testParts(t, today ? {today} : {})
-  const {id} = await province(parts)
+  const deps = await testDeps(t, today ? {today} : {})
+  const {id} = await province(deps)
   const unit = id('หน่วยงานตรวจสอบภายใน')
-  const nobody = await serve(t, parts)
+  const nobody = await serve(t, deps)
   const staff = async (role: Role | null, name: string, where: {unitId?: string; officialId?: string} = {}) => {
     const {unitId = id('จังหวัดมุกดาหาร'), officialId = null} = where
-    const made = await person(parts, {roles: role ? [role] : [], unitId, officialId, name})
+    const made = await person(deps, {roles: role ? [role] : [], unitId, officialId, name})
     return {...made, client: nobody.as(made.cookie)}
   }
-  const headId = await officialIn(parts, unit, {firstName: 'นภา', surname: 'ใจกล้า'})
+  const headId = await officialIn(deps, unit, {firstName: 'นภา', surname: 'ใจกล้า'})
   const head = await staff('chief-auditor', 'นภา', {unitId: unit, officialId: headId})
-  const aideId = await officialIn(parts, unit, {firstName: 'ปิติ', surname: 'ใจเย็น'})
+  const aideId = await officialIn(deps, unit, {firstName: 'ปิติ', surname: 'ใจเย็น'})
   const aide = await staff(alone ? null : 'auditor', 'ปิติ', {unitId: unit, officialId: aideId})
   const agency = id('สำนักงานคลังจังหวัดมุกดาหาร')
-  const engagement = await opened(parts, head.caller, unit, agency)
-  await join(parts, engagement, headId, 'lead')
-  if (!alone) await join(parts, engagement, aideId, 'member')
+  const engagement = await opened(deps, head.caller, unit, agency)
+  await join(deps, engagement, headId, 'lead')
+  if (!alone) await join(deps, engagement, aideId, 'member')
   const address = `/audit/engagements/${engagement}`
   /** Sends the notice. */
   const notify = () =>
-    inWork(parts, head.caller, async (work) => {
+    inWork(deps, head.caller, async (work) => {
       const row = await engagements.locked(work, engagement, null)
       await comeInto(work, row, 'notified', work.today, {notifiedOn: work.today, noticeLetter: 'มห 1'})
     })
   const state = async () =>
-    (await parts.db.selectFrom('engagement').select('state').where('id', '=', engagement).executeTakeFirstOrThrow())
+    (await deps.db.selectFrom('engagement').select('state').where('id', '=', engagement).executeTakeFirstOrThrow())
       .state
   return {
-    parts,
+    deps,
     id,
     unit,
     staff,

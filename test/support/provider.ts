@@ -4,7 +4,7 @@ import {createServer} from 'node:http'
 import type {AddressInfo} from 'node:net'
 import type {ExecutionContext} from 'ava'
 import Provider, {type Adapter, type AdapterPayload} from 'oidc-provider'
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {readProvider} from '#core/config/provider-config.ts'
 
 const newKey = () => generateKeyPairSync('ec', {namedCurve: 'P-256'}).privateKey
@@ -53,7 +53,7 @@ const loginPage =
   '<!doctype html><html lang="en"><title>Provider</title><link rel="icon" href="data:,"><form><input name="login" aria-label="login"><button>Go</button></form>'
 
 /** Starts it, and makes it the provider of the application that is served at `url`. */
-export async function withProvider(t: Pick<ExecutionContext, 'teardown'>, parts: Parts, url: string) {
+export async function withProvider(t: Pick<ExecutionContext, 'teardown'>, deps: Deps, url: string) {
   const it: TestProvider = {people: {}, lie: null, trouble: null, repeats: false, asked: []}
   const server = createServer({keepAliveTimeout: 120_000})
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
@@ -108,8 +108,8 @@ export async function withProvider(t: Pick<ExecutionContext, 'teardown'>, parts:
   const env = {OIDC_ISSUER: issuer, OIDC_CLIENT_ID: 'mukda', OIDC_CLIENT_SECRET: clientSecret, OIDC_NAME: 'ThaiD'}
   const read = readProvider({...env, OIDC_SCOPES: 'openid pid email profile', OIDC_NATIONAL_ID_CLAIM: 'pid'}, [])
   if (!read) throw new Error('no provider')
-  parts.config.provider = {...read, patience: 60}
-  return Object.assign(it, {config: parts.config.provider})
+  deps.config.provider = {...read, patience: 60}
+  return Object.assign(it, {config: deps.config.provider})
 }
 
 type Visited = {at: URL; status: number; text: string}

@@ -1,5 +1,5 @@
 import {readFileSync} from 'node:fs'
-import {inWork, type Parts} from '#core'
+import {type Deps, inWork} from '#core'
 import {newId} from '#lib'
 import {insertUnits} from '#modules/personnel/unit/unit.store.ts'
 import type {Unit} from '#modules/personnel/unit/unit.ts'
@@ -11,7 +11,7 @@ const file = new URL('../../src/modules/personnel/unit/units-mukdahan.csv', impo
 export type Province = {units: Unit[]; id(name: string): string}
 
 /** Adds the units of the example province to the register. `id` finds the first unit with a given name. */
-export async function province(parts: Parts): Promise<Province> {
+export async function province(deps: Deps): Promise<Province> {
   const units: Unit[] = []
   for (const {name, abbreviation, parent, reportsTo, ministry, kind} of readUnits(readFileSync(file))) {
     const idOf = (wanted: string | null) => units.find((unit) => unit.name === wanted)?.id ?? null
@@ -31,7 +31,7 @@ export async function province(parts: Parts): Promise<Province> {
       version: 1,
     })
   }
-  await inWork(parts, await consoleCaller(parts), async (work) => {
+  await inWork(deps, await consoleCaller(deps), async (work) => {
     await insertUnits(work.db, units, work.now)
     work.record({type: 'test.units.made', subject: 'Unit', subjectId: units[0]?.id ?? ''})
   })

@@ -19,12 +19,12 @@ export const external = (more: Record<string, string> = {}) => ({
 /** An assessment begun by another province's audit unit, and its assessor, whose account can open only this one. */
 export async function assessed(t: ExecutionContext, options: {today?: string} = {}) {
   const office = await auditOffice(t, options)
-  const {chief, parts, staff, unit} = office
+  const {chief, deps, staff, unit} = office
   const assessment = await send(t, chief, externals, external())
   await send(t, chief, `${assessment}/start`)
   const assessor = await staff(null, 'ผู้ประเมินจากนครพนม')
   const grant = {role: 'external-assessor', scopeKind: 'quality-assessment', scopeId: idIn(assessment)} as const
-  await inWork(parts, await consoleCaller(parts), (work) =>
+  await inWork(deps, await consoleCaller(deps), (work) =>
     grantOverRecord(work, assessor.accountId, {...grant, fromDay: '2026-10-01', toDay: null, reason: null}, unit),
   )
   return {...office, assessment, assessor}

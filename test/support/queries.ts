@@ -1,8 +1,8 @@
 import type {KyselyPlugin} from 'kysely'
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 
 /** Counts the queries on the parts' database from now on. */
-export function countQueries(parts: Parts): {count(): number; reset(): void} {
+export function countQueries(deps: Deps): {count(): number; reset(): void} {
   let queries = 0
   const counting: KyselyPlugin = {
     transformQuery: ({node}) => node,
@@ -11,10 +11,10 @@ export function countQueries(parts: Parts): {count(): number; reset(): void} {
       return result
     },
   }
-  const {db} = parts
-  parts.db = db.withPlugin(counting)
+  const {db} = deps
+  deps.db = db.withPlugin(counting)
   // kept queries bypass plugins, except this one
-  Object.assign(parts.db, {withoutPlugins: () => db.withoutPlugins().withPlugin(counting)})
+  Object.assign(deps.db, {withoutPlugins: () => db.withoutPlugins().withPlugin(counting)})
   return {
     count: () => queries,
     reset: () => {

@@ -4,16 +4,16 @@ import {tmpdir} from 'node:os'
 import {join} from 'node:path'
 import {brotliDecompressSync} from 'node:zlib'
 import type {ExecutionContext} from 'ava'
-import {migrate, openDatabase, type Parts, seenMigrations} from '#core'
+import {type Deps, migrate, openDatabase, seenMigrations} from '#core'
 import {runJobs} from '#services/jobs'
-import {partsOn} from './app.ts'
+import {depsOn} from './app.ts'
 import {emptyAddress} from './database.ts'
 import {copyInto, keys} from './example.ts'
 
 export const formats = [1, 2] as const
 
 /** A database with the tables and rows of that format, not yet upgraded: a test may add rows as that version wrote them. */
-export async function releasedDatabase(t: ExecutionContext, format: (typeof formats)[number]): Promise<Parts['db']> {
+export async function releasedDatabase(t: ExecutionContext, format: (typeof formats)[number]): Promise<Deps['db']> {
   t.timeout(300_000)
   const folder = mkdtempSync(join(tmpdir(), 'mukda-released-'))
   t.teardown(() => rmSync(folder, {recursive: true, force: true}))
@@ -31,10 +31,10 @@ export async function releasedDatabase(t: ExecutionContext, format: (typeof form
 }
 
 /** Does what the first start of this version does: migrations, then the jobs that they and the modules ask for. */
-export async function upgraded(db: Parts['db']): Promise<Parts> {
+export async function upgraded(db: Deps['db']): Promise<Deps> {
   await migrate(db)
-  const parts = partsOn(db, {keys})
-  for (const slice of parts.slices) await slice.start?.(parts)
-  await runJobs(parts)
-  return parts
+  const deps = depsOn(db, {keys})
+  for (const slice of deps.slices) await slice.start?.(deps)
+  await runJobs(deps)
+  return deps
 }

@@ -1,9 +1,9 @@
 // What is left in the database, whatever the table.
 import {sql} from 'kysely'
-import {type Parts, tablesOf} from '#core'
+import {type Deps, tablesOf} from '#core'
 
 /** Every row of every table, as JSON. */
-export async function everyRow({db}: Parts): Promise<Map<string, string[]>> {
+export async function everyRow({db}: Deps): Promise<Map<string, string[]>> {
   const all = new Map<string, string[]>()
   for (const [name = ''] of (await tablesOf(db)).map((line) => line.split(' '))) {
     const {rows} = await sql`select * from ${sql.table(name)}`.execute(db)
@@ -13,8 +13,8 @@ export async function everyRow({db}: Parts): Promise<Map<string, string[]>> {
 }
 
 /** The rows in which a text stands, each as a line that begins with its table's name. */
-export async function rowsWith(parts: Parts, text = ''): Promise<string[]> {
-  const lines = [...(await everyRow(parts))].flatMap(([name, rows]) => rows.map((row) => `${name} ${row}`))
+export async function rowsWith(deps: Deps, text = ''): Promise<string[]> {
+  const lines = [...(await everyRow(deps))].flatMap(([name, rows]) => rows.map((row) => `${name} ${row}`))
   return lines.filter((line) => line.includes(text)).sort()
 }
 
@@ -23,10 +23,10 @@ export const tablesAmong = (lines: string[], texts: string[]): string[] => [
   ...new Set(lines.filter((line) => texts.some((text) => line.includes(text))).map((line) => line.split(' ')[0] ?? '')),
 ]
 
-export const tablesWith = async (parts: Parts, text: string) => tablesAmong(await rowsWith(parts), [text])
+export const tablesWith = async (deps: Deps, text: string) => tablesAmong(await rowsWith(deps), [text])
 
 /** The columns with such a name, as `table.column`. */
-export async function columnsLike({db}: Parts, pattern: RegExp): Promise<string[]> {
+export async function columnsLike({db}: Deps, pattern: RegExp): Promise<string[]> {
   const tables = (await tablesOf(db)).map((line) => line.split(' '))
   return tables
     .flatMap(([name, ...columns]) => columns.map((each) => `${name}.${each}`))
@@ -34,7 +34,7 @@ export async function columnsLike({db}: Parts, pattern: RegExp): Promise<string[
 }
 
 /** The tables that point to any of these, on the embedded database. */
-export async function pointingTo({db}: Parts, tables: readonly string[]): Promise<string[]> {
+export async function pointingTo({db}: Deps, tables: readonly string[]): Promise<string[]> {
   const {rows} = await sql<{name: string}>`select distinct it.name from sqlite_schema as it,
     pragma_foreign_key_list(it.name) as key where key."table" in (${sql.join(tables)}) order by 1`.execute(db)
   return rows.map(({name}) => name)

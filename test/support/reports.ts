@@ -7,9 +7,9 @@ import {audited, past} from './findings.ts'
 /** An engagement ready for its report: its objective has a conclusion, and the agency has answered its one finding. */
 export async function answered(t: ExecutionContext, changes: {today?: string} & Partial<EngagementTable> = {}) {
   const office = await audited(t, changes)
-  const {parts, add, bring, engagementId} = office
+  const {deps, add, bring, engagementId} = office
   const made = await add()
-  await past(parts, async (db) => {
+  await past(deps, async (db) => {
     await db
       .insertInto('engagementObjective')
       .values({

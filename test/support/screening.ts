@@ -7,19 +7,19 @@ import {send} from './meetings.ts'
 import {person} from './people.ts'
 
 /** The province's screening committee, which met on the test's day, its secretary, and a member with an account. */
-export async function screeningCommittee(t: ExecutionContext, {parts, nobody, id}: AppraisalOffice) {
+export async function screeningCommittee(t: ExecutionContext, {deps, nobody, id}: AppraisalOffice) {
   const unitId = id(provinceName)
   const name = 'คณะกรรมการกลั่นกรองผลการประเมินจังหวัดมุกดาหาร'
-  const committeeId = await committeeIn(parts, unitId, {kind: 'screening', name})
-  const secretary = nobody.as((await person(parts, {roles: ['committee-secretary'], unitId})).cookie)
-  const seat = await person(parts, {roles: ['committee-member'], name: 'นางมาลี ศรีมุกดา'})
-  await parts.db
+  const committeeId = await committeeIn(deps, unitId, {kind: 'screening', name})
+  const secretary = nobody.as((await person(deps, {roles: ['committee-secretary'], unitId})).cookie)
+  const seat = await person(deps, {roles: ['committee-member'], name: 'นางมาลี ศรีมุกดา'})
+  await deps.db
     .updateTable('roleGrant')
     .set({scopeKind: 'committee', scopeId: committeeId})
     .where('accountId', '=', seat.accountId)
     .execute()
-  await memberOf(parts, committeeId, {accountId: seat.accountId, name: 'นางมาลี ศรีมุกดา'})
-  const [year = '', month = '', day = ''] = parts.clock.today().split('-')
+  await memberOf(deps, committeeId, {accountId: seat.accountId, name: 'นางมาลี ศรีมุกดา'})
+  const [year = '', month = '', day = ''] = deps.clock.today().split('-')
   const heldOn = `${Number(day)}/${Number(month)}/${Number(year) + 543}`
   const meeting = await send(t, secretary, '/meetings', {
     committeeId,
@@ -28,18 +28,18 @@ export async function screeningCommittee(t: ExecutionContext, {parts, nobody, id
     place: 'ห้องประชุมแก้วมุกดา',
   })
   const meetingId = meeting.split('/').at(-1) ?? newId()
-  await parts.db.updateTable('meeting').set({state: 'ended'}).where('id', '=', meetingId).execute()
+  await deps.db.updateTable('meeting').set({state: 'ended'}).where('id', '=', meetingId).execute()
   return {committeeId, meetingId, name, secretary, member: nobody.as(seat.cookie)}
 }
 
 /** Has somebody's form scored by his head and accepted by the governor. */
 export async function scored(
   t: ExecutionContext,
-  {parts, head, governor}: AppraisalOffice,
+  {deps, head, governor}: AppraisalOffice,
   officialId: string,
   level: string,
 ) {
-  const {address, share} = await formOf(parts, officialId)
+  const {address, share} = await formOf(deps, officialId)
   await sendNow(t, head.client, `${share()}/indicators`, {...indicators, agreed: 'yes'})
   await sendNow(t, head.client, `${share()}/scores`, levels(level))
   await sendNow(t, governor, `${address}/review`, {agrees: 'yes'})

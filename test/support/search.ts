@@ -1,4 +1,4 @@
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {planJob, runJobs} from '#services/jobs'
 import type {Client} from './app.ts'
 
@@ -20,7 +20,7 @@ export async function found(who: Client, q: string, more: Record<string, string>
 }
 
 /** Does what the night does for the search. */
-export async function shelve(parts: Parts): Promise<void> {
-  await planJob(parts.db, {kind: 'search.index'})
-  await runJobs(parts)
+export async function shelve(deps: Deps): Promise<void> {
+  await planJob(deps.db, {kind: 'search.index'})
+  await runJobs(deps)
 }

@@ -1,4 +1,4 @@
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {sessionCookie} from '#services/accounts'
 import {planJob} from '#services/jobs'
 import type {Client} from './app.ts'
@@ -16,11 +16,11 @@ export const wayTo = (page: object, form: string): string =>
   new RegExp(`"form":"${form}","label":"[^"]+","href":"([^"]+)"`).exec(JSON.stringify(page))?.[1] ?? ''
 
 /** Another day begins; sessions go on. */
-export function onDay({clock}: Parts, day: string): void {
+export function onDay({clock}: Deps, day: string): void {
   clock.today = () => day
 }
 
-export const planGuard = ({db}: Parts) => planJob(db, {kind: 'integrity.guard'})
+export const planGuard = ({db}: Deps) => planJob(db, {kind: 'integrity.guard'})
 
 /** The administrator makes a link for an account without a powerful role, and uses it himself. */
 export async function takeOver(admin: Client, {accountId}: {accountId: string}): Promise<Client> {

@@ -3,7 +3,7 @@ import type {ExecutionContext} from 'ava'
 import fc from 'fast-check'
 import type {Role} from '#core'
 import {openQuestions, readTable, type TableForm} from '#lib/tables'
-import {serve, testParts} from './app.ts'
+import {serve, testDeps} from './app.ts'
 import {person} from './people.ts'
 import {province} from './province.ts'
 import {type CleanTable, cleanTable, type Layout, laidOut, layouts, workbookOf} from './table-forms.ts'
@@ -22,10 +22,10 @@ export const reworded = ({headings, rows}: CleanTable, words: Record<string, str
 })
 
 export async function sendingOffice(t: ExecutionContext, role: Role) {
-  const parts = await testParts(t)
-  const {id, units} = await province(parts)
-  const {cookie} = await person(parts, {roles: [role], unitId: id('จังหวัดมุกดาหาร')})
-  const client = (await serve(t, parts)).as(cookie)
+  const deps = await testDeps(t)
+  const {id, units} = await province(deps)
+  const {cookie} = await person(deps, {roles: [role], unitId: id('จังหวัดมุกดาหาร')})
+  const client = (await serve(t, deps)).as(cookie)
   const page = async (at: string | null) => ({...(await client.getJson(at ?? '')).json(), at})
   const upload = (to: string, bytes: Uint8Array) => client.upload(to, {}, {field: 'file', name: 'ก.xlsx', bytes})
   const send = async (to: string, bytes: Uint8Array) => page((await upload(to, bytes)).location)
@@ -35,7 +35,7 @@ export async function sendingOffice(t: ExecutionContext, role: Role) {
   const answer = ({reading: {action, form, questions}}: Seen, value: string) =>
     client.post(action, {version: String(form.version), [questions[0]?.field.name ?? '']: value})
   const answered = async (seen: Seen, value: string) => page((await answer(seen, value)).location)
-  return {parts, id, units, client, page, upload, send, download, answer, answered}
+  return {deps, id, units, client, page, upload, send, download, answer, answered}
 }
 
 export function readsAlikeInMixtures<F extends string>(t: ExecutionContext, clean: CleanTable, form: TableForm<F>) {

@@ -7,7 +7,7 @@ import type {AddressInfo, Socket} from 'node:net'
 import type {ExecutionContext} from 'ava'
 import {type ParsedMail, simpleParser} from 'mailparser'
 import {SMTPServer, type SMTPServerOptions} from 'smtp-server'
-import type {MailConfig, Parts} from '#core'
+import type {Deps, MailConfig} from '#core'
 import {sendDue} from '#services/mail'
 
 /** `rcpt` is the address that the server was given; `links` are those of the text. */
@@ -70,7 +70,7 @@ export async function smtpServer(t: Pick<ExecutionContext, 'teardown'>, options:
 /** Sets mail up for these parts. Links in mail begin with `site`. */
 export async function withMail(
   t: Pick<ExecutionContext, 'teardown'>,
-  parts: Parts,
+  deps: Deps,
   site = 'https://mukda.example.go.th',
   options: SMTPServerOptions = {},
 ) {
@@ -84,26 +84,26 @@ export async function withMail(
     from: {name: 'มุกดา', address: 'mukda@example.go.th'},
     site,
   }
-  parts.config.mail = config
+  deps.config.mail = config
   return Object.assign(smtp, {
     config,
     /** Sends what is due, as the program does every second, and returns what arrived by it. */
     async deliver(): Promise<Received[]> {
       const before = smtp.received.length
-      await sendDue(parts, smtp.mode.startsWith('hang') ? {patienceMs: 1500} : {})
+      await sendDue(deps, smtp.mode.startsWith('hang') ? {patienceMs: 1500} : {})
       return smtp.received.slice(before)
     },
   })
 }
 
 /** As if the person had confirmed it. */
-export async function giveAddress(parts: Parts, accountId: string, address: string): Promise<void> {
-  await parts.db.deleteFrom('mailAddress').where('accountId', '=', accountId).execute()
-  await parts.db.insertInto('mailAddress').values({accountId, address, confirmedAt: parts.clock.now()}).execute()
+export async function giveAddress(deps: Deps, accountId: string, address: string): Promise<void> {
+  await deps.db.deleteFrom('mailAddress').where('accountId', '=', accountId).execute()
+  await deps.db.insertInto('mailAddress').values({accountId, address, confirmedAt: deps.clock.now()}).execute()
 }
 
 /** Moves the clock of these parts on, to where mail that was put off is due. */
-export function minutesLater(parts: Parts, minutes: number): void {
-  const {now} = parts.clock
-  parts.clock.now = () => new Date(Date.parse(now()) + minutes * 60_000).toISOString()
+export function minutesLater(deps: Deps, minutes: number): void {
+  const {now} = deps.clock
+  deps.clock.now = () => new Date(Date.parse(now()) + minutes * 60_000).toISOString()
 }

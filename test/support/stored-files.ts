@@ -1,4 +1,4 @@
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import type {Client} from './app.ts'
 import {samples} from './files.ts'
 
@@ -10,7 +10,7 @@ export const pdfNamed = (name: string, field = 'files') => ({
 })
 
 /** Whether the words can be read in the name or the content of any stored file. */
-export async function isStoredPlain({db}: Pick<Parts, 'db'>, words: string): Promise<boolean> {
+export async function isStoredPlain({db}: Pick<Deps, 'db'>, words: string): Promise<boolean> {
   const files = await db.selectFrom('file').select('name').execute()
   const chunks = await db.selectFrom('fileChunk').select('bytes').execute()
   return files.some(({name}) => name.includes(words)) || chunks.some(({bytes}) => Buffer.from(bytes).includes(words))

@@ -7,8 +7,8 @@ import {send} from './meetings.ts'
 /** The office of dockets with its อ.ก.พ.จังหวัด: the governor in the chair, four other members and a secretary. */
 export async function subcommitteeOffice(t: ExecutionContext) {
   const office = await docketOffice(t)
-  const {parts, province, colleague, governor} = office
-  const committeeId = await committeeIn(parts, province)
+  const {deps, province, colleague, governor} = office
+  const committeeId = await committeeIn(deps, province)
   const secretary = await colleague('เลขา ถนัดจด', ['committee-secretary'])
 
   async function seat(who: Colleague, capacity = 'elected') {
@@ -20,8 +20,8 @@ export async function subcommitteeOffice(t: ExecutionContext) {
       scopeId: committeeId,
       fromDay: '2020-01-01',
     } as const
-    const made = {id: grantId, accountId, grantedAt: parts.clock.now(), awaitsSecond: 0, version: 1}
-    const memberId = await memberOf(parts, committeeId, {capacity, name, accountId, officialId, grantId})
+    const made = {id: grantId, accountId, grantedAt: deps.clock.now(), awaitsSecond: 0, version: 1}
+    const memberId = await memberOf(deps, committeeId, {capacity, name, accountId, officialId, grantId})
     await office.bySystem(async (work) => {
       await work.db
         .insertInto('roleGrant')
@@ -58,7 +58,7 @@ export async function subcommitteeOffice(t: ExecutionContext) {
     })
     const id = address.split('/').at(-1) ?? ''
     const version = async (table: 'meeting' | 'agendaOffer', id: string) =>
-      String((await parts.db.selectFrom(table).select('version').where('id', '=', id).executeTakeFirst())?.version)
+      String((await deps.db.selectFrom(table).select('version').where('id', '=', id).executeTakeFirst())?.version)
     return {
       id,
       address,
@@ -70,7 +70,7 @@ export async function subcommitteeOffice(t: ExecutionContext) {
           part: '4',
           version: await version('agendaOffer', offer.id),
         })
-        const {itemId} = await parts.db
+        const {itemId} = await deps.db
           .selectFrom('agendaOffer')
           .select('itemId')
           .where('id', '=', offer.id)

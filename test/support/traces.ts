@@ -1,7 +1,7 @@
 // Asks every address, as somebody who may not know of some dockets, whether anything tells of them.
 import {read, utils} from '@e965/xlsx'
 import {sql} from 'kysely'
-import {allRecorded, type Parts} from '#core'
+import {allRecorded, type Deps} from '#core'
 import {newId} from '#lib'
 import {addresses} from './addresses.ts'
 import type {Answer, Client} from './app.ts'
@@ -13,7 +13,7 @@ type Row = {id: string; sort: string}
 /** Ids by table. `sort` tells apart the rows that pages treat differently. */
 export type Rows = Map<string, Row[]>
 
-export async function rowsIn({db}: Parts, but: Rows = new Map()): Promise<Rows> {
+export async function rowsIn({db}: Deps, but: Rows = new Map()): Promise<Rows> {
   await allRecorded()
   const found: Rows = new Map()
   for (const {name, columns} of await db.introspection.getTables()) {

@@ -1,5 +1,5 @@
 import {readFileSync} from 'node:fs'
-import {inWork, type Parts} from '#core'
+import {type Deps, inWork} from '#core'
 import {readUnits, seedUnits} from '#modules/personnel'
 import {allUnits} from '#modules/personnel/unit/unit.store.ts'
 import type {Unit} from '#modules/personnel/unit/unit.ts'
@@ -10,11 +10,11 @@ export type SeededUnits = {units: Unit[]; named(name: string, parent?: string): 
 const shipped = new URL('../../src/modules/personnel/unit/units-mukdahan.csv', import.meta.url)
 
 /** Adds the units of the example province, or of `table`. `named` finds one by its name (and its parent's). */
-export async function seededUnits(parts: Parts, table?: string): Promise<SeededUnits> {
-  const caller = await consoleCaller(parts)
+export async function seededUnits(deps: Deps, table?: string): Promise<SeededUnits> {
+  const caller = await consoleCaller(deps)
   const bytes = table === undefined ? readFileSync(shipped) : Buffer.from(table)
-  await inWork(parts, caller, async (work) => seedUnits(work, await readUnits(bytes)))
-  const units = await allUnits(parts.db)
+  await inWork(deps, caller, async (work) => seedUnits(work, await readUnits(bytes)))
+  const units = await allUnits(deps.db)
   const named = (name: string, parent?: string) => {
     const above = parent === undefined ? undefined : units.find((unit) => unit.name === parent)?.id
     const found = units.filter((unit) => unit.name === name && (above === undefined || unit.parentId === above))

@@ -1,5 +1,5 @@
 import type {ExecutionContext} from 'ava'
-import {inWork, type Parts} from '#core'
+import {type Deps, inWork} from '#core'
 import {newId} from '#lib'
 import {openSpecial} from '#modules/audit/engagement/engagement.actions.ts'
 import {engagements} from '#modules/audit/engagement/engagement.store.ts'
@@ -11,9 +11,9 @@ import {person} from './people.ts'
 /** An engagement in fieldwork with two auditors on its team, and the address of its papers. */
 export async function fieldwork(t: ExecutionContext, options: {today?: string} = {}) {
   const office = await auditOffice(t, options)
-  const {parts, id, unit, chief, auditor} = office
-  const engagementId = await engagementAt(parts, unit, id('สำนักงานคลังจังหวัดมุกดาหาร'), 'fieldwork')
-  for (const {caller} of [chief, auditor]) await join(parts, engagementId, caller.actor.officialId ?? '')
+  const {deps, id, unit, chief, auditor} = office
+  const engagementId = await engagementAt(deps, unit, id('สำนักงานคลังจังหวัดมุกดาหาร'), 'fieldwork')
+  for (const {caller} of [chief, auditor]) await join(deps, engagementId, caller.actor.officialId ?? '')
   const papers = `/audit/engagements/${engagementId}/papers`
   const read = async (who: Staff, address: string) => (await who.client.getJson(address)).json()
   /** Begins a working paper with all its parts filled in, numbered A-1, A-2, and so on. @returns its address */
@@ -46,12 +46,12 @@ export const written = {
 
 /** An engagement outside the plan, in the state that a test needs. */
 export const engagementAt = async (
-  parts: Parts,
+  deps: Deps,
   unitId: string,
   agencyId: string,
   state: EngagementTable['state'],
 ): Promise<string> =>
-  inWork(parts, await consoleCaller(parts), async (work) => {
+  inWork(deps, await consoleCaller(deps), async (work) => {
     const id = await openSpecial(work, unitId, {
       title: 'ตรวจสอบการเงินและบัญชี',
       agencyId,
@@ -64,14 +64,14 @@ export const engagementAt = async (
     return id
   })
 
-export const comeTo = async (parts: Parts, id: string, state: EngagementTable['state']) =>
-  inWork(parts, await consoleCaller(parts), async (work) => {
+export const comeTo = async (deps: Deps, id: string, state: EngagementTable['state']) =>
+  inWork(deps, await consoleCaller(deps), async (work) => {
     await engagements.update(work, await engagements.locked(work, id, null), {state})
     work.record({type: 'test.engagement.moved', subject: 'Engagement', subjectId: id})
   })
 
-export const join = (parts: Parts, engagementId: string, officialId: string) =>
-  parts.db
+export const join = (deps: Deps, engagementId: string, officialId: string) =>
+  deps.db
     .insertInto('engagementMember')
     .values({
       id: newId(),
@@ -81,17 +81,17 @@ export const join = (parts: Parts, engagementId: string, officialId: string) =>
       fromDay: '2026-10-01',
       toDay: null,
       reason: null,
-      recordedAt: parts.clock.now(),
+      recordedAt: deps.clock.now(),
       recordedByName: 'ผู้ทดสอบ',
       version: 1,
     })
     .execute()
 
 /** An auditor of another province, asked to review one engagement. */
-export async function peer(parts: Parts, engagementId: string, client: Staff['client']): Promise<Staff> {
-  const {accountId} = await person(parts, {name: 'ผู้ตรวจสอบจังหวัดอื่น'})
-  const now = parts.clock.now()
-  await parts.db
+export async function peer(deps: Deps, engagementId: string, client: Staff['client']): Promise<Staff> {
+  const {accountId} = await person(deps, {name: 'ผู้ตรวจสอบจังหวัดอื่น'})
+  const now = deps.clock.now()
+  await deps.db
     .insertInto('roleGrant')
     .values({
       id: newId(),
@@ -112,7 +112,7 @@ export async function peer(parts: Parts, engagementId: string, client: Staff['cl
       version: 1,
     })
     .execute()
-  await parts.db
+  await deps.db
     .insertInto('engagementPeer')
     .values({
       id: newId(),
@@ -127,17 +127,17 @@ export async function peer(parts: Parts, engagementId: string, client: Staff['cl
       version: 1,
     })
     .execute()
-  const session = await sessionOf(parts, accountId)
+  const session = await sessionOf(deps, accountId)
   return {accountId, ...session, client: client.as(session.cookie)}
 }
 
-async function sessionOf(parts: Parts, accountId: string) {
+async function sessionOf(deps: Deps, accountId: string) {
   const {openSession} = await import('#services/accounts/session.store.ts')
   const {sessionCookie} = await import('#services/accounts/who.ts')
   const {actorOn} = await import('#services/accounts/account-actor.ts')
   const name = 'ผู้ตรวจสอบจังหวัดอื่น'
-  const token = await openSession(parts.db, {accountId, now: parts.clock.now(), address: '127.0.0.1', agent: 'test'})
-  const actor = await actorOn(parts.db, {id: accountId, name, officialId: null}, parts.clock.today())
-  const caller = {actor, ability: await parts.abilityOf(actor), address: null, requestId: null}
+  const token = await openSession(deps.db, {accountId, now: deps.clock.now(), address: '127.0.0.1', agent: 'test'})
+  const actor = await actorOn(deps.db, {id: accountId, name, officialId: null}, deps.clock.today())
+  const caller = {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
   return {cookie: `${sessionCookie}=${token}`, caller}
 }

@@ -1,6 +1,6 @@
 // What the units of work write into an embedded database, compared with what their events tell of it.
 import {sql} from 'kysely'
-import type {Listener, Parts, Payload} from '#core'
+import type {Deps, Listener, Payload} from '#core'
 import {housekeeping} from '#core/transaction.ts'
 import {unreadable} from './readable.ts'
 
@@ -25,7 +25,7 @@ function partsOf(value: unknown): string[] {
 }
 
 /** Triggers that keep every row as it is written, until the end of the unit of work. */
-async function keepRows({db}: Pick<Parts, 'db'>): Promise<void> {
+async function keepRows({db}: Pick<Deps, 'db'>): Promise<void> {
   const {rows} = await sql<{table: string; name: string}>`select t.name as "table", c.name
     from sqlite_schema t, pragma_table_info(t.name) c where t.type = 'table' and t.name not like 'sqlite%'
     and t.name not like 'kysely%' and t.name <> 'migration_lease'`.execute(db)
@@ -57,10 +57,10 @@ async function keepRows({db}: Pick<Parts, 'db'>): Promise<void> {
 const isEmpty = (value: unknown) => value === null || value === '' || value === 0 || value === '[]' || value === '{}'
 
 /** Watches all that is written from now on. Each column is listed once for new rows and once for changed ones. */
-export async function watchWrites(parts: Pick<Parts, 'db' | 'listeners'>): Promise<() => Found> {
+export async function watchWrites(deps: Pick<Deps, 'db' | 'listeners'>): Promise<() => Found> {
   const untold = new Map<string, Untold>()
   const unread = new Set<string>()
-  await keepRows(parts)
+  await keepRows(deps)
   const listen: Listener['listen'] = async ({db, now, today}) => {
     const {rows} = await sql<WrittenRow>`select * from written where how <> 'told'`.execute(db)
     const {rows: events} = await sql<EventRow>`select event.*, body from written
@@ -91,6 +91,6 @@ export async function watchWrites(parts: Pick<Parts, 'db' | 'listeners'>): Promi
       }
     }
   }
-  parts.listeners.push({listen})
+  deps.listeners.push({listen})
   return () => ({untold: [...untold.values()], unread: [...unread]})
 }

@@ -3,7 +3,7 @@ import {inWork, type Role, roles} from '#core'
 import {unitNamed} from '#modules/personnel'
 import {accountIdOf, grantRole, linkFor, makeAccount, newAccount, resetFactor, scopeKindOf} from '#services/accounts'
 import {readForm, requiredText} from '#web/fields'
-import {answer, type Command, type Exit, readArgs, readDay, WrongUse, withParts, words} from './command.ts'
+import {answer, type Command, type Exit, readArgs, readDay, WrongUse, withDeps, words} from './command.ts'
 
 export const account: Command = {
   usage: {
@@ -28,9 +28,9 @@ function add(args: string[]): Promise<Exit> {
     lang: values.lang ?? 'th',
     officialId: '',
   })
-  return withParts<Exit>(async (parts, caller) => {
-    const link = await inWork(parts, caller, async (work) => linkFor(work, await makeAccount(work, given)))
-    const address = `${parts.config.publicUrl ?? `http://${parts.config.host}:${parts.config.port}`}/links/${link.token}`
+  return withDeps<Exit>(async (deps, caller) => {
+    const link = await inWork(deps, caller, async (work) => linkFor(work, await makeAccount(work, given)))
+    const address = `${deps.config.publicUrl ?? `http://${deps.config.host}:${deps.config.port}`}/links/${link.token}`
     answer(values.json, {account: given.accountName, link: address, expiresAt: link.expiresAt}, () => [address])
     return 0
   })
@@ -44,21 +44,21 @@ function grant(args: string[]): Promise<Exit> {
   if (!role) throw new WrongUse('oneOf', {option: '--role', choices: roles.join(', ')})
   const from = readDay('from', values.from)
   const toDay = readDay('to', values.to)
-  return withParts<Exit>(async (parts, caller) => {
-    const accountId = await accountIdOf(parts.db, name)
+  return withDeps<Exit>(async (deps, caller) => {
+    const accountId = await accountIdOf(deps.db, name)
     if (!accountId) throw new WrongUse('noAccount', {name})
     const scopeKind = scopeKindOf(role)
-    const unit = scopeKind === 'unit' ? await unitNamed(parts.db, values.unit ?? '') : null
+    const unit = scopeKind === 'unit' ? await unitNamed(deps.db, values.unit ?? '') : null
     if (scopeKind === 'unit' && !unit) throw new WrongUse('unit', {option: '--unit', given: values.unit ?? ''})
     const given = {
       role,
       scopeKind,
       scopeId: unit?.id ?? null,
-      fromDay: from ?? parts.clock.today(),
+      fromDay: from ?? deps.clock.today(),
       toDay,
       reason: values.why ?? null,
     }
-    const id = await inWork(parts, caller, (work) => grantRole(work, accountId, given))
+    const id = await inWork(deps, caller, (work) => grantRole(work, accountId, given))
     answer(values.json, {grant: id, account: name, role, unit: unit?.name ?? null}, () => [
       `${name}: ${role} ${unit?.name ?? ''}`,
     ])
@@ -72,10 +72,10 @@ function reset(args: string[]): Promise<Exit> {
   const [name] = positionals
   if (name === undefined) throw new WrongUse('incomplete', {command: 'account'})
   const {why} = readForm(z.object({why: requiredText(2000)}), {why: values.why ?? ''})
-  return withParts<Exit>(async (parts, caller) => {
-    const accountId = await accountIdOf(parts.db, name)
+  return withDeps<Exit>(async (deps, caller) => {
+    const accountId = await accountIdOf(deps.db, name)
     if (!accountId) throw new WrongUse('noAccount', {name})
-    const {waits} = await inWork(parts, caller, (work) => resetFactor(parts, work, accountId, why))
+    const {waits} = await inWork(deps, caller, (work) => resetFactor(deps, work, accountId, why))
     answer(values.json, {account: name, waits}, () => [words(waits ? 'factor.said.resetWaits' : 'factor.said.reset')])
     return 0
   })

@@ -1,10 +1,10 @@
 import {existsSync} from 'node:fs'
 import {openDatabase, readConfig, shownAddress} from '#core'
 import {recordedBackup, restoreBackup, whyNot} from '#services/backup'
-import {createParts} from '../deps.ts'
+import {createDeps} from '../deps.ts'
 import {slices} from '../modules.ts'
 import {loadEnvironment} from '../start.ts'
-import {answer, type Command, type Exit, readArgs, tell, WrongUse, withParts, words} from './command.ts'
+import {answer, type Command, type Exit, readArgs, tell, WrongUse, withDeps, words} from './command.ts'
 
 function fileOf(command: string, args: string[]) {
   const {positionals, values} = readArgs(args, {})
@@ -18,8 +18,8 @@ export const backup: Command = {
   usage: {'backup FILE': 'backup'},
   run(args) {
     const {file, json} = fileOf('backup', args)
-    return withParts<Exit>(async (parts, caller) => {
-      const made = await recordedBackup(parts, caller, file)
+    return withDeps<Exit>(async (deps, caller) => {
+      const made = await recordedBackup(deps, caller, file)
       answer(json, made, () => [words('backup.done', made)])
       return 0
     })
@@ -32,11 +32,11 @@ export const restore: Command = {
     const {file, json} = fileOf('restore', args)
     if (!existsSync(file)) throw new WrongUse('noFile', {file})
     const config = readConfig(loadEnvironment())
-    const parts = createParts({...config, logLevel: 'error'}, slices, {
+    const deps = createDeps({...config, logLevel: 'error'}, slices, {
       db: openDatabase(config.migrationDatabaseUrl ?? config.databaseUrl),
     })
     try {
-      const restored = await restoreBackup(parts.db, parts.keys, file)
+      const restored = await restoreBackup(deps.db, deps.keys, file)
       answer(json, restored, () => [words('backup.restored', restored)])
       return 0
     } catch (error) {
@@ -47,7 +47,7 @@ export const restore: Command = {
       )
       return 1
     } finally {
-      await parts.db.destroy()
+      await deps.db.destroy()
     }
   },
 }

@@ -1,5 +1,5 @@
 import {checkAll} from '#modules/compliance'
-import {answer, type Command, type Exit, readArgs, readDay, tell, WrongUse, withParts, words} from './command.ts'
+import {answer, type Command, type Exit, readArgs, readDay, tell, WrongUse, withDeps, words} from './command.ts'
 
 export const check: Command = {
   usage: {'check [--as-of DAY] [--rule ID] [--full]': 'check'},
@@ -12,8 +12,8 @@ export const check: Command = {
     if (positionals.length > 0) throw new WrongUse('tooMany', {said: positionals.join(' ')})
     const asOf = readDay('as-of', values['as-of'])
     const {rule, full} = values
-    return withParts<Exit>(async (parts, caller) => {
-      const found = await checkAll(parts, {
+    return withDeps<Exit>(async (deps, caller) => {
+      const found = await checkAll(deps, {
         caller,
         ...(asOf ? {asOf} : {}),
         ...(rule ? {rule} : {}),

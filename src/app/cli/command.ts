@@ -1,9 +1,9 @@
 import {userInfo} from 'node:os'
 import {parseArgs} from 'node:util'
-import {type Caller, console as consoleActor, type Parts, readConfig, translator} from '#core'
+import {type Caller, console as consoleActor, type Deps, readConfig, translator} from '#core'
 import {type Refusal, useLittleMemory} from '#lib'
 import {isDay, type Lang} from '#thai'
-import {createParts} from '../deps.ts'
+import {createDeps} from '../deps.ts'
 import {slices} from '../modules.ts'
 import {prepare} from '../prepare.ts'
 import {loadEnvironment} from '../start.ts'
@@ -48,19 +48,19 @@ export function readDay(name: string, given: string | undefined): string | null 
 }
 
 /** Runs `act` with the parts of this installation and closes them afterwards. */
-export async function withParts<T>(
-  act: (parts: Parts, caller: Caller) => Promise<T>,
+export async function withDeps<T>(
+  act: (deps: Deps, caller: Caller) => Promise<T>,
   prepared?: Parameters<typeof prepare>[1],
 ): Promise<T> {
   useLittleMemory()
   const config = readConfig(loadEnvironment())
-  const parts = createParts({...config, logLevel: 'error'}, slices)
+  const deps = createDeps({...config, logLevel: 'error'}, slices)
   try {
-    await prepare(parts, prepared)
+    await prepare(deps, prepared)
     const actor = consoleActor(userInfo().username)
-    return await act(parts, {actor, ability: await parts.abilityOf(actor), address: null, requestId: null})
+    return await act(deps, {actor, ability: await deps.abilityOf(actor), address: null, requestId: null})
   } finally {
-    await parts.db.destroy()
+    await deps.db.destroy()
   }
 }
 

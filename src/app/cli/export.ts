@@ -1,6 +1,6 @@
 import {writeFile} from 'node:fs/promises'
 import {exportOfficials} from '#modules/personnel'
-import {answer, type Command, type Exit, readArgs, readDay, WrongUse, withParts, words} from './command.ts'
+import {answer, type Command, type Exit, readArgs, readDay, WrongUse, withDeps, words} from './command.ts'
 
 export const exportCommand: Command = {
   usage: {'export officials FILE.xlsx [--as-of DAY]': 'export'},
@@ -12,9 +12,9 @@ export const exportCommand: Command = {
     if (!file?.toLowerCase().endsWith('.xlsx')) throw new WrongUse('notXlsx')
     if (rest.length > 0) throw new WrongUse('tooMany', {said: rest.join(' ')})
     const given = readDay('as-of', values['as-of'])
-    return withParts<Exit>(async (parts, caller) => {
-      const day = given ?? parts.clock.today()
-      const {count, bytes} = await exportOfficials(parts, caller, {asOf: day})
+    return withDeps<Exit>(async (deps, caller) => {
+      const day = given ?? deps.clock.today()
+      const {count, bytes} = await exportOfficials(deps, caller, {asOf: day})
       await writeFile(file, bytes, {mode: 0o600})
       answer(values.json, {file, asOf: day, officials: count}, () => [words('import.export.done', {count, day, file})])
       return 0

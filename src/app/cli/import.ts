@@ -1,7 +1,7 @@
 import {basename} from 'node:path'
 import {isFull} from '#core'
 import {type ImportReport, importOfficials} from '#modules/personnel'
-import {answer, type Command, lang, readArgs, tell, WrongUse, withParts, words} from './command.ts'
+import {answer, type Command, lang, readArgs, tell, WrongUse, withDeps, words} from './command.ts'
 import {answersIn, fileBytes, questionLine} from './table-file.ts'
 
 export const importCommand: Command = {
@@ -15,7 +15,7 @@ export const importCommand: Command = {
     const bytes = await fileBytes(file)
     const answers = await answersIn(values.answers)
     const options = {answers, fileName: basename(file), dryRun: values['dry-run'] === true, lang, progress, alone: true}
-    const report = await withParts((parts, caller) => importOfficials(parts, caller, bytes, options)).catch(explainFull)
+    const report = await withDeps((deps, caller) => importOfficials(deps, caller, bytes, options)).catch(explainFull)
     answer(values.json, report, () => linesOf(report, options.dryRun))
     return report.refused + report.problems.length + report.questions.length > 0 ? 1 : 0
   },

@@ -1,6 +1,6 @@
 import {readFile} from 'node:fs/promises'
 import {adoptNewKeys} from '#modules/personnel'
-import {answer, type Command, readArgs, WrongUse, withParts, words} from './command.ts'
+import {answer, type Command, readArgs, WrongUse, withDeps, words} from './command.ts'
 
 export const keys: Command = {
   usage: {'keys renew [OFFICIALS.xlsx]': 'keys'},
@@ -11,7 +11,7 @@ export const keys: Command = {
     if (rest.length > 0) throw new WrongUse('tooMany', {said: rest.join(' ')})
     const bytes = file === undefined ? null : await readFile(file).catch(() => null)
     if (file !== undefined && !bytes) throw new WrongUse('noFile', {file})
-    const told = await withParts((parts, caller) => adoptNewKeys(parts, caller, bytes), {confirmed: false})
+    const told = await withDeps((deps, caller) => adoptNewKeys(deps, caller, bytes), {confirmed: false})
     answer(values.json, told, () => [words('backup.keysRenewed', told)])
     return 0
   },

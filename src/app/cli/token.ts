@@ -3,7 +3,7 @@ import {accountIdOf} from '#services/accounts'
 import {areasOf, makeToken, tokenInput, usualLastDay} from '#services/api'
 import {readForm} from '#web/fields'
 import {slices} from '../modules.ts'
-import {answer, type Command, type Exit, readArgs, readDay, tell, WrongUse, withParts, words} from './command.ts'
+import {answer, type Command, type Exit, readArgs, readDay, tell, WrongUse, withDeps, words} from './command.ts'
 
 export const token: Command = {
   usage: {'token add ACCOUNT --name "NAME" --areas AREA,AREA [--write] [--until DAY]': 'tokenAdd'},
@@ -18,11 +18,11 @@ export const token: Command = {
       throw new WrongUse('oneOf', {option: '--areas', choices: known.join(', ')})
     const asked = {name: values.name, areas, access: values.write ? 'write' : 'read'}
     const until = readDay('until', values.until)
-    return withParts<Exit>(async (parts, caller) => {
-      const [accountId, today] = [await accountIdOf(parts.db, account), parts.clock.today()]
+    return withDeps<Exit>(async (deps, caller) => {
+      const [accountId, today] = [await accountIdOf(deps.db, account), deps.clock.today()]
       if (!accountId) throw new WrongUse('noAccount', {name: account})
       const given = readForm(tokenInput(known, today), {...asked, lastDay: until ?? usualLastDay(today)})
-      const {id, secret} = await inWork(parts, caller, (work) => makeToken(work, parts, accountId, given))
+      const {id, secret} = await inWork(deps, caller, (work) => makeToken(work, deps, accountId, given))
       tell(words('token.ownerIsTold', {account}))
       answer(values.json, {token: secret, id, account, ...given}, () => [secret])
       return 0

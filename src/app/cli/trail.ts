@@ -1,12 +1,12 @@
 import {verifyTrail} from '#services/history'
-import {answer, type Command, type Exit, readArgs, WrongUse, withParts, words} from './command.ts'
+import {answer, type Command, type Exit, readArgs, WrongUse, withDeps, words} from './command.ts'
 
 export const trail: Command = {
   usage: {'trail verify': 'verify'},
   run([verb, ...args]) {
     const {values} = readArgs(args, {})
     if (verb !== 'verify') throw new WrongUse('incomplete', {command: 'trail'})
-    return withParts<Exit>(async ({db, slices}) => {
+    return withDeps<Exit>(async ({db, slices}) => {
       const found = await verifyTrail(db, slices)
       // nothing is sealed; the field stays for programs that read it
       answer(values.json, {...found, seals: 0}, () => [

@@ -15,6 +15,6 @@ declare module '#core' {
      * A rule's numbers, the office's own where it set some. Compliance offers this to personnel, which lies below it.
      * @throws Error when there is no such rule
      */
-    lawNumbers?(parts: {db: Reader; slices: Slice[]}, rule: string): Promise<LawNumbers>
+    lawNumbers?(deps: {db: Reader; slices: Slice[]}, rule: string): Promise<LawNumbers>
   }
 }

@@ -1,6 +1,6 @@
 // How a slice gives its records to the rules.
 import type {Expression} from 'kysely'
-import type {Hearing, Parts, Permissions, Reader, Recorded, Role} from '#core'
+import type {Deps, Hearing, Permissions, Reader, Recorded, Role} from '#core'
 import type {Day} from '#thai'
 import type {Facts, Subject} from './subject.ts'
 
@@ -18,7 +18,7 @@ export type JudgedSubject = {
    * are those of today or, with `on`, of another day, as far as the records tell.
    */
   facts(
-    parts: Parts,
+    deps: Deps,
     which: {ids: string[]} | {after: string | null; limit: number},
     on?: Day | null,
   ): Promise<JudgedRecord[]>

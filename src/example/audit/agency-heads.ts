@@ -1,6 +1,6 @@
 // The heads of three audited agencies. The demo accounts do not include any, and somebody has to answer for them.
 
-import {console as consoleActor, inWork, type Parts} from '#core'
+import {console as consoleActor, type Deps, inWork} from '#core'
 import {unitNamed} from '#modules/personnel'
 import {confirmGrant, grantRole, makeAccount} from '#services/accounts'
 import {addMonths, fiscalYearOf, fiscalYearStart} from '#thai'
@@ -22,22 +22,22 @@ export const desks: Record<string, Desk> = {
   สำนักงานคลังจังหวัดมุกดาหาร: {head: 'unit-head', contact: 'unit-contact'},
 }
 
-export async function agencyHeads(parts: Parts): Promise<void> {
+export async function agencyHeads(deps: Deps): Promise<void> {
   const actor = consoleActor('demo')
-  const caller = {actor, ability: await parts.abilityOf(actor), address: null, requestId: null}
-  const today = parts.clock.today()
+  const caller = {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
+  const today = deps.clock.today()
   const fromDay = addMonths(fiscalYearStart(fiscalYearOf(today) - 2), -3)
   for (const {account, called, unit} of heads) {
-    const grant = await inWork(parts, caller, async (work) => {
+    const grant = await inWork(deps, caller, async (work) => {
       const id = await makeAccount(work, {accountName: account, name: called, officialId: null, lang: 'th'})
       const scopeId = (await unitNamed(work.db, unit))?.id ?? null
       return grantRole(work, id, {role: 'unit-head', scopeKind: 'unit', scopeId, fromDay, toDay: null, reason: null})
     })
-    const waiting = await parts.db
+    const waiting = await deps.db
       .selectFrom('roleGrant')
       .select(['version', 'awaitsSecond'])
       .where('id', '=', grant)
       .executeTakeFirstOrThrow()
-    if (waiting.awaitsSecond) await actingOn(parts, today)('governor', (work) => confirmGrant(work, grant, waiting))
+    if (waiting.awaitsSecond) await actingOn(deps, today)('governor', (work) => confirmGrant(work, grant, waiting))
   }
 }

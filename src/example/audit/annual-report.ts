@@ -1,6 +1,6 @@
 // The example unit's report for the past year.
 
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {auditUnits} from '#modules/audit'
 import {
   beginAnnualReport,
@@ -13,20 +13,20 @@ import {actingOn} from '../acting.ts'
 import type {Deed} from './engagement-deeds.ts'
 
 /** Does nothing if the days for it are still in the future. */
-export function annualReport(parts: Parts, year: number): Deed[] {
+export function annualReport(deps: Deps, year: number): Deed[] {
   const sent = addDays(fiscalYearStart(year + 1), 40)
   const decided = addDays(sent, 6)
-  if (decided > parts.clock.today()) return []
+  if (decided > deps.clock.today()) return []
   let paper = ''
   const propose = () =>
-    actingOn(parts, sent)('chief-auditor', async (work, then) => {
+    actingOn(deps, sent)('chief-auditor', async (work, then) => {
       const [unit] = await auditUnits(work.db)
       const id = await beginAnnualReport(work, unit?.id ?? '', year)
       await writeAnnualReport(work, id, {...words, version: 1})
       paper = await proposeAnnualReport(work, then, id, {route: 'governor', note: null})
     })
   const note = () =>
-    actingOn(parts, decided)('governor', (work, then) =>
+    actingOn(deps, decided)('governor', (work, then) =>
       sign(work, then, paper, {outcome: 'note', words: null, returnTo: null, version: 1}),
     )
   return [

@@ -1,6 +1,6 @@
 // The example audit unit's own records: its independence is confirmed, and one auditor has a duty she may not have.
 
-import type {Parts, Work} from '#core'
+import type {Deps, Work} from '#core'
 import {auditUnits} from '#modules/audit'
 import {agencies} from '#modules/audit/agencies.ts'
 import {
@@ -15,14 +15,14 @@ import {addDays, addMonths, fiscalYearOf, fiscalYearStart} from '#thai'
 import {actingOn} from '../acting.ts'
 import {agencies as audited} from './audited-agencies.ts'
 
-export async function auditors(parts: Parts): Promise<void> {
-  const today = parts.clock.today()
-  const act = actingOn(parts, today)
+export async function auditors(deps: Deps): Promise<void> {
+  const today = deps.clock.today()
+  const act = actingOn(deps, today)
   const as = (account: string, deed: (work: Work, self: string) => Promise<void>) =>
     act(account, (work, _parts, self) => deed(work, self))
   const ids = new Map<string, string>()
   for (const account of ['chief-auditor', 'auditor', 'auditor-2'])
-    ids.set(account, (await actorNamed(parts, account)).officialId ?? '')
+    ids.set(account, (await actorNamed(deps, account)).officialId ?? '')
   const heldOn = addDays(fiscalYearStart(fiscalYearOf(today)), 45)
   const past = heldOn < today ? heldOn : today
   const lastYear = addDays(fiscalYearStart(fiscalYearOf(today) - 1), 120)

@@ -77,9 +77,9 @@ async function ordered({story, ids}: Telling, work: Parameters<typeof openSpecia
 }
 
 const notified = (told: Telling): void =>
-  told.put(-20, 'chief-auditor', async (work, parts) => {
+  told.put(-20, 'chief-auditor', async (work, deps) => {
     const {version} = await standing(work, told)
-    await issueNotice(work, parts, told.ids.engagement, {onDay: work.today, letter: told.letter, version})
+    await issueNotice(work, deps, told.ids.engagement, {onDay: work.today, letter: told.letter, version})
   })
 
 /** The auditor drafts the programme and the chief auditor approves it, because authors never do. */

@@ -1,5 +1,5 @@
 // Tells the story of an engagement as dated actions, each in a transaction of its own, as on the pages.
-import type {Parts, Work} from '#core'
+import type {Deps, Work} from '#core'
 import {engagements} from '#modules/audit/engagement/engagement.store.ts'
 import {pathOf} from '#modules/audit/engagement/engagement.ts'
 import type {EngagementState, EngagementTable} from '#modules/audit/engagement/tables.ts'
@@ -9,7 +9,7 @@ import {kits} from './engagement-kits.ts'
 import type {Story} from './engagement-story.ts'
 
 export type Deed = {on: Day; does: () => Promise<unknown>}
-export type Act = (work: Work, parts: Parts, self: string) => Promise<unknown>
+export type Act = (work: Work, deps: Deps, self: string) => Promise<unknown>
 
 /** Who answers for an agency: the account of its head and, if there is one, that of its contact. */
 export type Desk = {head: string; contact: string}
@@ -44,12 +44,12 @@ export const kindOf = ({ordered}: Story): string => ordered?.kind ?? ''
 
 /** `floor`: the plan exists from this day, so the engagement cannot be opened before. */
 export function telling(
-  parts: Parts,
+  deps: Deps,
   story: Story,
   deeds: Deed[],
   known: Pick<Telling, 'officials' | 'desk' | 'letter'> & {floor: Day},
 ): Telling {
-  const today = parts.clock.today()
+  const today = deps.clock.today()
   const first = addDays(story.of === 'today' ? today : fiscalYearStart(story.year), story.begins)
   const at = (days: number): Day => {
     const day = addDays(first, days)
@@ -64,7 +64,7 @@ export function telling(
     ids: {engagement: '', agency: '', procedures: [], risks: [], papers: [], findings: [], report: ''},
     at,
     later: (days) => addDays(first, days),
-    put: (days, account, act) => deeds.push({on: at(days), does: () => actingOn(parts, at(days))(account, act)}),
+    put: (days, account, act) => deeds.push({on: at(days), does: () => actingOn(deps, at(days))(account, act)}),
     reaches: (state) => path.indexOf(story.until) >= path.indexOf(state),
   }
 }

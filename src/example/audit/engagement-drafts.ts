@@ -27,9 +27,9 @@ export function drafted(told: Telling): void {
       ids.findings[at] = await written(work, told, finding)
     })
     if (finding.severity === 0 && told.reaches('draft-report'))
-      put(day + 2, 'auditor', async (work, parts) => {
+      put(day + 2, 'auditor', async (work, deps) => {
         const version = (await findings.locked(work, ids.findings[at] ?? '', null)).version
-        await reportUrgently(work, parts, ids.findings[at] ?? '', {
+        await reportUrgently(work, deps, ids.findings[at] ?? '', {
           reportedOn: work.today,
           letter: `${told.letter} ลับ`,
           version,
@@ -77,10 +77,10 @@ export function issued(told: Telling): void {
       version: 0,
     }),
   )
-  put(draftAt, 'chief-auditor', async (work, parts) => {
+  put(draftAt, 'chief-auditor', async (work, deps) => {
     const {version} = await standing(work, told)
     const responseDueOn = addDays(work.today, 22)
-    await issueDraft(work, parts, ids.engagement, {onDay: work.today, letter: `${letter}.1`, responseDueOn, version})
+    await issueDraft(work, deps, ids.engagement, {onDay: work.today, letter: `${letter}.1`, responseDueOn, version})
   })
   for (const at of story.findings.keys()) {
     revised(told, at, draftAt + 3)

@@ -36,8 +36,8 @@ export function revised(told: Telling, at: number, day: number): void {
     const amendment = {...wordingOf(row), ...given, conditionFound: found, answerDays: 15} as Amendment
     edition = await (found ? proposeAmendment(work, row.id, amendment) : proposeWithdrawal(work, row.id, given))
   })
-  put(day + 1, 'chief-auditor', (work, parts) =>
-    issueEdition(work, parts, edition, {letter: `${letter}.1/${at + 1}`, version: 1}),
+  put(day + 1, 'chief-auditor', (work, deps) =>
+    issueEdition(work, deps, edition, {letter: `${letter}.1/${at + 1}`, version: 1}),
   )
   if (!found) put(day + 1, 'auditor', (work) => judgedAgain(work, told))
 }

@@ -44,12 +44,12 @@ export function reported(told: Telling): void {
         null,
       )
   })
-  put(proposedAt, 'chief-auditor', async (work, parts) => {
-    ids.report = await proposeReport(work, parts, ids.engagement, {route: 'governor', note: null})
+  put(proposedAt, 'chief-auditor', async (work, deps) => {
+    ids.report = await proposeReport(work, deps, ids.engagement, {route: 'governor', note: null})
   })
   if (!consulting && !told.reaches('follow-up')) return
-  put(proposedAt + 5, 'governor', (work, parts) =>
-    sign(work, parts, ids.report, {outcome: story.order ? 'order' : 'note', words: null, returnTo: null, version: 1}),
+  put(proposedAt + 5, 'governor', (work, deps) =>
+    sign(work, deps, ids.report, {outcome: story.order ? 'order' : 'note', words: null, returnTo: null, version: 1}),
   )
   put(proposedAt + 9, 'auditor', (work) =>
     distribute(work, ids.engagement, 'report', {

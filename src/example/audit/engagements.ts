@@ -1,6 +1,6 @@
 // The engagements of the example. Their stories are played in the order of their dates.
 
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {actorNamed} from '#services/accounts'
 import {addDays, fiscalYearOf, fiscalYearStart} from '#thai'
 import {agencyHeads, desks} from './agency-heads.ts'
@@ -17,26 +17,26 @@ import {pastStories} from './engagement-stories-past.ts'
 import {library, otherFindings} from './other-findings.ts'
 import {torts} from './torts.ts'
 
-export async function engagements(parts: Parts): Promise<void> {
-  const year = fiscalYearOf(parts.clock.today())
-  await agencyHeads(parts)
-  await library(parts, addDays(fiscalYearStart(year - 2), 5))
+export async function engagements(deps: Deps): Promise<void> {
+  const year = fiscalYearOf(deps.clock.today())
+  await agencyHeads(deps)
+  await library(deps, addDays(fiscalYearStart(year - 2), 5))
   const officials = {
-    chief: (await actorNamed(parts, 'chief-auditor')).officialId ?? '',
-    auditor: (await actorNamed(parts, 'auditor')).officialId ?? '',
-    second: (await actorNamed(parts, 'auditor-2')).officialId ?? '',
+    chief: (await actorNamed(deps, 'chief-auditor')).officialId ?? '',
+    auditor: (await actorNamed(deps, 'auditor')).officialId ?? '',
+    second: (await actorNamed(deps, 'auditor-2')).officialId ?? '',
   }
-  const deeds: Deed[] = annualReport(parts, year - 1)
+  const deeds: Deed[] = annualReport(deps, year - 1)
   for (const [at, story] of [...pastStories(year), ...presentStories(year), ...orderedStories(year)].entries()) {
     // an engagement can be opened only once the plan of its year is approved
     const floor = addDays(fiscalYearStart(story.planned === undefined ? year - 2 : story.year), 2)
     const desk = desks[story.agency] ?? {head: '', contact: ''}
-    told(telling(parts, story, deeds, {officials, desk, floor, letter: `มห 0017.6/${412 + at * 37}`}))
+    told(telling(deps, story, deeds, {officials, desk, floor, letter: `มห 0017.6/${412 + at * 37}`}))
   }
   for (const {does} of deeds.toSorted((one, other) => (one.on < other.on ? -1 : one.on > other.on ? 1 : 0)))
     await does()
-  await otherFindings(parts)
-  await torts(parts)
+  await otherFindings(deps)
+  await torts(deps)
 }
 
 /** Plays the story as far as it goes. */

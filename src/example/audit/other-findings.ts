@@ -1,5 +1,5 @@
 // Findings of other bodies in the example province, and the unit's library of procedures.
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {auditUnits} from '#modules/audit'
 import {agencies} from '#modules/audit/agencies.ts'
 import {recordReply, registerFinding} from '#modules/audit/finding/others/others.actions.ts'
@@ -42,9 +42,9 @@ const found = [
   },
 ]
 
-export async function otherFindings(parts: Parts): Promise<void> {
-  const today = parts.clock.today()
-  await actingOn(parts, today)('chief-auditor', async (work) => {
+export async function otherFindings(deps: Deps): Promise<void> {
+  const today = deps.clock.today()
+  await actingOn(deps, today)('chief-auditor', async (work) => {
     const [unit] = await auditUnits(work.db)
     const known = new Map((await agencies(work.db, work.ability)).map(({id, name}) => [name, id]))
     const severities = await severitiesOn(work.db, today)
@@ -79,8 +79,8 @@ export async function otherFindings(parts: Parts): Promise<void> {
 }
 
 /** @param day when the unit started its library */
-export const library = (parts: Parts, day: string): Promise<void> =>
-  actingOn(parts, day)('auditor', async (work) => {
+export const library = (deps: Deps, day: string): Promise<void> =>
+  actingOn(deps, day)('auditor', async (work) => {
     const [unit] = await auditUnits(work.db)
     for (const {procedures} of Object.values(kits))
       for (const {subject, purpose, what, sample} of procedures)

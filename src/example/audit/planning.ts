@@ -1,7 +1,7 @@
 // Three years of planning: one plan was decided on paper by a deputy, one was sent back once, and one was approved
 // late.
 
-import type {Parts, Work} from '#core'
+import type {Deps, Work} from '#core'
 import {agencies} from '#modules/audit/agencies.ts'
 import {visibleAuditors} from '#modules/audit/auditor/auditor.store.ts'
 import {
@@ -29,44 +29,44 @@ import {audits, charterText, things} from './things.ts'
 
 const approve = {outcome: 'approve', words: null, returnTo: null, version: 1} as const
 
-export async function planning(parts: Parts): Promise<void> {
-  const year = fiscalYearOf(parts.clock.today())
+export async function planning(deps: Deps): Promise<void> {
+  const year = fiscalYearOf(deps.clock.today())
   const before = (of: number, days: number): Day => addDays(fiscalYearStart(of), -days)
-  await charter(parts, year)
-  await longTerm(parts, year)
+  await charter(deps, year)
+  await longTerm(deps, year)
   const first = year - 2
-  await gather(actingOn(parts, before(first, 80)), first, 'typed')
-  await assess(parts, first, before(first, 50))
-  await onPaper(parts, first, before(first, 12))
-  await gather(actingOn(parts, before(year - 1, 80)), year - 1, 'copied')
-  await assess(parts, year - 1, before(year - 1, 48))
-  await returnedOnce(parts, year - 1, before(year - 1, 20))
-  await gather(actingOn(parts, before(year, 75)), year, 'copied')
-  await assess(parts, year, before(year, 40))
-  await late(parts, year)
+  await gather(actingOn(deps, before(first, 80)), first, 'typed')
+  await assess(deps, first, before(first, 50))
+  await onPaper(deps, first, before(first, 12))
+  await gather(actingOn(deps, before(year - 1, 80)), year - 1, 'copied')
+  await assess(deps, year - 1, before(year - 1, 48))
+  await returnedOnce(deps, year - 1, before(year - 1, 20))
+  await gather(actingOn(deps, before(year, 75)), year, 'copied')
+  await assess(deps, year, before(year, 40))
+  await late(deps, year)
 }
 
-async function charter(parts: Parts, year: number): Promise<void> {
+async function charter(deps: Deps, year: number): Promise<void> {
   const drafted = addDays(fiscalYearStart(year - 1), 60)
-  const act = actingOn(parts, drafted)
+  const act = actingOn(deps, drafted)
   const id = await act('chief-auditor', async (work) => draftCharter(work, await unitOf(work), {text: charterText}))
   const paper = await act('chief-auditor', (work, then) =>
     proposeCharter(work, then, id, {route: 'governor', note: null}),
   )
-  await actingOn(parts, addDays(drafted, 5))('governor', (work, then) => sign(work, then, paper, approve))
+  await actingOn(deps, addDays(drafted, 5))('governor', (work, then) => sign(work, then, paper, approve))
   const published = addDays(drafted, 10)
-  await actingOn(parts, published)('chief-auditor', (work) =>
+  await actingOn(deps, published)('chief-auditor', (work) =>
     publishCharter(work, id, {publishedOn: published, publishedLetter: 'มห 0017.6/ว 2210', version: 3}),
   )
   const reviewed = addDays(drafted, 30)
-  await actingOn(parts, reviewed)('chief-auditor', (work) =>
+  await actingOn(deps, reviewed)('chief-auditor', (work) =>
     reviewCharter(work, id, {reviewedOn: reviewed, result: 'fit', note: 'ยังสอดคล้องกับหลักเกณฑ์กระทรวงการคลัง', version: 4}),
   )
 }
 
-async function longTerm(parts: Parts, year: number): Promise<void> {
+async function longTerm(deps: Deps, year: number): Promise<void> {
   const day = addDays(fiscalYearStart(year - 2), -40)
-  const act = actingOn(parts, day)
+  const act = actingOn(deps, day)
   const paper = await act('chief-auditor', async (work, then) => {
     const [fromYear, toYear] = [year - 2, year + 1]
     const strategy = 'ตรวจสอบโครงการวงเงินสูงและเงินนอกงบประมาณให้ครบทุกหน่วยรับตรวจภายในสี่ปี'
@@ -80,7 +80,7 @@ async function longTerm(parts: Parts, year: number): Promise<void> {
     }
     return proposeLongTermPlan(work, then, id, {route: 'governor', note: null})
   })
-  await actingOn(parts, addDays(day, 6))('governor', (work, then) => sign(work, then, paper, approve))
+  await actingOn(deps, addDays(day, 6))('governor', (work, then) => sign(work, then, paper, approve))
 }
 
 /** The first year's universe is typed. Each later one starts as a copy of the year before. */
@@ -144,19 +144,19 @@ async function draft(act: Acting, year: number, explains: boolean): Promise<stri
 const auditorsAtHand = async ({db, ability}: Work): Promise<string[]> =>
   (await visibleAuditors(db, ability)).slice(0, 2).map(({id}) => id)
 
-async function publish(parts: Parts, planId: string, day: Day, letter: string): Promise<void> {
-  await actingOn(parts, day)('chief-auditor', (work) =>
+async function publish(deps: Deps, planId: string, day: Day, letter: string): Promise<void> {
+  await actingOn(deps, day)('chief-auditor', (work) =>
     publishPlan(work, planId, {publishedOn: day, publishedLetter: letter}),
   )
 }
 
 /** The governor was absent, so a deputy signed on paper on delegated authority, and the front office recorded it. */
-async function onPaper(parts: Parts, year: number, day: Day): Promise<void> {
-  const act = actingOn(parts, day)
-  const deputy = (await accountIdOf(parts.db, 'deputy-governor')) ?? ''
-  const province = (await unitNamed(parts.db, 'จ.มห'))?.id ?? ''
+async function onPaper(deps: Deps, year: number, day: Day): Promise<void> {
+  const act = actingOn(deps, day)
+  const deputy = (await accountIdOf(deps.db, 'deputy-governor')) ?? ''
+  const province = (await unitNamed(deps.db, 'จ.มห'))?.id ?? ''
   const ordered = addDays(day, -20)
-  const mandate = await actingOn(parts, ordered)('front-office', (work, then) =>
+  const mandate = await actingOn(deps, ordered)('front-office', (work, then) =>
     recordMandate(work, then, {
       kind: 'delegated',
       office: 'governor',
@@ -172,9 +172,9 @@ async function onPaper(parts: Parts, year: number, day: Day): Promise<void> {
       toDay: addDays(ordered, 90),
     }),
   )
-  await actingOn(parts, ordered)('governor', (work) => confirmMandate(work, mandate, {version: 1}))
-  const planId = await draft(actingOn(parts, addDays(day, -6)), year, true)
-  const paper = await actingOn(parts, addDays(day, -4))('chief-auditor', (work, then) =>
+  await actingOn(deps, ordered)('governor', (work) => confirmMandate(work, mandate, {version: 1}))
+  const planId = await draft(actingOn(deps, addDays(day, -6)), year, true)
+  const paper = await actingOn(deps, addDays(day, -4))('chief-auditor', (work, then) =>
     proposePlan(work, then, planId, {route: 'governor', note: null}),
   )
   await act('front-office', async (work, then) => {
@@ -189,15 +189,15 @@ async function onPaper(parts: Parts, year: number, day: Day): Promise<void> {
       field: 'scan',
     })
   })
-  await publish(parts, planId, addDays(day, 8), 'มห 0017.6/ว 1874')
+  await publish(deps, planId, addDays(day, 8), 'มห 0017.6/ว 1874')
 }
 
-async function returnedOnce(parts: Parts, year: number, day: Day): Promise<void> {
-  const planId = await draft(actingOn(parts, addDays(day, -3)), year, true)
+async function returnedOnce(deps: Deps, year: number, day: Day): Promise<void> {
+  const planId = await draft(actingOn(deps, addDays(day, -3)), year, true)
   const send = (on: Day, note: string | null) =>
-    actingOn(parts, on)('chief-auditor', (work, then) => proposePlan(work, then, planId, {route: 'governor', note}))
+    actingOn(deps, on)('chief-auditor', (work, then) => proposePlan(work, then, planId, {route: 'governor', note}))
   const first = await send(day, null)
-  await actingOn(parts, addDays(day, 2))('governor', (work, then) =>
+  await actingOn(deps, addDays(day, 2))('governor', (work, then) =>
     sign(work, then, first, {
       outcome: 'return',
       words: 'ขอให้เพิ่มเหตุผลของเรื่องที่มีความเสี่ยงสูงแต่ไม่ได้ตรวจ',
@@ -206,17 +206,17 @@ async function returnedOnce(parts: Parts, year: number, day: Day): Promise<void>
     }),
   )
   const second = await send(addDays(day, 6), 'เพิ่มเหตุผลตามที่สั่งการแล้ว')
-  await actingOn(parts, addDays(day, 9))('governor', (work, then) => sign(work, then, second, approve))
-  await publish(parts, planId, addDays(day, 30), 'มห 0017.6/ว 1992')
+  await actingOn(deps, addDays(day, 9))('governor', (work, then) => sign(work, then, second, approve))
+  await publish(deps, planId, addDays(day, 30), 'มห 0017.6/ว 1992')
 }
 
 /** Approved two days after the legal deadline. */
-async function late(parts: Parts, year: number): Promise<void> {
+async function late(deps: Deps, year: number): Promise<void> {
   const due = addDays(fiscalYearStart(year), -1)
-  const planId = await draft(actingOn(parts, addDays(due, -5)), year, false)
-  const paper = await actingOn(parts, addDays(due, -2))('chief-auditor', (work, then) =>
+  const planId = await draft(actingOn(deps, addDays(due, -5)), year, false)
+  const paper = await actingOn(deps, addDays(due, -2))('chief-auditor', (work, then) =>
     proposePlan(work, then, planId, {route: 'governor', note: null}),
   )
-  await actingOn(parts, addDays(due, 2))('governor', (work, then) => sign(work, then, paper, approve))
-  await publish(parts, planId, addDays(due, 10), 'มห 0017.6/ว 2051')
+  await actingOn(deps, addDays(due, 2))('governor', (work, then) => sign(work, then, paper, approve))
+  await publish(deps, planId, addDays(due, 10), 'มห 0017.6/ว 2051')
 }

@@ -1,5 +1,5 @@
 // The risk assessments of the example province.
-import type {Parts, Work} from '#core'
+import type {Deps, Work} from '#core'
 import {auditUnits} from '#modules/audit'
 import {concludeAssessment, giveOpinion} from '#modules/audit/risk/risk-assessment.actions.ts'
 import {carryScores} from '#modules/audit/risk/risk-carry.actions.ts'
@@ -14,9 +14,9 @@ export const unitOf = async (work: Work): Promise<string> => (await auditUnits(w
 const unchanged = things.find(({kind}) => kind === 'assets')
 
 /** Two auditors score each item. Risks become lower over the years as items are audited. */
-export async function assess(parts: Parts, year: number, day: Day): Promise<void> {
-  const act = actingOn(parts, day)
-  const years = fiscalYearOf(parts.clock.today()) - year
+export async function assess(deps: Deps, year: number, day: Day): Promise<void> {
+  const act = actingOn(deps, day)
+  const years = fiscalYearOf(deps.clock.today()) - year
   for (const account of ['chief-auditor', 'auditor'] as const)
     await act(account, async (work) => {
       for (const row of await auditablesOfYear(work.db, await unitOf(work), year)) {
@@ -31,7 +31,7 @@ export async function assess(parts: Parts, year: number, day: Day): Promise<void
       }
     })
   const concluded = addDays(day, 7)
-  await actingOn(parts, concluded)('chief-auditor', async (work) => {
+  await actingOn(deps, concluded)('chief-auditor', async (work) => {
     const unitId = await unitOf(work)
     const left = (await auditablesOfYear(work.db, unitId, year)).filter(({risk}) => risk === null).map(({id}) => id)
     if (left.length > 0) await carryScores(work, unitId, {year, things: left, reason: 'ผู้รับผิดชอบและวิธีทำงานไม่เปลี่ยน'})

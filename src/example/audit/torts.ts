@@ -1,5 +1,5 @@
 // The cases of tort liability in the example province.
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {findings} from '#modules/audit/finding/finding.store.ts'
 import type {StepKind} from '#modules/audit/tort/tables.ts'
 import {recordStep} from '#modules/audit/tort/tort.actions.ts'
@@ -28,9 +28,9 @@ function storyOf({amount}: Tort, day: (after: number) => string): Told[] {
 }
 
 /** Large damage takes every step that its age allows. Small damage was made good, or has only just been found. */
-export async function torts(parts: Parts): Promise<void> {
-  const today = parts.clock.today()
-  await actingOn(parts, today)('chief-auditor', async (work) => {
+export async function torts(deps: Deps): Promise<void> {
+  const today = deps.clock.today()
+  await actingOn(deps, today)('chief-auditor', async (work) => {
     for (const tort of await tortsOf(work.db, work.ability, 'open', today)) {
       const finding = await findings.one(work.db, work.ability, tort.id)
       const issuedOn = finding?.issuedOn ?? today
@@ -42,7 +42,7 @@ export async function torts(parts: Parts): Promise<void> {
         if (addDays(issuedOn, after) > today) break
         const version = String((await caseOf(work.db, work.ability, tort.id))?.version ?? 0)
         const files = kind === 'committee' ? [textFile('คำสั่งแต่งตั้งคณะกรรมการ.txt', form.letter ?? '')] : []
-        await recordStep(work, tort.id, kind, {...form, onDay: day(after), version}, {uploads: files, keys: parts.keys})
+        await recordStep(work, tort.id, kind, {...form, onDay: day(after), version}, {uploads: files, keys: deps.keys})
       }
     }
   })

@@ -1,6 +1,6 @@
 // Committees of the example province: one with a vacant seat, one whose term is about to end.
 
-import {type Caller, inWork, type Parts} from '#core'
+import {type Caller, type Deps, inWork} from '#core'
 import {establishCommittee} from '#modules/committee/committee/committee.actions.ts'
 import {endMember, nameMember} from '#modules/committee/committee/member.actions.ts'
 import {seatsOf} from '#modules/committee/committee/member.store.ts'
@@ -11,17 +11,17 @@ import {addDays, addMonths, type Day} from '#thai'
 
 type Seat = Partial<NewMember> & {way: Way; capacity: string}
 
-type House = {parts: Parts; caller: Caller; unitId: string; today: Day}
+type House = {deps: Deps; caller: Caller; unitId: string; today: Day}
 
-export async function committeesDemo(parts: Parts): Promise<void> {
-  const actor = await actorNamed(parts, 'secretary')
-  const caller = {actor, ability: await parts.abilityOf(actor), address: null, requestId: null}
-  const {id: unitId} = await parts.db
+export async function committeesDemo(deps: Deps): Promise<void> {
+  const actor = await actorNamed(deps, 'secretary')
+  const caller = {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
+  const {id: unitId} = await deps.db
     .selectFrom('unit')
     .select('id')
     .where('kind', '=', 'provincial-office')
     .executeTakeFirstOrThrow()
-  const house = {parts, caller, unitId, today: parts.clock.today()}
+  const house = {deps, caller, unitId, today: deps.clock.today()}
   await subCommission(house)
   await goodGovernance(house)
   await ethics(house)
@@ -31,10 +31,10 @@ export async function committeesDemo(parts: Parts): Promise<void> {
 type Founded = {kind: string; name: string; from: Day; letter: string}
 
 /** @returns its id */
-async function founded({parts, caller, unitId}: House, {from, ...given}: Founded, seats: readonly Seat[]) {
-  const id = await inWork(parts, caller, (work) => establishCommittee(work, {...given, unitId, establishedOn: from}))
+async function founded({deps, caller, unitId}: House, {from, ...given}: Founded, seats: readonly Seat[]) {
+  const id = await inWork(deps, caller, (work) => establishCommittee(work, {...given, unitId, establishedOn: from}))
   for (const {way, capacity, ...seat} of seats)
-    await inWork(parts, caller, (work) =>
+    await inWork(deps, caller, (work) =>
       nameMember(work, id, {way, capacity}, {replacesId: null, letter: null, fromDay: from, toDay: null, ...seat}),
     )
   return id
@@ -49,18 +49,18 @@ const person = (capacity: string, name: string, post: string, more: Partial<NewM
 })
 
 /** Heads of several agencies, each from a different ministry. */
-async function elected({parts}: House): Promise<Seat[]> {
+async function elected({deps}: House): Promise<Seat[]> {
   const agencies = ['สำนักงานคลัง', 'สำนักงานเกษตร', 'สำนักงานแรงงาน', 'สำนักงานวัฒนธรรม', 'สำนักงานขนส่ง']
   const seats: Seat[] = []
   for (const agency of agencies) {
-    const officialId = await headOfAgency(parts.db, `${agency}จังหวัดมุกดาหาร`)
+    const officialId = await headOfAgency(deps.db, `${agency}จังหวัดมุกดาหาร`)
     if (officialId) seats.push({way: 'official', capacity: 'elected', officialId})
   }
   return seats
 }
 
 async function subCommission(house: House): Promise<void> {
-  const {parts, caller, today} = house
+  const {deps, caller, today} = house
   const from = addMonths(today, -14)
   const expert = (name: string, post: string, fields: string[], more: Partial<NewMember> = {}) =>
     person('expert', name, post, {fields, otherCommittees: 0, ...more})
@@ -79,11 +79,11 @@ async function subCommission(house: House): Promise<void> {
       {way: 'official', capacity: 'secretary', officialId: caller.actor.officialId ?? ''},
     ],
   )
-  const leaving = (await seatsOf(parts.db, [id])).filter(({capacity}) => capacity === 'elected').at(-1)
+  const leaving = (await seatsOf(deps.db, [id])).filter(({capacity}) => capacity === 'elected').at(-1)
   if (!leaving) throw new Error('the example workbook has no head of an agency')
   const {version} = leaving
   const end = {lastDay: addDays(today, -13), reason: 'ย้ายไปดำรงตำแหน่งที่จังหวัดอื่น', version}
-  await inWork(parts, caller, (work) => endMember(work, id, leaving.id, end))
+  await inWork(deps, caller, (work) => endMember(work, id, leaving.id, end))
 }
 
 async function goodGovernance(house: House): Promise<void> {
@@ -123,7 +123,7 @@ async function goodGovernance(house: House): Promise<void> {
 }
 
 async function ethics(house: House): Promise<void> {
-  const hr = await actorNamed(house.parts, 'hr-head')
+  const hr = await actorNamed(house.deps, 'hr-head')
   await founded(
     house,
     {
@@ -150,7 +150,7 @@ async function ethics(house: House): Promise<void> {
 
 /** This committee looks over the results of appraisals before they are announced. */
 async function screening(house: House): Promise<void> {
-  const hr = await actorNamed(house.parts, 'hr-head')
+  const hr = await actorNamed(house.deps, 'hr-head')
   await founded(
     house,
     {

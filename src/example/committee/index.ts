@@ -1,4 +1,4 @@
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {committeesDemo} from './committee.ts'
 import {meetingsDemo} from './meeting.ts'
 import {minutesDemo} from './minutes.ts'
@@ -6,10 +6,10 @@ import {offerDemo} from './offer.ts'
 import {oversightDemo} from './oversight.ts'
 
 /** Committees with their meetings, minutes, visits and offered matters. */
-export async function demo(parts: Parts): Promise<void> {
-  await committeesDemo(parts)
-  await meetingsDemo(parts)
-  await minutesDemo(parts)
-  await oversightDemo(parts)
-  await offerDemo(parts)
+export async function demo(deps: Deps): Promise<void> {
+  await committeesDemo(deps)
+  await meetingsDemo(deps)
+  await minutesDemo(deps)
+  await oversightDemo(deps)
+  await offerDemo(deps)
 }

@@ -1,6 +1,6 @@
 // Meetings of the example province: some held, with a recusal, a tie and a dissent, one called and one in preparation.
 
-import {type Caller, inWork, type Parts, type Work} from '#core'
+import {type Caller, type Deps, inWork, type Work} from '#core'
 import {clockAt} from '#lib'
 import {addItem} from '#modules/committee/agenda/agenda-item.actions.ts'
 import type {ItemInput} from '#modules/committee/agenda/agenda-item.ts'
@@ -16,7 +16,7 @@ import {arrive, endMeeting, openMeeting} from '#modules/committee/room/room.acti
 import {actorNamed} from '#services/accounts'
 import {addDays, type Day} from '#thai'
 
-export type House = {parts: Parts; caller: Caller; committeeId: string}
+export type House = {deps: Deps; caller: Caller; committeeId: string}
 type Matter = Partial<ItemInput> & {title: string; offer?: {id: string; version: number}}
 type Dealt = Matter & {discussion?: string; vote?: Partial<VoteInput>; dissent?: string; task?: string}
 
@@ -44,20 +44,20 @@ const item = ({part, kind, title, background, proposal, secrecy, parties}: Matte
 })
 
 /** Acts as if on another day, so that past meetings are written by the same actions as today's. */
-async function onDay<T>({parts, caller}: House, day: Day, hour: string, act: (work: Work) => Promise<T>): Promise<T> {
-  return inWork({...parts, clock: clockAt(day, `${day}T${hour}:00.000Z`)}, caller, act)
+async function onDay<T>({deps, caller}: House, day: Day, hour: string, act: (work: Work) => Promise<T>): Promise<T> {
+  return inWork({...deps, clock: clockAt(day, `${day}T${hour}:00.000Z`)}, caller, act)
 }
 
-export async function meetingsDemo(parts: Parts): Promise<void> {
-  const actor = await actorNamed(parts, 'secretary')
-  const caller = {actor, ability: await parts.abilityOf(actor), address: null, requestId: null}
-  const committees = await committeesFor(parts.db, caller.ability, 'keep')
+export async function meetingsDemo(deps: Deps): Promise<void> {
+  const actor = await actorNamed(deps, 'secretary')
+  const caller = {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
+  const committees = await committeesFor(deps.db, caller.ability, 'keep')
   const house = (kind: string): House => {
     const committeeId = committees.find((committee) => committee.kind === kind)?.id
     if (!committeeId) throw new Error(`the example has no committee of the kind ${kind}`)
-    return {parts, caller, committeeId}
+    return {deps, caller, committeeId}
   }
-  const today = parts.clock.today()
+  const today = deps.clock.today()
   await subCommission(house('ocsc-subcommittee'), today)
   await goodGovernance(house('good-governance'), today)
   await screening(house('screening'), today)
@@ -75,8 +75,8 @@ async function called(house: House, heldOn: Day, matters: readonly Matter[], let
     return made
   })
   const given = {sentOn: notice, letter, announcedBefore: false, urgentReason: null, recallStated: false, version: 1}
-  await onDay(house, notice, '02:30', (work) => sendNotice(work, house.parts, id, given))
-  return {id, seats: (await seatsOn(house.parts.db, house.committeeId, heldOn)).filter(({counts}) => counts)}
+  await onDay(house, notice, '02:30', (work) => sendNotice(work, house.deps, id, given))
+  return {id, seats: (await seatsOn(house.deps.db, house.committeeId, heldOn)).filter(({counts}) => counts)}
 }
 
 export async function held(
@@ -94,7 +94,7 @@ export async function held(
     )
   for (const seat of there) await onDay(house, heldOn, '02:25', (work) => arrive(work, id, seat.id, null))
   await onDay(house, heldOn, '02:30', (work) => openMeeting(work, id))
-  const items = await house.parts.db
+  const items = await house.deps.db
     .selectFrom('agendaItem')
     .select(['id', 'title', 'part'])
     .where('meetingId', '=', id)
@@ -133,7 +133,7 @@ async function deal(work: Work, {id, itemId, there}: Place, matter: Dealt | unde
 }
 
 async function subCommission(house: House, today: Day): Promise<void> {
-  const seats = (await seatsOn(house.parts.db, house.committeeId, addDays(today, -60))).filter(({counts}) => counts)
+  const seats = (await seatsOn(house.deps.db, house.committeeId, addDays(today, -60))).filter(({counts}) => counts)
   const concerned = seats.find(({capacity, officialId}) => capacity === 'elected' && officialId !== null)
   await held(
     house,
@@ -189,7 +189,7 @@ async function subCommission(house: House, today: Day): Promise<void> {
   )
   const [chair] = next.seats
   if (chair)
-    await inWork(house.parts, house.caller, (work) =>
+    await inWork(house.deps, house.caller, (work) =>
       replyToNotice(work, next.id, chair.id, {answer: 'attends', reason: null, substitute: null}),
     )
 }
@@ -209,7 +209,7 @@ async function goodGovernance(house: House, today: Day): Promise<void> {
     vote: {way: 'show', for: 9, against: 0},
   } as const
   await held(house, addDays(today, -16), [advice], 'มห 0017/ว 3511', 3)
-  await inWork(house.parts, house.caller, async (work) => {
+  await inWork(house.deps, house.caller, async (work) => {
     const id = await planMeeting(work, planned(house.committeeId, addDays(today, 26)))
     await addItem(work, id, item({title: 'ผลการลงพื้นที่ไตรมาสที่ 1', part: '3'}))
   })

@@ -1,6 +1,6 @@
 // Minutes of the example's meetings. Each was confirmed at the next meeting; the latest are with the members.
 
-import {type Caller, inWork, type Parts, type Work} from '#core'
+import {type Caller, type Deps, inWork, type Work} from '#core'
 import {clockAt} from '#lib'
 import {beginMinutes, confirmMinutes, editMinutes, sendMinutes} from '#modules/committee/minutes/minutes.actions.ts'
 import type {MeetingTable} from '#modules/committee/tables.ts'
@@ -9,26 +9,24 @@ import {addDays, type Day} from '#thai'
 
 const closing = 'ประธานกล่าวขอบคุณผู้มาประชุม และนัดประชุมครั้งต่อไปตามปฏิทิน'
 
-export async function minutesDemo(parts: Parts): Promise<void> {
-  const actor = await actorNamed(parts, 'secretary')
-  const caller = {actor, ability: await parts.abilityOf(actor), address: null, requestId: null}
-  const held = await parts.db.selectFrom('meeting').selectAll().where('state', '=', 'ended').orderBy('heldOn').execute()
+export async function minutesDemo(deps: Deps): Promise<void> {
+  const actor = await actorNamed(deps, 'secretary')
+  const caller = {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
+  const held = await deps.db.selectFrom('meeting').selectAll().where('state', '=', 'ended').orderBy('heldOn').execute()
   const byCommittee = Map.groupBy(held, ({committeeId}) => committeeId)
   for (const meetings of byCommittee.values())
-    for (const [at, meeting] of meetings.entries()) await minuted(parts, caller, meeting, meetings[at + 1] ?? null)
+    for (const [at, meeting] of meetings.entries()) await minuted(deps, caller, meeting, meetings[at + 1] ?? null)
 }
 
-export async function minuted(parts: Parts, caller: Caller, {id, heldOn}: MeetingTable, next: MeetingTable | null) {
+export async function minuted(deps: Deps, caller: Caller, {id, heldOn}: MeetingTable, next: MeetingTable | null) {
   const on = <T>(day: Day, act: (work: Work) => Promise<T>) =>
-    inWork({...parts, clock: clockAt(day, `${day}T04:30:00.000Z`)}, caller, act)
+    inWork({...deps, clock: clockAt(day, `${day}T04:30:00.000Z`)}, caller, act)
   await on(addDays(heldOn, 4), async (work) => {
     await beginMinutes(work, id)
     const takenBy = caller.actor.name
     await editMinutes(work, id, {opening: null, closing, takenBy, checkedBy: null, version: 1})
   })
-  await on(addDays(heldOn, 7), (work) => sendMinutes(work, parts, id))
+  await on(addDays(heldOn, 7), (work) => sendMinutes(work, deps, id))
   if (next)
-    await on(next.heldOn, (work) =>
-      confirmMinutes(work, parts, id, {meetingId: next.id, corrections: null, version: 3}),
-    )
+    await on(next.heldOn, (work) => confirmMinutes(work, deps, id, {meetingId: next.id, corrections: null, version: 3}))
 }

@@ -1,6 +1,6 @@
 // In the example two long overdue findings wait for the committee of good governance.
 
-import {inWork, type Parts} from '#core'
+import {type Deps, inWork} from '#core'
 import {offerRecords, placeOffer} from '#modules/committee/offer/offer.actions.ts'
 import {offerKinds} from '#modules/committee/offer/offer.ts'
 import {actorNamed} from '#services/accounts'
@@ -9,11 +9,11 @@ import {minuted} from './minutes.ts'
 
 const subject = 'Finding'
 
-export async function offerDemo(parts: Parts): Promise<void> {
-  const actor = await actorNamed(parts, 'chief-auditor')
-  const caller = {actor, ability: await parts.abilityOf(actor), address: null, requestId: null}
-  const overdue = (await offerKinds(parts.slices).get(subject)?.offers(parts, caller.ability, {most: 2})) ?? []
-  const committee = await parts.db
+export async function offerDemo(deps: Deps): Promise<void> {
+  const actor = await actorNamed(deps, 'chief-auditor')
+  const caller = {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
+  const overdue = (await offerKinds(deps.slices).get(subject)?.offers(deps, caller.ability, {most: 2})) ?? []
+  const committee = await deps.db
     .selectFrom('committee')
     .select('id')
     .where('kind', '=', 'good-governance')
@@ -21,22 +21,22 @@ export async function offerDemo(parts: Parts): Promise<void> {
   if (overdue.length === 0) return
   const ids = overdue.map(({id}) => id)
   const note = 'หน่วยรับตรวจได้รับการติดตามแล้ว แต่ยังไม่แล้วเสร็จ'
-  await inWork(parts, caller, (work) => offerRecords(work, parts, {subject, ids, committeeId: committee.id, note}))
+  await inWork(deps, caller, (work) => offerRecords(work, deps, {subject, ids, committeeId: committee.id, note}))
 }
 
 /** The secretary deals with the secret matter that waits: it is resolved today, or goes on the next agenda. */
-export async function secretMatterDemo(parts: Parts, resolution: string | null): Promise<void> {
-  const [actor, today] = [await actorNamed(parts, 'secretary'), parts.clock.today()]
-  const caller = {actor, ability: await parts.abilityOf(actor), address: null, requestId: null}
-  const waiting = parts.db.selectFrom('agendaOffer').selectAll().where('subject', '<>', subject).orderBy('id', 'desc')
+export async function secretMatterDemo(deps: Deps, resolution: string | null): Promise<void> {
+  const [actor, today] = [await actorNamed(deps, 'secretary'), deps.clock.today()]
+  const caller = {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
+  const waiting = deps.db.selectFrom('agendaOffer').selectAll().where('subject', '<>', subject).orderBy('id', 'desc')
   const offer = await waiting.executeTakeFirstOrThrow()
   const {id, committeeId, title, version} = offer
-  const meetings = parts.db.selectFrom('meeting').selectAll().where('committeeId', '=', committeeId).orderBy('heldOn')
+  const meetings = deps.db.selectFrom('meeting').selectAll().where('committeeId', '=', committeeId).orderBy('heldOn')
   const next = await meetings.where('heldOn', '>', today).executeTakeFirstOrThrow()
   if (resolution === null) {
-    await inWork(parts, caller, (work) => placeOffer(work, id, {meetingId: next.id, part: '4', version}))
+    await inWork(deps, caller, (work) => placeOffer(work, id, {meetingId: next.id, part: '4', version}))
     return
   }
-  await held({parts, caller, committeeId}, today, [{title, offer, vote: {text: resolution}}], 'มห 0017/ว 2874')
-  await minuted(parts, caller, await meetings.where('heldOn', '=', today).executeTakeFirstOrThrow(), next)
+  await held({deps, caller, committeeId}, today, [{title, offer, vote: {text: resolution}}], 'มห 0017/ว 2874')
+  await minuted(deps, caller, await meetings.where('heldOn', '=', today).executeTakeFirstOrThrow(), next)
 }

@@ -1,6 +1,6 @@
 // Projects watched by the example's committee of good governance: one visited and answered for, one just chosen.
 
-import {inWork, type Parts, type Work} from '#core'
+import {type Deps, inWork, type Work} from '#core'
 import {clockAt} from '#lib'
 import {membersOn} from '#modules/committee/committee/member.store.ts'
 import {recordAnswer, recordLetter} from '#modules/committee/oversight/letter.actions.ts'
@@ -10,17 +10,17 @@ import type {ProjectInput} from '#modules/committee/oversight/oversight.ts'
 import {actorNamed} from '#services/accounts'
 import {addDays, type Day, fiscalYearOf} from '#thai'
 
-export async function oversightDemo(parts: Parts): Promise<void> {
-  const actor = await actorNamed(parts, 'secretary')
-  const caller = {actor, ability: await parts.abilityOf(actor), address: null, requestId: null}
-  const committee = await parts.db
+export async function oversightDemo(deps: Deps): Promise<void> {
+  const actor = await actorNamed(deps, 'secretary')
+  const caller = {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
+  const committee = await deps.db
     .selectFrom('committee')
     .select('id')
     .where('kind', '=', 'good-governance')
     .executeTakeFirstOrThrow()
-  const today = parts.clock.today()
+  const today = deps.clock.today()
   const on = <T>(day: Day, act: (work: Work) => Promise<T>) =>
-    inWork({...parts, clock: clockAt(day, `${day}T04:30:00.000Z`)}, caller, act)
+    inWork({...deps, clock: clockAt(day, `${day}T04:30:00.000Z`)}, caller, act)
   const choose = (day: Day, given: Omit<ProjectInput, 'fiscalYear' | 'version'>) =>
     on(day, (work) => chooseProject(work, committee.id, {...given, fiscalYear: fiscalYearOf(today), version: 0}))
   const road = await choose(addDays(today, -60), {
@@ -38,7 +38,7 @@ export async function oversightDemo(parts: Parts): Promise<void> {
     reason: 'ประชาชนแจ้งว่างานล่าช้า',
   })
   const visitedOn = addDays(today, -40)
-  const seated = await membersOn(parts.db, [committee.id], visitedOn)
+  const seated = await membersOn(deps.db, [committee.id], visitedOn)
   const members = seated.flatMap(({name, counted}) => (counted && name ? name : [])).slice(0, 4)
   const observations = 'ผิวจราจรแล้วเสร็จร้อยละ 45 ช้ากว่าแผนสองสัปดาห์ และยังไม่มีป้ายแจ้งวงเงินและระยะเวลาก่อสร้าง'
   const visit = {visitedOn, members, others: 'นายช่างผู้ควบคุมงาน', observations, found: 'nothing' as const, version: 0}
@@ -47,7 +47,7 @@ export async function oversightDemo(parts: Parts): Promise<void> {
   const text = 'ติดตั้งป้ายแจ้งวงเงินและระยะเวลาก่อสร้าง และเร่งรัดงานให้ทันแผน'
   const advice = {addressee: 'agency' as const, letter: 'มห 0017.2/118', sentOn, text, version: 0}
   await on(sentOn, (work) => recordLetter(work, road, null, advice))
-  const [letter] = await lettersOf(parts.db, [road])
+  const [letter] = await lettersOf(deps.db, [road])
   const answeredOn = addDays(today, -18)
   const answer = {answeredOn, answerLetter: null, answer: 'ติดตั้งป้ายแล้ว ผู้รับจ้างเพิ่มเครื่องจักรหนึ่งชุด', version: 1}
   await on(answeredOn, (work) => recordAnswer(work, {projectId: road, id: letter?.id ?? ''}, answer))

@@ -1,6 +1,6 @@
 // Control and risk in the example province: last year reported and sent, this year's plan in force and its call out.
 
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {addRow, copyEarlier, submitAssessment, writeComponents} from '#modules/control/assessment/assessment.actions.ts'
 import {assessmentById, assessmentsOf, rowsOfReport} from '#modules/control/assessment/assessment.store.ts'
 import {addRisk, beginPlan, proposePlan, proposeResults, writeResult} from '#modules/control/plan/plan.actions.ts'
@@ -55,38 +55,38 @@ const risks = [
   ['technology', 'ระบบข้อมูลจังหวัด', 'ข้อมูลสูญหายเมื่อเครื่องแม่ข่ายขัดข้อง', 2, 2, 'สำรองข้อมูลทุกวันและทดสอบกู้คืนทุกไตรมาส'],
 ] as const
 
-const decide = (parts: Parts, day: string, id: string, outcome: 'approve' | 'note' | 'sign') =>
-  actingOn(parts, day)('governor', (work, then) =>
+const decide = (deps: Deps, day: string, id: string, outcome: 'approve' | 'note' | 'sign') =>
+  actingOn(deps, day)('governor', (work, then) =>
     sign(work, then, id, {outcome, words: null, returnTo: null, version: 1}),
   )
 
 const versionOf = async (row: Promise<{version: number} | undefined>) => (await row)?.version ?? 0
 
-async function plan(parts: Parts, unitId: string, year: number, isOver: boolean): Promise<void> {
+async function plan(deps: Deps, unitId: string, year: number, isOver: boolean): Promise<void> {
   const [before, end] = [addDays(fiscalYearStart(year), -10), addDays(fiscalYearEnd(year), -12)]
-  const [id, paper] = await actingOn(parts, before)(secretary, async (work, then) => {
+  const [id, paper] = await actingOn(deps, before)(secretary, async (work, then) => {
     const id = await beginPlan(work, unitId, year, true)
     const usual = {response: 'reduce', owner: 'สำนักงานจังหวัด', dueOn: end} as const
     for (const [kind, process, risk, likelihood, impact, measure] of isOver ? risks : [])
       await addRisk(work, id, {kind, process, risk, likelihood, impact, measure, ...usual})
     return [id, await proposePlan(work, then, id, straight, await versionOf(planById(work.db, id)))] as const
   })
-  await decide(parts, before, paper, 'approve')
+  await decide(deps, before, paper, 'approve')
   if (!isOver) return
-  const report = await actingOn(parts, end)(secretary, async (work, then) => {
+  const report = await actingOn(deps, end)(secretary, async (work, then) => {
     const done = {progress: 'done', progressWords: 'ดำเนินการครบตามมาตรการ'} as const
     for (const {id: risk, likelihood, impact, version} of await risksOf(work.db, id))
       await writeResult(work, id, risk, {...done, likelihoodAfter: likelihood - 1, impactAfter: impact}, version)
     return proposeResults(work, then, id, straight, await versionOf(planById(work.db, id)))
   })
-  await decide(parts, end, report, 'note')
+  await decide(deps, end, report, 'note')
 }
 
-async function report(parts: Parts, unitId: string, agencies: string[], fiscalYear: number): Promise<void> {
+async function report(deps: Deps, unitId: string, agencies: string[], fiscalYear: number): Promise<void> {
   const after = (days: number) => addDays(fiscalYearEnd(fiscalYear), days)
-  const on = (days: number) => actingOn(parts, after(days))
+  const on = (days: number) => actingOn(deps, after(days))
   const id = await on(15)(secretary, (work) => callAgencies(work, unitId, {fiscalYear, dueOn: after(61), agencies}))
-  const called = await assessmentsOf(parts.db, id)
+  const called = await assessmentsOf(deps.db, id)
   for (const [at, [head, row]] of Object.entries(rows).entries())
     await on(55 + at * 8)(head, async (work, then) => {
       const own = called.find((each) => each.unitId === agencies[at])?.id ?? ''
@@ -94,12 +94,12 @@ async function report(parts: Parts, unitId: string, agencies: string[], fiscalYe
       await addRow(work, own, {...row, dueOn: after(182), progress: null, progressWords: null})
       await submitAssessment(work, then, own, await versionOf(assessmentById(work.db, own)))
     })
-  const version = await versionOf(reportById(parts.db, id))
+  const version = await versionOf(reportById(deps.db, id))
   const merged = {
     ...components,
     verdict: 'adequate' as const,
     addressee: 'ปลัดกระทรวงมหาดไทย',
-    rows: (await rowsOfReport(parts.db, id)).map((it) => it.id),
+    rows: (await rowsOfReport(deps.db, id)).map((it) => it.id),
   }
   await on(68)(secretary, (work) => mergeReport(work, id, merged, version))
   await on(76)('chief-auditor', async (work, then) => {
@@ -107,10 +107,10 @@ async function report(parts: Parts, unitId: string, agencies: string[], fiscalYe
     await writeReview(work, id, {opinion: 'with-observations', risksSeen: null, observations}, 0)
     await signReview(work, then, id, (await versionOf(reportById(work.db, id))) + 1)
   })
-  const now = () => versionOf(reportById(parts.db, id))
+  const now = () => versionOf(reportById(deps.db, id))
   const reviewed = await now()
   await decide(
-    parts,
+    deps,
     after(82),
     await on(79)(secretary, (work, then) => proposeReport(work, then, id, straight, reviewed)),
     'sign',
@@ -119,18 +119,18 @@ async function report(parts: Parts, unitId: string, agencies: string[], fiscalYe
   await on(83)(secretary, (work) => sendReport(work, id, {letter: 'มห 0017.3/5120', sentOn: after(83)}, signed))
 }
 
-export async function demo(parts: Parts): Promise<void> {
-  const today = parts.clock.today()
+export async function demo(deps: Deps): Promise<void> {
+  const today = deps.clock.today()
   const fiscalYear = fiscalYearOf(today)
-  const units = await Promise.all(['จ.มห', 'คลจ.มห', 'สนจ.มห', 'สสจ.มห'].map((short) => unitNamed(parts.db, short)))
+  const units = await Promise.all(['จ.มห', 'คลจ.มห', 'สนจ.มห', 'สสจ.มห'].map((short) => unitNamed(deps.db, short)))
   const [unitId = '', ...agencies] = units.map((unit) => unit?.id ?? '')
-  await plan(parts, unitId, fiscalYear - 1, true)
-  await plan(parts, unitId, fiscalYear, false)
-  await report(parts, unitId, agencies.slice(0, 2), fiscalYear - 1)
-  const [now, dueOn] = [actingOn(parts, today), addDays(fiscalYearEnd(fiscalYear), 61)]
+  await plan(deps, unitId, fiscalYear - 1, true)
+  await plan(deps, unitId, fiscalYear, false)
+  await report(deps, unitId, agencies.slice(0, 2), fiscalYear - 1)
+  const [now, dueOn] = [actingOn(deps, today), addDays(fiscalYearEnd(fiscalYear), 61)]
   const id = await now(secretary, (work) => callAgencies(work, unitId, {fiscalYear, dueOn, agencies}))
-  const treasury = (await assessmentsOf(parts.db, id)).find((each) => each.unitId === agencies[0])
+  const treasury = (await assessmentsOf(deps.db, id)).find((each) => each.unitId === agencies[0])
   await now('unit-head', (work) => copyEarlier(work, treasury?.id ?? ''))
-  await exampleYears(parts, 'control', secretary)
-  await opennessDemo(parts)
+  await exampleYears(deps, 'control', secretary)
+  await opennessDemo(deps)
 }

@@ -1,6 +1,6 @@
 // What becomes of the example's matters: the old ones have ended, the latest stand at every step of the way.
 
-import {type Caller, inWork, type Parts} from '#core'
+import {type Caller, type Deps, inWork} from '#core'
 import {clockOn} from '#lib'
 import {matters} from '#modules/damrongtham/matter/matter.store.ts'
 import type {MatterTable} from '#modules/damrongtham/matter/tables.ts'
@@ -26,10 +26,10 @@ function linkOf({matter, at}: Example, age: number): LinkStory['until'] | null {
   return age > 11 && at % 4 === 0 ? 'checked' : at % 3 === 0 ? 'answered' : 'sent'
 }
 
-export async function takeAlong(parts: Parts, head: Caller, examples: readonly Example[]): Promise<void> {
-  const today = parts.clock.today()
+export async function takeAlong(deps: Deps, head: Caller, examples: readonly Example[]): Promise<void> {
+  const today = deps.clock.today()
   const ageOf = ({matter}: Example) => daysBetween(matter.receivedOn, today)
-  const take = ({matter}: Example, day: Day, ...steps: DemoAct[]) => tellingDemo(parts, head, matter.id, day, steps)
+  const take = ({matter}: Example, day: Day, ...steps: DemoAct[]) => tellingDemo(deps, head, matter.id, day, steps)
   const seen = examples.filter((each) => ageOf(each) > 1)
   const accusation = seen.findLast(({story}) => story.topic === 'การใช้อำนาจของเจ้าหน้าที่รัฐ')
   const disputes = seen.filter(({story}) => story.nature === 'consumer').slice(-6)
@@ -42,11 +42,11 @@ export async function takeAlong(parts: Parts, head: Caller, examples: readonly E
     await take(each, matter.receivedOn, first)
     if (first !== 'ours' || disputes.includes(each)) continue
     const until = story.agency === '' ? null : linkOf(each, ageOf(each))
-    const unit = until && matter.district !== withContact && (await unitNamed(parts.db, story.agency))
+    const unit = until && matter.district !== withContact && (await unitNamed(deps.db, story.agency))
     if (until) links.set(each, {matter, until, answer: story.end, ...(unit && {agency: unit.name})})
     if (!until || until === 'checked') ours.push(each)
   }
-  await linkDemo(parts, [...links.values()])
+  await linkDemo(deps, [...links.values()])
   for (const each of ours) {
     const {matter, story, at} = each
     const days = links.has(each) ? 14 : 5 + (at % 10)
@@ -55,17 +55,17 @@ export async function takeAlong(parts: Parts, head: Caller, examples: readonly E
     if (at % 7 === 3) await take(each, day, 'not-solved', 'result')
     else if (at % 31 === 5) await take(each, day, 'progress', 'withdrawn')
     else {
-      await inWork({...parts, clock: clockOn(day)}, head, async (work) => {
+      await inWork({...deps, clock: clockOn(day)}, head, async (work) => {
         const {version} = await matters.locked(work, matter.id, null)
-        await closeMatter(work, parts, matter.id, {outcome: 'solved', words: story.end, elsewhere: null, version})
+        await closeMatter(work, deps, matter.id, {outcome: 'solved', words: story.end, elsewhere: null, version})
       })
       await take(each, day, 'result', ...(at % 3 === 0 ? ['helped' as const] : []))
     }
   }
-  await inWork(parts, head, async (work) => {
+  await inWork(deps, head, async (work) => {
     await consumerDemo(
       work,
-      parts,
+      deps,
       disputes.map(({matter}) => matter),
     )
   })

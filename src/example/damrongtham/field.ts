@@ -1,5 +1,5 @@
 // The example's centre in the field: outings in every state, and visits to the places of some open matters.
-import {type Caller, inWork, type Parts, type Work} from '#core'
+import {type Caller, type Deps, inWork, type Work} from '#core'
 import {recordVisit} from '#modules/damrongtham/field/visit.actions.ts'
 import {placeOf} from '#modules/damrongtham/matter/matter.page.ts'
 import {matters} from '#modules/damrongtham/matter/matter.store.ts'
@@ -56,8 +56,8 @@ async function lastOutingDemo(work: Work, unitId: string): Promise<void> {
   await tieToOuting(work, matter, {mobile})
 }
 
-export const fieldDemo = (parts: Parts, officer: Caller, unitId: string): Promise<void> =>
-  inWork(parts, officer, async (work) => {
+export const fieldDemo = (deps: Deps, officer: Caller, unitId: string): Promise<void> =>
+  inWork(deps, officer, async (work) => {
     await outingsDemo(work, unitId)
     await lastOutingDemo(work, unitId)
     const open = matters.all(work.db, work.ability).where('state', 'in', ['new', 'ours', 'sent'])
@@ -68,6 +68,6 @@ export const fieldDemo = (parts: Parts, officer: Caller, unitId: string): Promis
         visitors: `${work.actor.name}\nช่างรังวัดสำนักงานที่ดินจังหวัด\nผู้ใหญ่บ้าน`,
         found: 'ไม่พบหลักเขตด้านทิศเหนือ ผู้เกี่ยวข้องชี้แนวเขตไม่ตรงกัน\nทุกฝ่ายตกลงให้รังวัดสอบเขตก่อน',
       }
-      await recordVisit(work, parts, matter.id, {body, uploads: []})
+      await recordVisit(work, deps, matter.id, {body, uploads: []})
     }
   })

@@ -1,6 +1,6 @@
 // The matters of the example province: those of the last fiscal year and of this one, each on its own day.
 
-import {type Caller, console as consoleActor, inWork, type Parts} from '#core'
+import {type Caller, console as consoleActor, type Deps, inWork} from '#core'
 import {clockOn} from '#lib'
 import {type Lists, listsOn} from '#modules/damrongtham/lists.ts'
 import {beginMatter} from '#modules/damrongtham/matter/matter.actions.ts'
@@ -60,20 +60,20 @@ function matterAt(at: number, today: Day, {places, channels}: Lists) {
   return {story, entry, identity: petitionerKind === 'unnamed' ? null : identity}
 }
 
-async function callerOf(parts: Parts, actor: Caller['actor']): Promise<Caller> {
-  return {actor, ability: await parts.abilityOf(actor), address: null, requestId: null}
+async function callerOf(deps: Deps, actor: Caller['actor']): Promise<Caller> {
+  return {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
 }
 
 /** Matters whose time to be kept has run out. */
-async function longAgo(parts: Parts, head: Caller, unitId: string, lists: Lists): Promise<void> {
-  const receivedOn = weekday(addYears(parts.clock.today(), -11))
-  await inWork({...parts, clock: clockOn(receivedOn)}, head, async (work) => {
+async function longAgo(deps: Deps, head: Caller, unitId: string, lists: Lists): Promise<void> {
+  const receivedOn = weekday(addYears(deps.clock.today(), -11))
+  await inWork({...deps, clock: clockOn(receivedOn)}, head, async (work) => {
     for (const at of [0, 1, 2, 3]) {
       const {entry, identity} = matterAt(at, receivedOn, lists)
-      const {matter} = await beginMatter(work, parts, {unitId, ...entry, receivedOn}, {identity})
+      const {matter} = await beginMatter(work, deps, {unitId, ...entry, receivedOn}, {identity})
       await end(
         work,
-        parts,
+        deps,
         matter,
         {outcome: 'advised', words: 'ให้คำแนะนำแล้ว', elsewhere: null},
         identity && 'in-person',
@@ -82,27 +82,27 @@ async function longAgo(parts: Parts, head: Caller, unitId: string, lists: Lists)
   })
 }
 
-export async function demo(parts: Parts): Promise<void> {
-  const today = parts.clock.today()
-  const unitId = (await unitNamed(parts.db, 'จ.มห'))?.id ?? ''
-  const officer = await callerOf(parts, await actorNamed(parts, 'centre-officer'))
-  const head = await callerOf(parts, await actorNamed(parts, 'centre-head'))
-  const lists = await listsOn(parts.db, today)
+export async function demo(deps: Deps): Promise<void> {
+  const today = deps.clock.today()
+  const unitId = (await unitNamed(deps.db, 'จ.มห'))?.id ?? ''
+  const officer = await callerOf(deps, await actorNamed(deps, 'centre-officer'))
+  const head = await callerOf(deps, await actorNamed(deps, 'centre-head'))
+  const lists = await listsOn(deps.db, today)
   const planned = Array.from({length: count}, (_, at) => matterAt(at, today, lists))
-  await longAgo(parts, head, unitId, lists)
+  await longAgo(deps, head, unitId, lists)
   const examples: Example[] = []
   for (const [day, some] of Map.groupBy(planned, ({entry}) => entry.receivedOn))
-    await inWork({...parts, clock: clockOn(day)}, officer, async (work) => {
+    await inWork({...deps, clock: clockOn(day)}, officer, async (work) => {
       for (const {story, entry, identity} of some) {
-        const {matter} = await beginMatter(work, parts, {unitId, ...entry}, {identity})
+        const {matter} = await beginMatter(work, deps, {unitId, ...entry}, {identity})
         examples.push({matter, story, at: examples.length})
       }
     })
-  await takeAlong(parts, head, examples)
-  await inWork(parts, head, (work) => permissionDemo(work, parts))
-  await fieldDemo(parts, officer, unitId)
-  await deskDemo(parts, head, unitId)
-  await inWork(parts, officer, async (work) => {
+  await takeAlong(deps, head, examples)
+  await inWork(deps, head, (work) => permissionDemo(work, deps))
+  await fieldDemo(deps, officer, unitId)
+  await deskDemo(deps, head, unitId)
+  await inWork(deps, officer, async (work) => {
     const ended = await matters.all(work.db, work.ability).where('closedOn', '<', addDays(today, -14)).execute()
     for (const {id, number, fiscalYear, version} of ended) {
       const keyed = {reference: `MDH${fiscalYear}-${1000 + number * 3}`, keyedOn: today, keyedVersion: version}
@@ -110,5 +110,5 @@ export async function demo(parts: Parts): Promise<void> {
     }
   })
   const open = {from: null, to: null, version: 0, value: 'on', reason: 'เปิดรับเรื่องจากประชาชนทางเว็บไซต์'} as const
-  await inWork(parts, await callerOf(parts, consoleActor('demo')), (work) => changeSetting(work, 'centre.open', open))
+  await inWork(deps, await callerOf(deps, consoleActor('demo')), (work) => changeSetting(work, 'centre.open', open))
 }

@@ -1,6 +1,6 @@
 // Takes sorted matters of the example province to their agencies, each step on its own day.
 
-import {type Caller, inWork, type Parts, type Work} from '#core'
+import {type Caller, type Deps, inWork, type Work} from '#core'
 import {clockOn} from '#lib'
 import {linkClock} from '#modules/damrongtham/link/clock.ts'
 import {enterAct} from '#modules/damrongtham/link/entry.actions.ts'
@@ -40,11 +40,11 @@ const said: Partial<Record<ActName, string>> = {
   answer: 'ตรวจสอบข้อเท็จจริงและแก้ไขความเดือดร้อนแล้ว ผู้เกี่ยวข้องรับทราบและพอใจ',
 }
 
-export async function linkDemo(parts: Parts, stories: readonly LinkStory[]): Promise<void> {
-  const today = parts.clock.today()
+export async function linkDemo(deps: Deps, stories: readonly LinkStory[]): Promise<void> {
+  const today = deps.clock.today()
   const named = async (account: string): Promise<Caller> => {
-    const actor = await actorNamed(parts, account)
-    return {actor, ability: await parts.abilityOf(actor), address: null, requestId: null}
+    const actor = await actorNamed(deps, account)
+    return {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
   }
   const [officer, chief, contact] = [
     await named('centre-officer'),
@@ -52,20 +52,20 @@ export async function linkDemo(parts: Parts, stories: readonly LinkStory[]): Pro
     await named('district-contact'),
   ]
   const on = <T>(day: Day, who: Caller, act: (work: Work) => Promise<T>) =>
-    inWork({...parts, clock: clockOn(day)}, who, act)
-  const agencies = await agenciesOf(parts.db, stories[0]?.matter.unitId ?? '', today)
+    inWork({...deps, clock: clockOn(day)}, who, act)
+  const agencies = await agenciesOf(deps.db, stories[0]?.matter.unitId ?? '', today)
   const among = (part: string) => agencies.find(({name}) => name.includes(part))
-  const clock = await linkClock(parts, parts.db)
+  const clock = await linkClock(deps, deps.db)
   for (const {matter, until, agency = `อำเภอ${matter.district}`, answer} of stories) {
     const {title, what, receivedOn} = matter
     const agencyId = among(agency)?.id ?? null
     const to = {agencyId, outside: agencyId === null ? agency : null, addressee: null, asked: false}
     const letter = {...to, title, what, spot: placeOf(matter) || null, soFar: 'not-yet', needed: null} as const
-    const id = await on(receivedOn, officer, (work) => proposeLetter(work, parts, matter.id, letter))
+    const id = await on(receivedOn, officer, (work) => proposeLetter(work, deps, matter.id, letter))
     if (until === 'proposed') continue
     await on(receivedOn, chief, async (work) => {
       const paper = await openDecision(work.db, linkSubject, id)
-      await sign(work, parts, paper?.id ?? '', {outcome: 'approve', words: null, returnTo: null, version: 1})
+      await sign(work, deps, paper?.id ?? '', {outcome: 'approve', words: null, returnTo: null, version: 1})
     })
     for (const [name, days] of courses[until] as [ActName, number][]) {
       const day = addDays(receivedOn, days)
@@ -79,10 +79,10 @@ export async function linkDemo(parts: Parts, stories: readonly LinkStory[]): Pro
         words,
       }
       const who = name !== 'accepted' && agency.includes('ดอนตาล') ? contact : officer
-      await on(day, who, (work) => enterAct(work, parts, {id, name, version: null}, given))
+      await on(day, who, (work) => enterAct(work, deps, {id, name, version: null}, given))
     }
     if (until !== 'sent') continue
     for (const day of [0, 1, 2].map((given) => clock.nextReminder(receivedOn, given)))
-      if (day !== null && day <= today) await on(day, officer, (work) => remind(work, parts, clock, id))
+      if (day !== null && day <= today) await on(day, officer, (work) => remind(work, deps, clock, id))
   }
 }

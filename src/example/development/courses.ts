@@ -1,6 +1,6 @@
 // Development in the example province: last year's courses with their results, this year's plan, and individual plans.
 
-import {type Actor, inWork, type Parts, type Work} from '#core'
+import {type Actor, type Deps, inWork, type Work} from '#core'
 import {clockOn} from '#lib'
 import {planCourse, recordResults, resultField} from '#modules/development/course/course.actions.ts'
 import {participantsOf} from '#modules/development/course/course.store.ts'
@@ -31,17 +31,17 @@ const courses = [
   {after: 200, title: 'การวิเคราะห์ข้อมูลเพื่อการตัดสินใจ', need: analysis, provider: 'ocsc', budget: '24,000', cost: '21,600'},
 ]
 
-export async function developmentDemo(parts: Parts): Promise<void> {
-  const today = parts.clock.today()
-  const [year, unitId] = [fiscalYearOf(today), (await unitNamed(parts.db, 'จ.มห'))?.id ?? '']
-  const hr = await actorNamed(parts, 'hr-officer')
-  const people = await Promise.all(['official', 'unit-contact', 'agency-clerk'].map((it) => actorNamed(parts, it)))
+export async function developmentDemo(deps: Deps): Promise<void> {
+  const today = deps.clock.today()
+  const [year, unitId] = [fiscalYearOf(today), (await unitNamed(deps.db, 'จ.มห'))?.id ?? '']
+  const hr = await actorNamed(deps, 'hr-officer')
+  const people = await Promise.all(['official', 'unit-contact', 'agency-clerk'].map((it) => actorNamed(deps, it)))
   const ids = people.map(({officialId}) => officialId ?? '')
-  const names = [...(await officialsOf(parts.db, ids)).values()].map(({name}) => name).sort()
+  const names = [...(await officialsOf(deps.db, ids)).values()].map(({name}) => name).sort()
   const by = async <T>(actor: Actor, day: Day, act: (work: Work) => Promise<T>) =>
     inWork(
-      {...parts, clock: clockOn(day < today ? day : today)},
-      {actor, ability: await parts.abilityOf(actor), address: null, requestId: null},
+      {...deps, clock: clockOn(day < today ? day : today)},
+      {actor, ability: await deps.abilityOf(actor), address: null, requestId: null},
       act,
     )
   for (const fiscalYear of [year - 1, year]) {
@@ -59,7 +59,7 @@ export async function developmentDemo(parts: Parts): Promise<void> {
         if (endsOn < today) await namePeople(work, id, {names: names.join('\n')})
         return id
       })
-      const results = (await participantsOf(parts.db, id)).map((it, at) => [
+      const results = (await participantsOf(deps.db, id)).map((it, at) => [
         resultField(it),
         at === 1 ? 'absent' : 'passed',
       ])
@@ -76,7 +76,7 @@ export async function developmentDemo(parts: Parts): Promise<void> {
     // most superiors of the example have no account
     const superior = plan.superiorId
       ? {...official, accountId: null, grants: [], officialId: plan.superiorId, name: plan.superiorName}
-      : await actorNamed(parts, 'governor')
+      : await actorNamed(deps, 'governor')
     await by(superior, addDays(day, 3), async (work) => agreePlan(work, plan.id, await seen(work, plan.id)))
     await by(official, addDays(today, -7), async (work) => {
       const [{id} = {id: ''}] = await activitiesOf(work.db, plan.id)
@@ -87,7 +87,7 @@ export async function developmentDemo(parts: Parts): Promise<void> {
       })
     })
   }
-  await exampleYears(parts, 'development', 'hr-officer')
+  await exampleYears(deps, 'development', 'hr-officer')
 }
 
 const seen = async (work: Work, id: string) => ({version: String((await plans.locked(work, id, null)).version)})

@@ -1,15 +1,15 @@
 // Last year's list of the example province is in the gazette, and this year's is begun.
 
-import {inWork, type Parts} from '#core'
+import {type Deps, inWork} from '#core'
 import {advance, mayActOn} from '#modules/development/decoration/decoration.actions.ts'
 import {listOf, thisYear} from '#modules/development/decoration/list.ts'
 import {actorNamed} from '#services/accounts'
 import {buddhistOffset} from '#thai'
 
-export async function decorationsDemo(parts: Parts): Promise<void> {
-  const actor = await actorNamed(parts, 'hr-officer')
-  const caller = {actor, ability: await parts.abilityOf(actor), address: null, requestId: null}
-  await inWork(parts, caller, async (work) => {
+export async function decorationsDemo(deps: Deps): Promise<void> {
+  const actor = await actorNamed(deps, 'hr-officer')
+  const caller = {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
+  await inWork(deps, caller, async (work) => {
     const now = thisYear(work.today)
     async function proposed(year: number, count: number) {
       const listed = await listOf(work.db, work.ability, year, work.today)

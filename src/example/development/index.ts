@@ -1,9 +1,9 @@
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {developmentDemo} from './courses.ts'
 import {decorationsDemo} from './decoration.ts'
 
 /** Courses, development plans and decorations. */
-export async function demo(parts: Parts): Promise<void> {
-  await developmentDemo(parts)
-  await decorationsDemo(parts)
+export async function demo(deps: Deps): Promise<void> {
+  await developmentDemo(deps)
+  await decorationsDemo(deps)
 }

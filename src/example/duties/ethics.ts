@@ -1,6 +1,6 @@
 // Ethics in the example province.
 
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import type {DutyTable} from '#modules/duties/duty.ts'
 import {addActivity, advise, ask, nameResponsible, sendReport} from '#modules/duties/ethics/ethics.actions.ts'
 import {breaches} from '#modules/duties/ethics/ethics.store.ts'
@@ -15,7 +15,7 @@ const held = [
   [250, 'activity', 'ประกาศเกียรติคุณข้าราชการต้นแบบด้านคุณธรรม', 180, 30],
 ] as const
 
-export async function ethicsDemo(all: Parts): Promise<void> {
+export async function ethicsDemo(all: Deps): Promise<void> {
   const [hr, official, today] = [actingOn(all, 'hr-officer'), actingOn(all, 'official'), all.clock.today()]
   const {officialId} = await actorNamed(all, 'unit-contact')
   await exampleYears(all, 'ethics', 'hr-officer', async ({id, unitId, fiscalYear}: DutyTable) => {
@@ -43,6 +43,6 @@ export async function ethicsDemo(all: Parts): Promise<void> {
         orderedBy: 'คลังจังหวัดมุกดาหาร',
       })
     })
-    if (over) await hr(sentOn, (work, parts) => sendReport(work, parts, id, {sentOn, letter: 'มห 0017.5/4120'}))
+    if (over) await hr(sentOn, (work, deps) => sendReport(work, deps, id, {sentOn, letter: 'มห 0017.5/4120'}))
   })
 }

@@ -1,6 +1,6 @@
 // Openness in the example province: last year published, scored and closed; this year begun.
 
-import type {Parts, Work} from '#core'
+import type {Deps, Work} from '#core'
 import {itemsOf} from '#modules/duties'
 import type {ItemTable} from '#modules/duties/duty.ts'
 import {assignItems} from '#modules/duties/item/item.actions.ts'
@@ -49,11 +49,11 @@ const planned = [
 /** One white point. */
 const picture = 'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAAAAAA6fptVAAAACklEQVR4nGP4DwABAQEAsTj2FAAAAABJRU5ErkJggg=='
 
-async function publish(work: Work, parts: Parts, item: ItemTable, year: number): Promise<void> {
+async function publish(work: Work, deps: Deps, item: ItemTable, year: number): Promise<void> {
   const checked = {version: null, met: JSON.parse(item.demands)}
-  if ((await produce(parts, work.db, item, year)).length > 0) return publishPages(work, parts, item.id, checked)
+  if ((await produce(deps, work.db, item, year)).length > 0) return publishPages(work, deps, item.id, checked)
   const uploads = [{field: 'files', name: `${item.code}.png`, bytes: Buffer.from(picture, 'base64')}]
-  await publishLink(work, parts, item.id, {...checked, url: `https://www.example.org/${year}/${item.code}`, uploads})
+  await publishLink(work, deps, item.id, {...checked, url: `https://www.example.org/${year}/${item.code}`, uploads})
 }
 
 async function plan(work: Work, unitId: string, fiscalYear: number, today: string): Promise<void> {
@@ -64,28 +64,28 @@ async function plan(work: Work, unitId: string, fiscalYear: number, today: strin
   }
 }
 
-export async function opennessDemo(all: Parts): Promise<void> {
+export async function opennessDemo(all: Deps): Promise<void> {
   const [on, today] = [actingOn(all, 'hr-officer'), all.clock.today()]
   const [now, unitId] = [fiscalYearOf(today), (await unitNamed(all.db, 'จ.มห'))?.id ?? '']
   const last = now - 1
   const analysis = 'คะแนนต่ำที่สุดในด้านการใช้ทรัพย์สินของราชการ และการรับรู้แผนการใช้จ่ายงบประมาณ'
 
-  async function begin(work: Work, parts: Parts, fiscalYear: number, iit: number) {
+  async function begin(work: Work, deps: Deps, fiscalYear: number, iit: number) {
     await plan(work, unitId, fiscalYear, work.today)
     const [eit, oit] = [iit - 310, 9524]
     const total = Math.round(0.3 * iit + 0.3 * eit + 0.4 * oit)
     await recordResult(work, {unitId, fiscalYear: fiscalYear - 1, iit, eit, oit, total, analysis}, 0)
-    const id = await openDuty(work, parts, {unitId, kind: 'openness', fiscalYear, copy: true})
+    const id = await openDuty(work, deps, {unitId, kind: 'openness', fiscalYear, copy: true})
     const items = await itemsOf(work.db, id)
     const orphans = items.flatMap(({id, ownerId}) => (ownerId ? [] : [id]))
     if (orphans.length > 0) await assignItems(work, id, orphans, work.actor.accountId ?? '')
     return {id, items}
   }
 
-  const ended = await on(dueIn(last, '04-20'), async (work, parts) => {
+  const ended = await on(dueIn(last, '04-20'), async (work, deps) => {
     await plan(work, unitId, last - 1, work.today)
-    const year = await begin(work, parts, last, 8812)
-    for (const item of year.items) await publish(work, parts, item, last)
+    const year = await begin(work, deps, last, 8812)
+    for (const item of year.items) await publish(work, deps, item, last)
     return year
   })
   await on(dueIn(last, '06-30'), async (work) => {
@@ -96,10 +96,10 @@ export async function opennessDemo(all: Parts): Promise<void> {
     }
     for (const {id, code} of ended.items) await recordScore(work, id, 0, {...full, ...lower[code]})
   })
-  await on(today, async (work, parts) => {
-    await closeDuty(work, parts, ended.id)
-    const {items} = await begin(work, parts, now, 9047)
+  await on(today, async (work, deps) => {
+    await closeDuty(work, deps, ended.id)
+    const {items} = await begin(work, deps, now, 9047)
     for (const item of items.filter(({code}) => ['O1', 'O3', 'O16', 'O18'].includes(code)))
-      await publish(work, parts, item, now)
+      await publish(work, deps, item, now)
   })
 }

@@ -1,5 +1,5 @@
 // What the people of the example do in a docket: through the same actions as the pages, with what they would type.
-import {inWork, nobody, type Parts, type Work} from '#core'
+import {type Deps, inWork, nobody, type Work} from '#core'
 import {enterComplaint} from '#modules/integrity/complaint/complaint.actions.ts'
 import {entryInput} from '#modules/integrity/complaint/complaint.ts'
 import {letterInput} from '#modules/integrity/complaint/letter.ts'
@@ -24,7 +24,7 @@ import type {State} from '#web'
 import {readForm} from '#web/fields'
 
 /** `parts` are those of the deed's day; `docketId` is set by the first deed of a story. */
-export type Scene = {parts: Parts; provinceId: string; docketId: string; letter(): string}
+export type Scene = {deps: Deps; provinceId: string; docketId: string; letter(): string}
 export type Deed = (scene: Scene) => Promise<unknown>
 
 /** What happened, so many days ago. */
@@ -33,16 +33,16 @@ export type Story = [ago: number, ...deeds: Deed[]][]
 type Typed = State['body']
 
 const typedDay = (day: Day): string => formatDay(day, 'th', 'numeric')
-const today = ({parts}: Scene) => parts.clock.today()
+const today = ({deps}: Scene) => deps.clock.today()
 
-async function as<T>({parts}: Scene, account: string | null, act: (work: Work) => Promise<T>): Promise<T> {
-  const actor = account === null ? nobody : await actorNamed(parts, account)
-  const caller = {actor, ability: await parts.abilityOf(actor), address: null, requestId: null}
-  return inWork(parts, account === null ? asSender(caller) : caller, act)
+async function as<T>({deps}: Scene, account: string | null, act: (work: Work) => Promise<T>): Promise<T> {
+  const actor = account === null ? nobody : await actorNamed(deps, account)
+  const caller = {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
+  return inWork(deps, account === null ? asSender(caller) : caller, act)
 }
 
 async function official(scene: Scene, name: string) {
-  const found = await officialMeant({db: scene.parts.db, provinceId: scene.provinceId, day: today(scene)}, name)
+  const found = await officialMeant({db: scene.deps.db, provinceId: scene.provinceId, day: today(scene)}, name)
   if ('key' in found) throw new Error(`the example workbook has no ${name}`)
   return found
 }
@@ -54,19 +54,19 @@ export const entered =
     const centre = typed.channel === 'damrongtham' && {centreOn: typedDay(addDays(today(scene), -1))}
     const given = readForm(entryInput, {channel: 'letter', signed: 'yes', receivedOn, ...centre, ...typed})
     const entry = {unitId: scene.provinceId, given, accused: [await official(scene, against)], files: []}
-    scene.docketId = (await as(scene, by, (work) => enterComplaint(work, scene.parts, entry))).id ?? ''
+    scene.docketId = (await as(scene, by, (work) => enterComplaint(work, scene.deps, entry))).id ?? ''
   }
 
 /** Through the public page. The head of HR then names the accused and assigns the officer. */
 export const reported =
   (against: string, typed: Typed): Deed =>
   async (scene) => {
-    const {parts} = scene
+    const {deps} = scene
     const letter = readForm(letterInput, typed)
-    await as(scene, null, (work) => sendLetter(work, parts, letter))
-    const sent = parts.db.selectFrom('docket').select('id').where('title', '=', letter.title)
+    await as(scene, null, (work) => sendLetter(work, deps, letter))
+    const sent = deps.db.selectFrom('docket').select('id').where('title', '=', letter.title)
     scene.docketId = (await sent.executeTakeFirstOrThrow()).id
-    const [accused, officer] = [await official(scene, against), await actorNamed(parts, 'hr-officer')]
+    const [accused, officer] = [await official(scene, against), await actorNamed(deps, 'hr-officer')]
     await as(scene, 'hr-head', async (work) => {
       const dossier = await addAccused(work, await holdDocket(work, scene.docketId, 'assign'), accused)
       await giveDuty(work, dossier, officer, 'officer')
@@ -78,7 +78,7 @@ export const grieved =
   async (scene) => {
     const days = {receivedOn: typedDay(today(scene)), causeKnownOn: typedDay(addDays(today(scene), -knownDaysBefore))}
     scene.docketId = (
-      await as(scene, 'hr-officer', (work) => fileGrievance(work, scene.parts, {...days, ...typed}, []))
+      await as(scene, 'hr-officer', (work) => fileGrievance(work, scene.deps, {...days, ...typed}, []))
     ).id
   }
 
@@ -87,26 +87,26 @@ export const step =
   (name: StepName, typed: Typed = {}, by = 'hr-officer'): Deed =>
   (scene) =>
     as(scene, by, async (work) => {
-      const [{parts, docketId}, kind] = [scene, kindOf(name) as StepKind]
+      const [{deps, docketId}, kind] = [scene, kindOf(name) as StepKind]
       const dossier = await lockDocket(work, docketId)
-      const at = atWork(work, parts, dossier, whoOf(kind, dossier, null)?.id)
+      const at = atWork(work, deps, dossier, whoOf(kind, dossier, null)?.id)
       const {first} = await formOf(kind, at, String)
       const present = membersOf(at, work.today).map(({key}) => key)
       const letter = first.letter || (kind.letter && name !== 'charged' ? scene.letter() : '')
-      await takeStep(work, parts, {docketId, kind: name, body: {...first, letter, present, ...typed}})
+      await takeStep(work, deps, {docketId, kind: name, body: {...first, letter, present, ...typed}})
     })
 
 const signature =
   (account: string, outcome: 'agree' | 'approve'): Deed =>
   async (scene) => {
-    const {id, version} = await scene.parts.db
+    const {id, version} = await scene.deps.db
       .selectFrom('docketStep')
       .innerJoin('decision', 'decision.id', 'docketStep.decisionId')
       .select(['decision.id', 'decision.version'])
       .where('docketId', '=', scene.docketId)
       .where('docketStep.state', '=', 'proposed')
       .executeTakeFirstOrThrow()
-    await as(scene, account, (work) => sign(work, scene.parts, id, {outcome, words: null, returnTo: null, version}))
+    await as(scene, account, (work) => sign(work, scene.deps, id, {outcome, words: null, returnTo: null, version}))
   }
 
 export const agreed = signature('head-of-office', 'agree')

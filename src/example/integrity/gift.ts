@@ -1,6 +1,6 @@
 // The example province's policy of two years, some gifts, and an auditor's interest.
 
-import {inWork, type Parts, type Work} from '#core'
+import {type Deps, inWork, type Work} from '#core'
 import {clockOn} from '#lib'
 import {giftForms, reportGift} from '#modules/integrity/gift/gift.actions.ts'
 import {gifts} from '#modules/integrity/gift/gift.store.ts'
@@ -14,14 +14,14 @@ import {addDays, type Day, fiscalYearOf, fiscalYearStart} from '#thai'
 
 type Typed = Sent['body']
 
-export async function giftsDemo(parts: Parts, provinceId: string): Promise<void> {
-  const today = parts.clock.today()
+export async function giftsDemo(deps: Deps, provinceId: string): Promise<void> {
+  const today = deps.clock.today()
   const ago = (days: number) => addDays(today, -days)
 
   /** With the roles that the account has today. */
-  async function as<T>(account: string, day: Day, act: (work: Work, then: Parts) => Promise<T>): Promise<T> {
-    const [actor, then] = [await actorNamed(parts, account), {...parts, clock: clockOn(day)}]
-    const caller = {actor, ability: await parts.abilityOf(actor), address: null, requestId: null}
+  async function as<T>(account: string, day: Day, act: (work: Work, then: Deps) => Promise<T>): Promise<T> {
+    const [actor, then] = [await actorNamed(deps, account), {...deps, clock: clockOn(day)}]
+    const caller = {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
     return inWork(then, caller, (work) => act(work, then))
   }
   const report = (account: string, day: Day, typed: Typed) =>
@@ -64,7 +64,7 @@ export async function giftsDemo(parts: Parts, provinceId: string): Promise<void>
     ...{what2: 'บัตรกำนัลที่พัก', kind2: 'travel', value2: '4,000'},
   })
 
-  const agencyId = (await agencyOptions(parts.db)).find(({label}) => label.startsWith('สำนักงานคลัง'))?.value ?? ''
+  const agencyId = (await agencyOptions(deps.db)).find(({label}) => label.startsWith('สำนักงานคลัง'))?.value ?? ''
   const interest = {
     nature: 'other',
     heldBy: 'spouse',

@@ -1,6 +1,6 @@
 // The twelve dockets of the example province, written day by day.
 
-import {console as consoleActor, inWork, type Parts} from '#core'
+import {console as consoleActor, type Deps, inWork} from '#core'
 import {clockAt} from '#lib'
 import {checkSecrets} from '#modules/compliance'
 import {changeSetting, holidayCalendar} from '#services/settings'
@@ -10,14 +10,14 @@ import {giftsDemo} from './gift.ts'
 import {minorCases} from './minor-cases.ts'
 import {seriousCases} from './serious-cases.ts'
 
-const onDay = (parts: Parts, day: Day, minutes = 0): Parts => ({
-  ...parts,
+const onDay = (deps: Deps, day: Day, minutes = 0): Deps => ({
+  ...deps,
   clock: clockAt(day, new Date(Date.parse(`${day}T02:00Z`) + minutes * 60_000).toISOString()),
 })
 
-export async function demo(parts: Parts): Promise<void> {
-  const [today, calendar] = [parts.clock.today(), await holidayCalendar(parts.db)]
-  const province = await parts.db
+export async function demo(deps: Deps): Promise<void> {
+  const [today, calendar] = [deps.clock.today(), await holidayCalendar(deps.db)]
+  const province = await deps.db
     .selectFrom('unit')
     .select('id')
     .where('kind', '=', 'province')
@@ -26,25 +26,25 @@ export async function demo(parts: Parts): Promise<void> {
   const letter = () => `มห 0017.5/ล ${++letters}`
   const days = [...seriousCases, ...minorCases, ...complaints]
     .flatMap((story) => {
-      const scene = {parts, provinceId: province.id, docketId: '', letter}
+      const scene = {deps, provinceId: province.id, docketId: '', letter}
       return story.map(([ago, ...deeds]) => ({ago, deeds, scene}))
     })
     .sort((a, b) => b.ago - a.ago)
-  await openReport(onDay(parts, addDays(today, -(days[0]?.ago ?? 0))))
+  await openReport(onDay(deps, addDays(today, -(days[0]?.ago ?? 0))))
   for (const {ago, deeds, scene} of days) {
     const working = firstWorkingDay(addDays(today, -ago), calendar) ?? addDays(today, -ago)
     for (const [at, deed] of deeds.entries()) {
-      scene.parts = onDay(parts, working < today ? working : today, 35 * at)
+      scene.deps = onDay(deps, working < today ? working : today, 35 * at)
       await deed(scene)
     }
   }
-  await giftsDemo(parts, province.id)
-  await checkSecrets(parts, {})
+  await giftsDemo(deps, province.id)
+  await checkSecrets(deps, {})
 }
 
-async function openReport(parts: Parts): Promise<void> {
+async function openReport(deps: Deps): Promise<void> {
   const actor = consoleActor('demo')
-  const caller = {actor, ability: await parts.abilityOf(actor), address: null, requestId: null}
+  const caller = {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
   const on = {value: 'on', reason: 'เปิดรับเรื่องร้องเรียนทางเว็บไซต์', from: null, to: null, version: 0}
-  await inWork(parts, caller, (work) => changeSetting(work, 'report.open', on))
+  await inWork(deps, caller, (work) => changeSetting(work, 'report.open', on))
 }

@@ -8,8 +8,8 @@ const meeting = (purpose: string, words: string, by?: string) => step('meeting',
 const toSubcommittee = (words: string) => signed('sent-to-committee', {to: 'province', words})
 const beforeSubcommittee =
   (resolution: string | null): Deed =>
-  ({parts}) =>
-    secretMatterDemo(parts, resolution)
+  ({deps}) =>
+    secretMatterDemo(deps, resolution)
 
 const appealWon: Story = [
   [

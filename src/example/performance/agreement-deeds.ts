@@ -1,6 +1,6 @@
 // What people do with the agreements of the example province, through the same actions as the pages use.
 
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {agreements} from '#modules/performance/agreement/agreement.store.ts'
 import {agreementSubject} from '#modules/performance/agreement/agreement.ts'
 import {beginChange} from '#modules/performance/agreement/change.actions.ts'
@@ -41,14 +41,14 @@ const targetsGiven = (targets: readonly number[]) =>
   >
 
 /** HR, or the official who gives the agreement, sends it; then each side signs in turn. */
-export async function signedBy(parts: Parts, day: Day, id: string, signers: readonly string[], sender = 'hr-head') {
-  const then = onDay(parts, day)
+export async function signedBy(deps: Deps, day: Day, id: string, signers: readonly string[], sender = 'hr-head') {
+  const then = onDay(deps, day)
   const paper = await as(then, sender, async (work) => {
     const version = (await agreements.locked(work, id, null)).version
     return proposeAgreement(work, then, id, {note: null, version, signedOn: null})
   })
   for (const [at, account] of signers.entries()) {
-    const later = onDay(parts, addDays(day, at * 2))
+    const later = onDay(deps, addDays(day, at * 2))
     await as(later, account, async (work) => {
       const version = (await openDecision(work.db, agreementSubject, id))?.version ?? 0
       await sign(work, later, paper, {outcome: 'sign', words: null, returnTo: null, version})
@@ -58,12 +58,12 @@ export async function signedBy(parts: Parts, day: Day, id: string, signers: read
 
 /** Records the results that are known for a period and, with `sends`, the report on it. */
 export async function reported(
-  parts: Parts,
+  deps: Deps,
   account: string,
   {id, period, sends}: {id: string; period: number; sends: boolean},
   rows: readonly {name: string; value: Told; note?: string | undefined}[],
 ): Promise<void> {
-  await as(parts, account, async (work) => {
+  await as(deps, account, async (work) => {
     const known = new Map((await indicatorsOf(work.db, id)).map((each) => [each.name, each.id]))
     for (const {name, value, note = null} of rows) {
       if (value === undefined) continue
@@ -73,14 +73,14 @@ export async function reported(
     if (!sends) return
     const version = (await reportsOf(work.db, id)).find((report) => report.period === period)?.version ?? 0
     await writeReport(work, id, period, {...words, version})
-    await sendReport(work, parts, id, period, version + 1)
+    await sendReport(work, deps, id, period, version + 1)
   })
 }
 
 /** In March one side cannot keep its promise, and both agree on easier targets. */
-export async function changedInMarch(parts: Parts, year: number, id: string, account: string): Promise<void> {
+export async function changedInMarch(deps: Deps, year: number, id: string, account: string): Promise<void> {
   const day = addDays(fiscalYearStart(year), 165)
-  await as(onDay(parts, day), account, async (work) => {
+  await as(onDay(deps, day), account, async (work) => {
     const version = (await agreements.locked(work, id, null)).version
     const reason = 'ระบบเบิกจ่ายปรับปรุงใหม่ ใช้เวลาตรวจรายการมากกว่าที่ประมาณไว้'
     await beginChange(work, id, {reason, version})
@@ -92,5 +92,5 @@ export async function changedInMarch(parts: Parts, year: number, id: string, acc
     const input = {name, weight, measure, direction, dataSource, evidence, ...eased, owner: null, version: row.version}
     await changeIndicator(work, id, row.id, input)
   })
-  await signedBy(parts, addDays(day, 2), id, [account, 'governor'])
+  await signedBy(deps, addDays(day, 2), id, [account, 'governor'])
 }

@@ -1,7 +1,7 @@
 // The agreements of the example province: last year's with its scores, and this year's under way, each carried by three
 // agencies.
 
-import type {Parts, Work} from '#core'
+import type {Deps, Work} from '#core'
 import {draftAgreement} from '#modules/performance/agreement/agreement.actions.ts'
 import {agreements} from '#modules/performance/agreement/agreement.store.ts'
 import {recordOutsideSignature} from '#modules/performance/agreement/signing.actions.ts'
@@ -15,27 +15,27 @@ import {changedInMarch, given, reported, signedBy} from './agreement-deeds.ts'
 import {agencies, below, type DemoIndicator, ofProvince} from './agreement-indicators.ts'
 import {as, onDay} from './calibration-on-day.ts'
 
-export async function agreementsDemo(parts: Parts): Promise<void> {
-  const year = fiscalYearOf(parts.clock.today())
-  await lastYear(parts, year - 1)
-  await thisYear(parts, year)
+export async function agreementsDemo(deps: Deps): Promise<void> {
+  const year = fiscalYearOf(deps.clock.today())
+  await lastYear(deps, year - 1)
+  await thisYear(deps, year)
 }
 
 type Promised = {province: string; offices: {id: string; account: string}[]}
 
-async function lastYear(parts: Parts, year: number): Promise<void> {
-  const {province, offices} = await promised(parts, year)
+async function lastYear(deps: Deps, year: number): Promise<void> {
+  const {province, offices} = await promised(deps, year)
   const start = fiscalYearStart(year)
-  await changedInMarch(parts, year, offices[0]?.id ?? '', 'unit-head')
+  await changedInMarch(deps, year, offices[0]?.id ?? '', 'unit-head')
   for (const [at, [period, day]] of [[6, 190] as const, [9, 281] as const, [12, 372] as const].entries()) {
     const then = addDays(start, day)
-    if (then > parts.clock.today()) return
+    if (then > deps.clock.today()) return
     for (const [place, {id, account}] of offices.entries()) {
       const {carries = [], own = []} = agencies[place] ?? {}
-      await reported(onDay(parts, then), account, {id, period, sends: true}, toldBy([...carries, ...own], at))
+      await reported(onDay(deps, then), account, {id, period, sends: true}, toldBy([...carries, ...own], at))
     }
     await reported(
-      onDay(parts, addDays(then, 4)),
+      onDay(deps, addDays(then, 4)),
       'hr-head',
       {id: province, period, sends: true},
       toldBy(ofProvince, at),
@@ -47,26 +47,26 @@ const toldBy = (rows: readonly Pick<DemoIndicator, 'name' | 'last'>[], at: numbe
   rows.map(({name, last}) => ({name, value: last[at]}))
 
 /** After the first quarter one agency has reported everything, one a part and one nothing. */
-async function thisYear(parts: Parts, year: number): Promise<void> {
-  const {province, offices} = await promised(parts, year)
-  await carriedBelow(parts, year, offices.find(({account}) => account === 'head-of-office')?.id ?? '')
+async function thisYear(deps: Deps, year: number): Promise<void> {
+  const {province, offices} = await promised(deps, year)
+  await carriedBelow(deps, year, offices.find(({account}) => account === 'head-of-office')?.id ?? '')
   const then = addDays(fiscalYearStart(year), 98)
-  if (then > parts.clock.today()) return
+  if (then > deps.clock.today()) return
   for (const [place, {id, account}] of offices.entries()) {
     const {carries = [], own = []} = agencies[place] ?? {}
     const rows = [...carries, ...own].map(({name, now}) => ({name, value: now}))
     const sends = rows.every(({value}) => value !== undefined)
-    await reported(onDay(parts, then), account, {id, period: 3, sends}, rows)
+    await reported(onDay(deps, then), account, {id, period: 3, sends}, rows)
   }
   const rows = ofProvince.map(({name, now, note}) => ({name, value: now, note}))
-  await reported(onDay(parts, addDays(then, 3)), 'hr-head', {id: province, period: 3, sends: false}, rows)
+  await reported(onDay(deps, addDays(then, 3)), 'hr-head', {id: province, period: 3, sends: false}, rows)
 }
 
 /** Agreements that were drafted, passed on to the agencies and signed by everybody before the fiscal year began. */
-async function promised(parts: Parts, year: number): Promise<Promised> {
+async function promised(deps: Deps, year: number): Promise<Promised> {
   const start = fiscalYearStart(year)
-  const drafted = onDay(parts, addDays(start, -25))
-  const isQuarterly = year === fiscalYearOf(parts.clock.today())
+  const drafted = onDay(deps, addDays(start, -25))
+  const isQuarterly = year === fiscalYearOf(deps.clock.today())
   const found = await as(drafted, 'hr-head', async (work) => {
     const draft = async (kind: string, unit: string) => {
       const unitId = (await unitNamed(work.db, unit))?.id ?? null
@@ -87,9 +87,9 @@ async function promised(parts: Parts, year: number): Promise<Promised> {
     }
     return {province, offices}
   })
-  for (const {id, account} of found.offices) await signedBy(parts, addDays(start, -12), id, [account, 'governor'])
-  await signedBy(parts, addDays(start, -8), found.province, ['governor'])
-  await as(onDay(parts, addDays(start, -3)), 'hr-head', async (work) => {
+  for (const {id, account} of found.offices) await signedBy(deps, addDays(start, -12), id, [account, 'governor'])
+  await signedBy(deps, addDays(start, -8), found.province, ['governor'])
+  await as(onDay(deps, addDays(start, -3)), 'hr-head', async (work) => {
     const version = (await agreements.locked(work, found.province, null)).version
     const signature = {receiverName: 'ปลัดกระทรวงมหาดไทย', signedOn: work.today, version}
     await recordOutsideSignature(work, found.province, signature)
@@ -110,11 +110,11 @@ async function reportEveryQuarter(work: Work, id: string): Promise<void> {
  * The Provincial Office passes indicators on to the head of a group and to one official, each in an agreement of their
  * own.
  */
-async function carriedBelow(parts: Parts, year: number, officeId: string): Promise<void> {
-  const above = new Map((await indicatorsOf(parts.db, officeId)).map(({id, name}) => [name, id]))
+async function carriedBelow(deps: Deps, year: number, officeId: string): Promise<void> {
+  const above = new Map((await indicatorsOf(deps.db, officeId)).map(({id, name}) => [name, id]))
   const day: Day = addDays(fiscalYearStart(year), -6)
   for (const {account, kind, carries, own} of below) {
-    const then = onDay(parts, day)
+    const then = onDay(deps, day)
     const id = await as(then, account, (work) =>
       draftAgreement(work, then, {kind, fiscalYear: year, unitId: null, official: null}),
     )
@@ -122,6 +122,6 @@ async function carriedBelow(parts: Parts, year: number, officeId: string): Promi
       handOn(work, above.get(carries.name) ?? '', {agreements: [id], weight: carries.weight * 100}),
     )
     await as(then, account, (work) => addIndicator(work, id, given(own)))
-    await signedBy(parts, day, id, ['head-of-office'], account)
+    await signedBy(deps, day, id, ['head-of-office'], account)
   }
 }

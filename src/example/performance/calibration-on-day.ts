@@ -1,17 +1,17 @@
 // Acts as somebody of the example province, on a day in the past.
 
-import {inWork, type Parts, type Work} from '#core'
+import {type Deps, inWork, type Work} from '#core'
 import {clockAt} from '#lib'
 import {actorNamed} from '#services/accounts'
 import type {Day} from '#thai'
 
 /** Pretends it is another day, so that the demo can write the past through the same actions as the present. */
-export const onDay = (parts: Parts, day: Day): Parts => ({
-  ...parts,
+export const onDay = (deps: Deps, day: Day): Deps => ({
+  ...deps,
   clock: clockAt(day, `${day}T03:00:00.000Z`),
 })
 
-export async function as<T>(parts: Parts, account: string, act: (work: Work) => Promise<T>): Promise<T> {
-  const actor = await actorNamed(parts, account)
-  return inWork(parts, {actor, ability: await parts.abilityOf(actor), address: null, requestId: null}, act)
+export async function as<T>(deps: Deps, account: string, act: (work: Work) => Promise<T>): Promise<T> {
+  const actor = await actorNamed(deps, account)
+  return inWork(deps, {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}, act)
 }

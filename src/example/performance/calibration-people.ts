@@ -1,5 +1,5 @@
 // What everybody does in a round of the example province. Each assessor handles all their forms in one transaction.
-import {type Actor, inWork, type Parts, type Work} from '#core'
+import {type Actor, type Deps, inWork, type Work} from '#core'
 import {acknowledge, reviewForm} from '#modules/performance/appraisal/appraisal.actions.ts'
 import {agreeIndicators, assessOneself, scoreShare} from '#modules/performance/appraisal/share.actions.ts'
 import type {AppraisalRoundTable} from '#modules/performance/appraisal/tables.ts'
@@ -18,9 +18,9 @@ const actorOf = (officialId: string, name: string): Actor => ({
   mandates: [],
 })
 
-async function by(parts: Parts, {officialId, name}: Superior, act: (work: Work) => Promise<void>): Promise<void> {
-  const actor = officialId === null ? await actorNamed(parts, 'governor') : actorOf(officialId, name)
-  await inWork(parts, {actor, ability: await parts.abilityOf(actor), address: null, requestId: null}, act)
+async function by(deps: Deps, {officialId, name}: Superior, act: (work: Work) => Promise<void>): Promise<void> {
+  const actor = officialId === null ? await actorNamed(deps, 'governor') : actorOf(officialId, name)
+  await inWork(deps, {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}, act)
 }
 
 const indicators = [
@@ -41,13 +41,13 @@ async function each(shares: ShareToDo[], act: (superior: Superior, own: ShareToD
 
 /** `takesPart`: whether an assessor takes part, by their place in the list. */
 export async function agreedBy(
-  parts: Parts,
+  deps: Deps,
   round: AppraisalRoundTable,
   takesPart: (at: number) => boolean = () => true,
 ): Promise<void> {
-  await each(await sharesIn(parts.db, round.id), async (superior, own, at) => {
+  await each(await sharesIn(deps.db, round.id), async (superior, own, at) => {
     if (!takesPart(at)) return
-    await by(parts, superior, async (work) => {
+    await by(deps, superior, async (work) => {
       for (const {id: shareId, appraisalId, version} of own)
         await agreeIndicators(work, {appraisalId, shareId}, {indicators, agreed: true, version})
     })
@@ -55,13 +55,13 @@ export async function agreedBy(
 }
 
 /** One official in three assesses their own work. */
-export async function assessedThemselves(parts: Parts, round: AppraisalRoundTable): Promise<void> {
-  const items = await itemsIn(parts.db, round.id)
-  const some = (await sharesIn(parts.db, round.id)).filter((_, at) => at % 3 === 0)
+export async function assessedThemselves(deps: Deps, round: AppraisalRoundTable): Promise<void> {
+  const items = await itemsIn(deps.db, round.id)
+  const some = (await sharesIn(deps.db, round.id)).filter((_, at) => at % 3 === 0)
   for (const {id: shareId, appraisalId, version, officialId, officialName} of some) {
     const own = (items.get(shareId) ?? []).map((id, place) => ({id, level: place % 4 === 0 ? 400 : 500, note: null}))
     const comment = 'งานประจำเสร็จตามกำหนด และช่วยงานของกลุ่มงานอื่นในช่วงสิ้นปีงบประมาณ'
-    await by(parts, {officialId, office: null, name: officialName}, (work) =>
+    await by(deps, {officialId, office: null, name: officialName}, (work) =>
       assessOneself(work, {appraisalId, shareId}, {levels: own, comment, finished: true, version}),
     )
   }
@@ -70,11 +70,11 @@ export async function assessedThemselves(parts: Parts, round: AppraisalRoundTabl
 /** Levels in hundredths, spread as in a real office: most are good, a few outstanding, hardly any low. */
 const levels = [420, 450, 385, 470, 410, 435, 360, 455, 425, 480, 395, 440, 405, 460, 330, 415, 445, 430, 375, 290]
 
-export async function scoredBy(parts: Parts, round: AppraisalRoundTable): Promise<void> {
-  const items = await itemsIn(parts.db, round.id)
+export async function scoredBy(deps: Deps, round: AppraisalRoundTable): Promise<void> {
+  const items = await itemsIn(deps.db, round.id)
   let turn = 0
-  await each(await sharesIn(parts.db, round.id), (superior, own, at) =>
-    by(parts, superior, async (work) => {
+  await each(await sharesIn(deps.db, round.id), (superior, own, at) =>
+    by(deps, superior, async (work) => {
       for (const {id: shareId, appraisalId, version} of own) {
         const level = Math.min(500, (levels[turn++ % levels.length] ?? 400) + (at % 5) * 8 - 16)
         const given = (items.get(shareId) ?? []).map((id, place) => ({
@@ -89,12 +89,12 @@ export async function scoredBy(parts: Parts, round: AppraisalRoundTable): Promis
 }
 
 /** All superiors agree, the nearest first. */
-export async function reviewed(parts: Parts, round: AppraisalRoundTable): Promise<void> {
+export async function reviewed(deps: Deps, round: AppraisalRoundTable): Promise<void> {
   for (const place of ['reviewer', 'upper'] as const) {
-    const forms = await formsIn(parts.db, round.id, place)
+    const forms = await formsIn(deps.db, round.id, place)
     for (const own of Map.groupBy(forms, ({superiorId}) => superiorId ?? '').values()) {
       const [{superiorId, superiorName} = {superiorId: null, superiorName: ''}] = own
-      await by(parts, {officialId: superiorId, office: null, name: superiorName}, async (work) => {
+      await by(deps, {officialId: superiorId, office: null, name: superiorName}, async (work) => {
         for (const {id, version} of own) await reviewForm(work, id, {agrees: true, reason: null, version})
       })
     }
@@ -102,10 +102,8 @@ export async function reviewed(parts: Parts, round: AppraisalRoundTable): Promis
 }
 
 /** Most officials acknowledge their result within days. */
-export async function acknowledged(parts: Parts, round: AppraisalRoundTable): Promise<void> {
-  const forms = await formsIn(parts.db, round.id, 'official')
+export async function acknowledged(deps: Deps, round: AppraisalRoundTable): Promise<void> {
+  const forms = await formsIn(deps.db, round.id, 'official')
   for (const {id, version, superiorId, superiorName} of forms.slice(0, 40))
-    await by(parts, {officialId: superiorId, office: null, name: superiorName}, (work) =>
-      acknowledge(work, id, version),
-    )
+    await by(deps, {officialId: superiorId, office: null, name: superiorName}, (work) => acknowledge(work, id, version))
 }

@@ -1,6 +1,6 @@
 // The appraisal rounds of the example province: last year's, whose results are in the files, and those under way.
 
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {tellResults} from '#modules/performance/appraisal/appraisal.actions.ts'
 import {makeForms} from '#modules/performance/appraisal/forms.actions.ts'
 import type {AppraisalRoundTable} from '#modules/performance/appraisal/tables.ts'
@@ -15,41 +15,41 @@ import {as, onDay} from './calibration-on-day.ts'
 import {acknowledged, agreedBy, assessedThemselves, reviewed, scoredBy} from './calibration-people.ts'
 import {screenedDemo} from './calibration-screening.ts'
 
-export async function demo(parts: Parts): Promise<void> {
-  const {id: unitId} = await parts.db
+export async function demo(deps: Deps): Promise<void> {
+  const {id: unitId} = await deps.db
     .selectFrom('unit')
     .select('id')
     .where('kind', '=', 'province')
     .executeTakeFirstOrThrow()
-  const year = fiscalYearOf(parts.clock.today())
+  const year = fiscalYearOf(deps.clock.today())
   for (const fiscalYear of [year - 1, year])
-    await as(onDay(parts, addDays(fiscalYearStart(fiscalYear), -20)), 'hr-head', (work) =>
+    await as(onDay(deps, addDays(fiscalYearStart(fiscalYear), -20)), 'hr-head', (work) =>
       makeRounds(work, {unitId, fiscalYear}),
     )
-  const rounds = (await roundsOfUnit(parts.db, unitId)).filter(({startsOn}) => startsOn <= parts.clock.today())
-  for (const round of rounds) await announced(parts, round)
-  const today = parts.clock.today()
-  for (const round of rounds.toReversed()) await (round.endsOn < today ? finished : underWay)(parts, round)
+  const rounds = (await roundsOfUnit(deps.db, unitId)).filter(({startsOn}) => startsOn <= deps.clock.today())
+  for (const round of rounds) await announced(deps, round)
+  const today = deps.clock.today()
+  for (const round of rounds.toReversed()) await (round.endsOn < today ? finished : underWay)(deps, round)
 }
 
 /** The governor decides the announcement, and it is published a few days before the round begins. */
-async function announced(parts: Parts, {id, startsOn, fiscalYear, number}: AppraisalRoundTable): Promise<void> {
-  const paper = await as(onDay(parts, addDays(startsOn, -12)), 'hr-head', (work) =>
-    proposeRound(work, parts, id, {route: 'governor', note: null}),
+async function announced(deps: Deps, {id, startsOn, fiscalYear, number}: AppraisalRoundTable): Promise<void> {
+  const paper = await as(onDay(deps, addDays(startsOn, -12)), 'hr-head', (work) =>
+    proposeRound(work, deps, id, {route: 'governor', note: null}),
   )
-  const decided = onDay(parts, addDays(startsOn, -8))
+  const decided = onDay(deps, addDays(startsOn, -8))
   await as(decided, 'governor', (work) =>
     sign(work, decided, paper, {outcome: 'approve', words: null, returnTo: null, version: 1}),
   )
   const announcedOn = addDays(startsOn, -6)
-  await as(onDay(parts, announcedOn), 'hr-head', async (work) => {
+  await as(onDay(deps, announcedOn), 'hr-head', async (work) => {
     const version = (await rounds.locked(work, id, null)).version
-    await announceRound(work, parts, id, {announcedOn, announcementNumber: `${number + 30}/${fiscalYear - 1}`, version})
+    await announceRound(work, deps, id, {announcedOn, announcementNumber: `${number + 30}/${fiscalYear - 1}`, version})
   })
 }
 
-async function opened(parts: Parts, {id, startsOn}: AppraisalRoundTable): Promise<void> {
-  const then = onDay(parts, addDays(startsOn, 4))
+async function opened(deps: Deps, {id, startsOn}: AppraisalRoundTable): Promise<void> {
+  const then = onDay(deps, addDays(startsOn, 4))
   const actor = await actorNamed(then, 'hr-head')
   const caller = {actor, ability: await then.abilityOf(actor), address: null, requestId: null}
   const {signal} = new AbortController()
@@ -57,28 +57,28 @@ async function opened(parts: Parts, {id, startsOn}: AppraisalRoundTable): Promis
 }
 
 /** Takes a finished round as far as today allows. Results are told in the fourth week after its end. */
-async function finished(parts: Parts, round: AppraisalRoundTable): Promise<void> {
-  await opened(parts, round)
-  await agreedBy(onDay(parts, addDays(round.startsOn, 20)), round)
+async function finished(deps: Deps, round: AppraisalRoundTable): Promise<void> {
+  await opened(deps, round)
+  await agreedBy(onDay(deps, addDays(round.startsOn, 20)), round)
   const told = addDays(round.endsOn, 24)
-  const steps: [Day, (then: Parts) => Promise<unknown>][] = [
+  const steps: [Day, (then: Deps) => Promise<unknown>][] = [
     [addDays(round.endsOn, 1), (then) => assessedThemselves(then, round)],
     [addDays(round.endsOn, 5), (then) => scoredBy(then, round)],
     [addDays(round.endsOn, 9), (then) => reviewed(then, round)],
-    [addDays(told, -1), () => screenedDemo(parts, round, told)],
+    [addDays(told, -1), () => screenedDemo(deps, round, told)],
     [told, (then) => as(then, 'hr-head', (work) => tellResults(work, round.id))],
     [addDays(told, 1), (then) => published(then, round)],
     [addDays(told, 3), (then) => acknowledged(then, round)],
   ]
-  for (const [day, act] of steps) if (day <= parts.clock.today()) await act(onDay(parts, day))
+  for (const [day, act] of steps) if (day <= deps.clock.today()) await act(onDay(deps, day))
 }
 
 /** Publishes the names of officials with the upper grades. */
-function published(parts: Parts, {id, number, fiscalYear}: AppraisalRoundTable): Promise<unknown> {
+function published(deps: Deps, {id, number, fiscalYear}: AppraisalRoundTable): Promise<unknown> {
   const percents = ['3.4', '3', '2.6', '2'].map((percent, at) => [percentField(at), percent])
-  const announced = {publishedOn: spoken(parts.clock.today()), number: `${number + 60}/${fiscalYear}`, version: 0}
-  return as(parts, 'hr-head', (work) =>
-    publishHonours(work, parts, id, (form) => form.parse({...announced, ...Object.fromEntries(percents)})),
+  const announced = {publishedOn: spoken(deps.clock.today()), number: `${number + 60}/${fiscalYear}`, version: 0}
+  return as(deps, 'hr-head', (work) =>
+    publishHonours(work, deps, id, (form) => form.parse({...announced, ...Object.fromEntries(percents)})),
   )
 }
 
@@ -86,8 +86,8 @@ const spoken = (day: Day): string =>
   `${Number(day.slice(8))}/${Number(day.slice(5, 7))}/${Number(day.slice(0, 4)) + 543}`
 
 /** Two assessors in three have settled the indicators; the others have been reminded. */
-async function underWay(parts: Parts, round: AppraisalRoundTable): Promise<void> {
-  await opened(parts, round)
-  await agreedBy(onDay(parts, addDays(round.startsOn, 20)), round, (at) => at % 3 !== 0)
-  await as(onDay(parts, addDays(parts.clock.today(), -6)), 'hr-head', (work) => remind(work, round.id, 'agree'))
+async function underWay(deps: Deps, round: AppraisalRoundTable): Promise<void> {
+  await opened(deps, round)
+  await agreedBy(onDay(deps, addDays(round.startsOn, 20)), round, (at) => at % 3 !== 0)
+  await as(onDay(deps, addDays(deps.clock.today(), -6)), 'hr-head', (work) => remind(work, round.id, 'agree'))
 }

@@ -1,5 +1,5 @@
 // The entries in the files of the example province.
-import {type Caller, inWork, type Parts} from '#core'
+import {type Caller, type Deps, inWork} from '#core'
 import {type NewEntry, recordEntries} from '#modules/personnel/entry/entry-batch.actions.ts'
 import {type EntryKind, entryKind} from '#modules/personnel/entry/entry-kind.ts'
 import {officialsToKeep} from '#modules/personnel/official/official-records.store.ts'
@@ -78,9 +78,9 @@ function entriesFor(person: Person, at: number, today: Day): NewEntry[] {
 }
 
 /** Writes all entries at once, as the first workbook from HR would. */
-export async function entriesDemo(parts: Parts, caller: Caller): Promise<void> {
-  const today = parts.clock.today()
-  const people = (await officialsToKeep(parts.db, caller.ability)).filter(({id}) => id !== caller.actor.officialId)
+export async function entriesDemo(deps: Deps, caller: Caller): Promise<void> {
+  const today = deps.clock.today()
+  const people = (await officialsToKeep(deps.db, caller.ability)).filter(({id}) => id !== caller.actor.officialId)
   const entries = people.flatMap((person, at) => entriesFor(person, at, today))
-  await inWork(parts, caller, (work) => recordEntries(work, entries))
+  await inWork(deps, caller, (work) => recordEntries(work, entries))
 }

@@ -1,7 +1,7 @@
 // What HR has added to the files of the example province since the import of the workbook. Some of it breaks the law,
 // so that there are results to show.
 
-import {inWork, type Parts} from '#core'
+import {type Deps, inWork} from '#core'
 import {officialOf} from '#modules/personnel'
 import {storedValues} from '#modules/personnel/official/change/index.ts'
 import {correctOfficial} from '#modules/personnel/official/official.actions.ts'
@@ -58,22 +58,22 @@ const written = (today: Day): Written[] => [
   },
 ]
 
-export async function demo(parts: Parts): Promise<void> {
-  const actor = await actorNamed(parts, 'hr-officer')
-  const caller = {actor, ability: await parts.abilityOf(actor), address: null, requestId: null}
-  await positionsDemo(parts, caller)
-  await entriesDemo(parts, caller)
-  for (const {nationalId, reason, fields} of written(parts.clock.today())) {
-    const found = await officialOf(parts.db, parts.keys, nationalId)
-    const row = found ? await visibleOfficial(parts.db, caller.ability, found.id) : undefined
+export async function demo(deps: Deps): Promise<void> {
+  const actor = await actorNamed(deps, 'hr-officer')
+  const caller = {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
+  await positionsDemo(deps, caller)
+  await entriesDemo(deps, caller)
+  for (const {nationalId, reason, fields} of written(deps.clock.today())) {
+    const found = await officialOf(deps.db, deps.keys, nationalId)
+    const row = found ? await visibleOfficial(deps.db, caller.ability, found.id) : undefined
     if (!row) throw new Error('the example workbook is not the one these entries are for')
     // if the example's day is early, nobody may be on probation since before he entered service
     const {onProbationSince: since} = fields as {onProbationSince?: string}
     const begun = since && since < row.enteredOn ? {onProbationSince: row.enteredOn} : {}
     const body = {...storedValues(row, 'th'), ...fields, ...begun, nationalId: '', version: String(row.version), reason}
-    await inWork(parts, caller, (work) => correctOfficial(work, parts.keys, row.id, body as Record<string, string>))
+    await inWork(deps, caller, (work) => correctOfficial(work, deps.keys, row.id, body as Record<string, string>))
   }
-  await ordersDemo(parts)
-  await ownerDemo(parts)
-  await liaisonDemo(parts, caller)
+  await ordersDemo(deps)
+  await ownerDemo(deps)
+  await liaisonDemo(deps, caller)
 }

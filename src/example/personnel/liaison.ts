@@ -1,6 +1,6 @@
 // The example province has keyed its older orders, compared one export, and has a letter to answer.
 
-import {type Caller, inWork, type Parts} from '#core'
+import {type Caller, type Deps, inWork} from '#core'
 import {newId} from '#lib'
 import {leftService, readableNationalId} from '#modules/personnel'
 import {exportIntake} from '#modules/personnel/liaison/comparison.actions.ts'
@@ -13,7 +13,7 @@ import {tableIn} from '#services/imports'
 import {addDays} from '#thai'
 
 /** The people of one unit as DPIS has them: one is missing, two have an older salary, one another surname. */
-async function exportOf({db, keys}: Parts, {ability, actor}: Caller): Promise<Uint8Array> {
+async function exportOf({db, keys}: Deps, {ability, actor}: Caller): Promise<Uint8Array> {
   const all = (await officialsKept(db, ability)).filter(
     (row) => row.status !== leftService && row.id !== actor.officialId,
   )
@@ -25,16 +25,16 @@ async function exportOf({db, keys}: Parts, {ability, actor}: Caller): Promise<Ui
   return Buffer.from(['per_cardno,prename_th,per_name,per_surname,per_salary', ...rows].join('\n'))
 }
 
-export async function liaisonDemo(parts: Parts, caller: Caller): Promise<void> {
-  const ago = (days: number) => addDays(parts.clock.today(), -days)
-  const intake = await exportIntake(parts, caller, {system: 'DPIS', covers: 'named'})
+export async function liaisonDemo(deps: Deps, caller: Caller): Promise<void> {
+  const ago = (days: number) => addDays(deps.clock.today(), -days)
+  const intake = await exportIntake(deps, caller, {system: 'DPIS', covers: 'named'})
   if (!('form' in intake)) return
-  const table = await tableIn(parts, await exportOf(parts, caller), intake.form, {})
-  await inWork(parts, caller, async (work) => {
+  const table = await tableIn(deps, await exportOf(deps, caller), intake.form, {})
+  await inWork(deps, caller, async (work) => {
     const id = newId()
     await intake.take(work, {id, name: 'ข้อมูลบุคลากรจากระบบของกรม.csv', again: false}, table)
     const first = await differencesFor(work.db, work.ability, {comparisonId: id, state: 'open'}).executeTakeFirst()
-    if (first) await decide(work, parts.keys, id, null, {right: 'ours', since: null, ticks: {ids: [first.id]}})
+    if (first) await decide(work, deps.keys, id, null, {right: 'ours', since: null, ticks: {ids: [first.id]}})
     const older = (await ordersToKey(work.db, work.ability)).slice(0, -3).map((order) => order.id)
     if (older.length > 0) await keyOrders(work, {ids: older})
     const letter = (number: string, title: string, days: number) =>

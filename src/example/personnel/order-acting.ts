@@ -1,6 +1,6 @@
 // Somebody in the example province acts for the head of an office: today and the next few days, and once before.
 
-import {type Caller, inWork, type Parts} from '#core'
+import {type Caller, type Deps, inWork} from '#core'
 import {recordOrder} from '#modules/personnel/order/draft/draft.actions.ts'
 import {applyOrder} from '#modules/personnel/order/effect/effect.actions.ts'
 import {addLine, withinOffice} from '#modules/personnel/order/line/line.actions.ts'
@@ -11,22 +11,22 @@ import {addDays, buddhistOffset, type Day, yearOf} from '#thai'
 
 type Stands = {officialId: string; unitId: string; provinceId: string}
 
-export async function actingDemo(parts: Parts, caller: Caller, stands: Stands): Promise<void> {
-  const today = parts.clock.today()
-  await actsFor(parts, caller, stands, {from: addDays(today, -40), to: addDays(today, -31), number: '31'})
-  await actsFor(parts, caller, stands, {from: addDays(today, -1), to: addDays(today, 3), number: '32'})
-  const actor = await actorNamed(parts, 'governor')
-  const governor = {...caller, actor, ability: await parts.abilityOf(actor)}
-  const waiting = await parts.db.selectFrom('mandate').select('id').where('unitId', '=', stands.unitId).execute()
-  for (const {id} of waiting) await inWork(parts, governor, (work) => confirmMandate(work, id, {version: 1}))
+export async function actingDemo(deps: Deps, caller: Caller, stands: Stands): Promise<void> {
+  const today = deps.clock.today()
+  await actsFor(deps, caller, stands, {from: addDays(today, -40), to: addDays(today, -31), number: '31'})
+  await actsFor(deps, caller, stands, {from: addDays(today, -1), to: addDays(today, 3), number: '32'})
+  const actor = await actorNamed(deps, 'governor')
+  const governor = {...caller, actor, ability: await deps.abilityOf(actor)}
+  const waiting = await deps.db.selectFrom('mandate').select('id').where('unitId', '=', stands.unitId).execute()
+  for (const {id} of waiting) await inWork(deps, governor, (work) => confirmMandate(work, id, {version: 1}))
 }
 
 type Period = {from: Day; to: Day; number: string}
 
-const actsFor = (parts: Parts, caller: Caller, {officialId, unitId, provinceId}: Stands, period: Period) =>
-  inWork(parts, caller, async (work) => {
+const actsFor = (deps: Deps, caller: Caller, {officialId, unitId, provinceId}: Stands, period: Period) =>
+  inWork(deps, caller, async (work) => {
     const orderedOn = addDays(period.from, -2)
-    const id = await recordOrder(work, parts, provinceId, {
+    const id = await recordOrder(work, deps, provinceId, {
       kind: 'act-for',
       subject: 'ให้ข้าราชการรักษาราชการแทนคลังจังหวัด',
       effectiveOn: period.from,
@@ -40,7 +40,7 @@ const actsFor = (parts: Parts, caller: Caller, {officialId, unitId, provinceId}:
       signedByName: 'อธิบดีกรมบัญชีกลาง',
       signedByPost: 'อธิบดีกรมบัญชีกลาง',
     })
-    const given = await withinOffice(work, parts, {
+    const given = await withinOffice(work, deps, {
       officialId,
       toUnitId: unitId,
       office: 'unit-head',

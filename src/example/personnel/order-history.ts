@@ -1,6 +1,6 @@
 // Ten years of pay rounds and earlier posts for everybody in the example province, as if HR had copied them from the
 // old files.
-import {type Caller, insertMany, inWork, type Parts, type Work} from '#core'
+import {type Caller, type Deps, insertMany, inWork, type Work} from '#core'
 import {newId} from '#lib'
 import {levelsOf} from '#modules/personnel'
 import type {OfficialRow} from '#modules/personnel/official/official-row.ts'
@@ -24,17 +24,17 @@ export function rounds(today: Day): Day[] {
 const payBefore = (salary: number, passed: number): number => Math.round(salary / 1.03 ** passed / 1000) * 1000
 
 /** One order for each round, for everybody in service then. The last round leads to today's salary. */
-export async function historyDemo(parts: Parts, caller: Caller): Promise<void> {
-  const today = parts.clock.today()
-  const officials = (await parts.db.selectFrom('official').selectAll().orderBy('id').execute()) as OfficialRow[]
+export async function historyDemo(deps: Deps, caller: Caller): Promise<void> {
+  const today = deps.clock.today()
+  const officials = (await deps.db.selectFrom('official').selectAll().orderBy('id').execute()) as OfficialRow[]
   const paid = officials.filter(({id, salary}) => salary !== null && id !== caller.actor.officialId)
   const days = rounds(today)
-  const province = await parts.db
+  const province = await deps.db
     .selectFrom('unit')
     .select(['id', 'name'])
     .where('parentId', 'is', null)
     .executeTakeFirstOrThrow()
-  await inWork(parts, caller, async (work) => {
+  await inWork(deps, caller, async (work) => {
     const begun = new Set<string>()
     for (const [at, day] of days.entries()) {
       const there = paid.filter(({enteredOn}) => enteredOn < day)

@@ -1,7 +1,7 @@
 // What the orders of the example province are made from: its HR staff, its officials, and orders as a ministry writes
 // them.
 
-import {type Caller, inWork, type Parts, type Work} from '#core'
+import {type Caller, type Deps, inWork, type Work} from '#core'
 import type {OfficialRow} from '#modules/personnel/official/official-row.ts'
 import {recordOrder} from '#modules/personnel/order/draft/draft.actions.ts'
 import type {NewOrder, RecordedOrder} from '#modules/personnel/order/draft/draft.ts'
@@ -14,7 +14,7 @@ import {actorNamed} from '#services/accounts'
 import {addDays, addMonths, type Day} from '#thai'
 
 export type House = {
-  parts: Parts
+  deps: Deps
   caller: Caller
   province: {id: string; name: string}
   today: Day
@@ -22,16 +22,16 @@ export type House = {
   next(wanted?: (row: OfficialRow) => boolean): OfficialRow
 }
 
-export async function houseOf(parts: Parts): Promise<House> {
-  const actor = await actorNamed(parts, 'hr-head')
-  const caller = {actor, ability: await parts.abilityOf(actor), address: null, requestId: null}
-  const province = await parts.db
+export async function houseOf(deps: Deps): Promise<House> {
+  const actor = await actorNamed(deps, 'hr-head')
+  const caller = {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
+  const province = await deps.db
     .selectFrom('unit')
     .select(['id', 'name'])
     .where('parentId', 'is', null)
     .executeTakeFirstOrThrow()
-  const today = parts.clock.today()
-  const rows = (await parts.db
+  const today = deps.clock.today()
+  const rows = (await deps.db
     .selectFrom('official')
     .selectAll()
     .where('status', '=', 'ปฏิบัติราชการ')
@@ -56,7 +56,7 @@ export async function houseOf(parts: Parts): Promise<House> {
     if (at < 0) throw new Error('the example workbook has nobody for this order')
     return rows.splice(at, 1)[0] as OfficialRow
   }
-  return {parts, caller, province, today, next}
+  return {deps, caller, province, today, next}
 }
 
 const subjects: Partial<Record<OrderKind, string>> = {
@@ -112,12 +112,12 @@ export const recorded = (house: House, paper: RecordedOrder, lines: readonly New
 
 /** The same for an order whose lines need more than a `NewLine`: `add` adds them. */
 export const issued = (
-  {parts, caller, province, today}: House,
+  {deps, caller, province, today}: House,
   paper: RecordedOrder,
   add: (work: Work, id: string) => Promise<void>,
 ): Promise<string> =>
-  inWork(parts, caller, async (work) => {
-    const id = await recordOrder(work, parts, province.id, paper)
+  inWork(deps, caller, async (work) => {
+    const id = await recordOrder(work, deps, province.id, paper)
     await add(work, id)
     await enforceRecorded(work, id, {version: 1})
     if (paper.effectiveOn <= today) await applyOrder(work, id)

@@ -1,6 +1,6 @@
 // The other orders that an office sees in a year: people come, stay, leave, or act for others.
 
-import {inWork, type Parts, type Work} from '#core'
+import {type Deps, inWork, type Work} from '#core'
 import {clockOn} from '#lib'
 import {createOfficial} from '#modules/personnel/official/official.actions.ts'
 import {draftOrder} from '#modules/personnel/order/draft/draft.actions.ts'
@@ -23,8 +23,8 @@ export async function ordersOfOtherKinds(house: House): Promise<void> {
 }
 
 /** Runs `act` as this account on another day. */
-async function acting<T>(parts: Parts, account: string, day: Day, act: (work: Work, then: Parts) => Promise<T>) {
-  const then = {...parts, clock: clockOn(day)}
+async function acting<T>(deps: Deps, account: string, day: Day, act: (work: Work, then: Deps) => Promise<T>) {
+  const then = {...deps, clock: clockOn(day)}
   const actor = await actorNamed(then, account)
   const ability = await then.abilityOf(actor)
   return inWork(then, {actor, ability, address: null, requestId: null}, (work) => act(work, then))
@@ -33,11 +33,11 @@ async function acting<T>(parts: Parts, account: string, day: Day, act: (work: Wo
 type Newcomer = {nationalId: string; title: string; firstName: string; surname: string; enteredOn: Day}
 
 /** Adds an official as HR does when his papers arrive. */
-async function newcomer({parts, caller, today}: House, post: Post, who: Newcomer): Promise<string> {
+async function newcomer({deps, caller, today}: House, post: Post, who: Newcomer): Promise<string> {
   const {enteredOn, nationalId, title, firstName, surname} = who
   const day = (of: Day) => formatDay(of, 'th', 'numeric')
-  return inWork(parts, caller, (work) =>
-    createOfficial(work, parts.keys, {
+  return inWork(deps, caller, (work) =>
+    createOfficial(work, deps.keys, {
       nationalId,
       title,
       firstName,
@@ -62,24 +62,24 @@ async function newcomer({parts, caller, today}: House, post: Post, who: Newcomer
  * probation.
  */
 async function newcomers(house: House): Promise<void> {
-  const {parts, province, today} = house
-  const post = await vacancy(parts)
+  const {deps, province, today} = house
+  const post = await vacancy(deps)
   if (!post) throw new Error('the example has no vacant post')
   const begins = addDays(today, -20)
   const comes = {title: 'นางสาว', firstName: 'พิมพ์ชนก', surname: 'ศรีมุกดา', nationalId: '9490999000012'}
   const officialId = await newcomer(house, post, {...comes, enteredOn: begins})
-  const order = await acting(parts, 'hr-head', addDays(begins, -9), async (work) => {
+  const order = await acting(deps, 'hr-head', addDays(begins, -9), async (work) => {
     const given = headOf('instate', begins, {subject: 'บรรจุและแต่งตั้งผู้สอบแข่งขันได้'})
     const id = await draftOrder(work, province.id, province.name, given)
     await addLine(work, id, {...openLine(officialId), ...lineTo(post), toSalary: 1_820_000})
     return id
   })
-  const paper = await acting(parts, 'hr-head', addDays(begins, -8), (work, then) =>
+  const paper = await acting(deps, 'hr-head', addDays(begins, -8), (work, then) =>
     proposeOrder(work, then, order, {route: 'governor', note: null}),
   )
   const approval = {outcome: 'approve' as const, words: null, returnTo: null, version: 1}
-  await acting(parts, 'governor', addDays(begins, -6), (work, then) => sign(work, then, paper, approval))
-  await acting(parts, 'hr-head', addDays(begins, -5), (work, then) =>
+  await acting(deps, 'governor', addDays(begins, -6), (work, then) => sign(work, then, paper, approval))
+  await acting(deps, 'hr-head', addDays(begins, -5), (work, then) =>
     issueOrder(work, then, order, {
       version: 3,
       manner: 'next',
@@ -90,7 +90,7 @@ async function newcomers(house: House): Promise<void> {
       signedByPost: `ผู้ว่าราชการ${province.name}`,
     }),
   )
-  await acting(parts, 'hr-head', begins, (work) => applyOrder(work, order))
+  await acting(deps, 'hr-head', begins, (work) => applyOrder(work, order))
   const entered = addMonths(today, -7)
   for (const [kind, who] of [
     [
@@ -133,7 +133,7 @@ const lineTo = ({number, title, unitId, positionType, levelLow}: Post): Partial<
 })
 
 /** A vacant post at the lowest level, which a new official may take. */
-const vacancy = ({db}: Parts): Promise<Post | undefined> =>
+const vacancy = ({db}: Deps): Promise<Post | undefined> =>
   db
     .selectFrom('position')
     .select(['number', 'title', 'unitId', 'positionType', 'levelLow'])
@@ -166,8 +166,8 @@ async function transferred(house: House): Promise<void> {
 
 /** Retirements, which are known long before, and the end of a contract. */
 async function leaving(house: House): Promise<void> {
-  const {parts, today, next} = house
-  const retiring = await parts.db
+  const {deps, today, next} = house
+  const retiring = await deps.db
     .selectFrom('official')
     .select(['id', 'retiresOn'])
     .where('status', '<>', 'พ้นจากราชการ')
@@ -195,8 +195,8 @@ async function leaving(house: House): Promise<void> {
  * month on.
  */
 async function actingForOthers(house: House): Promise<void> {
-  const {parts, today} = house
-  const people = await parts.db
+  const {deps, today} = house
+  const people = await deps.db
     .selectFrom('account')
     .innerJoin('official', 'official.id', 'account.officialId')
     .select(['account.accountName', 'official.id', 'official.unitId'])
@@ -217,7 +217,7 @@ async function actingForOthers(house: House): Promise<void> {
   }
   const was = ofProvince(house, 'act-for', addDays(today, -40), {subject: 'แต่งตั้งผู้รักษาราชการแทนหัวหน้าสำนักงานจังหวัด'})
   const acts = (untilOn: Day) => async (work: Work, id: string) =>
-    addLine(work, id, await withinOffice(work, parts, {...power, untilOn}))
+    addLine(work, id, await withinOffice(work, deps, {...power, untilOn}))
   await issued(house, was, acts(addDays(today, -31)))
   const comes = ofProvince(house, 'delegate', addDays(today, 25), {
     subject: 'มอบอำนาจให้ปฏิบัติราชการแทนหัวหน้าสำนักงานจังหวัด',

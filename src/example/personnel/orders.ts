@@ -1,5 +1,5 @@
 // Orders of the example province in every state: draft, proposed, issued, applied and cancelled.
-import {inWork, type Parts} from '#core'
+import {type Deps, inWork} from '#core'
 import {levelsOf} from '#modules/personnel'
 import {contractsOf} from '#modules/personnel/entry/entry.store.ts'
 import type {OfficialRow} from '#modules/personnel/official/official-row.ts'
@@ -14,9 +14,9 @@ import {historyDemo, rounds} from './order-history.ts'
 import {type House, headOf, houseOf, paperOf, recorded} from './order-house.ts'
 import {ordersOfOtherKinds} from './order-kinds.ts'
 
-export async function ordersDemo(parts: Parts): Promise<void> {
-  const house = await houseOf(parts)
-  await historyDemo(parts, house.caller)
+export async function ordersDemo(deps: Deps): Promise<void> {
+  const house = await houseOf(deps)
+  await historyDemo(deps, house.caller)
   await appliedOrders(house)
   await comingOrders(house)
   await ordersUnderWay(house)
@@ -66,12 +66,12 @@ async function appliedOrders(house: House): Promise<void> {
 const isEmployee = ({personnelType}: OfficialRow) => personnelType === 'พนักงานราชการ'
 
 async function comingOrders(house: House): Promise<void> {
-  const {parts, caller, province, today, next} = house
+  const {deps, caller, province, today, next} = house
   const employee = next(isEmployee)
-  const last = (await contractsOf(parts.db, [employee.id])).get(employee.id)?.at(-1)
+  const last = (await contractsOf(deps.db, [employee.id])).get(employee.id)?.at(-1)
   const begins = addDays(last?.validTo ?? today, 1)
-  await inWork(parts, caller, async (work) => {
-    const id = await recordOrder(work, parts, province.id, paperOf('renew', begins, {orderedOn: addDays(today, -2)}))
+  await inWork(deps, caller, async (work) => {
+    const id = await recordOrder(work, deps, province.id, paperOf('renew', begins, {orderedOn: addDays(today, -2)}))
     const untilOn = addDays(addMonths(begins, 48), -1)
     await addLine(work, id, lineOfRenewal({officialId: employee.id, untilOn, contractNumber: null}))
     await enforceRecorded(work, id, {version: 1})
@@ -89,37 +89,37 @@ const ministryLevels: readonly string[] = ['เชี่ยวชาญ', 'ท�
  * office.
  */
 async function ordersUnderWay(house: House): Promise<void> {
-  const {parts, caller, province, today, next} = house
+  const {deps, caller, province, today, next} = house
   const move = () => {
     const row = next(isOrdered)
     return {...openLine(row.id), toUnitId: province.id, toPositionTitle: row.positionTitle}
   }
-  await inWork(parts, caller, async (work) => {
+  await inWork(deps, caller, async (work) => {
     const drafted = await draftOrder(work, province.id, province.name, headOf('relocate', addDays(today, 30)))
     for (const line of [move(), move(), move()]) await addLine(work, drafted, line)
   })
-  await inWork(parts, caller, async (work) => {
+  await inWork(deps, caller, async (work) => {
     const given = headOf('relocate', addDays(today, 20), {subject: 'ย้ายและแต่งตั้งข้าราชการ'})
     const proposed = await draftOrder(work, province.id, province.name, given)
     for (const line of [move(), move()]) await addLine(work, proposed, line)
-    await proposeOrder(work, parts, proposed, {route: 'governor', note: null})
+    await proposeOrder(work, deps, proposed, {route: 'governor', note: null})
   })
   // promoting without a delegation from the department breaks a rule, so the page has something to warn of
-  await inWork(parts, caller, async (work) => {
+  await inWork(deps, caller, async (work) => {
     const given = headOf('promote', addDays(today, 40), {delegationCited: false})
     await addLine(work, await draftOrder(work, province.id, province.name, given), risen(next(canRise)))
   })
-  const acts = await parts.db
+  const acts = await deps.db
     .selectFrom('account')
     .innerJoin('official', 'official.id', 'account.officialId')
     .select(['official.id', 'official.unitId'])
     .where('account.accountName', '=', 'unit-contact')
     .executeTakeFirstOrThrow()
-  await actingDemo(parts, caller, {officialId: acts.id, unitId: acts.unitId, provinceId: province.id})
-  await inWork(parts, caller, async (work) => {
+  await actingDemo(deps, caller, {officialId: acts.id, unitId: acts.unitId, provinceId: province.id})
+  await inWork(deps, caller, async (work) => {
     const heading = headOf('act-in', addDays(today, 5), {subject: 'แต่งตั้งผู้รักษาการในตำแหน่งคลังจังหวัด'})
     const drafted = await draftOrder(work, province.id, province.name, heading)
-    const given = await withinOffice(work, parts, {
+    const given = await withinOffice(work, deps, {
       officialId: acts.id,
       toUnitId: acts.unitId,
       office: 'unit-head',

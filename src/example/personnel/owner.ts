@@ -1,6 +1,6 @@
 // Requests of officials in the example province: one certificate is issued, another one and a correction are waiting.
 
-import {type Caller, inWork, type Parts, translator} from '#core'
+import {type Caller, type Deps, inWork, translator} from '#core'
 import {
   askCertificate,
   certificateSigners,
@@ -13,25 +13,25 @@ import {visibleOfficial} from '#modules/personnel/official/official-file.store.t
 import {askCorrection, certifyFile} from '#modules/personnel/owner/owner.actions.ts'
 import {actorNamed} from '#services/accounts'
 
-export async function ownerDemo(parts: Parts): Promise<void> {
-  const owner = await callerNamed(parts, 'official')
-  const hr = await callerNamed(parts, 'hr-officer')
+export async function ownerDemo(deps: Deps): Promise<void> {
+  const owner = await callerNamed(deps, 'official')
+  const hr = await callerNamed(deps, 'hr-officer')
   const id = owner.actor.officialId ?? ''
-  const row = await visibleOfficial(parts.db, hr.ability, id)
+  const row = await visibleOfficial(deps.db, hr.ability, id)
   const kind = entryKind('education')
-  const [degree] = await entriesOf(parts.db, id, ['education'])
+  const [degree] = await entriesOf(deps.db, id, ['education'])
   if (!row || !kind || !degree) throw new Error('the example official has no file')
   const stood = storedValues(kind, degree, {t: translator('th'), lang: 'th'})
-  const [signer] = await certificateSigners(parts, parts.db, row)
-  await inWork(parts, owner, (work) => certifyFile(work, id))
-  const issued = await inWork(parts, owner, (work) =>
+  const [signer] = await certificateSigners(deps, deps.db, row)
+  await inWork(deps, owner, (work) => certifyFile(work, id))
+  const issued = await inWork(deps, owner, (work) =>
     askCertificate(work, id, {purpose: 'ประกอบการขอสินเชื่อที่อยู่อาศัย', withSalary: 'yes'}),
   )
-  await inWork(parts, hr, (work) =>
-    settleCertificate(work, parts, issued, {outcome: 'issue', signer: signer?.id ?? '', reason: '', version: '1'}),
+  await inWork(deps, hr, (work) =>
+    settleCertificate(work, deps, issued, {outcome: 'issue', signer: signer?.id ?? '', reason: '', version: '1'}),
   )
-  await inWork(parts, owner, (work) => askCertificate(work, id, {purpose: 'ประกอบการขอวีซ่า', withSalary: ''}))
-  await inWork(parts, owner, (work) =>
+  await inWork(deps, owner, (work) => askCertificate(work, id, {purpose: 'ประกอบการขอวีซ่า', withSalary: ''}))
+  await inWork(deps, owner, (work) =>
     askCorrection(
       work,
       id,
@@ -39,13 +39,13 @@ export async function ownerDemo(parts: Parts): Promise<void> {
       {
         body: {...stood, major: 'การจัดการภาครัฐ', request: 'ยังไม่มีสาขาวิชาตามปริญญาบัตร'},
         uploads: [],
-        keys: parts.keys,
+        keys: deps.keys,
       },
     ),
   )
 }
 
-async function callerNamed(parts: Parts, account: string): Promise<Caller> {
-  const actor = await actorNamed(parts, account)
-  return {actor, ability: await parts.abilityOf(actor), address: null, requestId: null}
+async function callerNamed(deps: Deps, account: string): Promise<Caller> {
+  const actor = await actorNamed(deps, account)
+  return {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
 }

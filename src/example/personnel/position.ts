@@ -1,5 +1,5 @@
 // The posts of the example province: one for everybody who has a position number, and some that are vacant or frozen.
-import {type Caller, inWork, type Parts} from '#core'
+import {type Caller, type Deps, inWork} from '#core'
 import {storedValues} from '#modules/personnel/official/change/index.ts'
 import {correctOfficial} from '#modules/personnel/official/official.actions.ts'
 import type {PersonnelType} from '#modules/personnel/official/official.ts'
@@ -12,7 +12,7 @@ import {addMonths, formatDay} from '#thai'
 
 const nextLevel: Partial<Record<string, PositionLevel>> = {ปฏิบัติการ: 'ชำนาญการ', ปฏิบัติงาน: 'ชำนาญงาน'}
 
-const holders = ({db}: Parts) =>
+const holders = ({db}: Deps) =>
   db
     .selectFrom('official')
     .innerJoin('unit', 'unit.id', 'official.unitId')
@@ -63,8 +63,8 @@ function postOf(holder: Holder, at: number): {post: NewPost} {
 const perVacancy = 20
 const moves = 3
 
-export async function positionsDemo(parts: Parts, caller: Caller): Promise<void> {
-  const people = await holders(parts)
+export async function positionsDemo(deps: Deps, caller: Caller): Promise<void> {
+  const people = await holders(deps)
   const known = new Map(
     people.map((holder, at) => [`${holder.personnelType} ${holder.positionNumber}`, postOf(holder, at)]),
   )
@@ -73,32 +73,32 @@ export async function positionsDemo(parts: Parts, caller: Caller): Promise<void>
   const movers = people.filter(isMovable).slice(-moves).reverse()
   // the posts they move to have their titles and units
   models.splice(3, moves, ...movers.map((mover) => postOf(mover, 0)))
-  const made = addMonths(parts.clock.today(), -14)
+  const made = addMonths(deps.clock.today(), -14)
   const vacant = models.map(({post}, at) => ({post: {...post, number: `ว ${at + 1}`, since: made}}))
-  await inWork(parts, caller, (work) => addPosts(work, [...posts, ...vacant]))
+  await inWork(deps, caller, (work) => addPosts(work, [...posts, ...vacant]))
   const numbers = vacant.map(({post}) => post.number)
-  await moveSome(parts, caller, movers, numbers.slice(3, 3 + moves))
-  await freezeSome(parts, caller, numbers.slice(0, 3))
+  await moveSome(deps, caller, movers, numbers.slice(3, 3 + moves))
+  await freezeSome(deps, caller, numbers.slice(0, 3))
 }
 
 const isMovable = ({personnelType, status, positionLevel}: Holder) =>
   personnelType === 'ข้าราชการ' && status === 'ปฏิบัติราชการ' && positionLevel === 'ชำนาญงาน'
 
 /** Moves some people to another post in their unit, which leaves their old one vacant from that day. */
-async function moveSome(parts: Parts, caller: Caller, people: readonly Holder[], numbers: readonly string[]) {
+async function moveSome(deps: Deps, caller: Caller, people: readonly Holder[], numbers: readonly string[]) {
   for (const [at, number] of numbers.entries()) {
-    const row = await visibleOfficial(parts.db, caller.ability, people[at]?.id ?? '')
+    const row = await visibleOfficial(deps.db, caller.ability, people[at]?.id ?? '')
     if (!row) throw new Error('the example workbook has nobody who could move')
-    const since = formatDay(addMonths(parts.clock.today(), -3 - 2 * at), 'th', 'numeric')
+    const since = formatDay(addMonths(deps.clock.today(), -3 - 2 * at), 'th', 'numeric')
     const own = {positionNumber: number, postingManner: 'change', postingSince: since, nationalId: ''}
     const body = {...storedValues(row, 'th'), ...own, version: String(row.version), reason: 'ตามคำสั่งย้าย'}
-    await inWork(parts, caller, (work) => correctOfficial(work, parts.keys, row.id, body as Record<string, string>))
+    await inWork(deps, caller, (work) => correctOfficial(work, deps.keys, row.id, body as Record<string, string>))
   }
 }
 
-async function freezeSome(parts: Parts, caller: Caller, numbers: string[]): Promise<void> {
-  const since = addMonths(parts.clock.today(), -2)
-  const rows = await parts.db.selectFrom('position').select(['id', 'version']).where('number', 'in', numbers).execute()
+async function freezeSome(deps: Deps, caller: Caller, numbers: string[]): Promise<void> {
+  const since = addMonths(deps.clock.today(), -2)
+  const rows = await deps.db.selectFrom('position').select(['id', 'version']).where('number', 'in', numbers).execute()
   const input = {since, reason: 'ชะลอการบรรจุตามมติคณะกรรมการจัดสรรอัตรากำลัง'}
-  for (const {id, version} of rows) await inWork(parts, caller, (work) => freezePosition(work, id, {...input, version}))
+  for (const {id, version} of rows) await inWork(deps, caller, (work) => freezePosition(work, id, {...input, version}))
 }

@@ -1,6 +1,6 @@
 // The example province: its record of processing, two requests, and a breach of last year and one of these days.
 
-import {inWork, type Parts, type Work} from '#core'
+import {type Deps, inWork, type Work} from '#core'
 import {clockOn} from '#lib'
 import {keepActivity} from '#modules/privacy/activity/activity.actions.ts'
 import type {OwnCode} from '#modules/privacy/activity/activity.tables.ts'
@@ -35,17 +35,17 @@ async function completeRecord(work: Work): Promise<void> {
   })
 }
 
-export async function demo(parts: Parts): Promise<void> {
-  const dayOf = (ago: number) => addDays(parts.clock.today(), -ago)
+export async function demo(deps: Deps): Promise<void> {
+  const dayOf = (ago: number) => addDays(deps.clock.today(), -ago)
   const typed = (ago: number) => formatDay(dayOf(ago), 'th', 'numeric')
   async function as<T>(account: string, ago: number, act: (work: Work) => Promise<T>): Promise<T> {
-    const actor = await actorNamed(parts, account)
-    const caller = {actor, ability: await parts.abilityOf(actor), address: null, requestId: null}
-    return inWork({...parts, clock: clockOn(dayOf(ago))}, caller, act)
+    const actor = await actorNamed(deps, account)
+    const caller = {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
+    return inWork({...deps, clock: clockOn(dayOf(ago))}, caller, act)
   }
   await as('privacy-officer', 200, async (work) => {
     await completeRecord(work)
-    const id = await recordBreach(work, parts, {
+    const id = await recordBreach(work, deps, {
       title: 'แฟลชไดรฟ์ที่มีรายชื่อผู้เข้าอบรมสูญหาย',
       knownOn: typed(202),
       knownTime: '14.30',
@@ -58,15 +58,15 @@ export async function demo(parts: Parts): Promise<void> {
       measures: 'แจ้งความไว้เป็นหลักฐาน และห้ามเก็บข้อมูลส่วนบุคคลในสื่อที่ไม่เข้ารหัส',
     })
     const notice = {notifiedOn: typed(201), notifiedTime: '10.00', letter: 'มห 0017.5/2140'}
-    await takeStep(work, parts, id, 'notice', {body: notice, uploads: []})
+    await takeStep(work, deps, id, 'notice', {body: notice, uploads: []})
     const told = {toldOn: typed(200), toldHow: 'หนังสือถึงแต่ละคน', remedy: 'ช่วยประสานธนาคารเพื่อเฝ้าระวังบัญชี'}
-    await takeStep(work, parts, id, 'telling', {body: told, uploads: []})
+    await takeStep(work, deps, id, 'telling', {body: told, uploads: []})
   })
-  await exampleYears(parts, 'privacy', 'privacy-officer')
-  const asked = await as('official', 9, (work) => askToSee(work, parts, {}))
+  await exampleYears(deps, 'privacy', 'privacy-officer')
+  const asked = await as('official', 9, (work) => askToSee(work, deps, {}))
   await as('privacy-officer', 0, async (work) => {
-    await answerRequest(work, parts, asked, {state: 'granted', answeredOn: typed(2)})
-    await recordRequest(work, parts, {
+    await answerRequest(work, deps, asked, {state: 'granted', answeredOn: typed(2)})
+    await recordRequest(work, deps, {
       kind: 'see',
       from: 'public',
       applicant: 'นางบัวลา ริมโขง',
@@ -75,7 +75,7 @@ export async function demo(parts: Parts): Promise<void> {
       words: 'ขอสำเนาข้อมูลของตนที่ศูนย์ดำรงธรรมเก็บไว้',
       receivedOn: typed(18),
     })
-    await recordBreach(work, parts, {
+    await recordBreach(work, deps, {
       title: 'ส่งบัญชีเงินเดือนทางอีเมลผิดผู้รับ',
       knownOn: typed(1),
       knownTime: '16.10',

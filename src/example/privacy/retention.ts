@@ -1,28 +1,28 @@
 // An approved list of the centre's oldest matters, one of which was put on hold afterwards.
 
-import {inWork, type Parts, type Work} from '#core'
+import {type Deps, inWork, type Work} from '#core'
 import {listForDisposal, runOut} from '#modules/privacy/retention/disposal.actions.ts'
 import {placeHold} from '#modules/privacy/retention/hold.actions.ts'
 import {disposalSubject} from '#modules/privacy/retention/retention.ts'
 import {actorNamed} from '#services/accounts'
 import {openDecision, sign} from '#services/approvals'
 
-export async function demo(parts: Parts): Promise<void> {
+export async function demo(deps: Deps): Promise<void> {
   async function as<T>(account: string, act: (work: Work) => Promise<T>) {
-    const actor = await actorNamed(parts, account)
-    return inWork(parts, {actor, ability: await parts.abilityOf(actor), address: null, requestId: null}, act)
+    const actor = await actorNamed(deps, account)
+    return inWork(deps, {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}, act)
   }
-  const {records} = await as('centre-head', (work) => runOut(parts, work, 'matter'))
+  const {records} = await as('centre-head', (work) => runOut(deps, work, 'matter'))
   const listed = {records: records.slice(0, -1).map(({id}) => id), note: null}
-  const id = await as('centre-head', (work) => listForDisposal(work, parts, 'matter', listed))
+  const id = await as('centre-head', (work) => listForDisposal(work, deps, 'matter', listed))
   for (const [account, outcome] of [
     ['head-of-office', 'agree'],
     ['governor', 'approve'],
   ] as const)
     await as(account, async (work) => {
       const {id: paper = '', version = 0} = (await openDecision(work.db, disposalSubject, id)) ?? {}
-      await sign(work, parts, paper, {outcome, words: null, returnTo: null, version})
+      await sign(work, deps, paper, {outcome, words: null, returnTo: null, version})
     })
   const hold = {kind: 'matter', reference: records[1]?.reference ?? '', reason: 'ศาลปกครองมีหมายเรียกเอกสารของเรื่องนี้'}
-  await as('centre-head', (work) => placeHold(work, parts, 'record', hold))
+  await as('centre-head', (work) => placeHold(work, deps, 'record', hold))
 }

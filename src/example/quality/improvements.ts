@@ -1,6 +1,6 @@
 // How the example's improvement plans were carried out.
 
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {colleaguesOf} from '#modules/quality/colleagues.ts'
 import {followUpAction, planAction, verifyAction} from '#modules/quality/improvement/improvement.actions.ts'
 import {actionsOfAssessment} from '#modules/quality/improvement/improvement.store.ts'
@@ -13,24 +13,24 @@ import {lackedOf} from './scores.ts'
 /**
  * Gives every improvement an owner and a day. Those that the next assessment no longer asked for are done and verified.
  */
-export async function improve(parts: Parts, id: string, {on, ago}: {on: Day; ago: number}): Promise<void> {
-  for (const [at, action] of (await actionsOfAssessment(parts.db, id)).entries())
-    if (!isPlanned(action)) await plan(parts, action, {on, at})
+export async function improve(deps: Deps, id: string, {on, ago}: {on: Day; ago: number}): Promise<void> {
+  for (const [at, action] of (await actionsOfAssessment(deps.db, id)).entries())
+    if (!isPlanned(action)) await plan(deps, action, {on, at})
   const now = addMonths(on, ago > 2 ? 0 : 8)
-  const done = (await actionsOfAssessment(parts.db, id)).filter(({practice}) => !lackedOf(practice, ago - 1))
-  for (const action of now <= parts.clock.today() ? done : []) await close(parts, action, now)
+  const done = (await actionsOfAssessment(deps.db, id)).filter(({practice}) => !lackedOf(practice, ago - 1))
+  for (const action of now <= deps.clock.today() ? done : []) await close(deps, action, now)
 }
 
-const plan = (parts: Parts, {id, unitId, remedy, version}: ImprovementActionTable, {on, at}: {on: Day; at: number}) =>
-  actingOn(parts, on)('chief-auditor', async (work) => {
+const plan = (deps: Deps, {id, unitId, remedy, version}: ImprovementActionTable, {on, at}: {on: Day; at: number}) =>
+  actingOn(deps, on)('chief-auditor', async (work) => {
     const people = await colleaguesOf(work.db, unitId)
     const owner = people[at % people.length]
     // this makes the first improvement late by now
     if (owner) await planAction(work, id, {remedy, ownerId: owner.id, dueOn: addMonths(on, 28 + at), version})
   })
 
-async function close(parts: Parts, {id, remedy, ownerId, version}: ImprovementActionTable, on: Day): Promise<void> {
-  const as = actingOn(parts, on)
+async function close(deps: Deps, {id, remedy, ownerId, version}: ImprovementActionTable, on: Day): Promise<void> {
+  const as = actingOn(deps, on)
   const done = {outcome: 'done', onDay: on, words: `${remedy}แล้ว`, version} as const
   const chiefs = await as('chief-auditor', async (work, _parts, self) => {
     await followUpAction(work, id, done, [])

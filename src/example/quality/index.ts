@@ -1,7 +1,7 @@
 // The example unit between two external assessments: the last one, a self-assessment for each year since, and the
 // preparation of the next.
 
-import type {Parts, Work} from '#core'
+import type {Deps, Work} from '#core'
 import {auditUnits} from '#modules/audit'
 import {beginSelfAssessment, prepareExternalAssessment} from '#modules/quality/assessment/assessment.actions.ts'
 import {assessmentById} from '#modules/quality/assessment/assessment.store.ts'
@@ -20,33 +20,33 @@ import {lackedOf, reasonOf, scoreOf} from './scores.ts'
 
 const unitOf = async (work: Work): Promise<string> => (await auditUnits(work.db))[0]?.unitId ?? ''
 
-export async function demo(parts: Parts): Promise<void> {
-  const year = fiscalYearOf(parts.clock.today())
+export async function demo(deps: Deps): Promise<void> {
+  const year = fiscalYearOf(deps.clock.today())
   // the example people have held office since then; anything earlier they entered from its papers
   const entered = addMonths(fiscalYearStart(year - 2), -2)
   const lastFromOutside = addDays(fiscalYearStart(year - 5), 272)
-  await assess(parts, {year, ago: 5, on: entered, completedOn: lastFromOutside})
+  await assess(deps, {year, ago: 5, on: entered, completedOn: lastFromOutside})
   for (const ago of [4, 3, 2, 1]) {
     const completedOn = addDays(fiscalYearStart(year - ago + 1), 19)
-    if (completedOn <= parts.clock.today())
-      await assess(parts, {year, ago, on: completedOn > entered ? completedOn : addDays(entered, 5 - ago), completedOn})
+    if (completedOn <= deps.clock.today())
+      await assess(deps, {year, ago, on: completedOn > entered ? completedOn : addDays(entered, 5 - ago), completedOn})
   }
-  await prepareNext(parts, addYears(lastFromOutside, 5))
+  await prepareNext(deps, addYears(lastFromOutside, 5))
 }
 
 type Made = {year: number; ago: number; on: Day; completedOn: Day}
 
 /** Makes one year's assessment, from its scores to the governor, and carries out its improvement plan. */
-async function assess(parts: Parts, {year, ago, on, completedOn}: Made): Promise<void> {
+async function assess(deps: Deps, {year, ago, on, completedOn}: Made): Promise<void> {
   const fromOutside = ago === 5
   const fiscalYear = year - ago
-  const id = await actingOn(parts, on)('chief-auditor', async (work) => {
+  const id = await actingOn(deps, on)('chief-auditor', async (work) => {
     const unitId = await unitOf(work)
     if (!fromOutside) return beginSelfAssessment(work, unitId, fiscalYear)
     const of = {kind: 'comptroller-general', form: 'full', year: fiscalYear, dueOn: completedOn} as const
     return prepareExternalAssessment(work, unitId, of)
   })
-  const paper = await actingOn(parts, on)('chief-auditor', async (work, then): Promise<string | null> => {
+  const paper = await actingOn(deps, on)('chief-auditor', async (work, then): Promise<string | null> => {
     await fill(work, id, ago)
     const version = (await assessmentById(work.db, id))?.version ?? 1
     await concludeAssessment(work, id, {
@@ -60,10 +60,10 @@ async function assess(parts: Parts, {year, ago, on, completedOn}: Made): Promise
     return fromOutside ? null : proposeAssessment(work, then, id, {route: 'governor', note: null})
   })
   if (paper !== null)
-    await actingOn(parts, on)('governor', (work, then) =>
+    await actingOn(deps, on)('governor', (work, then) =>
       sign(work, then, paper, {outcome: 'note', words: null, returnTo: null, version: 1}),
     )
-  await improve(parts, id, {on, ago})
+  await improve(deps, id, {on, ago})
 }
 
 const summaryOf = (fromOutside: boolean): string =>

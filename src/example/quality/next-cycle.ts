@@ -1,6 +1,6 @@
 // The example's next external assessment: agreed upon and half prepared, with an assessor and a sample of engagements.
 
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {auditUnits} from '#modules/audit'
 import {prepareExternalAssessment} from '#modules/quality/assessment/assessment.actions.ts'
 import {registerAssessor} from '#modules/quality/assessor/assessor.actions.ts'
@@ -14,19 +14,19 @@ import {addDays, addMonths, type Day, fiscalYearOf, fiscalYearStart} from '#thai
 import {actingOn} from '../acting.ts'
 
 /** Marks the steps that were due as done, except the last of them, and makes somebody responsible for each step. */
-export async function prepareNext(parts: Parts, dueOn: Day): Promise<void> {
-  const today = parts.clock.today()
+export async function prepareNext(deps: Deps, dueOn: Day): Promise<void> {
+  const today = deps.clock.today()
   const asked = addMonths(dueOn, -13)
-  const id = await actingOn(parts, asked)('chief-auditor', async (work) => {
+  const id = await actingOn(deps, asked)('chief-auditor', async (work) => {
     const unitId = (await auditUnits(work.db))[0]?.unitId ?? ''
     return prepareExternalAssessment(work, unitId, {kind: 'peer', form: 'full', year: fiscalYearOf(dueOn), dueOn})
   })
-  const steps = await stepsOfAssessment(parts.db, id)
+  const steps = await stepsOfAssessment(deps.db, id)
   const come = steps.filter((step) => step.dueOn < today)
   for (const [at, step] of steps.entries()) {
     const isDone = come.indexOf(step) >= 0 && step !== come.at(-1)
     const doneOn = isDone ? addDays(step.dueOn, -4) : null
-    await actingOn(parts, doneOn ?? asked)('chief-auditor', async (work) => {
+    await actingOn(deps, doneOn ?? asked)('chief-auditor', async (work) => {
       const people = await colleaguesOf(work.db, step.unitId)
       const {name, documents, dueOn: by, version} = step
       const reference = isDone && at === 0 ? 'มห 0017.6/214' : null
@@ -34,13 +34,13 @@ export async function prepareNext(parts: Parts, dueOn: Day): Promise<void> {
       await changeStep(work, id, step.id, {name, documents, dueOn: by, ownerId, doneOn, reference, note: null, version})
     })
   }
-  await invite(parts, id, {on: addMonths(today, -2), dueOn})
+  await invite(deps, id, {on: addMonths(today, -2), dueOn})
 }
 
 /** Registers two assessors: one who is independent, and one whose office was assessed by this unit. */
-async function invite(parts: Parts, assessmentId: string, {on, dueOn}: {on: Day; dueOn: Day}): Promise<void> {
+async function invite(deps: Deps, assessmentId: string, {on, dueOn}: {on: Day; dueOn: Day}): Promise<void> {
   const known = {qualifications: ['internal-audit', 'assessment-training'], workedUntil: null, kin: null} as const
-  await actingOn(parts, on)('chief-auditor', async (work) => {
+  await actingOn(deps, on)('chief-auditor', async (work) => {
     const register = (more: Pick<AssessorInput, 'name' | 'office' | 'post' | 'experience' | 'assessedByUsOn'>) =>
       registerAssessor(work, {
         ...known,

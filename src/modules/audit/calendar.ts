@@ -1,5 +1,5 @@
 // An auditor's days on the schedule, and an agency's deadlines. No title that somebody typed stands in a calendar.
-import {type Caller, canSome, type Parts} from '#core'
+import {type Caller, canSome, type Deps} from '#core'
 import type {CalendarEntry, Days} from '#services/calendar'
 import {openFindingsOf} from './auditee/notice.store.ts'
 import {agencyFindingAddress, agencyRequestAddress} from './auditee/notice.ts'
@@ -11,7 +11,7 @@ import {scheduleOf} from './schedule/slot.ts'
 /** The most urgent; the agency's page has the others. */
 const most = 200
 
-async function slots({db}: Parts, {ability, actor}: Caller, days: Days): Promise<CalendarEntry[]> {
+async function slots({db}: Deps, {ability, actor}: Caller, days: Days): Promise<CalendarEntry[]> {
   if (!actor.officialId || !canSome(ability, 'read', 'Engagement')) return []
   return (await ownSlots(db, ability, actor.officialId, days)).map((slot) => ({
     key: `slot-${slot.id}`,
@@ -33,7 +33,7 @@ async function slots({db}: Parts, {ability, actor}: Caller, days: Days): Promise
 const due = (what: string, id: string, href: string, day: string | null): CalendarEntry[] =>
   day ? [{key: `${what}-${id}`, kind: 'deadline', label: {key: `calendar.audit.${what}`}, href, day}] : []
 
-async function owed({db}: Parts, {ability}: Caller): Promise<CalendarEntry[]> {
+async function owed({db}: Deps, {ability}: Caller): Promise<CalendarEntry[]> {
   if (!canSome(ability, 'deliver', 'DocumentRequest')) return []
   const [requests, findings] = await Promise.all([owedRequests(db, ability, most), openFindingsOf(db, ability, most)])
   return [
@@ -44,5 +44,5 @@ async function owed({db}: Parts, {ability}: Caller): Promise<CalendarEntry[]> {
   ]
 }
 
-export const auditEntries = async (parts: Parts, caller: Caller, days: Days): Promise<CalendarEntry[]> =>
-  (await Promise.all([slots(parts, caller, days), owed(parts, caller)])).flat()
+export const auditEntries = async (deps: Deps, caller: Caller, days: Days): Promise<CalendarEntry[]> =>
+  (await Promise.all([slots(deps, caller, days), owed(deps, caller)])).flat()

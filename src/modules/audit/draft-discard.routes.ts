@@ -1,4 +1,4 @@
-import {can, inWork, type Parts, type Translate, type Work} from '#core'
+import {can, type Deps, inWork, type Translate, type Work} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
 import {type Ctx, callerOf, formPage, formRoute, type Given, type Routes, show, wordsFor} from '#web'
 import {readForm} from '#web/fields'
@@ -23,16 +23,16 @@ type Kind = {
    * The draft named by the address, for those who may edit it.
    * @throws Refusal not-found, forbidden; conflict: not a draft
    */
-  find(ctx: Ctx, parts: Parts, given: Given, t: Translate): Promise<Draft>
+  find(ctx: Ctx, deps: Deps, given: Given, t: Translate): Promise<Draft>
   /** @returns the address of the next page */
   discard(work: Work, id: string, given: DraftDiscard): Promise<string>
 }
 
 const annualPlan: Kind = {
   list: plansAddress,
-  async find(ctx, parts, given, t) {
-    const plan = await draftedPlan(ctx, parts, given)
-    const [edition] = await editionsOfPlans(parts.db, [plan.id])
+  async find(ctx, deps, given, t) {
+    const plan = await draftedPlan(ctx, deps, given)
+    const [edition] = await editionsOfPlans(deps.db, [plan.id])
     if (!edition) throw notFound()
     const year = nameOf(plan.fiscalYear, t)
     return {
@@ -47,8 +47,8 @@ const annualPlan: Kind = {
 
 const longTermPlan: Kind = {
   list: longTermPlansAddress,
-  async find(ctx, parts, given, t) {
-    const row = await longTermDraftOf(ctx, parts, 'draft', given)
+  async find(ctx, deps, given, t) {
+    const row = await longTermDraftOf(ctx, deps, 'draft', given)
     return {
       name: `${longTermName(row, t)} ${t('audit.longTerm.edition', {edition: row.edition})}`,
       list: {label: t('audit.longTerm.one'), href: longTermPlansAddress},
@@ -64,8 +64,8 @@ const longTermPlan: Kind = {
 
 const charter: Kind = {
   list: chartersAddress,
-  async find(ctx, parts, given, t) {
-    const row = await charterOf(ctx, parts)
+  async find(ctx, deps, given, t) {
+    const row = await charterOf(ctx, deps)
     if (!can(ctx.state.caller.ability, 'draft', 'AuditCharter', row)) throw forbidden()
     if (row.state !== 'draft' && given.values === null) throw conflict('audit.problem.notADraft')
     return {
@@ -82,18 +82,18 @@ const charter: Kind = {
 }
 
 /** Lets people discard drafts of plans and charters, with a reason. */
-export function draftDiscardRoutes(router: Routes, parts: Parts): void {
+export function draftDiscardRoutes(router: Routes, deps: Deps): void {
   for (const kind of [annualPlan, longTermPlan, charter])
     formRoute(router, {
       path: `${kind.list}/:id/removal`,
-      show: (ctx, given) => showForm(ctx, parts, kind, given),
-      submit: (ctx) => submit(ctx, parts, kind),
+      show: (ctx, given) => showForm(ctx, deps, kind, given),
+      submit: (ctx) => submit(ctx, deps, kind),
     })
 }
 
-async function showForm(ctx: Ctx, parts: Parts, kind: Kind, given: Given): Promise<void> {
+async function showForm(ctx: Ctx, deps: Deps, kind: Kind, given: Given): Promise<void> {
   const t = wordsFor(ctx)
-  const {name, list, back, version} = await kind.find(ctx, parts, given, t)
+  const {name, list, back, version} = await kind.find(ctx, deps, given, t)
   const words = {
     title: t('audit.discard.title'),
     lead: t('audit.discard.lead', {name}),
@@ -108,12 +108,12 @@ async function showForm(ctx: Ctx, parts: Parts, kind: Kind, given: Given): Promi
     grave: true as const,
   }
   const fields = [{name: 'reason', kind: 'textarea', label: 'audit.discard.reason', max: 2000}] as const
-  show(ctx, parts, 'form', formPage(place, fields, given, t), given.status)
+  show(ctx, deps, 'form', formPage(place, fields, given, t), given.status)
 }
 
 /** If the form was sent twice, the draft is gone already, which is not an error. So its existence is checked later. */
-async function submit(ctx: Ctx, parts: Parts, kind: Kind) {
-  const location = await inWork(parts, callerOf(ctx), async (work) =>
+async function submit(ctx: Ctx, deps: Deps, kind: Kind) {
+  const location = await inWork(deps, callerOf(ctx), async (work) =>
     kind.discard(work, String(ctx.params.id), readForm(draftDiscard, ctx.state.body)),
   )
   return {location, said: {key: 'audit.said.draftDiscarded'}}

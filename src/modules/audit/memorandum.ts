@@ -1,5 +1,5 @@
 // The print pages of what the audit unit lays before the governor. They are kept once he has decided.
-import type {Parts, Reader} from '#core'
+import type {Deps, Reader} from '#core'
 import {
   contentOf,
   decisionsOf,
@@ -26,25 +26,25 @@ type Memorandum = {
 export const memorandum = ({matter, subject, back, draw}: Memorandum): PaperForm => ({
   name: matter,
   view: 'audit/print',
-  async draw(parts, db, id, on) {
-    const today = parts.clock.today()
+  async draw(deps, db, id, on) {
+    const today = deps.clock.today()
     const papers = (await decisionsOf(db, subject, id)).filter((paper) => paper.matter === matter)
     const proposed = papers.find(({state}) => (on ? wentOut(state) : state === 'open'))
     const content = proposed ? {...proposed, document: contentOf(proposed)} : await draw(db, id, today)
-    return content && memoToGovernor(parts, db, content, {day: proposed?.proposedOn ?? today, back: back(id)})
+    return content && memoToGovernor(deps, db, content, {day: proposed?.proposedOn ?? today, back: back(id)})
   },
   unkept: unkeptDecided(matter),
 })
 
 /** A memorandum of the audit unit, signed by its head. */
 export async function memoToGovernor(
-  parts: Parts,
+  deps: Deps,
   db: Reader,
   {unitId, title, document}: Content,
   {day, back, letter = null}: {day: Day; back: string; letter?: string | null},
 ): Promise<Drawn> {
-  const names = await officeNames(parts, db, unitId)
-  const from = await letterheadOf(parts, db, unitId)
+  const names = await officeNames(deps, db, unitId)
+  const from = await letterheadOf(deps, db, unitId)
   const sheet = memo({title, day, to: postOf('governor', names), from, document, letter})
   const model = {...sheet, signer: postOf('unit-head', names), back}
   return {model, named: [{kind: 'Unit', id: unitId, name: from}]}

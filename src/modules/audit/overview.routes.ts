@@ -1,4 +1,4 @@
-import {canSome, type Parts} from '#core'
+import {canSome, type Deps} from '#core'
 import {notFound} from '#lib'
 import {fiscalYearOf, monthOf} from '#thai'
 import {type Ctx, type Routes, show} from '#web'
@@ -14,16 +14,16 @@ import {itemsOf} from './plan/plan-item.store.ts'
 import {readerOf} from './reader.ts'
 import {readUniverseFilter} from './universe/auditable.ts'
 
-export function overviewRoutes(router: Routes, parts: Parts): void {
-  router.get(auditAddress, (ctx) => showOverview(ctx as Ctx, parts))
+export function overviewRoutes(router: Routes, deps: Deps): void {
+  router.get(auditAddress, (ctx) => showOverview(ctx as Ctx, deps))
 }
 
 /** From July on, the unit plans the coming fiscal year. */
 const yearPlanned = (today: string): number =>
   fiscalYearOf(today) + (monthOf(today) >= 7 && monthOf(today) <= 9 ? 1 : 0)
 
-async function showOverview(ctx: Ctx, parts: Parts): Promise<void> {
-  const {db} = parts
+async function showOverview(ctx: Ctx, deps: Deps): Promise<void> {
+  const {db} = deps
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'RiskAssessment')) {
     // people in audited agencies find here what was published to them
@@ -32,7 +32,7 @@ async function showOverview(ctx: Ctx, parts: Parts): Promise<void> {
     return ctx.redirect(plansAddress)
   }
   const unit = await ownAuditUnit(db, ability, 'read', 'RiskAssessment')
-  const {year} = readUniverseFilter(ctx.query as Record<string, string>, yearPlanned(parts.clock.today()))
+  const {year} = readUniverseFilter(ctx.query as Record<string, string>, yearPlanned(deps.clock.today()))
   const plan = await planOfYear(db, unit.id, year)
   const [edition] = plan ? await editionsOfPlans(db, [plan.id]) : []
   const years = await auditYears(db, unit.id)
@@ -51,5 +51,5 @@ async function showOverview(ctx: Ctx, parts: Parts): Promise<void> {
     items: edition ? (await itemsOf(db, edition.id)).length : 0,
     charter: charters.find(({state}) => state === 'approved') ?? charters[0],
   }
-  show(ctx, parts, 'audit/overview', overviewPage(read, readerOf(ctx, parts)))
+  show(ctx, deps, 'audit/overview', overviewPage(read, readerOf(ctx, deps)))
 }

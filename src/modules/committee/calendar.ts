@@ -1,4 +1,4 @@
-import {type Caller, can, canSome, type Parts} from '#core'
+import {type Caller, can, canSome, type Deps} from '#core'
 import type {CalendarEntry, Days} from '#services/calendar'
 import {meetingEntries} from './meeting/meeting.calendar.ts'
 import {openTasks} from './register/register.store.ts'
@@ -9,7 +9,7 @@ import {resolutionSubject} from './resolution/resolution.ts'
 const most = 200
 
 /** What follows from resolutions, for the secretary who follows it up; never with its subject. */
-async function taskEntries({db}: Parts, {ability}: Caller): Promise<CalendarEntry[]> {
+async function taskEntries({db}: Deps, {ability}: Caller): Promise<CalendarEntry[]> {
   if (!canSome(ability, 'keep', resolutionSubject)) return []
   const label = {key: 'calendar.resolution'}
   return (await openTasks(db, ability, most)).flatMap((task): CalendarEntry[] =>
@@ -19,5 +19,5 @@ async function taskEntries({db}: Parts, {ability}: Caller): Promise<CalendarEntr
   )
 }
 
-export const committeeEntries = async (parts: Parts, caller: Caller, days: Days): Promise<CalendarEntry[]> =>
-  (await Promise.all([meetingEntries(parts, caller, days), taskEntries(parts, caller)])).flat()
+export const committeeEntries = async (deps: Deps, caller: Caller, days: Days): Promise<CalendarEntry[]> =>
+  (await Promise.all([meetingEntries(deps, caller, days), taskEntries(deps, caller)])).flat()

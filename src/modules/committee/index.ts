@@ -70,18 +70,18 @@ export const committee: Slice = {
   tiles: later(async () => (await import('./tiles.ts')).tiles),
   calendar: {entries: later(async () => (await import('./calendar.ts')).committeeEntries)},
   monday: later(async () => (await import('./meeting/monday.ts')).mondayNews),
-  listeners: (parts) => [
+  listeners: (deps) => [
     {
       hears: [itemSubject, resolutionSubject, meetingSubject],
-      listen: later(async () => (await import('./minutes/redraw.ts')).redrawChanged(parts)),
+      listen: later(async () => (await import('./minutes/redraw.ts')).redrawChanged(deps)),
     },
     {
       hears: [itemSubject],
-      listen: later(async () => (await import('./meeting/agenda-kept.ts')).keepChangedAgenda(parts)),
+      listen: later(async () => (await import('./meeting/agenda-kept.ts')).keepChangedAgenda(deps)),
     },
     {
       hears: [itemSubject],
-      listen: later(async () => (await import('./agenda/follow-papers.ts')).followPapers(parts)),
+      listen: later(async () => (await import('./agenda/follow-papers.ts')).followPapers(deps)),
     },
     {hears: ['Order'], listen: later(async () => (await import('./offer/secret-order.ts')).hearOrders)},
   ],

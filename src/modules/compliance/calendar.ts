@@ -1,5 +1,5 @@
 // Days of the law for whoever keeps the records: one entry for a rule and a day, without the records or their number.
-import {type Caller, hasRole, type Parts} from '#core'
+import {type Caller, type Deps, hasRole} from '#core'
 import type {CalendarEntry, Days} from '#services/calendar'
 import {addresses} from './addresses.ts'
 import {catalogueOf} from './catalogue.ts'
@@ -8,12 +8,12 @@ import {comingDays} from './result-list.store.ts'
 import {addressOf} from './result-list.ts'
 import {visibleResults} from './visible-results.store.ts'
 
-export async function lawEntries(parts: Parts, {actor, ability}: Caller, days: Days): Promise<CalendarEntry[]> {
-  const kept = judgedOf(parts.slices).filter(({keeper, secret}) => !secret && keeper && hasRole(actor, keeper))
+export async function lawEntries(deps: Deps, {actor, ability}: Caller, days: Days): Promise<CalendarEntry[]> {
+  const kept = judgedOf(deps.slices).filter(({keeper, secret}) => !secret && keeper && hasRole(actor, keeper))
   if (kept.length === 0) return []
   const subjects = kept.map(({subject}) => subject.name)
-  const {rules} = catalogueOf(parts)
-  const found = await comingDays(parts.db, visibleResults(parts.db, parts, ability, subjects), days.to)
+  const {rules} = catalogueOf(deps)
+  const found = await comingDays(deps.db, visibleResults(deps.db, deps, ability, subjects), days.to)
   return found.flatMap(({ruleId, day}): CalendarEntry[] => {
     const rule = rules.get(ruleId)
     if (!rule || day === null) return []

@@ -1,5 +1,5 @@
 import {setImmediate} from 'node:timers/promises'
-import {type Caller, inWork, type Parts, type Work} from '#core'
+import {type Caller, type Deps, inWork, type Work} from '#core'
 import {type JudgedRecord, type JudgedSubject, type Outcome, outcomes, type Rule} from '#core/rules'
 import type {Day} from '#thai'
 import {rulesOf} from './catalogue.ts'
@@ -41,7 +41,7 @@ export type CheckReport = {
 }
 
 export type Check = Law & {
-  parts: Parts
+  deps: Deps
   caller: Caller
   options: CheckOptions
   /** The day, if it is another than that of the current results; null for these. */
@@ -108,12 +108,12 @@ export async function walkAmong(check: Check, judged: JudgedSubject, rules: Rule
 
 /** The facts as of the day of the check. Pages get a turn before the records are judged. */
 async function factsFor(
-  {parts, asOf, on}: Check,
+  {deps, asOf, on}: Check,
   {db}: Work,
   judged: JudgedSubject,
   which: Parameters<JudgedSubject['facts']>[1],
 ) {
-  const records = await judged.facts({...parts, db, clock: {...parts.clock, today: () => asOf}}, which, on)
+  const records = await judged.facts({...deps, db, clock: {...deps.clock, today: () => asOf}}, which, on)
   await setImmediate()
   return records
 }
@@ -137,8 +137,8 @@ const stretchFor = (rules: Rule[]): number => Math.max(20, Math.floor(resultsInO
  * Runs one short transaction, between which others can write. Facts are read within it, while nobody else is checking.
  */
 export async function step<T extends Stepped>(check: Check, act: (work: Work) => Promise<T>): Promise<T> {
-  const {parts, caller, done, before, options} = check
-  const stepped = await inWork(parts, caller, async (work) => {
+  const {deps, caller, done, before, options} = check
+  const stepped = await inWork(deps, caller, async (work) => {
     await takeTurn(work.db)
     return act(work)
   })

@@ -1,4 +1,4 @@
-import {type Caller, inWork, type Parts, system} from '#core'
+import {type Caller, type Deps, inWork, system} from '#core'
 import {ruleOf} from '#core/rules/engine'
 import {holidayCalendar} from '#services/settings'
 import {catalogueOf} from './catalogue.ts'
@@ -16,33 +16,33 @@ import {checkStanding, checkSubject} from './standing-check.ts'
  * everything as of that day and keeps the results apart from the current ones.
  * @throws Refusal not-found for an unknown rule
  */
-export async function checkAll(parts: Parts, options: CheckOptions = {}): Promise<CheckReport> {
+export async function checkAll(deps: Deps, options: CheckOptions = {}): Promise<CheckReport> {
   const began = performance.now()
-  const check = await openCheck(parts, options)
+  const check = await openCheck(deps, options)
   const report = check.on === null ? await checkStanding(check) : await checkDay(check, check.on)
   return {...report, ms: Math.round(performance.now() - began)}
 }
 
 /** Judges the secret records that have changed. Neither the trail nor the time of the last check tells of it. */
-export async function checkSecrets(parts: Parts, options: CheckOptions): Promise<void> {
-  const check = await openCheck(parts, options)
-  for (const judged of judgedOf(parts.slices)) if (judged.secret) await checkSubject(check, judged)
+export async function checkSecrets(deps: Deps, options: CheckOptions): Promise<void> {
+  const check = await openCheck(deps, options)
+  for (const judged of judgedOf(deps.slices)) if (judged.secret) await checkSubject(check, judged)
 }
 
-async function openCheck(parts: Parts, options: CheckOptions): Promise<Check> {
-  const catalogue = catalogueOf(parts)
+async function openCheck(deps: Deps, options: CheckOptions): Promise<Check> {
+  const catalogue = catalogueOf(deps)
   if (options.rule) ruleOf(catalogue, options.rule)
-  const caller = options.caller ?? (await systemCaller(parts))
-  await inWork(parts, caller, ({db}) => openCheckState(db))
-  const numbers = await officeParameters(parts.db)
-  const calendar = await holidayCalendar(parts.db)
+  const caller = options.caller ?? (await systemCaller(deps))
+  await inWork(deps, caller, ({db}) => openCheckState(db))
+  const numbers = await officeParameters(deps.db)
+  const calendar = await holidayCalendar(deps.db)
   const rules = [...catalogue.rules.values()]
   const periods = periodsByRule(rules, numbers)
-  const before = await checkState(parts.db)
-  const today = parts.clock.today()
+  const before = await checkState(deps.db)
+  const today = deps.clock.today()
   const asOf = options.asOf ?? today
   return {
-    parts,
+    deps,
     caller,
     asOf,
     // current results may be as of another day than the calendar's: those of the demo are
@@ -59,6 +59,6 @@ async function openCheck(parts: Parts, options: CheckOptions): Promise<Check> {
 }
 
 /** Checks run as the system. */
-async function systemCaller(parts: Parts): Promise<Caller> {
-  return {actor: system, ability: await parts.abilityOf(system), address: null, requestId: null}
+async function systemCaller(deps: Deps): Promise<Caller> {
+  return {actor: system, ability: await deps.abilityOf(system), address: null, requestId: null}
 }

@@ -12,13 +12,13 @@ import {differenceOf} from './result.ts'
  * history and the marks of changed records stay as they are.
  */
 export async function checkDay(check: Check, day: Day): Promise<CheckReport> {
-  const {parts, options} = check
-  for (const judged of judgedOf(parts.slices)) {
+  const {deps, options} = check
+  for (const judged of judgedOf(deps.slices)) {
     const rules = rulesAsked(check, judged)
     if (rules.length > 0) await walk(check, judged, rules, keepOf(day))
   }
   if (!stopped(check)) await conclude(check, day)
-  return reportOf(check, await countsOfDay(parts.db, day, options.rule ?? null, secretSubjects(parts.slices)))
+  return reportOf(check, await countsOfDay(deps.db, day, options.rule ?? null, secretSubjects(deps.slices)))
 }
 
 const keepOf =
@@ -31,14 +31,14 @@ const keepOf =
 
 /** A run for one rule leaves the others as they are. The day counts as checked only when all rules were. */
 async function conclude(check: Check, day: Day): Promise<void> {
-  const {parts, caller, catalogue, options} = check
-  await inWork(parts, caller, async (work) => {
+  const {deps, caller, catalogue, options} = check
+  await inWork(deps, caller, async (work) => {
     await takeTurn(work.db)
     if (!options.rule) {
       await forgetOthers(work.db, day, [...catalogue.rules.keys()])
       await keepCheckedDay(work.db, day, work.now)
     }
-    const counted = await countsOfDay(work.db, day, options.rule ?? null, secretSubjects(parts.slices))
+    const counted = await countsOfDay(work.db, day, options.rule ?? null, secretSubjects(deps.slices))
     recordRun(work, reportOf(check, counted), options.rule)
   })
 }

@@ -13,8 +13,7 @@ export type {CheckOptions, CheckReport} from './check-steps.ts'
 export {provinceUnit} from './office-parameter.store.ts'
 
 /** @throws CatalogueError when a file of rules that came with the program is wrong */
-export const loadRules = async (parts: {slices: readonly Slice[]}) =>
-  (await import('./catalogue.ts')).catalogueOf(parts)
+export const loadRules = async (deps: {slices: readonly Slice[]}) => (await import('./catalogue.ts')).catalogueOf(deps)
 export const checkAll = later(async () => (await import('./check.ts')).checkAll)
 export const checkSecrets = later(async () => (await import('./check.ts')).checkSecrets)
 export const forgetResults = later(async () => (await import('./forget.store.ts')).forgetResults)
@@ -51,8 +50,8 @@ export const compliance: Slice = {
   search: {sources: async (slices) => (await import('./search.ts')).sources(slices)},
   lawNumbers: later(async () => (await import('./number-in-force.ts')).lawNumbers),
   panels: later(async () => (await import('./panel.ts')).resultsPanel),
-  async start(parts) {
+  async start(deps) {
     // a new release may contain changed rules
-    await planJob(parts.db, {kind: checkJob, slot: checkJob})
+    await planJob(deps.db, {kind: checkJob, slot: checkJob})
   },
 }

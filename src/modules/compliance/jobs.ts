@@ -4,14 +4,14 @@ import {checkAll, checkSecrets} from './check.ts'
 /** Checks what has changed since the last check, or everything. If stopped early, it runs again and continues. */
 const check =
   (full: boolean): JobRunner =>
-  async (parts, {caller, signal, progress}) => {
+  async (deps, {caller, signal, progress}) => {
     const onProgress = (done: number, of: number) => progress(of > 0 ? done / of : 1)
-    const report = await checkAll(parts, {full, signal, onProgress, caller: {...caller, submission: null}})
+    const report = await checkAll(deps, {full, signal, onProgress, caller: {...caller, submission: null}})
     return signal.aborted ? null : {...report, location: '/compliance'}
   }
 
-export const checkSecret: JobRunner = async (parts, {caller, signal}) => {
-  await checkSecrets(parts, {signal, caller: {...caller, submission: null}})
+export const checkSecret: JobRunner = async (deps, {caller, signal}) => {
+  await checkSecrets(deps, {signal, caller: {...caller, submission: null}})
   return signal.aborted ? null : {}
 }
 

@@ -1,4 +1,4 @@
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import type {JudgedRecord, JudgedSubject, Rule} from '#core/rules'
 import {
   type Catalogue,
@@ -26,7 +26,7 @@ export type Law = {
 
 /** Judges records by some rules of their subject. */
 export async function judge(
-  check: Law & {parts: Pick<Parts, 'log'>},
+  check: Law & {deps: Pick<Deps, 'log'>},
   {subject}: JudgedSubject,
   rules: readonly Rule[],
   records: readonly JudgedRecord[],
@@ -36,7 +36,7 @@ export async function judge(
   const {evaluations, refused} = await evaluateMany(catalogue, (rules[0]?.subject ?? subject).name, records, asked)
   for (const {id, problems} of refused) {
     const facts = problems.map(({field}) => field)
-    check.parts.log.error({subject: subject.name, id, facts}, 'facts that cannot be')
+    check.deps.log.error({subject: subject.name, id, facts}, 'facts that cannot be')
     evaluations.push(...undecidable(id, rules, facts))
   }
   return findingsOf(check, subject, evaluations, records)

@@ -1,4 +1,4 @@
-import type {Parts, Reader, Slice} from '#core'
+import type {Deps, Reader, Slice} from '#core'
 import type {LawNumbers} from '#core/rules'
 import {type Period, periodsOf, ruleOf} from '#core/rules/engine'
 import type {Day} from '#thai'
@@ -14,23 +14,23 @@ type NumberOf = {rule: string; name: string}
  * no such rule or number.
  */
 export async function numberInForce(
-  parts: {slices: readonly Slice[]},
+  deps: {slices: readonly Slice[]},
   db: Reader,
   of: NumberOf,
   day: Day,
 ): Promise<number | null> {
-  return (await numbersInForce(parts, db))(of, day)
+  return (await numbersInForce(deps, db))(of, day)
 }
 
 /** The same for several numbers at once. */
 export async function numbersInForce(
-  parts: {slices: readonly Slice[]},
+  deps: {slices: readonly Slice[]},
   db: Reader,
 ): Promise<(of: NumberOf, day: Day) => number | null> {
   const own = await officeParameters(db)
   const known = new Map<string, Period[]>()
   return ({rule: id, name}, day) => {
-    const rule = catalogueOf(parts).rules.get(id)
+    const rule = catalogueOf(deps).rules.get(id)
     if (!rule) return null
     const periods = known.get(id) ?? periodsOf(rule, own)
     known.set(id, periods)
@@ -41,9 +41,9 @@ export async function numbersInForce(
 }
 
 /** Where a number comes from: how certain its rule is, whether the office may set it, and the page that says so. */
-export async function numberSources(parts: {slices: readonly Slice[]}) {
+export async function numberSources(deps: {slices: readonly Slice[]}) {
   return ({rule: id, name}: NumberOf) => {
-    const rule = ruleOf(catalogueOf(parts), id)
+    const rule = ruleOf(catalogueOf(deps), id)
     const isSetting = settingOf(rule, name) !== null
     return {
       certainty: rule.citation.certainty,
@@ -55,11 +55,11 @@ export async function numberSources(parts: {slices: readonly Slice[]}) {
 
 /** Numbers that a slice cannot do without, under names of its own. The answer throws when no rule has one. */
 export async function namedNumbers<Name extends string>(
-  parts: {slices: readonly Slice[]},
+  deps: {slices: readonly Slice[]},
   db: Reader,
   numbers: Record<Name, NumberOf>,
 ): Promise<(name: Name, day: Day) => number> {
-  const inForce = await numbersInForce(parts, db)
+  const inForce = await numbersInForce(deps, db)
   return (name, day) => {
     const number = inForce(numbers[name], day)
     if (number === null) throw new Error(`no rule has the number ${name}`)
@@ -68,12 +68,12 @@ export async function namedNumbers<Name extends string>(
 }
 
 /** All numbers of a rule over time, for a slice that knows no rules. @throws Error when there is no such rule */
-export async function lawNumbers(parts: Pick<Parts, 'slices'> & {db: Reader}, id: string): Promise<LawNumbers> {
-  const rule = catalogueOf(parts).rules.get(id)
+export async function lawNumbers(deps: Pick<Deps, 'slices'> & {db: Reader}, id: string): Promise<LawNumbers> {
+  const rule = catalogueOf(deps).rules.get(id)
   if (!rule) throw new Error(`no rule ${id}`)
   const {instrument, certainty} = rule.citation
   return {
-    periods: periodsOf(rule, await officeParameters(parts.db, id)),
+    periods: periodsOf(rule, await officeParameters(deps.db, id)),
     instrument,
     certainty,
     href: addresses.rule(id),

@@ -1,4 +1,4 @@
-import {can, inWork, type Parts} from '#core'
+import {can, type Deps, inWork} from '#core'
 import type {JudgedSubject} from '#core/rules'
 import {notFound} from '#lib'
 import {type Ctx, callerOf, type Done, formRoute, type Given, type Routes, show, wordsFor} from '#web'
@@ -13,43 +13,43 @@ import {parameterForm, type Setting, settingOf} from './office-parameter.ts'
 import {readingOf} from './reading.ts'
 import {parameterLabel} from './words.ts'
 
-export function parameterRoutes(router: Routes, parts: Parts): void {
+export function parameterRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: '/compliance/rules/:authority/:rule/parameters/:name',
-    show: (ctx, given) => showParameter(ctx, parts, given),
-    submit: (ctx) => submitParameter(ctx, parts),
+    show: (ctx, given) => showParameter(ctx, deps, given),
+    submit: (ctx) => submitParameter(ctx, deps),
   })
 }
 
-function addressed(ctx: Ctx, parts: Parts): {setting: Setting; judged: JudgedSubject} {
+function addressed(ctx: Ctx, deps: Deps): {setting: Setting; judged: JudgedSubject} {
   const {authority, rule: name, name: parameter} = ctx.params
-  const rule = catalogueOf(parts).rules.get(`${authority}/${name}`)
+  const rule = catalogueOf(deps).rules.get(`${authority}/${name}`)
   const setting = rule ? settingOf(rule, String(parameter)) : null
-  const judged = judgedOf(parts.slices).find(({subject}) => subject.name === rule?.subject.name)
+  const judged = judgedOf(deps.slices).find(({subject}) => subject.name === rule?.subject.name)
   if (!setting || !judged) throw notFound()
   return {setting, judged}
 }
 
-async function showParameter(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const {setting, judged} = addressed(ctx, parts)
+async function showParameter(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const {setting, judged} = addressed(ctx, deps)
   const {ability} = ctx.state.caller
-  const rows = await parameterRows(parts.db, setting.rule.id)
-  const row = {keeper: judged.keeper ?? null, unitId: await provinceUnit(parts.db)}
-  const model = parameterPage(readingOf(parts, ability, ctx.state.lang), {
+  const rows = await parameterRows(deps.db, setting.rule.id)
+  const row = {keeper: judged.keeper ?? null, unitId: await provinceUnit(deps.db)}
+  const model = parameterPage(readingOf(deps, ability, ctx.state.lang), {
     setting,
     rows: rows.filter(({name}) => name === setting.name),
-    today: parts.clock.today(),
+    today: deps.clock.today(),
     maySet: can(ability, 'set', 'OfficeParameter', row),
     given,
   })
-  show(ctx, parts, 'compliance/parameter/show', model, given.status)
+  show(ctx, deps, 'compliance/parameter/show', model, given.status)
 }
 
-async function submitParameter(ctx: Ctx, parts: Parts): Promise<Done> {
-  const {setting, judged} = addressed(ctx, parts)
+async function submitParameter(ctx: Ctx, deps: Deps): Promise<Done> {
+  const {setting, judged} = addressed(ctx, deps)
   const change = readForm(parameterForm, ctx.state.body)
   const location = addresses.parameter(setting.rule.id, setting.name)
-  await inWork(parts, callerOf(ctx), async (work) => {
+  await inWork(deps, callerOf(ctx), async (work) => {
     await setParameter(work, judged, setting, change)
     return location
   })

@@ -1,4 +1,4 @@
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {addDays, fiscalYearOf} from '#thai'
 import {type Ctx, type Routes, show} from '#web'
 import {checkState} from './check.store.ts'
@@ -8,18 +8,18 @@ import {knownCounts} from './result-counts.store.ts'
 import {comingResults, listResults, unitNames} from './result-list.store.ts'
 import {visibleResults} from './visible-results.store.ts'
 
-export function overviewRoutes(router: Routes, parts: Parts): void {
-  router.get('/compliance', (ctx) => showOverview(ctx as Ctx, parts))
+export function overviewRoutes(router: Routes, deps: Deps): void {
+  router.get('/compliance', (ctx) => showOverview(ctx as Ctx, deps))
 }
 
-async function showOverview(ctx: Ctx, parts: Parts): Promise<void> {
-  const {db} = parts
+async function showOverview(ctx: Ctx, deps: Deps): Promise<void> {
+  const {db} = deps
   const {ability} = ctx.state.caller
-  const visible = visibleResults(db, parts, ability)
-  const counts = await knownCounts(db, parts, ability)
-  const today = parts.clock.today()
+  const visible = visibleResults(db, deps, ability)
+  const counts = await knownCounts(db, deps, ability)
+  const today = deps.clock.today()
   const until = addDays(today, daysAhead + 1)
-  const model = overviewPage(readingOf(parts, ability, ctx.state.lang), {
+  const model = overviewPage(readingOf(deps, ability, ctx.state.lang), {
     state: await checkState(db),
     counts,
     units: await unitNames(db, [...new Set(counts.flatMap(({unitId}) => unitId ?? []))]),
@@ -27,5 +27,5 @@ async function showOverview(ctx: Ctx, parts: Parts): Promise<void> {
     coming: await comingResults(db, visible, until, shortList * 3),
     year: fiscalYearOf(today),
   })
-  show(ctx, parts, 'compliance/overview/show', model)
+  show(ctx, deps, 'compliance/overview/show', model)
 }

@@ -18,12 +18,12 @@ const fewOthers = 6
  * The results of a record, for its own page: first those that need action; those that do not concern it are left out.
  * Results of other records on the page, such as the people in an order, appear with their names.
  */
-export const resultsPanel: PanelsFor = async (parts, {ability}, of, lang) => {
-  const {db, slices} = parts
+export const resultsPanel: PanelsFor = async (deps, {ability}, of, lang) => {
+  const {db, slices} = deps
   const judged = judgedOf(slices)
   const own = judged.filter(({record}) => record === of.subject).map(({subject}) => subject.name)
   const known = (subjects: readonly string[]) =>
-    knowable(ability, subjects.join(), () => ({subjects, visible: visibleResults(db, parts, ability, subjects)}))
+    knowable(ability, subjects.join(), () => ({subjects, visible: visibleResults(db, deps, ability, subjects)}))
   // subjects of the same kind of record find their records in the same way
   const within = [...Map.groupBy(judged, ({record}) => record).values()].flatMap((alike) => {
     const ids = alike[0]?.within?.(db, of)
@@ -34,7 +34,7 @@ export const resultsPanel: PanelsFor = async (parts, {ability}, of, lang) => {
   const rows = await resultsOfRecords(db, asked)
   const awaited = (rows.length > 0 || own.length === 0) && (await awaitsCheck(db, asked))
   if (rows.length === 0 && !awaited) return []
-  const reading = readingOf(parts, ability, lang)
+  const reading = readingOf(deps, ability, lang)
   const lines = rows.map((row) => panelLine(reading, row, own))
   // on another record's page, only results that need action
   const pageless = judged.flatMap(({subject, hasNoPage}) => (hasNoPage ? subject.name : []))

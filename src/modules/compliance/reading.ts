@@ -1,4 +1,4 @@
-import {type Ability, type Parts, type RecordKind, type Translate, translator} from '#core'
+import {type Ability, type Deps, type RecordKind, type Translate, translator} from '#core'
 import {isUnsure, type JudgedSubject, type Rule, sentenceOf} from '#core/rules'
 import {type Catalogue, outcomeName} from '#core/rules/engine'
 import type {Lang} from '#thai'
@@ -19,14 +19,14 @@ export type Reading = {
   records: Readonly<Record<string, RecordKind>>
 }
 
-export function readingOf(parts: Pick<Parts, 'slices'>, ability: Ability, lang: Lang): Reading {
+export function readingOf(deps: Pick<Deps, 'slices'>, ability: Ability, lang: Lang): Reading {
   return {
     ability,
     lang,
     t: translator(lang),
-    catalogue: catalogueOf(parts),
-    judged: new Map(judgedOf(parts.slices).map((judged) => [judged.subject.name, judged])),
-    records: Object.assign({}, ...parts.slices.map(({records}) => records ?? {})),
+    catalogue: catalogueOf(deps),
+    judged: new Map(judgedOf(deps.slices).map((judged) => [judged.subject.name, judged])),
+    records: Object.assign({}, ...deps.slices.map(({records}) => records ?? {})),
   }
 }
 

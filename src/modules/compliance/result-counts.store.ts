@@ -45,7 +45,7 @@ export async function keptWhileUnchanged<T>(
  */
 export const knownCounts = (
   db: Reader,
-  parts: {slices: readonly Slice[]},
+  deps: {slices: readonly Slice[]},
   ability: Ability,
   among: readonly Outcome[] = byUrgency,
 ): Promise<readonly ResultCount[]> =>
@@ -68,7 +68,7 @@ export const knownCounts = (
           among.map((outcome) => byUrgency.indexOf(outcome)),
         ),
       )
-      .where(visibleResults(db, parts, ability))
+      .where(visibleResults(db, deps, ability))
       .groupBy(['subject', 'ruleId', 'unitId', 'outcome', 'missed'])
       .execute()
     return rows.map((row) => ({...row, count: Number(row.count)}))

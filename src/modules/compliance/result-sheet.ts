@@ -7,16 +7,16 @@ import {askedBy, fieldsOf, readFilter} from './result-list.ts'
 import {workbookForm, workbookRows} from './result-workbook.ts'
 import {visibleResults} from './visible-results.store.ts'
 
-export const resultsSheet: SheetOf = async (parts, {ability}, {query, lang}) => {
-  const filter = readFilter(query, catalogueOf(parts))
-  const asked = askedBy(filter, catalogueOf(parts))
-  const visible = visibleResults(parts.db, parts, ability)
-  const reading = readingOf(parts, ability, lang)
+export const resultsSheet: SheetOf = async (deps, {ability}, {query, lang}) => {
+  const filter = readFilter(query, catalogueOf(deps))
+  const asked = askedBy(filter, catalogueOf(deps))
+  const visible = visibleResults(deps.db, deps, ability)
+  const reading = readingOf(deps, ability, lang)
   return {
     ...workbookForm(reading),
-    name: reading.t('compliance.result.list.file', {day: parts.clock.today()}),
-    rows: workbookRows(reading, (from, limit) => listResults(parts.db, visible, asked, {from, limit})),
-    count: await countResults(parts.db, visible, asked, Number.MAX_SAFE_INTEGER),
+    name: reading.t('compliance.result.list.file', {day: deps.clock.today()}),
+    rows: workbookRows(reading, (from, limit) => listResults(deps.db, visible, asked, {from, limit})),
+    count: await countResults(deps.db, visible, asked, Number.MAX_SAFE_INTEGER),
     told: (count) => ({
       type: 'compliance.results.exported',
       subject: 'Check',

@@ -6,10 +6,10 @@ import {ruleRoutes} from './rule.routes.ts'
 import {yearRoutes} from './year.routes.ts'
 
 /** All pages of this part, in the order in which addresses are matched. */
-export const routes: DefinePages = (router, parts) => {
-  overviewRoutes(router, parts)
-  resultRoutes(router, parts)
-  ruleRoutes(router, parts)
-  yearRoutes(router, parts)
-  parameterRoutes(router, parts)
+export const routes: DefinePages = (router, deps) => {
+  overviewRoutes(router, deps)
+  resultRoutes(router, deps)
+  ruleRoutes(router, deps)
+  yearRoutes(router, deps)
+  parameterRoutes(router, deps)
 }

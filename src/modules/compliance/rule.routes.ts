@@ -1,4 +1,4 @@
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {runCases} from '#core/rules/engine'
 import {notFound} from '#lib'
 import {type Ctx, type Routes, show} from '#web'
@@ -9,29 +9,29 @@ import {knownCounts} from './result-counts.store.ts'
 import {rulePage, rulesPage} from './rule.page.ts'
 
 /** The law library, open to everybody who is signed in. Its counts cover what each reader may know of. */
-export function ruleRoutes(router: Routes, parts: Parts): void {
-  router.get('/compliance/rules', (ctx) => listRules(ctx as Ctx, parts))
-  router.get('/compliance/rules/:authority/:rule', (ctx) => showRule(ctx as Ctx, parts))
+export function ruleRoutes(router: Routes, deps: Deps): void {
+  router.get('/compliance/rules', (ctx) => listRules(ctx as Ctx, deps))
+  router.get('/compliance/rules/:authority/:rule', (ctx) => showRule(ctx as Ctx, deps))
 }
 
-async function listRules(ctx: Ctx, parts: Parts): Promise<void> {
+async function listRules(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability} = ctx.state.caller
-  const counts = await knownCounts(parts.db, parts, ability)
-  show(ctx, parts, 'compliance/rule/index', rulesPage(readingOf(parts, ability, ctx.state.lang), counts))
+  const counts = await knownCounts(deps.db, deps, ability)
+  show(ctx, deps, 'compliance/rule/index', rulesPage(readingOf(deps, ability, ctx.state.lang), counts))
 }
 
-async function showRule(ctx: Ctx, parts: Parts): Promise<void> {
-  const catalogue = catalogueOf(parts)
+async function showRule(ctx: Ctx, deps: Deps): Promise<void> {
+  const catalogue = catalogueOf(deps)
   const rule = catalogue.rules.get(`${ctx.params.authority}/${ctx.params.rule}`)
   if (!rule) throw notFound()
   const {ability} = ctx.state.caller
-  const counts = await knownCounts(parts.db, parts, ability)
-  const model = rulePage(readingOf(parts, ability, ctx.state.lang), {
+  const counts = await knownCounts(deps.db, deps, ability)
+  const model = rulePage(readingOf(deps, ability, ctx.state.lang), {
     rule,
     counts: counts.filter(({ruleId}) => ruleId === rule.id),
-    numbers: await officeParameters(parts.db, rule.id),
+    numbers: await officeParameters(deps.db, rule.id),
     cases: await runCases({...catalogue, rules: new Map([[rule.id, rule]])}),
-    today: parts.clock.today(),
+    today: deps.clock.today(),
   })
-  show(ctx, parts, 'compliance/rule/show', model)
+  show(ctx, deps, 'compliance/rule/show', model)
 }

@@ -30,27 +30,27 @@ import {differenceOf} from './result.ts'
 
 /** Brings the current results up to the day of the check: all, or without `full` only those that may have changed. */
 export async function checkStanding(check: Check): Promise<CheckReport> {
-  const {parts, options} = check
-  for (const judged of judgedOf(parts.slices)) await checkSubject(check, judged)
+  const {deps, options} = check
+  for (const judged of judgedOf(deps.slices)) await checkSubject(check, judged)
   if (!options.rule && !stopped(check)) await forgetRules(check)
-  const report = reportOf(check, await standingCounts(parts.db, options.rule ?? null, secretSubjects(parts.slices)))
+  const report = reportOf(check, await standingCounts(deps.db, options.rule ?? null, secretSubjects(deps.slices)))
   if (!stopped(check)) await conclude(check, report)
   return report
 }
 
 export async function checkSubject(check: Check, judged: JudgedSubject): Promise<void> {
-  const {parts, asOf, before, law, options} = check
+  const {deps, asOf, before, law, options} = check
   const subject = judged.subject.name
   const rules = rulesAsked(check, judged)
   if (rules.length === 0) return
-  const pending = await pendingOf(parts.db, subject)
+  const pending = await pendingOf(deps.db, subject)
   const all =
     options.full || before.asOf === null || asOf < before.asOf || pending.some(({subjectId}) => subjectId === null)
   const anew = all ? rules : rules.filter(({id}) => before.law[id] !== law[id])
   if (anew.length > 0) await walk(check, judged, anew, keepStanding(check))
   if (!all) await lookAt(check, judged, rules, pending)
   if (options.rule || stopped(check)) return
-  await inWork(parts, check.caller, ({db}) =>
+  await inWork(deps, check.caller, ({db}) =>
     forgetPending(
       db,
       pending.map(({id}) => id),
@@ -61,7 +61,7 @@ export async function checkSubject(check: Check, judged: JudgedSubject): Promise
 /** Judges records that have changed, or whose results time may have changed. */
 async function lookAt(check: Check, judged: JudgedSubject, rules: Rule[], pending: {subjectId: string | null}[]) {
   const ruleIds = rules.map(({id}) => id)
-  const days = await recordsToLookAt(check.parts.db, judged.subject.name, check.asOf, ruleIds)
+  const days = await recordsToLookAt(check.deps.db, judged.subject.name, check.asOf, ruleIds)
   const marked = pending.flatMap(({subjectId}) => (subjectId === null ? [] : [subjectId]))
   await walkAmong(check, judged, rules, [...new Set([...marked, ...days])].sort(), keepStanding(check))
 }
@@ -77,9 +77,9 @@ const keepStanding =
 
 /** Removes results of rules that are no longer in the catalogue, or of a subject that nobody judges any more. */
 async function forgetRules(check: Check): Promise<void> {
-  const {parts, catalogue, asOf} = check
-  const judged = new Map(judgedOf(parts.slices).map((each) => [each.subject.name, rulesOf(catalogue, each)]))
-  for (const pair of await judgedPairs(parts.db)) {
+  const {deps, catalogue, asOf} = check
+  const judged = new Map(judgedOf(deps.slices).map((each) => [each.subject.name, rulesOf(catalogue, each)]))
+  for (const pair of await judgedPairs(deps.db)) {
     if (judged.get(pair.subject)?.some(({id}) => id === pair.ruleId)) continue
     for (let left = true; left; ) {
       const {changed} = await step(check, async (work) => {
@@ -98,9 +98,9 @@ async function forgetRules(check: Check): Promise<void> {
 
 /** Stores the law by which everything was judged, and records the run in the trail unless it found nothing to do. */
 async function conclude(check: Check, report: CheckReport): Promise<void> {
-  const {parts, caller, asOf, law, before, options} = check
+  const {deps, caller, asOf, law, before, options} = check
   const {rule} = options
-  await inWork(parts, caller, async (work) => {
+  await inWork(deps, caller, async (work) => {
     await takeTurn(work.db)
     await keepCheckState(work.db, {
       law: rule ? {...before.law, [rule]: law[rule] ?? ''} : law,

@@ -8,9 +8,9 @@ import {worksHere} from './works-here.ts'
 const told = ['breached', 'undecided'] as const
 
 /** The tiles on the home page. */
-export const tiles: NonNullable<Slice['tiles']> = async (parts, {actor, ability}) => {
-  if (!worksHere(actor) || !mayKnowResults(parts.slices, ability)) return []
-  const counts = await knownCounts(parts.db, parts, ability, told)
+export const tiles: NonNullable<Slice['tiles']> = async (deps, {actor, ability}) => {
+  if (!worksHere(actor) || !mayKnowResults(deps.slices, ability)) return []
+  const counts = await knownCounts(deps.db, deps, ability, told)
   const shown = [
     ['breached', countOf(counts, {outcome: 'breached', missed: 'no'}), 'breached'],
     ['missed', countOf(counts, {missed: 'yes'}), 'due'],

@@ -1,4 +1,4 @@
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {notFound} from '#lib'
 import {fiscalYearStart} from '#thai'
 import {type Ctx, type Routes, show} from '#web'
@@ -12,21 +12,21 @@ import {begun, breachesOn, countsOn, mended} from './year.store.ts'
 import {readYear, type Year, yearFrom} from './year.ts'
 
 /** Open to everybody who is signed in; it covers what each reader may know of. */
-export function yearRoutes(router: Routes, parts: Parts): void {
-  router.get('/compliance/years/:year', (ctx) => showYear(ctx as Ctx, parts))
+export function yearRoutes(router: Routes, deps: Deps): void {
+  router.get('/compliance/years/:year', (ctx) => showYear(ctx as Ctx, deps))
 }
 
-async function showYear(ctx: Ctx, parts: Parts): Promise<void> {
+async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability} = ctx.state.caller
-  const today = parts.clock.today()
+  const today = deps.clock.today()
   const asked = readYear(String(ctx.params.year), today)
   if (asked === null) throw notFound()
-  const {firstOn, asOf} = await checkState(parts.db)
-  const reach = {firstOn, days: await checkedDays(parts.db), today}
+  const {firstOn, asOf} = await checkState(deps.db)
+  const reach = {firstOn, days: await checkedDays(deps.db), today}
   const known = yearFrom(asked, reach)
   const year = known.source === 'standing' ? {...known, asOf: asOf ?? today} : known
-  const read = await readOf(ctx, parts, year)
-  show(ctx, parts, 'compliance/year/show', yearPage(readingOf(parts, ability, ctx.state.lang), year, reach, read))
+  const read = await readOf(ctx, deps, year)
+  show(ctx, deps, 'compliance/year/show', yearPage(readingOf(deps, ability, ctx.state.lang), year, reach, read))
 }
 
 const nothing: YearRead = {
@@ -36,12 +36,12 @@ const nothing: YearRead = {
   mended: {counts: [], rows: []},
 }
 
-async function readOf(ctx: Ctx, parts: Parts, {year, asOf, source}: Year): Promise<YearRead> {
-  const {db} = parts
+async function readOf(ctx: Ctx, deps: Deps, {year, asOf, source}: Year): Promise<YearRead> {
+  const {db} = deps
   const {ability} = ctx.state.caller
   if (source === 'none') return nothing
   return keptWhileUnchanged(db, ability, `year ${year} ${source}`, async () => {
-    const visible = visibleResults(db, parts, ability)
+    const visible = visibleResults(db, deps, ability)
     if (source === 'checked')
       return {
         ...nothing,
@@ -50,7 +50,7 @@ async function readOf(ctx: Ctx, parts: Parts, {year, asOf, source}: Year): Promi
       }
     const days: [string, string] = [fiscalYearStart(year), asOf]
     return {
-      counts: source === 'kept' ? await countsOn(db, visible, asOf, source) : await knownCounts(db, parts, ability),
+      counts: source === 'kept' ? await countsOn(db, visible, asOf, source) : await knownCounts(db, deps, ability),
       breaches: source === 'kept' ? await breachesOn(db, visible, asOf, source, yearLines) : [],
       begun: await begun(db, visible, days, yearLines),
       mended: await mended(db, visible, days, yearLines),

@@ -35,10 +35,10 @@ export const control: Slice = {
   calendar: {deadline: plainDeadline},
   tasks: later(async () => (await import('./my-work.ts')).tasks),
   monday: async (...args) => (await Promise.all([lateNews(...args), riskNews(...args)])).flat(),
-  async panels(parts, caller, of, lang) {
+  async panels(deps, caller, of, lang) {
     if (of.subject === reportSubject || of.subject === assessmentSubject)
       return [{view: 'control/_recalled', model: {}}]
-    return of.subject === dutySubject ? yearPanels(parts, caller, of, lang) : []
+    return of.subject === dutySubject ? yearPanels(deps, caller, of, lang) : []
   },
   live: Object.fromEntries(live.map((name) => [name, later(async () => (await import('./live.ts')).livePages[name])])),
   completions,

@@ -1,6 +1,6 @@
 // What waits for an agency, the secretary and the auditors.
 
-import {type Caller, can, canSome, type Parts} from '#core'
+import {type Caller, can, canSome, type Deps} from '#core'
 import {namedNumbers} from '#modules/compliance'
 import type {Task} from '#services/tasks'
 import {addDays, type Day, fiscalYearEnd, fiscalYearStart} from '#thai'
@@ -20,8 +20,8 @@ import {reports} from './report/report.store.ts'
 import {daysToSend} from './report/report.ts'
 
 /** The last day on which the report of a year is sent in time. */
-export async function lastDays(parts: Parts): Promise<(fiscalYear: number) => Day> {
-  const law = await namedNumbers(parts, parts.db, {daysToSend})
+export async function lastDays(deps: Deps): Promise<(fiscalYear: number) => Day> {
+  const law = await namedNumbers(deps, deps.db, {daysToSend})
   return (year) => addDays(fiscalYearEnd(year), law('daysToSend', fiscalYearEnd(year)))
 }
 
@@ -39,31 +39,31 @@ const task = (
   ...(what === 'returned' && {notice: 'returned' as const}),
 })
 
-async function ofAgencies({db}: Parts, {ability}: Caller): Promise<Task[]> {
+async function ofAgencies({db}: Deps, {ability}: Caller): Promise<Task[]> {
   if (!canSome(ability, 'write', assessmentSubject)) return []
   return (await owedAssessments(db, ability)).map(({id, state, agency, fiscalYear, dueOn}) =>
     task(state, 'assessment', {agency, fiscalYear}, assessmentAddress(id), dueOn),
   )
 }
 
-async function ofReports(parts: Parts, {ability}: Caller): Promise<Task[]> {
+async function ofReports(deps: Deps, {ability}: Caller): Promise<Task[]> {
   const reviews = canSome(ability, 'write', reviewSubject)
   if (!reviews && !canSome(ability, 'keep', reportSubject)) return []
   const waiting = reports
-    .all(parts.db, ability)
+    .all(deps.db, ability)
     .where('state', 'in', reviews ? ['merged'] : ['collecting', 'reviewed', 'signed'])
-  const [found, lastDay] = await Promise.all([waiting.execute(), lastDays(parts)])
+  const [found, lastDay] = await Promise.all([waiting.execute(), lastDays(deps)])
   return found
     .filter((it) => (reviews ? can(ability, 'write', reviewSubject, it) : can(ability, 'keep', reportSubject, it)))
     .map(({id, state, fiscalYear}) => task(state, 'report', {fiscalYear}, reportAddress(id), lastDay(fiscalYear)))
 }
 
-async function ofPlans(parts: Parts, {ability}: Caller): Promise<Task[]> {
-  const {db, clock} = parts
+async function ofPlans(deps: Deps, {ability}: Caller): Promise<Task[]> {
+  const {db, clock} = deps
   if (!canSome(ability, 'keep', planSubject)) return []
   const found = await plans.all(db, ability).where('state', 'in', ['draft', 'approved']).execute()
   if (found.length === 0) return []
-  const law = await namedNumbers(parts, db, {
+  const law = await namedNumbers(deps, db, {
     planDays: {rule: 'comptroller-general/risk-plan-yearly', name: 'planDays'},
   })
   return found.flatMap((plan) => {
@@ -75,5 +75,5 @@ async function ofPlans(parts: Parts, {ability}: Caller): Promise<Task[]> {
   })
 }
 
-export const tasks = async (parts: Parts, caller: Caller): Promise<Task[]> =>
-  (await Promise.all([ofAgencies, ofReports, ofPlans].map((of) => of(parts, caller)))).flat()
+export const tasks = async (deps: Deps, caller: Caller): Promise<Task[]> =>
+  (await Promise.all([ofAgencies, ofReports, ofPlans].map((of) => of(deps, caller)))).flat()

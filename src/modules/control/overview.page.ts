@@ -1,6 +1,6 @@
 // The reports, plans and own assessments of all years; and those of one year on the page of its duty.
 
-import {type Caller, canSome, type Parts, type Translate, translator} from '#core'
+import {type Caller, canSome, type Deps, type Translate, translator} from '#core'
 import {dutyById} from '#modules/duties'
 import type {PanelsFor} from '#web'
 import {ownAssessments} from './assessment/assessment.store.ts'
@@ -16,7 +16,7 @@ import {badgeOf, type Section, sectionModel, stepLink} from './page.ts'
 import {plans} from './plan/plan.store.ts'
 import {reports} from './report/report.store.ts'
 
-async function sectionsOf({db}: Parts, {ability}: Caller, t: Translate, year?: number): Promise<Section[]> {
+async function sectionsOf({db}: Deps, {ability}: Caller, t: Translate, year?: number): Promise<Section[]> {
   const [own, reported, planned] = await Promise.all([
     ownAssessments(db, ability),
     reports.all(db, ability).orderBy('fiscalYear', 'desc').execute(),
@@ -47,16 +47,16 @@ async function sectionsOf({db}: Parts, {ability}: Caller, t: Translate, year?: n
     })
 }
 
-export const overviewPage = async (parts: Parts, caller: Caller, t: Translate) => ({
+export const overviewPage = async (deps: Deps, caller: Caller, t: Translate) => ({
   title: t('duty.kind.control'),
   crumbs: [{label: t('control.nav'), href: null}],
-  sections: (await sectionsOf(parts, caller, t)).map(sectionModel),
+  sections: (await sectionsOf(deps, caller, t)).map(sectionModel),
 })
 
-export const yearPanels: PanelsFor = async (parts, caller, {id}, lang) => {
+export const yearPanels: PanelsFor = async (deps, caller, {id}, lang) => {
   if (!canSome(caller.ability, 'read', assessmentSubject)) return []
-  const {kind, fiscalYear} = await dutyById(parts.db, id)
+  const {kind, fiscalYear} = await dutyById(deps.db, id)
   if (kind !== 'control') return []
-  const sections = await sectionsOf(parts, caller, translator(lang), fiscalYear)
+  const sections = await sectionsOf(deps, caller, translator(lang), fiscalYear)
   return sections.map((section) => ({view: 'control/_section', model: sectionModel(section)}))
 }

@@ -1,6 +1,6 @@
 // The one view of these pages (`control/page`): what comes next, sections, and the history beside them.
 
-import type {Parts, Translate} from '#core'
+import type {Deps, Translate} from '#core'
 import {decisionAddress, decisionsOf, lastWords, stateBadge} from '#services/approvals'
 import {timelineFor} from '#services/history'
 import {type Ctx, panelsOf, show, wordsFor} from '#web'
@@ -71,7 +71,7 @@ export type View = {
 }
 
 /** The papers that went up, and why the last one came back. */
-async function papersOf({db}: Parts, subject: string, id: string, t: Translate) {
+async function papersOf({db}: Deps, subject: string, id: string, t: Translate) {
   const all = await decisionsOf(db, subject, id)
   const [last] = all
   const back = last && (last.state === 'returned' || last.state === 'rejected')
@@ -87,16 +87,16 @@ async function papersOf({db}: Parts, subject: string, id: string, t: Translate) 
 
 export async function showRecord(
   ctx: Ctx,
-  parts: Parts,
+  deps: Deps,
   subject: string,
   record: {id: string; version: number},
   view: View,
 ) {
   const [{caller, lang}, t, {id, version}] = [ctx.state, wordsFor(ctx), record]
   const [panels, history, {papers, cameBack}] = await Promise.all([
-    panelsOf(parts, caller, {subject, id}, lang),
-    timelineFor(parts, caller, subject, id, lang, 8),
-    papersOf(parts, subject, id, t),
+    panelsOf(deps, caller, {subject, id}, lang),
+    timelineFor(deps, caller, subject, id, lang, 8),
+    papersOf(deps, subject, id, t),
   ])
   const model = {
     ...{...view, id, version, panels, papers},
@@ -112,5 +112,5 @@ export async function showRecord(
     history: history.events,
     allHistory: history.all,
   }
-  show(ctx, parts, 'control/page', model)
+  show(ctx, deps, 'control/page', model)
 }

@@ -8,11 +8,11 @@ import {planRoutes} from './plan/plan.routes.ts'
 import {reportRoutes} from './report/report.routes.ts'
 import {reviewRoutes} from './report/review.routes.ts'
 
-export const routes: DefinePages = (router, parts) => {
+export const routes: DefinePages = (router, deps) => {
   router.get(controlAddress, async (given) => {
     const ctx = given as Ctx
     if (!canSome(ctx.state.caller.ability, 'read', assessmentSubject)) throw notFound()
-    show(ctx, parts, 'control/overview', await overviewPage(parts, ctx.state.caller, wordsFor(ctx)))
+    show(ctx, deps, 'control/overview', await overviewPage(deps, ctx.state.caller, wordsFor(ctx)))
   })
-  for (const define of [reportRoutes, reviewRoutes, assessmentRoutes, planRoutes]) define(router, parts)
+  for (const define of [reportRoutes, reviewRoutes, assessmentRoutes, planRoutes]) define(router, deps)
 }

@@ -4,8 +4,8 @@ import {
   type Ability,
   type Action,
   can,
+  type Deps,
   inWork,
-  type Parts,
   type Reader,
   type Subject,
   type Translate,
@@ -55,7 +55,7 @@ export const firstCrumb = (t: Translate): Crumb => ({label: t('control.nav'), hr
 
 const versionIn = z.coerce.number().int().catch(0)
 
-export function stepRoute<It>(router: Routes, parts: Parts, {path, name, find, form, act, created}: Step<It>): void {
+export function stepRoute<It>(router: Routes, deps: Deps, {path, name, find, form, act, created}: Step<It>): void {
   const key = (word: string) => `control.step.${name}.${word}`
   formRoute(router, {
     path,
@@ -71,11 +71,11 @@ export function stepRoute<It>(router: Routes, parts: Parts, {path, name, find, f
         back: record?.href ?? controlAddress,
         ...(version === undefined ? {} : {version}),
       }
-      show(ctx, parts, 'form', formPage(place, fields, given, t, values), given.status)
+      show(ctx, deps, 'form', formPage(place, fields, given, t, values), given.status)
     },
     async submit(ctx) {
       const [it, {body}] = [await find(ctx), ctx.state]
-      const location = await inWork(parts, callerOf(ctx), (work) => act(work, it, body, versionIn.parse(body.version)))
+      const location = await inWork(deps, callerOf(ctx), (work) => act(work, it, body, versionIn.parse(body.version)))
       return {location, said: {key: key('said')}, ...(created && {created})}
     },
   })
@@ -85,7 +85,7 @@ type Noun<Row> = {one(db: Reader, ability: Ability, id: string): Promise<Row | u
 
 /** Finds the record of an address for whoever may do this with it. */
 export const finder =
-  <Row extends object, S extends Subject>({db}: Parts, noun: Noun<Row>, subject: S, action: Action<S>) =>
+  <Row extends object, S extends Subject>({db}: Deps, noun: Noun<Row>, subject: S, action: Action<S>) =>
   async (ctx: Ctx): Promise<Row> => {
     const {ability} = ctx.state.caller
     const row = await noun.one(db, ability, String(ctx.params.id))
@@ -95,7 +95,7 @@ export const finder =
   }
 
 export const keptProvince =
-  ({db}: Parts, subject: 'ControlReport' | 'RiskPlan') =>
+  ({db}: Deps, subject: 'ControlReport' | 'RiskPlan') =>
   async (ctx: Ctx): Promise<string> => {
     const unitId = await provinceFor(db, ctx.state.caller.ability)
     if (!unitId || !can(ctx.state.caller.ability, 'keep', subject, {unitId})) throw notFound()

@@ -49,8 +49,8 @@ export const damrongtham: Slice = {
     ...counter.records,
     ...link.linkRecords,
   },
-  listeners: (parts) => [
-    docketListener(parts),
+  listeners: (deps) => [
+    docketListener(deps),
     resultListener,
     takeBackHandedOver,
     ...link.linkListeners,
@@ -58,10 +58,10 @@ export const damrongtham: Slice = {
     {hears: [matterSubject], listen: later(async () => (await import('./report/standing.store.ts')).keepStandings)},
   ],
   tables: {outside: later(async () => (await import('./outside/outside-import.actions.ts')).outsideIntake)},
-  panels: async (parts, caller, of, lang) =>
+  panels: async (deps, caller, of, lang) =>
     ['RiskAssessment', 'AuditedAgency'].includes(of.subject)
-      ? (await import('./report/agencies.page.ts')).riskPanels(parts, caller, of, lang)
-      : link.linkPanels(parts, caller, of, lang),
+      ? (await import('./report/agencies.page.ts')).riskPanels(deps, caller, of, lang)
+      : link.linkPanels(deps, caller, of, lang),
   judged: [...counter.judged, link.judgedLink, judgedMatters],
   search: {hears: [matterSubject, link.linkSubject], sources: async () => (await import('./search.store.ts')).sources},
   offers: {[matterSubject]: offeredMatters, ...counter.offers},

@@ -1,6 +1,6 @@
 // What the forms and pages of development share.
 import {z} from 'zod'
-import {type Action, can, type Parts, type Translate} from '#core'
+import {type Action, can, type Deps, type Translate} from '#core'
 import {notFound} from '#lib'
 import {provinceUnit} from '#modules/compliance'
 import {type Day, fiscalYearOf, formatDay, type Lang} from '#thai'
@@ -17,7 +17,7 @@ export const backwards = ({startsOn, endsOn}: Partial<Period>) =>
   startsOn && endsOn && endsOn < startsOn ? [problemAt('endsOn', 'development.problem.backwards')] : []
 
 /** The province with the year of the address, or the present one. @throws Refusal not-found */
-export async function yearAsked(ctx: Ctx, {db, clock}: Parts, action: Action<'DevelopmentYear'> = 'read') {
+export async function yearAsked(ctx: Ctx, {db, clock}: Deps, action: Action<'DevelopmentYear'> = 'read') {
   const unitId = await provinceUnit(db)
   const {year = String(fiscalYearOf(clock.today()))} = queryOf(ctx)
   if (!unitId || !/^2[56]\d\d$/.test(year) || !can(ctx.state.caller.ability, action, yearSubject, {unitId}))

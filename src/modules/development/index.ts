@@ -28,8 +28,8 @@ export const development: Slice = {
   ],
   calendar: {deadline: plainDeadline},
   tasks: later(async () => (await import('./tasks.ts')).developmentTasks),
-  panels: async (parts, caller, of, lang) =>
-    ['Duty', 'AppraisalResult'].includes(of.subject) ? panels(parts, caller, of, lang) : [],
+  panels: async (deps, caller, of, lang) =>
+    ['Duty', 'AppraisalResult'].includes(of.subject) ? panels(deps, caller, of, lang) : [],
   live: {
     'development-plan': later(async () => (await import('./year/year.live.ts')).planPage),
     'development-report': counting(

@@ -1,5 +1,5 @@
 // What waits for somebody: a plan for his word or his follow-up, a course for its results.
-import {type Caller, canSome, type Parts} from '#core'
+import {type Caller, canSome, type Deps} from '#core'
 import type {Task} from '#services/tasks'
 import {fullName} from '#thai'
 import {coursesToJudge} from './course/course.store.ts'
@@ -7,7 +7,7 @@ import {courseAddress, courseSubject} from './course/course.ts'
 import {plansWaiting} from './plan/plan.store.ts'
 import {planAddress, planSubject} from './plan/plan.ts'
 
-export async function developmentTasks({db, clock}: Parts, {ability, actor}: Caller): Promise<Task[]> {
+export async function developmentTasks({db, clock}: Deps, {ability, actor}: Caller): Promise<Task[]> {
   if (actor.kind !== 'account') return []
   const [plans, courses] = await Promise.all([
     canSome(ability, 'approve', planSubject) ? plansWaiting(db, ability, clock.today()) : [],

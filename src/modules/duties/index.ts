@@ -61,7 +61,7 @@ export const duties: Slice = {
   tasks: async (...asked) =>
     (await Promise.all([itemTasks(...asked), adviceTasks(...asked), openness.tasks(...asked)])).flat(),
   firstPage: later(async () => (await import('./calendar/calendar.ts')).calendarPanel),
-  panels: async (parts, caller, of, lang) => (of.subject === 'Official' ? breachPanel(parts, caller, of, lang) : []),
+  panels: async (deps, caller, of, lang) => (of.subject === 'Official' ? breachPanel(deps, caller, of, lang) : []),
   live: {
     ...openness.live,
     'ethics-code': later(async () => (await import('./ethics/report.ts')).ethicsCode),
@@ -69,10 +69,10 @@ export const duties: Slice = {
     'pmqa-score': later(async () => (await import('./pmqa/pmqa.paper.ts')).scorePage),
   },
   completions: ethicsCompletions,
-  listeners: (parts) => [
+  listeners: (deps) => [
     {
-      hears: [dutySubject, ...completionsOf(parts.slices).flatMap(([, {hears}]) => hears)],
-      listen: later(async () => (await import('./item/completion.actions.ts')).followEvents(parts)),
+      hears: [dutySubject, ...completionsOf(deps.slices).flatMap(([, {hears}]) => hears)],
+      listen: later(async () => (await import('./item/completion.actions.ts')).followEvents(deps)),
     },
   ],
   jobs: {'duties.follow-records': later(async () => (await import('./item/completion.actions.ts')).followRecords)},

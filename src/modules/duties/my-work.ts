@@ -1,12 +1,12 @@
 // Items wait for their owners; those that are late or have none, for who keeps the year.
-import {type Caller, canSome, type Parts} from '#core'
+import {type Caller, canSome, type Deps} from '#core'
 import {asText, type MondayNews} from '#services/briefing'
 import type {Task, Tile} from '#services/tasks'
 import {itemAddress, itemSubject} from './duty.ts'
 import {lagging, openItemsOf} from './item/standing.store.ts'
 import {lateAddress} from './tabs.ts'
 
-export async function itemTasks({db}: Parts, {actor}: Caller): Promise<Task[]> {
+export async function itemTasks({db}: Deps, {actor}: Caller): Promise<Task[]> {
   return (actor.accountId ? await openItemsOf(db, actor.accountId) : []).map(
     ({id, code, title, kind, fiscalYear, dueOn}) => ({
       label: {key: 'dutyItem.task', values: {code, title}},
@@ -17,13 +17,13 @@ export async function itemTasks({db}: Parts, {actor}: Caller): Promise<Task[]> {
   )
 }
 
-export async function laggingTiles({db, clock}: Parts, {ability}: Caller): Promise<Tile[]> {
+export async function laggingTiles({db, clock}: Deps, {ability}: Caller): Promise<Tile[]> {
   if (!canSome(ability, 'keep', itemSubject)) return []
   const {length: count} = await lagging(db, ability, 'keep', clock.today())
   return count > 0 ? [{label: {key: 'duty.tile'}, count, href: lateAddress, tone: 'due'}] : []
 }
 
-export async function mondayNews({db, clock}: Parts, {ability}: Caller): Promise<MondayNews[]> {
+export async function mondayNews({db, clock}: Deps, {ability}: Caller): Promise<MondayNews[]> {
   if (!canSome(ability, 'read', itemSubject)) return []
   const today = clock.today()
   const lines = (await lagging(db, ability, 'read', today))

@@ -1,5 +1,5 @@
 // All duties of a year at a glance, and who is late.
-import {can, canSome, type Parts} from '#core'
+import {can, canSome, type Deps} from '#core'
 import {notFound} from '#lib'
 import {formatDay} from '#thai'
 import {type Ctx, listPage, type Routes, show, wordsFor} from '#web'
@@ -9,13 +9,13 @@ import {lagging, standingOfYear} from './item/standing.store.ts'
 import {isLate, itemRows, tally} from './item/standing.ts'
 import {askedYear, dutyTabs, lateAddress, yearsBeside} from './tabs.ts'
 
-export function overviewRoutes(router: Routes, parts: Parts): void {
-  router.get(dutiesAddress, (ctx) => showOverview(ctx as Ctx, parts))
-  router.get(lateAddress, (ctx) => showLate(ctx as Ctx, parts))
+export function overviewRoutes(router: Routes, deps: Deps): void {
+  router.get(dutiesAddress, (ctx) => showOverview(ctx as Ctx, deps))
+  router.get(lateAddress, (ctx) => showLate(ctx as Ctx, deps))
 }
 
-async function showOverview(ctx: Ctx, parts: Parts): Promise<void> {
-  const [{ability}, t, {db}, today] = [ctx.state.caller, wordsFor(ctx), parts, parts.clock.today()]
+async function showOverview(ctx: Ctx, deps: Deps): Promise<void> {
+  const [{ability}, t, {db}, today] = [ctx.state.caller, wordsFor(ctx), deps, deps.clock.today()]
   const unitId = await provinceFor(db, ability)
   if (!unitId) throw notFound()
   const year = askedYear(ctx, today)
@@ -37,7 +37,7 @@ async function showOverview(ctx: Ctx, parts: Parts): Promise<void> {
     }
   })
   const earlier = all.filter(({fiscalYear, closedOn}) => fiscalYear < year && !closedOn)
-  show(ctx, parts, 'duties/index', {
+  show(ctx, deps, 'duties/index', {
     title: t('duty.ofYear', {year}),
     crumbs: [{label: t('duty.many'), href: null}],
     year,
@@ -48,10 +48,10 @@ async function showOverview(ctx: Ctx, parts: Parts): Promise<void> {
   })
 }
 
-async function showLate(ctx: Ctx, parts: Parts): Promise<void> {
-  const [{caller, lang}, t, today] = [ctx.state, wordsFor(ctx), parts.clock.today()]
+async function showLate(ctx: Ctx, deps: Deps): Promise<void> {
+  const [{caller, lang}, t, today] = [ctx.state, wordsFor(ctx), deps.clock.today()]
   if (!canSome(caller.ability, 'read', dutySubject)) throw notFound()
-  const found = await lagging(parts.db, caller.ability, 'read', today)
+  const found = await lagging(deps.db, caller.ability, 'read', today)
   const all = [...found.filter((item) => isLate(item, today)), ...found.filter((item) => !isLate(item, today))]
   const shown = itemRows(all, today, t)
   const rows = all.map((item, at) => ({
@@ -79,5 +79,5 @@ async function showLate(ctx: Ctx, parts: Parts): Promise<void> {
     {label: 'dutyItem.field.dueOn', of: (row: Row) => formatDay(row.dueOn, lang, 'short'), as: 'nowrap' as const},
     {label: 'dutyItem.field.state', of: (row: Row) => row.badge},
   ]
-  show(ctx, parts, 'list', listPage(place, 'dutyItem.field.title', rows, columns, t))
+  show(ctx, deps, 'list', listPage(place, 'dutyItem.field.title', rows, columns, t))
 }

@@ -13,20 +13,20 @@ import {assessmentRoutes} from './pmqa/assessment.routes.ts'
 import {yearRoutes} from './year/year.routes.ts'
 import {yearFormRoutes} from './year/year-form.routes.ts'
 
-export const routes: DefinePages = (router, parts) => {
-  overviewRoutes(router, parts)
-  calendarRoutes(router, parts)
-  yearFormRoutes(router, parts)
-  yearRoutes(router, parts)
-  itemFormRoutes(router, parts)
-  itemRoutes(router, parts)
-  evidenceRoutes(router, parts)
-  ethicsYearRoutes(router, parts)
-  adviceRoutes(router, parts)
-  breachRoutes(router, parts)
+export const routes: DefinePages = (router, deps) => {
+  overviewRoutes(router, deps)
+  calendarRoutes(router, deps)
+  yearFormRoutes(router, deps)
+  yearRoutes(router, deps)
+  itemFormRoutes(router, deps)
+  itemRoutes(router, deps)
+  evidenceRoutes(router, deps)
+  ethicsYearRoutes(router, deps)
+  adviceRoutes(router, deps)
+  breachRoutes(router, deps)
 
-  opennessRoutes(router, parts)
+  opennessRoutes(router, deps)
 
-  assessmentRoutes(router, parts)
-  answerRoutes(router, parts)
+  assessmentRoutes(router, deps)
+  answerRoutes(router, deps)
 }

@@ -1,5 +1,5 @@
 // What one kind of duty adds to the pattern that all share.
-import type {Caller, Parts, Reader, Translate, Work} from '#core'
+import type {Caller, Deps, Reader, Translate, Work} from '#core'
 import type {Message} from '#lib'
 import type {Lang} from '#thai'
 import type {Panel} from '#web'
@@ -7,7 +7,7 @@ import type {DutyTable, ItemTable} from './duty.ts'
 
 /** `may` is false in all once the year is closed. */
 export type Reading = {
-  parts: Parts
+  deps: Deps
   caller: Caller
   duty: DutyTable
   may: {keep: boolean; answer: boolean}
@@ -31,12 +31,12 @@ export type WorkOfKind = {
   /** Why the year cannot be closed yet, beside items that are open. */
   hindrances?(db: Reader, duty: DutyTable): Promise<Message[]>
   /** Keeps its own papers as the year closes. */
-  closing?(work: Work, parts: Parts, duty: DutyTable): Promise<void>
+  closing?(work: Work, deps: Deps, duty: DutyTable): Promise<void>
   /** Takes over what last year's items and the year itself had; `pairs` are the items with the same code. */
   copy?(
     work: Work,
     years: {from: DutyTable; to: DutyTable},
     pairs: {from: ItemTable; to: ItemTable}[],
-    parts: Parts,
+    deps: Deps,
   ): Promise<void>
 }

@@ -87,12 +87,12 @@ export const integrity: Slice = {
     later(async () => (await import('./clock/my-work.ts')).clockTiles),
   ),
   tasks: async (...asked) => (await Promise.all([clockTasks(...asked), giftTasks(...asked)])).flat(),
-  listeners: (parts) => [
+  listeners: (deps) => [
     {
       hears: ['Account', 'RoleGrant', 'Mandate', 'OfficialFamily'],
       listen: later(async () => (await import('./docket/watch/watch.ts')).followChanges),
     },
-    matterListener(parts),
+    matterListener(deps),
     {hears: ['Order'], listen: later(async () => (await import('./interest/listener.ts')).followOrders)},
   ],
   jobs: {
@@ -122,10 +122,10 @@ export const integrity: Slice = {
     interest: async () => (await import('./interest/disposable.store.ts')).disposableInterests,
   },
   tiedTo: later(async () => (await import('./interest/tied.ts')).tiedByGiftOrInterest),
-  async panels(parts, caller, of, lang) {
-    if (of.subject === 'Official') return interestsPanel(parts, caller, of, lang)
+  async panels(deps, caller, of, lang) {
+    if (of.subject === 'Official') return interestsPanel(deps, caller, of, lang)
     return of.subject === 'AgendaItem'
-      ? (await import('./resolution/resolution.panel.ts')).itemPanels(parts, caller, of, lang)
+      ? (await import('./resolution/resolution.panel.ts')).itemPanels(deps, caller, of, lang)
       : []
   },
   sends: async () => [

@@ -1,6 +1,6 @@
 // The numbers of the law on discipline, by plain names. Each stands in a rule, where the office may have set its own.
 
-import type {Parts, Reader} from '#core'
+import type {Deps, Reader} from '#core'
 import {namedNumbers} from '#modules/compliance'
 import type {Day} from '#thai'
 
@@ -65,5 +65,5 @@ export type LawNumber = keyof typeof lawNumbers
 export type Law = (name: LawNumber, day: Day) => number
 
 /** One query, however many numbers are asked for afterwards. */
-export const lawOf = ({parts, db}: {parts: Pick<Parts, 'slices'>; db: Reader}): Promise<Law> =>
-  namedNumbers(parts, db, lawNumbers)
+export const lawOf = ({deps, db}: {deps: Pick<Deps, 'slices'>; db: Reader}): Promise<Law> =>
+  namedNumbers(deps, db, lawNumbers)

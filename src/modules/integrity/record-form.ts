@@ -3,8 +3,8 @@ import {
   type Ability,
   type Action,
   can,
+  type Deps,
   inWork,
-  type Parts,
   type Reader,
   type Subject,
   type Translate,
@@ -34,10 +34,10 @@ type Row = {id: string; version: number}
 export type RecordForm<R, S extends Subject> = {
   action: Action<S>
   isOpen(row: R): boolean
-  fields(row: R, t: Translate, parts: Parts): FieldDefinition[] | Promise<FieldDefinition[]>
+  fields(row: R, t: Translate, deps: Deps): FieldDefinition[] | Promise<FieldDefinition[]>
   /** Its field for a day, which begins as today. */
   today?: string
-  act(work: Work, row: R, sent: Sent, parts: Parts): Promise<void>
+  act(work: Work, row: R, sent: Sent, deps: Deps): Promise<void>
 }
 
 export type RecordForms<R, S extends Subject> = {
@@ -70,7 +70,7 @@ export const waysOf = <R extends Row, S extends Subject>(
 export async function rowAsked<R, S extends Subject>(
   {rows}: Pick<RecordForms<R, S>, 'rows'>,
   ctx: Ctx,
-  {db}: Parts,
+  {db}: Deps,
 ): Promise<R> {
   const row = await rows.one(db, ctx.state.caller.ability, String(ctx.params.id))
   if (!row) throw notFound()
@@ -81,7 +81,7 @@ export const versionSent = ({body}: Pick<Sent, 'body'>): number => Number(body.v
 
 export function recordFormRoutes<R extends Row, S extends Subject>(
   router: Routes,
-  parts: Parts,
+  deps: Deps,
   of: RecordForms<R, S>,
 ): void {
   const backOf = (row: R, t: Translate) => of.above(row, t).at(-1)?.href ?? ''
@@ -90,7 +90,7 @@ export function recordFormRoutes<R extends Row, S extends Subject>(
     formRoute(router, {
       path: `${of.address(':id')}/${name}`,
       async show(ctx, given) {
-        const [row, t] = [await rowAsked(of, ctx, parts), wordsFor(ctx)]
+        const [row, t] = [await rowAsked(of, ctx, deps), wordsFor(ctx)]
         if (!can(ctx.state.caller.ability, form.action, of.subject, row)) throw forbidden()
         if (given.values === null && !form.isOpen(row)) throw conflict('gift.problem.movedOn')
         const place = {
@@ -103,14 +103,14 @@ export function recordFormRoutes<R extends Row, S extends Subject>(
           version: row.version,
         }
         const values: FormValues =
-          form.today && given.values === null ? {[form.today]: typedDay(parts.clock.today())} : {}
-        show(ctx, parts, 'form', formPage(place, await form.fields(row, t, parts), given, t, values), given.status)
+          form.today && given.values === null ? {[form.today]: typedDay(deps.clock.today())} : {}
+        show(ctx, deps, 'form', formPage(place, await form.fields(row, t, deps), given, t, values), given.status)
       },
       async submit(ctx) {
-        const location = await inWork(parts, callerOf(ctx), async (work) => {
+        const location = await inWork(deps, callerOf(ctx), async (work) => {
           const row = await of.rows.held(work, String(ctx.params.id), form.action, versionSent(ctx.state))
           if (!form.isOpen(row)) throw conflict('gift.problem.movedOn')
-          await form.act(work, row, ctx.state, parts)
+          await form.act(work, row, ctx.state, deps)
           return backOf(row, wordsFor(ctx))
         })
         return {location, said: {key: `${words}.said`}}

@@ -16,21 +16,21 @@ import {resolutionRoutes} from './resolution/resolution.routes.ts'
 import {statisticsRoutes} from './statistics/statistics.routes.ts'
 import {stepRoutes} from './step/step.routes.ts'
 
-export const routes: DefinePages = (router, parts) => {
-  listRoutes(router, parts)
-  docketRoutes(router, parts)
-  peopleRoutes(router, parts)
-  ownRoutes(router, parts)
-  stepRoutes(router, parts)
-  clockRoutes(router, parts)
-  judgedRoutes(router, parts)
-  complaintRoutes(router, parts)
-  complainantRoutes(router, parts)
-  receiptRoutes(router, parts)
-  grievanceRoutes(router, parts)
-  resolutionRoutes(router, parts)
-  statisticsRoutes(router, parts)
-  giftRoutes(router, parts)
-  policyRoutes(router, parts)
-  interestRoutes(router, parts)
+export const routes: DefinePages = (router, deps) => {
+  listRoutes(router, deps)
+  docketRoutes(router, deps)
+  peopleRoutes(router, deps)
+  ownRoutes(router, deps)
+  stepRoutes(router, deps)
+  clockRoutes(router, deps)
+  judgedRoutes(router, deps)
+  complaintRoutes(router, deps)
+  complainantRoutes(router, deps)
+  receiptRoutes(router, deps)
+  grievanceRoutes(router, deps)
+  resolutionRoutes(router, deps)
+  statisticsRoutes(router, deps)
+  giftRoutes(router, deps)
+  policyRoutes(router, deps)
+  interestRoutes(router, deps)
 }

@@ -63,11 +63,11 @@ export const performance: Slice = {
     (await import('./round/announcement.paper.ts')).announcement,
     (await import('./calibration/honours/index.ts')).honoursList,
   ],
-  listeners: (parts) => [
+  listeners: (deps) => [
     {hears: Object.keys(appraisalRecords), listen: forgetCounts},
     {
       hears: [agreementSubject],
-      listen: later(async () => (await import('./paper/agreement-kept.ts')).keepSigned(parts)),
+      listen: later(async () => (await import('./paper/agreement-kept.ts')).keepSigned(deps)),
     },
   ],
   nav: [

@@ -1,14 +1,14 @@
-import type {Ability, Actor, Parts, Translate} from '#core'
+import type {Ability, Actor, Deps, Translate} from '#core'
 import type {Day, Lang} from '#thai'
 import {type Ctx, wordsFor} from '#web'
 
 /** The person a page is made for. */
 export type PageReader = {actor: Actor; ability: Ability; lang: Lang; today: Day; t: Translate}
 
-export const readerOf = (ctx: Ctx, parts: Parts): PageReader => ({
+export const readerOf = (ctx: Ctx, deps: Deps): PageReader => ({
   actor: ctx.state.caller.actor,
   ability: ctx.state.caller.ability,
   lang: ctx.state.lang,
-  today: parts.clock.today(),
+  today: deps.clock.today(),
   t: wordsFor(ctx),
 })

@@ -1,5 +1,5 @@
 import {sql} from 'kysely'
-import {inBatches, type Parts, type Reader} from '#core'
+import {type Deps, inBatches, type Reader} from '#core'
 import type {JudgedRecord, JudgedSubject} from '#core/rules'
 import {type Day, fullName} from '#thai'
 import {pastCircumstances} from './official/judged/judged.past.store.ts'
@@ -82,7 +82,7 @@ async function servingOn(db: Reader, rows: RowOfToday[], day: Day): Promise<Row[
  * facts are left out if they are not known: whether an absence is excused, a national id whose key is lost, and the
  * number of evaluations on a past day.
  */
-const factsOf = (row: Row, keys: Parts['keys']): JudgedRecord => ({
+const factsOf = (row: Row, keys: Deps['keys']): JudgedRecord => ({
   id: row.id,
   label: fullName(row),
   unitId: row.unitId,
@@ -103,7 +103,7 @@ const factsOf = (row: Row, keys: Parts['keys']): JudgedRecord => ({
   },
 })
 
-function nationalIdFact(row: Row, keys: Parts['keys']): {nationalId?: string} {
+function nationalIdFact(row: Row, keys: Deps['keys']): {nationalId?: string} {
   const nationalId = readableNationalId(keys, row)
   return nationalId === null ? {} : {nationalId}
 }

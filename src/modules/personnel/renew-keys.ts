@@ -12,13 +12,13 @@ const keysOfOfficial = (row: OfficialTable) => ({
   retiresOn: row.retiresOn,
 })
 
-export const renewPersonnelKeys: JobRunner = async (parts, run) => {
-  const officials = await renewKeys(parts, run, 'official', keysOfOfficial, overwriteRows)
-  const positions = await renewKeys(parts, run, 'position', keysOfPosition)
-  const numbers = await numbersWithCommas(parts.db)
+export const renewPersonnelKeys: JobRunner = async (deps, run) => {
+  const officials = await renewKeys(deps, run, 'official', keysOfOfficial, overwriteRows)
+  const positions = await renewKeys(deps, run, 'position', keysOfPosition)
+  const numbers = await numbersWithCommas(deps.db)
   // earlier versions took 9,001 for another number than 9001, and left its holder without his post
   if (numbers.length > 0 && !run.signal.aborted)
-    await inWork(parts, run.caller, async (work) => {
+    await inWork(deps, run.caller, async (work) => {
       await linkHolders(work.db, numbers)
       work.record({
         type: 'jobs.keys.renewed',

@@ -42,10 +42,10 @@ const contractsEnding: Tiles = async ({db, clock}, {ability}) => {
   return counted('personnel.tile.contracts', due, contractsAddress, 'info')
 }
 
-const probationsOverdue: Tiles = async (parts, {ability}) => {
+const probationsOverdue: Tiles = async (deps, {ability}) => {
   if (!canSome(ability, 'draft', 'Order')) return []
-  const [counts, law] = await Promise.all([probationCounts(parts.db, ability), probationLaw(parts)])
-  const today = parts.clock.today()
+  const [counts, law] = await Promise.all([probationCounts(deps.db, ability), probationLaw(deps)])
+  const today = deps.clock.today()
   const overdue = counts.filter((each) => standingOf(evaluationsOf(each, law), today) === 'overdue')
   const sum = overdue.reduce((before, {count}) => before + Number(count), 0)
   return counted('personnel.tile.probation', sum, `${probationsAddress}?tab=overdue`)

@@ -1,6 +1,6 @@
 // The numbers of the law on personal data, and the province whose office answers for them.
 
-import type {Parts, Reader} from '#core'
+import type {Deps, Reader} from '#core'
 import {notFound} from '#lib'
 import {namedNumbers, provinceUnit} from '#modules/compliance'
 
@@ -10,7 +10,7 @@ const numbers = {
   lateDays: {rule: 'data-protection/breach-in-72-hours', name: 'days'},
 } as const
 
-export const lawOf = (parts: Pick<Parts, 'slices'>, db: Reader) => namedNumbers(parts, db, numbers)
+export const lawOf = (deps: Pick<Deps, 'slices'>, db: Reader) => namedNumbers(deps, db, numbers)
 
 /** @throws Refusal not-found: the installation has no units yet */
 export async function ownProvince(db: Reader): Promise<string> {

@@ -16,11 +16,11 @@ const midnight = (day: Day) => new Date(`${day}T00:00:00+07:00`).toISOString()
 const counted = <Row>(rows: readonly Row[], ...tests: ((row: Row) => unknown)[]) =>
   [rows, ...tests.map((test) => rows.filter(test))].map(({length}) => length.toLocaleString('en'))
 
-export const privacyReport: LivePage = async ({parts, db, provinceId, fiscalYear, on, t}) => {
+export const privacyReport: LivePage = async ({deps, db, provinceId, fiscalYear, on, t}) => {
   const [from, until] = [fiscalYearStart(fiscalYear), fiscalYearStart(fiscalYear + 1)]
   if (on < from) return null
   const [law, requests, corrections, breaches] = await Promise.all([
-    lawOf(parts, db),
+    lawOf(deps, db),
     db
       .selectFrom('dataRequest')
       .select(['kind', 'state', 'dueOn', 'answeredOn'])

@@ -1,5 +1,5 @@
 // What waits for somebody of requests and breaches.
-import {type Caller, can, canSome, type Parts} from '#core'
+import {type Caller, can, canSome, type Deps} from '#core'
 import type {Task} from '#services/tasks'
 import {bangkokDay} from '#thai'
 import {breaches} from './breach/breach.store.ts'
@@ -7,7 +7,7 @@ import {breachAddress, breachSubject, owed} from './breach/breach.ts'
 import {requestsUnderWay} from './request/request.store.ts'
 import {hasCopy, requestAddress, requestSubject} from './request/request.ts'
 
-export async function privacyTasks({db, clock}: Parts, {ability}: Caller): Promise<Task[]> {
+export async function privacyTasks({db, clock}: Deps, {ability}: Caller): Promise<Task[]> {
   const [asked, breached] = await Promise.all([
     canSome(ability, 'know', requestSubject) ? requestsUnderWay(db, ability) : [],
     canSome(ability, 'keep', breachSubject) ? breaches.all(db, ability).where('risk', '<>', 'none').execute() : [],

@@ -1,4 +1,4 @@
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {type Ctx, type Routes, show, wordsFor} from '#web'
 import {activityCard} from './activity/activity.routes.ts'
 import {breachCard} from './breach/breach.page.ts'
@@ -8,12 +8,12 @@ import {retentionCard} from './retention/card.ts'
 
 const cards: CardFor[] = [breachCard, requestCard, activityCard, retentionCard]
 
-export function overviewRoutes(router: Routes, parts: Parts): void {
+export function overviewRoutes(router: Routes, deps: Deps): void {
   router.get(privacyAddress, async (asked) => {
     const ctx = asked as Ctx
     const title = wordsFor(ctx)('privacy.title')
-    const found = await Promise.all(cards.map((card) => card(parts, ctx.state.caller, ctx.state.lang)))
+    const found = await Promise.all(cards.map((card) => card(deps, ctx.state.caller, ctx.state.lang)))
     const crumbs = [{label: title, href: null}]
-    show(ctx, parts, 'privacy/overview', {title, crumbs, cards: found.filter((card) => card !== null)})
+    show(ctx, deps, 'privacy/overview', {title, crumbs, cards: found.filter((card) => card !== null)})
   })
 }

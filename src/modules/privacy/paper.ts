@@ -1,5 +1,5 @@
 // The papers on personal data share one template. Official papers are in Thai for every reader.
-import type {Parts, Reader} from '#core'
+import type {Deps, Reader} from '#core'
 import {officeNames} from '#services/approvals'
 import {type Block, blocksModel} from '#services/live-pages'
 import {type Day, formatDay} from '#thai'
@@ -9,8 +9,8 @@ export const paperView = 'privacy/paper'
 /** With `to` a letter, which the Chief of the Provincial Office signs. */
 type Sheet = {title: string; on: Day; back: string; blocks: Block[]; to?: string; letter?: string | null}
 
-export async function paperOf(parts: Parts, db: Reader, unitId: string, {on, blocks, to, letter, ...sheet}: Sheet) {
-  const {unit: province} = await officeNames(parts, db, unitId)
+export async function paperOf(deps: Deps, db: Reader, unitId: string, {on, blocks, to, letter, ...sheet}: Sheet) {
+  const {unit: province} = await officeNames(deps, db, unitId)
   const head = {province, date: formatDay(on, 'th', 'long'), to: to ?? null, letter: letter ?? null}
   return {model: {...sheet, ...head, crumbs: [], blocks: blocksModel(blocks)}, named: []}
 }

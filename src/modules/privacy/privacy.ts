@@ -1,6 +1,6 @@
 // What the parts of the work on personal data share: their address, and their place on its first page.
 
-import type {Caller, Parts, Translate} from '#core'
+import type {Caller, Deps, Translate} from '#core'
 import type {Lang} from '#thai'
 import type {Crumb} from '#web'
 
@@ -17,6 +17,6 @@ export type Card = {
 }
 
 /** Null for a reader who may see nothing of it. */
-export type CardFor = (parts: Parts, caller: Caller, lang: Lang) => Promise<Card | null>
+export type CardFor = (deps: Deps, caller: Caller, lang: Lang) => Promise<Card | null>
 
 export type Recorded = {id: string; unitId: string; recordedAt: string; recordedByName: string; version: number}

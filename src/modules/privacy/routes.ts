@@ -4,9 +4,9 @@ import {breachRoutes} from './breach/breach.routes.ts'
 import {overviewRoutes} from './overview.routes.ts'
 import {requestRoutes} from './request/request.routes.ts'
 
-export const routes: DefinePages = (router, parts) => {
-  activityRoutes(router, parts)
-  requestRoutes(router, parts)
-  breachRoutes(router, parts)
-  overviewRoutes(router, parts)
+export const routes: DefinePages = (router, deps) => {
+  activityRoutes(router, deps)
+  requestRoutes(router, deps)
+  breachRoutes(router, deps)
+  overviewRoutes(router, deps)
 }

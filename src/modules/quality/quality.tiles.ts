@@ -16,9 +16,9 @@ type Tiles = NonNullable<Slice['tiles']>
 const counted = (key: string, count: number, href: string): Tile[] =>
   count > 0 ? [{label: {key: `quality.tile.${key}`}, count, href, tone: 'due'}] : []
 
-export const qualityTiles: Tiles = async (parts, {ability, actor}) => {
+export const qualityTiles: Tiles = async (deps, {ability, actor}) => {
   if (actor.kind !== 'account') return []
-  const {db, clock} = parts
+  const {db, clock} = deps
   const units = await ownAuditUnits(db, ability, 'read', 'ImprovementAction')
   const [unit] = units
   if (!unit) return []
@@ -27,7 +27,7 @@ export const qualityTiles: Tiles = async (parts, {ability, actor}) => {
   const works = units.filter(({unitId}) => can(ability, 'improve', 'ImprovementAction', {unitId})).map(({id}) => id)
   const headed = units.filter(({unitId}) => can(ability, 'plan', 'ImprovementAction', {unitId})).map(({id}) => id)
   const [warning, steps, next, answers, unplanned, late] = await Promise.all([
-    warningOf(parts, unit.id, today),
+    warningOf(deps, unit.id, today),
     stepsDue(db, works, addMonths(today, 1)),
     awaitingHead(db, headed),
     countToAnswer(db, works),
@@ -50,8 +50,8 @@ export const qualityTiles: Tiles = async (parts, {ability, actor}) => {
 }
 
 /** Begins a year before the assessment is due: how many days are left, or since when it is overdue. */
-async function warningOf(parts: Parameters<Tiles>[0], unitId: string, today: string): Promise<Tile[]> {
-  const {dueOn, warnOn} = await unitCycle(parts, unitId)
+async function warningOf(deps: Parameters<Tiles>[0], unitId: string, today: string): Promise<Tile[]> {
+  const {dueOn, warnOn} = await unitCycle(deps, unitId)
   if (dueOn === null || warnOn === null || today < warnOn) return []
   const over = dueOn < today
   const values = {day: dueOn, days: Math.abs(daysBetween(today, dueOn))}

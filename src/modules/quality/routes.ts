@@ -14,18 +14,18 @@ import {sampleRoutes} from './sample/engagement-sample.routes.ts'
 import {standardRoutes} from './standard/standard.routes.ts'
 
 /** All pages of this part, in the order in which addresses are matched. */
-export const routes: DefinePages = (router, parts) => {
-  assessmentRoutes(router, parts)
-  assessmentCourseRoutes(router, parts)
-  practiceScoreRoutes(router, parts)
-  cycleStepRoutes(router, parts)
-  improvementRoutes(router, parts)
-  standardRoutes(router, parts)
-  evidenceRoutes(router, parts)
-  monitoringRoutes(router, parts)
-  readinessRoutes(router, parts)
-  assessorRoutes(router, parts)
-  selectionRoutes(router, parts)
-  sampleRoutes(router, parts)
-  noteRoutes(router, parts)
+export const routes: DefinePages = (router, deps) => {
+  assessmentRoutes(router, deps)
+  assessmentCourseRoutes(router, deps)
+  practiceScoreRoutes(router, deps)
+  cycleStepRoutes(router, deps)
+  improvementRoutes(router, deps)
+  standardRoutes(router, deps)
+  evidenceRoutes(router, deps)
+  monitoringRoutes(router, deps)
+  readinessRoutes(router, deps)
+  assessorRoutes(router, deps)
+  selectionRoutes(router, deps)
+  sampleRoutes(router, deps)
+  noteRoutes(router, deps)
 }

@@ -1,5 +1,5 @@
 // An account as an actor outside a browser's request: a job that runs later acts with the grants of that later day.
-import type {Actor, Parts, Reader} from '#core'
+import type {Actor, Deps, Reader} from '#core'
 import {accountIdOf} from './account.store.ts'
 import {mandatesInForce} from './mandate.store.ts'
 import {grantsInForce} from './role-grant.store.ts'
@@ -26,7 +26,7 @@ export async function actorOn(
 }
 
 /** The account of this name as an actor of today. @throws Error when no such account is open */
-export async function actorNamed({db, clock}: Pick<Parts, 'db' | 'clock'>, accountName: string): Promise<Actor> {
+export async function actorNamed({db, clock}: Pick<Deps, 'db' | 'clock'>, accountName: string): Promise<Actor> {
   const id = await accountIdOf(db, accountName)
   const actor = id ? await actorOfAccount(db, id, clock.today()) : null
   if (!actor) throw new Error(`no open account ${accountName}`)

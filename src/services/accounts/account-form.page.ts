@@ -1,4 +1,4 @@
-import {langs, type Parts, type Translate} from '#core'
+import {type Deps, langs, type Translate} from '#core'
 import {newId} from '#lib'
 import {cleanText} from '#thai'
 import {type Ctx, type FieldDefinition, formModel, type Given, wordsFor} from '#web'
@@ -16,10 +16,10 @@ const nameField: FieldDefinition = {
 }
 
 /** `GET /accounts/new`; `?official=` names an official the account is for. */
-export async function newAccountPage(ctx: Ctx, parts: Parts, given: Given) {
+export async function newAccountPage(ctx: Ctx, deps: Deps, given: Given) {
   const t = wordsFor(ctx)
   const asked = given.values ? given.values.officialId : ctx.query.official
-  const person = typeof asked === 'string' && asked !== '' ? await personById(parts.db, asked) : null
+  const person = typeof asked === 'string' && asked !== '' ? await personById(deps.db, asked) : null
   const fields: FieldDefinition[] = [
     {
       name: 'accountName',
@@ -76,12 +76,12 @@ export function renamePage(ctx: Ctx, account: Account, given: Given) {
 }
 
 /** `GET /accounts/:id/person?q=`: officials found by name, to tie the account to one of them. */
-export async function personPage(ctx: Ctx, parts: Parts, account: Account, given: Given) {
+export async function personPage(ctx: Ctx, deps: Deps, account: Account, given: Given) {
   const t = wordsFor(ctx)
   const title = t('identity.account.tie')
   const q = typeof ctx.query.q === 'string' ? cleanText(ctx.query.q).slice(0, 100) : ''
-  const tied = account.officialId === null ? null : await personById(parts.db, account.officialId)
-  const found = q ? await findPeople(parts.db, q.split(' ').filter(Boolean).slice(0, 4)) : []
+  const tied = account.officialId === null ? null : await personById(deps.db, account.officialId)
+  const found = q ? await findPeople(deps.db, q.split(' ').filter(Boolean).slice(0, 4)) : []
   const action = `/accounts/${account.id}/person`
   const button = (officialId: string) => ({
     action,

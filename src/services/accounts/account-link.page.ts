@@ -1,4 +1,4 @@
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {notFound} from '#lib'
 import {type Ctx, wordsFor} from '#web'
 import {accountsCrumb} from './account.page.ts'
@@ -6,9 +6,9 @@ import {visibleAccount} from './account.store.ts'
 import type {MadeLink} from './account-link.actions.ts'
 
 /** The page that shows a new link, once. The address is the one under which people reach this installation. */
-export async function madeLinkPage(ctx: Ctx, parts: Parts, {id, made}: {id: string; made: MadeLink}) {
+export async function madeLinkPage(ctx: Ctx, deps: Deps, {id, made}: {id: string; made: MadeLink}) {
   const t = wordsFor(ctx)
-  const account = await visibleAccount(parts.db, ctx.state.caller.ability, id)
+  const account = await visibleAccount(deps.db, ctx.state.caller.ability, id)
   if (!account) throw notFound()
   const {token, expiresAt, waits} = made
   return {
@@ -23,11 +23,11 @@ export async function madeLinkPage(ctx: Ctx, parts: Parts, {id, made}: {id: stri
     grant: `/accounts/${id}/grants/new`,
     accountName: account.accountName,
     name: account.name,
-    link: `${publicAddress(ctx, parts)}/links/${token}`,
+    link: `${publicAddress(ctx, deps)}/links/${token}`,
     expiresAt,
     waits,
   }
 }
 
-export const publicAddress = (ctx: Ctx, {config}: Parts): string =>
+export const publicAddress = (ctx: Ctx, {config}: Deps): string =>
   config.publicUrl ?? `${config.tls ? 'https' : 'http'}://${ctx.host}`

@@ -1,4 +1,4 @@
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {type Ctx, type Done, formModel, formRoute, type Given, type Routes, show, wordsFor} from '#web'
 import {readForm} from '#web/fields'
 import {tokenPattern} from './account-link.ts'
@@ -11,15 +11,15 @@ import {browserOf, giveSession} from './session-cookie.ts'
  * The page of a one-time link. Opening it changes nothing, because mail programs and scanners may open the address
  * before its owner does.
  */
-export function accountLinkRoutes(router: Routes, parts: Parts): void {
+export function accountLinkRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: '/links/:token',
     show: async (ctx, given) => {
-      const link = await usableLink(parts, tokenOf(ctx))
+      const link = await usableLink(deps, tokenOf(ctx))
       if (ctx.query.lang === undefined) ctx.state.lang = link.lang
-      show(ctx, parts, 'accounts/account-link/form', linkPage(ctx, link, given), given.status)
+      show(ctx, deps, 'accounts/account-link/form', linkPage(ctx, link, given), given.status)
     },
-    submit: (ctx) => submitPassword(ctx, parts),
+    submit: (ctx) => submitPassword(ctx, deps),
   })
 }
 
@@ -29,13 +29,13 @@ function tokenOf(ctx: Ctx): string {
   return token
 }
 
-async function submitPassword(ctx: Ctx, parts: Parts): Promise<Done> {
+async function submitPassword(ctx: Ctx, deps: Deps): Promise<Done> {
   const token = tokenOf(ctx)
-  const {accountName} = await usableLink(parts, token)
+  const {accountName} = await usableLink(deps, token)
   const typed = {password: sent(ctx, 'password'), passwordAgain: sent(ctx, 'passwordAgain')}
   const {password} = readForm(newPasswordForm, ctx.state.body, passwordProblems(typed, accountName))
-  const signed = await setPasswordByLink(parts, ctx.state.caller, token, password, browserOf(ctx))
-  giveSession(ctx, parts.config, signed)
+  const signed = await setPasswordByLink(deps, ctx.state.caller, token, password, browserOf(ctx))
+  giveSession(ctx, deps.config, signed)
   return {location: '/', said: {key: 'identity.password.set'}}
 }
 

@@ -1,4 +1,4 @@
-import {can, canSome, type Parts, roles, type Translate} from '#core'
+import {can, canSome, type Deps, roles, type Translate} from '#core'
 import {type Ctx, formModel, wordsFor} from '#web'
 import {stateOf} from './account.page.ts'
 import {countAccounts, listAccounts} from './account.store.ts'
@@ -16,9 +16,9 @@ function address(search: Partial<AccountSearch>): string {
 }
 
 /** `GET /accounts`: accounts in the order of their names, with the roles they hold today. */
-export async function accountsPage(ctx: Ctx, parts: Parts, search: AccountSearch) {
+export async function accountsPage(ctx: Ctx, deps: Deps, search: AccountSearch) {
   const t = wordsFor(ctx)
-  const {db, clock} = parts
+  const {db, clock} = deps
   const {ability} = ctx.state.caller
   const day = clock.today()
   const found = await listAccounts(db, ability, search, day, pageSize)
@@ -28,7 +28,7 @@ export async function accountsPage(ctx: Ctx, parts: Parts, search: AccountSearch
     accounts.map(({id}) => id),
     day,
   )
-  const lost = can(ability, 'create', 'Account', {}) ? await rolesUndone(parts, ability) : []
+  const lost = can(ability, 'create', 'Account', {}) ? await rolesUndone(deps, ability) : []
   const items = accounts.map((account) => ({
     id: account.id,
     href: `/accounts/${account.id}`,
@@ -55,7 +55,7 @@ export async function accountsPage(ctx: Ctx, parts: Parts, search: AccountSearch
       next,
     },
     ...listTools(search, t),
-    undone: lost.length > 0 ? await undoneCallout(parts, ability, lost, ctx.state.lang) : null,
+    undone: lost.length > 0 ? await undoneCallout(deps, ability, lost, ctx.state.lang) : null,
     confirmations: canSome(ability, 'confirm', 'RoleGrant') ? '/accounts/confirmations' : null,
     can: {create: can(ability, 'create', 'Account', {})},
   }

@@ -1,4 +1,4 @@
-import {type Action, can, type Parts, type Translate} from '#core'
+import {type Action, can, type Deps, type Translate} from '#core'
 import {newId} from '#lib'
 import {type Ctx, confirmButton, formModel, wordsFor} from '#web'
 import {type Account, accountNames} from './account.store.ts'
@@ -20,13 +20,13 @@ export const stateOf = ({closedAt, lastSignInAt}: Pick<Account, 'closedAt' | 'la
 }
 
 /** `GET /accounts/:id`: its owner, roles, open links and history. */
-export async function accountPage(ctx: Ctx, parts: Parts, account: Account) {
+export async function accountPage(ctx: Ctx, deps: Deps, account: Account) {
   const t = wordsFor(ctx)
-  const {db, clock} = parts
+  const {db, clock} = deps
   const {ability} = ctx.state.caller
   const {id, name, officialId} = account
   const grants = await visibleGrantsOf(db, ability, id)
-  const rows = await grantRows(parts, ability, grants, ctx.state.lang)
+  const rows = await grantRows(deps, ability, grants, ctx.state.lang)
   const person = officialId === null ? null : await personById(db, officialId)
   const sessions = await sessionsOf(db, id, {now: clock.now(), today: clock.today()})
   const may = permissions(ctx, account)
@@ -50,8 +50,8 @@ export async function accountPage(ctx: Ctx, parts: Parts, account: Account) {
     lastSignInAt: account.lastSignInAt,
     current: rows.filter(({over}) => !over),
     past: rows.filter(({over}) => over),
-    links: await linkRows(parts, id, t),
-    factor: await factorCard(parts, id, may.link, t),
+    links: await linkRows(deps, id, t),
+    factor: await factorCard(deps, id, may.link, t),
     history: await recordHistory(
       db,
       [['Account', id], ...grants.map((grant): [string, string] => ['RoleGrant', grant.id])],
@@ -111,11 +111,11 @@ const linkTones: Record<LinkState, string> = {
   expired: 'neutral',
 }
 
-async function linkRows(parts: Parts, accountId: string, t: Translate) {
-  const now = parts.clock.now()
-  const links = await openLinksOf(parts.db, accountId, now)
+async function linkRows(deps: Deps, accountId: string, t: Translate) {
+  const now = deps.clock.now()
+  const links = await openLinksOf(deps.db, accountId, now)
   const names = await accountNames(
-    parts.db,
+    deps.db,
     links.flatMap(({createdBy, confirmedBy}) => [createdBy, confirmedBy]),
   )
   return links.map((link) => {

@@ -1,5 +1,5 @@
 import type {z} from 'zod'
-import {type Action, can, inWork, type Parts, type Work} from '#core'
+import {type Action, can, type Deps, inWork, type Work} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {actionRoute, type Ctx, callerOf, type Done, formRoute, type Routes, show} from '#web'
 import {readForm} from '#web/fields'
@@ -13,66 +13,66 @@ import {madeLinkPage} from './account-link.page.ts'
 import {accountsPage} from './account-list.page.ts'
 
 /** The administrator's pages of accounts. */
-export function accountRoutes(router: Routes, parts: Parts): void {
+export function accountRoutes(router: Routes, deps: Deps): void {
   router.get('/accounts', async (ctx) => {
     administers(ctx as Ctx)
     const search = accountSearch.parse({...ctx.query})
-    show(ctx as Ctx, parts, 'accounts/account/index', await accountsPage(ctx as Ctx, parts, search))
+    show(ctx as Ctx, deps, 'accounts/account/index', await accountsPage(ctx as Ctx, deps, search))
   })
   formRoute(router, {
     path: '/accounts/new',
     action: '/accounts',
     show: async (ctx, given) => {
       administers(ctx)
-      show(ctx, parts, 'accounts/account/form', await newAccountPage(ctx, parts, given), given.status)
+      show(ctx, deps, 'accounts/account/form', await newAccountPage(ctx, deps, given), given.status)
     },
-    submit: (ctx) => submitNew(ctx, parts),
+    submit: (ctx) => submitNew(ctx, deps),
   })
   router.get('/accounts/:id', async (ctx) => {
     if (isOwn(ctx as Ctx)) return ctx.redirect('/account')
     administers(ctx as Ctx)
-    const account = await accountOf(ctx as Ctx, parts)
-    show(ctx as Ctx, parts, 'accounts/account/show', await accountPage(ctx as Ctx, parts, account))
+    const account = await accountOf(ctx as Ctx, deps)
+    show(ctx as Ctx, deps, 'accounts/account/show', await accountPage(ctx as Ctx, deps, account))
   })
-  changeRoutes(router, parts)
-  stateRoutes(router, parts)
+  changeRoutes(router, deps)
+  stateRoutes(router, deps)
 }
 
-function changeRoutes(router: Routes, parts: Parts): void {
+function changeRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: '/accounts/:id/edit',
     action: '/accounts/:id',
     show: async (ctx, given) => {
-      const account = await accountOf(ctx, parts, 'change')
-      show(ctx, parts, 'accounts/account/edit', renamePage(ctx, account, given), given.status)
+      const account = await accountOf(ctx, deps, 'change')
+      show(ctx, deps, 'accounts/account/edit', renamePage(ctx, account, given), given.status)
     },
-    submit: (ctx) => act(ctx, parts, accountChange, renameAccount, 'identity.account.said.renamed'),
+    submit: (ctx) => act(ctx, deps, accountChange, renameAccount, 'identity.account.said.renamed'),
   })
   formRoute(router, {
     path: '/accounts/:id/person',
     show: async (ctx, given) => {
-      const account = await accountOf(ctx, parts, 'tie')
-      show(ctx, parts, 'accounts/account/person', await personPage(ctx, parts, account, given), given.status)
+      const account = await accountOf(ctx, deps, 'tie')
+      show(ctx, deps, 'accounts/account/person', await personPage(ctx, deps, account, given), given.status)
     },
-    submit: (ctx) => act(ctx, parts, accountTie, tieAccount, 'identity.account.said.tied'),
+    submit: (ctx) => act(ctx, deps, accountTie, tieAccount, 'identity.account.said.tied'),
   })
 }
 
-function stateRoutes(router: Routes, parts: Parts): void {
+function stateRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: '/accounts/:id/closure',
     show: async (ctx, given) => {
-      const account = await accountOf(ctx, parts, 'close')
-      show(ctx, parts, 'accounts/account/closure', closurePage(ctx, account, given), given.status)
+      const account = await accountOf(ctx, deps, 'close')
+      show(ctx, deps, 'accounts/account/closure', closurePage(ctx, account, given), given.status)
     },
-    submit: (ctx) => act(ctx, parts, accountClosure, closeAccount, 'identity.account.said.closed'),
+    submit: (ctx) => act(ctx, deps, accountClosure, closeAccount, 'identity.account.said.closed'),
   })
   actionRoute(router, '/accounts/:id/reopening', (ctx) =>
-    act(ctx, parts, accountReopening, reopenAccount, 'identity.account.said.reopened'),
+    act(ctx, deps, accountReopening, reopenAccount, 'identity.account.said.reopened'),
   )
   actionRoute(router, '/accounts/:id/links', async (ctx) => {
     const id = idOf(ctx)
-    return linkMade(ctx, parts, 200, async (work) => ({id, made: await linkFor(work, id)}))
+    return linkMade(ctx, deps, 200, async (work) => ({id, made: await linkFor(work, id)}))
   })
 }
 
@@ -92,9 +92,9 @@ function idOf(ctx: Ctx): string {
   return id
 }
 
-async function accountOf(ctx: Ctx, parts: Parts, action: Action<'Account'> = 'read') {
+async function accountOf(ctx: Ctx, deps: Deps, action: Action<'Account'> = 'read') {
   const {ability} = ctx.state.caller
-  const account = await visibleAccount(parts.db, ability, idOf(ctx))
+  const account = await visibleAccount(deps.db, ability, idOf(ctx))
   if (!account) throw notFound()
   if (!can(ability, action, 'Account', account)) throw forbidden()
   return account
@@ -103,23 +103,23 @@ async function accountOf(ctx: Ctx, parts: Parts, action: Action<'Account'> = 're
 /** Reads the form, applies `action` to the account of the address, and returns to its page. */
 async function act<S extends z.ZodType>(
   ctx: Ctx,
-  parts: Parts,
+  deps: Deps,
   schema: S,
   action: (work: Work, id: string, input: z.output<S>) => Promise<void>,
   said: string,
 ): Promise<Done> {
   const id = idOf(ctx)
   const input = readForm(schema, ctx.state.body)
-  const location = await inWork(parts, callerOf(ctx), async (work) => {
+  const location = await inWork(deps, callerOf(ctx), async (work) => {
     await action(work, id, input)
     return `/accounts/${id}`
   })
   return {location, said: {key: said}}
 }
 
-async function submitNew(ctx: Ctx, parts: Parts): Promise<null> {
+async function submitNew(ctx: Ctx, deps: Deps): Promise<null> {
   const input = readForm(newAccount, ctx.state.body)
-  return linkMade(ctx, parts, 201, async (work) => {
+  return linkMade(ctx, deps, 201, async (work) => {
     const id = await makeAccount(work, input)
     return {id, made: await linkFor(work, id)}
   })
@@ -128,15 +128,15 @@ async function submitNew(ctx: Ctx, parts: Parts): Promise<null> {
 /** Makes a link and answers with the only page that ever shows it. Submitted again, the form leads to the account. */
 async function linkMade(
   ctx: Ctx,
-  parts: Parts,
+  deps: Deps,
   status: number,
   make: (work: Work) => Promise<{id: string; made: MadeLink}>,
 ): Promise<null> {
   let shown: {id: string; made: MadeLink} | null = null
-  await inWork(parts, callerOf(ctx), async (work) => {
+  await inWork(deps, callerOf(ctx), async (work) => {
     shown = await make(work)
     return `/accounts/${shown.id}`
   })
-  if (shown) show(ctx, parts, 'accounts/account-link/made', await madeLinkPage(ctx, parts, shown), status)
+  if (shown) show(ctx, deps, 'accounts/account-link/made', await madeLinkPage(ctx, deps, shown), status)
   return null
 }

@@ -1,4 +1,4 @@
-import {canSome, type Parts} from '#core'
+import {canSome, type Deps} from '#core'
 import {newId, notFound} from '#lib'
 import {type Ctx, type FieldDefinition, formModel, type Given, wordsFor} from '#web'
 import {accountById, accountNames} from './account.store.ts'
@@ -13,11 +13,11 @@ import {grantsToConfirm, rolesOf} from './role-grant.store.ts'
 import type {AccountLinkTable} from './tables.ts'
 
 /** `GET /accounts/confirmations`: roles and new passwords that wait for this person's confirmation, oldest first. */
-export async function confirmationsPage(ctx: Ctx, parts: Parts) {
-  const {db, clock} = parts
+export async function confirmationsPage(ctx: Ctx, deps: Deps) {
+  const {db, clock} = deps
   const {ability} = ctx.state.caller
   const t = wordsFor(ctx)
-  const grants = await grantRows(parts, ability, await grantsToConfirm(db, ability, clock.today()), ctx.state.lang)
+  const grants = await grantRows(deps, ability, await grantsToConfirm(db, ability, clock.today()), ctx.state.lang)
   const links = await linksToConfirm(db, ability, clock.now())
   const resets = await resetsToConfirm(db, ability, clock.now())
   const names = await accountNames(
@@ -63,14 +63,14 @@ export async function confirmationsPage(ctx: Ctx, parts: Parts) {
 }
 
 /** `GET /accounts/links/:id`: whose password is to be set anew, and who made the link. */
-export async function linkPage(ctx: Ctx, parts: Parts, link: AccountLinkTable) {
+export async function linkPage(ctx: Ctx, deps: Deps, link: AccountLinkTable) {
   const t = wordsFor(ctx)
-  const account = await accountById(parts.db, link.accountId)
+  const account = await accountById(deps.db, link.accountId)
   if (!account) throw notFound()
-  const person = account.officialId === null ? null : await personById(parts.db, account.officialId)
-  const held = (await rolesOf(parts.db, [account.id], parts.clock.today())).get(account.id) ?? []
-  const names = await accountNames(parts.db, [link.createdBy])
-  const waits = linkState(link, parts.clock.now()) === 'waiting'
+  const person = account.officialId === null ? null : await personById(deps.db, account.officialId)
+  const held = (await rolesOf(deps.db, [account.id], deps.clock.today())).get(account.id) ?? []
+  const names = await accountNames(deps.db, [link.createdBy])
+  const waits = linkState(link, deps.clock.now()) === 'waiting'
   return {
     title: t('identity.link.sentence', {name: account.name}),
     crumbs: [
@@ -78,7 +78,7 @@ export async function linkPage(ctx: Ctx, parts: Parts, link: AccountLinkTable) {
       {label: t('identity.link.reset'), href: null},
     ],
     state: {
-      label: t(`identity.link.state.${linkState(link, parts.clock.now())}`),
+      label: t(`identity.link.state.${linkState(link, deps.clock.now())}`),
       tone: waits ? 'attention' : 'neutral',
     },
     facts: [

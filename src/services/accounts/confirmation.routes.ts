@@ -1,5 +1,5 @@
 import type {z} from 'zod'
-import {can, canSome, inWork, type Parts, type Work} from '#core'
+import {can, canSome, type Deps, inWork, type Work} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {actionRoute, type Ctx, callerOf, type Done, formRoute, type Routes, show} from '#web'
 import {readForm} from '#web/fields'
@@ -14,37 +14,31 @@ const waiting = '/accounts/confirmations'
  * Everything that waits for a second person. Roles have pages of their own; new passwords of powerful accounts have
  * theirs here.
  */
-export function confirmationRoutes(router: Routes, parts: Parts): void {
+export function confirmationRoutes(router: Routes, deps: Deps): void {
   router.get(waiting, async (ctx) => {
     if (!canSome(ctx.state.caller.ability, 'confirm', 'RoleGrant')) throw forbidden()
-    show(ctx as Ctx, parts, 'accounts/confirmation/index', await confirmationsPage(ctx as Ctx, parts))
+    show(ctx as Ctx, deps, 'accounts/confirmation/index', await confirmationsPage(ctx as Ctx, deps))
   })
   router.get('/accounts/links/:id', async (ctx) => {
-    const page = await linkPage(ctx as Ctx, parts, await linkOf(ctx as Ctx, parts))
-    show(ctx as Ctx, parts, 'accounts/account-link/show', page)
+    const page = await linkPage(ctx as Ctx, deps, await linkOf(ctx as Ctx, deps))
+    show(ctx as Ctx, deps, 'accounts/account-link/show', page)
   })
   actionRoute(router, '/accounts/links/:id/confirmation', (ctx) =>
-    decide(ctx, parts, grantDecision, confirmLink, 'confirmed'),
+    decide(ctx, deps, grantDecision, confirmLink, 'confirmed'),
   )
   formRoute(router, {
     path: '/accounts/links/:id/refusal',
     show: async (ctx, given) =>
-      show(
-        ctx,
-        parts,
-        'accounts/role-grant/reason',
-        linkReasonPage(ctx, await linkOf(ctx, parts), given),
-        given.status,
-      ),
-    submit: (ctx) => decide(ctx, parts, grantRefusal, refuseLink, 'refused'),
+      show(ctx, deps, 'accounts/role-grant/reason', linkReasonPage(ctx, await linkOf(ctx, deps), given), given.status),
+    submit: (ctx) => decide(ctx, deps, grantRefusal, refuseLink, 'refused'),
   })
 }
 
 /** The link of this address, for those who may confirm it. Whoever made it has seen it already. */
-async function linkOf(ctx: Ctx, parts: Parts) {
+async function linkOf(ctx: Ctx, deps: Deps) {
   const {id = ''} = ctx.params
   const {ability} = ctx.state.caller
-  const link = idPattern.test(id) ? await visibleLink(parts.db, ability, id) : undefined
+  const link = idPattern.test(id) ? await visibleLink(deps.db, ability, id) : undefined
   if (!link) throw notFound()
   if (!can(ability, 'confirm', 'AccountLink', link)) throw forbidden()
   return link
@@ -52,7 +46,7 @@ async function linkOf(ctx: Ctx, parts: Parts) {
 
 async function decide<S extends z.ZodType>(
   ctx: Ctx,
-  parts: Parts,
+  deps: Deps,
   schema: S,
   action: (work: Work, id: string, input: z.output<S>) => Promise<void>,
   said: 'confirmed' | 'refused',
@@ -60,7 +54,7 @@ async function decide<S extends z.ZodType>(
   const id = ctx.params.id ?? ''
   if (!idPattern.test(id)) throw notFound()
   const input = readForm(schema, ctx.state.body)
-  const location = await inWork(parts, callerOf(ctx), async (work) => {
+  const location = await inWork(deps, callerOf(ctx), async (work) => {
     await action(work, id, input)
     return waiting
   })

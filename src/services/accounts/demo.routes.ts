@@ -1,4 +1,4 @@
-import {inWork, type Parts, type Role, roles, type Translate} from '#core'
+import {type Deps, inWork, type Role, roles, type Translate} from '#core'
 import {notFound} from '#lib'
 import {actionRoute, type Ctx, type Routes} from '#web'
 import {accountToSignIn} from './account.store.ts'
@@ -10,29 +10,29 @@ import {localPath} from './sign-in.ts'
 type Person = {account: string; name: string; role: Role | 'official'; unit: string | null}
 
 /** In the demo people sign in as anybody with one click. Elsewhere these addresses do not exist. */
-export function demoRoutes(router: Routes, parts: Parts): void {
-  if (!parts.config.demo) return
+export function demoRoutes(router: Routes, deps: Deps): void {
+  if (!deps.config.demo) return
   router.get('/demo/people', async (ctx) => {
-    ctx.body = await people(parts)
+    ctx.body = await people(deps)
   })
   actionRoute(router, '/demo/sign-in', async (ctx) => {
-    await signInAs(ctx, parts, String(ctx.state.body.account ?? ''))
+    await signInAs(ctx, deps, String(ctx.state.body.account ?? ''))
     return {location: localPath(ctx.state.body.to)}
   })
 }
 
-async function signInAs(ctx: Ctx, parts: Parts, accountName: string): Promise<void> {
-  const account = await accountToSignIn(parts.db, accountName)
+async function signInAs(ctx: Ctx, deps: Deps, accountName: string): Promise<void> {
+  const account = await accountToSignIn(deps.db, accountName)
   if (!account || account.closedAt) throw notFound()
-  const signed = await inWork(parts, asOwner(ctx.state.caller, account), (work) =>
-    startSession(parts, work, account, browserOf(ctx), {gated: false}),
+  const signed = await inWork(deps, asOwner(ctx.state.caller, account), (work) =>
+    startSession(deps, work, account, browserOf(ctx), {gated: false}),
   )
-  giveSession(ctx, parts.config, signed)
+  giveSession(ctx, deps.config, signed)
 }
 
 /** Everybody in the demo, in the order of the roles. `official` has no role and sees only his own record. */
-async function people(parts: Parts): Promise<Person[]> {
-  const found = await demoAccounts(parts.db, parts.clock.today())
+async function people(deps: Deps): Promise<Person[]> {
+  const found = await demoAccounts(deps.db, deps.clock.today())
   const rank = (role: Person['role']) => (role === 'official' ? roles.length : roles.indexOf(role))
   return found
     .map(({accountName, name, grants, ownUnit}) => {
@@ -43,7 +43,7 @@ async function people(parts: Parts): Promise<Person[]> {
 }
 
 /** The same people for the buttons of the sign-in page, grouped by role. */
-export async function demoPeople(parts: Parts, t: Translate) {
-  const groups = Map.groupBy(await people(parts), (person) => person.role)
+export async function demoPeople(deps: Deps, t: Translate) {
+  const groups = Map.groupBy(await people(deps), (person) => person.role)
   return [...groups].map(([role, members]) => ({role: t(`role.${role}`), people: members}))
 }

@@ -40,13 +40,13 @@ export {confirmSetupCode} from './setup.actions.ts'
 export {signOn} from './sign-on/index.ts'
 export {abilitiesOver, sessionCookie, signedIn, whoAsks} from './who.ts'
 
-const confirmationsTile = async (...[parts, caller]: Parameters<NonNullable<Slice['tiles']>>): Promise<Tile[]> => {
+const confirmationsTile = async (...[deps, caller]: Parameters<NonNullable<Slice['tiles']>>): Promise<Tile[]> => {
   const {ability} = caller
   if (!canSome(ability, 'confirm', 'RoleGrant')) return []
   const waiting = await Promise.all([
-    grantsToConfirm(parts.db, ability, parts.clock.today()),
-    linksToConfirm(parts.db, ability, parts.clock.now()),
-    resetsToConfirm(parts.db, ability, parts.clock.now()),
+    grantsToConfirm(deps.db, ability, deps.clock.today()),
+    linksToConfirm(deps.db, ability, deps.clock.now()),
+    resetsToConfirm(deps.db, ability, deps.clock.now()),
   ])
   const count = waiting.flat().length
   if (count === 0) return []
@@ -58,11 +58,11 @@ const confirmationsTile = async (...[parts, caller]: Parameters<NonNullable<Slic
 export const identity: Slice = {
   name: 'identity',
   passes: firstRun,
-  publicRoutes(router, parts) {
-    setupRoutes(router, parts)
-    signInRoutes(router, parts)
-    accountLinkRoutes(router, parts)
-    demoRoutes(router, parts)
+  publicRoutes(router, deps) {
+    setupRoutes(router, deps)
+    signInRoutes(router, deps)
+    accountLinkRoutes(router, deps)
+    demoRoutes(router, deps)
   },
   pages: {under: ['account', 'accounts'], read: async () => (await import('./routes.ts')).routes},
   abilities,
@@ -84,6 +84,6 @@ export const identity: Slice = {
   ],
   tiles: tilesOf(confirmationsTile, undoneTiles),
   panels: undonePanels,
-  jobs: {'identity.forget': (parts) => forgetOld(parts)},
+  jobs: {'identity.forget': (deps) => forgetOld(deps)},
   records,
 }

@@ -1,4 +1,4 @@
-import {inWork, langs, type Parts} from '#core'
+import {type Deps, inWork, langs} from '#core'
 import {newId, notFound} from '#lib'
 import {
   actionRoute,
@@ -29,16 +29,16 @@ import {browserOf, giveMarks} from './session-cookie.ts'
 import {sayingHowLong} from './sign-in.routes.ts'
 
 /** The page of one's own account: name, language, password. */
-export function ownAccountRoutes(router: Routes, parts: Parts): void {
+export function ownAccountRoutes(router: Routes, deps: Deps): void {
   router.get('/account', async (ctx) => {
-    show(ctx as Ctx, parts, 'accounts/own-account/show', await ownPage(ctx as Ctx, parts))
+    show(ctx as Ctx, deps, 'accounts/own-account/show', await ownPage(ctx as Ctx, deps))
   })
-  actionRoute(router, '/account', (ctx) => submitSettings(ctx, parts))
+  actionRoute(router, '/account', (ctx) => submitSettings(ctx, deps))
   formRoute(router, {
     path: '/account/password',
     show: async (ctx, given) =>
-      show(ctx, parts, 'accounts/own-account/password', await passwordPage(ctx, parts, given), given.status),
-    submit: (ctx) => sayingHowLong(ctx, () => submitPassword(ctx, parts)),
+      show(ctx, deps, 'accounts/own-account/password', await passwordPage(ctx, deps, given), given.status),
+    submit: (ctx) => sayingHowLong(ctx, () => submitPassword(ctx, deps)),
   })
 }
 
@@ -48,18 +48,18 @@ export function ownerOf(ctx: Ctx): SignedIn {
   return ctx.state.account
 }
 
-async function ownAccount(ctx: Ctx, parts: Parts) {
-  const account = await accountById(parts.db, ownerOf(ctx).id)
+async function ownAccount(ctx: Ctx, deps: Deps) {
+  const account = await accountById(deps.db, ownerOf(ctx).id)
   if (!account) throw notFound()
   return account
 }
 
-async function ownPage(ctx: Ctx, parts: Parts) {
+async function ownPage(ctx: Ctx, deps: Deps) {
   const t = wordsFor(ctx)
-  const account = await ownAccount(ctx, parts)
+  const account = await ownAccount(ctx, deps)
   const {ability} = ctx.state.caller
-  const person = account.officialId === null ? null : await personById(parts.db, account.officialId)
-  const grants = await visibleGrantsOf(parts.db, ability, account.id)
+  const person = account.officialId === null ? null : await personById(deps.db, account.officialId)
+  const grants = await visibleGrantsOf(deps.db, ability, account.id)
   const language = formModel(
     {
       fields: [
@@ -84,18 +84,18 @@ async function ownPage(ctx: Ctx, parts: Parts) {
       {label: t('identity.account.accountName'), value: account.accountName, href: null, note: null},
       {label: t('identity.account.person'), value: person?.name ?? null, href: null, note: person?.unit ?? null},
     ],
-    grants: await grantRows(parts, ability, grants, ctx.state.lang),
-    panels: await panelsOf(parts, ctx.state.caller, {subject: 'Account', id: account.id}, ctx.state.lang),
+    grants: await grantRows(deps, ability, grants, ctx.state.lang),
+    panels: await panelsOf(deps, ctx.state.caller, {subject: 'Account', id: account.id}, ctx.state.lang),
     language,
     submit: t('form.save'),
     cancel: null,
   }
 }
 
-async function submitSettings(ctx: Ctx, parts: Parts): Promise<Done> {
+async function submitSettings(ctx: Ctx, deps: Deps): Promise<Done> {
   const {lang} = readForm(ownSettings, ctx.state.body)
   const {id} = ownerOf(ctx)
-  const location = await inWork(parts, callerOf(ctx), async (work) => {
+  const location = await inWork(deps, callerOf(ctx), async (work) => {
     await chooseLanguage(work, id, lang)
     return '/account'
   })
@@ -104,19 +104,19 @@ async function submitSettings(ctx: Ctx, parts: Parts): Promise<Done> {
   return {location, said: {key: 'identity.account.languageKept'}}
 }
 
-async function submitPassword(ctx: Ctx, parts: Parts): Promise<Done> {
-  const {accountName} = await ownAccount(ctx, parts)
+async function submitPassword(ctx: Ctx, deps: Deps): Promise<Done> {
+  const {accountName} = await ownAccount(ctx, deps)
   const typed = {password: sent(ctx, 'password'), passwordAgain: sent(ctx, 'passwordAgain')}
   const {oldPassword, password} = readForm(passwordChange, ctx.state.body, passwordProblems(typed, accountName))
   const {id: accountId, sessionId} = ownerOf(ctx)
   const change = {accountId, sessionId, oldPassword, password}
-  giveMarks(ctx, parts.config, await changePassword(parts, callerOf(ctx), change, browserOf(ctx).marks))
+  giveMarks(ctx, deps.config, await changePassword(deps, callerOf(ctx), change, browserOf(ctx).marks))
   return {location: '/account', said: {key: 'identity.password.changed'}}
 }
 
-async function passwordPage(ctx: Ctx, parts: Parts, given: Given) {
+async function passwordPage(ctx: Ctx, deps: Deps, given: Given) {
   const t = wordsFor(ctx)
-  const {accountName} = await ownAccount(ctx, parts)
+  const {accountName} = await ownAccount(ctx, deps)
   const old = {
     name: 'oldPassword',
     kind: 'password',

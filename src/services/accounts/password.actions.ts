@@ -1,4 +1,4 @@
-import {type Caller, inWork, type Parts} from '#core'
+import {type Caller, type Deps, inWork} from '#core'
 import {invalidField, Refusal} from '#lib'
 import {accountById, changeOwn, passwordHashOf} from './account.store.ts'
 import {endLinks, linkOfToken, useLink} from './account-link.store.ts'
@@ -15,9 +15,9 @@ export const linkGone = () => new Refusal('not-found', {key: 'identity.link.gone
 /**
  * The account of a link that can be used now. @throws Refusal not-found; conflict while a second person must confirm
  */
-export async function usableLink(parts: Parts, token: string) {
-  const link = await linkOfToken(parts.db, token)
-  const state = link ? linkState(link, parts.clock.now()) : 'ended'
+export async function usableLink(deps: Deps, token: string) {
+  const link = await linkOfToken(deps.db, token)
+  const state = link ? linkState(link, deps.clock.now()) : 'ended'
   if (link && state === 'waiting') throw new Refusal('conflict', {key: 'identity.link.waits'})
   if (!link || state !== 'open') throw linkGone()
   return link
@@ -25,22 +25,22 @@ export async function usableLink(parts: Parts, token: string) {
 
 /** Sets the password of the link's account, uses up the link, ends all sessions and starts a new one. */
 export async function setPasswordByLink(
-  parts: Parts,
+  deps: Deps,
   caller: Caller,
   token: string,
   password: string,
   browser: Browser,
 ): Promise<SignedIn> {
-  const link = await usableLink(parts, token)
+  const link = await usableLink(deps, token)
   const passwordHash = await hashPassword(password)
   const owner = {id: link.accountId, name: link.name, officialId: link.officialId, passwordHash}
-  return inWork(parts, asOwner(caller, owner), async (work) => {
+  return inWork(deps, asOwner(caller, owner), async (work) => {
     if (!(await useLink(work.db, link.id, work.now))) throw linkGone()
     await changeOwn(work.db, owner.id, {passwordHash})
     await endSessions(work.db, owner.id)
     await endLinks(work.db, owner.id, work.now)
     work.record({type: 'identity.account.link-used', subject: 'Account', subjectId: owner.id})
-    return startSession(parts, work, owner, browser)
+    return startSession(deps, work, owner, browser)
   })
 }
 
@@ -51,16 +51,16 @@ type Change = {accountId: string; sessionId: string; oldPassword: string; passwo
  * for the browser, because the old ones were bound to the old password.
  * @throws Refusal invalid at `oldPassword`; too-many
  */
-export async function changePassword(parts: Parts, caller: Caller, change: Change, marks: string | undefined) {
+export async function changePassword(deps: Deps, caller: Caller, change: Change, marks: string | undefined) {
   const {accountId, sessionId, oldPassword, password} = change
-  const key = counted(parts, 'code', `old password ${accountId}`)
-  await inWork(parts, {...caller, submission: null}, async (work) => {
+  const key = counted(deps, 'code', `old password ${accountId}`)
+  await inWork(deps, {...caller, submission: null}, async (work) => {
     const seconds = await countAttempt(work.db, [key], work.now)
     if (seconds > 0) throw tooSoon(seconds)
   })
-  const right = await verifyPassword(await passwordHashOf(parts.db, accountId), oldPassword)
+  const right = await verifyPassword(await passwordHashOf(deps.db, accountId), oldPassword)
   const passwordHash = right ? await hashPassword(password) : null
-  await inWork(parts, caller, async (work) => {
+  await inWork(deps, caller, async (work) => {
     // checked after the submission id: when the form is sent twice, the old password is already the new one
     if (passwordHash === null) throw invalidField('oldPassword', 'identity.password.oldWrong')
     const account = await accountById(work.db, accountId)
@@ -72,5 +72,5 @@ export async function changePassword(parts: Parts, caller: Caller, change: Chang
     work.record({type: 'identity.account.password-changed', subject: 'Account', subjectId: accountId})
     return '/account'
   })
-  return withMark(parts.keys, marks, {id: accountId, passwordHash})
+  return withMark(deps.keys, marks, {id: accountId, passwordHash})
 }

@@ -1,4 +1,4 @@
-import type {Parts, Role} from '#core'
+import type {Deps, Role} from '#core'
 import {newId} from '#lib'
 import {formatDay} from '#thai'
 import {type Ctx, type FieldDefinition, formModel, type Given, wordsFor} from '#web'
@@ -12,14 +12,14 @@ import {grantedRoles, isPowerful} from './role-grant.ts'
 import type {RoleGrantTable} from './tables.ts'
 
 /** `GET /accounts/:id/grants/new`: which role, where, how long, and why. */
-export async function newGrantPage(ctx: Ctx, parts: Parts, account: Account, given: Given) {
+export async function newGrantPage(ctx: Ctx, deps: Deps, account: Account, given: Given) {
   const {lang} = ctx.state
   const t = wordsFor(ctx)
   const title = t('identity.grant.new')
-  const units = await openUnits(parts.db, parts.clock.today())
-  const person = account.officialId === null ? null : await personById(parts.db, account.officialId)
-  const grants = await visibleGrantsOf(parts.db, ctx.state.caller.ability, account.id)
-  const held = (await grantRows(parts, ctx.state.caller.ability, grants, lang)).filter(({over}) => !over)
+  const units = await openUnits(deps.db, deps.clock.today())
+  const person = account.officialId === null ? null : await personById(deps.db, account.officialId)
+  const grants = await visibleGrantsOf(deps.db, ctx.state.caller.ability, account.id)
+  const held = (await grantRows(deps, ctx.state.caller.ability, grants, lang)).filter(({over}) => !over)
   const label = (role: Role) =>
     t(isPowerful(role) ? 'identity.grant.powerfulRole' : 'identity.grant.plainRole', {role: t(`role.${role}`)})
   const fields: FieldDefinition[] = [
@@ -48,7 +48,7 @@ export async function newGrantPage(ctx: Ctx, parts: Parts, account: Account, giv
       rows: 3,
     },
   ]
-  const values = given.values ?? {fromDay: formatDay(parts.clock.today(), lang, 'numeric')}
+  const values = given.values ?? {fromDay: formatDay(deps.clock.today(), lang, 'numeric')}
   return {
     title,
     crumbs: [accountsCrumb(t), {label: account.name, href: `/accounts/${account.id}`}, {label: title, href: null}],
@@ -66,13 +66,13 @@ export async function newGrantPage(ctx: Ctx, parts: Parts, account: Account, giv
 /** The form for refusing a role or taking it away, with its reason. */
 export async function reasonPage(
   ctx: Ctx,
-  parts: Parts,
+  deps: Deps,
   grant: RoleGrantTable,
   verb: 'refusal' | 'revocation',
   given: Given,
 ) {
   const t = wordsFor(ctx)
-  const [row] = await grantRows(parts, ctx.state.caller.ability, [grant], ctx.state.lang)
+  const [row] = await grantRows(deps, ctx.state.caller.ability, [grant], ctx.state.lang)
   const title = t(`identity.grant.${verb}.title`)
   const reason: FieldDefinition = {name: 'reason', kind: 'textarea', label: 'identity.reason', max: 2000, rows: 3}
   return {

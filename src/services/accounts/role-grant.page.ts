@@ -1,4 +1,4 @@
-import {type Ability, can, type Parts, type Reader, translator} from '#core'
+import {type Ability, can, type Deps, type Reader, translator} from '#core'
 import {newId, notFound} from '#lib'
 import {formatDay, formatInstant, type Lang} from '#thai'
 import {type Ctx, formModel, wordsFor} from '#web'
@@ -20,15 +20,15 @@ const tones: Record<GrantState, string> = {
 
 /** Grants as lists and pages show them: role, place, days, state, and who granted or confirmed them. */
 export async function grantRows(
-  parts: Pick<Parts, 'db' | 'clock'>,
+  deps: Pick<Deps, 'db' | 'clock'>,
   ability: Ability,
   grants: RoleGrantTable[],
   lang: Lang,
 ) {
-  const names = await namesFor(parts.db, grants)
+  const names = await namesFor(deps.db, grants)
   const t = translator(lang)
   return grants.map((grant) => {
-    const state = grantState(grant, parts.clock.today())
+    const state = grantState(grant, deps.clock.today())
     const by = grant.waived === 'first-run' ? t('identity.grant.byNobody') : nameOf(names.accounts, grant.grantedBy, t)
     return {
       id: grant.id,
@@ -77,14 +77,14 @@ export const nameOf = (names: Map<string, string>, id: string | null, t: (key: s
   id === null ? t('identity.grant.byConsole') : (names.get(id) ?? t('identity.grant.byUnknown'))
 
 /** `GET /accounts/grants/:id`: the grant, who is responsible for it, and what the reader may decide about it. */
-export async function grantPage(ctx: Ctx, parts: Parts, grant: RoleGrantTable) {
+export async function grantPage(ctx: Ctx, deps: Deps, grant: RoleGrantTable) {
   const {ability} = ctx.state.caller
   const t = wordsFor(ctx)
-  const [row] = await grantRows(parts, ability, [grant], ctx.state.lang)
-  const account = await accountById(parts.db, grant.accountId)
+  const [row] = await grantRows(deps, ability, [grant], ctx.state.lang)
+  const account = await accountById(deps.db, grant.accountId)
   if (!row || !account) throw notFound()
-  const person = account.officialId === null ? null : await personById(parts.db, account.officialId)
-  const others = (await rolesOf(parts.db, [account.id], parts.clock.today())).get(account.id) ?? []
+  const person = account.officialId === null ? null : await personById(deps.db, account.officialId)
+  const others = (await rolesOf(deps.db, [account.id], deps.clock.today())).get(account.id) ?? []
   const mayOpen = can(ability, 'create', 'Account', {})
   return {
     title: t('identity.grant.sentence', {role: row.role, name: account.name}),
@@ -131,7 +131,7 @@ export async function grantPage(ctx: Ctx, parts: Parts, grant: RoleGrantTable) {
           form: formModel({fields: [], submission: newId(), version: grant.version}, {}, [], t),
         }
       : null,
-    history: await recordHistory(parts.db, [['RoleGrant', grant.id]], ctx.state.lang),
+    history: await recordHistory(deps.db, [['RoleGrant', grant.id]], ctx.state.lang),
   }
 }
 

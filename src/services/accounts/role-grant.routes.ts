@@ -1,5 +1,5 @@
 import type {z} from 'zod'
-import {type Action, can, inWork, type Parts, type Work} from '#core'
+import {type Action, can, type Deps, inWork, type Work} from '#core'
 import {forbidden, idPattern, invalid, notFound} from '#lib'
 import {actionRoute, type Ctx, callerOf, type Done, formRoute, type Routes, show} from '#web'
 import {readForm} from '#web/fields'
@@ -12,38 +12,38 @@ import {grantDecision, grantProblems, grantRefusal, newGrant, scopeKindOf} from 
 import {newGrantPage, reasonPage} from './role-grant-form.page.ts'
 
 /** The pages for granting a role, and for deciding about a grant. */
-export function roleGrantRoutes(router: Routes, parts: Parts): void {
+export function roleGrantRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: '/accounts/:id/grants/new',
     action: '/accounts/:id/grants',
     show: async (ctx, given) => {
-      const page = await newGrantPage(ctx, parts, await grantee(ctx, parts), given)
-      show(ctx, parts, 'accounts/role-grant/form', page, given.status)
+      const page = await newGrantPage(ctx, deps, await grantee(ctx, deps), given)
+      show(ctx, deps, 'accounts/role-grant/form', page, given.status)
     },
-    submit: (ctx) => submitGrant(ctx, parts),
+    submit: (ctx) => submitGrant(ctx, deps),
   })
   router.get('/accounts/grants/:id', async (ctx) => {
-    const page = await grantPage(ctx as Ctx, parts, await grantOf(ctx as Ctx, parts))
-    show(ctx as Ctx, parts, 'accounts/role-grant/show', page)
+    const page = await grantPage(ctx as Ctx, deps, await grantOf(ctx as Ctx, deps))
+    show(ctx as Ctx, deps, 'accounts/role-grant/show', page)
   })
   actionRoute(router, '/accounts/grants/:id/confirmation', (ctx) =>
-    decide(ctx, parts, grantDecision, confirmGrant, 'confirmed'),
+    decide(ctx, deps, grantDecision, confirmGrant, 'confirmed'),
   )
   formRoute(router, {
     path: '/accounts/grants/:id/refusal',
     show: async (ctx, given) => {
-      const page = await reasonPage(ctx, parts, await grantOf(ctx, parts, 'confirm'), 'refusal', given)
-      show(ctx, parts, 'accounts/role-grant/reason', page, given.status)
+      const page = await reasonPage(ctx, deps, await grantOf(ctx, deps, 'confirm'), 'refusal', given)
+      show(ctx, deps, 'accounts/role-grant/reason', page, given.status)
     },
-    submit: (ctx) => decide(ctx, parts, grantRefusal, refuseGrant, 'refused'),
+    submit: (ctx) => decide(ctx, deps, grantRefusal, refuseGrant, 'refused'),
   })
   formRoute(router, {
     path: '/accounts/grants/:id/revocation',
     show: async (ctx, given) => {
-      const page = await reasonPage(ctx, parts, await grantOf(ctx, parts, 'revoke'), 'revocation', given)
-      show(ctx, parts, 'accounts/role-grant/reason', page, given.status)
+      const page = await reasonPage(ctx, deps, await grantOf(ctx, deps, 'revoke'), 'revocation', given)
+      show(ctx, deps, 'accounts/role-grant/reason', page, given.status)
     },
-    submit: (ctx) => decide(ctx, parts, grantRefusal, revokeGrant, 'revoked'),
+    submit: (ctx) => decide(ctx, deps, grantRefusal, revokeGrant, 'revoked'),
   })
 }
 
@@ -53,27 +53,27 @@ function idOf(ctx: Ctx): string {
   return id
 }
 
-async function grantee(ctx: Ctx, parts: Parts) {
+async function grantee(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
-  const account = await visibleAccount(parts.db, ability, idOf(ctx))
+  const account = await visibleAccount(deps.db, ability, idOf(ctx))
   if (!account) throw notFound()
   if (account.id === ctx.state.account?.id) throw forbidden('identity.grant.notSelf')
   if (!can(ability, 'grant', 'RoleGrant', {accountId: account.id})) throw forbidden()
   return account
 }
 
-async function grantOf(ctx: Ctx, parts: Parts, action: Action<'RoleGrant'> = 'read') {
+async function grantOf(ctx: Ctx, deps: Deps, action: Action<'RoleGrant'> = 'read') {
   const {ability} = ctx.state.caller
-  const grant = await visibleGrant(parts.db, ability, idOf(ctx))
+  const grant = await visibleGrant(deps.db, ability, idOf(ctx))
   if (!grant) throw notFound()
   if (!can(ability, action, 'RoleGrant', grant)) throw forbidden()
   return grant
 }
 
-async function submitGrant(ctx: Ctx, parts: Parts): Promise<Done> {
-  const account = await grantee(ctx, parts)
+async function submitGrant(ctx: Ctx, deps: Deps): Promise<Done> {
+  const account = await grantee(ctx, deps)
   const {unitId, ...input} = readForm(newGrant, ctx.state.body)
-  const units = await openUnits(parts.db, parts.clock.today())
+  const units = await openUnits(deps.db, deps.clock.today())
   const problems = grantProblems(
     {unitId, ...input},
     units.map((unit) => unit.id),
@@ -81,7 +81,7 @@ async function submitGrant(ctx: Ctx, parts: Parts): Promise<Done> {
   if (problems.length > 0) throw invalid(problems)
   const scopeKind = scopeKindOf(input.role)
   const grant = {...input, scopeKind, scopeId: scopeKind === 'unit' ? unitId : null}
-  const location = await inWork(parts, callerOf(ctx), async (work) => {
+  const location = await inWork(deps, callerOf(ctx), async (work) => {
     await grantRole(work, account.id, grant)
     return `/accounts/${account.id}`
   })
@@ -91,14 +91,14 @@ async function submitGrant(ctx: Ctx, parts: Parts): Promise<Done> {
 /** Afterwards a second person returns to what else waits for him, the administrator to the account. */
 async function decide<S extends z.ZodType>(
   ctx: Ctx,
-  parts: Parts,
+  deps: Deps,
   schema: S,
   action: (work: Work, id: string, input: z.output<S>) => Promise<void>,
   said: 'confirmed' | 'refused' | 'revoked',
 ): Promise<Done> {
-  const {accountId, id} = await grantOf(ctx, parts)
+  const {accountId, id} = await grantOf(ctx, deps)
   const input = readForm(schema, ctx.state.body)
-  const location = await inWork(parts, callerOf(ctx), async (work) => {
+  const location = await inWork(deps, callerOf(ctx), async (work) => {
     await action(work, id, input)
     return said === 'revoked' ? `/accounts/${accountId}` : '/accounts/confirmations'
   })

@@ -6,10 +6,10 @@ import {roleGrantRoutes} from './role-grant.routes.ts'
 import {sessionRoutes} from './session.routes.ts'
 
 /** All pages of this part, in the order in which addresses are matched. */
-export const routes: DefinePages = (router, parts) => {
-  ownAccountRoutes(router, parts)
-  sessionRoutes(router, parts)
-  confirmationRoutes(router, parts)
-  roleGrantRoutes(router, parts)
-  accountRoutes(router, parts)
+export const routes: DefinePages = (router, deps) => {
+  ownAccountRoutes(router, deps)
+  sessionRoutes(router, deps)
+  confirmationRoutes(router, deps)
+  roleGrantRoutes(router, deps)
+  accountRoutes(router, deps)
 }

@@ -1,4 +1,4 @@
-import {inWork, type Parts} from '#core'
+import {type Deps, inWork} from '#core'
 import {type Message, newId} from '#lib'
 import {
   actionRoute,
@@ -19,41 +19,41 @@ import {sessionLimits, sessionsOf} from './session.store.ts'
 import {takeSession} from './session-cookie.ts'
 
 /** The page of one's sessions: see them, end one, or end all. */
-export function sessionRoutes(router: Routes, parts: Parts): void {
+export function sessionRoutes(router: Routes, deps: Deps): void {
   router.get('/account/sessions', async (ctx) => {
-    show(ctx as Ctx, parts, 'accounts/session/index', await sessionsPage(ctx as Ctx, parts))
+    show(ctx as Ctx, deps, 'accounts/session/index', await sessionsPage(ctx as Ctx, deps))
   })
   actionRoute(router, '/account/sessions/removal', async (ctx) => {
     const {id} = ownerOf(ctx)
-    await inWork(parts, callerOf(ctx), (work) => signOutEverywhere(work, id))
-    return leave(ctx, parts, {key: 'identity.session.endedAll'})
+    await inWork(deps, callerOf(ctx), (work) => signOutEverywhere(work, id))
+    return leave(ctx, deps, {key: 'identity.session.endedAll'})
   })
   actionRoute(router, '/account/sessions/:id/removal', async (ctx) => {
     const {id, sessionId} = ownerOf(ctx)
     const ended = ctx.params.id ?? ''
     const here = ended === sessionId
-    const location = await inWork(parts, callerOf(ctx), async (work) => {
+    const location = await inWork(deps, callerOf(ctx), async (work) => {
       await endOwnSession(work, id, ended)
       return here ? '/sign-in' : '/account/sessions'
     })
-    if (here) return leave(ctx, parts, {key: 'identity.signIn.signedOut'})
+    if (here) return leave(ctx, deps, {key: 'identity.signIn.signedOut'})
     return {location, said: {key: 'identity.session.ended'}}
   })
 }
 
 /** After the present session has ended there is no page of one's own left to show. */
-function leave(ctx: Ctx, parts: Parts, said: Message): Done | null {
-  takeSession(ctx, parts.config)
+function leave(ctx: Ctx, deps: Deps, said: Message): Done | null {
+  takeSession(ctx, deps.config)
   if (!wantsJson(ctx)) return {location: '/sign-in', said}
   ctx.body = {location: '/sign-in'}
   return null
 }
 
-async function sessionsPage(ctx: Ctx, parts: Parts) {
+async function sessionsPage(ctx: Ctx, deps: Deps) {
   const t = wordsFor(ctx)
   const {id, sessionId} = ownerOf(ctx)
-  const [now, today] = [parts.clock.now(), parts.clock.today()]
-  const sessions = await sessionsOf(parts.db, id, {now, today})
+  const [now, today] = [deps.clock.now(), deps.clock.today()]
+  const sessions = await sessionsOf(deps.db, id, {now, today})
   const button = () => formModel({fields: [], submission: newId()}, {}, [], t)
   const items = sessions.map(({agent, ...session}) => {
     const device = deviceOf(agent)
@@ -66,7 +66,7 @@ async function sessionsPage(ctx: Ctx, parts: Parts) {
   })
   return {
     title: t('identity.session.title'),
-    lead: t('identity.session.lead', await sessionLimits(parts.db, today)),
+    lead: t('identity.session.lead', await sessionLimits(deps.db, today)),
     crumbs: [
       {label: t('layout.account'), href: '/account'},
       {label: t('identity.session.title'), href: null},

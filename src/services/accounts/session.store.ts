@@ -80,9 +80,9 @@ function askedFor(hashes: readonly string[], today: Day): Asked {
  * Finds the session of a token with its account; null when it has expired or was idle too long, or when the account is
  * closed. Sessions asked for at the same moment are read together.
  */
-export function sessionFinder(parts: {db: Reader; clock: Clock}) {
+export function sessionFinder(deps: {db: Reader; clock: Clock}) {
   const rowOf = together(async (hashes: string[]) => {
-    const rows = await sessionsByHash(parts.db, askedFor(hashes, parts.clock.today()))
+    const rows = await sessionsByHash(deps.db, askedFor(hashes, deps.clock.today()))
     return new Map(rows.map((row) => [row.tokenHash, row]))
   })
   return async (token: string, now: string) => {

@@ -1,4 +1,4 @@
-import {type Actor, type Caller, inWork, isDuplicate, type Parts, type Work} from '#core'
+import {type Actor, type Caller, type Deps, inWork, isDuplicate, type Work} from '#core'
 import {conflict, invalidField, networkOf} from '#lib'
 import type {Lang} from '#thai'
 import {anyAccount, insertAccount} from './account.store.ts'
@@ -24,14 +24,14 @@ const firstRun: Actor = {
  * Creates the first account, an administrator granted by nobody, and signs it in.
  * @throws Refusal invalid when the code is wrong; too-many; conflict when somebody else was faster
  */
-export async function setUp(parts: Parts, caller: Caller, first: First, browser: Browser): Promise<SignedIn> {
-  const key = await confirmSetupCode(parts, caller, first.code)
+export async function setUp(deps: Deps, caller: Caller, first: First, browser: Browser): Promise<SignedIn> {
+  const key = await confirmSetupCode(deps, caller, first.code)
   const passwordHash = await hashPassword(first.password)
-  return inWork(parts, {...caller, actor: firstRun}, async (work) => {
+  return inWork(deps, {...caller, actor: firstRun}, async (work) => {
     await forgive(work.db, [key], [], work.now)
     await makeFirst(work, first, passwordHash)
     const {accountName: _, password: __, code: ___, ...owner} = first
-    return startSession(parts, work, {id: firstAccountId, officialId: null, passwordHash, ...owner}, browser)
+    return startSession(deps, work, {id: firstAccountId, officialId: null, passwordHash, ...owner}, browser)
   })
 }
 
@@ -39,13 +39,13 @@ export async function setUp(parts: Parts, caller: Caller, first: First, browser:
  * Makes sure that whoever asks can read the console. Attempts are counted.
  * @returns the key under which they are @throws Refusal invalid, too-many
  */
-export async function confirmSetupCode(parts: Parts, caller: Caller, code: string): Promise<Counted> {
-  const key = counted(parts, 'code', `setup ${networkOf(caller.address ?? '')}`)
-  await inWork(parts, {...caller, submission: null}, async (work) => {
+export async function confirmSetupCode(deps: Deps, caller: Caller, code: string): Promise<Counted> {
+  const key = counted(deps, 'code', `setup ${networkOf(caller.address ?? '')}`)
+  await inWork(deps, {...caller, submission: null}, async (work) => {
     const seconds = await countAttempt(work.db, [key], work.now)
     if (seconds > 0) throw tooSoon(seconds)
   })
-  if (!isSetupCode(parts.keys, code)) throw invalidField('code', 'identity.setup.wrongCode')
+  if (!isSetupCode(deps.keys, code)) throw invalidField('code', 'identity.setup.wrongCode')
   return key
 }
 

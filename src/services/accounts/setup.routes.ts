@@ -1,5 +1,5 @@
 import type {Middleware, Next} from 'koa'
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {notFound, Refusal} from '#lib'
 import {
   type Ctx,
@@ -23,8 +23,8 @@ import {setupForm} from './setup.ts'
 import {sayingHowLong} from './sign-in.routes.ts'
 
 /** Leads every address to the first run until there is an account. */
-export function firstRun(parts: Parts): Middleware<State> {
-  const isSetUp = knowsOnceSetUp(parts)
+export function firstRun(deps: Deps): Middleware<State> {
+  const isSetUp = knowsOnceSetUp(deps)
   return function leadToSetup(context, next) {
     const ctx = context as unknown as Ctx
     return ctx.state.account || /^\/setup(\/|$)/.test(ctx.path) ? next() : lead(ctx, next)
@@ -39,35 +39,35 @@ export function firstRun(parts: Parts): Middleware<State> {
 }
 
 /** The page of the first run, which does not exist afterwards. */
-export function setupRoutes(router: Routes, parts: Parts): void {
-  const isSetUp = knowsOnceSetUp(parts)
+export function setupRoutes(router: Routes, deps: Deps): void {
+  const isSetUp = knowsOnceSetUp(deps)
   formRoute(router, {
     path: '/setup',
     show: async (ctx, given) => {
       if (await isSetUp()) throw notFound()
-      show(ctx, parts, 'accounts/setup/form', setupPage(ctx, given), given.status)
+      show(ctx, deps, 'accounts/setup/form', setupPage(ctx, given), given.status)
     },
     submit: async (ctx) => {
       if (await isSetUp()) throw notFound()
-      return sayingHowLong(ctx, () => submitSetup(ctx, parts))
+      return sayingHowLong(ctx, () => submitSetup(ctx, deps))
     },
   })
 }
 
 /** Accounts are never deleted, so once there is one, nobody needs to ask again. */
-function knowsOnceSetUp(parts: Parts) {
+function knowsOnceSetUp(deps: Deps) {
   let known = false
   return async () => {
-    known ||= await anyAccount(parts.db)
+    known ||= await anyAccount(deps.db)
     return known
   }
 }
 
-async function submitSetup(ctx: Ctx, parts: Parts): Promise<Done> {
+async function submitSetup(ctx: Ctx, deps: Deps): Promise<Done> {
   const typed = {password: sent(ctx, 'password'), passwordAgain: sent(ctx, 'passwordAgain')}
   const form = readForm(setupForm, ctx.state.body, passwordProblems(typed, sent(ctx, 'accountName')))
-  const signed = await setUp(parts, ctx.state.caller, {...form, lang: ctx.state.lang}, browserOf(ctx))
-  giveSession(ctx, parts.config, signed)
+  const signed = await setUp(deps, ctx.state.caller, {...form, lang: ctx.state.lang}, browserOf(ctx))
+  giveSession(ctx, deps.config, signed)
   return {location: '/', said: {key: 'identity.setup.done'}, created: true}
 }
 

@@ -1,4 +1,4 @@
-import {buildAbility, type Caller, inWork, type Parts, type Work} from '#core'
+import {buildAbility, type Caller, type Deps, inWork, type Work} from '#core'
 import {blindIndex, networkOf, Refusal} from '#lib'
 import {accountToSignIn, changeOwn} from './account.store.ts'
 import {knownDevice, withMark} from './known-device.ts'
@@ -28,8 +28,8 @@ export const tooSoon = (seconds: number) =>
   )
 
 /** The key under which failures are counted; `text` is stored only as a keyed hash. */
-export const counted = (parts: Pick<Parts, 'keys'>, what: keyof typeof limits, text: string): Counted => ({
-  keyHash: blindIndex(parts.keys, 'identity.sign-in-failure', `${what} ${text}`),
+export const counted = (deps: Pick<Deps, 'keys'>, what: keyof typeof limits, text: string): Counted => ({
+  keyHash: blindIndex(deps.keys, 'identity.sign-in-failure', `${what} ${text}`),
   limit: limits[what],
 })
 
@@ -44,33 +44,33 @@ const wrong = () => {
  * @throws Refusal invalid; too-many with the seconds to wait
  */
 export async function signIn(
-  parts: Parts,
+  deps: Deps,
   caller: Caller,
   {accountName, password}: {accountName: string; password: string},
   browser: Browser,
   admit: (work: Work, owner: Owner) => Promise<void>,
 ): Promise<SignedIn> {
-  const account = await accountToSignIn(parts.db, accountName)
-  const device = account ? knownDevice(parts.keys, browser.marks, account) : null
-  const keys = await inWork(parts, caller, (work) => countSignIn(parts, work, accountName, device))
+  const account = await accountToSignIn(deps.db, accountName)
+  const device = account ? knownDevice(deps.keys, browser.marks, account) : null
+  const keys = await inWork(deps, caller, (work) => countSignIn(deps, work, accountName, device))
   const right = await verifyPassword(account && !account.closedAt ? account.passwordHash : null, password)
   if (!account || !right) throw wrong()
-  return inWork(parts, asOwner(caller, account), async (work) => {
+  return inWork(deps, asOwner(caller, account), async (work) => {
     await admit(work, account)
     await forgive(work.db, keys.own, keys.shared, work.now)
-    return startSession(parts, work, account, browser)
+    return startSession(deps, work, account, browser)
   })
 }
 
 /** Counts the attempt under every key it belongs to. @throws Refusal too-many */
-async function countSignIn(parts: Parts, work: Work, accountName: string, device: string | null) {
+async function countSignIn(deps: Deps, work: Work, accountName: string, device: string | null) {
   const network = networkOf(work.caller.address ?? '')
-  const account = counted(parts, 'account', accountName)
+  const account = counted(deps, 'account', accountName)
   const attacked = (await failuresOf(work.db, account, work.now)) >= attackFrom
-  const pair = counted(parts, 'pair', `${accountName} ${network}`)
+  const pair = counted(deps, 'pair', `${accountName} ${network}`)
   const limit: Limit = attacked ? limits.pairUnderAttack : limits.pair
-  const own = device === null ? [{...pair, limit}] : [counted(parts, 'device', device)]
-  const shared = device === null ? [counted(parts, 'address', network), account] : []
+  const own = device === null ? [{...pair, limit}] : [counted(deps, 'device', device)]
+  const shared = device === null ? [counted(deps, 'address', network), account] : []
   const seconds = await countAttempt(work.db, [...own, ...shared], work.now)
   if (seconds > 0) throw tooSoon(seconds)
   return {own, shared}
@@ -87,7 +87,7 @@ export const asOwner = (caller: Caller, {id, name, officialId}: Omit<Owner, 'pas
  * factor is due, the session can do nothing until it has passed.
  */
 export async function startSession(
-  parts: Pick<Parts, 'keys'>,
+  deps: Pick<Deps, 'keys'>,
   work: Work,
   owner: Owner,
   {agent, sessionToken, marks}: Browser,
@@ -99,5 +99,5 @@ export async function startSession(
   const token = await openSession(work.db, {accountId: owner.id, now, address: caller.address ?? '', agent, atGate})
   await changeOwn(work.db, owner.id, {lastSignInAt: now})
   work.record({type: 'identity.sign-in.made', subject: 'SignIn', subjectId: owner.id})
-  return {token, marks: withMark(parts.keys, marks, owner), accountId: owner.id}
+  return {token, marks: withMark(deps.keys, marks, owner), accountId: owner.id}
 }

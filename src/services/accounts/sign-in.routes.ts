@@ -1,4 +1,4 @@
-import {inWork, type Parts} from '#core'
+import {type Deps, inWork} from '#core'
 import {Refusal} from '#lib'
 import {
   actionRoute,
@@ -24,31 +24,31 @@ import {localPath, signInForm} from './sign-in.ts'
 import {admitPassword, signOnOffer} from './sign-on/offer.ts'
 
 // the form has no one-time id: sent twice it signs in twice, and the second answer must carry its cookie too
-export function signInRoutes(router: Routes, parts: Parts): void {
+export function signInRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: '/sign-in',
     show: async (ctx, given) => {
       if (ctx.state.account && given.status === 200) return ctx.redirect(localPath(ctx.query.to))
       if (ctx.state.sessionAtGate && given.status === 200)
         return ctx.redirect(leadingTo(addresses.proof, localPath(ctx.query.to)))
-      show(ctx, parts, 'accounts/sign-in/form', await signInPage(ctx, parts, given), given.status)
+      show(ctx, deps, 'accounts/sign-in/form', await signInPage(ctx, deps, given), given.status)
     },
-    submit: (ctx) => sayingHowLong(ctx, () => submitSignIn(ctx, parts)),
+    submit: (ctx) => sayingHowLong(ctx, () => submitSignIn(ctx, deps)),
   })
   actionRoute(router, '/sign-out', async (ctx) => {
     const {sessionToken} = browserOf(ctx)
-    if (sessionToken) await inWork(parts, ctx.state.caller, (work) => signOut(work, sessionToken))
-    takeSession(ctx, parts.config)
+    if (sessionToken) await inWork(deps, ctx.state.caller, (work) => signOut(work, sessionToken))
+    takeSession(ctx, deps.config)
     return {location: '/sign-in', said: {key: 'identity.signIn.signedOut'}}
   })
 }
 
-async function submitSignIn(ctx: Ctx, parts: Parts): Promise<Done> {
+async function submitSignIn(ctx: Ctx, deps: Deps): Promise<Done> {
   const form = readForm(signInForm, ctx.state.body)
-  const signed = await signIn(parts, ctx.state.caller, form, browserOf(ctx), ({db}, owner) =>
-    admitPassword(parts, db, owner),
+  const signed = await signIn(deps, ctx.state.caller, form, browserOf(ctx), ({db}, owner) =>
+    admitPassword(deps, db, owner),
   )
-  giveSession(ctx, parts.config, signed)
+  giveSession(ctx, deps.config, signed)
   return {location: localPath(ctx.state.body.to)}
 }
 
@@ -74,15 +74,15 @@ function whyAsked(ctx: Ctx) {
   return why ? refusedNotice({refused: {key: `identity.signIn.${why}`}}, wordsFor(ctx)) : null
 }
 
-async function signInPage(ctx: Ctx, parts: Parts, given: Given) {
+async function signInPage(ctx: Ctx, deps: Deps, given: Given) {
   const t = wordsFor(ctx)
   const accountName = given.values?.accountName ?? ''
   const form = formModel({fields: signInFields, submission: null}, {accountName}, given.problems, t)
   const to = localPath(given.values ? given.values.to : ctx.query.to)
-  const signOn = await signOnOffer(parts, to)
+  const signOn = await signOnOffer(deps, to)
   const doors = []
-  for (const {under, label, isOpen} of doorsOf(parts))
-    if (await isOpen(parts)) doors.push({label: t(label), href: `/${under}`})
+  for (const {under, label, isOpen} of doorsOf(deps))
+    if (await isOpen(deps)) doors.push({label: t(label), href: `/${under}`})
   return {
     doors,
     title: t('identity.signIn.title'),
@@ -93,7 +93,7 @@ async function signInPage(ctx: Ctx, parts: Parts, given: Given) {
     signOn,
     refused: refusedNotice(given, t),
     why: given.values ? null : whyAsked(ctx),
-    folded: (parts.config.demo || signOn?.only === true) && given.values === null,
-    demo: parts.config.demo ? await demoPeople(parts, t) : null,
+    folded: (deps.config.demo || signOn?.only === true) && given.values === null,
+    demo: deps.config.demo ? await demoPeople(deps, t) : null,
   }
 }

@@ -1,5 +1,5 @@
 // Duties that nobody does any more, because whoever did them left, moved or lost the role.
-import {type Ability, can, canSome, type Parts, translator} from '#core'
+import {type Ability, can, canSome, type Deps, translator} from '#core'
 import type {Tile} from '#services/tasks'
 import {bangkokDay, type Lang} from '#thai'
 import type {PanelsFor} from '#web'
@@ -9,7 +9,7 @@ import {rolesOfNobody} from './role-grant.store.ts'
 const shownDays = 90
 
 /** Those the reader has to see to: the administrator all, a head those of his own office. */
-export async function rolesUndone({db, clock}: Pick<Parts, 'db' | 'clock'>, ability: Ability) {
+export async function rolesUndone({db, clock}: Pick<Deps, 'db' | 'clock'>, ability: Ability) {
   const since = new Date(Date.parse(clock.now()) - shownDays * 86_400_000).toISOString()
   const lost = await rolesOfNobody(db, since, clock.today())
   return lost.filter((grant) => can(ability, 'replace', 'RoleGrant', grant))
@@ -17,14 +17,14 @@ export async function rolesUndone({db, clock}: Pick<Parts, 'db' | 'clock'>, abil
 
 /** Who had which role, and until when. */
 export async function undoneCallout(
-  parts: Parts,
+  deps: Deps,
   ability: Ability,
   lost: Awaited<ReturnType<typeof rolesUndone>>,
   lang: Lang,
 ) {
   const t = translator(lang)
   const opens = can(ability, 'create', 'Account', {})
-  const rows = await grantRows(parts, ability, lost, lang)
+  const rows = await grantRows(deps, ability, lost, lang)
   return {
     tone: 'attention',
     title: t('identity.undone.title'),
@@ -42,20 +42,20 @@ export async function undoneCallout(
 }
 
 /** On the page of an office, for its head. */
-export const undonePanels: PanelsFor = async (parts, {ability}, {subject, id}, lang) => {
+export const undonePanels: PanelsFor = async (deps, {ability}, {subject, id}, lang) => {
   if (subject !== 'Unit' || !canSome(ability, 'replace', 'RoleGrant')) return []
-  const lost = (await rolesUndone(parts, ability)).filter(({scopeId}) => scopeId === id)
+  const lost = (await rolesUndone(deps, ability)).filter(({scopeId}) => scopeId === id)
   if (lost.length === 0) return []
-  return [{view: 'partials/callout', model: await undoneCallout(parts, ability, lost, lang)}]
+  return [{view: 'partials/callout', model: await undoneCallout(deps, ability, lost, lang)}]
 }
 
 /** Leads the administrator to the accounts, and a head to the page of the first office concerned. */
-export async function undoneTiles(parts: Parts, {ability}: {ability: Ability}): Promise<Tile[]> {
+export async function undoneTiles(deps: Deps, {ability}: {ability: Ability}): Promise<Tile[]> {
   if (!canSome(ability, 'replace', 'RoleGrant')) return []
-  const lost = await rolesUndone(parts, ability)
+  const lost = await rolesUndone(deps, ability)
   const [first] = lost
   if (!first) return []
-  const unit = parts.slices.map(({records}) => records?.Unit).find((record) => record?.href)
+  const unit = deps.slices.map(({records}) => records?.Unit).find((record) => record?.href)
   const href = can(ability, 'create', 'Account', {}) ? '/accounts' : (unit?.href?.(first.scopeId ?? '') ?? '/')
   return [{label: {key: 'identity.undone.tile'}, count: lost.length, href, tone: 'due'}]
 }

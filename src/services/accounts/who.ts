@@ -1,7 +1,7 @@
 // Finds the caller from the session cookie: session, account, grants, ability. The session is looked up on every
 // request.
 
-import {type Ability, type Actor, buildAbility, gathered, type Parts, placeOf, type Slice, soon} from '#core'
+import {type Ability, type Actor, buildAbility, type Deps, gathered, placeOf, type Slice, soon} from '#core'
 import {Refusal} from '#lib'
 import {chosenLang, cookieOf, type Middleware} from '#web'
 import {actorOn} from './account-actor.ts'
@@ -15,13 +15,13 @@ type Known = {actor: Actor; ability: Ability}
 const keptCallers = 2000
 
 /** Sets `state.account` and `state.caller` from the session cookie; without one, nobody is signed in. */
-export function whoAsks(parts: Parts): Middleware {
+export function whoAsks(deps: Deps): Middleware {
   const known = new Map<string, Known>()
-  const sessionOf = sessionFinder(parts)
+  const sessionOf = sessionFinder(deps)
   return async function findCaller(ctx, next) {
     const token = cookieOf(ctx, sessionCookie)
     if (!token) return next()
-    const [now, today] = [parts.clock.now(), parts.clock.today()]
+    const [now, today] = [deps.clock.now(), deps.clock.today()]
     const session = await sessionOf(token, now)
     if (!session) return next()
     if (session.awaitsSecond) {
@@ -32,13 +32,13 @@ export function whoAsks(parts: Parts): Middleware {
     // a page is shown even while nothing can be written
     if (!isTouched(session.lastSeenAt, now))
       await soon(
-        parts,
-        touchSession(parts.db, session.sessionId, now).catch(() => {}),
+        deps,
+        touchSession(deps.db, session.sessionId, now).catch(() => {}),
       )
     const {id, name, lang, officialId, sessionId} = session
     // grants begin and end with days, so an ability is kept for one day only
     const key = `${id} ${session.accessVersion} ${today}`
-    const found = known.get(key) ?? (await meet(parts, session, today))
+    const found = known.get(key) ?? (await meet(deps, session, today))
     if (known.size >= keptCallers) known.clear()
     known.set(key, found)
     ctx.state.account = {id, name, lang, officialId, sessionId}
@@ -49,13 +49,13 @@ export function whoAsks(parts: Parts): Middleware {
 }
 
 async function meet(
-  parts: Parts,
+  deps: Deps,
   account: {id: string; name: string; officialId: string | null},
   today: string,
 ): Promise<Known> {
-  const db = gathered(parts.db)
+  const db = gathered(deps.db)
   const actor = await actorOn(db, account, today)
-  return {actor, ability: await parts.abilityOf(actor, db)}
+  return {actor, ability: await deps.abilityOf(actor, db)}
 }
 
 /** Lets only people through who are signed in. @throws Refusal unauthenticated */
@@ -68,17 +68,17 @@ export const signedIn = (): Middleware =>
   }
 
 /** Builds abilities: the slice that owns a kind of scope resolves it, then every slice says who may do what. */
-export function abilitiesOver(slices: Slice[], parts: Pick<Parts, 'db' | 'clock'>): Parts['abilityOf'] {
+export function abilitiesOver(slices: Slice[], deps: Pick<Deps, 'db' | 'clock'>): Deps['abilityOf'] {
   const resolvers = new Map(slices.flatMap((slice) => Object.entries(slice.scopes ?? {})))
   const define = slices.flatMap(({abilities, records = {}}) =>
     [abilities, ...Object.values(records).map((kind) => kind.abilities)].filter((each) => each !== undefined),
   )
-  return async (actor, db = parts.db) => {
+  return async (actor, db = deps.db) => {
     const reach = new Map<string, string[]>()
     const places = actor.mandates.flatMap((mandate) =>
       mandate.agencyIds.map((unitId) => ({id: placeOf(mandate, unitId), scopeKind: 'unit', scopeId: unitId})),
     )
-    const today = parts.clock.today()
+    const today = deps.clock.today()
     const scopes = [...resolvers].map(async ([kind, resolve]) => {
       const grants = [...actor.grants, ...places].filter(({scopeKind}) => scopeKind === kind)
       if (grants.length === 0) return

@@ -1,5 +1,5 @@
 // How a module puts its records before a committee without knowing the committee module.
-import type {Ability, Parts, Reader} from '#core'
+import type {Ability, Deps, Reader} from '#core'
 
 /** All that a committee is told of a record put before it. */
 export type Offer = {
@@ -26,7 +26,7 @@ export type OfferKind = {
    * committee. Read for many records at once.
    */
   offers(
-    parts: Pick<Parts, 'clock'> & {db: Reader},
+    deps: Pick<Deps, 'clock'> & {db: Reader},
     ability: Ability,
     which: {ids: string[]} | {most: number},
   ): Promise<Offer[]>
@@ -34,7 +34,7 @@ export type OfferKind = {
   /** Message keys: what to write to the committee, and why it must not be told these words. */
   note?: {
     help: string
-    problem(parts: Pick<Parts, 'keys'> & {db: Reader}, id: string, note: string): Promise<string | null>
+    problem(deps: Pick<Deps, 'keys'> & {db: Reader}, id: string, note: string): Promise<string | null>
   }
   /** Whoever reads the record reads what the minutes say of it, once they are sent out. */
   hearsMinutes?: true

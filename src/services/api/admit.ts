@@ -1,5 +1,5 @@
 // Lets a program in as the owner of its token, where the token reaches.
-import {gathered, nameInTrail, type Parts, soon} from '#core'
+import {type Deps, gathered, nameInTrail, soon} from '#core'
 import {forbidden, Refusal} from '#lib'
 import {actorOn, isTouched} from '#services/accounts'
 import {type Ctx, chosenLang} from '#web'
@@ -8,9 +8,9 @@ import {touchToken, usableToken} from './token.store.ts'
 import {areasIn, type TokenTable} from './token.ts'
 
 /** @throws Refusal unauthenticated, the same for every token that does not work; forbidden: outside its scope */
-export async function admit(ctx: Ctx, parts: Parts, secret: string): Promise<void> {
-  const [now, today] = [parts.clock.now(), parts.clock.today()]
-  const token = await usableToken(parts.db, secret, today)
+export async function admit(ctx: Ctx, deps: Deps, secret: string): Promise<void> {
+  const [now, today] = [deps.clock.now(), deps.clock.today()]
+  const token = await usableToken(deps.db, secret, today)
   if (!token) {
     ctx.set('WWW-Authenticate', 'Bearer error="invalid_token"')
     throw new Refusal('unauthenticated', {key: 'token.refused.unknown'})
@@ -19,21 +19,21 @@ export async function admit(ctx: Ctx, parts: Parts, secret: string): Promise<voi
   ctx.state.lang = chosenLang(ctx) ?? lang
   if (lastUsedAt === null || !isTouched(lastUsedAt, now))
     await soon(
-      parts,
-      touchToken(parts.db, id, now).catch(() => {}),
+      deps,
+      touchToken(deps.db, id, now).catch(() => {}),
     )
   const named = nameInTrail({name: ownerName, token})
   ctx.state.account = {id: accountId, name: named, lang, officialId, sessionId: ''}
-  const why = hindrance(parts, token, ctx.method, ctx.path)
+  const why = hindrance(deps, token, ctx.method, ctx.path)
   if (why) throw forbidden(`token.refused.${why}`)
   // never kept: what is closed to tokens changes without a change of anybody's roles
-  const db = gathered(parts.db)
+  const db = gathered(deps.db)
   const actor = {...(await actorOn(db, {id: accountId, name: ownerName, officialId}, today)), token: {id, name}}
-  ctx.state.caller = {...ctx.state.caller, actor, ability: await parts.abilityOf(actor, db)}
-  ctx.state.reaches = (path) => hindrance(parts, token, 'GET', path) === null
+  ctx.state.caller = {...ctx.state.caller, actor, ability: await deps.abilityOf(actor, db)}
+  ctx.state.reaches = (path) => hindrance(deps, token, 'GET', path) === null
 }
 
-function hindrance({slices}: Parts, token: TokenTable, method: string, path: string) {
+function hindrance({slices}: Deps, token: TokenTable, method: string, path: string) {
   const reads = method === 'GET' || method === 'HEAD'
   if (reads && path === descriptionAddress) return null
   const area = areaOf(slices, method, path)

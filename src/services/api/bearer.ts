@@ -1,4 +1,4 @@
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {later} from '#lib'
 import {sessionCookie} from '#services/accounts'
 import {type Ctx, cookieOf, type Middleware} from '#web'
@@ -10,7 +10,7 @@ const admit = later(async () => (await import('./admit.ts')).admit)
  * A request with a token is a program's: it is answered in JSON, and no cookie is read or given. A proxy may add a token
  * of its own to the requests of people; that one is passed over.
  */
-export const bearer = (parts: Parts): Middleware =>
+export const bearer = (deps: Deps): Middleware =>
   function findProgram(ctx, next) {
     const [, secret] = /^Bearer(?: +|$)(.*)$/i.exec(ctx.get('Authorization')) ?? []
     if (secret === undefined) return next()
@@ -19,7 +19,7 @@ export const bearer = (parts: Parts): Middleware =>
     ctx.state.byProgram = true
     ctx.req.headers.cookie = undefined
     ctx.req.headers.accept = 'application/json'
-    return admit(ctx as Ctx, parts, secret)
+    return admit(ctx as Ctx, deps, secret)
       .then(next)
       .finally(() => ctx.remove('Set-Cookie'))
   }

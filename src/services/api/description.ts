@@ -1,7 +1,7 @@
 // The OpenAPI document, read from the routers: a new route is in it by itself.
 import {readFileSync} from 'node:fs'
 import {z} from 'zod'
-import {langs, type Parts} from '#core'
+import {type Deps, langs} from '#core'
 import {type RefusalKind, statusOf} from '#lib'
 import {doorsOf, formShownAt, publicRoutesOf, type Router, routesBehind, routesOf} from '#web'
 import type {DescribedList} from './programs.ts'
@@ -62,25 +62,25 @@ const routesIn = (router: Router, isPublic: boolean): Route[] =>
       })),
   )
 
-export async function allRoutes(parts: Parts): Promise<Route[]> {
-  const open = [publicRoutesOf(parts), ...(await Promise.all(doorsOf(parts).map((door) => routesBehind(door, parts))))]
-  return [...open.flatMap((router) => routesIn(router, true)), ...routesIn(await routesOf(parts), false)]
+export async function allRoutes(deps: Deps): Promise<Route[]> {
+  const open = [publicRoutesOf(deps), ...(await Promise.all(doorsOf(deps).map((door) => routesBehind(door, deps))))]
+  return [...open.flatMap((router) => routesIn(router, true)), ...routesIn(await routesOf(deps), false)]
 }
 
 /** Written by `npm run describe`. A line is `["GET /path", answer]`, `["POST /path", fields]` or `["name", schema]`. */
 export const typedFile = new URL('./typed.jsonl', import.meta.url)
 
-export async function describe(parts: Parts) {
-  const routes = await allRoutes(parts)
+export async function describe(deps: Deps) {
+  const routes = await allRoutes(deps)
   const lines = readFileSync(typedFile, 'utf8').trimEnd().split('\n')
   const typed = new Map<string, object>(lines.map((line) => JSON.parse(line)))
   const lists: Record<string, DescribedList> = {}
-  for (const {programs} of parts.slices) Object.assign(lists, await programs?.lists?.())
+  for (const {programs} of deps.slices) Object.assign(lists, await programs?.lists?.())
   const paths: Record<string, Record<string, object>> = {}
   for (const route of routes.toSorted((one, other) => one.path.localeCompare(other.path, 'en'))) {
     const list = route.method === 'GET' ? lists[route.path] : undefined
     const template = templateOf(route.path)
-    const operation = operationOf(parts, route, list, typed.get(`${route.method} ${route.path}`))
+    const operation = operationOf(deps, route, list, typed.get(`${route.method} ${route.path}`))
     paths[template] = {...paths[template], [route.method.toLowerCase()]: operation}
   }
   const info = {title: 'Mukda', version: '1', description: about}
@@ -88,13 +88,13 @@ export async function describe(parts: Parts) {
   return {
     openapi: '3.1.0',
     info,
-    servers: [{url: parts.config.publicUrl ?? '/'}],
+    servers: [{url: deps.config.publicUrl ?? '/'}],
     paths,
     components: components(shared),
   }
 }
 
-function operationOf({slices}: Parts, route: Route, list: DescribedList | undefined, typed: object | undefined) {
+function operationOf({slices}: Deps, route: Route, list: DescribedList | undefined, typed: object | undefined) {
   const {method, path, names, shownAt, isPublic} = route
   const changes = method === 'POST'
   const area = areaOf(slices, method, path)

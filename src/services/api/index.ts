@@ -15,8 +15,8 @@ export {tokenInput, usualLastDay} from './token.ts'
 
 export const api: Slice = {
   name: 'api',
-  publicRoutes(router, parts) {
-    const description = once(async () => JSON.stringify(await (await import('./description.ts')).describe(parts)))
+  publicRoutes(router, deps) {
+    const description = once(async () => JSON.stringify(await (await import('./description.ts')).describe(deps)))
     router.get(descriptionAddress, async (ctx) => {
       ctx.body = await description()
       ctx.type = 'json'

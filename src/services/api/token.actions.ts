@@ -1,4 +1,4 @@
-import {type Parts, type Recorded, translator, type Work} from '#core'
+import {type Deps, type Recorded, translator, type Work} from '#core'
 import {conflict, hashToken, newToken, notFound} from '#lib'
 import {accountById, changedHands, lacksDemandedFactor} from '#services/accounts'
 import {mailLink, queueMail} from '#services/mail'
@@ -12,7 +12,7 @@ export type MadeToken = {id: string; secret: string}
  * People make tokens only for themselves. One from the command line stands on its owner's first page until he has seen it.
  * @throws Refusal forbidden; conflict: the account is closed, has enough of them, or lacks a second factor that is due
  */
-export async function makeToken(work: Work, parts: Parts, accountId: string, given: TokenInput): Promise<MadeToken> {
+export async function makeToken(work: Work, deps: Deps, accountId: string, given: TokenInput): Promise<MadeToken> {
   const owner = await accountById(work.db, accountId)
   if (!owner) throw notFound()
   if (owner.closedAt !== null) throw conflict('identity.account.closedAlready')
@@ -33,8 +33,8 @@ export async function makeToken(work: Work, parts: Parts, accountId: string, giv
     'made',
   )
   const t = translator(owner.lang)
-  const text = t('token.mail.text', {link: mailLink(parts, tokensAddress)})
-  await queueMail(work, parts, {to: {accountId}, subject: t('token.mail.subject'), text})
+  const text = t('token.mail.text', {link: mailLink(deps, tokensAddress)})
+  await queueMail(work, deps, {to: {accountId}, subject: t('token.mail.subject'), text})
   return {id, secret}
 }
 

@@ -1,4 +1,4 @@
-import {actorWords, can, inWork, type Parts, type Translate} from '#core'
+import {actorWords, can, type Deps, inWork, type Translate} from '#core'
 import {notFound} from '#lib'
 import {accountNames, freshVisitOf, ownerOf, proofFor, visitOf} from '#services/accounts'
 import {type Day, formatDay} from '#thai'
@@ -34,23 +34,23 @@ import {
 
 const formAddress = `${tokensAddress}/new`
 
-export function tokenRoutes(router: Routes, parts: Parts): void {
-  router.get(tokensAddress, (ctx) => showTokens(ctx as Ctx, parts, ownerOf(ctx as Ctx).id))
-  router.get(allTokensAddress, (ctx) => showTokens(ctx as Ctx, parts, null))
+export function tokenRoutes(router: Routes, deps: Deps): void {
+  router.get(tokensAddress, (ctx) => showTokens(ctx as Ctx, deps, ownerOf(ctx as Ctx).id))
+  router.get(allTokensAddress, (ctx) => showTokens(ctx as Ctx, deps, null))
   formRoute(router, {
     path: formAddress,
     action: tokensAddress,
-    show: (ctx, given) => showForm(ctx, parts, given),
-    submit: (ctx) => submit(ctx, parts),
+    show: (ctx, given) => showForm(ctx, deps, given),
+    submit: (ctx) => submit(ctx, deps),
   })
   actionRoute(router, `${tokensAddress}/:id/revocation`, async (ctx) => {
-    const location = await inWork(parts, callerOf(ctx), async (work) =>
+    const location = await inWork(deps, callerOf(ctx), async (work) =>
       (await revokeToken(work, String(ctx.params.id))) === ownerOf(ctx).id ? tokensAddress : allTokensAddress,
     )
     return {location, said: {key: 'token.revoked'}}
   })
   actionRoute(router, `${tokensAddress}/:id/acknowledgement`, async (ctx) => {
-    await inWork(parts, {...callerOf(ctx), submission: null}, (work) => knowToken(work, String(ctx.params.id)))
+    await inWork(deps, {...callerOf(ctx), submission: null}, (work) => knowToken(work, String(ctx.params.id)))
     return {location: tokensAddress}
   })
 }
@@ -60,29 +60,29 @@ const above = (t: Translate) => [
   {label: t('token.many'), href: tokensAddress},
 ]
 
-function examplesFor(ctx: Ctx, {config}: Parts) {
+function examplesFor(ctx: Ctx, {config}: Deps) {
   const site = config.publicUrl ?? `${config.tls ? 'https' : 'http'}://${ctx.host}`
   return {curl: curlExample(site), powerQuery: powerQueryExample(site), description: descriptionAddress}
 }
 
 /** The reader's own tokens; with `accountId` null everybody's, for the administrator. */
-async function showTokens(ctx: Ctx, parts: Parts, accountId: string | null): Promise<void> {
-  const [{ability}, t, today, own] = [ctx.state.caller, wordsFor(ctx), parts.clock.today(), accountId !== null]
+async function showTokens(ctx: Ctx, deps: Deps, accountId: string | null): Promise<void> {
+  const [{ability}, t, today, own] = [ctx.state.caller, wordsFor(ctx), deps.clock.today(), accountId !== null]
   if (!own && !can(ability, 'oversee', 'Token', {})) throw notFound()
-  const rows = await listedTokens(parts.db, ability, accountId, today)
-  const owners = await accountNames(parts.db, own ? [] : rows.map((row) => row.accountId))
+  const rows = await listedTokens(deps.db, ability, accountId, today)
+  const owners = await accountNames(deps.db, own ? [] : rows.map((row) => row.accountId))
   const title = t(own ? 'token.many' : 'token.all')
   const parent = own
     ? {label: t('layout.account'), href: '/account'}
     : {label: t('identity.account.many'), href: '/accounts'}
-  show(ctx, parts, 'api/tokens', {
+  show(ctx, deps, 'api/tokens', {
     title,
     crumbs: [parent, {label: title, href: null}],
     lead: t(own ? 'token.lead' : 'token.leadAll'),
     add: own ? formAddress : null,
     unknown: rows.flatMap((row) => (own && row.knownAt === null ? unknownOf(row, t) : [])),
     items: rows.map((row) => ({...itemOf(row, today, t), owner: owners.get(row.accountId) ?? null})),
-    examples: own ? examplesFor(ctx, parts) : null,
+    examples: own ? examplesFor(ctx, deps) : null,
   })
 }
 
@@ -106,31 +106,31 @@ function itemOf(row: TokenTable, today: Day, t: Translate) {
 }
 
 /** A token outlives the session and passes no gate, so it needs as fresh a proof as a change of factors. */
-async function showForm(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const visit = await visitOf(ctx, parts)
+async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const visit = await visitOf(ctx, deps)
   if (!visit.isFresh) return ctx.redirect(proofFor(visit, formAddress))
   const t = wordsFor(ctx)
   const options = (name: string, values: readonly string[]) =>
     values.map((value) => ({value, label: t(`token.${name}.${value}`)}))
   const fields: FieldDefinition[] = [
     {name: 'name', kind: 'text', label: 'token.field.name', help: 'token.help.name', max: longestName},
-    {name: 'areas', kind: 'checkboxes', label: 'token.field.areas', options: options('areas', areasOf(parts.slices))},
+    {name: 'areas', kind: 'checkboxes', label: 'token.field.areas', options: options('areas', areasOf(deps.slices))},
     {name: 'access', kind: 'radios', label: 'token.field.access', options: options('access', accesses)},
     {name: 'lastDay', kind: 'date', label: 'token.field.lastDay', help: 'token.help.lastDay'},
   ]
   const place = {title: t('token.add'), above: above(t), lead: t('token.limits'), verb: t('token.add')}
-  const usual = {access: 'read', lastDay: formatDay(usualLastDay(parts.clock.today()), ctx.state.lang, 'numeric')}
+  const usual = {access: 'read', lastDay: formatDay(usualLastDay(deps.clock.today()), ctx.state.lang, 'numeric')}
   const page = formPage({...place, action: tokensAddress, back: tokensAddress}, fields, given, t, usual)
-  show(ctx, parts, 'form', page, given.status)
+  show(ctx, deps, 'form', page, given.status)
 }
 
 /** The secret is in this answer alone: a form that is sent again leads to the list. */
-async function submit(ctx: Ctx, parts: Parts): Promise<null> {
-  await freshVisitOf(ctx, parts, formAddress)
-  const given = readForm(tokenInput(areasOf(parts.slices), parts.clock.today()), ctx.state.body)
+async function submit(ctx: Ctx, deps: Deps): Promise<null> {
+  await freshVisitOf(ctx, deps, formAddress)
+  const given = readForm(tokenInput(areasOf(deps.slices), deps.clock.today()), ctx.state.body)
   const made: Partial<MadeToken> = {}
-  await inWork(parts, callerOf(ctx), async (work) => {
-    Object.assign(made, await makeToken(work, parts, ownerOf(ctx).id, given))
+  await inWork(deps, callerOf(ctx), async (work) => {
+    Object.assign(made, await makeToken(work, deps, ownerOf(ctx).id, given))
     return tokensAddress
   })
   const t = wordsFor(ctx)
@@ -138,9 +138,9 @@ async function submit(ctx: Ctx, parts: Parts): Promise<null> {
   const place = {title, crumbs: [...above(t), {label: title, href: null}], back: tokensAddress}
   show(
     ctx,
-    parts,
+    deps,
     'api/made',
-    {...place, ...given, id: made.id, token: made.secret, examples: examplesFor(ctx, parts)},
+    {...place, ...given, id: made.id, token: made.secret, examples: examplesFor(ctx, deps)},
     201,
   )
   return null

@@ -1,4 +1,4 @@
-import type {Ability, Parts, Reader} from '#core'
+import type {Ability, Deps, Reader} from '#core'
 import {hashToken} from '#lib'
 import type {Day} from '#thai'
 import {tokens} from './token.ts'
@@ -19,7 +19,7 @@ export const usableToken = (db: Reader, secret: string, today: Day) =>
     .where('account.closedAt', 'is', null)
     .executeTakeFirst()
 
-export async function touchToken(db: Parts['db'], id: string, now: string): Promise<void> {
+export async function touchToken(db: Deps['db'], id: string, now: string): Promise<void> {
   await db.updateTable('apiToken').set({lastUsedAt: now}).where('id', '=', id).execute()
 }
 

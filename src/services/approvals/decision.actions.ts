@@ -1,4 +1,4 @@
-import type {Parts, Work} from '#core'
+import type {Deps, Work} from '#core'
 import {conflict, forbidden, invalid, invalidField, newId, notFound, Refusal} from '#lib'
 import type {Day} from '#thai'
 import {
@@ -28,8 +28,8 @@ type Proposal = {matter: string; subjectId: string; route: string | null; note: 
  * the paper's id.
  * @throws Refusal invalid at `route` when nobody can decide; conflict when a paper of this record is on its way already
  */
-export async function propose(work: Work, parts: Parts, {matter, subjectId, route, note}: Proposal): Promise<string> {
-  const kind = await paperKind(parts.slices, matter)
+export async function propose(work: Work, deps: Deps, {matter, subjectId, route, note}: Proposal): Promise<string> {
+  const kind = await paperKind(deps.slices, matter)
   const paper = await kind.draw(work.db, subjectId)
   if (!paper) throw notFound()
   if (await openDecision(work.db, kind.subject, subjectId)) throw conflict('decision.problem.onItsWay')
@@ -45,7 +45,7 @@ export async function propose(work: Work, parts: Parts, {matter, subjectId, rout
     amount: paper.amount,
     content: JSON.stringify(paper.document),
     contentHash: hashOf(paper),
-    names: JSON.stringify({...paper.names, ...(await headNames(parts, work.db, paper.unitId))}),
+    names: JSON.stringify({...paper.names, ...(await headNames(deps, work.db, paper.unitId))}),
     note,
     proposedBy: work.actor.accountId,
     proposedByName: work.actor.name,
@@ -64,17 +64,17 @@ export async function propose(work: Work, parts: Parts, {matter, subjectId, rout
     return newStep(decision, {...step, kind, place: at + 1, round: 1, ...(own ? {proposedBy: null} : {})})
   })
   await insertSteps(work.db, steps)
-  await assertDecidable(work, parts, steps)
-  await moveOn(work, parts, steps, work.today)
+  await assertDecidable(work, deps, steps)
+  await moveOn(work, deps, steps, work.today)
   work.record({...told('proposed', decision), after: {title: decision.title, contentHash: decision.contentHash}})
   return decision.id
 }
 
 /** An opinion may be skipped, but not a decision or a side's signature. @throws Refusal invalid at `route` */
-async function assertDecidable(work: Work, parts: Parts, steps: DecisionStepTable[]): Promise<void> {
+async function assertDecidable(work: Work, deps: Deps, steps: DecisionStepTable[]): Promise<void> {
   for (const step of steps.filter(({kind}) => kind !== 'opinion')) {
-    if ((await entitled(parts, work.db, step, work.today)).length > 0) continue
-    const post = postOf(step.office, await officeNames(parts, work.db, step.unitId))
+    if ((await entitled(deps, work.db, step, work.today)).length > 0) continue
+    const post = postOf(step.office, await officeNames(deps, work.db, step.unitId))
     throw invalidField('route', 'decision.problem.vacant', {post})
   }
 }
@@ -101,13 +101,13 @@ function overtaken(steps: DecisionStepTable[]): Refusal {
 }
 
 /** Records an opinion or a decision given on the page. @throws Refusal not-found, forbidden, conflict, invalid */
-export async function sign(work: Work, parts: Parts, id: string, signature: Signature): Promise<void> {
+export async function sign(work: Work, deps: Deps, id: string, signature: Signature): Promise<void> {
   const found = await atStep(work, id, signature.version, 'decide')
   const problems = signatureProblems(signature, found.step)
   if (problems.length > 0) throw invalid(problems)
-  const signer = await entitlement(parts, work.db, work.actor, found.step)
+  const signer = await entitlement(deps, work.db, work.actor, found.step)
   if (!signer) throw forbidden()
-  await settle(work, parts, found, signature, {signer, signedOn: work.today, onPaper: false})
+  await settle(work, deps, found, signature, {signer, signedOn: work.today, onPaper: false})
 }
 
 type OnPaper = Signature & {signer: string; signedOn: Day}
@@ -117,7 +117,7 @@ type OnPaper = Signature & {signer: string; signedOn: Day}
  * @throws Refusal invalid when the day lies in the future or before the paper came there, or when the signer was not
  * entitled on that day
  */
-export async function recordOnPaper(work: Work, parts: Parts, id: string, given: OnPaper): Promise<DecisionTable> {
+export async function recordOnPaper(work: Work, deps: Deps, id: string, given: OnPaper): Promise<DecisionTable> {
   const found = await atStep(work, id, given.version, 'record')
   const problems = signatureProblems(given, found.step)
   const earliest = found.step.sinceOn ?? found.decision.proposedOn
@@ -125,17 +125,17 @@ export async function recordOnPaper(work: Work, parts: Parts, id: string, given:
     problems.push({field: 'signedOn', message: {key: 'decision.problem.beforeProposal', values: {day: earliest}}})
   if (given.signedOn > work.today) problems.push({field: 'signedOn', message: {key: 'decision.problem.notYet'}})
   if (problems.length > 0) throw invalid(problems)
-  const able = await entitled(parts, work.db, found.step, given.signedOn)
+  const able = await entitled(deps, work.db, found.step, given.signedOn)
   const signer = able.find(({accountId}) => accountId === given.signer)
   if (!signer) throw invalidField('signer', 'decision.problem.notEntitled')
-  await settle(work, parts, found, given, {signer, signedOn: given.signedOn, onPaper: true})
+  await settle(work, deps, found, given, {signer, signedOn: given.signedOn, onPaper: true})
   return found.decision
 }
 
 /** Lets the proposer take his paper back before it is decided. */
 export async function recallPaper(
   work: Work,
-  parts: Parts,
+  deps: Deps,
   id: string,
   {reason, version}: {reason: string; version: number},
 ): Promise<void> {
@@ -147,8 +147,8 @@ export async function recallPaper(
   await close(work, decision, 'recalled', work.today)
   work.record({...told('recalled', decision), reason})
   const ended = {decisionId: id, state: 'recalled' as const, on: work.today, office: null, words: reason}
-  const kind = await paperKind(parts.slices, decision.matter)
-  await kind.ended(work, decision.subjectId, ended, parts)
+  const kind = await paperKind(deps.slices, decision.matter)
+  await kind.ended(work, decision.subjectId, ended, deps)
 }
 
 /**

@@ -1,4 +1,4 @@
-import {can, inWork, type Parts, recordSeen} from '#core'
+import {can, type Deps, inWork, recordSeen} from '#core'
 import {forbidden, idPattern, invalid, notFound} from '#lib'
 import {type Note, showDocument} from '#services/documents'
 import {filesFor, storeFile} from '#services/files'
@@ -42,57 +42,57 @@ import {isSecretPaper} from './secret-paper.ts'
 const one = `${decisionsAddress}/:id`
 
 /** The pages of papers: reading, giving an opinion, deciding, recording what was signed on paper, recalling. */
-export function decisionRoutes(router: Routes, parts: Parts): void {
-  inboxRoutes(router, parts)
+export function decisionRoutes(router: Routes, deps: Deps): void {
+  inboxRoutes(router, deps)
   formRoute(router, {
     path: one,
     action: `${one}/signature`,
-    show: (ctx, given) => showPaper(ctx, parts, given),
-    submit: (ctx) => signOne(ctx, parts),
+    show: (ctx, given) => showPaper(ctx, deps, given),
+    submit: (ctx) => signOne(ctx, deps),
   })
   formRoute(router, {
     path: `${one}/paper`,
-    show: (ctx, given) => showPaperForm(ctx, parts, given),
-    submit: (ctx) => recordPaper(ctx, parts),
+    show: (ctx, given) => showPaperForm(ctx, deps, given),
+    submit: (ctx) => recordPaper(ctx, deps),
   })
   formRoute(router, {
     path: `${one}/recall`,
-    show: (ctx, given) => showRecall(ctx, parts, given),
-    submit: (ctx) => takeBack(ctx, parts),
+    show: (ctx, given) => showRecall(ctx, deps, given),
+    submit: (ctx) => takeBack(ctx, deps),
   })
-  router.get(`${one}/print`, (ctx) => showPrint(ctx as Ctx, parts))
+  router.get(`${one}/print`, (ctx) => showPrint(ctx as Ctx, deps))
 }
 
 /** The paper of this address, as far as this reader may know of it. */
-async function paperOf(ctx: Ctx, parts: Parts): Promise<Known> {
+async function paperOf(ctx: Ctx, deps: Deps): Promise<Known> {
   const {id = ''} = ctx.params
-  const known = idPattern.test(id) ? await knownDecision(parts.db, ctx.state.caller.ability, id) : undefined
+  const known = idPattern.test(id) ? await knownDecision(deps.db, ctx.state.caller.ability, id) : undefined
   if (!known) throw notFound()
   return known
 }
 
-async function besidePaper(ctx: Ctx, parts: Parts, kind: PaperKind, id: string): Promise<Panel[]> {
-  const text = await kind.doubt?.(parts.db, id, wordsFor(ctx))
-  const panels = await panelsOf(parts, ctx.state.caller, {subject: kind.subject, id}, ctx.state.lang)
+async function besidePaper(ctx: Ctx, deps: Deps, kind: PaperKind, id: string): Promise<Panel[]> {
+  const text = await kind.doubt?.(deps.db, id, wordsFor(ctx))
+  const panels = await panelsOf(deps, ctx.state.caller, {subject: kind.subject, id}, ctx.state.lang)
   return text ? [{view: 'partials/callout', model: {tone: 'info', title: null, text, items: []}}, ...panels] : panels
 }
 
-async function showPaper(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+async function showPaper(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   const {caller, lang} = ctx.state
   const t = wordsFor(ctx)
-  const decision = await paperOf(ctx, parts)
-  const steps = await stepsOf(parts.db, decision.id)
+  const decision = await paperOf(ctx, deps)
+  const steps = await stepsOf(deps.db, decision.id)
   const step = currentStep(steps)
-  const today = parts.clock.today()
-  const mine = step ? await entitlement(parts, parts.db, caller.actor, step) : null
-  const next = mine ? undefined : (await waiting(parts.db, caller.ability, 'decide', null))[0]
-  const kind = (await paperKinds(parts.slices)).get(decision.matter)
-  const subjects = kind && readableOf(parts.db, caller.ability, recordKinds(parts).get(kind.subject))
+  const today = deps.clock.today()
+  const mine = step ? await entitlement(deps, deps.db, caller.actor, step) : null
+  const next = mine ? undefined : (await waiting(deps.db, caller.ability, 'decide', null))[0]
+  const kind = (await paperKinds(deps.slices)).get(decision.matter)
+  const subjects = kind && readableOf(deps.db, caller.ability, recordKinds(deps).get(kind.subject))
   const page = decisionPage(
     {
       decision,
       steps,
-      able: step ? await entitled(parts, parts.db, step, today) : [],
+      able: step ? await entitled(deps, deps.db, step, today) : [],
       mine,
       next: next ? {title: next.title, href: decisionAddress(next.id)} : null,
       may: {
@@ -101,62 +101,62 @@ async function showPaper(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
       },
       kindLabel: kind ? t(kind.label) : decision.matter,
       subjectHref:
-        kind && subjects && (await isAbout(parts.db, decision.id, subjects)) ? kind.href(decision.subjectId) : null,
-      files: decision.readable ? await filesFor(parts, 'Decision', decision.id, t) : [],
-      panels: kind && decision.state === 'open' ? await besidePaper(ctx, parts, kind, decision.subjectId) : [],
-      since: await sinceDecided(ctx, parts, decision),
-      history: await timelineFor(parts, caller, 'Decision', decision.id, lang),
+        kind && subjects && (await isAbout(deps.db, decision.id, subjects)) ? kind.href(decision.subjectId) : null,
+      files: decision.readable ? await filesFor(deps, 'Decision', decision.id, t) : [],
+      panels: kind && decision.state === 'open' ? await besidePaper(ctx, deps, kind, decision.subjectId) : [],
+      since: await sinceDecided(ctx, deps, decision),
+      history: await timelineFor(deps, caller, 'Decision', decision.id, lang),
       given,
     },
     today,
     t,
   )
-  if (mine && !(await hasRead(parts.db, mine.accountId, [decision.id])).has(decision.id))
-    await recordSeen(parts, caller, (work) => noteReading(work, decision))
-  show(ctx, parts, 'approvals/paper/show', page, given.status)
+  if (mine && !(await hasRead(deps.db, mine.accountId, [decision.id])).has(decision.id))
+    await recordSeen(deps, caller, (work) => noteReading(work, decision))
+  show(ctx, deps, 'approvals/paper/show', page, given.status)
 }
 
-async function sinceDecided(ctx: Ctx, parts: Parts, {matter, subjectId, state, readable}: Known): Promise<Note[]> {
+async function sinceDecided(ctx: Ctx, deps: Deps, {matter, subjectId, state, readable}: Known): Promise<Note[]> {
   if (!readable || !wentOut(state)) return []
-  return (await paperKinds(parts.slices)).get(matter)?.since?.(parts.db, subjectId, wordsFor(ctx)) ?? []
+  return (await paperKinds(deps.slices)).get(matter)?.since?.(deps.db, subjectId, wordsFor(ctx)) ?? []
 }
 
-async function signOne(ctx: Ctx, parts: Parts): Promise<Done> {
-  const {id} = await paperOf(ctx, parts)
-  const location = await inWork(parts, callerOf(ctx), async (work) => {
-    await sign(work, parts, id, readForm(newSignature, ctx.state.body))
+async function signOne(ctx: Ctx, deps: Deps): Promise<Done> {
+  const {id} = await paperOf(ctx, deps)
+  const location = await inWork(deps, callerOf(ctx), async (work) => {
+    await sign(work, deps, id, readForm(newSignature, ctx.state.body))
     return decisionAddress(id)
   })
   return {location, said: {key: 'decision.said.signed'}}
 }
 
-async function showPaperForm(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const decision = await paperOf(ctx, parts)
-  const steps = await stepsOf(parts.db, decision.id)
+async function showPaperForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const decision = await paperOf(ctx, deps)
+  const steps = await stepsOf(deps.db, decision.id)
   const step = currentStep(steps)
-  if (!step || !can(ctx.state.caller.ability, 'record', 'DecisionStep', step)) return noMore(ctx, parts, given)
-  const able = await entitledSince(parts, parts.db, step, parts.clock.today())
+  if (!step || !can(ctx.state.caller.ability, 'record', 'DecisionStep', step)) return noMore(ctx, deps, given)
+  const able = await entitledSince(deps, deps.db, step, deps.clock.today())
   const page = paperForm({decision, step, steps, able}, given, wordsFor(ctx))
-  show(ctx, parts, 'form', page, given.status)
+  show(ctx, deps, 'form', page, given.status)
 }
 
 /**
  * Answers a form that somebody else overtook with the paper as it is now, and with what was typed. @throws Refusal
  * forbidden
  */
-function noMore(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+function noMore(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   if (!given.refused) throw forbidden()
-  return showPaper(ctx, parts, given)
+  return showPaper(ctx, deps, given)
 }
 
-async function recordPaper(ctx: Ctx, parts: Parts): Promise<Done> {
-  const {id} = await paperOf(ctx, parts)
+async function recordPaper(ctx: Ctx, deps: Deps): Promise<Done> {
+  const {id} = await paperOf(ctx, deps)
   const upload = ctx.state.uploads.find(({field}) => field === 'scan')
-  const location = await inWork(parts, callerOf(ctx), async (work) => {
+  const location = await inWork(deps, callerOf(ctx), async (work) => {
     const missing = upload ? [] : [{field: 'scan', message: {key: 'decision.problem.scan'}}]
     const given = readForm(newPaperSignature, ctx.state.body, missing)
     if (!upload) throw invalid(missing)
-    const decision = await recordOnPaper(work, parts, id, given)
+    const decision = await recordOnPaper(work, deps, id, given)
     await storeFile(work, {
       name: upload.name,
       bytes: upload.bytes,
@@ -165,42 +165,42 @@ async function recordPaper(ctx: Ctx, parts: Parts): Promise<Done> {
       unitId: decision.unitId,
       kinds: scans,
       field: 'scan',
-      ...((await isSecretPaper({db: work.db, slices: parts.slices}, decision)) && {sealWith: parts.keys}),
+      ...((await isSecretPaper({db: work.db, slices: deps.slices}, decision)) && {sealWith: deps.keys}),
     })
     return decisionAddress(id)
   })
   return {location, said: {key: 'decision.said.recorded'}}
 }
 
-async function showRecall(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const decision = await paperOf(ctx, parts)
+async function showRecall(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const decision = await paperOf(ctx, deps)
   if (decision.state !== 'open' || !can(ctx.state.caller.ability, 'recall', 'Decision', decision))
-    return noMore(ctx, parts, given)
-  show(ctx, parts, 'form', recallForm(decision, given, wordsFor(ctx)), given.status)
+    return noMore(ctx, deps, given)
+  show(ctx, deps, 'form', recallForm(decision, given, wordsFor(ctx)), given.status)
 }
 
-async function takeBack(ctx: Ctx, parts: Parts): Promise<Done> {
-  const {id} = await paperOf(ctx, parts)
-  const location = await inWork(parts, callerOf(ctx), async (work) => {
-    await recallPaper(work, parts, id, readForm(recall, ctx.state.body))
+async function takeBack(ctx: Ctx, deps: Deps): Promise<Done> {
+  const {id} = await paperOf(ctx, deps)
+  const location = await inWork(deps, callerOf(ctx), async (work) => {
+    await recallPaper(work, deps, id, readForm(recall, ctx.state.body))
     return decisionAddress(id)
   })
   return {location, said: {key: 'decision.said.recalled'}}
 }
 
-async function showPrint(ctx: Ctx, parts: Parts): Promise<void> {
-  const decision = await paperOf(ctx, parts)
+async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
+  const decision = await paperOf(ctx, deps)
   if (!decision.readable) throw notFound()
   const {unitId, proposedOn} = decision
   const kept = namesOf(decision)
-  const now = await officeNames(parts, parts.db, unitId)
+  const now = await officeNames(deps, deps.db, unitId)
   const model = printPage({
     decision,
-    steps: await stepsOf(parts.db, decision.id),
+    steps: await stepsOf(deps.db, decision.id),
     names: kept?.office && kept.unit ? {...kept, office: kept.office, unit: kept.unit} : now,
-    from: kept?.letterhead ?? (await letterheadOf(parts, parts.db, unitId, proposedOn)),
-    origin: parts.config.publicUrl ?? ctx.origin,
+    from: kept?.letterhead ?? (await letterheadOf(deps, deps.db, unitId, proposedOn)),
+    origin: deps.config.publicUrl ?? ctx.origin,
   })
-  const secrecy = (await paperKinds(parts.slices)).get(decision.matter)?.secrecy ?? null
-  await showDocument(ctx, parts, 'approvals/paper/print', {...model, secrecy}, await sinceDecided(ctx, parts, decision))
+  const secrecy = (await paperKinds(deps.slices)).get(decision.matter)?.secrecy ?? null
+  await showDocument(ctx, deps, 'approvals/paper/print', {...model, secrecy}, await sinceDecided(ctx, deps, decision))
 }

@@ -1,12 +1,12 @@
 // Who may sign at a step, and in what capacity: the holder, a delegate within his limits, or somebody acting for the
 // office.
-import {type Actor, can, type Mandate, type Parts, type Reader} from '#core'
+import {type Actor, can, type Deps, type Mandate, type Reader} from '#core'
 import {actorOfAccount, holdersOf, holdingsBegun, mandatesBegun, standIns} from '#services/accounts'
 import type {Capacity, DecisionStepTable} from './tables.ts'
 
 export type Entitled = {accountId: string; name: string; capacity: Capacity; mandate: Mandate | null}
 
-type Asked = Pick<Parts, 'abilityOf'>
+type Asked = Pick<Deps, 'abilityOf'>
 
 /** The part of a step that decides who may sign it. */
 export type Signed = Pick<DecisionStepTable, 'office' | 'unitId' | 'matter' | 'amount' | 'proposedBy'>

@@ -1,5 +1,5 @@
 // The lists of papers, and signing several of them at once.
-import {canSome, inWork, type Parts} from '#core'
+import {canSome, type Deps, inWork} from '#core'
 import {idPattern, type Message, notFound, Refusal} from '#lib'
 import {actionRoute, type Ctx, callerOf, type Done, type Routes, show, wordsFor} from '#web'
 import {readForm} from '#web/fields'
@@ -9,33 +9,33 @@ import {currentStep, decisionsAddress, listPage, manySignatures, outcomesOf, pap
 import {inboxPage, type ListedRow, type ListName, listAddress, lists} from './inbox.page.ts'
 import {countWaiting, proposedBy, signedBy, waiting} from './inbox.store.ts'
 
-export function inboxRoutes(router: Routes, parts: Parts): void {
-  for (const name of lists) router.get(listAddress(name), (ctx) => showList(ctx as Ctx, parts, name))
-  actionRoute(router, `${decisionsAddress}/signatures`, (ctx) => signMany(ctx, parts))
+export function inboxRoutes(router: Routes, deps: Deps): void {
+  for (const name of lists) router.get(listAddress(name), (ctx) => showList(ctx as Ctx, deps, name))
+  actionRoute(router, `${decisionsAddress}/signatures`, (ctx) => signMany(ctx, deps))
 }
 
-async function showList(ctx: Ctx, parts: Parts, name: ListName): Promise<void> {
+async function showList(ctx: Ctx, deps: Deps, name: ListName): Promise<void> {
   const {caller} = ctx.state
   const accountId = caller.actor.accountId ?? ''
   const {after} = readForm(listPage, {...(ctx.query as Record<string, string>)})
   if (name === 'paper' && !canSome(caller.ability, 'record', 'DecisionStep')) throw notFound()
-  const rows: ListedRow[] = await rowsOf(parts, ctx, name, accountId, after)
+  const rows: ListedRow[] = await rowsOf(deps, ctx, name, accountId, after)
   const read = await hasRead(
-    parts.db,
+    deps.db,
     accountId,
     rows.map(({id}) => id),
   )
   const asked = askedIn[name]
-  const counted = asked ? Number((await countWaiting(parts.db, caller.ability, asked)).count) : null
-  const kinds = await paperKinds(parts.slices)
+  const counted = asked ? Number((await countWaiting(deps.db, caller.ability, asked)).count) : null
+  const kinds = await paperKinds(deps.slices)
   const model = inboxPage({name, rows, read, kinds, after, counted}, caller, wordsFor(ctx))
-  show(ctx, parts, 'approvals/paper/index', model)
+  show(ctx, deps, 'approvals/paper/index', model)
 }
 
 /** What a list's papers need from its reader. */
 const askedIn: Partial<Record<ListName, 'decide' | 'record'>> = {waiting: 'decide', paper: 'record'}
 
-function rowsOf({db}: Parts, ctx: Ctx, name: ListName, accountId: string, after: string | null): Promise<ListedRow[]> {
+function rowsOf({db}: Deps, ctx: Ctx, name: ListName, accountId: string, after: string | null): Promise<ListedRow[]> {
   const {ability} = ctx.state.caller
   if (name === 'proposed') return proposedBy(db, {accountId, ability}, after)
   if (name === 'signed') return signedBy(db, {accountId, ability}, after)
@@ -46,14 +46,14 @@ function rowsOf({db}: Parts, ctx: Ctx, name: ListName, accountId: string, after:
  * Signs each paper in a transaction of its own, so that one that was changed or decided meanwhile does not stop the
  * others. The form counts as submitted once.
  */
-async function signMany(ctx: Ctx, parts: Parts): Promise<Done> {
+async function signMany(ctx: Ctx, deps: Deps): Promise<Done> {
   const {caller} = ctx.state
   const ids = [readForm(manySignatures, ctx.state.body).ids ?? []].flat().filter((id) => idPattern.test(id))
   if (ids.length === 0) return {location: decisionsAddress, said: {key: 'decision.said.noneChosen'}}
-  await inWork(parts, callerOf(ctx), async () => decisionsAddress)
-  const read = await hasRead(parts.db, caller.actor.accountId ?? '', ids)
+  await inWork(deps, callerOf(ctx), async () => decisionsAddress)
+  const read = await hasRead(deps.db, caller.actor.accountId ?? '', ids)
   let count = 0
-  for (const id of ids.filter((each) => read.has(each))) count += (await agree(parts, caller, id)) ? 1 : 0
+  for (const id of ids.filter((each) => read.has(each))) count += (await agree(deps, caller, id)) ? 1 : 0
   const said: Message =
     count === ids.length
       ? {key: 'decision.said.signedMany', values: {count}}
@@ -61,14 +61,14 @@ async function signMany(ctx: Ctx, parts: Parts): Promise<Done> {
   return {location: decisionsAddress, said}
 }
 
-async function agree(parts: Parts, caller: Ctx['state']['caller'], id: string): Promise<boolean> {
+async function agree(deps: Deps, caller: Ctx['state']['caller'], id: string): Promise<boolean> {
   try {
-    await inWork(parts, caller, async (work) => {
+    await inWork(deps, caller, async (work) => {
       const known = await knownDecision(work.db, work.ability, id)
       const step = currentStep(known ? await stepsOf(work.db, id) : [])
       if (!known || !step) throw notFound()
       const [outcome] = outcomesOf(step.kind)
-      await sign(work, parts, id, {outcome, words: null, returnTo: null, version: known.version})
+      await sign(work, deps, id, {outcome, words: null, returnTo: null, version: known.version})
     })
     return true
   } catch (error) {

@@ -1,11 +1,11 @@
 // The names of the office and of units on papers.
-import type {Parts, Reader} from '#core'
+import type {Deps, Reader} from '#core'
 import {readSetting} from '#services/settings'
 import type {Day} from '#thai'
 import type {Names} from './signature.ts'
 
 export async function officeNames(
-  {slices, clock}: Pick<Parts, 'slices' | 'clock'>,
+  {slices, clock}: Pick<Deps, 'slices' | 'clock'>,
   db: Reader,
   unitId: string,
 ): Promise<Names> {
@@ -16,7 +16,7 @@ export async function officeNames(
 
 /** ส่วนราชการ: the unit whose letter it is, a group with the office it belongs to. */
 export async function letterheadOf(
-  {slices}: Pick<Parts, 'slices'>,
+  {slices}: Pick<Deps, 'slices'>,
   db: Reader,
   unitId: string,
   on?: Day,
@@ -25,10 +25,10 @@ export async function letterheadOf(
 }
 
 /** What the head of a paper says of the offices it goes between. Kept with the names in its text. */
-export const headNames = async (parts: Pick<Parts, 'slices' | 'clock'>, db: Reader, unitId: string) => ({
-  ...(await officeNames(parts, db, unitId)),
-  letterhead: await letterheadOf(parts, db, unitId),
+export const headNames = async (deps: Pick<Deps, 'slices' | 'clock'>, db: Reader, unitId: string) => ({
+  ...(await officeNames(deps, db, unitId)),
+  letterhead: await letterheadOf(deps, db, unitId),
 })
 
-const unitRecord = (slices: Parts['slices']) =>
+const unitRecord = (slices: Deps['slices']) =>
   slices.map((slice) => slice.records?.Unit).find((record) => record?.names)

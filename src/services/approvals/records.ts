@@ -16,9 +16,9 @@ export const records: Record<string, RecordKind> = {
     href: decisionAddress,
     names: decisionTitles,
     confidential: true,
-    async isSecret(parts, id) {
-      const decision = await decisionById(parts.db, id)
-      return decision !== undefined && isSecretPaper(parts, decision)
+    async isSecret(deps, id) {
+      const decision = await decisionById(deps.db, id)
+      return decision !== undefined && isSecretPaper(deps, decision)
     },
   },
 }

@@ -1,6 +1,6 @@
 // What follows from a signature: the paper goes to the next office, returns to an earlier one, or ends.
 
-import type {Parts, Work} from '#core'
+import type {Deps, Work} from '#core'
 import {conflict, forbidden, invalidField} from '#lib'
 import {keepIssued} from '#services/documents'
 import type {Day} from '#thai'
@@ -28,14 +28,14 @@ const endings: Partial<Record<Outcome, Ending>> = {
  * Records a signature and takes the step that follows. @throws Refusal conflict when the record is no longer what was
  * proposed
  */
-export async function settle(work: Work, parts: Parts, {decision, steps, step}: Found, given: Signature, pen: Pen) {
-  const kind = await paperKind(parts.slices, decision.matter)
+export async function settle(work: Work, deps: Deps, {decision, steps, step}: Found, given: Signature, pen: Pen) {
+  const kind = await paperKind(deps.slices, decision.matter)
   const {outcome, words} = given
-  if (outcome !== 'return') await assertUnchanged(work, parts, decision)
+  if (outcome !== 'return') await assertUnchanged(work, deps, decision)
   const returnedTo = outcome === 'return' ? Number(given.returnTo) : null
   const {signer, signedOn, onPaper} = pen
   if (outcome === 'sign') assertOtherSide(steps, step, signer)
-  const names = await officeNames(parts, work.db, decision.unitId)
+  const names = await officeNames(deps, work.db, decision.unitId)
   const signature = signatureLines(signer.name, step.office, signer.mandate, names)
   await updateStep(work.db, step.id, {
     state: 'done',
@@ -63,15 +63,15 @@ export async function settle(work: Work, parts: Parts, {decision, steps, step}: 
   if (!ended) {
     await updateDecision(work.db, decision, {})
     const coming = returnedTo === null ? comingUp(steps) : await askedAgain(work, decision, steps, returnedTo)
-    const stopped = await moveOn(work, parts, coming, signedOn)
+    const stopped = await moveOn(work, deps, coming, signedOn)
     if (returnedTo !== null && stopped?.place !== returnedTo)
       throw invalidField('returnTo', 'decision.problem.nobodyThere')
     return
   }
   const office = ended === 'returned' ? null : step.office
   const how = {decisionId: decision.id, state: ended, on: signedOn, office, words, signature}
-  await kind.ended(work, decision.subjectId, how, parts)
-  if (kind.printed && wentOut(ended)) await keepIssued(work, parts, kind.printed, decision.subjectId, {on: signedOn})
+  await kind.ended(work, decision.subjectId, how, deps)
+  if (kind.printed && wentOut(ended)) await keepIssued(work, deps, kind.printed, decision.subjectId, {on: signedOn})
   await close(work, decision, ended, signedOn)
 }
 
@@ -82,8 +82,8 @@ function assertOtherSide(steps: DecisionStepTable[], {place}: DecisionStepTable,
 }
 
 /** Makes sure that what is decided is what was proposed, apart from names that changed. @throws Refusal conflict */
-async function assertUnchanged(work: Work, parts: Parts, decision: DecisionTable): Promise<void> {
-  const kind = await paperKind(parts.slices, decision.matter)
+async function assertUnchanged(work: Work, deps: Deps, decision: DecisionTable): Promise<void> {
+  const kind = await paperKind(deps.slices, decision.matter)
   const now = await kind.draw(work.db, decision.subjectId, namesOf(decision))
   const frozen = {...decision, document: contentOf(decision)}
   if (!now || hashOf(frozen) !== decision.contentHash || !readsTheSame(frozen, now))

@@ -1,6 +1,6 @@
 // Who may sign a paper that needs no decision, such as a certificate: the holder of an office, or whoever stands in for
 // him.
-import type {Office, Parts, Reader} from '#core'
+import type {Deps, Office, Reader} from '#core'
 import {entitled} from './entitled.ts'
 import {officeNames} from './office-names.ts'
 import {postOf, signatureLines} from './signature.ts'
@@ -17,19 +17,14 @@ const noName = ' '.repeat(46)
  * post alone.
  */
 export async function signersOf(
-  parts: Pick<Parts, 'abilityOf' | 'slices' | 'clock'>,
+  deps: Pick<Deps, 'abilityOf' | 'slices' | 'clock'>,
   db: Reader,
   {offices, unitId, matter}: {offices: readonly Office[]; unitId: string; matter: string},
 ): Promise<Signer[]> {
-  const names = await officeNames(parts, db, unitId)
+  const names = await officeNames(deps, db, unitId)
   const signers: Signer[] = []
   for (const office of offices) {
-    const found = await entitled(
-      parts,
-      db,
-      {office, unitId, matter, amount: null, proposedBy: null},
-      parts.clock.today(),
-    )
+    const found = await entitled(deps, db, {office, unitId, matter, amount: null, proposedBy: null}, deps.clock.today())
     for (const {accountId, name, mandate} of found)
       signers.push({id: `${office}.${accountId}`, office, lines: signatureLines(name, office, mandate, names)})
     if (found.length === 0 && office === offices[0])

@@ -1,7 +1,7 @@
 // Backups in the folder that the administrator named. Each night's has its day in its name, and the oldest ones go.
 import {mkdir, readdir, rm} from 'node:fs/promises'
 import {join} from 'node:path'
-import {type Caller, inWork, type Parts} from '#core'
+import {type Caller, type Deps, inWork} from '#core'
 import {newId} from '#lib'
 import type {JobRunner} from '#services/jobs'
 import {readSetting} from '#services/settings'
@@ -11,10 +11,10 @@ import {type Made, makeBackup} from './backup.ts'
 const named = /^mukda-\d{4}-\d\d-\d\d\.backup$/
 
 /** Makes a backup and records it. */
-export async function recordedBackup(parts: Parts, caller: Caller, file: string): Promise<Made> {
-  const made = await makeBackup(parts, file)
+export async function recordedBackup(deps: Deps, caller: Caller, file: string): Promise<Made> {
+  const made = await makeBackup(deps, file)
   const {bytes, records, attachments} = made
-  await inWork(parts, caller, async (work) =>
+  await inWork(deps, caller, async (work) =>
     work.record({
       type: backupMade,
       subject: backupSubject,
@@ -26,13 +26,13 @@ export async function recordedBackup(parts: Parts, caller: Caller, file: string)
   return made
 }
 
-export const makeNightly: JobRunner = async (parts, {caller}) => {
-  const {backupDir} = parts.config
+export const makeNightly: JobRunner = async (deps, {caller}) => {
+  const {backupDir} = deps.config
   if (backupDir === null) return {}
   await mkdir(backupDir, {recursive: true, mode: 0o700})
-  const today = parts.clock.today()
-  const {file, bytes} = await recordedBackup(parts, caller, join(backupDir, `mukda-${today}.backup`))
-  const kept = await readSetting(parts.db, 'backup.kept', today)
+  const today = deps.clock.today()
+  const {file, bytes} = await recordedBackup(deps, caller, join(backupDir, `mukda-${today}.backup`))
+  const kept = await readSetting(deps.db, 'backup.kept', today)
   const old = (await readdir(backupDir))
     .filter((name) => named.test(name))
     .sort()

@@ -1,21 +1,21 @@
-import {canSome, inWork, type Parts} from '#core'
+import {canSome, type Deps, inWork} from '#core'
 import {conflict, forbidden, newId} from '#lib'
 import {planJob} from '#services/jobs'
 import {actionRoute, callerOf, type Routes} from '#web'
 import {backupSubject, keyCopied, makeBackupJob} from './backup.store.ts'
 
 /** The buttons on the page of the system's health. */
-export function backupRoutes(router: Routes, parts: Parts): void {
+export function backupRoutes(router: Routes, deps: Deps): void {
   actionRoute(router, '/health/backups', async (ctx) => {
     if (!canSome(ctx.state.caller.ability, 'make', backupSubject)) throw forbidden()
-    if (parts.config.backupDir === null) throw conflict('backup.problem.noFolder')
+    if (deps.config.backupDir === null) throw conflict('backup.problem.noFolder')
     const {accountId} = ctx.state.caller.actor
-    const id = await planJob(parts.db, {kind: makeBackupJob, accountId, slot: 'backup asked for'})
+    const id = await planJob(deps.db, {kind: makeBackupJob, accountId, slot: 'backup asked for'})
     return {location: `/jobs/${id}`}
   })
   actionRoute(router, '/health/key', async (ctx) => {
     if (!canSome(ctx.state.caller.ability, 'make', backupSubject)) throw forbidden()
-    const location = await inWork(parts, callerOf(ctx), async (work) => {
+    const location = await inWork(deps, callerOf(ctx), async (work) => {
       work.record({type: keyCopied, subject: backupSubject, subjectId: newId(), unitId: null})
       return '/health'
     })

@@ -1,7 +1,7 @@
 // Writes everything the database holds, attachments too, into one file, and reads it back to see that it is whole.
 import {rename, rm} from 'node:fs/promises'
 import {resolve} from 'node:path'
-import {inSnapshot, type Parts, type Row, seenMigrations, tablesOf} from '#core'
+import {type Deps, inSnapshot, type Row, seenMigrations, tablesOf} from '#core'
 import {readSealed, writeSealed} from './sealed-file.ts'
 
 /** The first piece of a backup. Each other piece is some rows of one table. */
@@ -23,7 +23,7 @@ export const fromJson = (value: unknown): unknown =>
     : (value as string | number | null)
 
 /** Replaces an earlier file of that name only once the new one is whole. @throws Error when it cannot be read back */
-export async function makeBackup({db, keys, clock}: Pick<Parts, 'db' | 'keys' | 'clock'>, to: string): Promise<Made> {
+export async function makeBackup({db, keys, clock}: Pick<Deps, 'db' | 'keys' | 'clock'>, to: string): Promise<Made> {
   const file = resolve(to)
   const unfinished = `${file}.unfinished`
   const madeAt = clock.now()

@@ -1,5 +1,5 @@
 // On the first run, a backup can take the place of the empty installation.
-import {type Caller, dropTables, isDenied, migrate, openDatabase, type Parts, tablesOf} from '#core'
+import {type Caller, type Deps, dropTables, isDenied, migrate, openDatabase, tablesOf} from '#core'
 import {conflict, invalidField} from '#lib'
 import {anyAccount, confirmSetupCode} from '#services/accounts'
 import {headOf, type Restored, restoreBackup, whyNot} from './restore.ts'
@@ -8,30 +8,30 @@ const ownTables = ['kysely_migration', 'kysely_migration_lock', 'migration_lease
 
 /** @throws Refusal invalid: wrong code, or a file that cannot be used; conflict: somebody has an account already */
 export async function restoreFirst(
-  parts: Parts,
+  deps: Deps,
   caller: Caller,
   {code, file}: {code: string; file: string},
 ): Promise<Restored> {
-  await confirmSetupCode(parts, caller, code)
-  await readThrough(parts, file)
-  if (await anyAccount(parts.db)) throw conflict('identity.setup.tooLate')
-  const {migrationDatabaseUrl} = parts.config
-  const owner = migrationDatabaseUrl ? openDatabase(migrationDatabaseUrl) : parts.db
+  await confirmSetupCode(deps, caller, code)
+  await readThrough(deps, file)
+  if (await anyAccount(deps.db)) throw conflict('identity.setup.tooLate')
+  const {migrationDatabaseUrl} = deps.config
+  const owner = migrationDatabaseUrl ? openDatabase(migrationDatabaseUrl) : deps.db
   try {
     const names = (await tablesOf(owner)).map((line) => line.split(' ')[0] ?? '')
     await dropTables(owner, [...names, ...ownTables])
-    return await restoreBackup(owner, parts.keys, file)
+    return await restoreBackup(owner, deps.keys, file)
   } catch (error) {
     throw isDenied(error) ? conflict('backup.problem.notOwner') : error
   } finally {
     // after a failure the installation is new again
     await migrate(owner)
-    if (owner !== parts.db) await owner.destroy()
+    if (owner !== deps.db) await owner.destroy()
   }
 }
 
 /** Nothing is taken away for a file that cannot be used. */
-async function readThrough({db, keys, config}: Parts, file: string): Promise<void> {
+async function readThrough({db, keys, config}: Deps, file: string): Promise<void> {
   try {
     await headOf(db, keys, file)
   } catch (error) {

@@ -1,5 +1,5 @@
 import {z} from 'zod'
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {notFound} from '#lib'
 import {anyAccount, inLanguage, refusedNotice} from '#services/accounts'
 import {type Ctx, formModel, formRoute, type Given, type Routes, show, wordsFor} from '#web'
@@ -9,17 +9,17 @@ const address = '/setup/restore'
 const wanted = z.object({code: requiredText(40), file: requiredText(1000)})
 
 /** The page exists as long as nobody has an account. */
-export function restoreRoutes(router: Routes, parts: Parts): void {
+export function restoreRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: address,
     show: async (ctx, given) => {
-      if (await anyAccount(parts.db)) throw notFound()
-      show(ctx, parts, 'accounts/setup/restore', restorePage(ctx, given), given.status)
+      if (await anyAccount(deps.db)) throw notFound()
+      show(ctx, deps, 'accounts/setup/restore', restorePage(ctx, given), given.status)
     },
     submit: async (ctx) => {
-      if (await anyAccount(parts.db)) throw notFound()
+      if (await anyAccount(deps.db)) throw notFound()
       const {restoreFirst} = await import('./first-restore.ts')
-      const {records, attachments} = await restoreFirst(parts, ctx.state.caller, readForm(wanted, ctx.state.body))
+      const {records, attachments} = await restoreFirst(deps, ctx.state.caller, readForm(wanted, ctx.state.body))
       return {location: inLanguage(ctx, '/sign-in'), said: {key: 'backup.restored', values: {records, attachments}}}
     },
   })

@@ -21,12 +21,9 @@ export const monday: Slice = {
     can(ability, 'read', 'Monday', {})
       ? [{label: {key: 'monday.title'}, count: null, href: '/monday', tone: 'neutral', icon: 'clipboard'}]
       : [],
-  panels: async (parts, caller, {subject, id}) =>
-    subject === 'Account' &&
-    id === caller.actor.accountId &&
-    hasMail(parts) &&
-    can(caller.ability, 'read', 'Monday', {})
-      ? [await (await import('./monday.mail.ts')).wishPanel(parts, id)]
+  panels: async (deps, caller, {subject, id}) =>
+    subject === 'Account' && id === caller.actor.accountId && hasMail(deps) && can(caller.ability, 'read', 'Monday', {})
+      ? [await (await import('./monday.mail.ts')).wishPanel(deps, id)]
       : [],
   jobs: {'monday.mail': later(async () => (await import('./monday.mail.ts')).mailMonday)},
 }

@@ -1,5 +1,5 @@
 import {z} from 'zod'
-import {can, inWork, type Parts, translator} from '#core'
+import {can, type Deps, inWork, translator} from '#core'
 import {notFound} from '#lib'
 import {showDocument} from '#services/documents'
 import {hasMail} from '#services/mail'
@@ -18,14 +18,14 @@ function reader({state: {caller}}: Ctx): string {
   return caller.actor.accountId
 }
 
-export function mondayRoutes(router: Routes, parts: Parts): void {
-  router.get(back, (ctx) => showMonday(ctx as Ctx, parts))
-  router.get(print, (ctx) => showPrint(ctx as Ctx, parts))
+export function mondayRoutes(router: Routes, deps: Deps): void {
+  router.get(back, (ctx) => showMonday(ctx as Ctx, deps))
+  router.get(print, (ctx) => showPrint(ctx as Ctx, deps))
   actionRoute(router, '/monday/mail', async (ctx) => {
     const subjectId = reader(ctx)
-    if (!hasMail(parts)) throw notFound()
+    if (!hasMail(deps)) throw notFound()
     const {monday} = readForm(wishInput, ctx.state.body)
-    await inWork(parts, callerOf(ctx), async (work) => {
+    await inWork(deps, callerOf(ctx), async (work) => {
       await keepWish(work.db, subjectId, monday === 'on')
       work.record({type: `monday.mail.${monday}`, subject: 'Account', subjectId})
     })
@@ -33,16 +33,16 @@ export function mondayRoutes(router: Routes, parts: Parts): void {
   })
 }
 
-async function showMonday(ctx: Ctx, parts: Parts): Promise<void> {
+async function showMonday(ctx: Ctx, deps: Deps): Promise<void> {
   const accountId = reader(ctx)
-  const page = await mondayPage(parts, ctx.state.caller, wordsFor(ctx))
-  const panels = hasMail(parts) ? [await wishPanel(parts, accountId)] : []
+  const page = await mondayPage(deps, ctx.state.caller, wordsFor(ctx))
+  const panels = hasMail(deps) ? [await wishPanel(deps, accountId)] : []
   const crumbs = [{label: page.title, href: null}]
-  show(ctx, parts, 'briefing/show', {...page, crumbs, print, word: `${print}?as=word`, panels})
+  show(ctx, deps, 'briefing/show', {...page, crumbs, print, word: `${print}?as=word`, panels})
 }
 
-async function showPrint(ctx: Ctx, parts: Parts): Promise<void> {
+async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
   reader(ctx)
-  const page = await mondayPage(parts, ctx.state.caller, translator('th'))
-  await showDocument(ctx, parts, 'briefing/print', {...page, crumbs: [], back})
+  const page = await mondayPage(deps, ctx.state.caller, translator('th'))
+  await showDocument(ctx, deps, 'briefing/print', {...page, crumbs: [], back})
 }

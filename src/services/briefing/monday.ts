@@ -1,5 +1,5 @@
 // The governor's Monday page: what slices tell for it, and how much of that one sheet holds.
-import type {Caller, Parts, Translate} from '#core'
+import type {Caller, Deps, Translate} from '#core'
 import type {Message} from '#lib'
 import {lengthOf} from '#services/documents'
 import type {Day} from '#thai'
@@ -110,6 +110,6 @@ export function fitted(news: readonly MondayNews[], t: Translate) {
 declare module '#core' {
   interface Slice {
     /** What it has for the governor's weekly briefing. */
-    monday?(parts: Parts, caller: Caller, week: Week): Promise<MondayNews[]>
+    monday?(deps: Deps, caller: Caller, week: Week): Promise<MondayNews[]>
   }
 }

@@ -1,12 +1,12 @@
 import {hash} from 'node:crypto'
-import type {Caller, Parts, Slice} from '#core'
+import type {Caller, Deps, Slice} from '#core'
 import type {CalendarEntry, Days} from './entry.ts'
 
 /** A reader's entries that touch these days, in order of time. Cancelled ones are among them. */
-export async function entriesBetween(parts: Parts, caller: Caller, days: Days): Promise<CalendarEntry[]> {
-  const asked = parts.slices.flatMap((slice) => [
-    slice.calendar?.entries?.(parts, caller, days) ?? [],
-    deadlinesOf(slice, parts, caller),
+export async function entriesBetween(deps: Deps, caller: Caller, days: Days): Promise<CalendarEntry[]> {
+  const asked = deps.slices.flatMap((slice) => [
+    slice.calendar?.entries?.(deps, caller, days) ?? [],
+    deadlinesOf(slice, deps, caller),
   ])
   const order = ({day, startsAt = '', key}: CalendarEntry) => `${day} ${startsAt} ${key}`
   return (await Promise.all(asked))
@@ -16,10 +16,10 @@ export async function entriesBetween(parts: Parts, caller: Caller, days: Days): 
 }
 
 /** A task is known by its page and what is to be done there, so that it stays the same entry when its day moves. */
-async function deadlinesOf({tasks, calendar}: Slice, parts: Parts, caller: Caller): Promise<CalendarEntry[]> {
+async function deadlinesOf({tasks, calendar}: Slice, deps: Deps, caller: Caller): Promise<CalendarEntry[]> {
   if (!tasks || !calendar?.deadline) return []
   const alike = new Map<string, number>()
-  return (await tasks(parts, caller)).flatMap((task): CalendarEntry[] => {
+  return (await tasks(deps, caller)).flatMap((task): CalendarEntry[] => {
     const told = task.dueOn && calendar.deadline?.(task)
     if (!task.dueOn || !told) return []
     const name = `${caller.actor.accountId} ${task.href} ${task.label.key}`

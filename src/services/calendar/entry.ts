@@ -1,6 +1,6 @@
 // What departments put into calendars. Strangers' servers read it: it names no person, and no subject that is secret.
 
-import type {Caller, Parts} from '#core'
+import type {Caller, Deps} from '#core'
 import type {Message} from '#lib'
 import type {Task} from '#services/tasks'
 import type {Day} from '#thai'
@@ -32,7 +32,7 @@ export type CalendarSource = {
   /** Words for one of the slice's tasks that has a day. Without this, or for null, the task stands in no calendar. */
   deadline?(task: Task): {label: Message; href?: string} | null
   /** Those outside the days are dropped afterwards. */
-  entries?(parts: Parts, caller: Caller, days: Days): Promise<CalendarEntry[]>
+  entries?(deps: Deps, caller: Caller, days: Days): Promise<CalendarEntry[]>
 }
 
 /** A task under its own label, unless something is filled into that. */

@@ -1,4 +1,4 @@
-import {inWork, type Parts} from '#core'
+import {type Deps, inWork} from '#core'
 import {ownerOf, publicAddress, refusedNotice} from '#services/accounts'
 import {formatInstant} from '#thai'
 import {
@@ -19,25 +19,25 @@ import {daysAhead, daysBack, feedFor} from './feed.ts'
 
 const address = '/account/calendar'
 
-export async function sendFeed(ctx: Ctx, parts: Parts): Promise<void> {
-  ctx.body = await feedFor(parts, ctx.params.token ?? '', publicAddress(ctx, parts))
+export async function sendFeed(ctx: Ctx, deps: Deps): Promise<void> {
+  ctx.body = await feedFor(deps, ctx.params.token ?? '', publicAddress(ctx, deps))
   ctx.type = 'text/calendar; charset=utf-8'
   ctx.set('X-Robots-Tag', 'noindex')
 }
 
-export function feedRoutes(router: Routes, parts: Parts): void {
+export function feedRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: address,
-    show: (ctx, given) => showPage(ctx, parts, given),
+    show: (ctx, given) => showPage(ctx, deps, given),
     async submit(ctx) {
       const version = Number(ctx.state.body.version ?? 0)
-      const {token} = await inWork(parts, callerOf(ctx), (work) => makeFeed(work, ownerOf(ctx).id, version))
-      await showPage(ctx, parts, fresh, `${publicAddress(ctx, parts)}/calendar/${token}.ics`)
+      const {token} = await inWork(deps, callerOf(ctx), (work) => makeFeed(work, ownerOf(ctx).id, version))
+      await showPage(ctx, deps, fresh, `${publicAddress(ctx, deps)}/calendar/${token}.ics`)
       return null
     },
   })
   actionRoute(router, `${address}/removal`, async (ctx) => {
-    const location = await inWork(parts, callerOf(ctx), async (work) => {
+    const location = await inWork(deps, callerOf(ctx), async (work) => {
       await revokeFeed(work, ownerOf(ctx).id)
       return address
     })
@@ -46,9 +46,9 @@ export function feedRoutes(router: Routes, parts: Parts): void {
 }
 
 /** @param link the address that was just made, which no other page shows */
-async function showPage(ctx: Ctx, parts: Parts, given: Given, link: string | null = null): Promise<void> {
+async function showPage(ctx: Ctx, deps: Deps, given: Given, link: string | null = null): Promise<void> {
   const t = wordsFor(ctx)
-  const feed = await feedOf(parts.db, ownerOf(ctx).id)
+  const feed = await feedOf(deps.db, ownerOf(ctx).id)
   const version = feed?.version ?? 0
   const button = (name: string, action: string) => {
     const [label, what] = [t(`calendar.${name}.label`), t(`calendar.${name}.what`)]
@@ -79,5 +79,5 @@ async function showPage(ctx: Ctx, parts: Parts, given: Given, link: string | nul
       how: t(`calendar.help.${name}.how`),
     })),
   }
-  show(ctx, parts, 'calendar/feed', model, given.status)
+  show(ctx, deps, 'calendar/feed', model, given.status)
 }

@@ -1,6 +1,6 @@
 // A feed is worked out anew for every request, by what its owner may read today.
 import {hash} from 'node:crypto'
-import {gathered, type Parts, soon} from '#core'
+import {type Deps, gathered, soon} from '#core'
 import {hashToken, notFound} from '#lib'
 import {accountById, actorOn, isTouched} from '#services/accounts'
 import {addDays} from '#thai'
@@ -12,22 +12,22 @@ export const daysBack = 90
 export const daysAhead = 400
 
 /** @throws Refusal not-found, alike for an address that never was, was revoked, or is of a closed account */
-export async function feedFor(parts: Parts, token: string, site: string): Promise<string> {
-  const [db, now, today] = [gathered(parts.db), parts.clock.now(), parts.clock.today()]
+export async function feedFor(deps: Deps, token: string, site: string): Promise<string> {
+  const [db, now, today] = [gathered(deps.db), deps.clock.now(), deps.clock.today()]
   const feed = await feedByToken(db, hashToken(token))
   const account = feed && (await accountById(db, feed.accountId))
   if (!feed || !account || account.closedAt) throw notFound()
   const actor = await actorOn(db, account, today)
-  const caller = {actor, ability: await parts.abilityOf(actor, db), address: null, requestId: null}
+  const caller = {actor, ability: await deps.abilityOf(actor, db), address: null, requestId: null}
   const days = {from: addDays(today, -daysBack), to: addDays(today, daysAhead)}
-  const entries = await entriesBetween({...parts, db}, caller, days)
+  const entries = await entriesBetween({...deps, db}, caller, days)
   const digest = hash('sha256', JSON.stringify(entries.filter(({sequence}) => sequence === undefined)))
   const revision = feed.revision + (digest === feed.digest ? 0 : 1)
   // a feed is sent even while nothing can be written
   if (revision > feed.revision || !feed.usedAt || !isTouched(feed.usedAt, now))
     await soon(
-      parts,
-      noteUse(parts.db, feed, {usedAt: now, digest, revision}).catch(() => {}),
+      deps,
+      noteUse(deps.db, feed, {usedAt: now, digest, revision}).catch(() => {}),
     )
   const numbered = entries.map((entry) => ({sequence: revision, ...entry}))
   return feedText(numbered, {lang: account.lang, site, now})

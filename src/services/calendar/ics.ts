@@ -5,7 +5,7 @@ import ical, {
   type ICalEventStatus,
   type ICalEventTransparency,
 } from 'ical-generator'
-import {type Parts, translator} from '#core'
+import {type Deps, translator} from '#core'
 import type {Message} from '#lib'
 import {addDays, type Lang} from '#thai'
 import type {CalendarEntry} from './entry.ts'
@@ -65,7 +65,7 @@ export type Invited = {from: string; to: string; lang?: Lang}
 
 /** One entry for a mail, under the same UID as in the feeds. Members answer on the page, so no reply is asked for. */
 export async function entryForMail(
-  {config, clock}: Pick<Parts, 'config' | 'clock'>,
+  {config, clock}: Pick<Deps, 'config' | 'clock'>,
   entry: CalendarEntry,
   {from, to, lang = 'th'}: Invited,
 ): Promise<{method: 'REQUEST' | 'CANCEL'; content: string}> {

@@ -15,7 +15,7 @@ const revokeFeed = later(async () => (await import('./feed.actions.ts')).revokeF
 
 export const calendar: Slice = {
   name: 'calendar',
-  publicRoutes: (router, parts) => void router.get('/calendar/:token.ics', (ctx) => sendFeed(ctx as Ctx, parts)),
+  publicRoutes: (router, deps) => void router.get('/calendar/:token.ics', (ctx) => sendFeed(ctx as Ctx, deps)),
   pages: {under: ['account'], read: async () => (await import('./feed.routes.ts')).feedRoutes},
   listeners: [
     {

@@ -1,6 +1,6 @@
 // Sends a paper by mail. Whatever its slice offers, nothing with a mark of secrecy leaves here.
 
-import {type Caller, type Parts, translator, type Work} from '#core'
+import {type Caller, type Deps, translator, type Work} from '#core'
 import {conflict, idPattern, invalid, isMailAddress, notFound, type Problem} from '#lib'
 import {actorOfAccount} from '#services/accounts'
 import {entryForMail} from '#services/calendar'
@@ -15,8 +15,8 @@ const thai = translator('th')
 const mostTyped = 30
 
 /** @throws Refusal not-found: not issued, or not the caller's to send; conflict: secret, or over */
-export async function paperToSend(parts: Parts, caller: Caller, of: Of, name: string): Promise<Outgoing> {
-  const papers = hasMail(parts) && idPattern.test(of.id) ? await outgoingOf(parts, caller, of) : []
+export async function paperToSend(deps: Deps, caller: Caller, of: Of, name: string): Promise<Outgoing> {
+  const papers = hasMail(deps) && idPattern.test(of.id) ? await outgoingOf(deps, caller, of) : []
   const paper = papers.find((each) => each.name === name)
   if (!paper) throw notFound()
   if (paper.secret) throw conflict('dispatch.secret')
@@ -32,12 +32,12 @@ type Given = {accounts: string[]; addresses: string | null; stand: string | null
 type Addressee = {name: string; address: string; accountId: string | null; content: Content}
 
 /** @throws Refusal as `paperToSend`; conflict: changed or sent meanwhile; invalid */
-export async function sendByMail(work: Work, all: Parts, of: Of, name: string, given: Given): Promise<Outgoing> {
-  const parts = {...all, db: work.db}
-  await (await dispatchingOf(parts, of.subject))?.lock?.(work, of.id)
-  const paper = await paperToSend(parts, work.caller, of, name)
+export async function sendByMail(work: Work, all: Deps, of: Of, name: string, given: Given): Promise<Outgoing> {
+  const deps = {...all, db: work.db}
+  await (await dispatchingOf(deps, of.subject))?.lock?.(work, of.id)
+  const paper = await paperToSend(deps, work.caller, of, name)
   const stand = standOf(paper, await waysOf(work.db, of))
-  const addressees = await addresseesOf(parts, paper, given)
+  const addressees = await addresseesOf(deps, paper, given)
   if (given.stand !== null && given.stand !== stand) throw conflict('dispatch.problem.meanwhile')
   const {label, edition, unitId} = paper
   const files = new Map<string, Promise<Buffer>>()
@@ -51,12 +51,12 @@ export async function sendByMail(work: Work, all: Parts, of: Of, name: string, g
     const attachments = await Promise.all(content.enclosures.map(fileOf))
     if (attachments.reduce((sum, {bytes}) => sum + bytes.length, 0) > mostMailBytes)
       throw conflict('dispatch.problem.large')
-    const from = parts.config.mail?.from.address ?? 'mukda@localhost'
-    const entry = content.entry && (await entryForMail(parts, content.entry, {from, to: address}))
-    const id = await queueMail(work, parts, {
+    const from = deps.config.mail?.from.address ?? 'mukda@localhost'
+    const entry = content.entry && (await entryForMail(deps, content.entry, {from, to: address}))
+    const id = await queueMail(work, deps, {
       to: accountId ? {accountId} : {address},
       subject: content.subject,
-      text: textOf(parts, content, accountId !== null, work.actor.name),
+      text: textOf(deps, content, accountId !== null, work.actor.name),
       attachments,
       ...(entry && {calendar: {method: entry.method, text: entry.content}}),
       once: `dispatch ${of.id} ${name} ${stand}`,
@@ -74,19 +74,19 @@ export async function sendByMail(work: Work, all: Parts, of: Of, name: string, g
   return paper
 }
 
-async function addresseesOf(parts: Parts, paper: Outgoing, {accounts, addresses}: Given): Promise<Addressee[]> {
+async function addresseesOf(deps: Deps, paper: Outgoing, {accounts, addresses}: Given): Promise<Addressee[]> {
   const problems: Problem[] = []
   const wrong = (field: string, key: string, values = {}) =>
     problems.push({field, message: {key: `dispatch.problem.${key}`, values}})
   const offered = new Map((await paper.recipients()).map(({accountId, name}) => [accountId, name]))
   const ticked = [...new Set(accounts)].filter((id) => offered.has(id))
   if (accounts.some((id) => !offered.has(id))) wrong('accounts', 'gone')
-  const known = await addressesOf(parts.db, ticked)
+  const known = await addressesOf(deps.db, ticked)
   const found: Addressee[] = []
   for (const accountId of ticked) {
     const [name = '', address] = [offered.get(accountId), known.get(accountId)]
-    const actor = await actorOfAccount(parts.db, accountId, parts.clock.today())
-    const content = actor && mailable(await paper.contentFor(await parts.abilityOf(actor, parts.db)))
+    const actor = await actorOfAccount(deps.db, accountId, deps.clock.today())
+    const content = actor && mailable(await paper.contentFor(await deps.abilityOf(actor, deps.db)))
     if (content && address) found.push({name, address, accountId, content})
     else wrong('accounts', address ? 'mayNotRead' : 'noAddress', {name})
   }
@@ -111,12 +111,12 @@ function mailable(content: Content | null): Content | null {
   return content && (enclosures.length > 0 || content.entry) ? {...content, enclosures} : null
 }
 
-const textOf = (parts: Parts, {subject, text, enclosures, href}: Content, signsIn: boolean, sender: string): string =>
+const textOf = (deps: Deps, {subject, text, enclosures, href}: Content, signsIn: boolean, sender: string): string =>
   [
     subject,
     text,
     enclosures.length > 0 && thai('dispatch.text.enclosed', {count: enclosures.length}),
-    signsIn && href && `${thai('dispatch.text.open')}\n${mailLink(parts, href)}`,
+    signsIn && href && `${thai('dispatch.text.open')}\n${mailLink(deps, href)}`,
     thai('dispatch.text.sender', {sender}),
   ]
     .filter(Boolean)

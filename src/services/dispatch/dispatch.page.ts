@@ -29,8 +29,8 @@ export function wayLine(way: Way, t: Translate) {
   }
 }
 
-export const dispatchPanels: PanelsFor = async (parts, caller, of, lang) => {
-  const [all, ways] = await Promise.all([outgoingOf(parts, caller, of), waysOf(parts.db, of)])
+export const dispatchPanels: PanelsFor = async (deps, caller, of, lang) => {
+  const [all, ways] = await Promise.all([outgoingOf(deps, caller, of), waysOf(deps.db, of)])
   const papers = all.filter(({over, name}) => !over || ways.some(({paper}) => paper === name))
   if (papers.length === 0) return []
   const t = translator(lang)

@@ -1,5 +1,5 @@
 import {z} from 'zod'
-import {inWork, type Parts} from '#core'
+import {type Deps, inWork} from '#core'
 import {addressesOf} from '#services/mail'
 import {
   type Ctx,
@@ -32,13 +32,13 @@ const dispatchInput = z.object({
 const asked = ({params}: Ctx) =>
   [{subject: String(params.subject), id: String(params.id)}, String(params.paper)] as const
 
-export function dispatchRoutes(router: Routes, parts: Parts): void {
+export function dispatchRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: dispatchAddress({subject: ':subject', id: ':id'}, ':paper'),
-    show: (ctx, given) => showForm(ctx, parts, given),
+    show: (ctx, given) => showForm(ctx, deps, given),
     async submit(ctx) {
-      const location = await inWork(parts, callerOf(ctx), async (work) => {
-        const {back} = await sendByMail(work, parts, ...asked(ctx), readForm(dispatchInput, ctx.state.body))
+      const location = await inWork(deps, callerOf(ctx), async (work) => {
+        const {back} = await sendByMail(work, deps, ...asked(ctx), readForm(dispatchInput, ctx.state.body))
         return back
       })
       return {location, said: {key: 'dispatch.said'}}
@@ -46,12 +46,12 @@ export function dispatchRoutes(router: Routes, parts: Parts): void {
   })
 }
 
-async function showForm(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   const [[of, name], t] = [asked(ctx), wordsFor(ctx)]
-  const paper = await paperToSend(parts, ctx.state.caller, of, name)
-  const [recipients, ways] = await Promise.all([paper.recipients(), waysOf(parts.db, of)])
+  const paper = await paperToSend(deps, ctx.state.caller, of, name)
+  const [recipients, ways] = await Promise.all([paper.recipients(), waysOf(deps.db, of)])
   const accountIds = recipients.flatMap(({accountId}) => accountId ?? [])
-  const known = await addressesOf(parts.db, accountIds)
+  const known = await addressesOf(deps.db, accountIds)
   const options = recipients.flatMap(({accountId, name: label}) =>
     accountId && known.has(accountId) ? [{value: accountId, label}] : [],
   )
@@ -77,8 +77,8 @@ async function showForm(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
     },
   ]
   const {label, edition, back, help} = paper
-  const kind = parts.slices.find(({records}) => records?.[of.subject])?.records?.[of.subject]
-  const record = (await kind?.names?.(parts.db, [of.id], ctx.state.lang))?.get(of.id) ?? label
+  const kind = deps.slices.find(({records}) => records?.[of.subject])?.records?.[of.subject]
+  const record = (await kind?.names?.(deps.db, [of.id], ctx.state.lang))?.get(of.id) ?? label
   const place = {
     title: t('dispatch.title'),
     above: [{label: record, href: back}],
@@ -90,5 +90,5 @@ async function showForm(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
   }
   const page = formPage(place, options.length > 0 ? fields : fields.slice(1), given, t, values)
   const earlier = ways.filter((way) => way.paper === name).map((way) => wayLine(way, t))
-  show(ctx, parts, 'dispatch/form', {...page, ways: earlier.reverse()}, given.status)
+  show(ctx, deps, 'dispatch/form', {...page, ways: earlier.reverse()}, given.status)
 }

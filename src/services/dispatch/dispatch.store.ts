@@ -1,4 +1,4 @@
-import {lockRow, type Parts, type Reader, type Role, type Writer} from '#core'
+import {type Deps, lockRow, type Reader, type Role, type Writer} from '#core'
 import {holders} from '#services/accounts'
 import type {DispatchTable, Of, Recipient} from './dispatch.ts'
 
@@ -59,7 +59,7 @@ export const untaken = (db: Reader, senderId: string, since: string) =>
     .execute()
 
 /** The open accounts that hold one of these roles for a unit today. */
-export async function holdersOver({db, clock, slices}: Parts, roles: Role[], unitId: string): Promise<Recipient[]> {
+export async function holdersOver({db, clock, slices}: Deps, roles: Role[], unitId: string): Promise<Recipient[]> {
   const today = clock.today()
   const grants = await holders(db, roles, today)
     .innerJoin('account', 'account.id', 'roleGrant.accountId')

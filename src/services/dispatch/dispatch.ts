@@ -1,5 +1,5 @@
 // A dispatch is one paper on its way to one recipient, by mail.
-import type {Ability, Caller, Parts, Work} from '#core'
+import type {Ability, Caller, Deps, Work} from '#core'
 import type {CalendarEntry} from '#services/calendar'
 import type {Enclosure} from '#services/documents'
 import type {Day} from '#thai'
@@ -71,7 +71,7 @@ export type Taken = {id: string; paper: string; recipients: string[]; on: Day}
 /** The papers of one kind of record that may go by mail. */
 export type Dispatching = {
   /** Those that have gone out; none unless this caller sends them. */
-  papers(parts: Parts, caller: Caller, id: string): Promise<Outgoing[]>
+  papers(deps: Deps, caller: Caller, id: string): Promise<Outgoing[]>
   /** Locks a record that could be destroyed while its paper is being sent. */
   lock?(work: Work, id: string): Promise<unknown>
   /** Enters it in the record's own list of who got what. */

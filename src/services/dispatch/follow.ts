@@ -8,12 +8,12 @@ import {dispatchingOf} from './outgoing.ts'
 
 const [soonestMs, latestMs] = [5000, 15 * 60_000]
 
-export const followDispatches: JobRunner = async (parts, {caller}) => {
-  const ways = await unsettled(parts.db)
+export const followDispatches: JobRunner = async (deps, {caller}) => {
+  const ways = await unsettled(deps.db)
   const ended = ways.filter((way) => stateOf(way) !== 'waiting')
   const alike = Map.groupBy(ended, (way) => [way.subjectId, way.paper, way.label, way.edition, stateOf(way)].join())
   for (const some of alike.values())
-    await inWork(parts, caller, async (work) => {
+    await inWork(deps, caller, async (work) => {
       const settled = []
       for (const way of some) if (await settle(work.db, way, stateOf(way))) settled.push(way)
       const [first] = settled
@@ -23,13 +23,13 @@ export const followDispatches: JobRunner = async (parts, {caller}) => {
       const after = {mailedPaper: label, edition, mailedTo: recipients}
       work.record({type: `dispatch.mail.${stateOf(first)}`, subject, subjectId, unitId, after})
       if (stateOf(first) === 'sent')
-        await (await dispatchingOf(parts, subject))?.taken?.(work, {id: subjectId, paper, recipients, on: work.today})
+        await (await dispatchingOf(deps, subject))?.taken?.(work, {id: subjectId, paper, recipients, on: work.today})
     })
   const latest = ways.findLast((way) => stateOf(way) === 'waiting')
   if (latest) {
-    const now = Date.parse(parts.clock.now())
+    const now = Date.parse(deps.clock.now())
     const pause = Math.min(latestMs, Math.max(soonestMs, (now - Date.parse(latest.recordedAt)) / 2))
-    await planJob(parts.db, {kind: followJob, slot: followJob, runAt: new Date(now + pause).toISOString()})
+    await planJob(deps.db, {kind: followJob, slot: followJob, runAt: new Date(now + pause).toISOString()})
   }
   return {}
 }

@@ -14,10 +14,10 @@ const page = () => import('./dispatch.page.ts')
 export const dispatch: Slice = {
   name: 'dispatch',
   pages: {under: ['dispatch'], read: async () => (await import('./dispatch.routes.ts')).dispatchRoutes},
-  panels: async (parts, caller, of, lang) =>
-    hasMail(parts) && parts.slices.some(({dispatches}) => dispatches?.[of.subject])
-      ? (await page()).dispatchPanels(parts, caller, of, lang)
+  panels: async (deps, caller, of, lang) =>
+    hasMail(deps) && deps.slices.some(({dispatches}) => dispatches?.[of.subject])
+      ? (await page()).dispatchPanels(deps, caller, of, lang)
       : [],
-  tasks: async (parts, caller) => (hasMail(parts) ? (await page()).dispatchTasks(parts, caller) : []),
+  tasks: async (deps, caller) => (hasMail(deps) ? (await page()).dispatchTasks(deps, caller) : []),
   jobs: {[followJob]: later(async () => (await import('./follow.ts')).followDispatches)},
 }

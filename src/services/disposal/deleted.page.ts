@@ -1,4 +1,4 @@
-import {can, type Parts, type Subject} from '#core'
+import {can, type Deps, type Subject} from '#core'
 import {codeOf, notFound} from '#lib'
 import type {Crumb, Ctx} from '#web'
 import {deletedById} from './deleted.store.ts'
@@ -8,9 +8,9 @@ import {showDestroyed} from './destroyed.page.ts'
  * For an address that has no record. Nobody knows any more whose a deleted one was, so only those are told who read all
  * of its kind in the province. @throws Refusal not-found
  */
-export async function showDeleted(ctx: Ctx, parts: Parts, subject: Subject, above: Crumb): Promise<void> {
-  const row = await deletedById(parts.db, subject, String(ctx.params.id))
+export async function showDeleted(ctx: Ctx, deps: Deps, subject: Subject, above: Crumb): Promise<void> {
+  const row = await deletedById(deps.db, subject, String(ctx.params.id))
   if (!row || !can(ctx.state.caller.ability, 'read', subject, {unitId: row.unitId})) throw notFound()
   const {id, destroyedOn} = row
-  await showDestroyed(ctx, parts, {subject, id, title: `${above.label} ${codeOf(id)}`, above: [above], destroyedOn})
+  await showDestroyed(ctx, deps, {subject, id, title: `${above.label} ${codeOf(id)}`, above: [above], destroyedOn})
 }

@@ -19,7 +19,7 @@ export type Disposable = {
   ended(db: Reader, ability: Ability, until: Day, id: string | undefined, today: Day): Promise<Ended[]>
   /** The id of the record with this number, ended or not, if the reader may read it and it is still there. */
   numbered(db: Reader, ability: Ability, reference: string, today: Day): Promise<string | undefined>
-  contents(parts: {db: Reader; keys: Keys}, ids: string[]): Promise<Content[]>
+  contents(deps: {db: Reader; keys: Keys}, ids: string[]): Promise<Content[]>
   /** Records of another kind that go with these, by the id of each of these. Their holds and period keep both. */
   takes?: {kind: string; of(db: Reader, ids: string[]): Promise<Map<string, string[]>>}
   /** Locks the record, so that nobody opens it again before it is destroyed. */

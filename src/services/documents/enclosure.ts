@@ -1,5 +1,5 @@
 // Papers as files that leave the program.
-import type {Parts, Reader} from '#core'
+import type {Deps, Reader} from '#core'
 import {hasClass, type PaperElement, type PaperNode} from './elements.ts'
 import {editionOf, editionsOf} from './issued.store.ts'
 import {readSheet, written} from './sheet-html.ts'
@@ -33,7 +33,7 @@ export async function issuedEnclosure(
 }
 
 /** For a paper that its record keeps itself. */
-export const drawnEnclosure = ({render}: Pick<Parts, 'render'>, view: string, model: PaperPage): Enclosure => ({
+export const drawnEnclosure = ({render}: Pick<Deps, 'render'>, view: string, model: PaperPage): Enclosure => ({
   title: model.title,
   main: readSheet(render(view, {...model, ...noFrame}, 'th')),
 })

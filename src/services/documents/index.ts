@@ -18,6 +18,6 @@ export const wordFile = later(async () => (await import('./word/word.ts')).wordF
 export const documents: Slice = {
   name: 'documents',
   jobs: {
-    'documents.keep-earlier': async (parts, run) => (await import('./keep-earlier.ts')).keepEarlier(parts, run),
+    'documents.keep-earlier': async (deps, run) => (await import('./keep-earlier.ts')).keepEarlier(deps, run),
   },
 }

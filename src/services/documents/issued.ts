@@ -1,6 +1,6 @@
 // A paper that went out stays as it was: what changes afterwards is told beside it.
 import {hash} from 'node:crypto'
-import type {Parts, Reader, Translate, Work} from '#core'
+import type {Deps, Reader, Translate, Work} from '#core'
 import {newId, notFound} from '#lib'
 import type {Day} from '#thai'
 import {type Ctx, queryOf, show, wantsJson, wordsFor} from '#web'
@@ -24,7 +24,7 @@ export type PaperForm = {
    * Draws it from the record as it is now; null if there is none. What only some may read is `withheld`.
    * @param on with the names of this day, for a paper that went out then and was not kept
    */
-  draw(parts: Parts, db: Reader, subjectId: string, on?: Day): Promise<Drawn | null>
+  draw(deps: Deps, db: Reader, subjectId: string, on?: Day): Promise<Drawn | null>
   /** Those that went out but were not kept, in order of id after `after`. */
   unkept(db: Reader, after: string, most: number): Promise<Sent[]>
 }
@@ -35,10 +35,10 @@ type Issued = {on: Day; reason?: string | null; afterwards?: boolean}
  * Keeps a paper as it goes out, within the work that sends it. If it was kept before and says something else now, it is
  * the next edition.
  */
-export async function keepIssued(work: Work, parts: Parts, form: PaperForm, subjectId: string, issued: Issued) {
-  const drawn = await form.draw(parts, work.db, subjectId, issued.afterwards ? issued.on : undefined)
+export async function keepIssued(work: Work, deps: Deps, form: PaperForm, subjectId: string, issued: Issued) {
+  const drawn = await form.draw(deps, work.db, subjectId, issued.afterwards ? issued.on : undefined)
   if (!drawn) throw notFound()
-  const sheet = write(readSheet(parts.render(form.view, {...drawn.model, ...noFrame}, 'th')))
+  const sheet = write(readSheet(deps.render(form.view, {...drawn.model, ...noFrame}, 'th')))
   const digest = hash('sha256', sheet)
   const last = (await editionsOf(work.db, form.name, subjectId)).at(-1)
   if (last?.hash === digest) return
@@ -77,38 +77,38 @@ type Asked = {
  */
 export async function showIssued(
   ctx: Ctx,
-  parts: Parts,
+  deps: Deps,
   form: PaperForm,
   subjectId: string,
   {may = () => true, fill = {}, drafting = false, since = [], back}: Asked = {},
 ): Promise<void> {
-  const editions = await editionsOf(parts.db, form.name, subjectId)
+  const editions = await editionsOf(deps.db, form.name, subjectId)
   const shown = (model: PaperPage) => modelReadBy(filledIn({...model, ...(back && {back})}, fill), may)
   const asked = Number(queryOf(ctx).edition)
   const edition = editions.find((each) => each.edition === asked) ?? (drafting ? undefined : editions.at(-1))
   if (!edition) {
-    const drawn = await form.draw(parts, parts.db, subjectId)
+    const drawn = await form.draw(deps, deps.db, subjectId)
     if (!drawn) throw notFound()
-    return showDocument(ctx, parts, form.view, shown(drawn.model), since)
+    return showDocument(ctx, deps, form.view, shown(drawn.model), since)
   }
-  const row = await editionOf(parts.db, form.name, subjectId, edition.edition)
+  const row = await editionOf(deps.db, form.name, subjectId, edition.edition)
   const model = shown(JSON.parse(row.model))
-  if (queryOf(ctx).as !== 'word' && wantsJson(ctx)) return show(ctx, parts, form.view, model)
+  if (queryOf(ctx).as !== 'word' && wantsJson(ctx)) return show(ctx, deps, form.view, model)
   const t = wordsFor(ctx)
-  const notes = [...since, ...(await changedSince(parts, row, t)), ...editionNotes(ctx, row, editions, t)]
-  await sendPaper(ctx, parts, 'issued', model, {notes, main: readSheet(readBy(filled(row.sheet, fill, written), may))})
+  const notes = [...since, ...(await changedSince(deps, row, t)), ...editionNotes(ctx, row, editions, t)]
+  await sendPaper(ctx, deps, 'issued', model, {notes, main: readSheet(readBy(filled(row.sheet, fill, written), may))})
 }
 
 /** Who is called otherwise by now. */
-async function changedSince(parts: Parts, {named}: IssuedPaperTable, t: Translate): Promise<Note[]> {
+async function changedSince(deps: Deps, {named}: IssuedPaperTable, t: Translate): Promise<Note[]> {
   const notes: Note[] = []
   for (const [kind, those] of Map.groupBy(JSON.parse(named) as Named[], (each) => each.kind)) {
-    const record = parts.slices.map(({records}) => records?.[kind]).find((each) => each !== undefined)
+    const record = deps.slices.map(({records}) => records?.[kind]).find((each) => each !== undefined)
     const ids = those.map(({id}) => id)
-    const names = await (record?.letterheads?.(parts.db, ids) ?? record?.names?.(parts.db, ids, 'th'))
+    const names = await (record?.letterheads?.(deps.db, ids) ?? record?.names?.(deps.db, ids, 'th'))
     const renamed = those.filter(({id, name}) => names?.get(id) && names.get(id) !== name)
     if (renamed.length === 0) continue
-    const since = await record?.namedSince?.(parts.db, ids, parts.clock.today())
+    const since = await record?.namedSince?.(deps.db, ids, deps.clock.today())
     for (const {id, name} of renamed) {
       const [now, day] = [names?.get(id) ?? '', since?.get(id)]
       notes.push({text: day ? t('print.renamedOn', {name, now, day}) : t('print.renamed', {name, now}), href: null})

@@ -7,24 +7,24 @@ import {keepIssued} from './issued.ts'
 const atOnce = 20
 
 /** What cannot be drawn any more is shown as before, from its record. The payload's `only` names the kinds to keep. */
-export const keepEarlier: JobRunner = async (parts, run) => {
+export const keepEarlier: JobRunner = async (deps, run) => {
   const {caller, signal} = run
   let kept = 0
-  const forms = await Promise.all(parts.slices.flatMap(({sends}) => (sends ? [sends()] : [])))
+  const forms = await Promise.all(deps.slices.flatMap(({sends}) => (sends ? [sends()] : [])))
   const {only} = (run.payload ?? {}) as {only?: string[]}
   for (const form of forms.flat().filter(({name}) => only?.includes(name) ?? true))
     for (let after = ''; ; ) {
       if (signal.aborted) return null
-      const sent = await form.unkept(parts.db, after, atOnce)
+      const sent = await form.unkept(deps.db, after, atOnce)
       for (const {id, on} of sent) {
-        const keep = inWork(parts, caller, async (work) => {
-          await keepIssued(work, parts, form, id, {on, afterwards: true})
+        const keep = inWork(deps, caller, async (work) => {
+          await keepIssued(work, deps, form, id, {on, afterwards: true})
           const after = {paper: form.name, day: on}
           work.record({type: 'documents.paper.kept', subject: 'Job', subjectId: run.id, unitId: null, after})
         })
         await keep.then(
           () => kept++,
-          (error: unknown) => parts.log.warn({err: error, paper: form.name, id}, 'a paper could not be kept'),
+          (error: unknown) => deps.log.warn({err: error, paper: form.name, id}, 'a paper could not be kept'),
         )
       }
       const last = sent.at(-1)

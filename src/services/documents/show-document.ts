@@ -1,6 +1,6 @@
 // Shows a paper as a print page or as a Word file, in either kind of digits, from one template and one view model.
 
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {type Ctx, layoutModel, type Page, queryOf, show, wantsJson, wordsFor} from '#web'
 import {withThaiDigits} from './digits.ts'
 import type {PaperElement} from './elements.ts'
@@ -19,13 +19,13 @@ export type PaperPage = Page & {back: string}
  */
 export async function showDocument<Model extends PaperPage>(
   ctx: Ctx,
-  parts: Parts,
+  deps: Deps,
   view: string,
   model: Model,
   notes: Note[] = [],
 ) {
-  if (queryOf(ctx).as !== 'word' && wantsJson(ctx)) return show(ctx, parts, view, model)
-  await sendPaper(ctx, parts, view, model, {notes})
+  if (queryOf(ctx).as !== 'word' && wantsJson(ctx)) return show(ctx, deps, view, model)
+  await sendPaper(ctx, deps, view, model, {notes})
 }
 
 /** Said beside a paper, never within it. */
@@ -34,18 +34,18 @@ export type Note = {text: string; href: string | null}
 /** `kept`: the sheet to show in place of the view's own. */
 export async function sendPaper(
   ctx: Ctx,
-  parts: Parts,
+  deps: Deps,
   view: string,
   model: PaperPage,
   kept: {main?: PaperElement; notes: Note[]} = {notes: []},
 ): Promise<void> {
   const {as, digits} = queryOf(ctx)
   const thai = digits === 'thai'
-  const filled = {...model, layout: layoutModel(ctx, parts), sheet: {...toolsOf(ctx, thai), notes: kept.notes}}
-  const page = parts.render(view, filled, ctx.state.lang)
+  const filled = {...model, layout: layoutModel(ctx, deps), sheet: {...toolsOf(ctx, thai), notes: kept.notes}}
+  const page = deps.render(view, filled, ctx.state.lang)
   // a paper is Thai, also where the tools around it are not
   const isThai = ctx.state.lang === 'th'
-  const drawn = () => kept.main ?? readSheet(isThai ? page : parts.render(view, filled, 'th'))
+  const drawn = () => kept.main ?? readSheet(isThai ? page : deps.render(view, filled, 'th'))
   if (as !== 'word') {
     ctx.type = 'html'
     const isRedrawn = thai || kept.main || !isThai || page.includes('<thead>')

@@ -15,9 +15,9 @@ const rowsATime = 500
 /** The job that writes such a list, with the rows its asker may export at the time it runs. */
 export const exportJob =
   (sheetOf: SheetOf): JobRunner =>
-  async (parts, {id, payload, caller, progress, conclude, signal}) => {
+  async (deps, {id, payload, caller, progress, conclude, signal}) => {
     const {form, ...asked} = payload as ExportPayload
-    const sheet = await sheetOf(parts, caller, asked)
+    const sheet = await sheetOf(deps, caller, asked)
     let count = 0
     async function* rows() {
       for await (const row of sheet.rows) {
@@ -29,9 +29,9 @@ export const exportJob =
     }
     const name = `${sheet.name}.${form}`
     const made = {name, mediaType: mediaTypes[form], subject: 'Export', subjectId: id}
-    const file = await growFile(parts, caller, made, piecesOf({...sheet, rows: rows()}, form))
+    const file = await growFile(deps, caller, made, piecesOf({...sheet, rows: rows()}, form))
     if (signal.aborted) return null
-    return inWork(parts, caller, async (work) => {
+    return inWork(deps, caller, async (work) => {
       const days = await readSetting(work.db, 'exports.keptDays', work.today)
       const until = new Date(Date.parse(work.now) + days * 86_400_000).toISOString()
       await keepFile(work, file, until)

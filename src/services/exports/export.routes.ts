@@ -1,5 +1,5 @@
 import {z} from 'zod'
-import {inWork, type Parts} from '#core'
+import {type Deps, inWork} from '#core'
 import {planJob} from '#services/jobs'
 import {readSetting} from '#services/settings'
 import {
@@ -31,19 +31,19 @@ type ExportOf = {
 }
 
 /** The routes of an export: the file at once or, when there are too many rows, a page that has it made by a job. */
-export function exportRoutes(router: Routes, parts: Parts, of: ExportOf): void {
-  for (const form of of.forms) router.get(`${of.list}/export.${form}`, (ctx) => sendFile(ctx as Ctx, parts, of, form))
+export function exportRoutes(router: Routes, deps: Deps, of: ExportOf): void {
+  for (const form of of.forms) router.get(`${of.list}/export.${form}`, (ctx) => sendFile(ctx as Ctx, deps, of, form))
   formRoute(router, {
     path: `${of.list}/export`,
-    show: (ctx, given) => showForm(ctx, parts, of, given),
-    submit: (ctx) => plan(ctx, parts, of),
+    show: (ctx, given) => showForm(ctx, deps, of, given),
+    submit: (ctx) => plan(ctx, deps, of),
   })
 }
 
-async function sendFile(ctx: Ctx, parts: Parts, {list, sheetOf}: ExportOf, form: SheetForm): Promise<void> {
+async function sendFile(ctx: Ctx, deps: Deps, {list, sheetOf}: ExportOf, form: SheetForm): Promise<void> {
   const {caller, lang} = ctx.state
-  const sheet = await sheetOf(parts, caller, {query: queryOf(ctx), lang})
-  const taken = await takeSheet(parts, caller, sheet, {form, most: mostDirect})
+  const sheet = await sheetOf(deps, caller, {query: queryOf(ctx), lang})
+  const taken = await takeSheet(deps, caller, sheet, {form, most: mostDirect})
   if (!taken) {
     ctx.status = 303
     ctx.redirect(`${list}/export?${new URLSearchParams({form, list: ctx.querystring})}`)
@@ -64,11 +64,11 @@ const asked = ([first, ...others]: ExportOf['forms']) =>
     list: z.string().max(mostAddress).catch(''),
   })
 
-async function showForm(ctx: Ctx, parts: Parts, of: ExportOf, given: Given): Promise<void> {
+async function showForm(ctx: Ctx, deps: Deps, of: ExportOf, given: Given): Promise<void> {
   const {caller, lang} = ctx.state
   const {form, list} = asked(of.forms).parse(given.values ?? queryOf(ctx))
-  const {name} = await of.sheetOf(parts, caller, {query: queryOf({querystring: list}), lang})
-  const days = await readSetting(parts.db, 'exports.keptDays', parts.clock.today())
+  const {name} = await of.sheetOf(deps, caller, {query: queryOf({querystring: list}), lang})
+  const days = await readSetting(deps.db, 'exports.keptDays', deps.clock.today())
   const t = wordsFor(ctx)
   const back = list === '' ? of.list : `${of.list}?${list}`
   const model = formPage(
@@ -88,17 +88,17 @@ async function showForm(ctx: Ctx, parts: Parts, of: ExportOf, given: Given): Pro
     given,
     t,
   )
-  show(ctx, parts, 'form', model, given.status)
+  show(ctx, deps, 'form', model, given.status)
 }
 
-async function plan(ctx: Ctx, parts: Parts, {forms, job, sheetOf}: ExportOf): Promise<Done> {
+async function plan(ctx: Ctx, deps: Deps, {forms, job, sheetOf}: ExportOf): Promise<Done> {
   const {lang} = ctx.state
   const caller = callerOf(ctx)
   const {form, list} = readForm(asked(forms), ctx.state.body)
   const payload: ExportPayload = {query: queryOf({querystring: list}), form, lang}
   // whoever may not export learns it here, not from a failed job
-  await sheetOf(parts, caller, payload)
-  const location = await inWork(parts, caller, async ({db, actor}) => {
+  await sheetOf(deps, caller, payload)
+  const location = await inWork(deps, caller, async ({db, actor}) => {
     const id = await planJob(db, {kind: job, payload, accountId: actor.accountId})
     return `/jobs/${id}`
   })

@@ -1,6 +1,6 @@
 // A list for export: sent at once when it is short, written by a job when it is long.
 
-import type {Caller, Parts, Work} from '#core'
+import type {Caller, Deps, Work} from '#core'
 import {csvPieces, type WrittenCell, workbookPieces} from '#lib/sheets'
 import type {Lang} from '#thai'
 
@@ -28,7 +28,7 @@ export type Sheet = {
 export type SheetAsked = {query: Record<string, string>; lang: Lang}
 
 /** The rows this caller may export now. @throws Refusal forbidden */
-export type SheetOf = (parts: Parts, caller: Caller, asked: SheetAsked) => Promise<Sheet>
+export type SheetOf = (deps: Deps, caller: Caller, asked: SheetAsked) => Promise<Sheet>
 
 export const mediaTypes: Record<SheetForm, string> = {
   xlsx: 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet',

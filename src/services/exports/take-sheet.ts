@@ -1,9 +1,9 @@
-import {type Caller, inWork, type Parts} from '#core'
+import {type Caller, type Deps, inWork} from '#core'
 import {piecesOf, type Sheet, type SheetForm} from './sheet.ts'
 
 /** The whole file, recorded in the trail; null, and nothing recorded, when it has more than `most` rows. */
 export async function takeSheet(
-  parts: Pick<Parts, 'db' | 'clock' | 'listeners'>,
+  deps: Pick<Deps, 'db' | 'clock' | 'listeners'>,
   caller: Caller,
   sheet: Sheet,
   {form, most = Number.POSITIVE_INFINITY}: {form: SheetForm; most?: number},
@@ -21,6 +21,6 @@ export async function takeSheet(
   }
   const bytes = Buffer.concat(await Array.fromAsync(piecesOf({...sheet, rows: rows()}, form)))
   if (more) return null
-  await inWork(parts, caller, async (work) => work.record(sheet.told(count)))
+  await inWork(deps, caller, async (work) => work.record(sheet.told(count)))
   return {count, bytes}
 }

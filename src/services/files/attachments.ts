@@ -1,6 +1,6 @@
 // Files sent together with a form, none of which is stored twice.
 import {createHash} from 'node:crypto'
-import type {Parts, Work} from '#core'
+import type {Deps, Work} from '#core'
 import type {Upload} from '#web'
 import {fileName, type NewFile, storeFile, wholeFile} from './file.actions.ts'
 import {filesOfRecords} from './file.store.ts'
@@ -48,11 +48,11 @@ export async function attachAll(
 
 /** Stored files as if they were sent again, for another record; one at a time in memory. */
 export async function* uploadsFrom(
-  parts: Pick<Parts, 'db' | 'keys'>,
+  deps: Pick<Deps, 'db' | 'keys'>,
   files: readonly FileTable[],
 ): AsyncIterable<Upload> {
   for (const file of files)
-    yield {field: 'files', name: fileName(parts, file), bytes: Buffer.from((await wholeFile(parts, file.id)).buffer)}
+    yield {field: 'files', name: fileName(deps, file), bytes: Buffer.from((await wholeFile(deps, file.id)).buffer)}
 }
 
 /** The message after sending, which mentions files that were there already. */

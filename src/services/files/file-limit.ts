@@ -1,13 +1,13 @@
 // Says the office's limit at every field for attachments. It is a setting, which is read only for pages with such a field.
 
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {readSetting} from '#services/settings'
 import type {Middleware} from '#web'
 
 /** As `partials/form/file` writes it. Nothing that people type can look like this, because it is escaped. */
 const place = '<span data-megabytes>'
 
-export const sayFileLimit = ({db, clock}: Parts): Middleware =>
+export const sayFileLimit = ({db, clock}: Deps): Middleware =>
   async function fillInLimit(ctx, next) {
     await next()
     const page = ctx.body

@@ -5,7 +5,7 @@ export type FileRules = {
   /** Downloads of its files are recorded in the trail. */
   confidential?: true
   /** Whether this record's files must be encrypted. The job `files.seal` encrypts those that were stored plain. */
-  isSecret?(parts: {db: Reader; slices: Slice[]}, id: string): Promise<boolean>
+  isSecret?(deps: {db: Reader; slices: Slice[]}, id: string): Promise<boolean>
 }
 
 declare module '#core' {

@@ -1,5 +1,5 @@
 import {createHash} from 'node:crypto'
-import {letOthersIn, type Parts, type Work} from '#core'
+import {type Deps, letOthersIn, type Work} from '#core'
 import {conflict, invalid, invalidField, type Keys, newId, notFound, openBytes, release, sealBytes} from '#lib'
 import {type FileKind, knowFile, tidyName} from '#lib/file-kinds'
 import {readSetting} from '#services/settings'
@@ -9,7 +9,7 @@ import type {FileTable} from './tables.ts'
 /** Bytes of content per row. */
 export const chunkSize = 256 * 1024
 
-type FileReader = {db: Parts['db']; keys: Pick<Keys, 'file'>}
+type FileReader = {db: Deps['db']; keys: Pick<Keys, 'file'>}
 
 export type NewFile = {
   /** Where its record has to know it beforehand. */
@@ -98,7 +98,7 @@ export const placeOf = (id: string, position: number) => `file ${id} ${position}
 export const told = ({name, sealed, mediaType, size}: FileTable) => ({...(sealed ? {} : {file: name}), mediaType, size})
 
 /** The name of a file, decrypted if necessary. */
-export const fileName = ({keys}: Pick<Parts, 'keys'>, file: Pick<FileTable, 'id' | 'name' | 'sealed'>): string =>
+export const fileName = ({keys}: Pick<Deps, 'keys'>, file: Pick<FileTable, 'id' | 'name' | 'sealed'>): string =>
   file.sealed
     ? (opened(keys, nameOf(file.id), Buffer.from(file.name, 'base64url'))?.toString() ?? `${file.id} (?)`)
     : file.name
@@ -138,10 +138,10 @@ export async function* fileContent({db, keys}: FileReader, id: string): AsyncGen
 }
 
 /** All of it, in memory of its own that can be handed to a thread. */
-export async function wholeFile(parts: FileReader, id: string): Promise<Uint8Array<ArrayBuffer>> {
-  const whole = new Uint8Array((await fileById(parts.db, id))?.size ?? 0)
+export async function wholeFile(deps: FileReader, id: string): Promise<Uint8Array<ArrayBuffer>> {
+  const whole = new Uint8Array((await fileById(deps.db, id))?.size ?? 0)
   let at = 0
-  for await (const piece of fileContent(parts, id)) {
+  for await (const piece of fileContent(deps, id)) {
     whole.set(piece, at)
     at += piece.length
     release(piece)

@@ -1,4 +1,4 @@
-import type {Parts, Translate} from '#core'
+import type {Deps, Translate} from '#core'
 import {fileName} from './file.actions.ts'
 import {filesOfRecord, filesOfRecords} from './file.store.ts'
 import type {FileTable} from './tables.ts'
@@ -13,29 +13,29 @@ export function fileSize(bytes: number): string {
 }
 
 /** The files of a record, for the partial `files`. Call it only for the record's own page, which the reader may see. */
-export async function filesFor(parts: Pick<Parts, 'db' | 'keys'>, subject: string, subjectId: string, t: Translate) {
-  const files = await filesOfRecord(parts.db, subject, subjectId)
-  return files.map((file) => shown(parts, file, t))
+export async function filesFor(deps: Pick<Deps, 'db' | 'keys'>, subject: string, subjectId: string, t: Translate) {
+  const files = await filesOfRecord(deps.db, subject, subjectId)
+  return files.map((file) => shown(deps, file, t))
 }
 
 /** The same for several records at once, by their ids, in one query. */
 export async function filesForMany(
-  parts: Pick<Parts, 'db' | 'keys'>,
+  deps: Pick<Deps, 'db' | 'keys'>,
   subject: string,
   ids: readonly string[],
   t: Translate,
 ): Promise<Map<string, ShownFile[]>> {
-  const files = await filesOfRecords(parts.db, subject, ids)
+  const files = await filesOfRecords(deps.db, subject, ids)
   const byRecord = Map.groupBy(files, ({subjectId}) => subjectId)
-  return new Map([...byRecord].map(([id, own]) => [id, own.map((file) => shown(parts, file, t))]))
+  return new Map([...byRecord].map(([id, own]) => [id, own.map((file) => shown(deps, file, t))]))
 }
 
 export type ShownFile = ReturnType<typeof shown>
 
-const shown = (parts: Pick<Parts, 'keys'>, file: FileTable, t: Translate) => ({
+const shown = (deps: Pick<Deps, 'keys'>, file: FileTable, t: Translate) => ({
   id: file.id,
   href: `/files/${file.id}`,
-  name: fileName(parts, file),
+  name: fileName(deps, file),
   size: fileSize(file.size),
   sealed: file.sealed ? t('file.sealed') : null,
   by: file.storedByName,

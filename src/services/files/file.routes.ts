@@ -1,4 +1,4 @@
-import type {Parts, RecordKind} from '#core'
+import type {Deps, RecordKind} from '#core'
 import {notFound} from '#lib'
 import type {Ctx, Routes} from '#web'
 import {fileById, isAmong} from './file.store.ts'
@@ -8,19 +8,19 @@ import type {FileTable} from './tables.ts'
 /**
  * `/files/<id>`, for whoever may read the record that the file belongs to. `?inline` shows a picture in the browser.
  */
-export function fileRoutes(router: Routes, parts: Parts): void {
-  router.get('/files/:id', (ctx) => download(ctx as Ctx, parts))
+export function fileRoutes(router: Routes, deps: Deps): void {
+  router.get('/files/:id', (ctx) => download(ctx as Ctx, deps))
 }
 
-async function download(ctx: Ctx, parts: Parts): Promise<void> {
-  const {file, kind} = await readableFile(ctx, parts)
-  await sendFile(ctx, parts, file, kind.confidential === true)
+async function download(ctx: Ctx, deps: Deps): Promise<void> {
+  const {file, kind} = await readableFile(ctx, deps)
+  await sendFile(ctx, deps, file, kind.confidential === true)
 }
 
-async function readableFile(ctx: Ctx, parts: Parts): Promise<{file: FileTable; kind: RecordKind}> {
-  const file = await fileById(parts.db, String(ctx.params.id))
-  const kind = file && parts.slices.map((slice) => slice.records?.[file.subject]).find(Boolean)
-  const readable = kind?.readable(parts.db, ctx.state.caller.ability)
-  if (!file || !kind || !readable || !(await isAmong(parts.db, file.id, readable))) throw notFound()
+async function readableFile(ctx: Ctx, deps: Deps): Promise<{file: FileTable; kind: RecordKind}> {
+  const file = await fileById(deps.db, String(ctx.params.id))
+  const kind = file && deps.slices.map((slice) => slice.records?.[file.subject]).find(Boolean)
+  const readable = kind?.readable(deps.db, ctx.state.caller.ability)
+  if (!file || !kind || !readable || !(await isAmong(deps.db, file.id, readable))) throw notFound()
   return {file, kind}
 }

@@ -1,6 +1,6 @@
 // Writes a file piece by piece, each in a transaction of its own, so that the content is never in memory as a whole.
 import {createHash} from 'node:crypto'
-import {type Caller, inWork, type Parts, type Work} from '#core'
+import {type Caller, type Deps, inWork, type Work} from '#core'
 import {newId, sealBytes} from '#lib'
 import {tidyName} from '#lib/file-kinds'
 import {chunkSize, placeOf, sealedName, told} from './file.actions.ts'
@@ -17,17 +17,17 @@ const unfinishedMs = 86_400_000
  * it, nobody can read it.
  */
 export async function growFile(
-  parts: Pick<Parts, 'db' | 'clock' | 'listeners' | 'keys'>,
+  deps: Pick<Deps, 'db' | 'clock' | 'listeners' | 'keys'>,
   caller: Caller,
   {name, mediaType, subject, subjectId}: GrowingFile,
   pieces: AsyncIterable<Uint8Array>,
 ): Promise<FileTable> {
   const id = newId()
   const sha256 = createHash('sha256')
-  const row = await inWork(parts, caller, async (work) => {
+  const row = await inWork(deps, caller, async (work) => {
     const begun: FileTable = {
       id,
-      name: sealedName(parts.keys, id, tidyName(name)),
+      name: sealedName(deps.keys, id, tidyName(name)),
       mediaType,
       size: 0,
       sha256: '0'.repeat(64),
@@ -52,9 +52,9 @@ export async function growFile(
     return begun
   })
   for await (const piece of ofSize(pieces, chunkSize)) {
-    const bytes = sealBytes(parts.keys.file, placeOf(id, row.chunks), piece)
+    const bytes = sealBytes(deps.keys.file, placeOf(id, row.chunks), piece)
     sha256.update(bytes)
-    await inWork(parts, caller, (work) => addChunk(work.db, {fileId: id, position: row.chunks, bytes}))
+    await inWork(deps, caller, (work) => addChunk(work.db, {fileId: id, position: row.chunks, bytes}))
     row.size += piece.length
     row.chunks += 1
   }

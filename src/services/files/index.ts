@@ -20,13 +20,13 @@ export type {FileTable} from './tables.ts'
 const atOnce = 50
 
 /** Deletes files whose time is up, a few at a time: each batch counts, whatever becomes of the next. */
-const forget: JobRunner = async (parts, {caller, signal}) => {
+const forget: JobRunner = async (deps, {caller, signal}) => {
   let forgotten = 0
   for (;;) {
     if (signal.aborted) return null
-    const files = await expiredFiles(parts.db, parts.clock.now(), atOnce)
+    const files = await expiredFiles(deps.db, deps.clock.now(), atOnce)
     if (files.length === 0) return {forgotten}
-    await inWork(parts, caller, (work) => forgetFiles(work, files))
+    await inWork(deps, caller, (work) => forgetFiles(work, files))
     forgotten += files.length
   }
 }

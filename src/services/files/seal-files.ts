@@ -42,13 +42,13 @@ async function sealFile({db}: Work, keys: Pick<Keys, 'file'>, {id, name, chunks,
 }
 
 /** Encrypts what earlier versions stored plain with secret records, one record in each transaction. */
-export const sealStoredFiles: JobRunner = async (parts, {caller, signal}) => {
-  for (const [subject, {isSecret}] of recordKinds(parts)) {
+export const sealStoredFiles: JobRunner = async (deps, {caller, signal}) => {
+  for (const [subject, {isSecret}] of recordKinds(deps)) {
     if (!isSecret) continue
-    for (const record of await recordsWithFiles(parts.db, subject)) {
+    for (const record of await recordsWithFiles(deps.db, subject)) {
       if (signal.aborted) return null
-      if (await isSecret(parts, record.subjectId))
-        await inWork(parts, caller, (work) => sealFiles(work, parts.keys, {subject, ...record}))
+      if (await isSecret(deps, record.subjectId))
+        await inWork(deps, caller, (work) => sealFiles(work, deps.keys, {subject, ...record}))
     }
   }
   return {}

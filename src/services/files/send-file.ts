@@ -1,5 +1,5 @@
 import {Readable} from 'node:stream'
-import {type Parts, recordSeen} from '#core'
+import {type Deps, recordSeen} from '#core'
 import {forbidden} from '#lib'
 import {shownInline} from '#lib/file-kinds'
 import type {Ctx} from '#web'
@@ -7,22 +7,22 @@ import {fileContent, fileName} from './file.actions.ts'
 import type {FileTable} from './tables.ts'
 
 /** Answers with a file that the reader was found to be allowed to read. The trail keeps who read a confidential one. */
-export async function sendFile(ctx: Ctx, parts: Parts, file: FileTable, confidential: boolean): Promise<void> {
+export async function sendFile(ctx: Ctx, deps: Deps, file: FileTable, confidential: boolean): Promise<void> {
   if (file.sealed && ctx.state.caller.actor.token) throw forbidden('token.refused.closed')
-  if (confidential || file.sealed) await recordDownload(ctx, parts, file)
+  if (confidential || file.sealed) await recordDownload(ctx, deps, file)
   const inline = ctx.query.inline !== undefined && shownInline.has(file.mediaType)
   ctx.status = 200
-  ctx.attachment(fileName(parts, file), {type: inline ? 'inline' : 'attachment', fallback: 'attachment'})
+  ctx.attachment(fileName(deps, file), {type: inline ? 'inline' : 'attachment', fallback: 'attachment'})
   ctx.type = file.mediaType
   ctx.length = file.size
   // the content may come from anybody: it must not act as a page of ours
   ctx.set('Content-Security-Policy', "default-src 'none'; sandbox")
   ctx.set('X-Content-Type-Options', 'nosniff')
-  ctx.body = Readable.from(fileContent(parts, file.id))
+  ctx.body = Readable.from(fileContent(deps, file.id))
 }
 
-const recordDownload = (ctx: Ctx, parts: Parts, {id, name, sealed, subject, subjectId, unitId}: FileTable) =>
-  recordSeen(parts, ctx.state.caller, async (work) =>
+const recordDownload = (ctx: Ctx, deps: Deps, {id, name, sealed, subject, subjectId, unitId}: FileTable) =>
+  recordSeen(deps, ctx.state.caller, async (work) =>
     work.record({
       type: 'files.file.downloaded',
       subject,

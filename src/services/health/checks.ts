@@ -2,7 +2,7 @@
 
 import {stat, statfs} from 'node:fs/promises'
 import {decodeTime} from 'ulid'
-import {called, databaseVersion, newestEvent, type Parts, pendingMigrations, translator, triggersOn} from '#core'
+import {called, type Deps, databaseVersion, newestEvent, pendingMigrations, translator, triggersOn} from '#core'
 import type {Message} from '#lib'
 import {firstInstant, lastBackup} from '#services/backup'
 import {jobsInTrouble} from '#services/jobs'
@@ -12,7 +12,7 @@ import {bangkokDay, type Lang} from '#thai'
 export type Check = {name: CheckName; ok: boolean; message: string}
 
 type Answer = {ok: boolean; message: Message}
-type Ask = (parts: Parts) => Promise<Answer>
+type Ask = (deps: Deps) => Promise<Answer>
 
 const say = (ok: boolean, key: string, values?: Message['values']): Answer => ({
   ok,
@@ -84,9 +84,9 @@ const backup: Ask = async ({db, clock, config}) => {
 const tolerated = 60_000
 
 /** The clock must not be behind the newest event, because events are ordered by time. */
-const clock: Ask = async (parts) => {
-  const newest = await newestEvent(parts.db)
-  const now = parts.clock.now()
+const clock: Ask = async (deps) => {
+  const newest = await newestEvent(deps.db)
+  const now = deps.clock.now()
   const back = newest !== null && decodeTime(newest) > Date.parse(now) + tolerated
   return say(!back, back ? 'clock.back' : 'clock.ok', {now})
 }
@@ -105,12 +105,12 @@ const checks = {database, migrations, guard, disk, secret, backup, jobs, mail: m
 export type CheckName = keyof typeof checks
 
 /** All checks with their answers in words. A check that cannot be made counts as failed. */
-export async function doctor(parts: Parts, lang: Lang = 'th'): Promise<Check[]> {
+export async function doctor(deps: Deps, lang: Lang = 'th'): Promise<Check[]> {
   const t = translator(lang)
-  const asked = (Object.entries(checks) as [CheckName, Ask][]).filter(([name]) => name !== 'mail' || hasMail(parts))
+  const asked = (Object.entries(checks) as [CheckName, Ask][]).filter(([name]) => name !== 'mail' || hasMail(deps))
   return Promise.all(
     asked.map(async ([name, ask]) => {
-      const {ok, message} = await ask(parts).catch((error: unknown) => {
+      const {ok, message} = await ask(deps).catch((error: unknown) => {
         const {code, message: why} = error as {code?: string; message?: string}
         return say(false, 'impossible', {why: code ?? why ?? ''})
       })

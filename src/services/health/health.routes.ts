@@ -1,4 +1,4 @@
-import {can, type DatabaseSize, databaseSize, type Parts, type Translate} from '#core'
+import {can, type DatabaseSize, type Deps, databaseSize, type Translate} from '#core'
 import {forbidden, newId} from '#lib'
 import {isKeyCopied} from '#services/backup'
 import {fileSize} from '#services/files'
@@ -8,21 +8,21 @@ import manifest from '../../../package.json' with {type: 'json'}
 import {type Check, doctor} from './checks.ts'
 
 /** `/health` with a session: the administrator's page. Without one, `http/health.ts` has answered already. */
-export function healthRoutes(router: Routes, parts: Parts): void {
-  router.get('/health', (ctx) => showHealth(ctx as Ctx, parts))
+export function healthRoutes(router: Routes, deps: Deps): void {
+  router.get('/health', (ctx) => showHealth(ctx as Ctx, deps))
 }
 
-async function showHealth(ctx: Ctx, parts: Parts): Promise<void> {
+async function showHealth(ctx: Ctx, deps: Deps): Promise<void> {
   const {lang, caller} = ctx.state
   if (!can(caller.ability, 'read', 'Health', {})) throw forbidden()
   const [isCopied, checks, counts, jobs, size] = await Promise.all([
-    isKeyCopied(parts.db),
-    doctor(parts, lang),
-    jobCounts(parts.db),
-    unfinishedJobs(parts.db),
-    databaseSize(parts.db),
+    isKeyCopied(deps.db),
+    doctor(deps, lang),
+    jobCounts(deps.db),
+    unfinishedJobs(deps.db),
+    databaseSize(deps.db),
   ])
-  const {dataDir, backupDir, secretFile} = parts.config
+  const {dataDir, backupDir, secretFile} = deps.config
   const of = {
     checks,
     counts,
@@ -34,7 +34,7 @@ async function showHealth(ctx: Ctx, parts: Parts): Promise<void> {
     uptime: process.uptime(),
   }
   const model = healthPage(of, wordsFor(ctx))
-  show(ctx, parts, 'health', model)
+  show(ctx, deps, 'health', model)
 }
 
 type Health = {

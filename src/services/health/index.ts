@@ -17,10 +17,10 @@ export const health: Slice = {
   abilities({actor, allow}) {
     if (hasRole(actor, 'administrator')) allow('read', 'Health')
   },
-  tiles: async (parts, caller) =>
+  tiles: async (deps, caller) =>
     canSome(caller.ability, 'read', 'Health')
       ? [
-          ...(await firstSteps(parts, caller)),
+          ...(await firstSteps(deps, caller)),
           {label: {key: 'health.title'}, count: null, href: '/health', tone: 'neutral', icon: 'shield'},
         ]
       : [],

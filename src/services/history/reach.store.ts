@@ -1,6 +1,6 @@
 // What a reader may see of the trail: the events of every record he may read.
 import {type Expression, sql} from 'kysely'
-import type {Ability, Parts, Reader, RecordKind} from '#core'
+import type {Ability, Deps, Reader, RecordKind} from '#core'
 import {keptFor} from '#lib'
 
 /** A kind of record of which this reader may read some: their ids as a subquery, and as a list when they are few. */
@@ -8,10 +8,10 @@ export type Reached = {subject: string; kind: RecordKind; readable: Expression<s
 
 const fewAre = 300
 
-const keptKinds = keptFor<Parts['slices'], Map<string, RecordKind>>(1)
+const keptKinds = keptFor<Deps['slices'], Map<string, RecordKind>>(1)
 
 /** All kinds of record, by their subject's name. */
-export const recordKinds = ({slices}: Pick<Parts, 'slices'>): Map<string, RecordKind> =>
+export const recordKinds = ({slices}: Pick<Deps, 'slices'>): Map<string, RecordKind> =>
   keptKinds(slices, '', () => new Map(slices.flatMap((slice) => Object.entries(slice.records ?? {}))))
 
 /** The ids of one kind that an ability may read, or null when it may read none. */
@@ -24,15 +24,15 @@ export function readableOf(db: Reader, ability: Ability, kind: RecordKind | unde
  * the newest events.
  */
 export async function reachOf(
-  parts: Pick<Parts, 'slices' | 'db'>,
+  deps: Pick<Deps, 'slices' | 'db'>,
   ability: Ability,
   only: string | null = null,
 ): Promise<Reached[]> {
-  const kinds = [...recordKinds(parts)].filter(([subject]) => only === null || subject === only)
+  const kinds = [...recordKinds(deps)].filter(([subject]) => only === null || subject === only)
   const all = await Promise.all(
     kinds.map(async ([subject, kind]): Promise<Reached | null> => {
-      const readable = readableOf(parts.db, ability, kind)
-      return readable && {subject, kind, readable, few: await spelt(parts.db, readable)}
+      const readable = readableOf(deps.db, ability, kind)
+      return readable && {subject, kind, readable, few: await spelt(deps.db, readable)}
     }),
   )
   return all.filter((each) => each !== null)

@@ -1,5 +1,5 @@
 // The history of one record for its own page.
-import {type Ability, actorWords, type Caller, type Parts, type Translate, translator} from '#core'
+import {type Ability, actorWords, type Caller, type Deps, type Translate, translator} from '#core'
 import {keptFor} from '#lib'
 import type {Lang} from '#thai'
 import {type Change, changesOf, namesIn, reasonFor} from './changes.ts'
@@ -27,25 +27,25 @@ export const toneOf = (type: string) => (/\.(viewed|revealed|downloaded|exported
  * `all` links to the rest, if there is more. Empty for a record that the reader may not see.
  */
 export async function timelineFor(
-  parts: Pick<Parts, 'db' | 'slices'>,
+  deps: Pick<Deps, 'db' | 'slices'>,
   {ability}: Pick<Caller, 'ability'>,
   subject: string,
   subjectId: string,
   lang: Lang,
   most = shown,
 ): Promise<{events: TimelineEvent[]; all: string | null}> {
-  const kinds = recordKinds(parts)
+  const kinds = recordKinds(deps)
   const kind = kinds.get(subject)
   const {routine = []} = kind ?? {}
   const eventsOf = keptEvents(ability, subject, () => {
-    const readable = readableOf(parts.db, ability, kind)
+    const readable = readableOf(deps.db, ability, kind)
     return readable && eventsOfRecords(ability, subject, readable, routine)
   })
   if (!kind || !eventsOf) return {events: [], all: null}
-  const found = await eventsOf(parts.db, subjectId)
+  const found = await eventsOf(deps.db, subjectId)
   const some = found.slice(0, most)
   const payloads = some.map(({payload}) => payload)
-  const names = await namesIn(parts.db, kinds, ability, payloads, lang)
+  const names = await namesIn(deps.db, kinds, ability, payloads, lang)
   const t = translator(lang)
   return {
     events: some.map((each) => ({

@@ -27,9 +27,9 @@ export const tables: Slice = {
         import('./answer/answer.routes.ts'),
         import('./sent/sent.routes.ts'),
       ])
-      return (router, parts) => {
-        answerRoutes(router, parts)
-        sentRoutes(router, parts)
+      return (router, deps) => {
+        answerRoutes(router, deps)
+        sentRoutes(router, deps)
       }
     },
   },

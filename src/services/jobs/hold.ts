@@ -1,6 +1,6 @@
 // Holds a job while it runs: renews its lease and stores its progress outside the job's own transaction.
 
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import type {Message} from '#lib'
 import {type Lease, renewLease} from './job.store.ts'
 
@@ -25,7 +25,7 @@ export type Hold = {
 const beat = 1000
 
 /** Progress is stored at most once a second; the lease is renewed when a third of it has passed. */
-export function holdJob(parts: Parts, lease: Lease, leaseMs: number, closing: AbortSignal): Hold {
+export function holdJob(deps: Deps, lease: Lease, leaseMs: number, closing: AbortSignal): Hold {
   const lost = new AbortController()
   let told: Progress = {thousandths: 0, said: null}
   let written = told
@@ -38,11 +38,11 @@ export function holdJob(parts: Parts, lease: Lease, leaseMs: number, closing: Ab
     const progress = told
     try {
       const until = new Date(now + leaseMs).toISOString()
-      if (!(await renewLease(parts.db, lease, until, progress))) lost.abort()
+      if (!(await renewLease(deps.db, lease, until, progress))) lost.abort()
       renewed = now
       written = progress
     } catch (error) {
-      parts.log.warn({err: error, job: lease.id}, 'lease not renewed')
+      deps.log.warn({err: error, job: lease.id}, 'lease not renewed')
       if (Date.now() - renewed > leaseMs) lost.abort()
     }
     writing = null

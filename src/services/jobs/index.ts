@@ -19,9 +19,9 @@ export {type Jobs, runJobs, startJobs} from './start-jobs.ts'
 const keptDays = 90
 
 /** A job's payload and result may name people, so they are not kept for ever. */
-const forgetOldJobs: JobRunner = async (parts) => {
-  const before = new Date(Date.parse(parts.clock.now()) - keptDays * 86_400_000).toISOString()
-  return {forgotten: await forgetJobs(parts.db, before)}
+const forgetOldJobs: JobRunner = async (deps) => {
+  const before = new Date(Date.parse(deps.clock.now()) - keptDays * 86_400_000).toISOString()
+  return {forgotten: await forgetJobs(deps.db, before)}
 }
 
 export const jobs: Slice = {

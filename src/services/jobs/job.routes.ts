@@ -1,4 +1,4 @@
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {idPattern, notFound} from '#lib'
 import {type Ctx, type Routes, show, wordsFor} from '#web'
 import {jobPage, jobRow} from './job.page.ts'
@@ -7,19 +7,19 @@ import {jobForReader, jobsOf} from './job.store.ts'
 const pageSize = 50
 
 /** `/jobs`, one's own jobs; `/jobs/<id>`, which updates itself until the job has ended. */
-export function jobRoutes(router: Routes, parts: Parts): void {
-  router.get('/jobs', (ctx) => listJobs(ctx as Ctx, parts))
-  router.get('/jobs/:id', (ctx) => showJob(ctx as Ctx, parts))
+export function jobRoutes(router: Routes, deps: Deps): void {
+  router.get('/jobs', (ctx) => listJobs(ctx as Ctx, deps))
+  router.get('/jobs/:id', (ctx) => showJob(ctx as Ctx, deps))
 }
 
-async function listJobs(ctx: Ctx, parts: Parts): Promise<void> {
+async function listJobs(ctx: Ctx, deps: Deps): Promise<void> {
   const t = wordsFor(ctx)
   const before = typeof ctx.query.before === 'string' && idPattern.test(ctx.query.before) ? ctx.query.before : null
-  const rows = await jobsOf(parts.db, ctx.state.caller.ability, before, pageSize + 1)
+  const rows = await jobsOf(deps.db, ctx.state.caller.ability, before, pageSize + 1)
   const items = rows.slice(0, pageSize).map((job) => jobRow(job, t))
   const next = rows.length > pageSize ? `/jobs?before=${items.at(-1)?.id}` : null
   const title = t('job.list')
-  show(ctx, parts, 'jobs/job/index', {
+  show(ctx, deps, 'jobs/job/index', {
     title,
     crumbs: [{label: title, href: null}],
     items,
@@ -30,10 +30,10 @@ async function listJobs(ctx: Ctx, parts: Parts): Promise<void> {
   })
 }
 
-async function showJob(ctx: Ctx, parts: Parts): Promise<void> {
+async function showJob(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller, lang} = ctx.state
-  const job = await jobForReader(parts.db, caller.ability, String(ctx.params.id))
+  const job = await jobForReader(deps.db, caller.ability, String(ctx.params.id))
   if (!job) throw notFound()
   const mine = job.accountId !== null && job.accountId === caller.actor.accountId
-  show(ctx, parts, 'jobs/job/show', jobPage(job, mine, lang))
+  show(ctx, deps, 'jobs/job/show', jobPage(job, mine, lang))
 }

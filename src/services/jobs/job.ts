@@ -1,7 +1,7 @@
 // Long work is a row with a lease: any program may do it, the job of a program that died is taken over, and everybody
 // sees its progress.
 
-import type {Caller, Parts, Work} from '#core'
+import type {Caller, Deps, Work} from '#core'
 import type {Message} from '#lib'
 
 export const jobStates = ['waiting', 'running', 'done', 'failed'] as const
@@ -38,7 +38,7 @@ export type JobRun = {
  * to run again. It must tolerate being run again after a crash. A refusal fails the job with its own message; after any
  * other error the job is tried again, three times in all.
  */
-export type JobRunner = (parts: Parts, run: JobRun) => Promise<JobResult | null>
+export type JobRunner = (deps: Deps, run: JobRun) => Promise<JobResult | null>
 
 /** What `planJob` is given. The name of each kind is the message `job.kind.<kind>`. */
 export type JobPlan = {

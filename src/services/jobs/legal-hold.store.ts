@@ -39,5 +39,5 @@ export const holdsOn = (db: Reader, kind: string): Promise<HoldTable[]> =>
 /** A job that deletes uploaded tables and exports does nothing while these are held. */
 export const unlessCopiesHeld =
   (job: JobRunner): JobRunner =>
-  async (parts, run) =>
-    (await holdsOn(parts.db, 'working-copy')).some(({scope}) => scope === 'kind') ? {held: true} : job(parts, run)
+  async (deps, run) =>
+    (await holdsOn(deps.db, 'working-copy')).some(({scope}) => scope === 'kind') ? {held: true} : job(deps, run)

@@ -1,5 +1,5 @@
 // Calculates stored keys for searching and sorting anew, after a version has changed how they are made.
-import {anyTable, changeMany, differs, inWork, lockRow, type Parts, type RowOf, type Table, type Work} from '#core'
+import {anyTable, changeMany, type Deps, differs, inWork, lockRow, type RowOf, type Table, type Work} from '#core'
 import type {JobRun} from './job.ts'
 
 const atOnce = 500
@@ -8,7 +8,7 @@ type Renewed<T extends Table> = {row: RowOf<T>; next: RowOf<T>}
 
 /** Nothing that people entered changes, so versions stay. It may be stopped and begun again. @returns how many rows it wrote */
 export async function renewKeys<T extends Table>(
-  parts: Parts,
+  deps: Deps,
   run: JobRun,
   table: T,
   keysOf: (row: RowOf<T>) => Partial<RowOf<T>>,
@@ -16,7 +16,7 @@ export async function renewKeys<T extends Table>(
 ): Promise<number> {
   let renewed = 0
   for (let after = ''; !run.signal.aborted; ) {
-    const {last, count} = await inWork(parts, run.caller, async (work) => {
+    const {last, count} = await inWork(deps, run.caller, async (work) => {
       const some = anyTable(work.db)
         .selectFrom(table as 'any')
         .selectAll()

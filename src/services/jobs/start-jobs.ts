@@ -1,5 +1,5 @@
 // Runs jobs: in a loop within the server's process, or all at once for a test or the command line.
-import {isNoTable, type Parts} from '#core'
+import {type Deps, isNoTable} from '#core'
 import {newId} from '#lib'
 import {planJob} from './job.store.ts'
 import {nextNight} from './job.ts'
@@ -41,11 +41,11 @@ export type Jobs = {
 }
 
 /** Starts doing jobs, one at a time, until stopped. */
-export function startJobs(parts: Parts, {pollMs = 500, leaseMs: lease = leaseMs}: Options = {}): Jobs {
+export function startJobs(deps: Deps, {pollMs = 500, leaseMs: lease = leaseMs}: Options = {}): Jobs {
   const closing = new AbortController()
   const taker: Taker = {holder: newId(), leaseMs: lease, closing: closing.signal}
   const bell = doorbell(closing.signal)
-  const ended = loop(parts, taker, (times = 1) => bell.wait(pollMs * times))
+  const ended = loop(deps, taker, (times = 1) => bell.wait(pollMs * times))
   return {
     nudge: bell.ring,
     async stop() {
@@ -56,30 +56,30 @@ export function startJobs(parts: Parts, {pollMs = 500, leaseMs: lease = leaseMs}
   }
 }
 
-async function loop(parts: Parts, taker: Taker, wait: (times?: number) => Promise<void>): Promise<void> {
-  const runners = runnersOf(parts)
+async function loop(deps: Deps, taker: Taker, wait: (times?: number) => Promise<void>): Promise<void> {
+  const runners = runnersOf(deps)
   let planned = false
   // the first pages come first
   await wait(4)
   while (!taker.closing.aborted) {
     try {
-      if (!planned) await planNights(parts, runners)
+      if (!planned) await planNights(deps, runners)
       planned = true
-      const ran = await runNext(parts, runners, taker)
+      const ran = await runNext(deps, runners, taker)
       if (ran) planned = !nightly.includes(ran.kind)
       else await wait()
     } catch (error) {
       // on the first run a backup may just be taking the place of all tables
-      if (!isNoTable(error)) parts.log.error({err: error}, 'jobs')
+      if (!isNoTable(error)) deps.log.error({err: error}, 'jobs')
       // a database that cannot be reached would fill the log
       await wait(10)
     }
   }
 }
 
-async function planNights(parts: Parts, runners: Runners): Promise<void> {
-  const runAt = nextNight(parts.clock.now())
-  for (const kind of nightly) if (runners.has(kind)) await planJob(parts.db, {kind, slot: `nightly ${kind}`, runAt})
+async function planNights(deps: Deps, runners: Runners): Promise<void> {
+  const runAt = nextNight(deps.clock.now())
+  for (const kind of nightly) if (runners.has(kind)) await planJob(deps.db, {kind, slot: `nightly ${kind}`, runAt})
 }
 
 /** Waits for a while, or until the bell rings. */
@@ -100,12 +100,12 @@ function doorbell(closing: AbortSignal) {
 }
 
 /** Runs every job that is due, one after another. Returns what was run. */
-export async function runJobs(parts: Parts): Promise<{id: string; kind: string}[]> {
-  const runners = runnersOf(parts)
+export async function runJobs(deps: Deps): Promise<{id: string; kind: string}[]> {
+  const runners = runnersOf(deps)
   const taker: Taker = {holder: newId(), leaseMs, closing: new AbortController().signal}
   const ran: {id: string; kind: string}[] = []
   for (;;) {
-    const one = await runNext(parts, runners, taker)
+    const one = await runNext(deps, runners, taker)
     if (!one) return ran
     ran.push(one)
   }

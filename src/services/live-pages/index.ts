@@ -1,6 +1,6 @@
 // A live page: what a slice knows about a year, drawn whenever it is asked for, to serve as evidence or to be published.
 
-import type {Parts, Reader, Translate} from '#core'
+import type {Deps, Reader, Translate} from '#core'
 import {type RecordSource, unrecordedOf} from '#services/settings'
 import {type Day, fiscalYearEnd, fiscalYearStart} from '#thai'
 
@@ -8,7 +8,7 @@ import {type Day, fiscalYearEnd, fiscalYearStart} from '#thai'
 export type Block = {heading?: string; text?: string; table?: {head: string[]; rows: string[][]}}
 
 /** `on` is today; a page about a year that is over tells how things stood at its end, where that is known. */
-export type LiveAsked = {parts: Parts; db: Reader; provinceId: string; fiscalYear: number; on: Day; t: Translate}
+export type LiveAsked = {deps: Deps; db: Reader; provinceId: string; fiscalYear: number; on: Day; t: Translate}
 
 /**
  * It is drawn without a reader, for all who work in the province and perhaps for the public: it holds counts and what
@@ -39,7 +39,7 @@ export async function asFarAsRecorded(
   return [{text: unrecorded.text}, ...(unrecorded.isWhole ? [] : blocks.filter(({text}) => text !== unrecorded.text))]
 }
 
-export const livePagesOf = ({slices}: Pick<Parts, 'slices'>): Map<string, LivePage> =>
+export const livePagesOf = ({slices}: Pick<Deps, 'slices'>): Map<string, LivePage> =>
   new Map(slices.flatMap(({live = {}}) => Object.entries(live)))
 
 /** For the partial `paper/blocks`. */

@@ -1,6 +1,6 @@
 // Only its owner sets an account's address: he asks for a link, and opens it while he is signed in.
 
-import {type Parts, type Translate, translator, type Work} from '#core'
+import {type Deps, type Translate, translator, type Work} from '#core'
 import {conflict, hashToken, hinted, invalidField, newToken, notFound, Refusal} from '#lib'
 import {addressesOf, addWish, endWishes, lockAccount, mailAccount, putAddress, wishesSince} from './address.store.ts'
 import {forgetMailAbout, queueMail} from './mail.store.ts'
@@ -49,7 +49,7 @@ async function endWish(work: Work, accountId: string): Promise<void> {
 }
 
 /** Until the link is used, mail goes to the address he has. @throws Refusal invalid; too-many */
-export async function askForAddress(work: Work, parts: Parts, address: string): Promise<void> {
+export async function askForAddress(work: Work, deps: Deps, address: string): Promise<void> {
   const {id, address: present, t} = await own(work)
   if (address === present) throw invalidField('email', 'mail.problem.same')
   const asked = await wishesSince(work.db, id, after(work.now, -dayMs))
@@ -61,8 +61,8 @@ export async function askForAddress(work: Work, parts: Parts, address: string): 
   await endWish(work, id)
   await addWish(work.db, {accountId: id, address, tokenHash: hashToken(token), askedAt: work.now})
   // it names nobody: the address may be mistyped
-  const words = letter(t, 'confirm', {link: mailLink(parts, `${confirmationPath}?token=${token}`)})
-  await queueMail(work, parts, {
+  const words = letter(t, 'confirm', {link: mailLink(deps, `${confirmationPath}?token=${token}`)})
+  await queueMail(work, deps, {
     to: {accountId: id, address},
     about: aboutWish(id),
     until: after(work.now, dayMs),
@@ -71,23 +71,23 @@ export async function askForAddress(work: Work, parts: Parts, address: string): 
   work.record({type: 'identity.account.mail-asked', subject: 'Account', subjectId: id, after: {email: address}})
 }
 
-export async function confirmAddress(work: Work, parts: Parts, token: string): Promise<void> {
+export async function confirmAddress(work: Work, deps: Deps, token: string): Promise<void> {
   const account = await own(work)
   const {address} = await wishOfToken(work.db, account.id, work.now, token)
-  await change(work, parts, account, address)
+  await change(work, deps, account, address)
   await tryAgainFor(work.db, work.now, account.id)
 }
 
 /** Also takes back a link that is not used yet. */
-export const removeAddress = async (work: Work, parts: Parts) => change(work, parts, await own(work), null)
+export const removeAddress = async (work: Work, deps: Deps) => change(work, deps, await own(work), null)
 
-async function change(work: Work, parts: Parts, {id, address: old, t}: Own, address: string | null): Promise<void> {
+async function change(work: Work, deps: Deps, {id, address: old, t}: Own, address: string | null): Promise<void> {
   await endWish(work, id)
   await putAddress(work.db, id, address, work.now)
   const type = `identity.account.mail-${address ? 'confirmed' : 'removed'}`
   work.record({type, subject: 'Account', subjectId: id, before: {email: old}, after: {email: address}})
   if (!old) return
-  const values = {at: work.now, address: hinted(address ?? old), link: mailLink(parts, '/account/mail')}
+  const values = {at: work.now, address: hinted(address ?? old), link: mailLink(deps, '/account/mail')}
   // to the address and not the account, so that closing the account does not keep it back
-  await queueMail(work, parts, {to: {address: old}, ...letter(t, address ? 'changed' : 'removed', values)})
+  await queueMail(work, deps, {to: {address: old}, ...letter(t, address ? 'changed' : 'removed', values)})
 }

@@ -1,6 +1,6 @@
 // A person's address, as he sees it on the page of his account.
 
-import {type Parts, translator} from '#core'
+import {type Deps, translator} from '#core'
 import {isMailAddress} from '#lib'
 import type {Lang} from '#thai'
 import {aboutWish, openWish} from './address.actions.ts'
@@ -8,7 +8,7 @@ import {addressesOf, addressOnFile} from './address.store.ts'
 import {mailAbout} from './mail.store.ts'
 import {ownTrouble} from './trouble.store.ts'
 
-export async function addressCard({db, keys, clock, config}: Parts, accountId: string, lang: Lang) {
+export async function addressCard({db, keys, clock, config}: Deps, accountId: string, lang: Lang) {
   const t = translator(lang)
   const address = (await addressesOf(db, [accountId])).get(accountId) ?? null
   const wish = await openWish(db, accountId, clock.now())

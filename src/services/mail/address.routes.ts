@@ -1,5 +1,5 @@
 import {z} from 'zod'
-import {inWork, type Parts, type Work} from '#core'
+import {type Deps, inWork, type Work} from '#core'
 import {isMailAddress, longestAddress, notFound} from '#lib'
 import {
   actionRoute,
@@ -30,36 +30,36 @@ export const addressInput = z.object({
 export const addressField = {name: 'email', kind: 'email', label: 'mail.address', max: longestAddress} as const
 
 /** @throws Refusal not-found where the office has no mail */
-export function ownId(ctx: Ctx, parts: Parts): string {
-  if (!hasMail(parts) || !ctx.state.account) throw notFound()
+export function ownId(ctx: Ctx, deps: Deps): string {
+  if (!hasMail(deps) || !ctx.state.account) throw notFound()
   return ctx.state.account.id
 }
 
-export function addressRoutes(router: Routes, parts: Parts): void {
+export function addressRoutes(router: Routes, deps: Deps): void {
   const changing = (said: string, act: (work: Work, ctx: Ctx) => Promise<void>) => async (ctx: Ctx) => {
-    ownId(ctx, parts)
-    const location = await inWork(parts, callerOf(ctx), (work) => act(work, ctx).then(() => path))
+    ownId(ctx, deps)
+    const location = await inWork(deps, callerOf(ctx), (work) => act(work, ctx).then(() => path))
     return {location, said: {key: `mail.said.${said}`}}
   }
   formRoute(router, {
     path,
-    show: (ctx, given) => showAddress(ctx, parts, given),
-    submit: changing('asked', (work, ctx) => askForAddress(work, parts, readForm(addressInput, ctx.state.body).email)),
+    show: (ctx, given) => showAddress(ctx, deps, given),
+    submit: changing('asked', (work, ctx) => askForAddress(work, deps, readForm(addressInput, ctx.state.body).email)),
   })
   // opening the link changes nothing: mail scanners open links too
-  router.get(confirmationPath, (ctx) => showConfirmation(ctx as Ctx, parts))
-  const confirm = changing('confirmed', (work, ctx) => confirmAddress(work, parts, String(ctx.state.body.token)))
+  router.get(confirmationPath, (ctx) => showConfirmation(ctx as Ctx, deps))
+  const confirm = changing('confirmed', (work, ctx) => confirmAddress(work, deps, String(ctx.state.body.token)))
   actionRoute(router, confirmationPath, confirm)
   actionRoute(
     router,
     `${path}/removal`,
-    changing('removed', (work) => removeAddress(work, parts)),
+    changing('removed', (work) => removeAddress(work, deps)),
   )
 }
 
-async function showAddress(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+async function showAddress(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   const t = wordsFor(ctx)
-  const card = await addressCard(parts, ownId(ctx, parts), ctx.state.lang)
+  const card = await addressCard(deps, ownId(ctx, deps), ctx.state.lang)
   const above = [{label: t('layout.account'), href: '/account'}]
   const place = {
     title: t('mail.own.title'),
@@ -78,13 +78,13 @@ async function showAddress(ctx: Ctx, parts: Parts, given: Given): Promise<void> 
   }
   const remove = {action: `${path}/removal`, label: t('mail.own.remove'), what: t('mail.own.removeWhat')}
   const removal = card.address ? confirmButton(remove, t) : null
-  show(ctx, parts, 'mail/address', {...formPage(place, [field], given, t, {email}), ...card, removal}, given.status)
+  show(ctx, deps, 'mail/address', {...formPage(place, [field], given, t, {email}), ...card, removal}, given.status)
 }
 
-async function showConfirmation(ctx: Ctx, parts: Parts): Promise<void> {
+async function showConfirmation(ctx: Ctx, deps: Deps): Promise<void> {
   const t = wordsFor(ctx)
   const {token = ''} = queryOf(ctx)
-  const {address} = await wishOfToken(parts.db, ownId(ctx, parts), parts.clock.now(), token)
+  const {address} = await wishOfToken(deps.db, ownId(ctx, deps), deps.clock.now(), token)
   const place = {
     title: t('mail.link.title'),
     above: [{label: t('layout.account'), href: '/account'}],
@@ -94,5 +94,5 @@ async function showConfirmation(ctx: Ctx, parts: Parts): Promise<void> {
     back: path,
     hidden: [{name: 'token', value: token}],
   }
-  show(ctx, parts, 'form', formPage(place, [], fresh, t))
+  show(ctx, deps, 'form', formPage(place, [], fresh, t))
 }

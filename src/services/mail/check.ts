@@ -1,11 +1,11 @@
 // How mail stands, for the health page and the administrator's first page.
 
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import type {Message} from '#lib'
 import {isOfServer} from './mail.ts'
 import {presentWhys} from './trouble.store.ts'
 
-export async function mailCheck({db, clock, config}: Parts): Promise<{ok: boolean; message: Message}> {
+export async function mailCheck({db, clock, config}: Deps): Promise<{ok: boolean; message: Message}> {
   const whys = await presentWhys(db, clock.now())
   const why = whys.find(isOfServer)
   if (why) return {ok: false, message: {key: 'mail.check.server', values: {why}}}

@@ -1,6 +1,6 @@
 // In the demo nothing is sent: each person reads here what he would have got.
 
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {notFound} from '#lib'
 import {type Ctx, type Routes, show, wordsFor} from '#web'
 import {ownId} from './address.routes.ts'
@@ -10,11 +10,11 @@ import {type Content, mailLink} from './mail.ts'
 
 const path = '/account/mail/inbox'
 
-async function ownMail(ctx: Ctx, parts: Parts) {
-  if (!parts.config.demo) throw notFound()
+async function ownMail(ctx: Ctx, deps: Deps) {
+  if (!deps.config.demo) throw notFound()
   const found = []
-  for (const row of await sentTo(parts.db, ownId(ctx, parts))) {
-    const content = await contentOf(parts.db, parts.keys, row.id)
+  for (const row of await sentTo(deps.db, ownId(ctx, deps))) {
+    const content = await contentOf(deps.db, deps.keys, row.id)
     if (content) found.push({...row, ...content})
   }
   return found
@@ -25,15 +25,15 @@ const filesOf = ({attachments = [], calendar}: Content) => [
   ...(calendar ? [{name: 'invite.ics', type: 'text/calendar', bytes: Buffer.from(calendar.text)}] : []),
 ]
 
-export function demoRoutes(router: Routes, parts: Parts): void {
+export function demoRoutes(router: Routes, deps: Deps): void {
   router.get(path, async (asked) => {
     const ctx = asked as Ctx
     const t = wordsFor(ctx)
-    const site = mailLink(parts, '/')
+    const site = mailLink(deps, '/')
     const word = (text: string) => ({text, href: text.startsWith(site) ? `/${text.slice(site.length)}` : null})
-    const mails = (await ownMail(ctx, parts)).map((mail) => ({
+    const mails = (await ownMail(ctx, deps)).map((mail) => ({
       subject: mail.subject,
-      to: openAddress(parts.keys, mail.sentTo),
+      to: openAddress(deps.keys, mail.sentTo),
       at: mail.queuedAt,
       lines: mail.text.split('\n').map((line) => ({words: line.split(/(http:\/\/\S+)/).map(word)})),
       files: filesOf(mail).map(({name}, place) => ({name, href: `${path}/${mail.id}/${place}`})),
@@ -43,10 +43,10 @@ export function demoRoutes(router: Routes, parts: Parts): void {
       {label: t('layout.account'), href: '/account'},
       {label: title, href: null},
     ]
-    show(ctx, parts, 'mail/inbox', {title, crumbs, mails})
+    show(ctx, deps, 'mail/inbox', {title, crumbs, mails})
   })
   router.get(`${path}/:id/:place`, async (ctx) => {
-    const mail = (await ownMail(ctx as Ctx, parts)).find(({id}) => id === ctx.params.id)
+    const mail = (await ownMail(ctx as Ctx, deps)).find(({id}) => id === ctx.params.id)
     const file = mail && filesOf(mail)[Number(ctx.params.place)]
     if (!file) throw notFound()
     ctx.attachment(file.name)

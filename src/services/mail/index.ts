@@ -1,5 +1,5 @@
 // Mail: the outbox, and the addresses of accounts. Nobody else talks to the mail server.
-import {type Caller, canSome, type Parts, type Slice} from '#core'
+import {type Caller, canSome, type Deps, type Slice} from '#core'
 import {later} from '#lib'
 import type {Tile} from '#services/tasks'
 import {addressesOf} from './address.store.ts'
@@ -17,8 +17,8 @@ export {asRestored, hasMail, type Mail, type MailState, mailLink, mostMailBytes,
 
 const addressCard = later(async () => (await import('./address.page.ts')).addressCard)
 
-async function tiles(parts: Parts, {actor: {accountId}, ability}: Caller): Promise<Tile[]> {
-  if (!hasMail(parts) || !accountId) return []
+async function tiles(deps: Deps, {actor: {accountId}, ability}: Caller): Promise<Tile[]> {
+  if (!hasMail(deps) || !accountId) return []
   const link = (key: string, href: string, tone: Tile['tone']): Tile => ({
     label: {key},
     count: null,
@@ -27,8 +27,8 @@ async function tiles(parts: Parts, {actor: {accountId}, ability}: Caller): Promi
     icon: 'mail',
   })
   const [own, check] = await Promise.all([
-    addressesOf(parts.db, [accountId]),
-    canSome(ability, 'read', 'Health') ? mailCheck(parts) : null,
+    addressesOf(deps.db, [accountId]),
+    canSome(ability, 'read', 'Health') ? mailCheck(deps) : null,
   ])
   return [
     ...(check
@@ -38,19 +38,19 @@ async function tiles(parts: Parts, {actor: {accountId}, ability}: Caller): Promi
   ]
 }
 
-const stops = new WeakMap<Parts, () => Promise<void>>()
+const stops = new WeakMap<Deps, () => Promise<void>>()
 
 export const mail: Slice = {
   name: 'mail',
   pages: {under: ['account', 'health'], read: async () => (await import('./routes.ts')).routes},
   tiles,
-  panels: async (parts, {actor}, {subject, id}, lang) =>
-    subject === 'Account' && id === actor.accountId && hasMail(parts)
-      ? [{view: 'mail/_card', model: await addressCard(parts, id, lang)}]
+  panels: async (deps, {actor}, {subject, id}, lang) =>
+    subject === 'Account' && id === actor.accountId && hasMail(deps)
+      ? [{view: 'mail/_card', model: await addressCard(deps, id, lang)}]
       : [],
   jobs: {'mail.forget': ({db, clock}) => forgetOldMail(db, clock.now())},
-  async start(parts) {
-    if (hasMail(parts)) stops.set(parts, keepSending(parts))
+  async start(deps) {
+    if (hasMail(deps)) stops.set(deps, keepSending(deps))
   },
-  stop: async (parts) => stops.get(parts)?.(),
+  stop: async (deps) => stops.get(deps)?.(),
 }

@@ -1,6 +1,6 @@
 // Looks into the outbox every second while the program serves.
 import {setTimeout as pause} from 'node:timers/promises'
-import {isNoTable, type Parts} from '#core'
+import {type Deps, isNoTable} from '#core'
 import {later} from '#lib'
 import {dueMail} from './outbox.store.ts'
 
@@ -10,18 +10,18 @@ export const sendDue = later(async () => (await import('./send.ts')).sendDue)
 export const apartMs = 48
 
 /** Returns what stops it. */
-export function keepSending(parts: Parts, pollMs = 1000): () => Promise<void> {
+export function keepSending(deps: Deps, pollMs = 1000): () => Promise<void> {
   const stop = new AbortController()
   const closing = stop.signal
   const wait = (ms: number) => pause(ms, true, {signal: closing}).catch(() => false)
   const loop = async () => {
     while (await wait(pollMs)) {
       try {
-        if ((await dueMail(parts.db, parts.clock.now())).length > 0)
-          await sendDue(parts, {closing, apartMs: parts.config.mail ? apartMs : 0})
+        if ((await dueMail(deps.db, deps.clock.now())).length > 0)
+          await sendDue(deps, {closing, apartMs: deps.config.mail ? apartMs : 0})
       } catch (error) {
         // on the first run a backup may just be taking the place of all tables
-        if (!isNoTable(error)) parts.log.error({err: error}, 'mail')
+        if (!isNoTable(error)) deps.log.error({err: error}, 'mail')
         await wait(10 * pollMs)
       }
     }

@@ -1,5 +1,5 @@
 // The administrator's page: who could not be reached and who has no address. It shows nothing of what a mail says.
-import {can, inWork, type Parts, type Translate, type Work} from '#core'
+import {can, type Deps, inWork, type Translate, type Work} from '#core'
 import {forbidden, hinted, newId} from '#lib'
 import {
   actionRoute,
@@ -25,16 +25,16 @@ const path = '/health/mail'
 const most = 100
 const aboutTest = (id: string) => ({subject: 'MailTest', id})
 
-function administrator(ctx: Ctx, parts: Parts): string {
+function administrator(ctx: Ctx, deps: Deps): string {
   if (!can(ctx.state.caller.ability, 'read', 'Health', {})) throw forbidden()
-  return ownId(ctx, parts)
+  return ownId(ctx, deps)
 }
 
-export function outboxRoutes(router: Routes, parts: Parts): void {
+export function outboxRoutes(router: Routes, deps: Deps): void {
   const doing =
     (verb: string, act: (work: Work, ctx: Ctx, id: string) => Promise<{email: string} | null>) => async (ctx: Ctx) => {
-      const id = administrator(ctx, parts)
-      const location = await inWork(parts, callerOf(ctx), async (work) => {
+      const id = administrator(ctx, deps)
+      const location = await inWork(deps, callerOf(ctx), async (work) => {
         const told = await act(work, ctx, id)
         work.record({
           type: `identity.account.mail-${verb}`,
@@ -49,7 +49,7 @@ export function outboxRoutes(router: Routes, parts: Parts): void {
   formRoute(router, {
     path,
     action: `${path}/test`,
-    show: (ctx, given) => showOutbox(ctx, parts, given),
+    show: (ctx, given) => showOutbox(ctx, deps, given),
     submit: doing('tested', async (work, ctx, accountId) => {
       const {email} = readForm(addressInput, ctx.state.body)
       const t = wordsFor(ctx)
@@ -57,10 +57,10 @@ export function outboxRoutes(router: Routes, parts: Parts): void {
       await forgetMailAbout(work.db, about.subject, [accountId])
       const words = {
         subject: t('mail.letter.test.subject'),
-        text: t('mail.letter.test.text', {link: mailLink(parts, '/')}),
+        text: t('mail.letter.test.text', {link: mailLink(deps, '/')}),
       }
       // its fate stands beside the form, not among those who could not be reached
-      await queueMail(work, parts, {
+      await queueMail(work, deps, {
         to: {accountId, address: email},
         about,
         secret: true,
@@ -77,12 +77,12 @@ export function outboxRoutes(router: Routes, parts: Parts): void {
   )
 }
 
-async function showOutbox(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const id = administrator(ctx, parts)
-  const {db, keys, config} = parts
+async function showOutbox(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const id = administrator(ctx, deps)
+  const {db, keys, config} = deps
   const t = wordsFor(ctx)
   const {after: from = ''} = queryOf(ctx)
-  const {message} = await mailCheck(parts)
+  const {message} = await mailCheck(deps)
   const troubles = await unreached(db, most + 1)
   const without = await withoutAddress(db, from, most + 1)
   const last = without.rows.length > most ? without.rows[most - 1] : undefined
@@ -96,7 +96,7 @@ async function showOutbox(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
       {label: t('mail.title'), href: null},
     ],
     lead: t(message.key, message.values),
-    unreached: unreachedRows(parts, troubles.slice(0, most), t),
+    unreached: unreachedRows(deps, troubles.slice(0, most), t),
     moreUnreached: troubles.length > most,
     retry: formModel({fields: [], submission: newId()}, {}, [], t),
     withoutCount: without.count,
@@ -116,7 +116,7 @@ async function showOutbox(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
     test: test ? testNotice(test, !config.mail, t) : null,
     form: formModel({fields: [addressField], submission: newId()}, given.values ?? {email}, given.problems, t),
   }
-  show(ctx, parts, 'mail/outbox', model, given.status)
+  show(ctx, deps, 'mail/outbox', model, given.status)
 }
 
 /** Where to look. */
@@ -132,7 +132,7 @@ function reason({why, answer}: {why: string | null; answer: string | null}, t: T
   return t(`mail.why.${why}`) + (more && ` (${more})`)
 }
 
-function unreachedRows({keys}: Parts, rows: Awaited<ReturnType<typeof unreached>>, t: Translate) {
+function unreachedRows({keys}: Deps, rows: Awaited<ReturnType<typeof unreached>>, t: Translate) {
   const shown = rows.map((row) => ({
     name: row.name ?? hinted(openAddress(keys, row.address) ?? ''),
     href: row.accountId ? `/accounts/${row.accountId}` : null,

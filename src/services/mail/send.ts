@@ -1,6 +1,6 @@
 // Sends what is due. It is no job: a server that hangs must hold up nothing else.
 import {setTimeout as pause} from 'node:timers/promises'
-import {allDone, type Parts} from '#core'
+import {allDone, type Deps} from '#core'
 import {isMailAddress, newId} from '#lib'
 import {contentOf} from './content.store.ts'
 import {openAddress, sealAddress} from './mail.store.ts'
@@ -20,10 +20,10 @@ const graceMs = 5000
 const nowhere: Line = {send: async () => null, close() {}}
 
 /** Returns how many the server took. */
-export async function sendDue(parts: Parts, sending: Sending = {}): Promise<number> {
+export async function sendDue(deps: Deps, sending: Sending = {}): Promise<number> {
   const {closing, patienceMs = minute} = sending
-  if (!hasMail(parts)) return 0
-  const {db, clock, config} = parts
+  if (!hasMail(deps)) return 0
+  const {db, clock, config} = deps
   const line = config.mail ? openLine(config.mail, patienceMs) : nowhere
   const cut = new AbortController()
   const cutSoon = () => setTimeout(() => cut.abort(), graceMs).unref()
@@ -31,13 +31,13 @@ export async function sendDue(parts: Parts, sending: Sending = {}): Promise<numb
   let taken = 0
   try {
     for (let due = await dueMail(db, clock.now()); due.length > 0; due = await dueMail(db, clock.now())) {
-      const {sent, trouble} = await round(due, (mail) => attempt(parts, line, mail, cut.signal), sending)
+      const {sent, trouble} = await round(due, (mail) => attempt(deps, line, mail, cut.signal), sending)
       if (sent.length > 0 && config.mail) await forgetContents(db, sent)
       if (sent.length > 0 && taken === 0 && !trouble) await wake(db, clock.now())
       taken += sent.length
       if (closing?.aborted) break
       if (!trouble || sent.length > 0) continue
-      parts.log.warn(trouble, 'the mail server takes nothing')
+      deps.log.warn(trouble, 'the mail server takes nothing')
       await putOff(db, clock.now(), trouble)
     }
     return taken
@@ -69,8 +69,8 @@ async function round(
   return made
 }
 
-async function attempt(parts: Parts, line: Line, mail: Due, cut: AbortSignal): Promise<Trouble | 'sent' | null> {
-  const {db, clock, keys} = parts
+async function attempt(deps: Deps, line: Line, mail: Due, cut: AbortSignal): Promise<Trouble | 'sent' | null> {
+  const {db, clock, keys} = deps
   const holder = newId()
   if (!(await holdMail(db, mail, holder, after(clock.now(), leaseMs)))) return null
   const end = async (state: 'failed' | 'dropped', why: Why) => {

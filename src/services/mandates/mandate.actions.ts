@@ -1,4 +1,4 @@
-import {type Action, can, type Parts, type Work} from '#core'
+import {type Action, can, type Deps, type Work} from '#core'
 import {conflict, invalid, notFound, type Problem} from '#lib'
 import {type MandateTable, openUnits} from '#services/accounts'
 import {orderRegister, typedNumberProblem} from '#services/registers'
@@ -10,8 +10,8 @@ import type {NewMandate} from './mandate.ts'
  * person confirms it.
  * @throws Refusal invalid: an unknown or closed account, oneself, or agencies beyond the office; forbidden
  */
-export async function recordMandate(work: Work, parts: Pick<Parts, 'slices'>, given: NewMandate): Promise<string> {
-  await assertKnown(work, parts, given)
+export async function recordMandate(work: Work, deps: Pick<Deps, 'slices'>, given: NewMandate): Promise<string> {
+  await assertKnown(work, deps, given)
   const {matters, agencies, limit, ...rest} = given
   const drawn = {
     ...rest,
@@ -26,14 +26,14 @@ export async function recordMandate(work: Work, parts: Pick<Parts, 'slices'>, gi
   return id
 }
 
-async function assertKnown(work: Work, parts: Pick<Parts, 'slices'>, given: NewMandate): Promise<void> {
+async function assertKnown(work: Work, deps: Pick<Deps, 'slices'>, given: NewMandate): Promise<void> {
   const units = new Set((await openUnits(work.db, work.today)).map(({id}) => id))
   const accounts = new Set((await openAccounts(work.db)).map(({id}) => id))
   const problems: Problem[] = []
   const wrong = (field: string, key: string) => problems.push({field, message: {key}})
   if (!units.has(given.unitId)) wrong('unitId', 'form.choiceUnknown')
   if (!accounts.has(given.accountId)) wrong('accountId', 'form.choiceUnknown')
-  const reached = await reachOf(work, parts, given.unitId)
+  const reached = await reachOf(work, deps, given.unitId)
   if (given.agencies.some((id) => !units.has(id) || !reached.has(id))) wrong('agencies', 'mandate.problem.beyondOffice')
   if (given.accountId === work.actor.accountId) wrong('accountId', 'mandate.problem.oneself')
   // the holder of a lower office may have issued the order from a book of his own
@@ -46,11 +46,7 @@ async function assertKnown(work: Work, parts: Pick<Parts, 'slices'>, given: NewM
 }
 
 /** The units whose papers reach an office of this unit: the unit itself and those that report to it. */
-export async function reachOf(
-  {db, today}: Work,
-  {slices}: Pick<Parts, 'slices'>,
-  unitId: string,
-): Promise<Set<string>> {
+export async function reachOf({db, today}: Work, {slices}: Pick<Deps, 'slices'>, unitId: string): Promise<Set<string>> {
   const resolve = slices.map(({scopes}) => scopes?.unit).find(Boolean)
   const reached = await resolve?.(db, [{id: unitId, scopeKind: 'unit', scopeId: unitId}], today)
   return new Set(reached?.get(unitId))

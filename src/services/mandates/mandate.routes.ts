@@ -1,4 +1,4 @@
-import {canSome, inWork, type Parts} from '#core'
+import {canSome, type Deps, inWork} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {acceptedFiles} from '#lib/file-kinds'
 import {officeNames, paperKinds} from '#services/approvals'
@@ -27,66 +27,66 @@ const change = changing(mandateOf, mandateAddress)
 
 const scans = ['pdf', 'png', 'jpg'] as const
 
-export function mandateRoutes(router: Routes, parts: Parts): void {
-  router.get(mandatesAddress, (ctx) => showMandates(ctx as Ctx, parts))
+export function mandateRoutes(router: Routes, deps: Deps): void {
+  router.get(mandatesAddress, (ctx) => showMandates(ctx as Ctx, deps))
   formRoute(router, {
     path: `${mandatesAddress}/new`,
     action: mandatesAddress,
-    show: (ctx, given) => showNew(ctx, parts, given),
-    submit: (ctx) => submitNew(ctx, parts),
+    show: (ctx, given) => showNew(ctx, deps, given),
+    submit: (ctx) => submitNew(ctx, deps),
   })
-  router.get(`${mandatesAddress}/:id`, (ctx) => showMandate(ctx as Ctx, parts))
+  router.get(`${mandatesAddress}/:id`, (ctx) => showMandate(ctx as Ctx, deps))
   actionRoute(router, `${mandatesAddress}/:id/confirmation`, (ctx) =>
-    change(ctx, parts, 'mandate.said.confirmed', (work, id) =>
+    change(ctx, deps, 'mandate.said.confirmed', (work, id) =>
       confirmMandate(work, id, readForm(mandateStep, ctx.state.body)),
     ),
   )
   actionRoute(router, `${mandatesAddress}/:id/end`, (ctx) =>
-    change(ctx, parts, 'mandate.said.ended', (work, id) => endMandate(work, id, readForm(mandateEnd, ctx.state.body))),
+    change(ctx, deps, 'mandate.said.ended', (work, id) => endMandate(work, id, readForm(mandateEnd, ctx.state.body))),
   )
 }
 
-async function readingOf(ctx: Ctx, parts: Parts): Promise<Reading> {
+async function readingOf(ctx: Ctx, deps: Deps): Promise<Reading> {
   const {caller, lang} = ctx.state
-  const today = parts.clock.today()
+  const today = deps.clock.today()
   // closed units too, because an older order may name them
-  const units = new Map((await officeUnits(parts.db, '0001-01-01')).map(({id, label}) => [id, label]))
-  return {caller, lang, today, units, kinds: await paperKinds(parts.slices), t: wordsFor(ctx)}
+  const units = new Map((await officeUnits(deps.db, '0001-01-01')).map(({id, label}) => [id, label]))
+  return {caller, lang, today, units, kinds: await paperKinds(deps.slices), t: wordsFor(ctx)}
 }
 
-async function showMandates(ctx: Ctx, parts: Parts): Promise<void> {
+async function showMandates(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'Mandate')) throw notFound()
   show(
     ctx,
-    parts,
+    deps,
     'approvals/mandate/index',
-    mandatesPage(await visibleMandates(parts.db, ability), await readingOf(ctx, parts)),
+    mandatesPage(await visibleMandates(deps.db, ability), await readingOf(ctx, deps)),
   )
 }
 
-async function mandateOf(ctx: Ctx, parts: Parts): Promise<MandateRow> {
+async function mandateOf(ctx: Ctx, deps: Deps): Promise<MandateRow> {
   const {id = ''} = ctx.params
-  const row = idPattern.test(id) ? await visibleMandate(parts.db, ctx.state.caller.ability, id) : undefined
+  const row = idPattern.test(id) ? await visibleMandate(deps.db, ctx.state.caller.ability, id) : undefined
   if (!row) throw notFound()
   return row
 }
 
-async function showMandate(ctx: Ctx, parts: Parts): Promise<void> {
+async function showMandate(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller, lang} = ctx.state
-  const row = await mandateOf(ctx, parts)
-  const files = await filesFor(parts, 'Mandate', row.id, wordsFor(ctx))
-  const history = await timelineFor(parts, caller, 'Mandate', row.id, lang)
-  const names = await officeNames(parts, parts.db, row.unitId)
+  const row = await mandateOf(ctx, deps)
+  const files = await filesFor(deps, 'Mandate', row.id, wordsFor(ctx))
+  const history = await timelineFor(deps, caller, 'Mandate', row.id, lang)
+  const names = await officeNames(deps, deps.db, row.unitId)
   const page = mandatePage(
-    {row, names, files, history, orderHref: await orderAddressOf(parts, caller, row)},
-    await readingOf(ctx, parts),
+    {row, names, files, history, orderHref: await orderAddressOf(deps, caller, row)},
+    await readingOf(ctx, deps),
   )
-  show(ctx, parts, 'approvals/mandate/show', page)
+  show(ctx, deps, 'approvals/mandate/show', page)
 }
 
 /** The page of the order that gave the mandate, for those who may read that order. */
-async function orderAddressOf({db, slices}: Parts, {ability}: Ctx['state']['caller'], {orderId}: MandateRow) {
+async function orderAddressOf({db, slices}: Deps, {ability}: Ctx['state']['caller'], {orderId}: MandateRow) {
   const kind = slices.map(({records}) => records?.Order).find(Boolean)
   const readable = orderId === null ? null : kind?.readable(db, ability)
   if (orderId === null || !readable) return null
@@ -99,27 +99,27 @@ async function orderAddressOf({db, slices}: Parts, {ability}: Ctx['state']['call
   return found ? (kind?.href?.(orderId) ?? null) : null
 }
 
-async function showNew(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+async function showNew(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   const {caller} = ctx.state
   if (!canSome(caller.ability, 'record', 'Mandate')) throw forbidden()
-  const units = (await officeUnits(parts.db, parts.clock.today())).filter(({id}) => mayRecord(caller.ability, id))
-  const accounts = (await openAccounts(parts.db)).filter(({id}) => id !== caller.actor.accountId)
+  const units = (await officeUnits(deps.db, deps.clock.today())).filter(({id}) => mayRecord(caller.ability, id))
+  const accounts = (await openAccounts(deps.db)).filter(({id}) => id !== caller.actor.accountId)
   const choices = {
     units: units.map(({id, label}) => ({value: id, label})),
     usualUnit: units.find(({province}) => province)?.id ?? null,
     accounts: accounts.map(({id, name, accountName}) => ({value: id, label: `${name} (${accountName})`})),
-    kinds: await paperKinds(parts.slices),
+    kinds: await paperKinds(deps.slices),
     accept: acceptedFiles(scans),
   }
-  show(ctx, parts, 'form', mandateForm(choices, given, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'form', mandateForm(choices, given, wordsFor(ctx)), given.status)
 }
 
-async function submitNew(ctx: Ctx, parts: Parts): Promise<Done> {
+async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
   if (!canSome(ctx.state.caller.ability, 'record', 'Mandate')) throw forbidden()
   const upload = ctx.state.uploads.find(({field}) => field === 'scan')
-  const location = await inWork(parts, callerOf(ctx), async (work) => {
-    const given = readForm(newMandate([...(await paperKinds(parts.slices)).keys()]), ctx.state.body)
-    const id = await recordMandate(work, parts, given)
+  const location = await inWork(deps, callerOf(ctx), async (work) => {
+    const given = readForm(newMandate([...(await paperKinds(deps.slices)).keys()]), ctx.state.body)
+    const id = await recordMandate(work, deps, given)
     if (upload)
       await storeFile(work, {
         name: upload.name,

@@ -1,5 +1,5 @@
 // Whom changes may concern. Too many cost time, too few a delay until the morning: each is asked with his own ability.
-import {anyTable, columnsOfTable, historyOf, inBatches, type Parts, type Reader, type Role} from '#core'
+import {anyTable, columnsOfTable, type Deps, historyOf, inBatches, type Reader, type Role} from '#core'
 import {allGrantsInForce} from '#services/accounts'
 import {recordKinds} from '#services/history'
 
@@ -7,7 +7,7 @@ type Change = {id: string; subject: string; subjectId: string}
 
 export const changesMade = (db: Reader): Promise<Change[]> => db.selectFrom('noticeChange').selectAll().execute()
 
-export const forgetChanges = (db: Parts['db'], changes: readonly Change[]) =>
+export const forgetChanges = (db: Deps['db'], changes: readonly Change[]) =>
   inBatches(
     changes.map(({id}) => id),
     (ids) => db.deleteFrom('noticeChange').where('id', 'in', ids).execute(),
@@ -27,15 +27,15 @@ const rolesOfMany: readonly Role[] = [
 const mostRecords = 500
 
 /** Those whom the records or their last events name, or whose role reaches a unit or committee that they name. */
-export async function concernedBy(parts: Parts, changes: readonly Change[]): Promise<string[]> {
-  const {db} = parts
-  const today = parts.clock.today()
+export async function concernedBy(deps: Deps, changes: readonly Change[]): Promise<string[]> {
+  const {db} = deps
+  const today = deps.clock.today()
   const records = [...new Map(changes.map((it) => [`${it.subject} ${it.subjectId}`, it])).values()]
   const named = new Set<string>()
-  for (const record of records.slice(0, mostRecords)) for (const id of await idsIn(parts, record)) named.add(id)
+  for (const record of records.slice(0, mostRecords)) for (const id of await idsIn(deps, record)) named.add(id)
   const grants = await allGrantsInForce(db, today)
   const reach = new Map<string, string[]>()
-  for (const [kind, resolve] of parts.slices.flatMap(({scopes = {}}) => Object.entries(scopes))) {
+  for (const [kind, resolve] of deps.slices.flatMap(({scopes = {}}) => Object.entries(scopes))) {
     const some = grants.filter(({role, scopeKind}) => scopeKind === kind && rolesOfMany.includes(role))
     if (some.length > 0) for (const [id, ids] of await resolve(db, some, today)) reach.set(id, ids)
   }
@@ -59,13 +59,13 @@ export async function concernedBy(parts: Parts, changes: readonly Change[]): Pro
   return [...found]
 }
 
-async function idsIn(parts: Parts, {subject, subjectId}: Change): Promise<string[]> {
-  const table = recordKinds(parts).get(subject)?.table ?? subject.replace(/(?<=.)[A-Z]/g, '_$&').toLowerCase()
+async function idsIn(deps: Deps, {subject, subjectId}: Change): Promise<string[]> {
+  const table = recordKinds(deps).get(subject)?.table ?? subject.replace(/(?<=.)[A-Z]/g, '_$&').toLowerCase()
   const columns = columnsOfTable(table) ?? []
-  const own = anyTable(parts.db)
+  const own = anyTable(deps.db)
     .selectFrom(table as 'any')
     .select(columns.filter((name) => /(^id|_id|_by)$/.test(name)))
   const row = columns.includes('id') ? await own.where('id', '=', subjectId).execute() : []
-  const events = await historyOf(parts.db, subject, subjectId, 5)
+  const events = await historyOf(deps.db, subject, subjectId, 5)
   return JSON.stringify([row, events]).match(/\b[0-9A-HJKMNP-TV-Z]{26}\b/g) ?? []
 }

@@ -16,9 +16,9 @@ export const notice: Slice = {
   tiles: async () => [
     {label: {key: 'notice.line.own'}, count: null, href: linesAddress, tone: 'neutral', icon: 'link'},
   ],
-  panels: async (parts, _caller, {subject}) =>
-    subject === 'OwnAccount' && hasMail(parts) ? [{view: 'notifications/_card', model: {}}] : [],
-  listeners: (parts) => [noteChanges(parts)],
+  panels: async (deps, _caller, {subject}) =>
+    subject === 'OwnAccount' && hasMail(deps) ? [{view: 'notifications/_card', model: {}}] : [],
+  listeners: (deps) => [noteChanges(deps)],
   jobs: {
     [lookJob]: later(async () => (await import('./tell.ts')).tellOfChanges),
     [digestJob]: later(async () => (await import('./tell.ts')).sendDigests),

@@ -1,5 +1,5 @@
 import {z} from 'zod'
-import {differs, inWork, type Parts, unlessThere} from '#core'
+import {type Deps, differs, inWork, unlessThere} from '#core'
 import {conflict, notFound} from '#lib'
 import {ownerOf} from '#services/accounts'
 import {qrPicture} from '#services/documents'
@@ -24,13 +24,13 @@ import {kinds, type Line, linesAddress, noticesAddress, occasions, paces, usual}
 import {waitingFor} from './waiting.ts'
 import {linesOf} from './words.ts'
 
-export function noticeRoutes(router: Routes, parts: Parts): void {
+export function noticeRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: noticesAddress,
-    show: (ctx, given) => showChoices(ctx, parts, given),
-    submit: (ctx) => choose(ctx, parts),
+    show: (ctx, given) => showChoices(ctx, deps, given),
+    submit: (ctx) => choose(ctx, deps),
   })
-  router.get(linesAddress, (ctx) => showLines(ctx as Ctx, parts))
+  router.get(linesAddress, (ctx) => showLines(ctx as Ctx, deps))
 }
 
 const pace = choice(paces)
@@ -39,10 +39,10 @@ const chosen = z.object({
   version: z.coerce.number().int().catch(0),
 })
 
-async function showChoices(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+async function showChoices(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   const [t, {id}] = [wordsFor(ctx), ownerOf(ctx)]
-  const [[row], addresses] = await Promise.all([choicesOf(parts.db, [id]), addressesOf(parts.db, [id])])
-  const address = hasMail(parts) ? (addresses.get(id) ?? null) : null
+  const [[row], addresses] = await Promise.all([choicesOf(deps.db, [id]), addressesOf(deps.db, [id])])
+  const address = hasMail(deps) ? (addresses.get(id) ?? null) : null
   const options = paces.map((value) => ({value, label: t(`notice.pace.${value}`)}))
   const fields = kinds.map(
     (name): FieldDefinition => ({
@@ -56,7 +56,7 @@ async function showChoices(ctx: Ctx, parts: Parts, given: Given): Promise<void> 
   const place = {
     title: t('notice.one'),
     above: [{label: t('layout.account'), href: '/account'}],
-    lead: address ? t('notice.lead', {address}) : t(hasMail(parts) ? 'notice.noAddress' : 'notice.noMail'),
+    lead: address ? t('notice.lead', {address}) : t(hasMail(deps) ? 'notice.noAddress' : 'notice.noMail'),
     verb: t('form.save'),
     action: noticesAddress,
     back: '/account',
@@ -64,13 +64,13 @@ async function showChoices(ctx: Ctx, parts: Parts, given: Given): Promise<void> 
   }
   const values = Object.fromEntries(kinds.map((kind) => [kind, (row ?? usual)[kind]]))
   const page = {...formPage(place, fields, given, t, values), address}
-  show(ctx, parts, hasMail(parts) ? 'notifications/choices' : 'notifications/none', page, given.status)
+  show(ctx, deps, hasMail(deps) ? 'notifications/choices' : 'notifications/none', page, given.status)
 }
 
-async function choose(ctx: Ctx, parts: Parts): Promise<Done> {
+async function choose(ctx: Ctx, deps: Deps): Promise<Done> {
   const {version, ...given} = readForm(chosen, ctx.state.body)
   const accountId = ownerOf(ctx).id
-  const location = await inWork(parts, callerOf(ctx), async (work) => {
+  const location = await inWork(deps, callerOf(ctx), async (work) => {
     const [there] = await choicesOf(work.db, [accountId])
     const row = there && (await choices.held(work, there.id, 'keep', version))
     const add = {execute: () => choices.add(work, 'keep', {...given, accountId})}
@@ -91,13 +91,13 @@ function lineAsked(query: Record<string, string>): Line {
 
 const mostLines = 30
 
-async function showLines(ctx: Ctx, parts: Parts): Promise<void> {
+async function showLines(ctx: Ctx, deps: Deps): Promise<void> {
   const [t, query, {caller, lang}] = [wordsFor(ctx), queryOf(ctx), ctx.state]
   const own = query.for === undefined
-  const lines = linesOf(own ? await waitingFor(parts, caller) : [lineAsked(query)], lang)
-  const site = parts.config.publicUrl ?? `${parts.config.tls ? 'https' : 'http'}://${ctx.host}`
+  const lines = linesOf(own ? await waitingFor(deps, caller) : [lineAsked(query)], lang)
+  const site = deps.config.publicUrl ?? `${deps.config.tls ? 'https' : 'http'}://${ctx.host}`
   const title = t(own ? 'notice.line.own' : 'notice.line.other')
-  show(ctx, parts, 'notifications/lines', {
+  show(ctx, deps, 'notifications/lines', {
     title,
     crumbs: [{label: title, href: null}],
     lead: t(own ? 'notice.line.ownLead' : 'notice.line.otherLead'),

@@ -1,6 +1,6 @@
 // When people are looked at. A change only notes which records it was about: whom they concern is found afterwards.
 
-import {insertMany, type Listener, type Parts} from '#core'
+import {type Deps, insertMany, type Listener} from '#core'
 import {dayBegan, idPattern, newId} from '#lib'
 import {planJob} from '#services/jobs'
 import {hasMail} from '#services/mail'
@@ -21,9 +21,9 @@ const mostRecords = 100
 const changesNothing = /\.(viewed|read|revealed|exported|printed|downloaded)$/
 const concernsNobody = ['SignIn', 'Account', 'NoticeChoice']
 
-export const noteChanges = (parts: Parts): Listener => ({
+export const noteChanges = (deps: Deps): Listener => ({
   async listen({db, now}, events) {
-    if (!hasMail(parts)) return
+    if (!hasMail(deps)) return
     const records = new Map<string, string>()
     for (const {type, subject, subjectId} of events)
       if (records.size < mostRecords && idPattern.test(subjectId))
@@ -36,9 +36,9 @@ export const noteChanges = (parts: Parts): Listener => ({
 })
 
 /** For the next 07:00 in Bangkok. */
-export async function planDigests(parts: Parts): Promise<void> {
-  if (!hasMail(parts)) return
-  const now = Date.parse(parts.clock.now())
+export async function planDigests(deps: Deps): Promise<void> {
+  if (!hasMail(deps)) return
+  const now = Date.parse(deps.clock.now())
   const seven = Date.parse(dayBegan(instant(now))) + 7 * hour
-  await planJob(parts.db, {kind: digestJob, slot: digestJob, runAt: instant(now < seven ? seven : seven + 24 * hour)})
+  await planJob(deps.db, {kind: digestJob, slot: digestJob, runAt: instant(now < seven ? seven : seven + 24 * hour)})
 }

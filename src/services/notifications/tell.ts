@@ -1,5 +1,5 @@
 // The two jobs that tell people: soon after a change, and each morning.
-import {inBatches, inWork, type Parts} from '#core'
+import {type Deps, inBatches, inWork} from '#core'
 import {actorOn} from '#services/accounts'
 import type {JobRun, JobRunner} from '#services/jobs'
 import {hasMail, mailLink, queueMail} from '#services/mail'
@@ -15,30 +15,30 @@ import {letterOf} from './words.ts'
 /** So many people are told in one transaction. */
 const atOnce = 10
 
-export const tellOfChanges: JobRunner = async (parts, run) => {
-  const changes = await changesMade(parts.db)
-  const ids = hasMail(parts) && changes.length > 0 ? await concernedBy(parts, changes) : []
+export const tellOfChanges: JobRunner = async (deps, run) => {
+  const changes = await changesMade(deps.db)
+  const ids = hasMail(deps) && changes.length > 0 ? await concernedBy(deps, changes) : []
   await inBatches(
     ids,
-    async (some) => run.signal.aborted || tell(parts, run, await reachableOf(parts.db, some), null),
+    async (some) => run.signal.aborted || tell(deps, run, await reachableOf(deps.db, some), null),
     atOnce,
   )
   if (run.signal.aborted) return null
-  await forgetChanges(parts.db, changes)
+  await forgetChanges(deps.db, changes)
   return {}
 }
 
 /** After this long the digests let other jobs have their turn. */
 const turnMs = 3000
 
-export const sendDigests: JobRunner = async (parts, run) => {
-  if (!hasMail(parts)) return {}
-  await planDigests(parts)
-  const [today, until] = [parts.clock.today(), performance.now() + turnMs]
+export const sendDigests: JobRunner = async (deps, run) => {
+  if (!hasMail(deps)) return {}
+  await planDigests(deps)
+  const [today, until] = [deps.clock.today(), performance.now() + turnMs]
   while (!run.signal.aborted && performance.now() < until) {
-    const people = await withoutDigest(parts.db, today, atOnce)
+    const people = await withoutDigest(deps.db, today, atOnce)
     if (people.length === 0) return {}
-    await tell(parts, run, people, today)
+    await tell(deps, run, people, today)
   }
   return null
 }
@@ -51,13 +51,13 @@ function pacesDue(morning: Day | null, last: Day | null): Pace[] {
 }
 
 /** What somebody knows and the mail that tells him are written together, so he is told once. */
-async function tell(parts: Parts, {caller}: JobRun, people: readonly Addressee[], morning: Day | null): Promise<void> {
+async function tell(deps: Deps, {caller}: JobRun, people: readonly Addressee[], morning: Day | null): Promise<void> {
   if (people.length === 0) return
   const ids = people.map(({id}) => id)
   const found = new Map<string, Waiting[] | null>()
-  for (const person of people) found.set(person.id, await lookAt(parts, person))
-  const chosen = await choicesOf(parts.db, ids)
-  await inWork(parts, caller, async (work) => {
+  for (const person of people) found.set(person.id, await lookAt(deps, person))
+  const chosen = await choicesOf(deps.db, ids)
+  await inWork(deps, caller, async (work) => {
     const rows = await heldTold(work.db, ids)
     for (const {id, lang} of people) {
       const [row, waiting] = [rows.find(({accountId}) => accountId === id), found.get(id)]
@@ -69,8 +69,8 @@ async function tell(parts: Parts, {caller}: JobRun, people: readonly Addressee[]
       if (known !== was || morning)
         await keepTold(work.db, {accountId: id, known, digestOn: morning ?? digestOn}, !!row)
       if (!told || told.news.length === 0) continue
-      const letter = letterOf(told, lang, (path) => mailLink(parts, path))
-      await queueMail(work, parts, {to: {accountId: id}, ...letter, secret: told.secret})
+      const letter = letterOf(told, lang, (path) => mailLink(deps, path))
+      await queueMail(work, deps, {to: {accountId: id}, ...letter, secret: told.secret})
     }
   })
 }
@@ -79,15 +79,15 @@ async function tell(parts: Parts, {caller}: JobRun, people: readonly Addressee[]
 const mostWaitMs = 40
 
 /** Null where a slice failed, which must not keep the others from being told. */
-async function lookAt(parts: Parts, person: Addressee): Promise<Waiting[] | null> {
+async function lookAt(deps: Deps, person: Addressee): Promise<Waiting[] | null> {
   const between = pagesFirst(mostWaitMs)
   try {
     await between()
-    const actor = await actorOn(parts.db, person, parts.clock.today())
-    const caller = {actor, ability: await parts.abilityOf(actor, parts.db), address: null, requestId: null}
-    return await waitingFor(parts, caller, between)
+    const actor = await actorOn(deps.db, person, deps.clock.today())
+    const caller = {actor, ability: await deps.abilityOf(actor, deps.db), address: null, requestId: null}
+    return await waitingFor(deps, caller, between)
   } catch (error) {
-    parts.log.error({err: error}, 'notices')
+    deps.log.error({err: error}, 'notices')
     return null
   }
 }

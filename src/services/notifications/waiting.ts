@@ -1,6 +1,6 @@
 // What waits for somebody, asked of the slices as 'my work' asks them, and stripped of all that is personal.
 
-import type {Caller, Parts, Slice} from '#core'
+import type {Caller, Deps, Slice} from '#core'
 import {blindIndex, once} from '#lib'
 import {holidayCalendar} from '#services/settings'
 import {type Task, type Tile, waits} from '#services/tasks'
@@ -11,27 +11,27 @@ import type {Waiting} from './notice.ts'
  * `between` is awaited before each slice is asked.
  * @throws what a slice throws: half an answer would make the other half news later
  */
-export async function waitingFor(parts: Parts, caller: Caller, between?: () => Promise<void>): Promise<Waiting[]> {
+export async function waitingFor(deps: Deps, caller: Caller, between?: () => Promise<void>): Promise<Waiting[]> {
   const found = new Map<string, Waiting>()
-  const today = parts.clock.today()
-  const next = once(() => nextWorkingDay(parts, today))
-  for (const slice of parts.slices.filter(({tiles, tasks}) => tiles || tasks)) {
+  const today = deps.clock.today()
+  const next = once(() => nextWorkingDay(deps, today))
+  for (const slice of deps.slices.filter(({tiles, tasks}) => tiles || tasks)) {
     await between?.()
-    const [tiles = [], tasks = []] = await Promise.all([slice.tiles?.(parts, caller), slice.tasks?.(parts, caller)])
+    const [tiles = [], tasks = []] = await Promise.all([slice.tiles?.(deps, caller), slice.tasks?.(deps, caller)])
     const all = [...tiles.filter(waits), ...tasks]
     const near = all.some(({dueOn}) => dueOn && dueOn > today) ? await next() : today
-    for (const it of all.flatMap((it) => stripped(parts, slice, it, near)))
+    for (const it of all.flatMap((it) => stripped(deps, slice, it, near)))
       found.set(it.key, {...it, count: it.count + (found.get(it.key)?.count ?? 0)})
   }
   return [...found.values()]
 }
 
 /** A deadline is told on the last working day before it. A year without a table of holidays has only weekends. */
-const nextWorkingDay = async ({db}: Parts, today: Day): Promise<Day> =>
+const nextWorkingDay = async ({db}: Deps, today: Day): Promise<Day> =>
   addWorkingDays(today, 1, {...(await holidayCalendar(db)), covers: () => true}) ?? today
 
 /** A day that is near, and again one that has passed, is something to tell by itself. */
-function stripped({keys, clock}: Parts, slice: Slice, it: Task | Tile, near: Day): Waiting[] {
+function stripped({keys, clock}: Deps, slice: Slice, it: Task | Tile, near: Day): Waiting[] {
   if (it.notice === 'none') return []
   const [day, today] = [it.dueOn ?? null, clock.today()]
   const count = 'count' in it ? it.count : null

@@ -1,6 +1,6 @@
 // What every door has: a form that gives a receipt code, and the progress for whoever comes back with the code.
 import {z} from 'zod'
-import {inWork, type Parts, type Reader, type Work} from '#core'
+import {type Deps, inWork, type Reader, type Work} from '#core'
 import {conflict, invalid, invalidField, type Message, notFound} from '#lib'
 import {type CleanedUpload, cleanUploads, fileProblems, uploadsOf} from '#services/files'
 import {readSetting} from '#services/settings'
@@ -43,14 +43,14 @@ export type Counter<S extends Sender> = {
   files(ctx: Ctx, sender: S, files: CleanedUpload[]): Addition
 }
 
-export function doorRoutes<S extends Sender>(router: Routes, parts: Parts, counter: Counter<S>): void {
+export function doorRoutes<S extends Sender>(router: Routes, deps: Deps, counter: Counter<S>): void {
   const path = `/${counter.door.under}`
-  const [gate, visiting] = [gateOf(parts), visitsOf(parts, counter)]
+  const [gate, visiting] = [gateOf(deps), visitsOf(deps, counter)]
   router.use(async (context, next) => {
     const ctx = context as Ctx
     const wait = ctx.method === 'POST' && ctx.path === path ? gate.turnsAway(ctx) : 0
     if (wait > 0) return turnAway(ctx, wait)
-    if (!(await counter.door.isOpen(parts))) throw notFound()
+    if (!(await counter.door.isOpen(deps))) throw notFound()
     return next()
   })
   formRoute(router, {
@@ -58,12 +58,12 @@ export function doorRoutes<S extends Sender>(router: Routes, parts: Parts, count
     show: (ctx, given) => counter.showForm(ctx, given, gate.ticketFor(ctx)),
     async submit(ctx) {
       const keep = await counter.readLetter(ctx)
-      const {code} = await gate.pass(ctx, () => inWork(parts, asSender(ctx.state.caller), keep))
+      const {code} = await gate.pass(ctx, () => inWork(deps, asSender(ctx.state.caller), keep))
       return visiting.letIn(ctx, {code, isNew: true})
     },
   })
-  codeRoutes(router, parts, visiting)
-  addingRoutes(router, parts, counter, visiting)
+  codeRoutes(router, deps, visiting)
+  addingRoutes(router, deps, counter, visiting)
 }
 
 /** The answer to a flood asks no database and draws no page. */
@@ -76,10 +76,10 @@ function turnAway(ctx: Ctx, seconds: number): void {
 
 type Visiting<S extends Sender> = ReturnType<typeof visitsOf<S>>
 
-function visitsOf<S extends Sender>(parts: Parts, counter: Counter<S>) {
-  const {db, keys, clock} = parts
+function visitsOf<S extends Sender>(deps: Deps, counter: Counter<S>) {
+  const {db, keys, clock} = deps
   const path = `/${counter.door.under}`
-  const [visits, address] = [visitsAt(parts, path), `${path}/follow`]
+  const [visits, address] = [visitsAt(deps, path), `${path}/follow`]
 
   async function following(visit: Visit | null): Promise<Following<S> | null> {
     const sender = visit && (await counter.senderOf(db, receiptHash(keys, visit.code)))
@@ -89,7 +89,7 @@ function visitsOf<S extends Sender>(parts: Parts, counter: Counter<S>) {
   /** The progress, or else the question for the code. */
   async function showVisit(ctx: Ctx, visit: Visit | null, sent: Sent): Promise<void> {
     const [found, {given}] = [await following(visit), sent]
-    if (!found) return show(ctx, parts, 'portal/code', codePage(counter.area, path, given, wordsFor(ctx)), given.status)
+    if (!found) return show(ctx, deps, 'portal/code', codePage(counter.area, path, given, wordsFor(ctx)), given.status)
     visits.keep(ctx, found.visit)
     await counter.showProgress(ctx, found, sent)
   }
@@ -108,7 +108,7 @@ function visitsOf<S extends Sender>(parts: Parts, counter: Counter<S>) {
 
 const codeInput = z.object({code: requiredText(60)})
 
-function codeRoutes<S extends Sender>(router: Routes, {clock}: Parts, visiting: Visiting<S>): void {
+function codeRoutes<S extends Sender>(router: Routes, {clock}: Deps, visiting: Visiting<S>): void {
   const {address, visits, following, showVisit, letIn} = visiting
   const guesses = allowance({most: 10, seconds: 30})
   formRoute(router, {
@@ -129,10 +129,10 @@ function codeRoutes<S extends Sender>(router: Routes, {clock}: Parts, visiting: 
   })
 }
 
-function addingRoutes<S extends Sender>(router: Routes, parts: Parts, counter: Counter<S>, visiting: Visiting<S>) {
+function addingRoutes<S extends Sender>(router: Routes, deps: Deps, counter: Counter<S>, visiting: Visiting<S>) {
   const {address, visits, following, showVisit, letIn} = visiting
   const additions = limit({most: 30, seconds: 600}, {most: 600, seconds: 2})
-  const takeFiles = strangersFiles(parts)
+  const takeFiles = strangersFiles(deps)
 
   /** Whoever has a code may add, so often. */
   const route = (form: string, submit: (ctx: Ctx, found: Following<S>) => Promise<Done | null>) =>
@@ -140,7 +140,7 @@ function addingRoutes<S extends Sender>(router: Routes, parts: Parts, counter: C
       path: `${address}/${form}`,
       show: (ctx, given) => showVisit(ctx, visits.of(ctx), {form, given}),
       async submit(ctx) {
-        const [found, now] = [await following(visits.of(ctx)), Date.parse(parts.clock.now())]
+        const [found, now] = [await following(visits.of(ctx)), Date.parse(deps.clock.now())]
         if (!found) throw conflict('door.problem.left')
         refuseFor(ctx, additions.wait(found.sender.id, now))
         additions.take(found.sender.id, now)
@@ -151,7 +151,7 @@ function addingRoutes<S extends Sender>(router: Routes, parts: Parts, counter: C
   async function add(ctx: Ctx, {sender, visit}: Following<S>, {keep, said}: Addition) {
     // another tab may have given another code since this page was shown
     if (ctx.state.body.reference !== sender.reference) throw conflict('door.problem.other')
-    await inWork(parts, asSender(callerOf(ctx)), async (work) => {
+    await inWork(deps, asSender(callerOf(ctx)), async (work) => {
       await keep(work)
       return address
     })

@@ -2,7 +2,7 @@
 // a flood does not. Each has a lane of its own, so that a flood uses up nothing of what people need.
 import {randomUUID} from 'node:crypto'
 import {setTimeout as pause} from 'node:timers/promises'
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {Refusal, seal, unseal} from '#lib'
 import type {Ctx} from '#web'
 import {limit} from './allowance.ts'
@@ -33,7 +33,7 @@ function paced() {
   }
 }
 
-export function gateOf({keys, clock}: Pick<Parts, 'keys' | 'clock'>) {
+export function gateOf({keys, clock}: Pick<Deps, 'keys' | 'clock'>) {
   const patient = limit({most: 10, seconds: 300}, {most: 200, seconds: 10})
   const hasty = limit({most: 5, seconds: 600}, {most: 20, seconds: 180})
   const inTurn = paced()

@@ -1,6 +1,6 @@
 // Files from somebody without an account. They are held in memory while they travel, so there is room for only so many.
 
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {invalidField, Refusal} from '#lib'
 import {type Ctx, readFiles} from '#web'
 import {limit} from './allowance.ts'
@@ -13,7 +13,7 @@ const silentMs = 60_000
 /** The most that travels at once, where one file may have `megabytes`. */
 export const mostAtOnce = (megabytes: number): number => Math.max(megabytes, 40)
 
-export function strangersFiles({clock}: Pick<Parts, 'clock'>) {
+export function strangersFiles({clock}: Pick<Deps, 'clock'>) {
   // in megabytes: about 300 a day from one network, and 2,000 from all
   const kept = limit({most: 300, seconds: 288}, {most: 2000, seconds: 43})
   const travelling = new Map<Ctx, {sender: string; size: number}>()

@@ -1,6 +1,6 @@
 // Whoever gave his receipt code stays in for a while, by a sealed cookie. The server keeps nothing of it.
 
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {seal, unseal} from '#lib'
 import {type Ctx, cookieOf} from '#web'
 
@@ -11,7 +11,7 @@ const idleMs = 30 * 60_000
 export type Visit = {code: string; isNew: boolean}
 
 /** Visits to the pages under `path`. */
-export function visitsAt({keys, clock, config}: Pick<Parts, 'keys' | 'clock' | 'config'>, path: string) {
+export function visitsAt({keys, clock, config}: Pick<Deps, 'keys' | 'clock' | 'config'>, path: string) {
   const secure = config.tls || config.publicUrl?.startsWith('https:') ? '; Secure' : ''
   const set = (ctx: Ctx, value: string) =>
     ctx.append('Set-Cookie', `${name}=${value}; Path=${path}; HttpOnly; SameSite=Strict${secure}`)

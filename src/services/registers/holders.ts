@@ -1,5 +1,5 @@
 // Which paper has a number, shown only to those who may read that paper.
-import type {Ability, Parts, Reader} from '#core'
+import type {Ability, Deps, Reader} from '#core'
 import {readableAmong, readableOf} from '#services/history'
 import type {RegisterNumberTable} from './tables.ts'
 
@@ -9,7 +9,7 @@ type Held = Pick<RegisterNumberTable, 'id' | 'subject' | 'subjectId'>
  * The addresses of the records that have these numbers, by the id of the number's row; only those the reader may read.
  */
 export async function readableHolders(
-  {db, slices}: {db: Reader; slices: Parts['slices']},
+  {db, slices}: {db: Reader; slices: Deps['slices']},
   ability: Ability,
   numbers: readonly Held[],
 ): Promise<Map<string, string>> {

@@ -1,5 +1,5 @@
 // A number is given within the unit of work of its paper: no number without a paper, and no paper with two.
-import {isDuplicate, type Parts, type Work} from '#core'
+import {type Deps, isDuplicate, type Work} from '#core'
 import {invalidField, newId, type Refusal} from '#lib'
 import type {Day} from '#thai'
 import {readableHolders} from './holders.ts'
@@ -34,14 +34,14 @@ export const told = (verb: string, {id, unitId}: Pick<RegisterTable, 'id' | 'uni
  */
 export async function takeNumber(
   work: Work,
-  parts: Pick<Parts, 'slices'>,
+  deps: Pick<Deps, 'slices'>,
   which: Which,
   wanted: WantedNumber,
   holder: Holder,
 ): Promise<Given> {
   const kind = await kindOf(work, which)
   const register = await heldRegister(work.db, kind, registerYear(holder.on))
-  return takeFrom(work, parts, register, wanted, holder)
+  return takeFrom(work, deps, register, wanted, holder)
 }
 
 /** The kind with this code, created if the province does not have it yet. */
@@ -54,16 +54,16 @@ export async function kindOf(work: Work, {provinceId, code}: Which): Promise<Reg
 /** The same, from a register whose row is locked. */
 export async function takeFrom(
   work: Work,
-  parts: Pick<Parts, 'slices'>,
+  deps: Pick<Deps, 'slices'>,
   register: RegisterTable,
   wanted: WantedNumber,
   holder: Holder,
 ): Promise<Given> {
   const number = wanted.manner === 'next' ? register.lastNumber + 1 : wanted.number
   const known = wanted.manner === 'next' ? undefined : await numberIn(work.db, register.id, number)
-  if (known?.state === 'taken') throw await usedBy(work, parts, known, register.year)
+  if (known?.state === 'taken') throw await usedBy(work, deps, known, register.year)
   const paper = wanted.manner === 'next' ? undefined : (await papersIn(work.db, register)).get(number)
-  if (paper) throw await usedBy(work, parts, paper, register.year)
+  if (paper) throw await usedBy(work, deps, paper, register.year)
   if (wanted.manner === 'reserved' && known?.state !== 'reserved')
     throw invalidField('number', 'register.problem.notReserved', {number})
   if (wanted.manner === 'back-filled') assertPassedOver(register, known, number)
@@ -106,7 +106,7 @@ function assertPassedOver(register: RegisterTable, known: RegisterNumberTable | 
 /** The refusal of a number that is taken; it names the paper to those who may see it. */
 async function usedBy(
   work: Work,
-  {slices}: Pick<Parts, 'slices'>,
+  {slices}: Pick<Deps, 'slices'>,
   {
     number,
     subject,
@@ -133,13 +133,13 @@ async function usedBy(
  */
 export async function keepOutsideNumber(
   work: Work,
-  parts: Pick<Parts, 'slices'>,
+  deps: Pick<Deps, 'slices'>,
   from: {provinceId: string; issuer: string; year: number; number: string},
   {on, ...holder}: Holder,
 ): Promise<void> {
   const {provinceId: unitId, ...place} = from
   const known = await outsideNumber(work.db, {unitId, ...place})
-  if (known) throw await usedBy(work, parts, known, place.year)
+  if (known) throw await usedBy(work, deps, known, place.year)
   const recorded = {takenOn: on, recordedAt: work.now, recordedByName: work.actor.name}
   try {
     await insertOutside(work.db, {id: newId(), unitId, ...place, ...holder, ...recorded}).execute()
@@ -156,7 +156,7 @@ export async function keepOutsideNumber(
     place.year,
   )
   const given = await numberIn(work.db, register.id, running)
-  if (given?.subject) throw await usedBy(work, parts, given, place.year)
+  if (given?.subject) throw await usedBy(work, deps, given, place.year)
 }
 
 /** Releases another office's number when its paper was never put in force, or has another one. */

@@ -1,4 +1,4 @@
-import {type Ability, can, type Parts, type Work} from '#core'
+import {type Ability, can, type Deps, type Work} from '#core'
 import {conflict, invalidField, newId, notFound} from '#lib'
 import type {Day} from '#thai'
 import {type Given, kindOf, numberRow, takeFrom, told, type WantedNumber} from './number.actions.ts'
@@ -67,7 +67,7 @@ export async function releaseNumber(work: Work, registerId: string, number: numb
 /** Gives a number to a paper that is kept outside this program. */
 export async function enterPaper(
   work: Work,
-  parts: Pick<Parts, 'slices'>,
+  deps: Pick<Deps, 'slices'>,
   registerId: string,
   wanted: WantedNumber,
   {label, takenOn}: {label: string; takenOn: Day},
@@ -76,7 +76,7 @@ export async function enterPaper(
   if (takenOn > work.today) throw invalidField('takenOn', 'register.problem.notYet')
   if (registerYear(takenOn) !== register.year)
     throw invalidField('takenOn', 'register.problem.otherYear', {year: register.year})
-  return takeFrom(work, parts, register, wanted, {subject: null, subjectId: null, label, on: takenOn})
+  return takeFrom(work, deps, register, wanted, {subject: null, subjectId: null, label, on: takenOn})
 }
 
 /**

@@ -1,4 +1,4 @@
-import {canSome, inWork, type Parts, type Work} from '#core'
+import {canSome, type Deps, inWork, type Work} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {timelineFor} from '#services/history'
 import {actionRoute, type Ctx, callerOf, type Done, formRoute, type Given, type Routes, show, wordsFor} from '#web'
@@ -45,120 +45,120 @@ import {
 const one = `${registersAddress}/:id`
 const pageSize = 50
 
-export function registerRoutes(router: Routes, parts: Parts): void {
-  router.get(registersAddress, (ctx) => showRegisters(ctx as Ctx, parts))
-  actionRoute(router, registersAddress, (ctx) => begin(ctx, parts))
+export function registerRoutes(router: Routes, deps: Deps): void {
+  router.get(registersAddress, (ctx) => showRegisters(ctx as Ctx, deps))
+  actionRoute(router, registersAddress, (ctx) => begin(ctx, deps))
   formRoute(router, {
     path: `${registersAddress}/new`,
     action: `${registersAddress}/kinds`,
-    show: (ctx, given) => showNewKind(ctx, parts, given),
-    submit: (ctx) => submitKind(ctx, parts),
+    show: (ctx, given) => showNewKind(ctx, deps, given),
+    submit: (ctx) => submitKind(ctx, deps),
   })
-  router.get(one, (ctx) => showRegister(ctx as Ctx, parts))
+  router.get(one, (ctx) => showRegister(ctx as Ctx, deps))
   for (const form of Object.keys(registerForms) as RegisterForm[])
     formRoute(router, {
       path: form === 'standing' ? `${one}/standing` : `${one}/${form}/new`,
       action: `${one}/${form}`,
-      show: (ctx, given) => showForm(ctx, parts, form, given),
-      submit: (ctx) => submitForm(ctx, parts, form),
+      show: (ctx, given) => showForm(ctx, deps, form, given),
+      submit: (ctx) => submitForm(ctx, deps, form),
     })
   actionRoute(router, `${one}/reservations/:number/removal`, (ctx) =>
-    change(ctx, parts, 'released', (work, id) => releaseNumber(work, id, Number(ctx.params.number))),
+    change(ctx, deps, 'released', (work, id) => releaseNumber(work, id, Number(ctx.params.number))),
   )
 }
 
-async function registerOf(ctx: Ctx, parts: Parts): Promise<RegisterRow> {
+async function registerOf(ctx: Ctx, deps: Deps): Promise<RegisterRow> {
   const {id = ''} = ctx.params
-  const row = idPattern.test(id) ? await visibleRegister(parts.db, ctx.state.caller.ability, id) : undefined
+  const row = idPattern.test(id) ? await visibleRegister(deps.db, ctx.state.caller.ability, id) : undefined
   if (!row) throw notFound()
   return row
 }
 
-async function showRegisters(ctx: Ctx, parts: Parts): Promise<void> {
+async function showRegisters(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'Register')) throw forbidden()
-  const rows = await visibleRegisters(parts.db, ability)
-  const year = registerYear(parts.clock.today())
+  const rows = await visibleRegisters(deps.db, ability)
+  const year = registerYear(deps.clock.today())
   const counts = await countsOf(
-    parts.db,
+    deps.db,
     rows.map(({id}) => id),
   )
   const isBegun = firstKinds.every(({code}) => rows.some((row) => row.year === year && row.code === code))
   const toBegin = canSome(ability, 'keep', 'Register') && !isBegun ? year : null
-  show(ctx, parts, 'registers/index', registersPage({rows, counts, toBegin}, ability, ctx.state.lang, wordsFor(ctx)))
+  show(ctx, deps, 'registers/index', registersPage({rows, counts, toBegin}, ability, ctx.state.lang, wordsFor(ctx)))
 }
 
-async function begin(ctx: Ctx, parts: Parts): Promise<Done> {
-  const unitId = await provinceKept(ctx, parts)
-  const location = await inWork(parts, callerOf(ctx), async (work) => {
+async function begin(ctx: Ctx, deps: Deps): Promise<Done> {
+  const unitId = await provinceKept(ctx, deps)
+  const location = await inWork(deps, callerOf(ctx), async (work) => {
     await beginYear(work, unitId, registerYear(work.today))
     return registersAddress
   })
   return {location, said: {key: 'register.said.begun'}, created: true}
 }
 
-async function provinceKept(ctx: Ctx, parts: Parts): Promise<string> {
-  const unitId = await keptProvince(parts.db, ctx.state.caller.ability)
+async function provinceKept(ctx: Ctx, deps: Deps): Promise<string> {
+  const unitId = await keptProvince(deps.db, ctx.state.caller.ability)
   if (unitId === null) throw forbidden()
   return unitId
 }
 
-async function showNewKind(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+async function showNewKind(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   if (!canSome(ctx.state.caller.ability, 'keep', 'Register')) throw forbidden()
-  show(ctx, parts, 'form', kindForm(given, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'form', kindForm(given, wordsFor(ctx)), given.status)
 }
 
-async function submitKind(ctx: Ctx, parts: Parts): Promise<Done> {
-  const unitId = await provinceKept(ctx, parts)
-  const location = await inWork(parts, callerOf(ctx), async (work) =>
+async function submitKind(ctx: Ctx, deps: Deps): Promise<Done> {
+  const unitId = await provinceKept(ctx, deps)
+  const location = await inWork(deps, callerOf(ctx), async (work) =>
     registerAddress(await addKind(work, unitId, readForm(newKind, ctx.state.body), registerYear(work.today))),
   )
   return {location, said: {key: 'register.said.kindAdded'}, created: true}
 }
 
-async function showRegister(ctx: Ctx, parts: Parts): Promise<void> {
-  const row = await registerOf(ctx, parts)
+async function showRegister(ctx: Ctx, deps: Deps): Promise<void> {
+  const row = await registerOf(ctx, deps)
   const {caller, lang} = ctx.state
   const state = numberStates.find((each) => each === ctx.query.state) ?? null
   const asked = Number(ctx.query.below)
   const below = Number.isInteger(asked) && asked > 0 ? asked : null
-  const found = await numbersOf(parts.db, row.id, {state, below, limit: pageSize + 1})
+  const found = await numbersOf(deps.db, row.id, {state, below, limit: pageSize + 1})
   const numbers = found.slice(0, pageSize)
-  const hrefs = await readableHolders(parts, caller.ability, numbers)
-  const history = await timelineFor(parts, caller, 'Register', row.id, lang)
+  const hrefs = await readableHolders(deps, caller.ability, numbers)
+  const history = await timelineFor(deps, caller, 'Register', row.id, lang)
   const shown = {row, numbers, state, below, more: found.length > pageSize, hrefs, history}
-  show(ctx, parts, 'registers/show', registerPage(shown, caller.ability, lang, wordsFor(ctx)))
+  show(ctx, deps, 'registers/show', registerPage(shown, caller.ability, lang, wordsFor(ctx)))
 }
 
-async function showForm(ctx: Ctx, parts: Parts, form: RegisterForm, given: Given): Promise<void> {
-  const row = await registerOf(ctx, parts)
+async function showForm(ctx: Ctx, deps: Deps, form: RegisterForm, given: Given): Promise<void> {
+  const row = await registerOf(ctx, deps)
   if (!mayKeep(ctx.state.caller.ability, row.unitId)) throw forbidden()
-  show(ctx, parts, 'form', registerFormPage(form, row, given, ctx.state.lang, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'form', registerFormPage(form, row, given, ctx.state.lang, wordsFor(ctx)), given.status)
 }
 
 type Act = (work: Work, id: string) => Promise<unknown>
 
-async function change(ctx: Ctx, parts: Parts, said: string, act: Act): Promise<Done> {
-  const {id} = await registerOf(ctx, parts)
-  const location = await inWork(parts, callerOf(ctx), async (work) => {
+async function change(ctx: Ctx, deps: Deps, said: string, act: Act): Promise<Done> {
+  const {id} = await registerOf(ctx, deps)
+  const location = await inWork(deps, callerOf(ctx), async (work) => {
     await act(work, id)
     return registerAddress(id)
   })
   return {location, said: {key: `register.said.${said}`}}
 }
 
-function submitForm(ctx: Ctx, parts: Parts, form: RegisterForm): Promise<Done> {
+function submitForm(ctx: Ctx, deps: Deps, form: RegisterForm): Promise<Done> {
   const {body} = ctx.state
   if (form === 'entries')
-    return change(ctx, parts, 'given', (work, id) =>
-      enterPaper(work, parts, id, {manner: 'next'}, readForm(newEntry, body)),
+    return change(ctx, deps, 'given', (work, id) =>
+      enterPaper(work, deps, id, {manner: 'next'}, readForm(newEntry, body)),
     )
   if (form === 'reservations')
-    return change(ctx, parts, 'reserved', (work, id) => reserveNumbers(work, id, readForm(newReservation, body)))
+    return change(ctx, deps, 'reserved', (work, id) => reserveNumbers(work, id, readForm(newReservation, body)))
   if (form === 'standing')
-    return change(ctx, parts, 'settled', (work, id) => settleStanding(work, id, readForm(standingOf, body)))
-  return change(ctx, parts, 'given', (work, id) => {
+    return change(ctx, deps, 'settled', (work, id) => settleStanding(work, id, readForm(standingOf, body)))
+  return change(ctx, deps, 'given', (work, id) => {
     const {number, reason, ...entry} = readForm(lateEntry, body)
-    return enterPaper(work, parts, id, {manner: 'back-filled', number, reason}, entry)
+    return enterPaper(work, deps, id, {manner: 'back-filled', number, reason}, entry)
   })
 }

@@ -1,5 +1,5 @@
 // A number that somebody types must agree with the register. One with letters before it belongs to another book.
-import type {Parts, Reader, Work} from '#core'
+import type {Deps, Reader, Work} from '#core'
 import type {Message} from '#lib'
 import type {Day} from '#thai'
 import {type Holder, keepOutsideNumber, type Which} from './number.actions.ts'
@@ -35,12 +35,12 @@ export async function typedNumberProblem(db: Reader, which: Which, typed: TypedN
 /** The register of orders goes on after this number. @throws Refusal invalid: another paper took it meanwhile */
 export async function keepTypedOrderNumber(
   work: Work,
-  parts: Pick<Parts, 'slices'>,
+  deps: Pick<Deps, 'slices'>,
   {provinceId, text}: {provinceId: string; text: string},
   holder: Holder,
 ): Promise<void> {
   const running = runningNumber({text, on: holder.on})
   if (!running) return
   const issuer = await provinceName(work.db, provinceId)
-  await keepOutsideNumber(work, parts, {provinceId, issuer, year: running.year, number: String(running.number)}, holder)
+  await keepOutsideNumber(work, deps, {provinceId, issuer, year: running.year, number: String(running.number)}, holder)
 }

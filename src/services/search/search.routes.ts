@@ -1,4 +1,4 @@
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {invalid, statusOf} from '#lib'
 import {type Ctx, queryOf, type Routes, show, wantsJson, wordsFor} from '#web'
 import {zodProblems} from '#web/fields'
@@ -9,31 +9,31 @@ import {hitsOf, sourcesOf} from './sources.ts'
 
 const shown = {suggested: 3, ofEachKind: 5, ofOneKind: 30}
 
-export function searchRoutes(router: Routes, parts: Parts): void {
-  router.get(searchAddress, (ctx) => showSearch(ctx as Ctx, parts))
+export function searchRoutes(router: Routes, deps: Deps): void {
+  router.get(searchAddress, (ctx) => showSearch(ctx as Ctx, deps))
 }
 
-async function showSearch(ctx: Ctx, parts: Parts): Promise<void> {
+async function showSearch(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller, lang} = ctx.state
   const [typed, t] = [queryOf(ctx), wordsFor(ctx)]
   const read = searchForm.safeParse({...typed})
-  const sources = await sourcesOf(parts)
+  const sources = await sourcesOf(deps)
   const offered = kinds.filter((kind) => sources.some((source) => source.kind === kind && source.may(caller.ability)))
   // the field asks at the page's own address, so that whoever was signed out meanwhile comes to his answer
   ctx.vary('HX-Request')
   if (ctx.get('HX-Request')) {
-    const found = read.success ? await find(ctx, parts, offered, read.data, shown.suggested) : null
+    const found = read.success ? await find(ctx, deps, offered, read.data, shown.suggested) : null
     ctx.type = 'html'
-    ctx.body = found ? parts.render('search/suggestions', suggestions(found, typed, t), lang) : ''
+    ctx.body = found ? deps.render('search/suggestions', suggestions(found, typed, t), lang) : ''
     return
   }
   const problems = read.success ? [] : zodProblems(read.error)
   if (!read.success && wantsJson(ctx)) throw invalid(problems)
   const most = read.data?.kind ? shown.ofOneKind : shown.ofEachKind
-  const found = read.success ? await find(ctx, parts, offered, read.data, most) : null
+  const found = read.success ? await find(ctx, deps, offered, read.data, most) : null
   show(
     ctx,
-    parts,
+    deps,
     'search/index',
     searchPage({typed, problems, offered, found}, t),
     read.success ? 200 : statusOf.invalid,
@@ -41,7 +41,7 @@ async function showSearch(ctx: Ctx, parts: Parts): Promise<void> {
 }
 
 /** Null when too little was typed. */
-async function find(ctx: Ctx, parts: Parts, offered: Kind[], asked: Asked, most: number): Promise<Found | null> {
+async function find(ctx: Ctx, deps: Deps, offered: Kind[], asked: Asked, most: number): Promise<Found | null> {
   const {q, kind: only, from, to} = asked
   const words = wordsOf(q ?? '')
   if (!isEnough(words)) return null
@@ -49,7 +49,7 @@ async function find(ctx: Ctx, parts: Parts, offered: Kind[], asked: Asked, most:
   const wanted = offered.filter((kind) => (only ?? kind) === kind && !((from ?? to) && undated.includes(kind)))
   const groups = await Promise.all(
     wanted.map(async (kind) => {
-      const hits = await hitsOf(parts, ctx.state.caller.ability, kind, question)
+      const hits = await hitsOf(deps, ctx.state.caller.ability, kind, question)
       return {kind, hits: hits.slice(0, most), more: hits.length > most}
     }),
   )

@@ -1,32 +1,32 @@
 // Asks the sources of all slices, and keeps their index.
-import {type Ability, inWork, letOthersIn, type Parts, type Slice} from '#core'
+import {type Ability, type Deps, inWork, letOthersIn, type Slice} from '#core'
 import {keptFor} from '#lib'
 import type {JobRunner} from '#services/jobs'
 import type {Hit, Kind, Question, Source} from './source.ts'
 
 const kept = keptFor<readonly Slice[], Promise<Source[]>>(1)
 
-export const sourcesOf = ({slices}: Pick<Parts, 'slices'>): Promise<Source[]> =>
+export const sourcesOf = ({slices}: Pick<Deps, 'slices'>): Promise<Source[]> =>
   kept(slices, '', async () => (await Promise.all(slices.map(({search}) => search?.sources(slices) ?? []))).flat())
 
 /** The first hits of one kind. */
-export async function hitsOf(parts: Parts, ability: Ability, kind: Kind, question: Question): Promise<Hit[]> {
-  const sources = (await sourcesOf(parts)).filter((source) => source.kind === kind && source.may(ability))
-  const hits = (await Promise.all(sources.map((source) => source.find(parts.db, ability, question)))).flat()
+export async function hitsOf(deps: Deps, ability: Ability, kind: Kind, question: Question): Promise<Hit[]> {
+  const sources = (await sourcesOf(deps)).filter((source) => source.kind === kind && source.may(ability))
+  const hits = (await Promise.all(sources.map((source) => source.find(deps.db, ability, question)))).flat()
   if (sources.length > 1) hits.sort((a, b) => (a.place < b.place ? 1 : -1))
   return hits.slice(0, question.limit)
 }
 
 /** Enters the records of earlier versions and shelves what lies loose. It tells no number: its page is open to others. */
-export const indexAll: JobRunner = async (parts, {caller, signal}) => {
-  for (const {index} of await sourcesOf(parts)) {
+export const indexAll: JobRunner = async (deps, {caller, signal}) => {
+  for (const {index} of await sourcesOf(deps)) {
     if (!index) continue
-    await inWork(parts, caller, ({db}) => index.forget(db))
+    await inWork(deps, caller, ({db}) => index.forget(db))
     for (let after: string | null = ''; after !== null && !signal.aborted; await letOthersIn()) {
       const from: string = after
-      after = await inWork(parts, caller, ({db}) => index.enterMissing(db, from))
+      after = await inWork(deps, caller, ({db}) => index.enterMissing(db, from))
     }
-    while (!signal.aborted && (await inWork(parts, caller, ({db}) => index.shelve(db))) > 0) await letOthersIn()
+    while (!signal.aborted && (await inWork(deps, caller, ({db}) => index.shelve(db))) > 0) await letOthersIn()
     if (signal.aborted) return null
   }
   return {}

@@ -3,7 +3,7 @@ import {holidayRoutes} from './holiday.routes.ts'
 import {settingRoutes} from './setting.routes.ts'
 
 /** All pages of this part, in the order in which addresses are matched. */
-export const routes: DefinePages = (router, parts) => {
-  holidayRoutes(router, parts)
-  settingRoutes(router, parts)
+export const routes: DefinePages = (router, deps) => {
+  holidayRoutes(router, deps)
+  settingRoutes(router, deps)
 }

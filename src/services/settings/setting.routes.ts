@@ -1,4 +1,4 @@
-import {can, inWork, type Parts} from '#core'
+import {can, type Deps, inWork} from '#core'
 import {forbidden, notFound} from '#lib'
 import {type Ctx, callerOf, type Done, formRoute, type Given, type Routes, show, wordsFor} from '#web'
 import {readForm} from '#web/fields'
@@ -8,12 +8,12 @@ import {settingRows} from './setting.store.ts'
 import {changeOf, definitionOf, isSettingKey, type SettingKey} from './setting.ts'
 
 /** `/settings` and `/settings/<key>`, for the administrator. */
-export function settingRoutes(router: Routes, parts: Parts): void {
-  router.get('/settings', (ctx) => listSettings(ctx as Ctx, parts))
+export function settingRoutes(router: Routes, deps: Deps): void {
+  router.get('/settings', (ctx) => listSettings(ctx as Ctx, deps))
   formRoute(router, {
     path: '/settings/:key',
-    show: (ctx, given) => showSetting(ctx, parts, given),
-    submit: (ctx) => submitSetting(ctx, parts),
+    show: (ctx, given) => showSetting(ctx, deps, given),
+    submit: (ctx) => submitSetting(ctx, deps),
   })
 }
 
@@ -21,10 +21,10 @@ function mayRead(ctx: Ctx): void {
   if (!can(ctx.state.caller.ability, 'read', 'Setting', {})) throw forbidden()
 }
 
-async function listSettings(ctx: Ctx, parts: Parts): Promise<void> {
+async function listSettings(ctx: Ctx, deps: Deps): Promise<void> {
   mayRead(ctx)
-  const model = settingsPage(await settingRows(parts.db), parts.clock.today(), wordsFor(ctx))
-  show(ctx, parts, 'settings/setting/index', model)
+  const model = settingsPage(await settingRows(deps.db), deps.clock.today(), wordsFor(ctx))
+  show(ctx, deps, 'settings/setting/index', model)
 }
 
 function keyOf(ctx: Ctx): SettingKey {
@@ -34,18 +34,18 @@ function keyOf(ctx: Ctx): SettingKey {
   return key
 }
 
-async function showSetting(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+async function showSetting(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   const key = keyOf(ctx)
-  const rows = await settingRows(parts.db, key)
-  const model = settingPage(key, rows, parts.clock.today(), given, wordsFor(ctx))
-  show(ctx, parts, 'settings/setting/show', model, given.status)
+  const rows = await settingRows(deps.db, key)
+  const model = settingPage(key, rows, deps.clock.today(), given, wordsFor(ctx))
+  show(ctx, deps, 'settings/setting/show', model, given.status)
 }
 
-async function submitSetting(ctx: Ctx, parts: Parts): Promise<Done> {
+async function submitSetting(ctx: Ctx, deps: Deps): Promise<Done> {
   const key = keyOf(ctx)
   const change = readForm(changeOf(definitionOf(key)), ctx.state.body)
   const location = `/settings/${key}`
-  await inWork(parts, callerOf(ctx), async (work) => {
+  await inWork(deps, callerOf(ctx), async (work) => {
     await changeSetting(work, key, change)
     return location
   })

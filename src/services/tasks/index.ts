@@ -1,6 +1,6 @@
 // What waits for a person: each module offers tiles and tasks, which the first page and the notifications read.
 
-import type {Caller, Parts} from '#core'
+import type {Caller, Deps} from '#core'
 import type {Message} from '#lib'
 import type {Day, Lang} from '#thai'
 import type {Panel} from '#web'
@@ -31,7 +31,7 @@ export type Tile = Noticed & {
 /** Something that is the reader's own to do. Without `dueOn` it has waited since `cameOn`, or has no day at all. */
 export type Task = Noticed & {label: Message; about: Message; href: string; dueOn: Day | null; cameOn?: Day}
 
-type Tiles = (parts: Parts, caller: Caller) => Promise<Tile[]>
+type Tiles = (deps: Deps, caller: Caller) => Promise<Tile[]>
 
 /** Tiles from several places, in this order. They are asked for at once, so that their queries go out together. */
 export const tilesOf =
@@ -44,11 +44,11 @@ export const waits = ({tone, count}: Tile): boolean => (tone === 'due' || tone =
 
 declare module '#core' {
   interface Slice {
-    tiles?(parts: Parts, caller: Caller): Promise<Tile[]>
-    tasks?(parts: Parts, caller: Caller): Promise<Task[]>
+    tiles?(deps: Deps, caller: Caller): Promise<Tile[]>
+    tasks?(deps: Deps, caller: Caller): Promise<Task[]>
     /** Notifications say of its tiles and tasks only that something waits. */
     discreet?: true
     /** Panels on everybody's first page, below the tasks. */
-    firstPage?(parts: Parts, caller: Caller, lang: Lang): Promise<Panel[]>
+    firstPage?(deps: Deps, caller: Caller, lang: Lang): Promise<Panel[]>
   }
 }

@@ -1,6 +1,6 @@
 // The two routes of a form: GET shows it, POST acts on it. A refused form comes back with everything the person typed.
 
-import {type Caller, inWork, type Parts, type Work} from '#core'
+import {type Caller, type Deps, inWork, type Work} from '#core'
 import {idPattern, type Message, type Problem, Refusal, type RefusalKind, statusOf} from '#lib'
 import {wrongKinds} from '#lib/file-kinds'
 import type {Ctx} from '../http/context.ts'
@@ -95,10 +95,10 @@ export function callerOf(ctx: Ctx): Caller {
  * message shown there.
  */
 export const changing =
-  (of: (ctx: Ctx, parts: Parts) => Promise<{id: string}>, leadsTo: (id: string) => string, words = '') =>
-  async (ctx: Ctx, parts: Parts, said: string, act: (work: Work, id: string) => Promise<unknown>): Promise<Done> => {
-    const {id} = await of(ctx, parts)
-    const location = await inWork(parts, callerOf(ctx), async (work) => {
+  (of: (ctx: Ctx, deps: Deps) => Promise<{id: string}>, leadsTo: (id: string) => string, words = '') =>
+  async (ctx: Ctx, deps: Deps, said: string, act: (work: Work, id: string) => Promise<unknown>): Promise<Done> => {
+    const {id} = await of(ctx, deps)
+    const location = await inWork(deps, callerOf(ctx), async (work) => {
       await act(work, id)
       return leadsTo(id)
     })

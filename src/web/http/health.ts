@@ -2,19 +2,19 @@
 
 import type {Context, Middleware} from 'koa'
 import {sql} from 'kysely'
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import type {State} from './context.ts'
 
 /**
  * `/health` without a session: 200 or 503 with one word. With a session the same address is the administrator's page.
  */
-export const health = (parts: Pick<Parts, 'db'>): Middleware<State> =>
+export const health = (deps: Pick<Deps, 'db'>): Middleware<State> =>
   function answerHealth(ctx, next) {
     const asked = ctx.path === '/health' && !ctx.get('Cookie').includes('mukda_session')
-    return asked ? answer(ctx, parts) : next()
+    return asked ? answer(ctx, deps) : next()
   }
 
-async function answer(ctx: Context, {db}: Pick<Parts, 'db'>): Promise<void> {
+async function answer(ctx: Context, {db}: Pick<Deps, 'db'>): Promise<void> {
   const alive = await sql`select 1`.execute(db).then(
     () => true,
     () => false,

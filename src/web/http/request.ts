@@ -1,7 +1,7 @@
 // The first steps of a request: its id, the sender's address, its line in the log.
 import {randomUUID} from 'node:crypto'
 import type {Middleware, Next, ParameterizedContext} from 'koa'
-import {buildAbility, type Config, langs, nobody, type Parts} from '#core'
+import {buildAbility, type Config, type Deps, langs, nobody} from '#core'
 import type {Lang} from '#thai'
 import type {Ctx, State} from './context.ts'
 import {cookieOf} from './cookie.ts'
@@ -68,9 +68,9 @@ const plain = (address: string) => address.trim().replace(/^::ffff:/, '')
 export const loggedPath = (path: string): string => path.replace(/^\/(links|calendar)\/.+/i, '/$1/...')
 
 /** One log line per request, without query, body, names or tokens. */
-export function logged(parts: Pick<Parts, 'log'>): Middleware<State> {
+export function logged(deps: Pick<Deps, 'log'>): Middleware<State> {
   return function logRequest(ctx, next) {
-    return parts.log.isLevelEnabled('debug') ? timed(ctx, next) : next()
+    return deps.log.isLevelEnabled('debug') ? timed(ctx, next) : next()
   }
   async function timed(ctx: ParameterizedContext<State>, next: Next): Promise<void> {
     const start = performance.now()
@@ -80,7 +80,7 @@ export function logged(parts: Pick<Parts, 'log'>): Middleware<State> {
       const ms = Math.round(performance.now() - start)
       // a stranger's request has no id, and no line
       if (ctx.state.requestId)
-        parts.log.debug({
+        deps.log.debug({
           id: ctx.state.requestId,
           method: ctx.method,
           path: loggedPath(ctx.path),

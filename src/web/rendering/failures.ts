@@ -1,7 +1,7 @@
 // Turns errors into answers that help: a refusal by its kind, a fault of the program with a request id and nothing
 // else.
 import type {Middleware} from 'koa'
-import {isAway, isFull, isNoTable, type Parts, translator} from '#core'
+import {type Deps, isAway, isFull, isNoTable, translator} from '#core'
 import {Refusal, statusOf} from '#lib'
 import type {Ctx, State} from '../http/context.ts'
 import {loggedPath} from '../http/request.ts'
@@ -11,18 +11,18 @@ import {show, wantsJson} from './page.ts'
 /** `problems`: everything that is wrong, in the order it was found. */
 type Failure = {status: number; kind: string; message: string; fields: Record<string, string>; problems: string[]}
 
-export const failures = (parts: Parts): Middleware<State> =>
+export const failures = (deps: Deps): Middleware<State> =>
   async function answerFailures(context, next) {
     const ctx = context as unknown as Ctx
     try {
       await next()
       if (ctx.status === 404 && ctx.body == null) throw new Refusal('not-found', {key: 'refusal.notFound'})
     } catch (error) {
-      answer(ctx, parts, failureOf(ctx, parts, error))
+      answer(ctx, deps, failureOf(ctx, deps, error))
     }
   }
 
-function failureOf(ctx: Ctx, parts: Parts, error: unknown): Failure {
+function failureOf(ctx: Ctx, deps: Deps, error: unknown): Failure {
   const t = translator(ctx.state.lang)
   if (error instanceof Refusal) {
     const said = error.problems.map(({field, message}) => ({field, text: t(message.key, message.values)}))
@@ -41,7 +41,7 @@ function failureOf(ctx: Ctx, parts: Parts, error: unknown): Failure {
   const {status} = error as {status?: number}
   if (status === 400 || status === 404 || status === 413)
     return {status, kind: 'bad-request', message: t('refusal.badRequest'), fields: {}, problems: []}
-  parts.log.error({err: error, id: ctx.state.requestId, path: loggedPath(ctx.path)})
+  deps.log.error({err: error, id: ctx.state.requestId, path: loggedPath(ctx.path)})
   // without tables, a backup is just taking the place of a new installation
   if (isAway(error) || isNoTable(error))
     return {status: 503, kind: 'unavailable', message: t('refusal.databaseAway'), fields: {}, problems: []}
@@ -56,7 +56,7 @@ function signInUrl(ctx: Ctx): string {
   return ctx.path === '/' ? '/sign-in' : back
 }
 
-function answer(ctx: Ctx, parts: Parts, failure: Failure): void {
+function answer(ctx: Ctx, deps: Deps, failure: Failure): void {
   const {status, kind, message, fields, problems} = failure
   if (status === 503) ctx.set('Retry-After', '5')
   if (wantsJson(ctx)) {
@@ -73,7 +73,7 @@ function answer(ctx: Ctx, parts: Parts, failure: Failure): void {
   const title = t(`refusal.title.${status}`)
   show(
     ctx,
-    parts,
+    deps,
     'error',
     {title, crumbs: [], status, message, problems, requestId: ctx.state.requestId, retry: status === 503},
     status,

@@ -1,5 +1,5 @@
 // The frame around every page: navigation, the reader's name, and a message after a change.
-import {type Ability, type Caller, langs, type Parts, translator} from '#core'
+import {type Ability, type Caller, type Deps, langs, translator} from '#core'
 import {keptFor} from '#lib'
 import type {Ctx} from '../http/context.ts'
 import {takeSaid, takeSaved} from './flash.ts'
@@ -7,7 +7,7 @@ import type {NavEntry} from './navigation.ts'
 
 const mostEntries = 7
 
-export function layoutModel(ctx: Ctx, parts: Parts) {
+export function layoutModel(ctx: Ctx, deps: Deps) {
   const {lang, account, caller} = ctx.state
   const t = translator(lang)
   const other = lang === 'th' ? 'en' : 'th'
@@ -16,8 +16,8 @@ export function layoutModel(ctx: Ctx, parts: Parts) {
     lang,
     otherLang: {label: t(`layout.language.${other}`), href: withLang(ctx, other)},
     product: t('layout.product'),
-    banner: parts.config.demo ? t('layout.demoBanner', {today: parts.clock.today()}) : null,
-    nav: account ? navigation(ctx, parts) : [],
+    banner: deps.config.demo ? t('layout.demoBanner', {today: deps.clock.today()}) : null,
+    nav: account ? navigation(ctx, deps) : [],
     user: account ? {name: account.name, roleNames: roleKeys.map((key) => t(key))} : null,
     path: ctx.path,
     saved: takeSaved(ctx),
@@ -56,17 +56,17 @@ type Rail = {label: string; href: string; icon: string; current: boolean}[]
 const keptMenu = keptFor<Ability, Entry[]>(langs.length)
 const keptRail = keptFor<Ability, Rail>(50)
 
-function navigation(ctx: Ctx, parts: Parts): Rail {
+function navigation(ctx: Ctx, deps: Deps): Rail {
   const {lang, caller} = ctx.state
-  const menu = keptMenu(caller.ability, lang, () => menuOf(ctx, parts))
+  const menu = keptMenu(caller.ability, lang, () => menuOf(ctx, deps))
   const at = placeOf(ctx.path, menu)
   const make = () => menu.map(({label, href, icon}) => ({label, href, icon, current: href === at}))
   return keptRail(caller.ability, `${lang} ${at}`, make)
 }
 
-function menuOf(ctx: Ctx, parts: Parts): Entry[] {
+function menuOf(ctx: Ctx, deps: Deps): Entry[] {
   const t = translator(ctx.state.lang)
-  return entriesFor(parts, ctx.state.caller).rail.map(({label, href, icon, under = []}) => ({
+  return entriesFor(deps, ctx.state.caller).rail.map(({label, href, icon, under = []}) => ({
     label: t(label),
     href,
     icon,
@@ -75,7 +75,7 @@ function menuOf(ctx: Ctx, parts: Parts): Entry[] {
 }
 
 /** The navigation entries of a caller: those on the rail, and the rest, for which it has no room. */
-export function entriesFor({slices}: Pick<Parts, 'slices'>, {ability, actor}: Pick<Caller, 'ability' | 'actor'>) {
+export function entriesFor({slices}: Pick<Deps, 'slices'>, {ability, actor}: Pick<Caller, 'ability' | 'actor'>) {
   const mine = slices.flatMap((slice) => slice.nav ?? []).filter((entry) => entry.shows(ability, actor, slices))
   const last = mine.filter(({place}) => place === 'end')
   const first = mine.filter(({place}) => place !== 'end')

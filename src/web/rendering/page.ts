@@ -1,5 +1,5 @@
 // One page in two forms: HTML for people, its view model as JSON for programs. Also what follows a change.
-import {type Parts, translator} from '#core'
+import {type Deps, translator} from '#core'
 import type {Message} from '#lib'
 import type {Ctx} from '../http/context.ts'
 import {sayOnce} from './flash.ts'
@@ -17,15 +17,15 @@ export const wantsJson = (ctx: Pick<Ctx, 'accepts' | 'get'>): boolean =>
   mayBeJson.test(ctx.get('Accept')) && ctx.accepts('html', 'json') === 'json'
 
 /** Answers with the view, or with its model when JSON is asked for. */
-export function show<Model extends Page>(ctx: Ctx, parts: Parts, view: string, model: Model, status = 200): void {
+export function show<Model extends Page>(ctx: Ctx, deps: Deps, view: string, model: Model, status = 200): void {
   ctx.status = status
   if (wantsJson(ctx)) {
     ctx.body = model
     return
   }
-  const layout = layoutModel(ctx, parts)
+  const layout = layoutModel(ctx, deps)
   ctx.type = 'html'
-  ctx.body = parts.render(view, {...model, layout}, ctx.state.lang)
+  ctx.body = deps.render(view, {...model, layout}, ctx.state.lang)
 }
 
 /** Translates into the language of this request. */

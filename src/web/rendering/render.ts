@@ -62,7 +62,7 @@ export function createRenderer(viewsDir: string = viewsFolder): Render {
 }
 
 declare module '#core' {
-  interface Parts {
+  interface Deps {
     render: Render
   }
 }

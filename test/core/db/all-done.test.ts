@@ -1,22 +1,22 @@
 import test from 'ava'
 import {allDone, insertMany, inWork} from '#core'
 import {newId} from '#lib'
-import {testParts} from '../../support/app.ts'
+import {testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
 
 test('when one of several statements fails, none of them leaves anything', async (t) => {
-  const parts = await testParts(t, {slices: []})
-  const {caller} = await person(parts)
+  const deps = await testDeps(t, {slices: []})
+  const {caller} = await person(deps)
   const row = () => ({id: newId(), accountId: null, at: '', location: null})
   const taken = row()
   const rows = Array.from({length: 20}, row)
-  const act = inWork(parts, caller, ({db}) =>
+  const act = inWork(deps, caller, ({db}) =>
     allDone([
       insertMany(db, 'submission', [taken, taken]),
       ...rows.map((each) => insertMany(db, 'submission', [each])),
     ]),
   )
   await t.throwsAsync(act, {message: /unique|duplicate/i})
-  await inWork(parts, caller, ({db}) => insertMany(db, 'submission', [taken]))
-  t.deepEqual(await parts.db.selectFrom('submission').selectAll().execute(), [taken])
+  await inWork(deps, caller, ({db}) => insertMany(db, 'submission', [taken]))
+  t.deepEqual(await deps.db.selectFrom('submission').selectAll().execute(), [taken])
 })

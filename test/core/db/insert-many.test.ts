@@ -1,7 +1,7 @@
 import test from 'ava'
 import {changeMany, insertMany, inWork, overwriteMany} from '#core'
 import {newId} from '#lib'
-import {testParts} from '../../support/app.ts'
+import {testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
 
 const submissions = (count: number) =>
@@ -13,20 +13,20 @@ const submissions = (count: number) =>
   }))
 
 test('many rows arrive whole and in order, also when they fill no batch', async (t) => {
-  const parts = await testParts(t, {slices: []})
-  const {caller} = await person(parts)
+  const deps = await testDeps(t, {slices: []})
+  const {caller} = await person(deps)
   const rows = submissions(777)
-  await inWork(parts, caller, (work) => insertMany(work.db, 'submission', rows))
-  t.deepEqual(await parts.db.selectFrom('submission').selectAll().orderBy('id').execute(), rows)
-  await inWork(parts, caller, (work) => insertMany(work.db, 'submission', []))
+  await inWork(deps, caller, (work) => insertMany(work.db, 'submission', rows))
+  t.deepEqual(await deps.db.selectFrom('submission').selectAll().orderBy('id').execute(), rows)
+  await inWork(deps, caller, (work) => insertMany(work.db, 'submission', []))
 })
 
 test('many rows overwrite those of the same id, and nothing else', async (t) => {
-  const parts = await testParts(t, {slices: []})
-  const {caller} = await person(parts)
+  const deps = await testDeps(t, {slices: []})
+  const {caller} = await person(deps)
   const rows = submissions(300)
   const written = rows.map((row, at) => (at % 3 ? row : {...row, location: `/changed/${at}`}))
-  await inWork(parts, caller, async ({db}) => {
+  await inWork(deps, caller, async ({db}) => {
     await insertMany(db, 'submission', rows)
     await overwriteMany(
       db,
@@ -34,21 +34,21 @@ test('many rows overwrite those of the same id, and nothing else', async (t) => 
       written.filter((_, at) => at % 3 === 0),
     )
   })
-  t.deepEqual(await parts.db.selectFrom('submission').selectAll().orderBy('id').execute(), written)
+  t.deepEqual(await deps.db.selectFrom('submission').selectAll().orderBy('id').execute(), written)
 })
 
 test('of rows that are known as they were, only the columns that differ in one of them are overwritten', async (t) => {
-  const parts = await testParts(t, {slices: []})
-  const {caller} = await person(parts)
+  const deps = await testDeps(t, {slices: []})
+  const {caller} = await person(deps)
   const rows = submissions(300)
   const changes = rows.map((row, at) => ({row, next: at === 7 ? {...row, location: '/changed'} : row}))
-  await inWork(parts, caller, async ({db}) => {
+  await inWork(deps, caller, async ({db}) => {
     await insertMany(db, 'submission', rows)
     await db.updateTable('submission').set({at: '2000-01-01T00:00:00.000Z'}).execute()
     await changeMany(db, 'submission', changes)
     await changeMany(db, 'submission', changes.slice(20))
   })
-  const found = await parts.db.selectFrom('submission').select(['at', 'location']).orderBy('id').execute()
+  const found = await deps.db.selectFrom('submission').select(['at', 'location']).orderBy('id').execute()
   t.deepEqual(
     found.map(({location}) => location),
     changes.map(({next}) => next.location),
@@ -57,28 +57,28 @@ test('of rows that are known as they were, only the columns that differ in one o
 })
 
 test('many rows written and nothing recorded are not committed', async (t) => {
-  const parts = await testParts(t, {slices: []})
-  const {caller} = await person(parts)
-  const now = parts.clock.now()
+  const deps = await testDeps(t, {slices: []})
+  const {caller} = await person(deps)
+  const now = deps.clock.now()
   const account = {accountName: 'x', name: 'x', passwordHash: null, officialId: null, lang: 'th'}
   const rest = {accessVersion: 1, createdAt: now, closedAt: null, version: 1}
-  const write = inWork(parts, caller, (work) =>
+  const write = inWork(deps, caller, (work) =>
     insertMany(work.db, 'account', [{id: newId(), ...account, ...rest}] as never),
   )
   await t.throwsAsync(write, {message: /without a trail record: account/})
 })
 
 test('many events are appended with their payloads', async (t) => {
-  const parts = await testParts(t, {slices: []})
-  const {caller} = await person(parts)
+  const deps = await testDeps(t, {slices: []})
+  const {caller} = await person(deps)
   const happenings = Array.from({length: 600}, (_, at) => ({
     type: 'test.thing.made',
     subject: 'Thing',
     subjectId: String(at),
     ...(at % 3 ? {after: {at}} : {}),
   }))
-  await inWork(parts, caller, async (work) => work.record(...happenings))
-  const events = await parts.db
+  await inWork(deps, caller, async (work) => work.record(...happenings))
+  const events = await deps.db
     .selectFrom('event')
     .leftJoin('eventPayload', 'eventPayload.eventId', 'event.id')
     .select(['subjectId', 'body'])

@@ -2,8 +2,8 @@ import {DatabaseSync} from 'node:sqlite'
 import {setTimeout as pause} from 'node:timers/promises'
 import test from 'ava'
 import {sql} from 'kysely'
-import type {Parts} from '#core'
-import {serve, testParts} from '../../support/app.ts'
+import type {Deps} from '#core'
+import {serve, testDeps} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
 import {officialIn} from '../../support/official-form.ts'
 import {person} from '../../support/people.ts'
@@ -11,7 +11,7 @@ import {office} from '../../support/personnel-file.ts'
 import {province} from '../../support/province.ts'
 
 /** Another program on the same file, which writes and does not end. */
-async function writerBeside({db}: Parts): Promise<DatabaseSync> {
+async function writerBeside({db}: Deps): Promise<DatabaseSync> {
   const {rows} = await sql<{file: string}>`select file from pragma_database_list where name = 'main'`.execute(db)
   const other = new DatabaseSync(rows[0]?.file ?? '')
   other.exec('begin immediate')
@@ -20,15 +20,15 @@ async function writerBeside({db}: Parts): Promise<DatabaseSync> {
 
 onceOf(test)('while another program writes, pages are read, and a change waits for it or says so', async (t) => {
   t.timeout(30_000)
-  const parts = await testParts(t)
-  const {id, units} = await province(parts)
-  const nobody = await serve(t, parts)
-  const {cookie} = await person(parts, {roles: ['hr-head'], unitId: units[0]?.provinceId ?? null})
+  const deps = await testDeps(t)
+  const {id, units} = await province(deps)
+  const nobody = await serve(t, deps)
+  const {cookie} = await person(deps, {roles: ['hr-head'], unitId: units[0]?.provinceId ?? null})
   const hr = nobody.as(cookie)
-  const official = await officialIn(parts, 1, id(office))
+  const official = await officialIn(deps, 1, id(office))
   const file = `/personnel/officials/${official.id}`
 
-  const other = await writerBeside(parts)
+  const other = await writerBeside(deps)
   const began = Date.now()
   for (const path of ['/', '/personnel/officials', file]) t.is((await hr.get(path)).status, 200, path)
   t.true(Date.now() - began < 5000, 'nobody who reads waits')
@@ -38,7 +38,7 @@ onceOf(test)('while another program writes, pages are read, and a change waits f
   other.exec('rollback')
   t.is((await waiting).status, 303)
   const viewed = () =>
-    parts.db.selectFrom('event').select('id').where('type', '=', 'personnel.official.viewed').execute()
+    deps.db.selectFrom('event').select('id').where('type', '=', 'personnel.official.viewed').execute()
   for (let waited = 0; (await viewed()).length === 0 && waited < 50; waited++) await pause(50)
   t.is((await viewed()).length, 1, 'who opened the file is on record')
 
@@ -52,12 +52,12 @@ onceOf(test)('while another program writes, pages are read, and a change waits f
 
 onceOf(test)('a change waits behind a large one of the same program, but not for ever', async (t) => {
   t.timeout(30_000)
-  const parts = await testParts(t)
-  const {units} = await province(parts)
-  const {cookie} = await person(parts, {roles: ['hr-head'], unitId: units[0]?.provinceId ?? null})
-  const hr = (await serve(t, parts)).as(cookie)
+  const deps = await testDeps(t)
+  const {units} = await province(deps)
+  const {cookie} = await person(deps, {roles: ['hr-head'], unitId: units[0]?.provinceId ?? null})
+  const hr = (await serve(t, deps)).as(cookie)
   const change = {kind: 'salary', subject: 'เลื่อนเงินเดือน', effectiveOn: '1/2/2570'}
-  const large = parts.db.transaction().execute(() => pause(11_000))
+  const large = deps.db.transaction().execute(() => pause(11_000))
   await pause(50)
   t.is((await hr.get('/')).status, 200)
   t.is((await hr.post('/personnel/orders', change)).status, 503)

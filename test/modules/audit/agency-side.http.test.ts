@@ -33,7 +33,7 @@ test('nothing is asked of an agency that was not notified, nor by who is not on 
 })
 
 test('an agency sends files once: what it sent before is said and not kept again', async (t) => {
-  const {auditor, contact, stranger, parts, address} = await auditedAgency(t)
+  const {auditor, contact, stranger, deps, address} = await auditedAgency(t)
   await send(t, auditor, `${address}/requests`, ask)
   const [{href, id}] = (await read(contact, '/audits')).requests
   const file = (name: string, text: string) => ({field: 'files', name, bytes: Buffer.from(text)})
@@ -42,7 +42,7 @@ test('an agency sends files once: what it sent before is said and not kept again
   t.is(again.status, 422)
   t.regex(problemsOf(again.text), /เคยส่งไว้แล้ว/)
   t.is((await contact.client.upload(`${href}/delivery`, {note: 'แก้ไข'}, file('ข.txt', 'หนึ่ง'))).status, 303)
-  const files = await parts.db.selectFrom('file').select(['id', 'name']).where('subjectId', '=', id).execute()
+  const files = await deps.db.selectFrom('file').select(['id', 'name']).where('subjectId', '=', id).execute()
   t.is(files.length, 1)
   const row = (await read(auditor, `${address}/requests`)).items.find((each: {id: string}) => each.id === id)
   t.is(row.files.length, 1)
@@ -52,7 +52,7 @@ test('an agency sends files once: what it sent before is said and not kept again
 })
 
 test('an upload that breaks half-way keeps nothing', async (t) => {
-  const {auditor, contact, parts, address} = await auditedAgency(t)
+  const {auditor, contact, deps, address} = await auditedAgency(t)
   await send(t, auditor, `${address}/requests`, ask)
   const [{href, id}] = (await read(contact, '/audits')).requests
   const {hostname, port, origin} = new URL(contact.client.url)
@@ -64,8 +64,8 @@ test('an upload that breaks half-way keeps nothing', async (t) => {
   await pause(100)
   socket.destroy()
   await pause(200)
-  t.deepEqual(await parts.db.selectFrom('file').select('id').where('subjectId', '=', id).execute(), [])
-  t.deepEqual(await parts.db.selectFrom('fileChunk').select('fileId').execute(), [])
+  t.deepEqual(await deps.db.selectFrom('file').select('id').where('subjectId', '=', id).execute(), [])
+  t.deepEqual(await deps.db.selectFrom('fileChunk').select('fileId').execute(), [])
   t.is((await read(contact, '/audits')).requests.length, 2)
 })
 

@@ -8,7 +8,7 @@ const year = '2571'
 
 test('from risk to a plan the governor returns once and then approves, published and checked against the law', async (t) => {
   const office = await planned(t)
-  const {parts, chief, auditor, governor, plan, road, well, agency, auditors} = office
+  const {deps, chief, auditor, governor, plan, road, well, agency, auditors} = office
   const idOf = (address: string) => address.split('/').at(-1) ?? ''
   const added = await auditor.client.post(`${plan}/items`, item({agency, auditors}, {auditableId: idOf(road)}))
   t.is(added.status, 303, added.text)
@@ -24,7 +24,7 @@ test('from risk to a plan the governor returns once and then approves, published
   t.regex(late.text, /ตรวจสอบโครงการปรับปรุงถนน/, 'what was typed is still there')
   t.is((await auditor.client.post(`${road}/risk`, scores('1'))).status, 409, 'nor do its risks')
   const paper = sent.location ?? ''
-  await runJobs(parts)
+  await runJobs(deps)
   const asked = await read(governor, paper)
   t.true(asked.panels[0].model.lines.length > 0, 'what the law says of it stands where it is decided')
   const back = {outcome: 'return', returnTo: '0', words: 'เพิ่มงานตรวจยานพาหนะ', version: '1'}
@@ -46,7 +46,7 @@ test('from risk to a plan the governor returns once and then approves, published
   t.is((await read(chief, plan)).badge.label, 'อนุมัติแล้ว')
   const published = {publishedOn: '15 ม.ค. 2570', publishedLetter: 'มห 0017.6/ว 12'}
   t.is((await chief.client.post(`${plan}/publication`, published)).status, 303)
-  await runJobs(parts)
+  await runJobs(deps)
   const page = await read(chief, plan)
   const outcomes = page.panels.flatMap(({model}: {model: {lines: {outcome: string}[]}}) => model.lines)
   t.is(outcomes.length, 4, 'of those that concern it')
@@ -54,7 +54,7 @@ test('from risk to a plan the governor returns once and then approves, published
   for (const who of [chief, governor, auditor])
     for (const address of ['', '/comparison', '/print'])
       t.is((await who.client.get(plan + address)).status, 200, address)
-  t.like((await verifyTrail(parts.db)) as object, {problems: []})
+  t.like((await verifyTrail(deps.db)) as object, {problems: []})
 })
 
 test('an approved plan changes by another edition, and the one in force stays until that is approved', async (t) => {

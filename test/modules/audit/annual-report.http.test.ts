@@ -16,7 +16,7 @@ const words = (more: Record<string, string> = {}) => ({
 })
 
 test('the yearly report takes its figures from the records, freezes them when it goes up, and is free when sent back', async (t) => {
-  const {parts, chief, auditor, governor} = await answered(t)
+  const {deps, chief, auditor, governor} = await answered(t)
   const report = await send(t, auditor, '/audit/annual-reports', {year: '2570'})
   const before = await read(auditor, report)
   t.like(before.figures, {
@@ -40,7 +40,7 @@ test('the yearly report takes its figures from the records, freezes them when it
   await send(t, auditor, `${report}/edit`, words())
   t.is((await auditor.client.post(`${report}/proposal`, {route: 'governor', note: ''})).status, 403)
   const paper = await send(t, chief, `${report}/proposal`, {route: 'governor', note: ''})
-  await past(parts, (db) => db.updateTable('finding').set({severity: 'ต่ำ'}).execute())
+  await past(deps, (db) => db.updateTable('finding').set({severity: 'ต่ำ'}).execute())
   t.is((await read(chief, report)).figures.bySeverity[0].label, 'สูง', 'as it was sent up')
   t.is((await auditor.client.post(`${report}/edit`, words({version: '3'}))).status, 409)
   await send(t, governor, `${paper}/signature`, sendBack)
@@ -94,8 +94,8 @@ test('the yearly report is the audit unit’s and the governor’s', async (t) =
 })
 
 test('findings are counted by how grave they are, the gravest first, however many there are of each', async (t) => {
-  const {parts, auditor} = await answered(t)
-  await past(parts, async (db) => {
+  const {deps, auditor} = await answered(t)
+  await past(deps, async (db) => {
     const row = await db.selectFrom('finding').selectAll().executeTakeFirstOrThrow()
     for (const [at, severity] of ['ต่ำ', 'ต่ำ', 'ต่ำ', 'คำเดิม', 'ร้ายแรง', 'ปานกลาง', 'ปานกลาง'].entries())
       await db

@@ -21,15 +21,15 @@ async function itemsOf(who: Staff): Promise<Item[]> {
 /** An engagement outside the plan, with one finding that nobody answered and one that is not issued yet. */
 async function audited(t: ExecutionContext) {
   const office = await auditOffice(t)
-  const {parts, id, unit} = office
+  const {deps, id, unit} = office
   const agencyId = id('สำนักงานคลังจังหวัดมุกดาหาร')
   const place: Place = {unitId: unit, provinceId: id('จังหวัดมุกดาหาร'), agencyId}
-  const engagement = await engagementIn(parts, place, {programmeApprovedOn: null})
-  const issued = await findingIn(parts, place, {engagementId: engagement, cause: null})
-  const draft = await findingIn(parts, place, {
+  const engagement = await engagementIn(deps, place, {programmeApprovedOn: null})
+  const issued = await findingIn(deps, place, {engagementId: engagement, cause: null})
+  const draft = await findingIn(deps, place, {
     ...{engagementId: engagement, state: 'draft', issuedOn: null, seriousNotedOn: '2027-01-04'},
   })
-  await checkAll(parts, {full: true})
+  await checkAll(deps, {full: true})
   return {...office, agencyId, engagement, issued, draft}
 }
 
@@ -63,9 +63,9 @@ test('the audit unit and the governor are told what the rules say of engagements
 })
 
 test("another body's finding is followed up, but not held to the unit's own form and time to answer", async (t) => {
-  const {parts, id, auditor, chief} = await auditOffice(t)
+  const {deps, id, auditor, chief} = await auditOffice(t)
   await send(t, auditor, '/audit/findings/others', letter(id('สำนักงานคลังจังหวัดมุกดาหาร')))
-  await checkAll(parts, {full: true})
+  await checkAll(deps, {full: true})
   const ofFinding = (await itemsOf(chief)).filter(({record}) => record.label.includes('ตรวจรับงาน'))
   const of = (rule: string) => ofFinding.find((item) => item.rule.id.endsWith(`/${rule}`))
   for (const rule of ['finding-five-parts', 'finding-responded']) {
@@ -89,13 +89,13 @@ test('an agency is told nothing of the rules of its auditors, neither of its fin
 })
 
 test('a breach stands on the engagement’s page with its sentence and the way to put it right', async (t) => {
-  const {parts, chief, governor, engagement} = await audited(t)
-  await parts.db
+  const {deps, chief, governor, engagement} = await audited(t)
+  await deps.db
     .updateTable('engagement')
     .set({state: 'final-report', reportSubmittedOn: '2027-01-10', scope: null})
     .where('id', '=', engagement)
     .execute()
-  await checkAll(parts, {full: true})
+  await checkAll(deps, {full: true})
   const page = `/audit/engagements/${engagement}`
   const linesOf = async (who: Staff) => (await read(who, page)).panels[0].model.lines
   const [line] = (await linesOf(chief)).filter(({rule}: {rule: {id: string}}) =>

@@ -74,19 +74,19 @@ test('the head returns a completion with a reason that his own people see and th
 })
 
 test('a finding that waits for the head is still overdue', async (t) => {
-  const {contact, parts, finding} = await reported(t)
-  await past(parts, (db) => db.updateTable('finding').set({dueOn: '2027-01-14'}).where('id', '=', finding).execute())
+  const {contact, deps, finding} = await reported(t)
+  await past(deps, (db) => db.updateTable('finding').set({dueOn: '2027-01-14'}).where('id', '=', finding).execute())
   t.true((await contact.client.get('/')).text.includes('การแก้ไขข้อตรวจพบที่เกินกำหนด'))
   t.true((await read(contact, '/audits')).findings[0].late)
 })
 
 test('an agency without a head is told who can go on, and an auditor verifies without him', async (t) => {
-  const {auditor, contact, head, parts, agency, audit, row, version, merge, id} = await reported(t)
+  const {auditor, contact, head, deps, agency, audit, row, version, merge, id} = await reported(t)
   const treasury = (await row()).agencyId
-  const headed = (unit = treasury) => isHeaded(parts.db, unit, '2027-01-15')
+  const headed = (unit = treasury) => isHeaded(deps.db, unit, '2027-01-15')
   t.true(await headed())
   t.false(await headed(id('จังหวัดมุกดาหาร')))
-  await parts.db.updateTable('account').set({closedAt: parts.clock.now()}).where('id', '=', head.accountId).execute()
+  await deps.db.updateTable('account').set({closedAt: deps.clock.now()}).where('id', '=', head.accountId).execute()
   t.false(await headed())
   t.regex((await contact.client.get(agency)).text, /ยังไม่มีหัวหน้าที่มีบัญชีผู้ใช้/)
   const seen = {outcome: 'verified', onDay: '15/1/2570', words: 'ตรวจครบ', returned: '', ...(await version())}

@@ -23,10 +23,10 @@ const discarded = async (t: Parameters<typeof send>[0], who: Staff, draft: strin
 
 test('a plan drafted by mistake goes with all in it, and the unit keeps that it was there and why it went', async (t) => {
   const office = await planned(t)
-  const {parts, auditor, governor, unit, plan, road, well} = office
+  const {deps, auditor, governor, unit, plan, road, well} = office
   await send(t, auditor, `${plan}/items`, item(office, {auditableId: idIn(road)}))
   await send(t, auditor, `${plan}/omissions/${idIn(well)}`, {reason: 'สตง. ตรวจแล้ว'})
-  await runJobs(parts)
+  await runJobs(deps)
   t.regex((await auditor.client.get(plan)).text, new RegExp(`menu-item" href="${plan}/removal"`))
   t.regex((await auditor.client.get(`${plan}/removal`)).text, /btn-grave" type="submit">ลบฉบับร่าง/)
   const bare = await auditor.client.post(`${plan}/removal`, {reason: '', version: '1'})
@@ -35,14 +35,14 @@ test('a plan drafted by mistake goes with all in it, and the unit keeps that it 
   t.regex(await saidOn(auditor, '/audit/plans', sent.headers), /ลบฉบับร่างแล้ว/)
   t.regex(await saidOn(auditor, '/audit/plans', sent.headers, 'en'), /The draft was discarded\./)
   t.is((await auditor.client.get(plan)).status, 404)
-  await runJobs(parts)
+  await runJobs(deps)
   for (const table of ['annualAuditPlan', 'planEdition', 'planItem', 'planOmission'] as const)
-    t.deepEqual(await parts.db.selectFrom(table).selectAll().execute(), [], table)
-  t.deepEqual(await parts.db.selectFrom('ruleResult').select('id').where('subjectId', '=', idIn(plan)).execute(), [])
+    t.deepEqual(await deps.db.selectFrom(table).selectAll().execute(), [], table)
+  t.deepEqual(await deps.db.selectFrom('ruleResult').select('id').where('subjectId', '=', idIn(plan)).execute(), [])
   const {items} = await read(governor, `/trail?subject=AuditUnit&id=${unit}`)
   const event = await governor.client.get(items[0].href)
   for (const said of ['ลบฉบับร่าง', 'แผนการตรวจสอบประจำปี พ.ศ. 2571', reason]) t.true(event.text.includes(said), said)
-  t.like((await verifyTrail(parts.db)) as object, {problems: []})
+  t.like((await verifyTrail(deps.db)) as object, {problems: []})
   await send(t, auditor, '/audit/plans', {year: '2571'})
   await send(t, auditor, `${road}/removal`)
 })
@@ -112,7 +112,7 @@ test('drafts of long-term plans and charters are discarded alike, and what they 
 
 test('only who may edit a draft discards it; sent twice it is gone once', async (t) => {
   const office = await planned(t)
-  const {parts, auditor, governor, staff, id, agency, plan} = office
+  const {deps, auditor, governor, staff, id, agency, plan} = office
   const head = await staff('unit-head', 'คลังจังหวัด', {unitId: agency})
   const hr = await staff('hr-head', 'ฝ่ายบุคคล', {unitId: id('จังหวัดมุกดาหาร')})
   for (const [who, status] of [
@@ -137,6 +137,6 @@ test('only who may edit a draft discards it; sent twice it is gone once', async 
       [303, '/audit/plans'],
     ],
   )
-  const told = await parts.db.selectFrom('event').select('id').where('type', '=', 'audit.draft.discarded').execute()
+  const told = await deps.db.selectFrom('event').select('id').where('type', '=', 'audit.draft.discarded').execute()
   t.is(told.length, 1)
 })

@@ -52,12 +52,12 @@ test('the period is that of the schedule, else the months of the plan, else what
 })
 
 test('a copied programme, and what comes from the library, gets days that fit the new engagement', async (t) => {
-  const {parts, head, headId, unit, agency, base} = await programmed(t)
+  const {deps, head, headId, unit, agency, base} = await programmed(t)
   for (const [what, dueOn] of Object.entries({ก: '29/1/2570', ข: '20/1/2570', ค: '29/1/2570'}))
     await send(t, head, `${base}/procedures`, procedure({what, dueOn}))
-  const engagementId = await opened(parts, head.caller, unit, agency, 'ครั้งต่อไป')
+  const engagementId = await opened(deps, head.caller, unit, agency, 'ครั้งต่อไป')
   const slot = {engagementId, officialId: headId, fromDay: '2027-04-05', toDay: '2027-04-18', personDays: 6}
-  await set(parts, ({db, now}) =>
+  await set(deps, ({db, now}) =>
     db
       .insertInto('engagementSlot')
       .values({...slot, id: newId(), reason: null, recordedAt: now, recordedByName: 'นภา', version: 1})

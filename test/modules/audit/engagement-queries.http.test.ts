@@ -10,8 +10,8 @@ import {countQueries} from '../../support/queries.ts'
 onceOf(test)('the page of an engagement costs at most twelve queries, however much is on it', async (t) => {
   const office = await engagementOffice(t)
   for (const {state, come} of stages) if (state !== 'closed') await come(t, office)
-  const {parts, people, engagement} = office
-  const queries = countQueries(parts)
+  const {deps, people, engagement} = office
+  const queries = countQueries(deps)
   const cost = async () => {
     await read(people.chief, engagement)
     queries.reset()
@@ -33,7 +33,7 @@ onceOf(test)('the page of an engagement costs at most twelve queries, however mu
     'distribution',
     'engagementStep',
   ] as const
-  await past(parts, async (db) => {
+  await past(deps, async (db) => {
     for (const table of tables) {
       const [row] = await db.selectFrom(table).selectAll().where('engagementId', '=', id).execute()
       if (!row) throw new Error(`the walk made no ${table}`)

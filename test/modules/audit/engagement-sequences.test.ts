@@ -69,7 +69,7 @@ test('no sequence of what anybody does leaves somebody reviewing himself, a clos
     {numRuns: runs(24), endOnFailure: true},
   )
   if (runs(24) < 24) return
-  const ways = await office.parts.db.selectFrom('signOff').select('way').execute()
+  const ways = await office.deps.db.selectFrom('signOff').select('way').execute()
   t.true(reached.filter((state) => state === 'closed').length > 2, 'whole audits were gone through')
   for (const wanted of ['colleague', 'second-look'] as const)
     t.true(

@@ -9,7 +9,7 @@ type Choice = {value: string; label: string}
 
 test('what the agency sent becomes evidence where it is, with its origin and hash', async (t) => {
   const office = await hearing(t)
-  const {parts, address, auditor, chief, contact, stranger} = office
+  const {deps, address, auditor, chief, contact, stranger} = office
   const [id = '', other = ''] = await office.several('เรื่องหนึ่ง', 'เรื่องสอง')
   await send(t, auditor, `${address}/requests`, {
     what: 'สัญญาจ้าง',
@@ -33,7 +33,7 @@ test('what the agency sent becomes evidence where it is, with its origin and has
   const [unconfirmed] = (await read(contact, `/audits/findings/${other}`)).waiting.files
   for (const sent of [[], [unconfirmed.id], ['ก']]) t.is((await auditor.client.post(form, {sent})).status, 422)
 
-  const stored = () => parts.db.selectFrom('file').select('id').orderBy('id').execute()
+  const stored = () => deps.db.selectFrom('file').select('id').orderBy('id').execute()
   const before = await stored()
   const sent = options.map(({value}) => value)
   await send(t, auditor, form, {sent})
@@ -44,7 +44,7 @@ test('what the agency sent becomes evidence where it is, with its origin and has
   t.deepEqual(await offered(form), [])
   t.regex(problemsOf((await auditor.client.post(form, {sent})).text), /อยู่แล้วที่กระดาษทำการ A-1/)
 
-  const reviewer = await peer(parts, office.engagementId, chief.client)
+  const reviewer = await peer(deps, office.engagementId, chief.client)
   t.is((await reviewer.client.get(evidence[0].href)).text, 'เนื้อหาของ สัญญา.txt')
   t.is((await reviewer.client.get(`/files/${sent[2]}`)).status, 404)
   for (const who of [contact, stranger]) t.is((await who.client.get(evidence[0].href)).status, 404)
@@ -52,7 +52,7 @@ test('what the agency sent becomes evidence where it is, with its origin and has
   t.deepEqual(await stored(), before, 'nothing was copied, and the agency keeps what it sent')
 
   const later = async (agency: string) => {
-    const engagement = await engagementAt(parts, office.unit, agency, 'fieldwork')
+    const engagement = await engagementAt(deps, office.unit, agency, 'fieldwork')
     return `${await send(t, chief, `/audit/engagements/${engagement}/papers`, {...written, reference: 'A-1'})}/evidence/sent`
   }
   t.regex(await wordsOf(chief, await later(office.agency)), /ผล\.txt.*ในงานตรวจสอบ “ตรวจสอบการเบิกจ่าย”/)

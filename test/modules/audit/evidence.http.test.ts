@@ -45,28 +45,28 @@ test('replaced evidence stays as an earlier edition, and the signature given wit
 })
 
 test('who takes a file of a paper stands in the trail, and only who reads the paper takes it', async (t) => {
-  const {parts, auditor, chief, staff, engagementId, paper, read, id} = await fieldwork(t)
+  const {deps, auditor, chief, staff, engagementId, paper, read, id} = await fieldwork(t)
   const address = await paper()
   await auditor.client.upload(`${address}/evidence`, {}, file('ก.pdf', pdf('หลักฐาน')))
   const {href} = (await read(auditor, address)).evidence[0]
-  const outsider = await peer(parts, engagementId, chief.client)
+  const outsider = await peer(deps, engagementId, chief.client)
   t.is((await outsider.client.get(href)).status, 200)
-  const taken = await parts.db.selectFrom('event').select('actor').where('type', '=', 'files.file.downloaded').execute()
+  const taken = await deps.db.selectFrom('event').select('actor').where('type', '=', 'files.file.downloaded').execute()
   t.is(taken.length, 1)
   const head = await staff('unit-head', 'คลัง', {unitId: id('สำนักงานคลังจังหวัดมุกดาหาร')})
   t.is((await head.client.get(href)).status, 404)
 })
 
 test('a large file over a line that breaks leaves nothing half-written', async (t) => {
-  const {parts, auditor, paper, read} = await fieldwork(t)
+  const {deps, auditor, paper, read} = await fieldwork(t)
   const address = await paper()
   const {url} = auditor.client
   const head =
     '--line\r\nContent-Disposition: form-data; name="file"; filename="a.pdf"\r\nContent-Type: application/pdf\r\n\r\n'
   const counts = async () => ({
-    files: (await parts.db.selectFrom('file').select('id').execute()).length,
-    chunks: (await parts.db.selectFrom('fileChunk').select('fileId').execute()).length,
-    evidence: (await parts.db.selectFrom('evidence').select('id').execute()).length,
+    files: (await deps.db.selectFrom('file').select('id').execute()).length,
+    chunks: (await deps.db.selectFrom('fileChunk').select('fileId').execute()).length,
+    evidence: (await deps.db.selectFrom('evidence').select('id').execute()).length,
     version: (await read(auditor, address)).version,
   })
   const before = await counts()

@@ -23,12 +23,12 @@ async function inCharge(t: ExecutionContext) {
 }
 
 test('an impaired auditor reaches his tort case by no way, also after it was handed over', async (t) => {
-  const {parts, unit, staff, auditor, chief, tort, impair} = await inCharge(t)
-  const {id} = await parts.db.selectFrom('tortCase').select('id').executeTakeFirstOrThrow()
+  const {deps, unit, staff, auditor, chief, tort, impair} = await inCharge(t)
+  const {id} = await deps.db.selectFrom('tortCase').select('id').executeTakeFirstOrThrow()
   const file = (await read(auditor, tort)).steps[0].files[0].href
   const reach = async () => {
     const {client} = auditor
-    await runJobs(parts)
+    await runJobs(deps)
     const shows = async (path: string, words: string) => (await client.get(path)).text.includes(words)
     return {
       page: await shows(tort, '77/4321'),
@@ -48,7 +48,7 @@ test('an impaired auditor reaches his tort case by no way, also after it was han
   t.deepEqual(await reached(), [])
   t.regex(await wordsOf(auditor, tort), /บั่นทอนความเป็นอิสระ/)
   t.true(await isChiefs(), 'somebody has to hand it over')
-  const auditorId = await officialIn(parts, unit, {firstName: 'สาม'})
+  const auditorId = await officialIn(deps, unit, {firstName: 'สาม'})
   const second = await staff('auditor', 'ผู้ตรวจสอบอีกคน', {officialId: auditorId})
   await send(t, chief, `${tort}/handover`, {auditorId, reason: 'มีญาติ', version: '2'})
   t.deepEqual(await reached(), [])

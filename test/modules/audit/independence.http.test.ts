@@ -5,7 +5,7 @@ import {visibleAuditors} from '#modules/audit/auditor/auditor.store.ts'
 import {checkAll} from '#modules/compliance'
 import {verifyTrail} from '#services/history'
 import {runJobs} from '#services/jobs'
-import {type Client, serve, testParts} from '../../support/app.ts'
+import {type Client, serve, testDeps} from '../../support/app.ts'
 import {officialIn} from '../../support/officials.ts'
 import {person} from '../../support/people.ts'
 import {province} from '../../support/province.ts'
@@ -14,16 +14,16 @@ import {countQueries} from '../../support/queries.ts'
 const list = '/audit/auditors'
 
 async function office(t: ExecutionContext) {
-  const parts = await testParts(t)
-  const {id} = await province(parts)
+  const deps = await testDeps(t)
+  const {id} = await province(deps)
   const unit = id('หน่วยงานตรวจสอบภายใน')
-  const head = await officialIn(parts, unit, {firstName: 'หนึ่ง'})
-  const other = await officialIn(parts, unit, {firstName: 'สอง'})
-  const elsewhere = await officialIn(parts, id('สำนักงานจังหวัดมุกดาหาร'), {firstName: 'สาม'})
-  const client = await serve(t, parts)
+  const head = await officialIn(deps, unit, {firstName: 'หนึ่ง'})
+  const other = await officialIn(deps, unit, {firstName: 'สอง'})
+  const elsewhere = await officialIn(deps, id('สำนักงานจังหวัดมุกดาหาร'), {firstName: 'สาม'})
+  const client = await serve(t, deps)
   const sign = async (role: Role, officialId: string | null = null, unitId = id('จังหวัดมุกดาหาร')) =>
-    client.as((await person(parts, {roles: [role], unitId, officialId})).cookie)
-  return {parts, id, unit, head, other, elsewhere, sign}
+    client.as((await person(deps, {roles: [role], unitId, officialId})).cookie)
+  return {deps, id, unit, head, other, elsewhere, sign}
 }
 
 const said = async (client: Client, id: string) => (await client.getJson(`${list}/${id}`)).json()
@@ -46,12 +46,12 @@ test('those the register posts to the audit unit are its auditors, in name order
 })
 
 test('the head records a duty, which breaks the law until its last day', async (t) => {
-  const {parts, sign, head, other} = await office(t)
+  const {deps, sign, head, other} = await office(t)
   const chief = await sign('chief-auditor', head)
   const kept = {kind: 'procurement', what: 'เจ้าหน้าที่พัสดุ', fromDay: '1 ต.ค. 2569', toDay: ''}
   const sent = await chief.post(`${list}/${other}/duties`, kept)
   t.is(sent.status, 303)
-  await runJobs(parts)
+  await runJobs(deps)
   const page = await said(chief, other)
   t.like(page.duties[0], {what: 'เจ้าหน้าที่พัสดุ', fromDay: '2026-10-01', toDay: null})
   const broken = breaches(page)
@@ -65,10 +65,10 @@ test('the head records a duty, which breaks the law until its last day', async (
   t.regex(early.text, /วันสุดท้ายต้องไม่ก่อนวันเริ่ม/)
   t.is((await chief.post(end, {toDay: '14 ม.ค. 2570', version: '1'})).status, 303)
   t.is((await chief.post(end, {toDay: '13 ม.ค. 2570', version: '1'})).status, 409, 'somebody was faster')
-  await runJobs(parts)
+  await runJobs(deps)
   t.like((await said(chief, other)).duties[0], {toDay: '2027-01-14', end: null})
   t.is(breaches(await said(chief, other)), broken - 1)
-  t.like((await verifyTrail(parts.db)) as object, {problems: []})
+  t.like((await verifyTrail(deps.db)) as object, {problems: []})
 })
 
 test('a form that cannot be is told whole, and what was typed is still there', async (t) => {
@@ -120,9 +120,9 @@ test('the code of ethics is acknowledged by oneself alone, and training kept by 
 })
 
 test('the head confirms the unit’s independence each year, and a rule says when it is due again', async (t) => {
-  const {parts, sign, head, unit} = await office(t)
+  const {deps, sign, head, unit} = await office(t)
   const chief = await sign('chief-auditor', head)
-  await checkAll(parts, {full: true})
+  await checkAll(deps, {full: true})
   const panel = async () =>
     (await chief.getJson(list))
       .json()
@@ -132,23 +132,23 @@ test('the head confirms the unit’s independence each year, and a rule says whe
   t.deepEqual((await panel()).sort(), ['breached', 'met'], 'it reports to the governor, and never confirmed')
   t.is((await chief.get(`/audit/units/${unit}/confirmation`)).status, 200)
   t.is((await chief.post(`/audit/units/${unit}/confirmation`, {limits: ''})).status, 303)
-  await runJobs(parts)
+  await runJobs(deps)
   t.deepEqual(await panel(), ['met', 'met'])
   const auditor = await sign('auditor')
   t.is((await auditor.post(`/audit/units/${unit}/confirmation`, {limits: ''})).status, 403)
 })
 
 test('no role over what is audited reaches the auditors: lists and single records say the same', async (t) => {
-  const {parts, id, head, other, unit} = await office(t)
+  const {deps, id, head, other, unit} = await office(t)
   const rows = [
     {id: head, unitId: unit},
     {id: other, unitId: unit},
   ]
-  const client = await serve(t, parts)
+  const client = await serve(t, deps)
   for (const role of roles)
     for (const scope of ['จังหวัดมุกดาหาร', 'สำนักงานจังหวัดมุกดาหาร', 'หน่วยงานตรวจสอบภายใน']) {
-      const {caller, cookie} = await person(parts, {roles: [role], unitId: role === 'administrator' ? null : id(scope)})
-      const found = (await visibleAuditors(parts.db, caller.ability)).map((row) => row.id).sort()
+      const {caller, cookie} = await person(deps, {roles: [role], unitId: role === 'administrator' ? null : id(scope)})
+      const found = (await visibleAuditors(deps.db, caller.ability)).map((row) => row.id).sort()
       const allowed = rows.filter((row) => can(caller.ability, 'read', 'Auditor', row)).map((row) => row.id)
       t.deepEqual(found, allowed.sort(), `${role} over ${scope}`)
       const expected = ['governor', 'chief-auditor', 'auditor'].includes(role) && scope !== 'สำนักงานจังหวัดมุกดาหาร'
@@ -159,30 +159,30 @@ test('no role over what is audited reaches the auditors: lists and single record
 })
 
 test('the page of auditors costs the same few queries however many there are', async (t) => {
-  const {parts, unit, sign, head} = await office(t)
+  const {deps, unit, sign, head} = await office(t)
   const chief = await sign('chief-auditor', head)
   await chief.get(list)
-  const queries = countQueries(parts)
+  const queries = countQueries(deps)
   await chief.get(list)
   const few = queries.count()
-  for (let n = 0; n < 12; n++) await officialIn(parts, unit)
+  for (let n = 0; n < 12; n++) await officialIn(deps, unit)
   queries.reset()
   await chief.get(list)
   t.is(queries.count(), few)
 })
 
 test('another day is judged by who was an auditor then, and by the confirmation that held then', async (t) => {
-  const {parts, unit, id, head, other, elsewhere} = await office(t)
-  const dated = {pending: 0, recordedAt: parts.clock.now(), supersededAt: null}
+  const {deps, unit, id, head, other, elsewhere} = await office(t)
+  const dated = {pending: 0, recordedAt: deps.clock.now(), supersededAt: null}
   const post = {positionNumber: null, positionTitle: null, positionType: null, positionLevel: null, positionSince: null}
-  const postings = await parts.db.selectFrom('officialPosting').select('officialId').execute()
+  const postings = await deps.db.selectFrom('officialPosting').select('officialId').execute()
   t.true(postings.some(({officialId}) => officialId === elsewhere))
-  await parts.db
+  await deps.db
     .updateTable('officialPosting')
-    .set({supersededAt: parts.clock.now()})
+    .set({supersededAt: deps.clock.now()})
     .where('officialId', 'in', [other, elsewhere])
     .execute()
-  await parts.db
+  await deps.db
     .insertInto('officialPosting')
     .values([
       {id: newId(), officialId: other, validFrom: null, ...dated, ...post, unitId: id('สำนักงานจังหวัดมุกดาหาร')},
@@ -198,13 +198,13 @@ test('another day is judged by who was an auditor then, and by the confirmation 
       },
     ])
     .execute()
-  const confirmed = {unitId: unit, limits: null, recordedByName: 'x', recordedAt: parts.clock.now()}
-  await parts.db
+  const confirmed = {unitId: unit, limits: null, recordedByName: 'x', recordedAt: deps.clock.now()}
+  await deps.db
     .insertInto('independenceConfirmation')
     .values(['2026-03-01', '2027-01-10'].map((confirmedOn) => ({id: newId(), ...confirmed, confirmedOn})))
     .execute()
-  await checkAll(parts, {asOf: '2026-09-30'})
-  const found = await parts.db
+  await checkAll(deps, {asOf: '2026-09-30'})
+  const found = await deps.db
     .selectFrom('ruleResultOfDay')
     .select(['subject', 'subjectId', 'ruleId', 'outcome'])
     .where('day', '=', '2026-09-30')

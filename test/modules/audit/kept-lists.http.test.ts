@@ -4,13 +4,13 @@ import {opened} from '../../support/engagements.ts'
 import {peer} from '../../support/working-papers.ts'
 
 test('what is kept of the list of engagements is nobody else’s, and never of before a change', async (t) => {
-  const {chief, auditor, governor, parts, plan, agency, auditors, engagement} = await opened(t)
+  const {chief, auditor, governor, deps, plan, agency, auditors, engagement} = await opened(t)
   const address = '/audit/engagements?year=2571'
   const first = await read(chief, address)
   t.truthy(first.add)
   t.deepEqual(await read(chief, address), first)
   for (const who of [auditor, governor]) t.is((await read(who, address)).add, null)
-  const asked = await peer(parts, idIn(engagement), chief.client)
+  const asked = await peer(deps, idIn(engagement), chief.client)
   const seen = await read(asked, address)
   t.is(seen.add, null)
   t.not(seen.lead, first.lead)

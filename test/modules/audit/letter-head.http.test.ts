@@ -8,12 +8,12 @@ import {engagementOffice, stages} from '../../support/engagement-walk.ts'
 import {officialIn} from '../../support/officials.ts'
 import {positionInput} from '../../support/positions.ts'
 
-type Office = Pick<Awaited<ReturnType<typeof auditOffice>>, 'parts'>
+type Office = Pick<Awaited<ReturnType<typeof auditOffice>>, 'deps'>
 
 const directing = {positionType: 'อำนวยการ', levelLow: 'สูง', levelHigh: null} as const
 
-const post = async ({parts}: Office, unitId: string, title: string) =>
-  inWork(parts, await consoleCaller(parts), (work) =>
+const post = async ({deps}: Office, unitId: string, title: string) =>
+  inWork(deps, await consoleCaller(deps), (work) =>
     createPosition(work, {...positionInput(unitId, {...directing, title}), since: null}),
   )
 
@@ -37,11 +37,11 @@ test('the letters of an audit have room for the garuda, their number, and the ti
 
 test('a head is called after the register of posts, or else after the files of the staff', async (t) => {
   const office = await auditOffice(t)
-  const {parts, id, unit} = office
-  const called = async (unitId: string) => postOf('unit-head', await officeNames(parts, parts.db, unitId))
+  const {deps, id, unit} = office
+  const called = async (unitId: string) => postOf('unit-head', await officeNames(deps, deps.db, unitId))
   const health = id('สำนักงานสาธารณสุขจังหวัดมุกดาหาร')
   t.is(await called(health), 'หัวหน้าสำนักงานสาธารณสุขจังหวัดมุกดาหาร')
-  await officialIn(parts, health, {positionTitle: 'สาธารณสุขจังหวัด', positionType: 'อำนวยการ', positionLevel: 'สูง'})
+  await officialIn(deps, health, {positionTitle: 'สาธารณสุขจังหวัด', positionType: 'อำนวยการ', positionLevel: 'สูง'})
   t.is(await called(health), 'สาธารณสุขจังหวัดมุกดาหาร')
   await post(office, health, 'นายแพทย์สาธารณสุขจังหวัด')
   t.is(await called(health), 'นายแพทย์สาธารณสุขจังหวัดมุกดาหาร', 'although the post is vacant')

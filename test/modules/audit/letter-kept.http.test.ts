@@ -9,7 +9,7 @@ const sheetOf = (html: string) => /<main[\s\S]*<\/main>/.exec(html)?.[0] ?? ''
 
 test('the letters of an audit stay as they were sent, whatever is moved, reworded or renamed later', async (t) => {
   const office = await engagementOffice(t)
-  const {parts, people, engagement, made} = office
+  const {deps, people, engagement, made} = office
   for (const {state, come} of stages) {
     await come(t, office)
     if (state === 'response') break
@@ -19,25 +19,25 @@ test('the letters of an audit stay as they were sent, whatever is moved, reworde
   const before = await read()
   for (const path of letters) t.notRegex((await people.chief.client.get(path)).text, /sheet-notes/, path)
   t.true(before.every((text) => text.length > 500))
-  await parts.db
+  await deps.db
     .updateTable('engagement')
     .set({title: 'เรื่องอื่น', scope: 'ขอบเขตใหม่', responseDueOn: '2027-03-31'})
     .execute()
-  await parts.db
+  await deps.db
     .updateTable('finding')
     .set({title: 'ข้อตรวจพบใหม่'})
     .where('id', '=', made.finding ?? '')
     .execute()
-  await parts.db.updateTable('unit').set({name: 'หน่วยงานใหม่'}).execute()
+  await deps.db.updateTable('unit').set({name: 'หน่วยงานใหม่'}).execute()
   t.deepEqual(await read(), before)
   t.regex((await people.chief.client.get(letters[0] ?? '')).text, /ปัจจุบันชื่อ หน่วยงานใหม่/)
 })
 
 test('a notice sent before letters were kept is drawn by the job after an upgrade', async (t) => {
-  const {parts, people, engagement} = await engagementOffice(t)
-  await parts.db.updateTable('engagement').set({notifiedOn: '2027-01-10', noticeLetter: 'มห 9'}).execute()
-  const run = {id: newId(), caller: await consoleCaller(parts), signal: new AbortController().signal} as JobRun
-  t.deepEqual(await keepEarlier(parts, run), {kept: 1})
+  const {deps, people, engagement} = await engagementOffice(t)
+  await deps.db.updateTable('engagement').set({notifiedOn: '2027-01-10', noticeLetter: 'มห 9'}).execute()
+  const run = {id: newId(), caller: await consoleCaller(deps), signal: new AbortController().signal} as JobRun
+  t.deepEqual(await keepEarlier(deps, run), {kept: 1})
   const page = (await people.chief.client.get(`${engagement}/notice/print`)).text
   t.regex(page, /มห 9/)
   t.regex(page, /จัดทำขึ้นภายหลังจากข้อมูลของวันนั้น/)

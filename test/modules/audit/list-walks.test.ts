@@ -8,14 +8,14 @@ import {engagementOffice} from '../../support/engagement-walk.ts'
 import {watch} from '../../support/plans.ts'
 
 test('long lists of audit work walk an index in their order, and sort no more than a page', async (t) => {
-  const {parts, people, engagement} = await engagementOffice(t)
+  const {deps, people, engagement} = await engagementOffice(t)
   const {ability} = people.chief.caller
-  const {unitId} = await parts.db
+  const {unitId} = await deps.db
     .selectFrom('engagement')
     .select('unitId')
     .where('id', '=', idIn(engagement))
     .executeTakeFirstOrThrow()
-  const {db, plans} = watch(parts.db)
+  const {db, plans} = watch(deps.db)
   const before = newId()
   const asked = {today: '2027-01-15', from: null, limit: 51, severities: ['สูง']}
   await listEngagements(db, ability, [unitId], {year: 2570}, {before, limit: 51, planning: unitId})

@@ -61,15 +61,15 @@ async function approved(t: ExecutionContext) {
 const stateOf = async (staff: Staff, address: string): Promise<string> => (await read(staff, address)).badge.label
 
 /** Merges one agency into another, as recorded in the register of units. */
-const merge = async ({parts, id}: Office, from: string, into: string) =>
-  inWork(parts, await consoleCaller(parts), async (work) => {
+const merge = async ({deps, id}: Office, from: string, into: string) =>
+  inWork(deps, await consoleCaller(deps), async (work) => {
     const row = await work.db.selectFrom('unit').selectAll().where('id', '=', id(from)).executeTakeFirstOrThrow()
     await mergeUnit(work, row.id, {intoId: id(into), since: work.today, version: row.version})
   })
 
 test('a plan is drafted, proposed, sent back, proposed again and approved; then the annual plan may cite it', async (t) => {
   const office = await withItem(t)
-  const {parts, unit, chief, auditor, governor, address} = office
+  const {deps, unit, chief, auditor, governor, address} = office
   const draft = await read(auditor, address)
   t.is(draft.title, 'แผนการตรวจสอบระยะยาว พ.ศ. 2571–2575')
   t.deepEqual(draft.matrix.years, [2571, 2572, 2573, 2574, 2575])
@@ -78,7 +78,7 @@ test('a plan is drafted, proposed, sent back, proposed again and approved; then 
     [1, 0, 1, 0, 0],
   )
   t.is(draft.propose, null, 'an auditor drafts; the head proposes')
-  t.deepEqual(await longTermPlansFor(parts.db, unit, 2572), [])
+  t.deepEqual(await longTermPlansFor(deps.db, unit, 2572), [])
 
   const first = await propose(t, office, address)
   t.is(await stateOf(auditor, address), 'อยู่ระหว่างเสนอ')
@@ -95,17 +95,17 @@ test('a plan is drafted, proposed, sent back, proposed again and approved; then 
   t.is(after.matrix.rows.length, 2)
   t.deepEqual([after.edit, after.addItem, after.propose, after.matrix.rows[0].edit], [null, null, null, null])
   t.is(after.papers.length, 2)
-  for (const year of [2571, 2575]) t.is((await longTermPlansFor(parts.db, unit, year)).length, 1)
-  for (const year of [2570, 2576]) t.deepEqual(await longTermPlansFor(parts.db, unit, year), [])
+  for (const year of [2571, 2575]) t.is((await longTermPlansFor(deps.db, unit, year)).length, 1)
+  for (const year of [2570, 2576]) t.deepEqual(await longTermPlansFor(deps.db, unit, year), [])
   const print = await governor.client.get(`${address}/print`)
   t.is(print.status, 200)
   t.regex(print.text, /ระบบสารสนเทศ[\s\S]*✓[\s\S]*รวม \(เรื่อง\)/)
-  t.like((await verifyTrail(parts.db)) as object, {problems: []})
+  t.like((await verifyTrail(deps.db)) as object, {problems: []})
 })
 
 test('the next edition begins with the items of the one in force, which stays so until the new one is approved', async (t) => {
   const office = await approved(t)
-  const {parts, unit, chief, auditor, address} = office
+  const {deps, unit, chief, auditor, address} = office
   const submission = newId()
   const begun = await auditor.client.post(`${address}/editions`, {submission})
   t.is(begun.status, 303, begun.text)
@@ -129,12 +129,12 @@ test('the next edition begins with the items of the one in force, which stays so
   t.is((await auditor.client.post(`${next}/items`, item(office, {what: 'กองทุน'}))).status, 303)
   t.is(await stateOf(chief, address), 'อนุมัติแล้ว')
   const paper = await propose(t, office, next)
-  t.is((await longTermPlansFor(parts.db, unit, 2573))[0]?.edition, 1)
+  t.is((await longTermPlansFor(deps.db, unit, 2573))[0]?.edition, 1)
   await decide(t, office, paper, 'approve')
   t.is(await stateOf(chief, next), 'อนุมัติแล้ว')
   t.is(await stateOf(chief, address), 'ใช้ฉบับใหม่แทนแล้ว')
   t.deepEqual(
-    (await longTermPlansFor(parts.db, unit, 2573)).map(({edition}) => edition),
+    (await longTermPlansFor(deps.db, unit, 2573)).map(({edition}) => edition),
     [2],
   )
   t.is((await auditor.client.post(`${address}/editions`, {})).status, 409, 'only the one in force has a next')
@@ -366,10 +366,10 @@ test('auditors draft, their head proposes, the governor reads; nobody else finds
 
 test('the pages cost the same few queries however much is planned', async (t) => {
   const office = await approved(t)
-  const {parts, auditor, address} = office
+  const {deps, auditor, address} = office
   const next = (await auditor.client.post(`${address}/editions`, {})).location ?? ''
   await auditor.client.post(`${next}/items`, item(office, {what: 'เรื่องแรก'}))
-  const queries = countQueries(parts)
+  const queries = countQueries(deps)
   const cost = async (path: string) => {
     await auditor.client.get(path)
     queries.reset()

@@ -99,10 +99,10 @@ test('a matrix that was approved does not get out of the report by being emptied
 })
 
 test('a programme signed without a matrix stays signed, and no gate asks for one', async (t) => {
-  const {parts, head, aide, aideId, base, address, approve, bring} = await withMatrix(t)
+  const {deps, head, aide, aideId, base, address, approve, bring} = await withMatrix(t)
   await send(t, aide, `${base}/procedures`, procedure({officialId: aideId}))
   await approve()
-  const {content} = await parts.db.selectFrom('signOff').select('content').executeTakeFirstOrThrow()
+  const {content} = await deps.db.selectFrom('signOff').select('content').executeTakeFirstOrThrow()
   t.regex(
     content,
     /^\[\{"id":"\w+","subject":"[^"]+","purpose":"[^"]+","what":"[^"]+","population":"[^"]+","sample":"[^"]+"\}\]$/,
@@ -117,12 +117,12 @@ test('a programme signed without a matrix stays signed, and no gate asks for one
 })
 
 test('who wrote a row does not approve the programme; a peer does, and learns nothing of findings', async (t) => {
-  const {parts, head, aide, base, address, matrix, engagement, add, programme, bring} = await withMatrix(t)
+  const {deps, head, aide, base, address, matrix, engagement, add, programme, bring} = await withMatrix(t)
   const one = await add({}, head)
   await programme()
   await send(t, aide, `${base}/submission`)
   t.not((await head.client.get(`${base}/review`)).status, 200)
-  const peer = await peerOf(parts, head.client, engagement)
+  const peer = await peerOf(deps, head.client, engagement)
   t.regex((await read(peer, `${base}/review`)).lead, /ตารางความเสี่ยงและการควบคุม 1 ข้อ/)
   await fill(t, peer, `${base}/review`, {note: ''})
   await bring(inFieldwork)
@@ -139,7 +139,7 @@ test('who wrote a row does not approve the programme; a peer does, and learns no
 })
 
 test('a result is recorded in fieldwork, by the team and unimpaired, and holds for the control that was tested', async (t) => {
-  const {parts, staff, unit, head, aide, address, add, rows, bring} = await withMatrix(t)
+  const {deps, staff, unit, head, aide, address, add, rows, bring} = await withMatrix(t)
   const [one, bare] = [await add(), await add({risk: 'ราคาสูง', ...uncontrolled})]
   const record = async (who: typeof aide, at = one) =>
     (await who.client.post(`${at}/result`, {...failed, version: '1'})).status
@@ -147,7 +147,7 @@ test('a result is recorded in fieldwork, by the team and unimpaired, and holds f
   await bring(inFieldwork)
   t.is(await record(aide, bare), 409)
   t.is(
-    await record(await staff('auditor', 'นอกคณะ', {unitId: unit, officialId: await officialIn(parts, unit, {})})),
+    await record(await staff('auditor', 'นอกคณะ', {unitId: unit, officialId: await officialIn(deps, unit, {})})),
     403,
   )
   await send(t, head, `${address}/team/impairments`, {what: 'ญาติเป็นผู้ขาย', declaredOn: '15/1/2570'})
@@ -168,7 +168,7 @@ test('a result is recorded in fieldwork, by the team and unimpaired, and holds f
 })
 
 test('findings hang on rows, seen from both sides, and only those of the same engagement', async (t) => {
-  const {parts, head, aide, unit, agency, matrix, add, rows, bring} = await withMatrix(t)
+  const {deps, head, aide, unit, agency, matrix, add, rows, bring} = await withMatrix(t)
   const [one, other] = [await add(), await add({risk: 'ราคาสูง'})]
   await bring(inFieldwork)
   await fill(t, aide, `${one}/result`, failed)
@@ -186,20 +186,20 @@ test('findings hang on rows, seen from both sides, and only those of the same en
     (await rows()).map(({findings}) => findings.map(({href}) => href)),
     [[], [finding]],
   )
-  const next = `/audit/engagements/${await opened(parts, head.caller, unit, agency)}/matrix`
+  const next = `/audit/engagements/${await opened(deps, head.caller, unit, agency)}/matrix`
   t.deepEqual(fieldsIn(await head.client.postJson(`${next}/findings`, link)).sort(), ['findingId', 'rowId'])
   t.is((await head.client.post(`${next}/rows/${idIn(one)}/removal`)).status, 404)
 })
 
 test('last time is copied with its procedures and new days, without its results, and never a cancelled one', async (t) => {
-  const {parts, head, aide, unit, agency, id, add, programme, bring} = await withMatrix(t)
+  const {deps, head, aide, unit, agency, id, add, programme, bring} = await withMatrix(t)
   const one = await add()
   await add({risk: 'ราคาสูง', test: 'เทียบราคา'})
   await programme()
   await bring(inFieldwork)
   await fill(t, aide, `${one}/result`, failed)
   const open = async (agencyId: string, title: string) =>
-    `/audit/engagements/${await opened(parts, head.caller, unit, agencyId, title)}`
+    `/audit/engagements/${await opened(deps, head.caller, unit, agencyId, title)}`
   const elsewhere = id('สำนักงานจังหวัดมุกดาหาร')
   const offeredAt = async (page: string) => (await read(head, page)).form.fields.ids.options.length
   t.is(await offeredAt(`${await open(elsewhere, 'ตรวจการจัดซื้อ')}/matrix/earlier`), 2, 'the same subject')
@@ -219,7 +219,7 @@ test('last time is copied with its procedures and new days, without its results,
   t.like(items, [{what: 'เรียงใบสั่งซื้อ', dueOn: '2027-02-11', risks: [{href: copied[0]?.href}]}])
   t.is((await head.client.post(`${next}/matrix/earlier`, {ids: [idIn(one)]})).status, 409)
   t.is((await head.client.post(`${next}/matrix/earlier`, {ids: [newId()]})).status, 422)
-  const peer = await peerOf(parts, head.client, idIn(next))
+  const peer = await peerOf(deps, head.client, idIn(next))
   t.like(await rowsOf(peer, `${next}/matrix`), [{before: null}], 'he reads this engagement alone')
   const offered = () => offeredAt(`${last}/matrix/earlier`)
   t.is(await offered(), 1)
@@ -256,9 +256,9 @@ test('the library has starting rows by subject, which the unit adapts and adds t
 })
 
 test('a matrix shows that the risks of an engagement were assessed, as the free text does; consulting has none', async (t) => {
-  const {parts, head, unit, matrix, add, bring} = await withMatrix(t)
+  const {deps, head, unit, matrix, add, bring} = await withMatrix(t)
   const assessed = async () =>
-    Number((await conductRows(parts.db, unit, '2026-10-01', '2027-01-15')).engagements[0]?.risks)
+    Number((await conductRows(deps.db, unit, '2026-10-01', '2027-01-15')).engagements[0]?.risks)
   t.is(await assessed(), 1)
   await bring({risks: null})
   t.is(await assessed(), 0)
@@ -270,16 +270,16 @@ test('a matrix shows that the risks of an engagement were assessed, as the free 
 })
 
 onceOf(test)('a full matrix asks as much of the database as one row, and takes no more', async (t) => {
-  const {parts, aide, matrix, add} = await withMatrix(t)
+  const {deps, aide, matrix, add} = await withMatrix(t)
   await add()
-  const counted = countQueries(parts)
+  const counted = countQueries(deps)
   const asked = async () => {
     counted.reset()
     await read(aide, matrix)
     return counted.count()
   }
   const few = await asked()
-  await set(parts, async ({db}) => {
+  await set(deps, async ({db}) => {
     const first = await db.selectFrom('matrixRow').selectAll().executeTakeFirstOrThrow()
     const more = Array.from({length: mostRows - 1}, (_, at) => ({...first, id: newId(), risk: `ข้อ ${at}`}))
     await db.insertInto('matrixRow').values(more).execute()

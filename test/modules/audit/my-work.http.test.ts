@@ -21,11 +21,11 @@ const listed = async (who: Staff, what: RegExp): Promise<string[]> =>
   )
 
 test("an auditor's procedures stand by day, today's first, until their papers are signed", async (t) => {
-  const {parts, auditor, chief, governor, engagementId, engagement} = await auditedAgency(t)
+  const {deps, auditor, chief, governor, engagementId, engagement} = await auditedAgency(t)
   const procedure = async (subject: string, dueOn: string | null, more: object = {}) => {
     const row = {id: newId(), engagementId, position: 1, subject, purpose: 'ก', what: 'ก', dueOn, version: 1}
     const {officialId} = auditor.caller.actor
-    await past(parts, (db) =>
+    await past(deps, (db) =>
       db
         .insertInto('auditProcedure')
         .values({...row, officialId, ...more})
@@ -40,8 +40,8 @@ test("an auditor's procedures stand by day, today's first, until their papers ar
   await procedure('วันนี้', '2027-01-15')
   await procedure('งดแล้ว', '2027-01-15', {notDoneReason: 'ไม่มีรายการ'})
   await procedure('ของหัวหน้า', '2027-01-15', {officialId: chief.caller.actor.officialId})
-  await paperOf(parts, await engagement(), 'A-1', {procedureId: await procedure('ร่างอยู่', '2027-01-14')})
-  await paperOf(parts, await engagement(), 'A-2', {
+  await paperOf(deps, await engagement(), 'A-1', {procedureId: await procedure('ร่างอยู่', '2027-01-14')})
+  await paperOf(deps, await engagement(), 'A-2', {
     procedureId: await procedure('ลงชื่อแล้ว', '2027-01-14'),
     state: 'prepared',
   })
@@ -65,9 +65,9 @@ test('an engagement stands with whoever leads it, until it is over', async (t) =
 })
 
 test('a review note waits for the preparer, and its answer for the reviewer', async (t) => {
-  const {parts, auditor, chief, address, engagement} = await auditedAgency(t)
+  const {deps, auditor, chief, address, engagement} = await auditedAgency(t)
   const {accountId} = auditor.caller.actor
-  const paper = await paperOf(parts, await engagement(), 'A-1', {
+  const paper = await paperOf(deps, await engagement(), 'A-1', {
     preparerId: accountId,
     hands: JSON.stringify([accountId]),
   })
@@ -75,7 +75,7 @@ test('a review note waits for the preparer, and its answer for the reviewer', as
   const both = async () => [(await listed(auditor, /A-1/)).length, (await listed(chief, /A-1/)).length]
   await send(t, chief, notes, {note: 'ยอดไม่ตรง'})
   t.deepEqual(await both(), [1, 0])
-  const {id} = await parts.db.selectFrom('reviewNote').select('id').executeTakeFirstOrThrow()
+  const {id} = await deps.db.selectFrom('reviewNote').select('id').executeTakeFirstOrThrow()
   await send(t, auditor, `${notes}/${id}/answer`, {answer: 'แก้แล้ว', version: '1'})
   t.deepEqual(await both(), [0, 1])
   await send(t, chief, `${notes}/${id}/clearing`, {version: '2'})
@@ -83,8 +83,8 @@ test('a review note waits for the preparer, and its answer for the reviewer', as
 })
 
 test("an agency's answer comes to the team once its head has confirmed it, until the auditors reply", async (t) => {
-  const {parts, unit, staff, auditor, contact, head, issued} = await auditedAgency(t)
-  const outside = await staff('auditor', 'นอกคณะ', {officialId: await officialIn(parts, unit, {firstName: 'สาม'})})
+  const {deps, unit, staff, auditor, contact, head, issued} = await auditedAgency(t)
+  const outside = await staff('auditor', 'นอกคณะ', {officialId: await officialIn(deps, unit, {firstName: 'สาม'})})
   const id = await issued()
   const came = (who: Staff) => listed(who, /ไม่มีใบสำคัญ/)
   await send(t, contact, `/audits/findings/${id}/response`, answer({stance: 'disagree', reasons: 'มีใบสำคัญครบ'}))
@@ -93,7 +93,7 @@ test("an agency's answer comes to the team once its head has confirmed it, until
   t.regex((await came(auditor)).join(), /^today หน่วยรับตรวจโต้แย้ง/)
   t.deepEqual(await came(outside), [])
   const reply = `/audit/findings/${id}/reply`
-  const given = await parts.db.selectFrom('findingResponse').select('id').executeTakeFirstOrThrow()
+  const given = await deps.db.selectFrom('findingResponse').select('id').executeTakeFirstOrThrow()
   await send(t, auditor, reply, {reply: 'ยืนยันตามเดิม', answer: given.id, version: await versionAt(auditor, reply)})
   t.deepEqual(await came(auditor), [])
 })

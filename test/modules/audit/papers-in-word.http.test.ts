@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {demoPeople} from '#example/people.ts'
 import {wordType} from '#services/documents'
 import {routesOf} from '#web'
@@ -83,7 +83,7 @@ const kinds = [
 
 /** `reader`: the account that found it. */
 type Paper = {kind: string; address: string; html: string; reader: string}
-type House = {parts: Parts; nobody: Client; cookies: Map<string, string>; papers: Paper[]}
+type House = {deps: Deps; nobody: Client; cookies: Map<string, string>; papers: Paper[]}
 
 const closing: (() => unknown)[] = []
 let house: House
@@ -91,11 +91,11 @@ let house: House
 /** The example province, and the first paper of each kind that its chief auditor or HR finds by following links. */
 test.before(async () => {
   const t = {teardown: (close: () => unknown) => closing.push(close)} as unknown as ExecutionContext
-  const parts = await seeded(t, exampleProvince)
-  const nobody = await serve(t, parts)
+  const deps = await seeded(t, exampleProvince)
+  const nobody = await serve(t, deps)
   const cookies = new Map<string, string>()
-  for (const {account} of demoPeople) cookies.set(account, (await signedIn(parts, nobody, account)).cookie ?? '')
-  house = {parts, nobody, cookies, papers: []}
+  for (const {account} of demoPeople) cookies.set(account, (await signedIn(deps, nobody, account)).cookie ?? '')
+  house = {deps, nobody, cookies, papers: []}
   house.papers = [...(await firstPapers()).values()].sort((a, b) => (a.kind < b.kind ? -1 : 1))
 })
 
@@ -135,7 +135,7 @@ const deepest = 12
 type Step = {reader: string; address: string}
 
 /** Records with papers that few others of their kind have, which would take thousands of pages to come to. */
-async function rareRecords({db}: Parts): Promise<Step[]> {
+async function rareRecords({db}: Deps): Promise<Step[]> {
   const [order, engagement, finding, minutes, sample, item] = await Promise.all([
     db.selectFrom('personnelOrder').select('id').where('origin', '=', 'own').executeTakeFirst(),
     db
@@ -169,7 +169,7 @@ async function rareRecords({db}: Parts): Promise<Step[]> {
  * of paper was found.
  */
 async function firstPapers(): Promise<Map<string, Paper>> {
-  const router = await routesOf(house.parts)
+  const router = await routesOf(house.deps)
   const kindOf = (address: string) => String(router.match(address.split('?')[0] ?? '', 'GET').pathAndMethod[0]?.path)
   const papers = new Map<string, Paper>()
   const known = new Set<string>()
@@ -185,7 +185,7 @@ async function firstPapers(): Promise<Map<string, Paper>> {
     ahead[count] ??= []
     ahead[count].push({reader, address})
   }
-  for (const {reader, address} of await rareRecords(house.parts)) add(reader, address)
+  for (const {reader, address} of await rareRecords(house.deps)) add(reader, address)
   for (const [reader, begins] of Object.entries(readers)) for (const address of begins) add(reader, address)
   for (;;) {
     const count = ahead.findIndex((steps) => steps.length > 0)

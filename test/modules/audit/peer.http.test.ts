@@ -11,9 +11,9 @@ const today = '15/1/2570'
 
 async function office(t: ExecutionContext) {
   const made = await opened(t)
-  const {parts, chief, engagement, staff, agency} = made
+  const {deps, chief, engagement, staff, agency} = made
   const accountNameOf = async (accountId: string) =>
-    (await parts.db.selectFrom('account').select('accountName').where('id', '=', accountId).executeTakeFirstOrThrow())
+    (await deps.db.selectFrom('account').select('accountName').where('id', '=', accountId).executeTakeFirstOrThrow())
       .accountName
   const peer = await staff(null, 'ผู้ตรวจสอบจังหวัดนครพนม')
   const name = async (who: {accountId: string}, more: Record<string, string> = {}) =>
@@ -108,12 +108,12 @@ test('a peer hears nothing of what bears on the unit’s auditors', async (t) =>
 })
 
 test('the account is named exactly, is from outside, and is asked once; only the chief auditor asks', async (t) => {
-  const {parts, agency, chief, auditor, governor, staff, peer, name, engagement} = await office(t)
+  const {deps, agency, chief, auditor, governor, staff, peer, name, engagement} = await office(t)
   t.regex(problemsOf((await name(peer, {accountName: 'ไม่มีใคร', office: ''})).text), /หน่วยงานต้นสังกัด/)
   t.regex(problemsOf((await name(peer, {accountName: 'nobody'})).text), /ไม่มีบัญชีชื่อนี้/)
   t.regex(problemsOf((await name(auditor)).text), /ต้องมาจากภายนอก/)
   t.regex(problemsOf((await name(chief)).text), /ต้องมาจากภายนอก/)
-  const clerk = await staff(null, 'เจ้าหน้าที่คลัง', {officialId: await officialIn(parts, agency)})
+  const clerk = await staff(null, 'เจ้าหน้าที่คลัง', {officialId: await officialIn(deps, agency)})
   t.regex(problemsOf((await name(clerk)).text), /ต้องมาจากภายนอก/)
   t.is((await name(peer, {fromDay: today, toDay: '14/1/2570'})).status, 422)
   t.is((await name(peer)).status, 303)
@@ -123,9 +123,9 @@ test('the account is named exactly, is from outside, and is asked once; only the
 })
 
 test('the chief auditor gives and takes back no other role, and none at the administrator’s pages', async (t) => {
-  const {parts, chief, peer, name} = await office(t)
+  const {deps, chief, peer, name} = await office(t)
   await name(peer)
-  const grant = await parts.db
+  const grant = await deps.db
     .selectFrom('roleGrant')
     .selectAll()
     .where('accountId', '=', peer.accountId)

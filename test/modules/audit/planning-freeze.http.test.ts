@@ -45,9 +45,9 @@ test('a thing a plan speaks of is not removed', async (t) => {
 
 test('the pages of planning cost the same few queries however much there is', async (t) => {
   const office = await planned(t)
-  const {parts, chief, auditor, unit, plan, road} = office
+  const {deps, chief, auditor, unit, plan, road} = office
   await send(t, auditor, `${plan}/items`, item(office))
-  const queries = countQueries(parts)
+  const queries = countQueries(deps)
   const pages = [`${universe}?year=2571`, '/audit/risk?year=2571', plan, road, '/audit?year=2571', `${plan}/items/new`]
   const costs = async () => {
     const found: Record<string, number> = {}
@@ -60,9 +60,9 @@ test('the pages of planning cost the same few queries however much there is', as
     return found
   }
   const high = (at: number) => ({name: `เรื่อง ${at}`, risk: 300, assessors: 2})
-  await manyThings(parts, unit, 8, high)
+  await manyThings(deps, unit, 8, high)
   const few = await costs()
-  await manyThings(parts, unit, 290, high)
+  await manyThings(deps, unit, 290, high)
   for (let at = 0; at < 6; at += 1) await send(t, auditor, `${plan}/items`, item(office, {what: `ตรวจ ${at}`}))
   t.deepEqual(await costs(), few)
 })

@@ -1,13 +1,13 @@
 import test from 'ava'
 import type {Expression} from 'kysely'
-import {type Ability, can, type Parts, type Role, roles} from '#core'
+import {type Ability, can, type Deps, type Role, roles} from '#core'
 import {newId} from '#lib'
 import {charters, visibleCharters} from '#modules/audit/charter/audit-charter.store.ts'
 import {longTermPlans} from '#modules/audit/long-term-plan/long-term-audit-plan.store.ts'
 import {plans, visiblePlans} from '#modules/audit/plan/annual-audit-plan.store.ts'
 import {riskAssessments} from '#modules/audit/risk/risk-assessment.store.ts'
 import {auditables} from '#modules/audit/universe/auditable.store.ts'
-import {testParts} from '../../support/app.ts'
+import {testDeps} from '../../support/app.ts'
 import {manyThings} from '../../support/auditables.ts'
 import {person} from '../../support/people.ts'
 import {province} from '../../support/province.ts'
@@ -20,8 +20,8 @@ type Row = {id: string; unitId: string; provinceId?: string; publishedOn?: strin
 type Rows = Record<'Auditable' | 'RiskAssessment' | 'LongTermAuditPlan' | 'AnnualAuditPlan' | 'AuditCharter', Row[]>
 
 /** Rows of every combination of unit, province, state and publication, including null where that is allowed. */
-async function rowsOf(parts: Parts, units: readonly string[], provinces: readonly string[]): Promise<Rows> {
-  const {db} = parts
+async function rowsOf(deps: Deps, units: readonly string[], provinces: readonly string[]): Promise<Rows> {
+  const {db} = deps
   const papers = units.flatMap((unitId) =>
     provinces.flatMap((provinceId) =>
       published.flatMap((publishedOn) =>
@@ -65,7 +65,7 @@ async function rowsOf(parts: Parts, units: readonly string[], provinces: readonl
     .execute()
   const things: Row[] = []
   for (const unitId of units)
-    for (const id of await manyThings(parts, unitId, 4, (at) => ({budgetSource: at % 2 ? null : 'province'})))
+    for (const id of await manyThings(deps, unitId, 4, (at) => ({budgetSource: at % 2 ? null : 'province'})))
       things.push({id, unitId})
   return {
     Auditable: things,
@@ -79,14 +79,14 @@ async function rowsOf(parts: Parts, units: readonly string[], provinces: readonl
 type Listing = {
   subject: keyof Rows
   action: 'read' | 'inspect'
-  ids(db: Parts['db'], ability: Ability): Promise<string[]>
+  ids(db: Deps['db'], ability: Ability): Promise<string[]>
 }
 
 const idsOf = async (found: Promise<readonly {id: string}[]>) => (await found).map(({id}) => id)
 
 /** Records whose history may be read. */
 const idsTold = async (
-  db: Parts['db'],
+  db: Deps['db'],
   table: 'annualAuditPlan' | 'auditCharter',
   readable: Expression<unknown> | null,
 ) =>
@@ -118,18 +118,18 @@ const insiders: readonly Role[] = ['governor', 'chief-auditor', 'auditor']
 const audience: readonly Role[] = ['deputy-governor', 'head-of-office', 'front-office', 'unit-head', 'auditee-contact']
 
 test('of everything the audit unit plans a list holds exactly what a role may open, for every role over every unit', async (t) => {
-  const parts = await testParts(t)
-  const {id, units} = await province(parts)
+  const deps = await testDeps(t)
+  const {id, units} = await province(deps)
   const places = ['จังหวัดมุกดาหาร', 'สำนักงานจังหวัดมุกดาหาร', 'หน่วยงานตรวจสอบภายใน', 'สำนักงานคลังจังหวัดมุกดาหาร']
-  const rows = await rowsOf(parts, places.map(id), [units[0]?.provinceId ?? '', newId()])
+  const rows = await rowsOf(deps, places.map(id), [units[0]?.provinceId ?? '', newId()])
   for (const role of roles)
     for (const place of places) {
       const scope = role === 'administrator' ? null : id(place)
-      const {ability} = (await person(parts, {roles: [role], unitId: scope})).caller
+      const {ability} = (await person(deps, {roles: [role], unitId: scope})).caller
       for (const {subject, action, ids} of listings) {
         const may = rows[subject].filter((row) => can(ability, action, subject, row))
         const where = `${role} over ${place}: ${action} ${subject}`
-        t.deepEqual((await ids(parts.db, ability)).sort(), may.map((row) => row.id).sort(), where)
+        t.deepEqual((await ids(deps.db, ability)).sort(), may.map((row) => row.id).sort(), where)
         if (insiders.includes(role)) continue
         const told =
           audience.includes(role) && action === 'read' && ['AnnualAuditPlan', 'AuditCharter'].includes(subject)

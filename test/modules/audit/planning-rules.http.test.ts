@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {clockOn} from '#lib'
 import {checkAll} from '#modules/compliance'
 import {runJobs} from '#services/jobs'
@@ -22,9 +22,9 @@ async function told(who: Staff, page: string, word: RegExp): Promise<Line> {
 }
 
 /** On that day, after the nightly check. */
-async function dawns(parts: Parts, day: string): Promise<void> {
-  parts.clock = clockOn(day)
-  await checkAll(parts, {full: true})
+async function dawns(deps: Deps, day: string): Promise<void> {
+  deps.clock = clockOn(day)
+  await checkAll(deps, {full: true})
 }
 
 /** A breach is shown as a sentence, with a link that opens for those who can put it right. */
@@ -53,42 +53,42 @@ const isMet = async (t: ExecutionContext, who: Staff, page: string, word: RegExp
 }
 
 test('a charter is approved, published, and looked at again within a year', async (t) => {
-  const {parts, chief, governor} = await auditOffice(t)
+  const {deps, chief, governor} = await auditOffice(t)
   const charter = await send(t, chief, '/audit/charter', {text: 'ข้อ 1 วัตถุประสงค์'})
-  await runJobs(parts)
+  await runJobs(deps)
   await isBreached(t, chief, charter, /อนุมัติ.*เผยแพร่|ยังไม่ได้รับอนุมัติ|ยังไม่ได้เผยแพร่/, /กฎบัตร/)
   await isBreached(t, chief, charter, /ทบทวน/, /ทบทวน/)
   const paper = await send(t, chief, `${charter}/proposal`, {route: 'governor', note: ''})
   await send(t, governor, `${paper}/signature`, approval)
-  await runJobs(parts)
+  await runJobs(deps)
   await isBreached(t, chief, charter, /เผยแพร่/, /ยังไม่ได้เผยแพร่/)
   await isMet(t, chief, charter, /ทบทวน/)
   const publication = {publishedOn: '15 ม.ค. 2570', publishedLetter: 'ว 12', version: '3'}
   await send(t, chief, `${charter}/publication`, publication)
-  await runJobs(parts)
+  await runJobs(deps)
   await isMet(t, chief, charter, /เผยแพร่/)
-  await dawns(parts, '2028-01-15')
+  await dawns(deps, '2028-01-15')
   await isMet(t, chief, charter, /ทบทวน/)
-  await dawns(parts, '2028-01-16')
+  await dawns(deps, '2028-01-16')
   await isBreached(t, chief, charter, /ทบทวน/, /12 เดือน/)
-  const {version} = await parts.db.selectFrom('auditCharter').select('version').executeTakeFirstOrThrow()
+  const {version} = await deps.db.selectFrom('auditCharter').select('version').executeTakeFirstOrThrow()
   const review = {reviewedOn: '16 ม.ค. 2571', result: 'fit', note: '', version: String(version)}
   await send(t, chief, `${charter}/review`, review)
-  await runJobs(parts)
+  await runJobs(deps)
   await isMet(t, chief, charter, /ทบทวน/)
 })
 
 test('the audit unit reports to the governor, and confirms its independence each year', async (t) => {
-  const {parts, chief, unit, id} = await auditOffice(t)
+  const {deps, chief, unit, id} = await auditOffice(t)
   const page = '/audit/auditors'
   // no form accepts another superior, so this occurs only in units recorded earlier
   const place = async (name: string) => {
-    await parts.db
+    await deps.db
       .updateTable('unit')
       .set({reportsToId: id(name)})
       .where('id', '=', unit)
       .execute()
-    await checkAll(parts, {full: true})
+    await checkAll(deps, {full: true})
   }
   await place('สำนักงานจังหวัดมุกดาหาร')
   await isBreached(t, chief, page, /รายงานตรง/, /ไม่ได้รายงานตรงต่อผู้ว่าราชการจังหวัด/)
@@ -96,83 +96,83 @@ test('the audit unit reports to the governor, and confirms its independence each
   await isMet(t, chief, page, /รายงานตรง/)
   await isBreached(t, chief, page, /ความเป็นอิสระ/, /ยังไม่ได้ยืนยันความเป็นอิสระ/)
   await send(t, chief, `/audit/units/${unit}/confirmation`, {limits: ''})
-  await runJobs(parts)
+  await runJobs(deps)
   await isMet(t, chief, page, /ความเป็นอิสระ/)
-  await dawns(parts, '2028-01-15')
+  await dawns(deps, '2028-01-15')
   await isMet(t, chief, page, /ความเป็นอิสระ/)
-  await dawns(parts, '2028-01-16')
+  await dawns(deps, '2028-01-16')
   await isBreached(t, chief, page, /ความเป็นอิสระ/, /12 เดือน/)
 })
 
 test('an auditor trains forty hours by the end of the fiscal year, and acknowledges the code of ethics', async (t) => {
-  const {parts, auditor} = await auditOffice(t, {today: '2027-09-30'})
+  const {deps, auditor} = await auditOffice(t, {today: '2027-09-30'})
   const self = `/audit/auditors/${auditor.caller.actor.officialId}`
-  await runJobs(parts)
+  await runJobs(deps)
   t.like(await told(auditor, self, /อบรม/), {outcome: 'due'})
   t.regex((await told(auditor, self, /อบรม/)).said, /0 ชั่วโมง จากเป้าหมายของหน่วยงาน 40 ชั่วโมง ยังมีเวลาถึง 30 กันยายน/)
   await send(t, auditor, `${self}/trainings`, {topic: 'มาตรฐาน', heldOn: '29 ก.ย. 2570', hours: '40'})
   await isBreached(t, auditor, self, /จรรยาบรรณ/, /ยังไม่ได้รับทราบจรรยาบรรณ/)
   await send(t, auditor, `${self}/acknowledgement`)
-  await runJobs(parts)
+  await runJobs(deps)
   await isMet(t, auditor, self, /อบรม/)
   await isMet(t, auditor, self, /จรรยาบรรณ/)
 })
 
 test('an auditor who sits on a committee or keeps money is warned of until the last day of it', async (t) => {
-  const {parts, chief, auditor} = await auditOffice(t)
+  const {deps, chief, auditor} = await auditOffice(t)
   const page = `/audit/auditors/${auditor.caller.actor.officialId}`
   for (const [kind, word, sentence] of [
     ['committee', /กรรมการ/, /เป็นกรรมการจำนวน 1 คณะ/],
     ['finance', /การเงิน/, /ควบคู่กับงานตรวจสอบภายใน/],
   ] as const) {
     await send(t, chief, `${page}/duties`, {kind, what: 'หน้าที่', fromDay: '1 ต.ค. 2569', toDay: '14 ม.ค. 2570'})
-    await runJobs(parts)
+    await runJobs(deps)
     await isMet(t, chief, page, word)
-    await dawns(parts, '2027-01-14')
+    await dawns(deps, '2027-01-14')
     await isBreached(t, chief, page, word, sentence)
-    await dawns(parts, '2027-01-15')
+    await dawns(deps, '2027-01-15')
     await isMet(t, chief, page, word)
   }
 })
 
 test('a plan is due on the last day of September, and a day later it was late for good', async (t) => {
   const office = await planned(t, {today: '2027-09-30'})
-  const {parts, chief, governor, plan} = office
-  await runJobs(parts)
+  const {deps, chief, governor, plan} = office
+  await runJobs(deps)
   const due = await told(chief, plan, /ต้องอนุมัติภายใน/)
   t.is(due.outcome, 'due')
   t.regex(due.said, /ยังไม่ได้รับอนุมัติ ต้องอนุมัติภายใน 30 กันยายน พ\.ศ\. 2570/)
   await send(t, chief, `${plan}/items`, item(office))
-  await dawns(parts, '2027-10-01')
+  await dawns(deps, '2027-10-01')
   await isBreached(t, chief, plan, /พ้นกำหนด/, /พ้นกำหนด 30 กันยายน พ\.ศ\. 2570/)
   const paper = await send(t, chief, `${plan}/proposal`, {route: 'governor', note: ''})
   await send(t, governor, `${paper}/signature`, approval)
-  await runJobs(parts)
+  await runJobs(deps)
   await isBreached(t, chief, plan, /ช้ากว่า/, /ช้ากว่ากำหนด 30 กันยายน พ\.ศ\. 2570 อยู่ 1 วัน/)
 })
 
 test('a plan rests on risks assessed within twelve months, and tells why a high risk is left out', async (t) => {
   const office = await planned(t)
-  const {parts, chief, auditor, plan, road, well} = office
-  await runJobs(parts)
+  const {deps, chief, auditor, plan, road, well} = office
+  await runJobs(deps)
   await isBreached(t, chief, plan, /ความเสี่ยงสูง/, /ความเสี่ยงสูงจำนวน 2 หน่วย/)
   await send(t, auditor, `${plan}/items`, item(office, {auditableId: idIn(road)}))
   await send(t, auditor, `${plan}/omissions/${idIn(well)}`, {reason: 'สตง. ตรวจในปีนี้'})
-  await runJobs(parts)
+  await runJobs(deps)
   await isMet(t, chief, plan, /ความเสี่ยงสูง/)
   await send(t, chief, '/audit/risk/reopening/2571')
-  await runJobs(parts)
+  await runJobs(deps)
   const open = await told(chief, plan, /ประเมินความเสี่ยง/)
   t.is(open.outcome, 'due')
   t.is((await chief.client.get(open.mend?.href ?? 'nowhere')).status, 200)
   await send(t, chief, '/audit/risk/conclusion', {year: '2571', summary: 'อีกครั้ง'})
-  await runJobs(parts)
+  await runJobs(deps)
   t.not((await told(chief, plan, /ประเมินความเสี่ยง/)).outcome, 'breached')
 })
 
 test('a long-term plan that exists is cited', async (t) => {
   const office = await planned(t)
-  const {parts, chief, governor, plan, agency} = office
+  const {deps, chief, governor, plan, agency} = office
   const longTerm = await send(t, chief, '/audit/long-term-plans', {
     fromYear: '2571',
     toYear: '2574',
@@ -182,11 +182,11 @@ test('a long-term plan that exists is cited', async (t) => {
   await send(t, chief, `${longTerm}/items`, part)
   const paper = await send(t, chief, `${longTerm}/proposal`, {route: 'governor', note: ''})
   await send(t, governor, `${paper}/signature`, approval)
-  await runJobs(parts)
+  await runJobs(deps)
   await isBreached(t, chief, plan, /ระยะยาว/, /มีแผนการตรวจสอบระยะยาวแล้ว/)
   const longTermPlanId = idIn(longTerm)
   await send(t, chief, `${plan}/foundation`, {...foundation, longTermPlanId})
-  await runJobs(parts)
+  await runJobs(deps)
   await isMet(t, chief, plan, /ระยะยาว/)
   const stranger = await chief.client.post(`${plan}/foundation`, {...foundation, longTermPlanId: 'x', version: '2'})
   t.is(stranger.status, 422)
@@ -201,7 +201,7 @@ const foundation = {
 
 test('an approval older than this program by one who had no power is mended by the governor’s', async (t) => {
   const office = await planned(t)
-  const {parts, chief, governor, plan} = office
+  const {deps, chief, governor, plan} = office
   const half = await chief.client.post(`${plan}/foundation`, {...foundation, earlierOn: '20 ก.ย. 2569'})
   t.is(half.status, 422)
   for (const field of ['earlierBy', 'earlierLetter']) t.regex(half.text, new RegExp(`href="#f-${field}"`))
@@ -212,7 +212,7 @@ test('an approval older than this program by one who had no power is mended by t
   const decide = async () => {
     const paper = await send(t, chief, `${plan}/proposal`, {route: 'governor', note: ''})
     await send(t, governor, `${paper}/signature`, approval)
-    await runJobs(parts)
+    await runJobs(deps)
   }
   await decide()
   t.regex((await chief.client.get(plan)).text, /14 มกราคม พ\.ศ\. 2570/)

@@ -9,7 +9,7 @@ const secret = 'ความลับ'
 
 test('who is audited learns nothing of drafts and risks by any page, list, history, count or file', async (t) => {
   const office = await planned(t)
-  const {parts, chief, auditor, governor, staff, agency, id, plan, well} = office
+  const {deps, chief, auditor, governor, staff, agency, id, plan, well} = office
   const hidden = await send(t, auditor, '/audit/universe', thing(agency, {name: `${secret}ของคลัง`, detail: secret}))
   await send(t, chief, '/audit/risk/reopening/2571')
   await send(t, auditor, `${hidden}/risk`, scores('3', {reason: secret, evidence: secret}))
@@ -24,8 +24,8 @@ test('who is audited learns nothing of drafts and risks by any page, list, histo
   await send(t, chief, `${plan}/publication`, {publishedOn: '15 ม.ค. 2570', publishedLetter: 'ว 12'})
   await send(t, chief, `${plan}/editions`, {reason: secret})
   await send(t, auditor, `${plan}/items`, item(office, {what: `${secret}ฉบับร่าง`}))
-  await checkAll(parts, {full: true})
-  await runJobs(parts)
+  await checkAll(deps, {full: true})
+  await runJobs(deps)
   const strangers = [
     await staff('administrator', 'ผู้ดูแล', {unitId: null}),
     await staff('hr-head', 'ฝ่ายบุคคล'),

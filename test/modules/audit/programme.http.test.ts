@@ -1,7 +1,7 @@
 import test from 'ava'
 import {newId} from '#lib'
 import {checklist} from '#modules/audit/programme/programme-review.ts'
-import {partsOn, serve} from '../../support/app.ts'
+import {depsOn, serve} from '../../support/app.ts'
 import {problemsOf, read, send} from '../../support/audit-plans.ts'
 import {officialIn} from '../../support/officials.ts'
 import {opened, peerOf, procedure, programmed, set} from '../../support/programmes.ts'
@@ -26,7 +26,7 @@ async function review(t: Parameters<typeof send>[0], who: Parameters<typeof send
 }
 
 test('a programme is written, ordered, left undone in part, and what papers rest on stays', async (t) => {
-  const {parts, head, aide, aideId, base, engagement, unit} = await programmed(t)
+  const {deps, head, aide, aideId, base, engagement, unit} = await programmed(t)
   await send(t, aide, `${base}/procedures`, procedure({officialId: aideId, dueOn: '30/1/2570'}))
   await send(t, aide, `${base}/procedures`, procedure({subject: 'เงินยืม', dueOn: '10/1/2570'}))
   const [first, second] = await items(aide, base)
@@ -44,7 +44,7 @@ test('a programme is written, ordered, left undone in part, and what papers rest
   await send(t, aide, `${base}/procedures/${second?.id}/not-done`, {reason: 'ไม่มีเงินยืมในปีนี้', version: '1'})
   t.is((await items(aide, base))[0]?.progress.label, 'ไม่ได้ดำเนินการ')
   await send(t, aide, `${base}/procedures/${second?.id}/not-done/removal`, {version: '2'})
-  await set(parts, (work) =>
+  await set(deps, (work) =>
     work.db
       .insertInto('workingPaper')
       .values({
@@ -101,14 +101,14 @@ test('two who edit one procedure at once both find their words', async (t) => {
 })
 
 test('what is wrong in a procedure is told at once, and only the team is asked to do it', async (t) => {
-  const {parts, aide, unit, base} = await programmed(t)
+  const {deps, aide, unit, base} = await programmed(t)
   const wrong = await aide.client.post(
     `${base}/procedures`,
     procedure({subject: '', purpose: '', what: '', dueOn: 'x'}),
   )
   t.is(wrong.status, 422)
   for (const field of ['subject', 'purpose', 'what', 'dueOn']) t.regex(wrong.text, new RegExp(`href="#f-${field}"`))
-  const stranger = await officialIn(parts, unit)
+  const stranger = await officialIn(deps, unit)
   const sent = await aide.client.post(`${base}/procedures`, procedure({officialId: stranger}))
   t.is(sent.status, 422)
   t.regex(problemsOf(sent.text), /ไม่ได้อยู่ในคณะผู้ตรวจสอบ/)
@@ -239,7 +239,7 @@ test('signed before the notice went out, a programme takes effect by hand after 
 })
 
 test('a single auditor looks again only after the days set, by the whole checklist', async (t) => {
-  const {parts, head, headId, base, notify, state} = await programmed(t, {alone: true})
+  const {deps, head, headId, base, notify, state} = await programmed(t, {alone: true})
   await notify()
   await send(t, head, `${base}/procedures`, procedure({officialId: headId}))
   await send(t, head, `${base}/submission`)
@@ -248,7 +248,7 @@ test('a single auditor looks again only after the days set, by the whole checkli
   t.regex(early.text, /ทบทวนซ้ำด้วยตนเองได้ตั้งแต่/)
   t.is(await state(), 'notified')
   t.is((await head.client.get(`${base}/review`)).status, 409)
-  const later = partsOn(parts.db, {today: '2027-01-18'})
+  const later = depsOn(deps.db, {today: '2027-01-18'})
   const client = (await serve(t, later)).as(head.cookie)
   const {hidden} = (await client.getJson(`${base}/review`)).json()
   const half = await client.post(`${base}/review`, {content: hidden[0].value, note: '', checks: ['objectives']})
@@ -263,12 +263,12 @@ test('a single auditor looks again only after the days set, by the whole checkli
 
 test('a single auditor’s programme is reviewed by a peer, who reads his engagement and nothing else', async (t) => {
   const office = await programmed(t, {alone: true})
-  const {parts, head, headId, base, notify, state, engagement, unit, agency} = office
-  const other = await opened(parts, head.caller, unit, agency, 'งานอื่น')
+  const {deps, head, headId, base, notify, state, engagement, unit, agency} = office
+  const other = await opened(deps, head.caller, unit, agency, 'งานอื่น')
   await notify()
   await send(t, head, `${base}/procedures`, procedure({officialId: headId}))
   await send(t, head, `${base}/submission`)
-  const peer = await peerOf(parts, head.client, engagement)
+  const peer = await peerOf(deps, head.client, engagement)
   t.is((await peer.client.get(`/audit/engagements/${other}/programme`)).status, 404)
   t.is((await peer.client.get('/audit/procedures')).status, 404)
   const page = await read(peer, base)
@@ -294,11 +294,11 @@ test('a single auditor’s programme is reviewed by a peer, who reads his engage
 })
 
 test('whoever served at the agency within the year reviews nothing of it, and the page says why', async (t) => {
-  const {parts, head, headId, aide, aideId, agency, base, notify, state} = await programmed(t)
+  const {deps, head, headId, aide, aideId, agency, base, notify, state} = await programmed(t)
   await notify()
   await send(t, aide, `${base}/procedures`, procedure({officialId: aideId}))
   await send(t, aide, `${base}/submission`)
-  await set(parts, (work) =>
+  await set(deps, (work) =>
     work.db.updateTable('officialPosting').set({unitId: agency}).where('officialId', '=', headId).execute(),
   )
   const refused = await head.client.post(`${base}/review`, {content: '', note: ''})
@@ -311,7 +311,7 @@ test('whoever served at the agency within the year reviews nothing of it, and th
 })
 
 test('the agency and strangers find nothing of it, and who is not on the team is told so', async (t) => {
-  const {parts, aide, staff, unit, agency, base, address} = await programmed(t)
+  const {deps, aide, staff, unit, agency, base, address} = await programmed(t)
   await send(t, aide, `${base}/procedures`, procedure())
   const agencySide = [
     await staff('unit-head', 'คลังจังหวัด', {unitId: agency}),
@@ -321,7 +321,7 @@ test('the agency and strangers find nothing of it, and who is not on the team is
   for (const {client} of agencySide)
     for (const place of [base, `${base}/print`, `${address}/plan/print`, `${address}/meetings`, `${address}/hours`])
       t.is((await client.get(place)).status, 404, place)
-  const outside = await staff('auditor', 'คนนอกทีม', {unitId: unit, officialId: await officialIn(parts, unit)})
+  const outside = await staff('auditor', 'คนนอกทีม', {unitId: unit, officialId: await officialIn(deps, unit)})
   t.is((await outside.client.get(base)).status, 200)
   const refused = await outside.client.post(`${base}/procedures`, procedure())
   t.is(refused.status, 403)
@@ -331,7 +331,7 @@ test('the agency and strangers find nothing of it, and who is not on the team is
 })
 
 test('the library is kept by subject, taken from, and last year’s programme comes in one step', async (t) => {
-  const {parts, head, aide, aideId, unit, agency, base} = await programmed(t)
+  const {deps, head, aide, aideId, unit, agency, base} = await programmed(t)
   const library = '/audit/procedures'
   await send(t, head, library, procedure({subject: 'ยานพาหนะ'}))
   await send(t, head, library, procedure({subject: 'เงินยืม', what: 'ตรวจทะเบียนคุมเงินยืม'}))
@@ -355,7 +355,7 @@ test('the library is kept by subject, taken from, and last year’s programme co
   const own = (await items(aide, base)).find(({subject}) => subject === 'การจัดซื้อจัดจ้าง')
   await send(t, aide, `${base}/procedures/${own?.id}/library`)
   t.is((await read(head, library)).total, 2)
-  const next = `/audit/engagements/${await opened(parts, head.caller, unit, agency, 'ครั้งต่อไป')}/programme`
+  const next = `/audit/engagements/${await opened(deps, head.caller, unit, agency, 'ครั้งต่อไป')}/programme`
   t.is((await read(aide, next)).copy, null, 'not on its team')
   t.truthy((await read(head, next)).copy)
   await send(t, head, `${next}/copy`)
@@ -365,22 +365,22 @@ test('the library is kept by subject, taken from, and last year’s programme co
 })
 
 test('a procedure that comes from an earlier engagement asks anew for its population', async (t) => {
-  const {parts, head, unit, agency, base} = await programmed(t)
+  const {deps, head, unit, agency, base} = await programmed(t)
   await send(t, head, `${base}/procedures`, procedure())
   const [own] = await items(head, base)
   t.is(own?.population, 'สัญญา 120 ฉบับ')
   await send(t, head, `${base}/procedures/${own?.id}/library`)
   const kept = (await read(head, '/audit/procedures')).items
   t.like(kept, [{population: null, sample: 'สุ่ม 20 ฉบับ'}])
-  const next = `/audit/engagements/${await opened(parts, head.caller, unit, agency, 'ครั้งต่อไป')}/programme`
+  const next = `/audit/engagements/${await opened(deps, head.caller, unit, agency, 'ครั้งต่อไป')}/programme`
   await send(t, head, `${next}/copy`)
   t.like(await items(head, next), [{population: null, sample: 'สุ่ม 20 ฉบับ'}])
   t.regex((await head.client.get(next)).text, /ประชากร<\/dt><dd><span class="quiet">ยังไม่ระบุ/)
 })
 
 test('a programme of a hundred procedures asks as much of the database as one of three', async (t) => {
-  const {parts, aide, base, engagement} = await programmed(t)
-  const counted = countQueries(parts)
+  const {deps, aide, base, engagement} = await programmed(t)
+  const counted = countQueries(deps)
   const asked = async () => {
     counted.reset()
     await aide.client.getJson(base)
@@ -388,7 +388,7 @@ test('a programme of a hundred procedures asks as much of the database as one of
   }
   await send(t, aide, `${base}/procedures`, procedure())
   const few = await asked()
-  await set(parts, async (work) => {
+  await set(deps, async (work) => {
     for (let at = 0; at < 100; at += 1)
       await work.db
         .insertInto('auditProcedure')

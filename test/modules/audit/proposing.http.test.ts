@@ -53,7 +53,7 @@ test('the same holds for an item of the long-term plan', async (t) => {
 
 test('the page where a plan is proposed says what speaks against it', async (t) => {
   const office = await planned(t)
-  const {parts, chief, plan, road, well, id} = office
+  const {deps, chief, plan, road, well, id} = office
   const against = async () => {
     const page = await read(chief, `${plan}/proposal`)
     return (page.against?.items ?? []).map(({text}: {text: string}) => text).join('\n')
@@ -61,7 +61,7 @@ test('the page where a plan is proposed says what speaks against it', async (t) 
   t.regex(await against(), /ยังไม่มีรายการตรวจสอบ/)
   await send(t, chief, `${plan}/items`, item(office, {auditableId: idIn(road), personDays: '700'}))
   await send(t, chief, '/audit/risk/reopening/2571')
-  await runJobs(parts)
+  await runJobs(deps)
   const html = (await chief.client.get(`${plan}/proposal`)).text
   t.true(html.includes((await read(chief, plan)).capacity.sentence), 'in the words of the plan’s page')
   t.regex(html, /ยังไม่ได้สรุปผลการประเมินความเสี่ยง/)
@@ -81,7 +81,7 @@ test('the page where a plan is proposed says what speaks against it', async (t) 
 })
 
 test('the pages where a charter and a long-term plan are proposed say that they were sent back', async (t) => {
-  const {parts, chief, governor, id} = await auditOffice(t)
+  const {deps, chief, governor, id} = await auditOffice(t)
   const charter = await send(t, chief, '/audit/charter', {text: 'ข้อ 1 วัตถุประสงค์'})
   const plan = await send(t, chief, '/audit/long-term-plans', {fromYear: '2571', toYear: '2574', strategy: 'ครบ'})
   await send(t, chief, `${plan}/items`, {what: 'ถนน', agencyId: id(treasury), kind: 'compliance', years: ['2571']})
@@ -91,6 +91,6 @@ test('the pages where a charter and a long-term plan are proposed say that they 
     await send(t, governor, `${paper}/signature`, {outcome: 'return', words: 'แก้', returnTo: '0', version: '1'})
     t.true((await chief.client.get(`${address}/proposal`)).text.includes(`href="${paper}"`), address)
   }
-  await runJobs(parts)
+  await runJobs(deps)
   t.regex((await chief.client.get(`${charter}/proposal`)).text, /id="law"/)
 })

@@ -5,14 +5,13 @@ import {approval, item, planned, read, send} from '../../support/audit-plans.ts'
 type Office = Awaited<ReturnType<typeof planned>>
 
 /** Renames the agency, the audit unit and an auditor. */
-async function renameAll(t: Parameters<typeof send>[0], {staff, agency, unit, auditors, parts}: Office) {
+async function renameAll(t: Parameters<typeof send>[0], {staff, agency, unit, auditors, deps}: Office) {
   const registrar = await staff('hr-head', 'ฝ่ายบุคคล')
   const naming = {manner: 'change', since: '15/1/2570', version: '1'}
   const names = {[agency]: 'สำนักงานคลังมุกดาหาร', [unit]: 'หน่วยตรวจสอบภายในจังหวัด'}
   for (const [id, name] of Object.entries(names))
     await send(t, registrar, `/personnel/units/${id}/naming`, {...naming, name, ministry: 'กระทรวงการคลัง'})
-  for (const id of auditors)
-    await parts.db.updateTable('official').set({surname: 'มั่นคง'}).where('id', '=', id).execute()
+  for (const id of auditors) await deps.db.updateTable('official').set({surname: 'มั่นคง'}).where('id', '=', id).execute()
 }
 
 test('units and auditors that are renamed while a plan is up do not hold it up, and the paper says what it said', async (t) => {
@@ -48,10 +47,10 @@ test('so does neither a long-term plan nor a charter wait for its unit that is r
 
 test('another agency or another auditor in the place of one holds the paper up, whatever they are called', async (t) => {
   const office = await planned(t)
-  const {parts, auditor, governor, plan, propose, id, auditors} = office
+  const {deps, auditor, governor, plan, propose, id, auditors} = office
   await send(t, auditor, `${plan}/items`, item(office, {auditors: [auditors[0] ?? '']}))
   const paper = await propose()
-  const planItem = parts.db.updateTable('planItem')
+  const planItem = deps.db.updateTable('planItem')
   const refused = async () => {
     const {status, text} = await governor.client.post(`${paper}/signature`, {...approval, submission: newId()})
     t.is(status, 409)

@@ -50,7 +50,7 @@ test('a report goes to the governor with its orders, and his decision begins the
   const shown = await governor.client.get(paper)
   for (const words of [/ให้เรียกเงินคืนทั้งหมด/, /31 มีนาคม พ.ศ. 2570/, /เบิกค่าเดินทางโดยไม่มีใบสำคัญ/, /12,500.50/])
     t.regex(shown.text, words)
-  await past(office.parts, (db) => db.updateTable('finding').set({title: 'แก้ภายหลัง'}).execute())
+  await past(office.deps, (db) => db.updateTable('finding').set({title: 'แก้ภายหลัง'}).execute())
   t.is((await governor.client.post(`${paper}/signature`, {...ordered, outcome: 'approve'})).status, 422)
   await send(t, governor, `${paper}/signature`, ordered)
   t.like(await engagement(), {state: 'follow-up', reportDecidedOn: '2027-01-15'})
@@ -80,7 +80,7 @@ test('sent back, the engagement stands before its report, and the next edition b
   const again = await send(t, chief, `${report}/proposal`, {route: 'governor', note: ''})
   await send(t, governor, `${again}/signature`, ordered)
   t.regex((await governor.client.get(`${report}/print?edition=1`)).text, /ฉบับแรก/)
-  const steps = await office.parts.db.selectFrom('engagementStep').select('state').orderBy('id').execute()
+  const steps = await office.deps.db.selectFrom('engagementStep').select('state').orderBy('id').execute()
   t.deepEqual(
     steps.map(({state}) => state),
     ['planned', 'final-report', 'response', 'final-report', 'follow-up'],
@@ -130,7 +130,7 @@ test('recalled by who proposed it, the same edition is a draft again', async (t)
 
 test('a report dated before fieldwork ended is refused, and so is one over a gate', async (t) => {
   const office = await answered(t)
-  const {parts, chief, auditor, report, engagementId, bring} = office
+  const {deps, chief, auditor, report, engagementId, bring} = office
   await send(t, auditor, `${report}/edit`, {summary: 'เร็วไป', rating: '', version: '0'})
   await bring({fieldworkEndedOn: '2027-01-16'})
   const early = await chief.client.post(`${report}/proposal`, {route: 'governor', note: ''})
@@ -138,7 +138,7 @@ test('a report dated before fieldwork ended is refused, and so is one over a gat
   t.regex(early.text, /ก่อนวันปฏิบัติงานเสร็จสิ้น/)
   await bring({fieldworkEndedOn: '2026-12-30', conclusion: null})
   const refused = await t.throwsAsync(
-    inWork(parts, chief.caller, (work) => proposeReport(work, parts, engagementId, {route: null, note: null})),
+    inWork(deps, chief.caller, (work) => proposeReport(work, deps, engagementId, {route: null, note: null})),
     {instanceOf: Refusal},
   )
   t.is(refused?.told.key, 'engagement.problem.blocked')
@@ -147,11 +147,11 @@ test('a report dated before fieldwork ended is refused, and so is one over a gat
 
 test('work that no other auditor could review is disclosed in the report, and then is no self-review', async (t) => {
   const office = await answered(t)
-  const {parts, auditor, governor, report, engagement} = office
+  const {deps, auditor, governor, report, engagement} = office
   const row = await engagement()
   const same = {preparerId: auditor.accountId, reviewerId: auditor.accountId, state: 'reviewed'}
-  const paperId = await paperOf(parts, row, 'A-1', same)
-  await past(parts, (db) =>
+  const paperId = await paperOf(deps, row, 'A-1', same)
+  await past(deps, (db) =>
     db
       .insertInto('signOff')
       .values({
@@ -170,7 +170,7 @@ test('work that no other auditor could review is disclosed in the report, and th
         signedOn: '2026-12-29',
         checklist: null,
         note: null,
-        recordedAt: parts.clock.now(),
+        recordedAt: deps.clock.now(),
       })
       .execute(),
   )

@@ -66,17 +66,17 @@ test('a score of another scale is not carried on, and an empty year is not concl
 type Line = {outcome: string; said: string; rule: {title: string}}
 
 test('the rule on high risks is not met by an assessment that was concluded with one of thirteen', async (t) => {
-  const {parts, unit, chief, id} = await auditOffice(t)
+  const {deps, unit, chief, id} = await auditOffice(t)
   const plan = await send(t, chief, '/audit/plans', {year: '2571'})
   const line = async (): Promise<Line> => {
-    await checkAll(parts, {full: true})
+    await checkAll(deps, {full: true})
     const [{model}] = (await read(chief, plan)).panels
     return model.lines.find(({rule}: Line) => /ความเสี่ยงสูง/.test(rule.title))
   }
   t.is((await line()).outcome, 'breached', 'nor by an empty universe')
-  await manyThings(parts, unit, 13, (at) => (at === 0 ? {risk: 100, assessors: 1} : {}))
+  await manyThings(deps, unit, 13, (at) => (at === 0 ? {risk: 100, assessors: 1} : {}))
   // as an earlier version allowed
-  await parts.db.updateTable('riskAssessment').set({completedOn: '2027-01-10', completedByName: 'หัวหน้า'}).execute()
+  await deps.db.updateTable('riskAssessment').set({completedOn: '2027-01-10', completedByName: 'หัวหน้า'}).execute()
   t.is((await line()).outcome, 'breached')
   t.regex((await line()).said, /12 เรื่อง/)
   const auditors = (await read(chief, '/audit/auditors')).items.map((each: {id: string}) => each.id)
@@ -87,11 +87,11 @@ test('the rule on high risks is not met by an assessment that was concluded with
 
 test('the governor signs a plan that tells of unscored subjects, and one that went up without telling', async (t) => {
   const office = await planned(t)
-  const {parts, chief, governor, plan, propose} = office
+  const {deps, chief, governor, plan, propose} = office
   await send(t, chief, `${plan}/items`, item(office))
   const silent = await propose()
   // as an earlier version proposed it
-  await parts.db.updateTable('riskAssessment').set({things: 3}).execute()
+  await deps.db.updateTable('riskAssessment').set({things: 3}).execute()
   await send(t, governor, `${silent}/signature`, approval)
   await send(t, chief, `${plan}/editions`, {reason: 'เลื่อนเดือน'})
   const telling = await propose()

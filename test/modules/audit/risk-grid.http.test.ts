@@ -31,9 +31,9 @@ const said = ({lines}: Row, kind: string) =>
 
 async function universe(t: ExecutionContext, count = 3) {
   const office = await auditOffice(t)
-  const ids = await manyThings(office.parts, office.unit, count, (at) => ({name: `เรื่องที่ ${1000 + at}`}))
+  const ids = await manyThings(office.deps, office.unit, count, (at) => ({name: `เรื่องที่ ${1000 + at}`}))
   const [a = '', b = '', c = ''] = ids
-  const stored = () => office.parts.db.selectFrom('auditable').select(['risk', 'assessors']).orderBy('name').execute()
+  const stored = () => office.deps.db.selectFrom('auditable').select(['risk', 'assessors']).orderBy('name').execute()
   return {...office, ids, a, b, c, stored}
 }
 
@@ -112,8 +112,8 @@ test('what is concluded is shown without fields, and a grid sent too late comes 
 })
 
 test('300 subjects come in three pages, each once, with as many queries as three', async (t) => {
-  const {parts, unit, chief} = await universe(t)
-  const queries = countQueries(parts)
+  const {deps, unit, chief} = await universe(t)
+  const queries = countQueries(deps)
   const cost = async () => {
     await chief.client.get(page)
     queries.reset()
@@ -121,7 +121,7 @@ test('300 subjects come in three pages, each once, with as many queries as three
     return queries.count()
   }
   const few = await cost()
-  await manyThings(parts, unit, 297, (at) => ({name: `อีกเรื่อง ${at}`}))
+  await manyThings(deps, unit, 297, (at) => ({name: `อีกเรื่อง ${at}`}))
   t.is(await cost(), few)
   const seen: string[] = []
   for (let next: string | null = `${page}&show=mine`; next !== null; ) {
@@ -136,7 +136,7 @@ test('300 subjects come in three pages, each once, with as many queries as three
 })
 
 test('last year stands beside the scores, and what others found raises the suggested ones', async (t) => {
-  const {parts, chief, agency, road, id} = await planned(t)
+  const {deps, chief, agency, road, id} = await planned(t)
   await send(t, chief, '/audit/universe/copies/2572')
   const elsewhere = thing(id('สำนักงานที่ดินจังหวัดมุกดาหาร'), {year: '2572', lastAuditedOn: '1/1/2570'})
   const land = idIn(await send(t, chief, '/audit/universe', elsewhere))
@@ -152,7 +152,7 @@ test('last year stands beside the scores, and what others found raises the sugge
     ...{agencyId: agency, auditableId: idIn(road), damage: '250,000', toReturn: '200,000'},
   })
   const amend = (changes: Partial<FindingTable>) =>
-    inWork(parts, chief.caller, async (work) =>
+    inWork(deps, chief.caller, async (work) =>
       findings.change(work, await findings.locked(work, idIn(found), null), changes),
     )
   t.regex((await rowOf(chief, copy, 2572)).track, /หน่วยตรวจอื่นพบในเรื่องนี้ 1 ข้อ \(250,000 บาท\)$/)

@@ -58,8 +58,8 @@ test('what was concluded is scored no more until it is opened again, and the his
 })
 
 test('the ranking goes on over the pages, each thing once, the highest first', async (t) => {
-  const {parts, unit, chief} = await scored(t)
-  await manyThings(parts, unit, 120, (at) => ({name: `เรื่อง ${at}`, risk: 100 + ((at * 37) % 60), assessors: 1}))
+  const {deps, unit, chief} = await scored(t)
+  await manyThings(deps, unit, 120, (at) => ({name: `เรื่อง ${at}`, risk: 100 + ((at * 37) % 60), assessors: 1}))
   const rows: Row[] = []
   for (let next: string | null = `${risk}?year=${year}`; next !== null; ) {
     const page: {items: Row[]; next: string | null} = await read(chief, next)

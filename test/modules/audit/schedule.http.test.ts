@@ -49,7 +49,7 @@ test('an item of the plan is opened by placing it', async (t) => {
 })
 
 test('what is wrong with a slot stands at its field, and what was typed stays', async (t) => {
-  const {chief, parts, id, head, what, place} = await toPlace(t)
+  const {chief, deps, id, head, what, place} = await toPlace(t)
   const post = (more: Record<string, string | string[]>, officialId = head) =>
     chief.client.post('/audit/schedule/slots', placing(what, officialId, more))
   const empty = await post({fromDay: '', toDay: 'พรุ่งนี้', personDays: '0'})
@@ -59,25 +59,25 @@ test('what is wrong with a slot stands at its field, and what was typed stays', 
   t.regex(problemsOf((await post({toDay: '4/11/2570'})).text), /ช่วงนี้มีทั้งหมด 3 วัน/)
   t.regex(problemsOf((await post({fromDay: '1/9/2570'})).text), /เริ่มวันที่ 1 ต\.ค\. 2570/)
   t.regex(problemsOf((await post({toDay: '1/10/2572'})).text), /จัดได้ไม่เกินวันที่ 30 ก\.ย\. 2572/)
-  const stranger = await officialIn(parts, id('สำนักงานจังหวัดมุกดาหาร'), {firstName: 'สาม'})
+  const stranger = await officialIn(deps, id('สำนักงานจังหวัดมุกดาหาร'), {firstName: 'สาม'})
   t.regex(problemsOf((await post({}, stranger)).text), /ไม่ได้เป็นผู้ตรวจสอบ/)
   await place(head)
   t.regex(problemsOf((await post({fromDay: '30/11/2570', toDay: '30/12/2570'})).text), /จัดผู้ตรวจสอบคนนี้ในงานนี้ไว้แล้ว/)
 })
 
 test('whoever worked at the agency within a year is refused until the day it has passed', async (t) => {
-  const {chief, parts, unit, what, id} = await toPlace(t)
-  const late = await officialIn(parts, id('สำนักงานคลังจังหวัดมุกดาหาร'), {firstName: 'สี่'})
-  const posting = await parts.db
+  const {chief, deps, unit, what, id} = await toPlace(t)
+  const late = await officialIn(deps, id('สำนักงานคลังจังหวัดมุกดาหาร'), {firstName: 'สี่'})
+  const posting = await deps.db
     .selectFrom('officialPosting')
     .selectAll()
     .where('officialId', '=', late)
     .executeTakeFirstOrThrow()
-  await parts.db
+  await deps.db
     .insertInto('officialPosting')
     .values({...posting, id: `${posting.id.slice(0, -3)}ZZZ`, unitId: unit, validFrom: '2027-03-01'})
     .execute()
-  await parts.db.updateTable('official').set({unitId: unit}).where('id', '=', late).execute()
+  await deps.db.updateTable('official').set({unitId: unit}).where('id', '=', late).execute()
   const refused = await chief.client.post('/audit/schedule/slots', placing(what, late))
   t.is(refused.status, 422)
   t.regex(problemsOf(refused.text), /มอบหมายไม่ได้ถึงวันที่ 28 ก\.พ\. 2571/)
@@ -175,9 +175,9 @@ test('an auditor records his own leave and the head anybody’s; it is changed, 
 })
 
 test('plan against actual: items and person-days by quarter, beside what was begun and worked', async (t) => {
-  const {chief, parts, head, engagement, unit} = await toPlace(t)
+  const {chief, deps, head, engagement, unit} = await toPlace(t)
   const id = engagement.split('/').at(-1) ?? ''
-  await parts.db.updateTable('engagement').set({startedOn: '2027-11-02'}).where('id', '=', id).execute()
+  await deps.db.updateTable('engagement').set({startedOn: '2027-11-02'}).where('id', '=', id).execute()
   const hours = {
     engagementId: id,
     unitId: unit,
@@ -186,7 +186,7 @@ test('plan against actual: items and person-days by quarter, beside what was beg
     recordedAt: '',
     recordedByName: '',
   }
-  await parts.db
+  await deps.db
     .insertInto('workHours')
     .values({id: id.replace(/.$/, 'Z'), ...hours, workedOn: '2028-01-05', minutes: 420})
     .execute()
@@ -199,10 +199,10 @@ test('plan against actual: items and person-days by quarter, beside what was beg
 })
 
 test('my work: what begins within fourteen days, and what should have begun', async (t) => {
-  const {parts, chief, head, place, special} = await toPlace(t)
+  const {deps, chief, head, place, special} = await toPlace(t)
   await place(head)
   const day = async (today: string) => {
-    parts.clock.today = () => today
+    deps.clock.today = () => today
     const {awaits, tiles} = await read(chief, '/')
     return [...awaits, ...tiles].map(({label}: {label: string}) => label)
   }
@@ -242,10 +242,10 @@ test('the schedule is the audit unit’s and the governor’s: nobody else finds
 })
 
 test('however much is placed, the year is read in the same few queries', async (t) => {
-  const {parts, chief, head, other, place, special} = await toPlace(t)
+  const {deps, chief, head, other, place, special} = await toPlace(t)
   await place(head)
   await chief.client.get(scheduleYear)
-  const queries = countQueries(parts)
+  const queries = countQueries(deps)
   await chief.client.get(scheduleYear)
   const few = queries.count()
   const more = {personDays: '1', accept: ['engagement', 'capacity', 'outsideMonths'], reason: 'ทำพร้อมกัน'}

@@ -113,9 +113,9 @@ const step: fc.Arbitrary<Step> = fc.oneof(
 )
 
 test('whatever is placed, moved, split and removed: no two slots of an auditor lie over one another without a reason', async (t) => {
-  const {parts, chief, head, other, what, special} = await toPlace(t)
+  const {deps, chief, head, other, what, special} = await toPlace(t)
   const works = [what, await special('ตรวจสอบ ก'), await special('ตรวจสอบ ข')]
-  const slots = () => parts.db.selectFrom('engagementSlot').selectAll().orderBy('id').execute()
+  const slots = () => deps.db.selectFrom('engagementSlot').selectAll().orderBy('id').execute()
   const act = async (one: Step, work: Work) => {
     const rows = await slots()
     const placing = (of: Extract<Step, {accept: boolean}>) => ({
@@ -145,10 +145,10 @@ test('whatever is placed, moved, split and removed: no two slots of an auditor l
   await fc.assert(
     fc.asyncProperty(fc.array(step, {minLength: 10, maxLength: 16, size: 'max'}), async (steps) => {
       for (const {id, version} of await slots())
-        await inWork(parts, chief.caller, (work) => removeSlot(work, id, version))
+        await inWork(deps, chief.caller, (work) => removeSlot(work, id, version))
       for (const one of steps) {
         try {
-          await inWork(parts, chief.caller, (work) => act(one, work))
+          await inWork(deps, chief.caller, (work) => act(one, work))
           done += 1
         } catch (error) {
           if (!(error instanceof Refusal)) throw error

@@ -43,12 +43,12 @@ const signedThen = (absent: number[], who: number): [number[], Step[]] => [
 ]
 
 test('no sequence of allowed actions leaves a paper reviewed by who had a hand in it, but a disclosed second look', async (t) => {
-  const {parts, chief, auditor, engagementId} = await fieldwork(t)
-  const outsider = await peer(parts, engagementId, chief.client)
+  const {deps, chief, auditor, engagementId} = await fieldwork(t)
+  const outsider = await peer(deps, engagementId, chief.client)
   const people = [auditor, chief, outsider]
   const seen = new Set<string>()
   const leave = (id: string, left: boolean) =>
-    parts.db
+    deps.db
       .updateTable('account')
       .set({closedAt: left ? '2027-01-01T00:00:00.000Z' : null})
       .where('id', '=', id)
@@ -56,11 +56,11 @@ test('no sequence of allowed actions leaves a paper reviewed by who had a hand i
   let number = 0
   await fc.assert(
     fc.asyncProperty(fc.subarray([1, 2]), steps, async (absent, sequence) => {
-      await parts.db.updateTable('account').set({closedAt: null}).execute()
+      await deps.db.updateTable('account').set({closedAt: null}).execute()
       const away = new Set<number>(absent)
       for (const who of away) await leave(people[who]?.accountId ?? '', true)
       number += 1
-      const id = await inWork(parts, auditor.caller, (work) =>
+      const id = await inWork(deps, auditor.caller, (work) =>
         openPaper(work, engagementId, {...written, procedureId: null, reference: `A-${number}`, version: 0}),
       )
       const hands = new Set([auditor.accountId])
@@ -73,12 +73,12 @@ test('no sequence of allowed actions leaves a paper reviewed by who had a hand i
           continue
         }
         if (away.has(who)) continue
-        const paper = await parts.db
+        const paper = await deps.db
           .selectFrom('workingPaper')
           .selectAll()
           .where('id', '=', id)
           .executeTakeFirstOrThrow()
-        const note = await parts.db.selectFrom('reviewNote').selectAll().where('paperId', '=', id).executeTakeFirst()
+        const note = await deps.db.selectFrom('reviewNote').selectAll().where('paperId', '=', id).executeTakeFirst()
         const {version} = paper
         const acts: Record<Exclude<(typeof verbs)[number], 'leave' | 'return'>, (work: Work) => Promise<void>> = {
           edit: (work) =>
@@ -109,7 +109,7 @@ test('no sequence of allowed actions leaves a paper reviewed by who had a hand i
             answerNote(work, engagementId, id, note?.id ?? '', {answer: 'ตอบ', version: note?.version ?? 0}),
           clear: (work) => clearNote(work, engagementId, id, note?.id ?? '', {version: note?.version ?? 0}),
         }
-        const done = await inWork({...parts, clock: clockOn(day)}, person.caller, acts[verb]).then(
+        const done = await inWork({...deps, clock: clockOn(day)}, person.caller, acts[verb]).then(
           () => true,
           (error: unknown) => {
             if (error instanceof Refusal) return false
@@ -118,7 +118,7 @@ test('no sequence of allowed actions leaves a paper reviewed by who had a hand i
         )
         if (done && (verb === 'edit' || verb === 'sample')) hands.add(person.accountId)
         if (!done || verb !== 'review') continue
-        const signatures = await parts.db
+        const signatures = await deps.db
           .selectFrom('signOff')
           .selectAll()
           .where('subjectId', '=', id)
@@ -128,7 +128,7 @@ test('no sequence of allowed actions leaves a paper reviewed by who had a hand i
         seen.add(last?.way ?? '')
         if (last?.way === 'second-look') {
           t.deepEqual(JSON.parse(last.checklist ?? '[]'), [...secondLookChecklist])
-          const open = await parts.db.selectFrom('account').select('id').where('closedAt', 'is', null).execute()
+          const open = await deps.db.selectFrom('account').select('id').where('closedAt', 'is', null).execute()
           for (const each of [auditor, chief])
             if (open.some((account) => account.id === each.accountId))
               t.true(hands.has(each.accountId), 'nobody else could')

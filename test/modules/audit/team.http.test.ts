@@ -24,15 +24,11 @@ async function office(t: ExecutionContext) {
   const page = () => read(chief, team)
   /** An official's history: posted to a unit, and then to the audit unit from a day on. */
   const cameFrom = async (officialId: string, unitId: string, on: string) => {
-    const {parts} = made
-    await parts.db.updateTable('officialPosting').set({validFrom: on}).where('officialId', '=', officialId).execute()
-    const [row] = await parts.db
-      .selectFrom('officialPosting')
-      .selectAll()
-      .where('officialId', '=', officialId)
-      .execute()
+    const {deps} = made
+    await deps.db.updateTable('officialPosting').set({validFrom: on}).where('officialId', '=', officialId).execute()
+    const [row] = await deps.db.selectFrom('officialPosting').selectAll().where('officialId', '=', officialId).execute()
     if (!row) throw new Error('no posting')
-    await parts.db
+    await deps.db
       .insertInto('officialPosting')
       .values({...row, id: newId(), unitId, validFrom: null})
       .execute()
@@ -64,8 +60,8 @@ test('the chief auditor assigns a lead and a member, once each; the gate is then
 })
 
 test('only the auditors of the unit are assigned', async (t) => {
-  const {parts, id, assign} = await office(t)
-  const elsewhere = await officialIn(parts, id('สำนักงานจังหวัดมุกดาหาร'))
+  const {deps, id, assign} = await office(t)
+  const elsewhere = await officialIn(deps, id('สำนักงานจังหวัดมุกดาหาร'))
   t.regex(problemsOf((await assign(elsewhere)).text), /ผู้ตรวจสอบ/)
   t.is((await assign('x')).status, 422)
 })
@@ -83,7 +79,7 @@ test('an auditor who is not on the team reads, and is told why he may not write'
 })
 
 test('the lead is changed from today on; who led stays as a member; a stale page is told', async (t) => {
-  const {parts, chief, head, second, assign, page} = await office(t)
+  const {deps, chief, head, second, assign, page} = await office(t)
   await assign(second, 'lead', '1/1/2570')
   await assign(head, 'member', '1/1/2570')
   const before = await page()
@@ -97,14 +93,14 @@ test('the lead is changed from today on; who led stays as a member; a stale page
     ['นายหนึ่ง หัวหน้าคณะ', 'นายสอง ผู้ตรวจสอบ'],
   )
   t.is(members.length, 4, 'what they were until yesterday stands too')
-  t.like((await verifyTrail(parts.db)) as object, {problems: []})
+  t.like((await verifyTrail(deps.db)) as object, {problems: []})
 })
 
 test('an auditor removed in the middle leaves his papers; the page says what he leaves open', async (t) => {
-  const {parts, chief, auditor, engagement, team, second, assign, page} = await office(t)
+  const {deps, chief, auditor, engagement, team, second, assign, page} = await office(t)
   await assign(second, 'lead', '1/1/2570')
   const engagementId = idIn(engagement)
-  await parts.db
+  await deps.db
     .insertInto('auditProcedure')
     .values({
       id: newId(),
@@ -153,7 +149,7 @@ test('a look-back bars, with its reason at the field, whatever is disclosed; a d
 })
 
 test('a posting in a group under the agency, or in an agency since merged into it, is found in the records', async (t) => {
-  const {parts, id, chief, head, second, cameFrom, merge} = await office(t)
+  const {deps, id, chief, head, second, cameFrom, merge} = await office(t)
   const agencyId = id('สำนักงานจังหวัดมุกดาหาร')
   const ordered = await send(t, chief, '/audit/engagements', {
     title: 'ตรวจสอบการบริหารงบประมาณ',
@@ -164,7 +160,7 @@ test('a posting in a group under the agency, or in an agency since merged into i
     personDays: '5',
   })
   const lookBacks = async (name: RegExp) => linesOf(await read(chief, `${ordered}/team`), name).length
-  const group = await parts.db
+  const group = await deps.db
     .selectFrom('unit')
     .select('id')
     .where('parentId', '=', agencyId)
@@ -180,7 +176,7 @@ test('a posting in a group under the agency, or in an agency since merged into i
 })
 
 test('work planned for after the year cannot start within it', async (t) => {
-  const {parts, chief, agency, second, cameFrom} = await office(t)
+  const {deps, chief, agency, second, cameFrom} = await office(t)
   await cameFrom(second, agency, '2026-06-01')
   const work = await send(t, chief, '/audit/engagements', {
     title: 'ให้คำปรึกษา',
@@ -192,7 +188,7 @@ test('work planned for after the year cannot start within it', async (t) => {
   })
   const assign = () => chief.client.post(`${work}/team/members`, {officialId: second, role: 'lead', fromDay: today})
   t.is((await assign()).status, 422)
-  await parts.db
+  await deps.db
     .insertInto('engagementSlot')
     .values({
       id: newId(),
@@ -248,8 +244,8 @@ test('who becomes impaired on the team is shown to be removed, and the gate is s
 })
 
 test('words an auditor declares are for him, his head and the governor; the unit hears that there is something', async (t) => {
-  const {parts, chief, auditor, governor, staff, unit, team, engagement} = await office(t)
-  const third = await staff('auditor', 'ผู้ตรวจสอบสาม', {officialId: await officialIn(parts, unit, {firstName: 'สาม'})})
+  const {deps, chief, auditor, governor, staff, unit, team, engagement} = await office(t)
+  const third = await staff('auditor', 'ผู้ตรวจสอบสาม', {officialId: await officialIn(deps, unit, {firstName: 'สาม'})})
   const secret = 'คู่สมรสเป็นผู้รับจ้างของหน่วยงานนี้'
   await send(t, auditor, `${team}/impairments`, {what: secret, declaredOn: today})
   for (const who of [auditor, chief, governor])
@@ -287,8 +283,8 @@ test('the chief auditor discloses his own, with a safeguard and a letter; then h
 })
 
 test('kin are kept by the auditor and his head, seen by nobody else; at the agency they bar', async (t) => {
-  const {parts, id, chief, auditor, governor, staff, unit, team, second, assign, page} = await office(t)
-  const third = await staff('auditor', 'ผู้ตรวจสอบสาม', {officialId: await officialIn(parts, unit, {firstName: 'สาม'})})
+  const {deps, id, chief, auditor, governor, staff, unit, team, second, assign, page} = await office(t)
+  const third = await staff('auditor', 'ผู้ตรวจสอบสาม', {officialId: await officialIn(deps, unit, {firstName: 'สาม'})})
   const address = `/audit/auditors/${second}/kin`
   const given = {
     relation: 'spouse',
@@ -301,7 +297,7 @@ test('kin are kept by the auditor and his head, seen by nobody else; at the agen
   t.is((await auditor.client.post(address, {...given, agencyId: newId()})).status, 422)
   await send(t, auditor, address, given)
   t.regex((await chief.client.get(address)).text, /สมหญิง/)
-  const viewed = await parts.db.selectFrom('event').select('type').where('type', 'like', '%kin.viewed').execute()
+  const viewed = await deps.db.selectFrom('event').select('type').where('type', 'like', '%kin.viewed').execute()
   t.is(viewed.length, 1, 'his own look is not noted, his head’s is')
   for (const who of [third, governor]) {
     t.is((await who.client.get(address)).status, 403)
@@ -343,18 +339,18 @@ test('duties recorded of an auditor, and advice he gave the agency, are found', 
 })
 
 test('impairments of many auditors are found in one query, and the page in as many for one as for many', async (t) => {
-  const {parts, chief, unit, engagement, team} = await office(t)
-  const row = await visibleEngagement(parts.db, chief.caller.ability, idIn(engagement))
+  const {deps, chief, unit, engagement, team} = await office(t)
+  const row = await visibleEngagement(deps.db, chief.caller.ability, idIn(engagement))
   if (!row) throw new Error('no engagement')
-  const queries = countQueries(parts)
+  const queries = countQueries(deps)
   const ids = [newId(), newId(), newId(), newId()]
-  await impairmentsOf(parts.db, row, ids, '2027-01-15')
+  await impairmentsOf(deps.db, row, ids, '2027-01-15')
   t.is(queries.count(), 1)
   await chief.client.get(team)
   queries.reset()
   await chief.client.get(team)
   const few = queries.count()
-  for (const name of ['สาม', 'สี่', 'ห้า']) await officialIn(parts, unit, {firstName: name})
+  for (const name of ['สาม', 'สี่', 'ห้า']) await officialIn(deps, unit, {firstName: name})
   await chief.client.get(team)
   queries.reset()
   await chief.client.get(team)
@@ -362,14 +358,14 @@ test('impairments of many auditors are found in one query, and the page in as ma
 })
 
 test('who is to join later stands before the gate as those who are there, once the work begins sooner than planned', async (t) => {
-  const {parts, chief, agency, engagement, head, second, assign, cameFrom} = await office(t)
+  const {deps, chief, agency, engagement, head, second, assign, cameFrom} = await office(t)
   await cameFrom(second, agency, '2026-07-01')
   const slot = {what: `engagement.${idIn(engagement)}`, officialId: head, toDay: '12/11/2570', personDays: '3'}
   const accept = {accept: ['leave', 'engagement', 'tooManyDays', 'capacity', 'outsideMonths'], reason: 'ตามแผน'}
   await send(t, chief, '/audit/schedule/slots', {...slot, ...accept, fromDay: '1/11/2570'})
   t.is((await assign(second, 'member', '1/11/2570')).status, 303, 'a year and more after he left there')
   t.deepEqual(await blocksOf(chief, engagement), ['ยังไม่ได้กำหนดขอบเขต'])
-  const {id} = await parts.db.selectFrom('engagementSlot').select('id').executeTakeFirstOrThrow()
+  const {id} = await deps.db.selectFrom('engagementSlot').select('id').executeTakeFirstOrThrow()
   await send(t, chief, `/audit/schedule/slots/${id}/removal`, {version: '1'})
   t.regex((await blocksOf(chief, engagement)).join(), /มีเหตุบั่นทอนความเป็นอิสระที่ยังไม่ได้จัดการ 1 เรื่อง/)
 })

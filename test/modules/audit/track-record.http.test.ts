@@ -15,13 +15,13 @@ type Listed = {href: string; name: string; lastAuditedOn: string | null}
 /** An engagement for the road of 2571, whose course a test sets. */
 async function underWay(t: ExecutionContext) {
   const office = await opened(t)
-  const {parts, chief, engagement, agency} = office
+  const {deps, chief, engagement, agency} = office
   const bring = (changes: Partial<EngagementTable>) =>
-    inWork(parts, chief.caller, async (work) =>
+    inWork(deps, chief.caller, async (work) =>
       engagements.change(work, await engagements.locked(work, idIn(engagement), null), changes),
     )
   const found = (...states: FindingState[]) =>
-    inWork(parts, chief.caller, async (work) => {
+    inWork(deps, chief.caller, async (work) => {
       const {id: engagementId, unitId, provinceId} = await engagements.locked(work, idIn(engagement), null)
       const row = {
         unitId,

@@ -22,7 +22,7 @@ async function desk(t: ExecutionContext) {
   async function rowsAt(
     address: string | null,
   ): Promise<{input?: object; agency: string; problems?: {column: string}[]}[]> {
-    const query = office.parts.db
+    const query = office.deps.db
       .selectFrom('universeImport')
       .select('content')
       .where('id', '=', address?.slice(-26) ?? '')
@@ -52,7 +52,7 @@ once('the universes that offices keep give their right results', async (t) => {
 })
 
 once('the example file gives the same items in every layout and mixture', async (t) => {
-  const {parts, auditor, send, rowsAt} = await desk(t)
+  const {deps, auditor, send, rowsAt} = await desk(t)
   const example = await fetch(`${auditor.client.url}/audit/universe/import/example.xlsx`, {
     headers: {cookie: auditor.cookie},
   })
@@ -64,7 +64,7 @@ once('the example file gives the same items in every layout and mixture', async 
   t.like(wanted[0], {budget: 485_000_000, lastAuditedOn: '2024-05-14', contract: '12/2569'})
   for (const layout of layouts) t.deepEqual(await inputs(layout), wanted, layout)
   t.like((await read(auditor, await send(workbookOf(laidOut(clean, ['sheets']))))).items[3], {row: 2, sheet: 'ชุด 2'})
-  const form = universeForm(unitWords(unitsFor((await directoryOn(parts.db)).values(), () => true)).unit)
+  const form = universeForm(unitWords(unitsFor((await directoryOn(deps.db)).values(), () => true)).unit)
   const values = (forms: Layout[]) =>
     readTable(laidOut(clean, forms), form, {today: '2026-12-01'}).rows.map((row) => row.values)
   for (const forms of mixtures) t.deepEqual(values(forms), values([]), forms.join())
@@ -113,12 +113,12 @@ test('an unknown heading and word are asked once and remembered, for the auditor
 })
 
 once('a preview that was stored without its file still opens', async (t) => {
-  const {parts, auditor, send} = await desk(t)
+  const {deps, auditor, send} = await desk(t)
   const address = await send(formFile('71-universe-control.xlsx'))
   const problems = [{column: 'ประเภท', message: {key: 'audit.import.kindUnknown', values: {kind: 'ก'}}}]
   const content = JSON.stringify([{row: 2, name: 'ก', agency: health, outcome: 'refused', problems}])
   const id = newId()
-  await (parts.db as Writer).updateTable('universeImport').set({id, content}).execute()
+  await (deps.db as Writer).updateTable('universeImport').set({id, content}).execute()
   const old = address.slice(0, -26) + id
   t.regex((await auditor.client.get(old)).text, /ไม่รู้จักประเภท “ก”/)
   t.is((await auditor.client.post(`${old}/removal`)).status, 303)

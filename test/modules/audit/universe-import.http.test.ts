@@ -157,7 +157,7 @@ test('a formula that was never calculated and a cell that holds an error are tol
 })
 
 test('what was exported and is imported again is there already, in either language', async (t) => {
-  const {parts, unit, auditor, id} = await auditOffice(t)
+  const {deps, unit, auditor, id} = await auditOffice(t)
   const {cookie, client} = auditor
   const kinds = [
     'project',
@@ -171,7 +171,7 @@ test('what was exported and is imported again is there already, in either langua
     'duty',
   ]
   const sources = ['province', 'cluster', 'interior', 'department', 'advance', 'off-budget']
-  await manyThings(parts, unit, 60, (at, agencies) => ({
+  await manyThings(deps, unit, 60, (at, agencies) => ({
     agencyId: agencies[at % agencies.length] ?? '',
     kind: kinds[at % kinds.length] ?? '',
     budgetSource: sources[at % sources.length] ?? '',

@@ -146,9 +146,9 @@ test('a list is searched and narrowed, and each narrowing is a chip that leads b
 })
 
 test('over the pages every thing comes once, in the order of agencies and names', async (t) => {
-  const {parts, unit, chief} = await universe(t)
+  const {deps, unit, chief} = await universe(t)
   const words = ['ก่อสร้าง', 'เกษตร', 'แกะ', 'กุ้ง', 'ไก่', 'ขนส่ง']
-  await manyThings(parts, unit, 120, (at, agencies) => ({
+  await manyThings(deps, unit, 120, (at, agencies) => ({
     agencyId: agencies[(at * 7) % 5] ?? '',
     name: `${words[at % words.length]} ${at % 40}`,
   }))
@@ -234,11 +234,11 @@ test('copying from last year is offered as long as something is left to copy, wh
 })
 
 test('a page of the list costs three queries however much there is, and its beginning two until something changes', async (t) => {
-  const {parts, unit, chief, add} = await universe(t)
-  await manyThings(parts, unit, 60, (at) => ({name: `เรื่อง ${at}`}))
+  const {deps, unit, chief, add} = await universe(t)
+  await manyThings(deps, unit, 60, (at) => ({name: `เรื่อง ${at}`}))
   const beginning = `${list}?year=2571`
   const {next} = await read(chief, beginning)
-  const queries = countQueries(parts)
+  const queries = countQueries(deps)
   const cost = async (address: string) => {
     queries.reset()
     t.is((await chief.client.get(address)).status, 200)
@@ -247,7 +247,7 @@ test('a page of the list costs three queries however much there is, and its begi
   await cost(beginning)
   t.is(await cost(beginning), 2)
   t.is(await cost(next), 3)
-  await manyThings(parts, unit, 300, (at) => ({name: `อีกเรื่อง ${at}`}))
+  await manyThings(deps, unit, 300, (at) => ({name: `อีกเรื่อง ${at}`}))
   t.is(await cost(beginning), 7, 'with the track records of all things')
   t.is(await cost(beginning), 2)
   t.is(await cost(next), 3)

@@ -39,7 +39,7 @@ test('a paper is written, signed by its preparer and reviewed by the other audit
 })
 
 test('the button to sign is for who may: others who write there are told why they may not', async (t) => {
-  const {auditor, chief, parts, engagementId, paper, sign, read} = await fieldwork(t)
+  const {auditor, chief, deps, engagementId, paper, sign, read} = await fieldwork(t)
   const address = await paper(chief)
   const offered = await read(chief, address)
   t.truthy(offered.sign)
@@ -47,7 +47,7 @@ test('the button to sign is for who may: others who write there are told why the
   const notHis = await read(auditor, address)
   t.is(notHis.sign, null)
   t.regex(notHis.waits.title, /ไม่ได้จัดทำกระดาษทำการนี้/)
-  const day = formatDay(parts.clock.today(), 'th', 'numeric')
+  const day = formatDay(deps.clock.today(), 'th', 'numeric')
   const declared = {what: 'มีเหตุส่วนบุคคล', declaredOn: day}
   const sent = await chief.client.post(`/audit/engagements/${engagementId}/team/impairments`, declared)
   t.is(sent.status, 303, sent.text)
@@ -138,13 +138,13 @@ test('what is missing keeps a paper from being signed, and one begun by mistake 
 })
 
 test('papers are written in fieldwork and until the report is final, and the page says why not otherwise', async (t) => {
-  const {parts, auditor, chief, id, unit, engagementId, papers, paper, sign, review} = await fieldwork(t)
-  const planned = await engagementAt(parts, unit, id('สำนักงานคลังจังหวัดมุกดาหาร'), 'planned')
+  const {deps, auditor, chief, id, unit, engagementId, papers, paper, sign, review} = await fieldwork(t)
+  const planned = await engagementAt(deps, unit, id('สำนักงานคลังจังหวัดมุกดาหาร'), 'planned')
   t.is((await chief.client.post(`/audit/engagements/${planned}/papers`, {...written, reference: 'A-1'})).status, 409)
   t.regex((await chief.client.get(`/audit/engagements/${planned}/papers`)).text, /เมื่อเริ่มปฏิบัติงาน/)
   const address = await paper()
   await sign(auditor, address)
-  await comeTo(parts, engagementId, 'final-report')
+  await comeTo(deps, engagementId, 'final-report')
   t.is((await review(chief, address)).status, 409)
   const late = await auditor.client.post(papers, {...written, reference: 'A-9'})
   t.is(late.status, 409)
@@ -153,9 +153,9 @@ test('papers are written in fieldwork and until the report is final, and the pag
 })
 
 test('an auditor who is not on the team reads and reviews, and is told why he may not write', async (t) => {
-  const {parts, auditor, papers, engagementId} = await fieldwork(t)
+  const {deps, auditor, papers, engagementId} = await fieldwork(t)
   const {officialId} = auditor.caller.actor
-  await parts.db
+  await deps.db
     .updateTable('engagementMember')
     .set({toDay: '2026-12-31'})
     .where('officialId', '=', officialId ?? '')
@@ -186,28 +186,28 @@ test('a reviewer asks, the preparer answers, the reviewer clears, and only then 
 })
 
 test('who wrote in a paper does not review it, and a peer does', async (t) => {
-  const {parts, auditor, chief, engagementId, paper, sign, review, read} = await fieldwork(t)
+  const {deps, auditor, chief, engagementId, paper, sign, review, read} = await fieldwork(t)
   const address = await paper()
   const {version} = await read(chief, address)
   await chief.client.post(`${address}/edit`, {...written, reference: 'A-1', result: 'แก้คำ', version: String(version)})
   await sign(auditor, address)
   t.is((await review(chief, address)).status, 403)
-  const outsider = await peer(parts, engagementId, chief.client)
+  const outsider = await peer(deps, engagementId, chief.client)
   t.is((await review(auditor, address)).status, 403, 'no second look while a peer can review')
   t.is((await review(outsider, address)).status, 303)
   t.is((await read(chief, address)).signatures[0].way, 'สอบทานโดยผู้ตรวจสอบจากภายนอก')
 })
 
 test('a peer sees and reviews the engagement he was asked for, and nothing else', async (t) => {
-  const {parts, auditor, chief, id, unit, engagementId, papers, paper, sign} = await fieldwork(t)
+  const {deps, auditor, chief, id, unit, engagementId, papers, paper, sign} = await fieldwork(t)
   const address = await paper()
   await sign(auditor, address)
-  const outsider = await peer(parts, engagementId, chief.client)
+  const outsider = await peer(deps, engagementId, chief.client)
   t.is((await outsider.client.get(papers)).status, 200)
   t.is((await outsider.client.get(address)).status, 200)
   t.is((await outsider.client.post(papers, {...written, reference: 'A-5'})).status, 403)
   t.is((await outsider.client.post(`${address}/edit`, {...written, reference: 'A-1', version: '2'})).status, 403)
-  const other = await engagementAt(parts, unit, id('สำนักงานคลังจังหวัดมุกดาหาร'), 'fieldwork')
+  const other = await engagementAt(deps, unit, id('สำนักงานคลังจังหวัดมุกดาหาร'), 'fieldwork')
   t.is((await outsider.client.get(`/audit/engagements/${other}/papers`)).status, 404)
   const crossed = `/audit/engagements/${other}/papers/${address.split('/').at(-1)}`
   t.is((await outsider.client.get(crossed)).status, 404)
@@ -232,13 +232,13 @@ test('nobody outside the audit unit sees a paper, an agency least of all', async
 })
 
 test('an auditor who is alone looks again after the days the office set, by a checklist, and it is told so', async (t) => {
-  const {parts, auditor, chief, paper, sign, review, read} = await fieldwork(t)
-  await parts.db.updateTable('account').set({closedAt: parts.clock.now()}).where('id', '=', chief.accountId).execute()
+  const {deps, auditor, chief, paper, sign, review, read} = await fieldwork(t)
+  await deps.db.updateTable('account').set({closedAt: deps.clock.now()}).where('id', '=', chief.accountId).execute()
   const address = await paper()
   await sign(auditor, address)
   t.is((await review(auditor, address)).status, 403, 'not on the day itself')
   t.regex((await auditor.client.get(address)).text, /ทบทวนซ้ำด้วยตนเองได้ตั้งแต่ 18 ม\.ค\. 2570/)
-  await parts.db.updateTable('workingPaper').set({preparedOn: '2027-01-12'}).execute()
+  await deps.db.updateTable('workingPaper').set({preparedOn: '2027-01-12'}).execute()
   const hasty = await review(auditor, address, {checklist: ['purpose']})
   t.is(hasty.status, 422, 'every point is gone through')
   const checklist = ['purpose', 'source', 'sample', 'evidence', 'figures', 'conclusion']
@@ -265,16 +265,16 @@ test('papers and findings point to one another, shown at both ends', async (t) =
 })
 
 test('the papers stand in the order of the file, are filtered and paged, in the same few queries for many', async (t) => {
-  const {parts, auditor, engagementId, unit, papers, paper, read} = await fieldwork(t)
+  const {deps, auditor, engagementId, unit, papers, paper, read} = await fieldwork(t)
   await paper()
   await read(auditor, papers)
-  const queries = countQueries(parts)
+  const queries = countQueries(deps)
   const few = await read(auditor, papers)
   const asked = queries.count()
   t.is(few.items.length, 1)
-  const row = await parts.db.selectFrom('workingPaper').selectAll().executeTakeFirstOrThrow()
+  const row = await deps.db.selectFrom('workingPaper').selectAll().executeTakeFirstOrThrow()
   for (let number = 2; number <= 60; number++)
-    await parts.db
+    await deps.db
       .insertInto('workingPaper')
       .values({
         ...row,
@@ -300,7 +300,7 @@ test('the papers stand in the order of the file, are filtered and paged, in the 
 })
 
 test('a paper with much on it asks as often as one with nothing', async (t) => {
-  const {parts, auditor, chief, engagementId, paper, read} = await fieldwork(t)
+  const {deps, auditor, chief, engagementId, paper, read} = await fieldwork(t)
   const [bare, full] = [await paper(), await paper()]
   const idOf = (address: string) => address.split('/').at(-1) ?? ''
   for (const note of ['ก', 'ข', 'ค']) await chief.client.post(`${full}/notes`, {note})
@@ -308,7 +308,7 @@ test('a paper with much on it asks as often as one with nothing', async (t) => {
   for (const each of more)
     await auditor.client.post(`/audit/engagements/${engagementId}/references/${idOf(full)}`, {toId: idOf(each)})
   await read(auditor, bare)
-  const queries = countQueries(parts)
+  const queries = countQueries(deps)
   await read(auditor, full)
   const asked = queries.count()
   t.true(asked <= 26, String(asked))

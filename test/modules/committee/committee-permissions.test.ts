@@ -3,7 +3,7 @@ import {can, roles} from '#core'
 import {newId} from '#lib'
 import {committees, visibleCommittees} from '#modules/committee/committee/committee.store.ts'
 import {officialsToSeat} from '#modules/committee/committee/member-record.store.ts'
-import {testParts} from '../../support/app.ts'
+import {testDeps} from '../../support/app.ts'
 import {committeeIn} from '../../support/committees.ts'
 import {officialIn} from '../../support/officials.ts'
 import {person} from '../../support/people.ts'
@@ -12,21 +12,21 @@ import {province} from '../../support/province.ts'
 const places = ['จังหวัดมุกดาหาร', 'สำนักงานจังหวัดมุกดาหาร', 'หน่วยงานตรวจสอบภายใน', 'สำนักงานคลังจังหวัดมุกดาหาร']
 
 test('a list holds exactly the committees a role may open, for every role over every unit', async (t) => {
-  const parts = await testParts(t)
-  const {id} = await province(parts)
+  const deps = await testDeps(t)
+  const {id} = await province(deps)
   const rows: {id: string; unitId: string}[] = []
   for (const unitId of places.map(id))
     for (const closedOn of [null, '2026-12-31'])
-      rows.push({id: await committeeIn(parts, unitId, {closedOn, letter: closedOn}), unitId})
+      rows.push({id: await committeeIn(deps, unitId, {closedOn, letter: closedOn}), unitId})
   const sees = new Set<string>()
   for (const role of roles)
     for (const place of places) {
       const scope = role === 'administrator' ? null : id(place)
-      const {ability} = (await person(parts, {roles: [role], unitId: scope})).caller
+      const {ability} = (await person(deps, {roles: [role], unitId: scope})).caller
       const may = rows.filter((row) => can(ability, 'read', 'Committee', row)).map((row) => row.id)
-      const listed = (await committees.all(parts.db, ability).execute()).map((row) => row.id)
+      const listed = (await committees.all(deps.db, ability).execute()).map((row) => row.id)
       t.deepEqual(listed.sort(), [...may].sort(), `${role} over ${place}`)
-      const open = await visibleCommittees(parts.db, ability, {kind: null, closed: false, text: ''})
+      const open = await visibleCommittees(deps.db, ability, {kind: null, closed: false, text: ''})
       t.is(open.length, may.length / 2, `${role} over ${place}`)
       if (may.length > 0) sees.add(role)
     }
@@ -34,23 +34,23 @@ test('a list holds exactly the committees a role may open, for every role over e
 })
 
 test('a member reaches his committee alone, and whoever gives no seats finds nobody to give one', async (t) => {
-  const parts = await testParts(t)
-  const {id} = await province(parts)
+  const deps = await testDeps(t)
+  const {id} = await province(deps)
   const unitId = id('สำนักงานจังหวัดมุกดาหาร')
-  const own = await committeeIn(parts, unitId)
-  await committeeIn(parts, unitId)
-  await officialIn(parts, unitId, {firstName: 'สมหญิง'})
-  const {accountId, caller} = await person(parts)
+  const own = await committeeIn(deps, unitId)
+  await committeeIn(deps, unitId)
+  await officialIn(deps, unitId, {firstName: 'สมหญิง'})
+  const {accountId, caller} = await person(deps)
   const grant = {id: newId(), role: 'committee-member' as const, scopeKind: 'committee', scopeId: own}
   const actor = {...caller.actor, accountId, grants: [{...grant, from: '2027-01-01', to: null}]}
-  const ability = await parts.abilityOf(actor)
+  const ability = await deps.abilityOf(actor)
   t.deepEqual(
-    (await committees.all(parts.db, ability).execute()).map(({id}) => id),
+    (await committees.all(deps.db, ability).execute()).map(({id}) => id),
     [own],
   )
-  t.deepEqual(await officialsToSeat(parts.db, ability, 'สมหญิง', 5), [])
-  const secretary = await person(parts, {roles: ['committee-secretary'], unitId})
-  t.is((await officialsToSeat(parts.db, secretary.caller.ability, 'สมหญิง', 5)).length, 1)
-  const elsewhere = await person(parts, {roles: ['committee-secretary'], unitId: id('สำนักงานคลังจังหวัดมุกดาหาร')})
-  t.deepEqual(await officialsToSeat(parts.db, elsewhere.caller.ability, 'สมหญิง', 5), [])
+  t.deepEqual(await officialsToSeat(deps.db, ability, 'สมหญิง', 5), [])
+  const secretary = await person(deps, {roles: ['committee-secretary'], unitId})
+  t.is((await officialsToSeat(deps.db, secretary.caller.ability, 'สมหญิง', 5)).length, 1)
+  const elsewhere = await person(deps, {roles: ['committee-secretary'], unitId: id('สำนักงานคลังจังหวัดมุกดาหาร')})
+  t.deepEqual(await officialsToSeat(deps.db, elsewhere.caller.ability, 'สมหญิง', 5), [])
 })

@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {verifyTrail} from '#services/history'
 import {runJobs} from '#services/jobs'
-import {type Client, serve, testParts} from '../../support/app.ts'
+import {type Client, serve, testDeps} from '../../support/app.ts'
 import {committeeIn, memberOf} from '../../support/committees.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {officialIn} from '../../support/officials.ts'
@@ -10,13 +10,13 @@ import {province} from '../../support/province.ts'
 import {countQueries} from '../../support/queries.ts'
 
 async function office(t: ExecutionContext) {
-  const parts = await testParts(t)
-  const {id} = await province(parts)
+  const deps = await testDeps(t)
+  const {id} = await province(deps)
   const unitId = id('สำนักงานจังหวัดมุกดาหาร')
-  const client = await serve(t, parts)
-  const someone = (more: Parameters<typeof person>[1]) => person(parts, {unitId: id('จังหวัดมุกดาหาร'), ...more})
+  const client = await serve(t, deps)
+  const someone = (more: Parameters<typeof person>[1]) => person(deps, {unitId: id('จังหวัดมุกดาหาร'), ...more})
   const secretary = client.as((await someone({roles: ['committee-secretary']})).cookie)
-  return {parts, id, unitId, client, someone, secretary}
+  return {deps, id, unitId, client, someone, secretary}
 }
 
 const established = {kind: 'ocsc-subcommittee', name: 'อ.ก.พ.จังหวัดมุกดาหาร', establishedOn: '1 พ.ค. 2567', letter: ''}
@@ -32,7 +32,7 @@ type Shown = {
 const shown = async (client: Client, address: string): Promise<Shown> => (await client.getJson(address)).json()
 
 test('a secretary establishes a committee and names its members: an official, the governor, somebody from outside', async (t) => {
-  const {parts, unitId, client, secretary, someone} = await office(t)
+  const {deps, unitId, client, secretary, someone} = await office(t)
   const governor = await someone({roles: ['governor'], name: 'นายผู้ว่า เมืองมุก'})
   const made = await secretary.post('/committees', {...established, unitId})
   t.is(made.status, 303)
@@ -42,14 +42,14 @@ test('a secretary establishes a committee and names its members: an official, th
   const from = {fromDay: '1 พ.ค. 2567', toDay: '', letter: '', replacesId: ''}
   const name = (fields: Record<string, string | string[]>) => secretary.post(`${address}/members`, {...from, ...fields})
   t.is((await name({way: 'post', capacity: 'chair', positionId: 'governor'})).status, 303)
-  const officialId = await officialIn(parts, unitId, {firstName: 'สมหญิง', positionTitle: 'หัวหน้ากลุ่มงาน'})
+  const officialId = await officialIn(deps, unitId, {firstName: 'สมหญิง', positionTitle: 'หัวหน้ากลุ่มงาน'})
   const found = await secretary.get(`${address}/members/new?way=official&capacity=elected&q=สมหญิง`)
   t.regex(found.text, /นายสมหญิง ใจดี · หัวหน้ากลุ่มงาน/)
-  const renamed = await officialIn(parts, unitId, {firstName: 'มาลัย'})
-  await parts.db.updateTable('official').set({searchText: 'มาลัยใจดี นามเดิม'}).where('id', '=', renamed).execute()
+  const renamed = await officialIn(deps, unitId, {firstName: 'มาลัย'})
+  await deps.db.updateTable('official').set({searchText: 'มาลัยใจดี นามเดิม'}).where('id', '=', renamed).execute()
   const former = await secretary.get(`${address}/members/new?way=official&capacity=elected&q=นามเดิม`)
   t.notRegex(former.text, /นายมาลัย/, 'whom he seats he knows by the name of today')
-  const official = await person(parts, {officialId})
+  const official = await person(deps, {officialId})
   const own = client.as(official.cookie)
   t.is((await own.get(address)).status, 404)
   t.is((await name({way: 'official', capacity: 'elected', officialId, ministry: ''})).status, 303)
@@ -65,7 +65,7 @@ test('a secretary establishes a committee and names its members: an official, th
       ['ข้าราชการที่ได้รับเลือก', 'นายสมหญิง ใจดี', '2027-04-30'],
     ],
   )
-  await runJobs(parts)
+  await runJobs(deps)
   const said = (await shown(secretary, address)).panels.flatMap(({model}) => model.lines)
   t.true(said.some((line) => line.outcome === 'breached' && /องค์ประกอบไม่ครบ/.test(line.said)))
   const html = await secretary.get(address)
@@ -73,17 +73,17 @@ test('a secretary establishes a committee and names its members: an official, th
   t.regex(html.text, /มาตรา 19/)
   t.regex((await secretary.get('/committees')).text, /อ\.ก\.พ\.จังหวัดมุกดาหาร/)
   // the governor is its chair, and with the official he reads it as a member
-  const grants = parts.db.selectFrom('roleGrant').selectAll().where('role', '=', 'committee-member')
+  const grants = deps.db.selectFrom('roleGrant').selectAll().where('role', '=', 'committee-member')
   t.deepEqual(
     (await grants.orderBy('id').execute()).map(({accountId, scopeKind}) => [accountId, scopeKind]),
     [governor, official].map(({accountId}) => [accountId, 'committee']),
   )
-  t.like((await verifyTrail(parts.db)) as object, {problems: []})
+  t.like((await verifyTrail(deps.db)) as object, {problems: []})
 })
 
 test('what is wrong with a new member is told all at once, at the field, and what was typed stays', async (t) => {
-  const {parts, unitId, secretary} = await office(t)
-  const address = `/committees/${await committeeIn(parts, unitId)}`
+  const {deps, unitId, secretary} = await office(t)
+  const address = `/committees/${await committeeIn(deps, unitId)}`
   const sent = await secretary.post(`${address}/members`, {
     way: 'person',
     capacity: 'expert',
@@ -105,10 +105,10 @@ test('what is wrong with a new member is told all at once, at the field, and wha
 })
 
 test('who follows somebody in the middle of a term serves the rest of it, and the other is a former member', async (t) => {
-  const {parts, unitId, secretary} = await office(t)
-  const committee = await committeeIn(parts, unitId)
+  const {deps, unitId, secretary} = await office(t)
+  const committee = await committeeIn(deps, unitId)
   const address = `/committees/${committee}`
-  const before = await memberOf(parts, committee, {
+  const before = await memberOf(deps, committee, {
     capacity: 'elected',
     name: 'นายเดิม ก่อนหน้า',
     ministry: 'กระทรวงมหาดไทย',
@@ -144,9 +144,9 @@ test('who follows somebody in the middle of a term serves the rest of it, and th
 })
 
 test('another term begins as a seat of its own, and two who renew it at once do so once', async (t) => {
-  const {parts, unitId, secretary} = await office(t)
-  const committee = await committeeIn(parts, unitId)
-  const seat = await memberOf(parts, committee, {capacity: 'expert', fields: '["law"]', otherCommittees: 0})
+  const {deps, unitId, secretary} = await office(t)
+  const committee = await committeeIn(deps, unitId)
+  const seat = await memberOf(deps, committee, {capacity: 'expert', fields: '["law"]', otherCommittees: 0})
   const address = `/committees/${committee}`
   const renewal = {fromDay: '1 พ.ค. 2570', toDay: '', letter: 'คำสั่งที่ 7/2570', version: '1'}
   t.is((await secretary.post(`${address}/members/${seat}/renewal`, renewal)).status, 303)
@@ -156,9 +156,9 @@ test('another term begins as a seat of its own, and two who renew it at once do 
 })
 
 test('a member reads his committee and no other, until his seat is ended', async (t) => {
-  const {parts, unitId, secretary, client, someone} = await office(t)
-  const own = await committeeIn(parts, unitId)
-  const other = await committeeIn(parts, unitId, {name: 'คณะอื่น', kind: 'ethics'})
+  const {deps, unitId, secretary, client, someone} = await office(t)
+  const own = await committeeIn(deps, unitId)
+  const other = await committeeIn(deps, unitId, {name: 'คณะอื่น', kind: 'ethics'})
   const member = await someone({name: 'นายกรรมการ ภายนอก'})
   const reader = client.as(member.cookie)
   const named = await secretary.post(`/committees/${own}/members`, {
@@ -181,23 +181,23 @@ test('a member reads his committee and no other, until his seat is ended', async
 })
 
 test('the night gives a new governor the chair and its papers', async (t) => {
-  const {parts, unitId, someone, client} = await office(t)
-  const committee = await committeeIn(parts, unitId)
-  await memberOf(parts, committee, {capacity: 'chair', office: 'governor', toDay: null})
+  const {deps, unitId, someone, client} = await office(t)
+  const committee = await committeeIn(deps, unitId)
+  await memberOf(deps, committee, {capacity: 'chair', office: 'governor', toDay: null})
   const governor = await someone({roles: ['governor']})
   const {followSeats} = await import('#modules/committee/committee/member-access.actions.ts')
   const {consoleCaller} = await import('../../support/console.ts')
-  const job = {caller: await consoleCaller(parts), signal: new AbortController().signal}
-  t.deepEqual(await followSeats(parts, job as never), {changed: 1})
-  t.deepEqual(await followSeats(parts, job as never), {changed: 0})
-  const grants = await parts.db.selectFrom('roleGrant').select('accountId').where('scopeId', '=', committee).execute()
+  const job = {caller: await consoleCaller(deps), signal: new AbortController().signal}
+  t.deepEqual(await followSeats(deps, job as never), {changed: 1})
+  t.deepEqual(await followSeats(deps, job as never), {changed: 0})
+  const grants = await deps.db.selectFrom('roleGrant').select('accountId').where('scopeId', '=', committee).execute()
   t.deepEqual(grants, [{accountId: governor.accountId}])
   t.is((await client.as(governor.cookie).get(`/committees/${committee}`)).status, 200)
 })
 
 test('a closed committee stands in its own list and takes no member', async (t) => {
-  const {parts, unitId, secretary} = await office(t)
-  const committee = await committeeIn(parts, unitId)
+  const {deps, unitId, secretary} = await office(t)
+  const committee = await committeeIn(deps, unitId)
   const address = `/committees/${committee}`
   const early = await secretary.post(`${address}/closure`, {closedOn: '1 ก.พ. 2570', reason: 'หมดภารกิจ', version: '1'})
   t.is(early.status, 422)
@@ -213,22 +213,22 @@ test('a closed committee stands in its own list and takes no member', async (t) 
 })
 
 test('every page and form of a committee is valid HTML in both languages, whoever has the seat', async (t) => {
-  const {parts, id, unitId, secretary} = await office(t)
-  const committee = await committeeIn(parts, unitId)
-  const officialId = await officialIn(parts, unitId)
+  const {deps, id, unitId, secretary} = await office(t)
+  const committee = await committeeIn(deps, unitId)
+  const officialId = await officialIn(deps, unitId)
   const seats = [
-    await memberOf(parts, committee, {capacity: 'chair', office: 'governor', toDay: null}),
-    await memberOf(parts, committee, {capacity: 'expert', fields: '["law"]', otherCommittees: 1}),
-    await memberOf(parts, committee, {capacity: 'elected', officialId, ministry: 'กระทรวงการคลัง'}),
-    await memberOf(parts, committee, {
+    await memberOf(deps, committee, {capacity: 'chair', office: 'governor', toDay: null}),
+    await memberOf(deps, committee, {capacity: 'expert', fields: '["law"]', otherCommittees: 1}),
+    await memberOf(deps, committee, {capacity: 'elected', officialId, ministry: 'กระทรวงการคลัง'}),
+    await memberOf(deps, committee, {
       capacity: 'elected',
       name: 'นายเก่า',
       endedOn: '2026-12-01',
       endedReason: 'ลาออก',
     }),
-    await memberOf(parts, committee, {capacity: 'elected', name: 'นายใหม่', fromDay: '2027-02-01'}),
+    await memberOf(deps, committee, {capacity: 'elected', name: 'นายใหม่', fromDay: '2027-02-01'}),
   ]
-  const council = await committeeIn(parts, id('จังหวัดมุกดาหาร'), {kind: 'good-governance'})
+  const council = await committeeIn(deps, id('จังหวัดมุกดาหาร'), {kind: 'good-governance'})
   const address = `/committees/${committee}`
   const pages = [
     '/committees',
@@ -257,30 +257,30 @@ test('every page and form of a committee is valid HTML in both languages, whoeve
 })
 
 test('an entry is corrected with what stood there before the eyes', async (t) => {
-  const {parts, unitId, secretary} = await office(t)
-  const committee = await committeeIn(parts, unitId)
-  const expert = await memberOf(parts, committee, {capacity: 'expert', fields: '["law"]', otherCommittees: 1})
+  const {deps, unitId, secretary} = await office(t)
+  const committee = await committeeIn(deps, unitId)
+  const expert = await memberOf(deps, committee, {capacity: 'expert', fields: '["law"]', otherCommittees: 1})
   const form = `/committees/${committee}/members/${expert}/change`
   t.regex((await secretary.get(form)).text, /value="1\/5\/2567"/)
   const given = {name: 'นางสาวจันทร์ ดีงาม', post: 'ทนายความ', accountName: '', letter: '', version: '1'}
   const days = {fromDay: '1/6/2567', toDay: ''}
   const sent = await secretary.post(form, {...given, ...days, fields: ['law', 'management'], otherCommittees: '0'})
   t.is(sent.status, 303)
-  const row = await parts.db.selectFrom('committeeMember').selectAll().where('id', '=', expert).executeTakeFirst()
+  const row = await deps.db.selectFrom('committeeMember').selectAll().where('id', '=', expert).executeTakeFirst()
   t.like(row, {post: 'ทนายความ', fields: '["law","management"]', otherCommittees: 0, toDay: '2027-05-31', version: 2})
   t.is((await secretary.post(form, {...given, ...days, fields: ['law'], otherCommittees: '0'})).status, 409)
 })
 
 test('the list asks the database as often for many committees as for few', async (t) => {
-  const {parts, unitId, secretary} = await office(t)
+  const {deps, unitId, secretary} = await office(t)
   const add = async (count: number) => {
     for (let at = 0; at < count; at++) {
-      const committee = await committeeIn(parts, unitId, {name: `คณะที่ ${at}`})
-      await memberOf(parts, committee, {officialId: await officialIn(parts, unitId)})
-      await memberOf(parts, committee, {capacity: 'chair', office: 'governor', toDay: null})
+      const committee = await committeeIn(deps, unitId, {name: `คณะที่ ${at}`})
+      await memberOf(deps, committee, {officialId: await officialIn(deps, unitId)})
+      await memberOf(deps, committee, {capacity: 'chair', office: 'governor', toDay: null})
     }
   }
-  const queries = countQueries(parts)
+  const queries = countQueries(deps)
   const asked = async () => {
     await secretary.get('/committees')
     queries.reset()

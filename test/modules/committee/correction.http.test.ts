@@ -8,7 +8,7 @@ const text = (html: string) =>
   (/<main[\s\S]*<\/main>/.exec(html)?.[0] ?? '').replace(/<[^>]+>/g, ' ').replace(/\s+/g, ' ')
 
 test('what was recorded in the room is corrected with a reason, also in minutes that were sent, until they are confirmed', async (t) => {
-  const {parts, secretary, members, meeting, items} = await heldMeeting(t, {there: 5, items: [matter()]})
+  const {deps, secretary, members, meeting, items} = await heldMeeting(t, {there: 5, items: [matter()]})
   const [item = ''] = items
   const record = `${meeting}/record`
   t.is((await secretary.get(record)).status, 409, 'it is not over')
@@ -21,7 +21,7 @@ test('what was recorded in the room is corrected with a reason, also in minutes 
   await send(t, secretary, `${meeting}/minutes/sending`)
 
   const came = members.filter((_, at) => at !== 1).map(({id}) => id)
-  const {version: seen} = await parts.db
+  const {version: seen} = await deps.db
     .selectFrom('meeting')
     .select('version')
     .where('id', '=', meeting.split('/').at(-1) ?? '')
@@ -44,7 +44,7 @@ test('what was recorded in the room is corrected with a reason, also in minutes 
   t.regex(minutes, new RegExp(`ผู้ไม่มาประชุม[\\s\\S]*${members[1]?.name}`))
 
   const correction = `${item}/vote`
-  const {version} = await parts.db
+  const {version} = await deps.db
     .selectFrom('agendaItem')
     .select('version')
     .where('part', '=', 4)
@@ -56,15 +56,15 @@ test('what was recorded in the room is corrected with a reason, also in minutes 
   t.regex(text((await secretary.get(`${meeting}/minutes/print`)).text), /ไม่เห็นชอบ/)
 
   const next = await send(t, secretary, '/meetings', {
-    committeeId: (await parts.db.selectFrom('committee').select('id').executeTakeFirstOrThrow()).id,
+    committeeId: (await deps.db.selectFrom('committee').select('id').executeTakeFirstOrThrow()).id,
     ...{heldOn: '15/1/2570', startsAt: '13:30', place: 'ห้องเดิม'},
   })
-  await parts.db
+  await deps.db
     .updateTable('meeting')
     .set({state: 'ended'})
     .where('id', '=', next.split('/').at(-1) ?? '')
     .execute()
-  const sent = await parts.db.selectFrom('minutes').select('version').executeTakeFirstOrThrow()
+  const sent = await deps.db.selectFrom('minutes').select('version').executeTakeFirstOrThrow()
   const confirmed = {meetingId: next.split('/').at(-1) ?? '', corrections: '', version: String(sent.version)}
   await send(t, secretary, `${meeting}/minutes/confirmation`, confirmed)
   for (const path of [record, correction]) t.is((await secretary.get(path)).status, 409, path)

@@ -22,7 +22,7 @@ test('where the quorum is lost in the middle of an item, it can be put off and n
 
 test('of two secretaries who record the vote at once one does, and the other is told; whoever opens the room anew finds it as it was', async (t) => {
   const {
-    parts,
+    deps,
     meeting,
     secretary,
     items: [item = ''],
@@ -39,7 +39,7 @@ test('of two secretaries who record the vote at once one does, and the other is 
   t.deepEqual(votes.map(({status}) => status).sort(), [303, 409])
   const late = votes.find(({status}) => status === 409)
   t.regex(late?.text ?? '', /<textarea[^>]*>\s*ได้ \d เสียง/, 'what was typed stays')
-  t.is((await parts.db.selectFrom('resolution').select('id').execute()).length, 1)
+  t.is((await deps.db.selectFrom('resolution').select('id').execute()).length, 1)
   t.is((await secretary.getJson(`${meeting}/room`)).json().members.length, before.members.length)
 })
 

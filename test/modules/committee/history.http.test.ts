@@ -40,13 +40,13 @@ test('whom an item concerns and what was said stand in its history for whoever k
 })
 
 test('the history of a resolution tells how it was decided, and what a correction changed', async (t) => {
-  const {parts, secretary, meeting, items} = await heldMeeting(t)
+  const {deps, secretary, meeting, items} = await heldMeeting(t)
   const [item = ''] = items
   await send(t, secretary, `${meeting}/opening`)
   await send(t, secretary, `${item}/opening`)
   await send(t, secretary, `${item}/resolution`, {way: 'show', for: '4', against: '2', text: 'เห็นชอบ'})
   await send(t, secretary, `${meeting}/ending`)
-  const {id} = await parts.db.selectFrom('resolution').select('id').executeTakeFirstOrThrow()
+  const {id} = await deps.db.selectFrom('resolution').select('id').executeTakeFirstOrThrow()
   t.deepEqual(await latest(secretary, 'Resolution', id), [
     'งดออกเสียง: null → 0',
     'ผ่าน: null → ใช่',
@@ -56,7 +56,7 @@ test('the history of a resolution tells how it was decided, and what a correctio
     'ไม่เห็นชอบ: null → 2',
   ])
   const counted = {way: 'show', for: '2', against: '4', text: 'เห็นชอบ', reason: 'นับผิด'}
-  const {version} = await parts.db
+  const {version} = await deps.db
     .selectFrom('agendaItem')
     .select('version')
     .where('part', '=', 4)
@@ -66,7 +66,7 @@ test('the history of a resolution tells how it was decided, and what a correctio
 })
 
 test('the history of minutes tells what was written in them', async (t) => {
-  const {parts, secretary, meeting} = await heldMeeting(t)
+  const {deps, secretary, meeting} = await heldMeeting(t)
   await send(t, secretary, `${meeting}/opening`)
   await send(t, secretary, `${meeting}/ending`)
   await send(t, secretary, `${meeting}/minutes`)
@@ -78,7 +78,7 @@ test('the history of minutes tells what was written in them', async (t) => {
     version: '1',
   }
   await send(t, secretary, `${meeting}/minutes/edit`, words)
-  const {id} = await parts.db.selectFrom('minutes').select('id').executeTakeFirstOrThrow()
+  const {id} = await deps.db.selectFrom('minutes').select('id').executeTakeFirstOrThrow()
   t.deepEqual(await latest(secretary, 'Minutes', id), [
     'ข้อความเมื่อเริ่มประชุม: null → ประธานกล่าวเปิด',
     'ผู้ตรวจรายงานการประชุม: null → นายตรวจ ทาน',

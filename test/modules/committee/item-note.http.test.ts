@@ -3,7 +3,7 @@ import {heldMeeting, matter, send} from '../../support/meetings.ts'
 
 test('what a member notes for himself nobody else reads, neither on a page nor in the trail', async (t) => {
   const words = 'ถามเรื่องงบประมาณก่อนลงมติ'
-  const {parts, secretary, members, items} = await heldMeeting(t, {items: [matter({parties: 'ปิติ ยินดี'})]})
+  const {deps, secretary, members, items} = await heldMeeting(t, {items: [matter({parties: 'ปิติ ยินดี'})]})
   const [item = ''] = items
   const [chair, other, , concerned] = members.map(({client}) => client)
   if (!chair || !other || !concerned) return t.fail()
@@ -18,8 +18,8 @@ test('what a member notes for himself nobody else reads, neither on a page nor i
     }
   }
   t.is((await concerned.post(`${item}/note`, {text: words, version: '0'})).status, 404)
-  const kept = await parts.db.selectFrom('itemNote').selectAll().execute()
-  const payloads = await parts.db.selectFrom('eventPayload').selectAll().execute()
+  const kept = await deps.db.selectFrom('itemNote').selectAll().execute()
+  const payloads = await deps.db.selectFrom('eventPayload').selectAll().execute()
   t.false(JSON.stringify([kept, payloads]).includes(words))
 
   const late = await chair.post(`${item}/note`, {text: 'จากหน้าต่างเดิม', version: '0'})

@@ -35,7 +35,7 @@ async function wholeHistory(client: Client, item: string): Promise<string> {
 }
 
 test('papers are encrypted when their item becomes secret, and the history names them no more', async (t) => {
-  const {parts, secretary, members, meeting, items} = await heldMeeting(t, {items: [matter(), matter()], there: 0})
+  const {deps, secretary, members, meeting, items} = await heldMeeting(t, {items: [matter(), matter()], there: 0})
   const [item = '', other = ''] = items
   const member = members[2]?.client ?? secretary
   const large = pdfNamed('สำนวนสอบสวน.pdf')
@@ -48,18 +48,18 @@ test('papers are encrypted when their item becomes secret, and the history names
   t.regex(await wholeHistory(member, item), /สำนวนที่ถอน/)
 
   await send(t, secretary, `${item}/edit`, matter({secrecy: 'secret', version: '1'}))
-  t.false(await isStoredPlain(parts, 'สำนวน'))
-  t.true(await isStoredPlain(parts, 'แนวทาง'), 'the other item is open')
+  t.false(await isStoredPlain(deps, 'สำนวน'))
+  t.true(await isStoredPlain(deps, 'แนวทาง'), 'the other item is open')
   t.like(await papersOf(member, item), [{href: paper?.href, name: 'สำนวนสอบสวน.pdf', sealed: 'เข้ารหัสไว้'}])
   t.true((await member.get(paper?.href ?? '')).text === large.bytes.toString())
   for (const reader of [member, secretary]) t.notRegex(await wholeHistory(reader, item), /สำนวน/)
   t.regex(await wholeHistory(member, other), /แนวทาง\.pdf/)
   t.notRegex((await member.get(meeting)).text, /สำนวนที่ถอน/)
-  t.deepEqual((await verifyTrail(parts.db)).problems, [])
+  t.deepEqual((await verifyTrail(deps.db)).problems, [])
 })
 
 test('a paper that was withdrawn is named nowhere once its item is secret', async (t) => {
-  const {parts, secretary, meeting, items} = await heldMeeting(t, {there: 0})
+  const {deps, secretary, meeting, items} = await heldMeeting(t, {there: 0})
   const [item = ''] = items
   const withdrawn = async (name: string) => {
     await attach(t, secretary, item, name)
@@ -69,7 +69,7 @@ test('a paper that was withdrawn is named nowhere once its item is secret', asyn
   await send(t, secretary, `${item}/edit`, matter({secrecy: 'secret', version: '1'}))
   await withdrawn('สำนวนที่สอง.pdf')
   t.notRegex(await wholeHistory(secretary, item), /สำนวน/)
-  t.notRegex(JSON.stringify(await parts.db.selectFrom('agendaChange').selectAll().execute()), /สำนวน/)
+  t.notRegex(JSON.stringify(await deps.db.selectFrom('agendaChange').selectAll().execute()), /สำนวน/)
   t.regex((await secretary.get(meeting)).text, /ถอนเอกสารลับฉบับหนึ่ง/)
 })
 
@@ -91,7 +91,7 @@ test('who downloaded a paper is shown to himself and the secretary, and to no ot
 })
 
 test('an item that is deferred takes its papers to the next meeting, and secret ones stay encrypted', async (t) => {
-  const {parts, committeeId, secretary, members, meeting, items} = await heldMeeting(t, {
+  const {deps, committeeId, secretary, members, meeting, items} = await heldMeeting(t, {
     items: [matter(), matter({secrecy: 'secret', parties: 'ปิติ ยินดี'})],
   })
   const [open = '', secret = ''] = items
@@ -108,13 +108,13 @@ test('an item that is deferred takes its papers to the next meeting, and secret 
   t.deepEqual(await namesOf(member, first.href), ['แนวทาง 1.pdf', 'แนวทาง 2.pdf'])
   t.like(second.papers, [{name: 'สำนวน.pdf', sealed: 'เข้ารหัสไว้'}])
   t.regex((await member.get(second.papers[0].href)).text, /% สำนวน\.pdf/)
-  t.false(await isStoredPlain(parts, 'สำนวน'))
+  t.false(await isStoredPlain(deps, 'สำนวน'))
   t.is((await members[3]?.client.get(second.papers[0].href))?.status, 404, 'it concerns him')
   t.deepEqual(await namesOf(member, open), ['แนวทาง 1.pdf', 'แนวทาง 2.pdf'], 'the earlier meeting keeps its own')
 })
 
 test('a paper that is attached after its item was deferred reaches the next meeting too', async (t) => {
-  const {parts, committeeId, secretary, meeting, items} = await heldMeeting(t)
+  const {deps, committeeId, secretary, meeting, items} = await heldMeeting(t)
   const [item = ''] = items
   const next = await send(t, secretary, '/meetings', plan(committeeId, '15/2/2570'))
   await send(t, secretary, `${meeting}/opening`)
@@ -126,14 +126,14 @@ test('a paper that is attached after its item was deferred reaches the next meet
   await send(t, secretary, `${carried}/edit`, matter({part: '3', secrecy: 'secret', version: '1'}))
   await attach(t, secretary, item, 'สำนวน.pdf')
   for (const each of [item, carried]) t.deepEqual(await namesOf(secretary, each), ['แนวทาง.pdf', 'สำนวน.pdf'])
-  t.false(await isStoredPlain(parts, 'สำนวน'))
+  t.false(await isStoredPlain(deps, 'สำนวน'))
 })
 
 test('a paper withdrawn from a carried item stays away, and secrecy reaches the earlier copies', async (t) => {
-  const {parts, unitId, committeeId, secretary} = await committeeOf(t)
+  const {deps, unitId, committeeId, secretary} = await committeeOf(t)
   const meeting = await send(t, secretary, '/meetings', plan(committeeId, '20/1/2570'))
   await attach(t, secretary, await send(t, secretary, `${meeting}/items`, matter()), 'สำนวนเก่า.pdf', 'สำนวนใหม่.pdf')
-  const other = secretary.as((await person(parts, {roles: ['committee-secretary'], unitId})).cookie)
+  const other = secretary.as((await person(deps, {roles: ['committee-secretary'], unitId})).cookie)
   const second = await putOff(t, other, meeting, plan(committeeId, '20/2/2570'))
   const [carried = ''] = second.items
   await send(t, other, `${carried}/papers/${(await papersOf(other, carried))[0]?.id}/removal`)
@@ -143,17 +143,17 @@ test('a paper withdrawn from a carried item stays away, and secrecy reaches the 
     [['สำนวนใหม่.pdf', 'นางเลขา ถนัดจด']],
   )
   await send(t, other, `${last}/edit`, matter({part: '3', secrecy: 'secret', version: '1'}))
-  t.false(await isStoredPlain(parts, 'สำนวน'))
+  t.false(await isStoredPlain(deps, 'สำนวน'))
 })
 
 test('a damaged paper stops neither carrying nor encrypting, and does not pass for whole', async (t) => {
-  const {parts, committeeId, secretary} = await committeeOf(t)
+  const {deps, committeeId, secretary} = await committeeOf(t)
   const meeting = await send(t, secretary, '/meetings', plan(committeeId, '20/1/2570'))
   const item = await send(t, secretary, `${meeting}/items`, matter())
   await attach(t, secretary, item, 'เสีย.pdf', 'ดี.pdf')
   const [damaged] = await papersOf(secretary, item)
   const bytes = Buffer.from('%PDF')
-  await parts.db
+  await deps.db
     .updateTable('fileChunk')
     .set({bytes})
     .where('fileId', '=', damaged?.id ?? '')
@@ -165,8 +165,8 @@ test('a damaged paper stops neither carrying nor encrypting, and does not pass f
 })
 
 async function offeredOrder(t: ExecutionContext, fields: Record<string, string>) {
-  const {parts, unitId, committeeId, secretary} = await committeeOf(t)
-  const hr = secretary.as((await person(parts, {roles: ['hr-head'], unitId})).cookie)
+  const {deps, unitId, committeeId, secretary} = await committeeOf(t)
+  const hr = secretary.as((await person(deps, {roles: ['hr-head'], unitId})).cookie)
   const head = {kind: 'relocate', subject: 'ย้ายข้าราชการ', effectiveOn: '1/4/2570'}
   const order = await send(t, hr, '/personnel/orders', head)
   await hr.upload(`${order}/scans`, {}, pdfNamed('บัญชีย้าย.pdf', 'file'))
@@ -179,7 +179,7 @@ async function offeredOrder(t: ExecutionContext, fields: Record<string, string>)
     return send(t, secretary, offer.place, placed)
   }
   const makeSecret = () => send(t, hr, `${order}/heading`, {...head, secret: 'yes', version: '1'})
-  return {parts, secretary, place, makeSecret}
+  return {deps, secretary, place, makeSecret}
 }
 
 test('an offered record brings its attachments if whoever offers it says so', async (t) => {
@@ -191,11 +191,11 @@ test('an offered record brings its attachments if whoever offers it says so', as
 
 for (const when of ['before', 'after'])
   test(`an order that becomes secret ${when} it is put on the agenda is secret there too`, async (t) => {
-    const {parts, secretary, place, makeSecret} = await offeredOrder(t, {withFiles: 'yes'})
+    const {deps, secretary, place, makeSecret} = await offeredOrder(t, {withFiles: 'yes'})
     if (when === 'before') await makeSecret()
     const item = await place()
     if (when === 'after') await makeSecret()
     t.regex((await secretary.getJson(item)).json().lead, /ชั้นความลับ ลับ/)
     t.deepEqual(await namesOf(secretary, item), ['บัญชีย้าย.pdf'])
-    t.false(await isStoredPlain(parts, 'บัญชีย้าย'))
+    t.false(await isStoredPlain(deps, 'บัญชีย้าย'))
   })

@@ -4,11 +4,11 @@ import {heldMeeting, matter, send} from '../../support/meetings.ts'
 const sheetOf = (html: string) => /<main[\s\S]*<\/main>/.exec(html)?.[0] ?? ''
 
 test('an invitation keeps the name under which the committee called; a postponement is a further edition of it', async (t) => {
-  const {parts, secretary, meeting} = await heldMeeting(t, {there: 0, items: [matter({secrecy: 'secret'})]})
+  const {deps, secretary, meeting} = await heldMeeting(t, {there: 0, items: [matter({secrecy: 'secret'})]})
   const letter = `${meeting}/invitation`
   const before = sheetOf((await secretary.get(letter)).text)
   t.regex(before, /<strong>ลับ<\/strong>/, 'it bears the mark of what it encloses')
-  await parts.db.updateTable('committee').set({name: 'อ.ก.พ.จังหวัด (ชื่อใหม่)'}).execute()
+  await deps.db.updateTable('committee').set({name: 'อ.ก.พ.จังหวัด (ชื่อใหม่)'}).execute()
   const page = (await secretary.get(letter)).text
   t.is(sheetOf(page), before)
   t.regex(page, /ปัจจุบันชื่อ อ\.ก\.พ\.จังหวัด \(ชื่อใหม่\)/)
@@ -41,7 +41,7 @@ test('the agenda for everybody tells nothing of a secret item; its papers go out
 })
 
 test('minutes that were sent keep who was there, whatever is recorded of the members afterwards', async (t) => {
-  const {parts, secretary, members, meeting, items} = await heldMeeting(t)
+  const {deps, secretary, members, meeting, items} = await heldMeeting(t)
   const [item = ''] = items
   const dissenter = members[2]
   await send(t, secretary, `${meeting}/opening`)
@@ -52,15 +52,15 @@ test('minutes that were sent keep who was there, whatever is recorded of the mem
   const minutes = `${meeting}/minutes/print`
   const draft = sheetOf((await secretary.get(minutes)).text)
   const ended = {endedOn: '2027-01-10', name: 'ชื่อใหม่'}
-  await parts.db
+  await deps.db
     .updateTable('committeeMember')
     .set({endedOn: ended.endedOn})
     .where('id', '=', dissenter?.id ?? '')
     .execute()
   t.is(sheetOf((await secretary.get(minutes)).text), draft, 'who came was a member')
   await send(t, secretary, `${meeting}/minutes/sending`)
-  await parts.db.updateTable('committeeMember').set({name: ended.name}).execute()
-  await parts.db.updateTable('committee').set({name: ended.name}).execute()
+  await deps.db.updateTable('committeeMember').set({name: ended.name}).execute()
+  await deps.db.updateTable('committee').set({name: ended.name}).execute()
   const sent = sheetOf((await secretary.get(minutes)).text)
   t.true(sent.includes(dissenter?.name ?? '-'))
   t.false(sent.includes(ended.name))

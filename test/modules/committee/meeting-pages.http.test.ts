@@ -56,8 +56,8 @@ test('every page and form of a meeting is valid HTML in both languages, before, 
 })
 
 test('a long agenda asks the database as often as a short one, for members who follow and in the room', async (t) => {
-  const {parts, meeting, secretary, members} = await heldMeeting(t, {items: [matter(), matter()]})
-  const queries = countQueries(parts)
+  const {deps, meeting, secretary, members} = await heldMeeting(t, {items: [matter(), matter()]})
+  const queries = countQueries(deps)
   const asked = async () => {
     const counts: number[] = []
     for (const [client, path] of [

@@ -5,7 +5,7 @@ import {membersOn} from '#modules/committee/committee/member.store.ts'
 import {createPosition} from '#modules/personnel/position/position.actions.ts'
 import {giveByOrder} from '#services/mandates'
 import type {OrderedMandate} from '#services/mandates/mandate-by-order.ts'
-import {testParts} from '../../support/app.ts'
+import {testDeps} from '../../support/app.ts'
 import {committeeIn, memberOf} from '../../support/committees.ts'
 import {consoleCaller} from '../../support/console.ts'
 import {officialIn} from '../../support/officials.ts'
@@ -15,12 +15,12 @@ import {province} from '../../support/province.ts'
 import {countQueries} from '../../support/queries.ts'
 
 async function house(t: ExecutionContext) {
-  const parts = await testParts(t)
-  const {id} = await province(parts)
-  const committee = await committeeIn(parts, id('สำนักงานจังหวัดมุกดาหาร'))
-  const on = async (day: string) => membersOn(parts.db, [committee], day)
+  const deps = await testDeps(t)
+  const {id} = await province(deps)
+  const committee = await committeeIn(deps, id('สำนักงานจังหวัดมุกดาหาร'))
+  const on = async (day: string) => membersOn(deps.db, [committee], day)
   const acts = async (accountId: string, more: Partial<OrderedMandate>) =>
-    inWork(parts, await consoleCaller(parts), (work) =>
+    inWork(deps, await consoleCaller(deps), (work) =>
       giveByOrder(work, {
         id: newId(),
         kind: 'acting-for',
@@ -40,13 +40,13 @@ async function house(t: ExecutionContext) {
         ...more,
       }),
     )
-  return {parts, id, committee, on, acts}
+  return {deps, id, committee, on, acts}
 }
 
 test('a member sits until his seat is ended, also after the end of his term', async (t) => {
-  const {parts, committee, on} = await house(t)
-  await memberOf(parts, committee, {name: 'ก', fromDay: '2021-05-01', toDay: '2024-04-30', endedOn: '2024-06-10'})
-  await memberOf(parts, committee, {name: 'ข', fromDay: '2024-06-10'})
+  const {deps, committee, on} = await house(t)
+  await memberOf(deps, committee, {name: 'ก', fromDay: '2021-05-01', toDay: '2024-04-30', endedOn: '2024-06-10'})
+  await memberOf(deps, committee, {name: 'ข', fromDay: '2024-06-10'})
   const names = async (day: string) => (await on(day)).map(({name}) => name)
   t.deepEqual(await names('2021-04-30'), [])
   t.deepEqual(await names('2024-06-09'), ['ก'])
@@ -54,10 +54,10 @@ test('a member sits until his seat is ended, also after the end of his term', as
 })
 
 test('the chair comes first and the secretary last, who is no member', async (t) => {
-  const {parts, committee, on} = await house(t)
-  await memberOf(parts, committee, {capacity: 'secretary', name: 'ค'})
-  await memberOf(parts, committee, {capacity: 'expert', name: 'ข'})
-  await memberOf(parts, committee, {capacity: 'chair', name: 'ก'})
+  const {deps, committee, on} = await house(t)
+  await memberOf(deps, committee, {capacity: 'secretary', name: 'ค'})
+  await memberOf(deps, committee, {capacity: 'expert', name: 'ข'})
+  await memberOf(deps, committee, {capacity: 'chair', name: 'ก'})
   t.deepEqual(
     (await on('2027-01-15')).map(({name, counted}) => [name, counted]),
     [
@@ -69,43 +69,43 @@ test('the chair comes first and the secretary last, who is no member', async (t)
 })
 
 test('the seat of the governor is that of whoever is governor; who acts for him may stand in, and sits when there is none', async (t) => {
-  const {parts, id, committee, on, acts} = await house(t)
-  await memberOf(parts, committee, {capacity: 'chair', office: 'governor', name: 'ผู้ว่าราชการจังหวัด'})
-  const deputy = await person(parts, {name: 'นายรอง คนที่หนึ่ง'})
+  const {deps, id, committee, on, acts} = await house(t)
+  await memberOf(deps, committee, {capacity: 'chair', office: 'governor', name: 'ผู้ว่าราชการจังหวัด'})
+  const deputy = await person(deps, {name: 'นายรอง คนที่หนึ่ง'})
   await acts(deputy.accountId, {})
   t.like((await on('2027-01-09'))[0], {name: null, counted: false, standIn: null})
   t.like((await on('2027-01-10'))[0], {name: 'นายรอง คนที่หนึ่ง', counted: true, acting: true, accountId: deputy.accountId})
-  const governor = await person(parts, {roles: ['governor'], unitId: id('จังหวัดมุกดาหาร'), name: 'นายผู้ว่า เมืองมุก'})
+  const governor = await person(deps, {roles: ['governor'], unitId: id('จังหวัดมุกดาหาร'), name: 'นายผู้ว่า เมืองมุก'})
   const [chair] = await on('2027-01-10')
   t.like(chair, {name: 'นายผู้ว่า เมืองมุก', acting: false, accountId: governor.accountId})
   t.is(chair?.standIn?.name, 'นายรอง คนที่หนึ่ง')
 })
 
 test('the seat of a post follows its holder, with his account', async (t) => {
-  const {parts, id, committee, on, acts} = await house(t)
+  const {deps, id, committee, on, acts} = await house(t)
   const unitId = id('สำนักงานจังหวัดมุกดาหาร')
-  const positionId = await inWork(parts, await consoleCaller(parts), (work) =>
+  const positionId = await inWork(deps, await consoleCaller(deps), (work) =>
     createPosition(work, {...positionInput(unitId, {number: '77', positionType: 'อำนวยการ'}), since: null}),
   )
-  await memberOf(parts, committee, {positionId, name: 'หัวหน้าสำนักงานจังหวัด'})
+  await memberOf(deps, committee, {positionId, name: 'หัวหน้าสำนักงานจังหวัด'})
   t.like((await on('2027-01-15'))[0], {name: null, counted: false})
-  const deputy = await person(parts, {name: 'นายรักษาการ ในตำแหน่ง'})
+  const deputy = await person(deps, {name: 'นายรักษาการ ในตำแหน่ง'})
   await acts(deputy.accountId, {kind: 'acting-in', office: 'head-of-office', unitId})
   t.like((await on('2027-01-15'))[0], {name: 'นายรักษาการ ในตำแหน่ง', acting: true})
-  const officialId = await officialIn(parts, unitId, {positionNumber: '77', firstName: 'สมหญิง'})
-  const {accountId} = await person(parts, {officialId})
+  const officialId = await officialIn(deps, unitId, {positionNumber: '77', firstName: 'สมหญิง'})
+  const {accountId} = await person(deps, {officialId})
   t.like((await on('2027-01-15'))[0], {name: 'นายสมหญิง ใจดี', officialId, accountId, acting: false, counted: true})
 })
 
 test('who has a seat by his post and another by name is one member', async (t) => {
-  const {parts, id, committee, on} = await house(t)
+  const {deps, id, committee, on} = await house(t)
   const unitId = id('สำนักงานจังหวัดมุกดาหาร')
-  const officialId = await officialIn(parts, unitId, {positionNumber: '88'})
-  const positionId = await inWork(parts, await consoleCaller(parts), (work) =>
+  const officialId = await officialIn(deps, unitId, {positionNumber: '88'})
+  const positionId = await inWork(deps, await consoleCaller(deps), (work) =>
     createPosition(work, {...positionInput(unitId, {number: '88'}), since: null}),
   )
-  await memberOf(parts, committee, {positionId})
-  await memberOf(parts, committee, {officialId})
+  await memberOf(deps, committee, {positionId})
+  await memberOf(deps, committee, {officialId})
   t.deepEqual(
     (await on('2027-01-15')).map((seat) => [seat.officialId, seat.counted]),
     [
@@ -116,18 +116,18 @@ test('who has a seat by his post and another by name is one member', async (t) =
 })
 
 test('the members of twenty committees are read with as many queries as those of two', async (t) => {
-  const {parts, id} = await house(t)
+  const {deps, id} = await house(t)
   const committees: string[] = []
   for (let at = 0; at < 20; at++) {
-    const committee = await committeeIn(parts, id('สำนักงานจังหวัดมุกดาหาร'), {name: `คณะที่ ${at}`})
-    await memberOf(parts, committee, {capacity: 'chair', office: 'governor'})
-    await memberOf(parts, committee, {officialId: await officialIn(parts, id('สำนักงานจังหวัดมุกดาหาร'))})
+    const committee = await committeeIn(deps, id('สำนักงานจังหวัดมุกดาหาร'), {name: `คณะที่ ${at}`})
+    await memberOf(deps, committee, {capacity: 'chair', office: 'governor'})
+    await memberOf(deps, committee, {officialId: await officialIn(deps, id('สำนักงานจังหวัดมุกดาหาร'))})
     committees.push(committee)
   }
-  const queries = countQueries(parts)
+  const queries = countQueries(deps)
   const asked = async (ids: string[]) => {
     queries.reset()
-    t.is((await membersOn(parts.db, ids, '2027-01-15')).length, ids.length * 2)
+    t.is((await membersOn(deps.db, ids, '2027-01-15')).length, ids.length * 2)
     return queries.count()
   }
   t.is(await asked(committees), await asked(committees.slice(0, 2)))

@@ -4,18 +4,18 @@ import {checkAll} from '#modules/compliance'
 import {heldMeeting, send} from '../../support/meetings.ts'
 
 test('minutes are due at the next meeting: nobody is late as soon as the meeting is closed', async (t) => {
-  const {parts, committeeId, meeting, secretary} = await heldMeeting(t, {there: 5})
+  const {deps, committeeId, meeting, secretary} = await heldMeeting(t, {there: 5})
   await send(t, secretary, `${meeting}/opening`)
   await send(t, secretary, `${meeting}/ending`)
   const id = meeting.split('/').at(-1) ?? ''
   const outcome = async () => {
-    await checkAll(parts)
-    const found = parts.db.selectFrom('ruleResult').select(['outcome', 'dueOn']).where('subjectId', '=', id)
+    await checkAll(deps)
+    const found = deps.db.selectFrom('ruleResult').select(['outcome', 'dueOn']).where('subjectId', '=', id)
     return found.where('ruleId', '=', 'prime-minister/minutes-form-11').executeTakeFirst()
   }
   t.is((await outcome())?.outcome, 'not-applicable', 'no meeting is planned that could confirm them')
   await send(t, secretary, '/meetings', {committeeId, heldOn: '26/2/2570', startsAt: '09:30', place: 'ที่เดิม'})
   t.like(await outcome(), {outcome: 'due', dueOn: '2027-02-26'})
-  const [facts] = await judgedMeeting.facts(parts, {ids: [id]}, null)
+  const [facts] = await judgedMeeting.facts(deps, {ids: [id]}, null)
   t.like(facts?.facts, {nextMeetingHeldOn: null, nextMeetingPlannedOn: '2027-02-26', absentWithoutReason: 1})
 })

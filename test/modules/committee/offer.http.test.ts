@@ -28,13 +28,13 @@ const panelIn = (page: {panels: {view: string; model: never}[]}) =>
 async function overdue(t: ExecutionContext) {
   const office = await auditedAgency(t, {today: '2027-04-15'})
   const finding = await office.issued()
-  const committeeId = await committeeIn(office.parts, office.id('จังหวัดมุกดาหาร'), {kind: 'good-governance'})
+  const committeeId = await committeeIn(office.deps, office.id('จังหวัดมุกดาหาร'), {kind: 'good-governance'})
   const secretary = await office.staff('committee-secretary', 'เลขานุการ')
   return {...office, finding, committeeId, secretary}
 }
 
 test('an overdue finding goes before a committee, which hears only what the agency was told', async (t) => {
-  const {parts, auditor, finding, committeeId, secretary, contact} = await overdue(t)
+  const {deps, auditor, finding, committeeId, secretary, contact} = await overdue(t)
   const page = `/audit/findings/${finding}`
   t.is((await secretary.client.get(page)).status, 404)
   const make = panelIn((await auditor.client.getJson(page)).json())?.make ?? ''
@@ -63,7 +63,7 @@ test('an overdue finding goes before a committee, which hears only what the agen
   const read = panelIn((await auditor.client.getJson(page)).json())
   t.regex(read?.items[0]?.meeting ?? '', /ครั้งที่ 1\/2570/)
   t.regex((await auditor.client.get(page)).text, /เสนอเข้าที่ประชุม/)
-  t.like((await verifyTrail(parts.db)) as object, {problems: []})
+  t.like((await verifyTrail(deps.db)) as object, {problems: []})
 })
 
 test('what the secretary does not take comes back with his reason, and what nobody took may be taken back', async (t) => {
@@ -85,9 +85,9 @@ test('what the secretary does not take comes back with his reason, and what nobo
 })
 
 test('a draft order before a committee: who is in it leaves the room, and its page tells what was decided', async (t) => {
-  const {parts, unitId, committeeId, secretary, members} = await committeeOf(t)
-  const officialId = await officialIn(parts, unitId, {title: 'นาย', firstName: 'ปิติ', surname: 'ยินดี'})
-  const hr = secretary.as((await person(parts, {roles: ['hr-head'], unitId})).cookie)
+  const {deps, unitId, committeeId, secretary, members} = await committeeOf(t)
+  const officialId = await officialIn(deps, unitId, {title: 'นาย', firstName: 'ปิติ', surname: 'ยินดี'})
+  const hr = secretary.as((await person(deps, {roles: ['hr-head'], unitId})).cookie)
   const head = {kind: 'salary', subject: 'เลื่อนเงินเดือน', effectiveOn: '1/4/2570', cites: '', delegationCited: 'yes'}
   const order = await send(t, hr, '/personnel/orders', head)
   await send(t, hr, `${order}/lines`, {officialId, toSalary: '30,000'})
@@ -115,8 +115,8 @@ test('a draft order before a committee: who is in it leaves the room, and its pa
 
   const citation = await hr.get(read?.cite ?? '')
   t.deepEqual(await htmlProblems(citation.text), [])
-  const {id: resolutionId} = await parts.db.selectFrom('resolution').select('id').executeTakeFirstOrThrow()
-  const {version} = await parts.db.selectFrom('personnelOrder').select('version').executeTakeFirstOrThrow()
+  const {id: resolutionId} = await deps.db.selectFrom('resolution').select('id').executeTakeFirstOrThrow()
+  const {version} = await deps.db.selectFrom('personnelOrder').select('version').executeTakeFirstOrThrow()
   const unknown = {resolutionId: committeeId, version: String(version)}
   t.is((await hr.post(read?.cite ?? '', unknown)).status, 422)
   await send(t, hr, read?.cite ?? '', {resolutionId, version: String(version)})
@@ -125,12 +125,12 @@ test('a draft order before a committee: who is in it leaves the room, and its pa
 })
 
 test('an office’s agreement before a committee: HR puts it there, one person’s own never', async (t) => {
-  const {parts, unitId, committeeId, secretary} = await committeeOf(t)
-  const hr = secretary.as((await person(parts, {roles: ['hr-head'], unitId})).cookie)
-  const agreement = await agreementRow(parts, unitId, {state: 'draft'})
-  await indicatorRow(parts, agreement, {number: 1})
-  const officialId = await officialIn(parts, unitId)
-  const own = await agreementRow(parts, unitId, {state: 'draft', level: 'person', officialId})
+  const {deps, unitId, committeeId, secretary} = await committeeOf(t)
+  const hr = secretary.as((await person(deps, {roles: ['hr-head'], unitId})).cookie)
+  const agreement = await agreementRow(deps, unitId, {state: 'draft'})
+  await indicatorRow(deps, agreement, {number: 1})
+  const officialId = await officialIn(deps, unitId)
+  const own = await agreementRow(deps, unitId, {state: 'draft', level: 'person', officialId})
   const page = `/agreements/${agreement}`
   const make = panelIn((await hr.getJson(page)).json())?.make ?? ''
   const form = await hr.get(make)

@@ -30,7 +30,7 @@ const visit = {
 }
 
 test('a committee of good governance chooses projects of a fiscal year and visits them, and its members read of it', async (t) => {
-  const {parts, secretary, members, plan, project, committeeId, unitId} = await overseers(t)
+  const {deps, secretary, members, plan, project, committeeId, unitId} = await overseers(t)
   const pictures = {field: 'pictures', name: 'ถนน.png', bytes: samples.png}
   t.is((await secretary.upload(`${project}/visits`, visit, pictures)).status, 303)
   t.regex((await secretary.get(`/committees/${committeeId}`)).text, new RegExp(`href="${plan}"`))
@@ -46,11 +46,11 @@ test('a committee of good governance chooses projects of a fiscal year and visit
   t.is((await member.post(`${project}/visits`, visit)).status, 403)
   t.is((await member.post(plan, road)).status, 403)
 
-  const governor = await person(parts, {roles: ['governor'], unitId})
+  const governor = await person(deps, {roles: ['governor'], unitId})
   const other = secretary.as(governor.cookie)
   t.is((await other.get(`/committees/${committeeId}`)).status, 200)
   for (const address of [plan, project, seen.pictures[0].href]) t.is((await other.get(address)).status, 404, address)
-  t.like((await verifyTrail(parts.db)) as object, {problems: []})
+  t.like((await verifyTrail(deps.db)) as object, {problems: []})
 })
 
 test('what is wrong with a project or a visit is told all at once, and what was typed stays', async (t) => {

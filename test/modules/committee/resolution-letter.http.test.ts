@@ -3,7 +3,7 @@ import {heldMeeting, matter, problemsIn, send} from '../../support/meetings.ts'
 
 test('a letter tells a resolution in its own words to whom it names or charges, and gets its number as it leaves', async (t) => {
   const {
-    parts,
+    deps,
     meeting,
     secretary,
     members,
@@ -13,7 +13,7 @@ test('a letter tells a resolution in its own words to whom it names or charges, 
   await send(t, secretary, `${item}/opening`)
   await send(t, secretary, `${item}/resolution`, {way: 'assent', text: 'เห็นชอบให้ย้าย'})
   await send(t, secretary, `${item}/tasks`, {what: 'ทำคำสั่งย้าย', who: 'สำนักงานจังหวัด', dueOn: '31/1/2570'})
-  const {id} = await parts.db.selectFrom('resolution').select('id').executeTakeFirstOrThrow()
+  const {id} = await deps.db.selectFrom('resolution').select('id').executeTakeFirstOrThrow()
   const letters = `/resolutions/${id}/letters`
 
   const panel = async () =>
@@ -27,7 +27,7 @@ test('a letter tells a resolution in its own words to whom it names or charges, 
   const drafted = Object.fromEntries(list.map(({name, value}: {name: string; value: string}) => [name, value]))
   t.regex(drafted.text, /^ขอให้ทำคำสั่งย้าย ภายในวันที่ 31 มกราคม พ\.ศ\. 2570\nจึงเรียนมาเพื่อโปรดดำเนินการ/)
   t.regex(drafted.signer, /^ประธาน อ\.ก\.พ\./)
-  const {name} = await parts.db
+  const {name} = await deps.db
     .selectFrom('unit')
     .select('name')
     .where('kind', '=', 'district-office')
@@ -64,7 +64,7 @@ test('a letter tells a resolution in its own words to whom it names or charges, 
 test('a motion that was voted down is told as one: to whom it concerned, in the minutes, their extract and the register', async (t) => {
   const motion = 'ลงโทษปลดออกจากราชการ'
   const {
-    parts,
+    deps,
     meeting,
     secretary,
     items: [item = ''],
@@ -75,10 +75,10 @@ test('a motion that was voted down is told as one: to whom it concerned, in the 
   const defeated = `ไม่เห็นชอบข้อเสนอต่อไปนี้: ${motion}`
   const vote = 'เห็นชอบ 2 ไม่เห็นชอบ 4 งดออกเสียง 0: ไม่ผ่าน'
 
-  const {id} = await parts.db.selectFrom('resolution').select('id').executeTakeFirstOrThrow()
+  const {id} = await deps.db.selectFrom('resolution').select('id').executeTakeFirstOrThrow()
   const written = {concerned: 'ปิติ ยินดี', addressee: 'ปิติ ยินดี', text: 'จึงเรียนมาเพื่อโปรดทราบ', signer: 'ประธาน'}
   await send(t, secretary, `/resolutions/${id}/letters`, written)
-  const letter = await parts.db.selectFrom('resolutionLetter').select('id').executeTakeFirstOrThrow()
+  const letter = await deps.db.selectFrom('resolutionLetter').select('id').executeTakeFirstOrThrow()
   await send(t, secretary, `${meeting}/ending`)
   await send(t, secretary, `${meeting}/minutes`)
   const papers = [

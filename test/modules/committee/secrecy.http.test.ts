@@ -26,7 +26,7 @@ const wherever = (meeting: string, word: string) => [
 test('once it is decided and judged, whom an item concerned still finds nothing of it anywhere', async (t) => {
   const secret = 'ย้ายปิติไปต่างอำเภอ'
   const {
-    parts,
+    deps,
     meeting,
     secretary,
     members,
@@ -38,8 +38,8 @@ test('once it is decided and judged, whom an item concerned still finds nothing 
   await send(t, secretary, `${item}/opening`)
   await send(t, secretary, `${item}/resolution`, {way: 'show', for: '4', against: '1', text: secret})
   await send(t, secretary, `${meeting}/ending`)
-  await checkAll(parts, {full: true})
-  const resolution = await parts.db.selectFrom('resolution').select('id').executeTakeFirstOrThrow()
+  await checkAll(deps, {full: true})
+  const resolution = await deps.db.selectFrom('resolution').select('id').executeTakeFirstOrThrow()
   await send(t, secretary, `${meeting}/minutes`)
   await send(t, secretary, `${meeting}/minutes/sending`)
   const [chair, , , concerned] = members
@@ -56,7 +56,7 @@ test('once it is decided and judged, whom an item concerned still finds nothing 
 
 test('another term gives nobody back the item for which he left the room, now or when it comes up again', async (t) => {
   const {
-    parts,
+    deps,
     committeeId,
     meeting,
     secretary,
@@ -72,7 +72,7 @@ test('another term gives nobody back the item for which he left the room, now or
   t.is((await concerned?.client.get(meeting))?.status, 200, 'he is a member still')
   t.is((await concerned?.client.get(item))?.status, 404)
   await send(t, secretary, '/meetings', {committeeId, heldOn: '26/2/2570', startsAt: '09:30', place: 'ที่เดิม'})
-  const out = await parts.db
+  const out = await deps.db
     .selectFrom('recusal')
     .innerJoin('committeeMember', 'committeeMember.id', 'recusal.memberId')
     .select('committeeMember.replacesId')
@@ -103,15 +103,13 @@ test('who leaves the room when an item comes up again finds nothing of where it 
 })
 
 test('a secretary whom an item concerns neither sees nor keeps it: another one does, or the chair', async (t) => {
-  const {parts, unitId, meeting, secretary, members, items} = await heldMeeting(t)
+  const {deps, unitId, meeting, secretary, members, items} = await heldMeeting(t)
   const name = 'ให้เลขานุการไปช่วยราชการ'
   const sent = await secretary.post(`${meeting}/items`, matter({title: name, parties: 'เลขา ถนัดจด'}))
   t.is(sent.location, meeting)
   const [, said = ''] = /mukda_said=([\w-]+)/.exec(sent.headers.getSetCookie().join()) ?? []
   t.is(JSON.parse(Buffer.from(said, 'base64url').toString()).key, 'agenda.said.concernsYou')
-  const other = secretary.as(
-    (await person(parts, {roles: ['committee-secretary'], unitId, name: 'นายช่วย งานดี'})).cookie,
-  )
+  const other = secretary.as((await person(deps, {roles: ['committee-secretary'], unitId, name: 'นายช่วย งานดี'})).cookie)
   const item = (await other.getJson(meeting)).json().agenda[3].items[1].href
   t.regex((await other.get(item)).text, /นางเลขา ถนัดจด เป็นเลขานุการที่เรื่องนี้เกี่ยวข้อง/)
   for (const path of [meeting, `${meeting}/room`, `${meeting}/print`, '/trail', '/resolutions'])
@@ -136,8 +134,8 @@ test('a secretary whom an item concerns neither sees nor keeps it: another one d
   await send(t, other, `${item}/tasks`, {what: `ทำคำสั่ง${name}`, who: 'สำนักงานจังหวัด'})
   await send(t, secretary, `${meeting}/ending`)
   await send(t, secretary, `${meeting}/minutes`)
-  await checkAll(parts, {full: true})
-  const resolution = await parts.db.selectFrom('resolution').select('id').executeTakeFirstOrThrow()
+  await checkAll(deps, {full: true})
+  const resolution = await deps.db.selectFrom('resolution').select('id').executeTakeFirstOrThrow()
   for (const path of [...wherever(meeting, 'ช่วยราชการ'), `/trail?subject=AgendaItem&id=${item.split('/').at(-1)}`])
     for (const answer of [await secretary.get(path), await secretary.getJson(path)])
       t.false(answer.text.includes(name), path)

@@ -8,7 +8,7 @@ type Row = {name: string; cells: {text: string; value: number | null}[]}
 
 test('a year of a committee in figures: who came, what was dealt with, and whether its tasks were done in time', async (t) => {
   const {
-    parts,
+    deps,
     unitId,
     committeeId,
     meeting,
@@ -27,7 +27,7 @@ test('a year of a committee in figures: who came, what was dealt with, and wheth
   await send(t, secretary, `${meeting}/ending`)
 
   const address = `/committees/${committeeId}/statistics`
-  const queries = countQueries(parts)
+  const queries = countQueries(deps)
   const {tables, lead} = (await secretary.getJson(address)).json()
   const asked = queries.count()
   t.regex(lead, /พ\.ศ\. 2570 ประชุม 1 ครั้ง มีมติ 1 เรื่อง/)
@@ -53,7 +53,7 @@ test('a year of a committee in figures: who came, what was dealt with, and wheth
   t.is((await secretary.get(`${address}/print?as=word`)).status, 200)
   t.regex((await secretary.get(`${address}/print`)).text, /นายมานะ อดทน/)
   t.is((await secretary.get(`${address}/export.xlsx`)).status, 200)
-  const governor = await person(parts, {roles: ['governor'], unitId})
+  const governor = await person(deps, {roles: ['governor'], unitId})
   t.is((await secretary.as(governor.cookie).get(`/committees/${committeeId}`)).status, 200)
   t.is((await secretary.as(governor.cookie).get(address)).status, 404, 'he does not follow its meetings')
 

@@ -1,6 +1,6 @@
 import {createHash} from 'node:crypto'
 import test from 'ava'
-import type {Parts, Writer} from '#core'
+import type {Deps, Writer} from '#core'
 import {appendEvents} from '#core/trail/trail.store.ts'
 import {newId} from '#lib'
 import {fileName, filesOfRecord, wholeFile} from '#services/files'
@@ -9,7 +9,7 @@ import {releasedDatabase, upgraded} from '../../support/released.ts'
 import {isStoredPlain, pdfNamed} from '../../support/stored-files.ts'
 
 /** Stores a file unencrypted, as the released version did. */
-async function oldFile(db: Parts['db'], subject: string, subjectId: string, name: string): Promise<void> {
+async function oldFile(db: Deps['db'], subject: string, subjectId: string, name: string): Promise<void> {
   const {bytes} = pdfNamed(name)
   const id = newId()
   const at = new Date().toISOString()
@@ -63,21 +63,21 @@ test.serial('an upgrade encrypts the files of secret records, and brings papers 
     .executeTakeFirstOrThrow()
   await oldFile(db, 'Decision', paper.id, 'ปกปิด บันทึก.pdf')
 
-  const parts = await upgraded(db)
+  const deps = await upgraded(db)
   const namesOf = async (id: string) =>
-    (await filesOfRecord(db, 'AgendaItem', id)).map((file) => fileName(parts, file)).sort()
-  t.false(await isStoredPlain(parts, 'ปกปิด'))
-  t.true(await isStoredPlain(parts, 'คำสั่งทั่วไป'))
+    (await filesOfRecord(db, 'AgendaItem', id)).map((file) => fileName(deps, file)).sort()
+  t.false(await isStoredPlain(deps, 'ปกปิด'))
+  t.true(await isStoredPlain(deps, 'คำสั่งทั่วไป'))
   const ofTorts = await db.selectFrom('file').select('sealed').distinct().where('subject', '=', 'TortStep').execute()
   t.deepEqual(ofTorts, [{sealed: 1}])
   t.deepEqual(await namesOf(third), ['แนวทาง 1.pdf', 'แนวทาง 2.pdf'], 'one was attached again by hand')
   t.deepEqual(await namesOf(second), [], 'its meeting is over')
   const [copy] = await filesOfRecord(db, 'AgendaItem', secret)
-  t.deepEqual(Buffer.from(await wholeFile(parts, copy?.id ?? '')), pdfNamed('ปกปิด วาระ.pdf').bytes)
+  t.deepEqual(Buffer.from(await wholeFile(deps, copy?.id ?? '')), pdfNamed('ปกปิด วาระ.pdf').bytes)
 
   const fileEvents = () => db.selectFrom('event').select('id').where('type', 'like', 'files.%').orderBy('id').execute()
   const before = await fileEvents()
-  for (const kind of ['files.seal', 'committee.upgrade-papers']) await planJob(db, {kind, runAt: parts.clock.now()})
-  await runJobs(parts)
+  for (const kind of ['files.seal', 'committee.upgrade-papers']) await planJob(db, {kind, runAt: deps.clock.now()})
+  await runJobs(deps)
   t.deepEqual(await fileEvents(), before, 'done again, it changes nothing')
 })

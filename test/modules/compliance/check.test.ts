@@ -1,36 +1,36 @@
 import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
-import {inWork, type Parts, system} from '#core'
+import {type Deps, inWork, system} from '#core'
 import {newId} from '#lib'
 import {checkAll, compliance, loadRules} from '#modules/compliance'
 import {runJobs} from '#services/jobs'
 import {addDays} from '#thai'
-import {testParts} from '../../support/app.ts'
+import {testDeps} from '../../support/app.ts'
 import {onBoth, runs} from '../../support/database.ts'
 import {changeOfficial, officialIn, onDay, unitIn, withoutRule} from './support.ts'
 
 const absence = 'civil-service/absence-over-15-days'
 
 async function province(t: ExecutionContext, today?: string) {
-  const parts = await testParts(t, today ? {today} : {})
-  const root = await unitIn(parts, 'จังหวัดมุกดาหาร')
-  const unit = await unitIn(parts, 'สำนักงานคลังจังหวัดมุกดาหาร', root)
-  return {parts, root, unit}
+  const deps = await testDeps(t, today ? {today} : {})
+  const root = await unitIn(deps, 'จังหวัดมุกดาหาร')
+  const unit = await unitIn(deps, 'สำนักงานคลังจังหวัดมุกดาหาร', root)
+  return {deps, root, unit}
 }
 
-const outcomeOf = async (parts: Parts, subjectId: string, rule = absence) =>
-  (await rowOf(parts, subjectId, rule))?.outcome ?? null
+const outcomeOf = async (deps: Deps, subjectId: string, rule = absence) =>
+  (await rowOf(deps, subjectId, rule))?.outcome ?? null
 
-const rowOf = (parts: Parts, subjectId: string, rule = absence) =>
-  parts.db
+const rowOf = (deps: Deps, subjectId: string, rule = absence) =>
+  deps.db
     .selectFrom('ruleResult')
     .selectAll()
     .where('subjectId', '=', subjectId)
     .where('ruleId', '=', rule)
     .executeTakeFirst()
 
-const pastOf = (parts: Parts, subjectId: string, rule = absence) =>
-  parts.db
+const pastOf = (deps: Deps, subjectId: string, rule = absence) =>
+  deps.db
     .selectFrom('ruleResultPast')
     .selectAll()
     .where('subjectId', '=', subjectId)
@@ -38,68 +38,68 @@ const pastOf = (parts: Parts, subjectId: string, rule = absence) =>
     .orderBy('id')
     .execute()
 
-const runsInTrail = async (parts: Parts) =>
-  (await parts.db.selectFrom('event').select('id').where('type', '=', 'compliance.check.ran').execute()).length
+const runsInTrail = async (deps: Deps) =>
+  (await deps.db.selectFrom('event').select('id').where('type', '=', 'compliance.check.ran').execute()).length
 
 test('a full check gives every official a result by every rule, and again nothing changes', async (t) => {
-  const {parts, unit} = await province(t)
-  for (const surname of ['ก', 'ข', 'ค']) await officialIn(parts, unit, {surname})
-  const first = await checkAll(parts, {full: true})
+  const {deps, unit} = await province(t)
+  for (const surname of ['ก', 'ข', 'ค']) await officialIn(deps, unit, {surname})
+  const first = await checkAll(deps, {full: true})
   t.like(first, {asOf: '2027-01-15', subjects: 3, evaluations: 12, judged: 12, changed: 12})
   t.is(
     Object.values(first.outcomes).reduce((sum, count) => sum + count),
     12,
   )
-  const again = await checkAll(parts, {full: true})
+  const again = await checkAll(deps, {full: true})
   t.like(again, {subjects: 3, evaluations: 12, judged: 12, changed: 0, outcomes: first.outcomes})
-  t.like(await checkAll(parts), {subjects: 3, evaluations: 12, judged: 0, changed: 0, outcomes: first.outcomes})
+  t.like(await checkAll(deps), {subjects: 3, evaluations: 12, judged: 0, changed: 0, outcomes: first.outcomes})
 })
 
 test('a broken rule appears when a record is corrected, and disappears when it is put right', async (t) => {
-  const {parts, unit} = await province(t)
-  const id = await officialIn(parts, unit)
-  await checkAll(parts, {full: true})
-  t.is(await outcomeOf(parts, id), 'not-applicable')
-  await changeOfficial(parts, id, {absentSince: '2026-12-01', absenceExcused: 0})
+  const {deps, unit} = await province(t)
+  const id = await officialIn(deps, unit)
+  await checkAll(deps, {full: true})
+  t.is(await outcomeOf(deps, id), 'not-applicable')
+  await changeOfficial(deps, id, {absentSince: '2026-12-01', absenceExcused: 0})
   t.deepEqual(
-    (await runJobs(parts)).map(({kind}) => kind),
+    (await runJobs(deps)).map(({kind}) => kind),
     ['compliance.check'],
   )
-  t.is(await outcomeOf(parts, id), 'breached')
-  await changeOfficial(parts, id, {disciplinaryCaseOpenedOn: '2027-01-10'})
-  await runJobs(parts)
-  t.is(await outcomeOf(parts, id), 'met')
+  t.is(await outcomeOf(deps, id), 'breached')
+  await changeOfficial(deps, id, {disciplinaryCaseOpenedOn: '2027-01-10'})
+  await runJobs(deps)
+  t.is(await outcomeOf(deps, id), 'met')
   t.deepEqual(
-    (await pastOf(parts, id)).map(({outcome}) => outcome),
+    (await pastOf(deps, id)).map(({outcome}) => outcome),
     ['not-applicable', 'breached'],
   )
 })
 
 test('what is not recorded leaves a rule undecided, and says what is missing', async (t) => {
-  const {parts, unit} = await province(t)
-  const id = await officialIn(parts, unit, {absentSince: '2026-12-01', absenceExcused: null})
-  await checkAll(parts, {full: true})
-  const row = await rowOf(parts, id)
+  const {deps, unit} = await province(t)
+  const id = await officialIn(deps, unit, {absentSince: '2026-12-01', absenceExcused: null})
+  await checkAll(deps, {full: true})
+  const row = await rowOf(deps, id)
   t.is(row?.outcome, 'undecided')
   t.deepEqual(JSON.parse(row?.grounds ?? '{}').missing.facts, ['absenceExcused'])
 })
 
 test('a burst of changes plans one check, and only what changed is judged', async (t) => {
-  const {parts, unit} = await province(t)
+  const {deps, unit} = await province(t)
   const ids = []
-  for (let place = 0; place < 6; place++) ids.push(await officialIn(parts, unit))
-  await checkAll(parts, {full: true})
-  for (const id of ids.slice(0, 3)) await changeOfficial(parts, id, {absentSince: '2026-12-01', absenceExcused: 0})
-  const waiting = await parts.db.selectFrom('job').select('kind').where('state', '=', 'waiting').execute()
+  for (let place = 0; place < 6; place++) ids.push(await officialIn(deps, unit))
+  await checkAll(deps, {full: true})
+  for (const id of ids.slice(0, 3)) await changeOfficial(deps, id, {absentSince: '2026-12-01', absenceExcused: 0})
+  const waiting = await deps.db.selectFrom('job').select('kind').where('state', '=', 'waiting').execute()
   t.deepEqual(waiting, [{kind: 'compliance.check'}])
-  t.like(await checkAll(parts), {judged: 12, changed: 3})
+  t.like(await checkAll(deps), {judged: 12, changed: 3})
 })
 
 onBoth(test)('more than five hundred changes at once are a walk over everything', async (t) => {
-  const {parts, unit} = await province(t)
-  const id = await officialIn(parts, unit)
-  const caller = {actor: system, ability: await parts.abilityOf(system), address: null, requestId: null}
-  await inWork(parts, caller, async (work) => {
+  const {deps, unit} = await province(t)
+  const id = await officialIn(deps, unit)
+  const caller = {actor: system, ability: await deps.abilityOf(system), address: null, requestId: null}
+  await inWork(deps, caller, async (work) => {
     for (let place = 0; place < 501; place++)
       work.record({
         type: 'personnel.official.corrected',
@@ -107,150 +107,150 @@ onBoth(test)('more than five hundred changes at once are a walk over everything'
         subjectId: id.slice(0, 22) + String(1000 + place),
       })
   })
-  const marks = await parts.db.selectFrom('checkPending').select(['subject', 'subjectId']).execute()
+  const marks = await deps.db.selectFrom('checkPending').select(['subject', 'subjectId']).execute()
   t.deepEqual(marks, [{subject: 'official', subjectId: null}])
-  t.like(await checkAll(parts), {judged: 4, changed: 4})
-  t.deepEqual(await parts.db.selectFrom('checkPending').select('id').execute(), [])
+  t.like(await checkAll(deps), {judged: 4, changed: 4})
+  t.deepEqual(await deps.db.selectFrom('checkPending').select('id').execute(), [])
 })
 
 test('looking at a record, and changing another thing, plans no check', async (t) => {
-  const {parts, unit} = await province(t)
-  const id = await officialIn(parts, unit)
-  const caller = {actor: system, ability: await parts.abilityOf(system), address: null, requestId: null}
-  await inWork(parts, caller, async (work) => {
+  const {deps, unit} = await province(t)
+  const id = await officialIn(deps, unit)
+  const caller = {actor: system, ability: await deps.abilityOf(system), address: null, requestId: null}
+  await inWork(deps, caller, async (work) => {
     work.record({type: 'personnel.official.revealed', subject: 'Official', subjectId: id})
     work.record({type: 'identity.account.renamed', subject: 'Account', subjectId: id})
   })
-  t.deepEqual(await parts.db.selectFrom('job').select('kind').execute(), [])
+  t.deepEqual(await deps.db.selectFrom('job').select('kind').execute(), [])
 })
 
 test('a day that comes changes what time alone decides, and nothing else is judged', async (t) => {
-  const {parts, unit} = await province(t, '2027-01-15')
-  const absent = await officialIn(parts, unit, {absentSince: '2027-01-02', absenceExcused: 0})
-  for (let place = 0; place < 5; place++) await officialIn(parts, unit)
-  await checkAll(parts, {full: true})
-  t.like(await checkAll(onDay(parts, '2027-01-16')), {judged: 0, changed: 0})
-  t.is(await outcomeOf(parts, absent), 'not-applicable')
-  t.like(await checkAll(onDay(parts, '2027-01-17')), {judged: 4, changed: 1})
-  t.like(await rowOf(parts, absent), {outcome: 'breached', since: '2027-01-17', asOf: '2027-01-17'})
+  const {deps, unit} = await province(t, '2027-01-15')
+  const absent = await officialIn(deps, unit, {absentSince: '2027-01-02', absenceExcused: 0})
+  for (let place = 0; place < 5; place++) await officialIn(deps, unit)
+  await checkAll(deps, {full: true})
+  t.like(await checkAll(onDay(deps, '2027-01-16')), {judged: 0, changed: 0})
+  t.is(await outcomeOf(deps, absent), 'not-applicable')
+  t.like(await checkAll(onDay(deps, '2027-01-17')), {judged: 4, changed: 1})
+  t.like(await rowOf(deps, absent), {outcome: 'breached', since: '2027-01-17', asOf: '2027-01-17'})
 })
 
 test('a new day alone makes no other result of the same outcome', async (t) => {
-  const {parts, unit} = await province(t)
-  const id = await officialIn(parts, unit, {
+  const {deps, unit} = await province(t)
+  const id = await officialIn(deps, unit, {
     absentSince: '2026-12-01',
     absenceExcused: 0,
     onProbationSince: '2027-01-15',
   })
-  await checkAll(parts, {full: true})
-  t.like(await checkAll(onDay(parts, '2027-01-20'), {full: true}), {changed: 0})
-  t.like(await rowOf(parts, id), {outcome: 'breached', since: '2027-01-15'})
+  await checkAll(deps, {full: true})
+  t.like(await checkAll(onDay(deps, '2027-01-20'), {full: true}), {changed: 0})
+  t.like(await rowOf(deps, id), {outcome: 'breached', since: '2027-01-15'})
 })
 
 test('who left is judged no more, and what was found of him stays on record', async (t) => {
-  const {parts, unit} = await province(t)
-  const id = await officialIn(parts, unit, {absentSince: '2026-12-01', absenceExcused: 0})
-  const stays = await officialIn(parts, unit)
-  await checkAll(parts, {full: true})
-  await changeOfficial(parts, id, {status: 'พ้นจากราชการ'})
-  t.like(await checkAll(parts), {subjects: 1, evaluations: 4, changed: 4})
-  t.is(await outcomeOf(parts, id), null)
-  t.is(await outcomeOf(parts, stays), 'not-applicable')
-  t.like((await pastOf(parts, id))[0], {outcome: 'breached', endedOn: '2027-01-15'})
+  const {deps, unit} = await province(t)
+  const id = await officialIn(deps, unit, {absentSince: '2026-12-01', absenceExcused: 0})
+  const stays = await officialIn(deps, unit)
+  await checkAll(deps, {full: true})
+  await changeOfficial(deps, id, {status: 'พ้นจากราชการ'})
+  t.like(await checkAll(deps), {subjects: 1, evaluations: 4, changed: 4})
+  t.is(await outcomeOf(deps, id), null)
+  t.is(await outcomeOf(deps, stays), 'not-applicable')
+  t.like((await pastOf(deps, id))[0], {outcome: 'breached', endedOn: '2027-01-15'})
 })
 
 test('a full walk takes away what stands for records that are no more', async (t) => {
-  const {parts, unit} = await province(t)
-  for (let place = 0; place < 3; place++) await officialIn(parts, unit)
-  const last = await officialIn(parts, unit)
-  await checkAll(parts, {full: true})
-  await parts.db.updateTable('official').set({status: 'พ้นจากราชการ'}).where('id', '=', last).execute()
-  t.like(await checkAll(parts, {full: true}), {subjects: 3, changed: 4})
+  const {deps, unit} = await province(t)
+  for (let place = 0; place < 3; place++) await officialIn(deps, unit)
+  const last = await officialIn(deps, unit)
+  await checkAll(deps, {full: true})
+  await deps.db.updateTable('official').set({status: 'พ้นจากราชการ'}).where('id', '=', last).execute()
+  t.like(await checkAll(deps, {full: true}), {subjects: 3, changed: 4})
 })
 
 test('a rule taken out of the catalogue leaves no current result', async (t) => {
-  const {parts, unit} = await province(t)
-  const id = await officialIn(parts, unit, {absentSince: '2026-12-01', absenceExcused: 0})
-  await checkAll(parts, {full: true})
-  t.like(await checkAll(withoutRule(parts, absence)), {evaluations: 3, changed: 1})
-  t.is(await outcomeOf(parts, id), null)
-  t.like((await pastOf(parts, id))[0], {outcome: 'breached'})
-  t.like(await checkAll(parts), {evaluations: 4, changed: 1})
+  const {deps, unit} = await province(t)
+  const id = await officialIn(deps, unit, {absentSince: '2026-12-01', absenceExcused: 0})
+  await checkAll(deps, {full: true})
+  t.like(await checkAll(withoutRule(deps, absence)), {evaluations: 3, changed: 1})
+  t.is(await outcomeOf(deps, id), null)
+  t.like((await pastOf(deps, id))[0], {outcome: 'breached'})
+  t.like(await checkAll(deps), {evaluations: 4, changed: 1})
 })
 
 test('a start plans one check, for rules that a new release may have changed', async (t) => {
-  const {parts, unit} = await province(t)
-  const id = await officialIn(parts, unit, {absentSince: '2026-12-01', absenceExcused: 0})
-  await checkAll(withoutRule(parts, absence), {full: true})
-  await compliance.start?.(parts)
-  await compliance.start?.(parts)
+  const {deps, unit} = await province(t)
+  const id = await officialIn(deps, unit, {absentSince: '2026-12-01', absenceExcused: 0})
+  await checkAll(withoutRule(deps, absence), {full: true})
+  await compliance.start?.(deps)
+  await compliance.start?.(deps)
   t.deepEqual(
-    (await runJobs(parts)).map(({kind}) => kind),
+    (await runJobs(deps)).map(({kind}) => kind),
     ['compliance.check'],
   )
-  t.is(await outcomeOf(parts, id), 'breached')
+  t.is(await outcomeOf(deps, id), 'breached')
 })
 
 test('a catalogue that cannot be read ends the program, naming the file', async (t) => {
-  const {parts} = await province(t)
-  const error = await t.throwsAsync(async () => loadRules({...parts, slices: [compliance]}))
+  const {deps} = await province(t)
+  const error = await t.throwsAsync(async () => loadRules({...deps, slices: [compliance]}))
   t.regex(error?.message ?? '', /civil-service\/absence-over-15-days\.json: subject/)
 })
 
 test('one rule alone can be checked, and what else has changed waits for its own check', async (t) => {
-  const {parts, unit} = await province(t)
-  const id = await officialIn(parts, unit)
-  await checkAll(parts, {full: true})
-  await changeOfficial(parts, id, {absentSince: '2026-12-01', absenceExcused: 0, retiresOn: null})
-  t.like(await checkAll(parts, {rule: absence}), {subjects: 1, evaluations: 1, changed: 1})
-  t.is(await outcomeOf(parts, id, 'civil-service/retirement-date'), 'met')
-  await checkAll(parts)
-  t.is(await outcomeOf(parts, id, 'civil-service/retirement-date'), 'breached')
-  await t.throwsAsync(checkAll(parts, {rule: 'civil-service/no-such'}), {message: /not-found/})
+  const {deps, unit} = await province(t)
+  const id = await officialIn(deps, unit)
+  await checkAll(deps, {full: true})
+  await changeOfficial(deps, id, {absentSince: '2026-12-01', absenceExcused: 0, retiresOn: null})
+  t.like(await checkAll(deps, {rule: absence}), {subjects: 1, evaluations: 1, changed: 1})
+  t.is(await outcomeOf(deps, id, 'civil-service/retirement-date'), 'met')
+  await checkAll(deps)
+  t.is(await outcomeOf(deps, id, 'civil-service/retirement-date'), 'breached')
+  await t.throwsAsync(checkAll(deps, {rule: 'civil-service/no-such'}), {message: /not-found/})
 })
 
 test('the trail tells of each run that changed something once, with its counts', async (t) => {
-  const {parts, unit} = await province(t)
-  await officialIn(parts, unit)
-  await officialIn(parts, unit)
-  await checkAll(parts, {full: true})
-  t.is(await runsInTrail(parts), 1)
-  await checkAll(parts)
-  t.is(await runsInTrail(parts), 1)
+  const {deps, unit} = await province(t)
+  await officialIn(deps, unit)
+  await officialIn(deps, unit)
+  await checkAll(deps, {full: true})
+  t.is(await runsInTrail(deps), 1)
+  await checkAll(deps)
+  t.is(await runsInTrail(deps), 1)
 })
 
 test('others write while a long check runs', async (t) => {
-  const {parts, unit} = await province(t)
-  for (let place = 0; place < 700; place++) await officialIn(parts, unit)
-  const id = await officialIn(parts, unit)
+  const {deps, unit} = await province(t)
+  for (let place = 0; place < 700; place++) await officialIn(deps, unit)
+  const id = await officialIn(deps, unit)
   let checked = false
-  const check = checkAll(parts, {full: true}).then((report) => {
+  const check = checkAll(deps, {full: true}).then((report) => {
     checked = true
     return report
   })
-  await changeOfficial(parts, id, {absentSince: '2026-12-01', absenceExcused: 0})
+  await changeOfficial(deps, id, {absentSince: '2026-12-01', absenceExcused: 0})
   t.false(checked)
   await check
-  await runJobs(parts)
-  t.is(await outcomeOf(parts, id), 'breached')
+  await runJobs(deps)
+  t.is(await outcomeOf(deps, id), 'breached')
 })
 
 test('facts that cannot be leave a record undecided by every rule, and stop nobody else', async (t) => {
-  const {parts, unit} = await province(t)
-  const wrong = await officialIn(parts, unit, {personnelType: 'ผู้มาเยือน'})
-  const right = await officialIn(parts, unit)
-  t.like(await checkAll(parts, {full: true}), {subjects: 2, outcomes: {undecided: 4}})
-  t.is(await outcomeOf(parts, wrong), 'undecided')
-  t.is(await outcomeOf(parts, right), 'not-applicable')
+  const {deps, unit} = await province(t)
+  const wrong = await officialIn(deps, unit, {personnelType: 'ผู้มาเยือน'})
+  const right = await officialIn(deps, unit)
+  t.like(await checkAll(deps, {full: true}), {subjects: 2, outcomes: {undecided: 4}})
+  t.is(await outcomeOf(deps, wrong), 'undecided')
+  t.is(await outcomeOf(deps, right), 'not-applicable')
 })
 
 const daysBefore = (today: string, offsets: Record<string, number | null | undefined>) =>
   Object.fromEntries(Object.entries(offsets).map(([name, days]) => [name, days == null ? null : addDays(today, -days)]))
 
 test('looking only at what can have changed finds what a full check finds, through any changes and days', async (t) => {
-  const {parts, unit} = await province(t, '2026-11-15')
+  const {deps, unit} = await province(t, '2026-11-15')
   const ids: string[] = []
-  for (let place = 0; place < 4; place++) ids.push(await officialIn(parts, unit))
+  for (let place = 0; place < 4; place++) ids.push(await officialIn(deps, unit))
   const ago = fc.integer({min: -5, max: 25})
   const change = fc.record({
     who: fc.integer({min: 0, max: 3}),
@@ -278,9 +278,9 @@ test('looking only at what can have changed finds what a full check finds, throu
       for (const {changes, days} of steps) {
         today = addDays(today, days)
         for (const {who, days: offsets, plain} of changes)
-          await changeOfficial(parts, ids[who] ?? '', {...plain, ...daysBefore(today, offsets)})
-        await checkAll(onDay(parts, today))
-        const {changed} = await checkAll(onDay(parts, today), {full: true})
+          await changeOfficial(deps, ids[who] ?? '', {...plain, ...daysBefore(today, offsets)})
+        await checkAll(onDay(deps, today))
+        const {changed} = await checkAll(onDay(deps, today), {full: true})
         t.is(changed, 0, `what a full check found beside on ${today}`)
       }
     }),
@@ -289,14 +289,14 @@ test('looking only at what can have changed finds what a full check finds, throu
 })
 
 onBoth(test)('an import of more officials than a statement holds values marks them all at once', async (t) => {
-  const {parts} = await province(t)
-  const caller = {actor: system, ability: await parts.abilityOf(system), address: null, requestId: null}
-  await inWork(parts, caller, async (work) => {
+  const {deps} = await province(t)
+  const caller = {actor: system, ability: await deps.abilityOf(system), address: null, requestId: null}
+  await inWork(deps, caller, async (work) => {
     for (let count = 0; count < 33_000; count++)
       work.record({type: 'personnel.official.imported', subject: 'Official', subjectId: newId()})
     return null
   })
-  const marks = await parts.db.selectFrom('checkPending').select(['subject', 'subjectId']).execute()
+  const marks = await deps.db.selectFrom('checkPending').select(['subject', 'subjectId']).execute()
   t.deepEqual(
     marks.filter(({subject}) => subject === 'official').map(({subjectId}) => subjectId),
     [null],

@@ -6,7 +6,7 @@ import {newId} from '#lib'
 import {checkAll} from '#modules/compliance'
 import {catalogueOf} from '#modules/compliance/catalogue.ts'
 import {runJobs} from '#services/jobs'
-import {serve, testParts} from '../../support/app.ts'
+import {serve, testDeps} from '../../support/app.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {person} from '../../support/people.ts'
 import {formats, releasedDatabase, upgraded} from '../../support/released.ts'
@@ -19,19 +19,19 @@ const probation = 'civil-service/probation-evaluated'
 
 /** The office wants evaluations after four months, not six. One official is late by that, another by the law too. */
 async function strictOffice(t: ExecutionContext) {
-  const parts = await testParts(t)
-  const unitId = await unitIn(parts, 'จังหวัดมุกดาหาร')
-  const id = await officialIn(parts, unitId, {firstName: 'ห้าเดือน', onProbationSince: '2026-08-15'})
-  await officialIn(parts, unitId, {firstName: 'เจ็ดเดือน', onProbationSince: '2026-06-15'})
+  const deps = await testDeps(t)
+  const unitId = await unitIn(deps, 'จังหวัดมุกดาหาร')
+  const id = await officialIn(deps, unitId, {firstName: 'ห้าเดือน', onProbationSince: '2026-08-15'})
+  await officialIn(deps, unitId, {firstName: 'เจ็ดเดือน', onProbationSince: '2026-06-15'})
   const set = {ruleId: probation, name: 'months', value: '4', fromDay: '2026-01-01', toDay: null, version: 1}
-  const author = {setBy: null, setByName: 'หัวหน้า', setAt: parts.clock.now(), reason: 'มติ อ.ก.พ.'}
-  await parts.db
+  const author = {setBy: null, setByName: 'หัวหน้า', setAt: deps.clock.now(), reason: 'มติ อ.ก.พ.'}
+  await deps.db
     .insertInto('officeParameter')
     .values({id: newId(), ...set, ...author})
     .execute()
-  const report = await checkAll(parts, {full: true})
-  const {cookie} = await person(parts, {roles: ['hr-head'], unitId})
-  return {parts, id, report, cookie, hr: (await serve(t, parts)).as(cookie)}
+  const report = await checkAll(deps, {full: true})
+  const {cookie} = await person(deps, {roles: ['hr-head'], unitId})
+  return {deps, id, report, cookie, hr: (await serve(t, deps)).as(cookie)}
 }
 
 const labels = (items: {record: {label: string}}[]) => items.map(({record}) => record.label)
@@ -73,18 +73,18 @@ test('what is missed is counted and listed apart from breaches', async (t) => {
 })
 
 test('the workbook, an earlier year and the history of a result say missed too', async (t) => {
-  const {parts, hr, cookie, id} = await strictOffice(t)
+  const {deps, hr, cookie, id} = await strictOffice(t)
   const file = await fetch(`${hr.url}/compliance/results/export.xlsx?outcome=breached`, {headers: {cookie}})
   const {rows} = await parseSheet(new Uint8Array(await file.arrayBuffer()))
   t.deepEqual(Object.fromEntries(rows.slice(1).map(({cells}) => [cells[0], cells[2]])), {
     'นายห้าเดือน ทดสอบ': missed,
     'นายเจ็ดเดือน ทดสอบ': breach,
   })
-  t.like(await checkAll(parts, {asOf: '2026-09-30'}), {missed: 0})
-  t.like(await checkAll(parts, {asOf: '2026-10-16'}), {outcomes: {breached: 1}, missed: 1})
+  t.like(await checkAll(deps, {asOf: '2026-09-30'}), {missed: 0})
+  t.like(await checkAll(deps, {asOf: '2026-10-16'}), {outcomes: {breached: 1}, missed: 1})
   const [item] = (await hr.getJson('/compliance/results?missed=yes')).json().items
-  await parts.db.updateTable('official').set({probationEvaluations: 2}).where('id', '=', id).execute()
-  await checkAll(parts, {full: true})
+  await deps.db.updateTable('official').set({probationEvaluations: 2}).where('id', '=', id).execute()
+  await checkAll(deps, {full: true})
   t.like((await hr.getJson(item.href)).json(), {outcome: 'met', history: [{outcome: 'breached', missed: true}]})
 })
 
@@ -117,12 +117,12 @@ for (const format of formats)
       .executeTakeFirstOrThrow()
     const extended = {onProbationSince: '2025-10-15', probationExtended: 1}
     await db.updateTable('official').set(extended).where('id', '=', old.subjectId).execute()
-    const parts = await upgraded(db)
+    const deps = await upgraded(db)
     t.like(await db.selectFrom('ruleResult').selectAll().where('id', '=', old.id).execute(), [{outcome: 'breached'}])
-    await runJobs(parts)
+    await runJobs(deps)
     const results = db.selectFrom('ruleResult').select(['id', 'outcome', 'missed', 'digest']).orderBy('id')
     const atStart = await results.execute()
-    await checkAll(parts, {full: true})
+    await checkAll(deps, {full: true})
     t.deepEqual(await results.execute(), atStart, 'a full check finds nothing more')
   })
 

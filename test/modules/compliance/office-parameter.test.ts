@@ -3,7 +3,7 @@ import {checkAll} from '#modules/compliance'
 import {numbersInForce} from '#modules/compliance/office-parameter.ts'
 import type {OfficeParameterTable} from '#modules/compliance/tables.ts'
 import {runJobs} from '#services/jobs'
-import {serve, testParts} from '../../support/app.ts'
+import {serve, testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
 import {officialIn, onDay, unitIn} from './support.ts'
 
@@ -12,12 +12,12 @@ const address = `/compliance/rules/${probation}/parameters/months`
 const why = 'ตามหนังสือจังหวัด ที่ มห 0017.2/ว 12'
 
 async function office(t: ExecutionContext) {
-  const parts = await testParts(t)
-  const province = await unitIn(parts, 'จังหวัดมุกดาหาร')
-  const treasury = await unitIn(parts, 'สำนักงานคลังจังหวัดมุกดาหาร', province)
-  const client = await serve(t, parts)
-  const keeper = await person(parts, {roles: ['hr-head'], unitId: province, name: 'นางสาวสุดา ใจดี'})
-  return {parts, province, treasury, client, keeper}
+  const deps = await testDeps(t)
+  const province = await unitIn(deps, 'จังหวัดมุกดาหาร')
+  const treasury = await unitIn(deps, 'สำนักงานคลังจังหวัดมุกดาหาร', province)
+  const client = await serve(t, deps)
+  const keeper = await person(deps, {roles: ['hr-head'], unitId: province, name: 'นางสาวสุดา ใจดี'})
+  return {deps, province, treasury, client, keeper}
 }
 
 const said = (from: string, to: string | null, value: string | null, version: number): OfficeParameterTable => ({
@@ -51,18 +51,18 @@ test('what was said last holds for its days, and what was said before around the
 })
 
 test('an own number counts from its day: who began before is judged by the number of then', async (t) => {
-  const {parts, treasury, client, keeper} = await office(t)
-  const before = await officialIn(parts, treasury, {onProbationSince: '2027-01-10'})
-  const after = await officialIn(parts, treasury, {onProbationSince: '2027-02-01'})
-  await checkAll(onDay(parts, '2027-02-01'), {full: true})
+  const {deps, treasury, client, keeper} = await office(t)
+  const before = await officialIn(deps, treasury, {onProbationSince: '2027-01-10'})
+  const after = await officialIn(deps, treasury, {onProbationSince: '2027-02-01'})
+  await checkAll(onDay(deps, '2027-02-01'), {full: true})
   const sent = await client.as(keeper.cookie).post(address, {value: '8', reason: why, version: '0'})
   t.is(sent.status, 303)
   t.deepEqual(
-    (await runJobs(onDay(parts, '2027-02-01'))).map(({kind}) => kind),
+    (await runJobs(onDay(deps, '2027-02-01'))).map(({kind}) => kind),
     ['compliance.check'],
   )
   const dueOf = (id: string) =>
-    parts.db
+    deps.db
       .selectFrom('ruleResult')
       .select(['dueOn', 'grounds'])
       .where('subjectId', '=', id)
@@ -71,7 +71,7 @@ test('an own number counts from its day: who began before is judged by the numbe
   t.is((await dueOf(before)).dueOn, '2027-07-10')
   t.is((await dueOf(after)).dueOn, '2027-10-01')
   t.is(JSON.parse((await dueOf(after)).grounds).parameters.months, 8)
-  const [past] = await parts.db
+  const [past] = await deps.db
     .selectFrom('ruleResultPast')
     .select(['dueOn', 'grounds'])
     .where('subjectId', '=', after)
@@ -103,20 +103,20 @@ test('the default holds again when that is said', async (t) => {
 })
 
 test('only who keeps the register of the whole province sets a number; everybody may know it', async (t) => {
-  const {parts, province, treasury, client} = await office(t)
+  const {deps, province, treasury, client} = await office(t)
   const sent = {value: '8', reason: why, version: '0'}
   const others = [
-    await person(parts, {roles: ['hr-head'], unitId: treasury}),
-    await person(parts, {roles: ['hr-officer'], unitId: province}),
-    await person(parts, {roles: ['administrator'], unitId: province}),
-    await person(parts, {roles: ['governor'], unitId: province}),
-    await person(parts, {}),
+    await person(deps, {roles: ['hr-head'], unitId: treasury}),
+    await person(deps, {roles: ['hr-officer'], unitId: province}),
+    await person(deps, {roles: ['administrator'], unitId: province}),
+    await person(deps, {roles: ['governor'], unitId: province}),
+    await person(deps, {}),
   ]
   for (const {cookie} of others) {
     t.like((await client.as(cookie).getJson(address)).json(), {value: '6', form: null, can: {set: false}})
     t.is((await client.as(cookie).postJson(address, sent)).status, 403)
   }
-  t.deepEqual(await parts.db.selectFrom('officeParameter').select('id').execute(), [])
+  t.deepEqual(await deps.db.selectFrom('officeParameter').select('id').execute(), [])
 })
 
 test('a number that cannot be, a day gone by and a missing reason are told all with what was typed', async (t) => {
@@ -131,20 +131,20 @@ test('a number that cannot be, a day gone by and a missing reason are told all w
 })
 
 test('two who set a number at once do not overwrite each other', async (t) => {
-  const {parts, client, keeper} = await office(t)
+  const {deps, client, keeper} = await office(t)
   const hr = client.as(keeper.cookie)
   t.is((await hr.post(address, {value: '8', reason: why, version: '0'})).status, 303)
   const late = await hr.post(address, {value: '9', reason: why, version: '0'})
   t.is(late.status, 409)
   t.true(late.text.includes('value="9"'))
-  const rows = await parts.db.selectFrom('officeParameter').select('value').execute()
+  const rows = await deps.db.selectFrom('officeParameter').select('value').execute()
   t.deepEqual(rows, [{value: '8'}])
 })
 
 test('a number set stands in the trail, with the one before', async (t) => {
-  const {parts, client, keeper} = await office(t)
+  const {deps, client, keeper} = await office(t)
   await client.as(keeper.cookie).post(address, {value: '8', reason: why, version: '0'})
-  const event = await parts.db
+  const event = await deps.db
     .selectFrom('event')
     .innerJoin('eventPayload', 'eventPayload.eventId', 'event.id')
     .select(['event.actor', 'eventPayload.body'])

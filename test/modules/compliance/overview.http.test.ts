@@ -1,16 +1,16 @@
 import test, {type ExecutionContext} from 'ava'
 import {checkAll} from '#modules/compliance'
-import {serve, testParts} from '../../support/app.ts'
+import {serve, testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
 import {officialIn, unitIn} from './support.ts'
 
 /** The page of the checks as HR sees it, in an office with these officials. */
 async function overview(t: ExecutionContext, officials: Parameters<typeof officialIn>[2][]) {
-  const parts = await testParts(t)
-  const unitId = await unitIn(parts, 'จังหวัดมุกดาหาร')
-  for (const own of officials) await officialIn(parts, unitId, own)
-  await checkAll(parts, {full: true})
-  const client = (await serve(t, parts)).as((await person(parts, {roles: ['hr-head'], unitId})).cookie)
+  const deps = await testDeps(t)
+  const unitId = await unitIn(deps, 'จังหวัดมุกดาหาร')
+  for (const own of officials) await officialIn(deps, unitId, own)
+  await checkAll(deps, {full: true})
+  const client = (await serve(t, deps)).as((await person(deps, {roles: ['hr-head'], unitId})).cookie)
   return {model: (await client.getJson('/compliance')).json(), html: (await client.get('/compliance')).text}
 }
 

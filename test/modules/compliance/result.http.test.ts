@@ -3,7 +3,7 @@ import {can, type Role} from '#core'
 import {checkAll} from '#modules/compliance'
 import {catalogueOf} from '#modules/compliance/catalogue.ts'
 import {runJobs} from '#services/jobs'
-import {serve, testParts} from '../../support/app.ts'
+import {serve, testDeps} from '../../support/app.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {person} from '../../support/people.ts'
 import {countQueries} from '../../support/queries.ts'
@@ -26,20 +26,20 @@ const demanded: Record<string, string[]> = {
 }
 
 async function office(t: ExecutionContext) {
-  const parts = await testParts(t)
-  const province = await unitIn(parts, 'จังหวัดมุกดาหาร')
-  const treasury = await unitIn(parts, 'สำนักงานคลังจังหวัดมุกดาหาร', province)
-  const health = await unitIn(parts, 'สำนักงานสาธารณสุขจังหวัดมุกดาหาร', province)
-  const absent = await officialIn(parts, treasury, {surname: 'ขาดงาน', absentSince: '2026-12-01', absenceExcused: 0})
-  const newcomer = await officialIn(parts, treasury, {surname: 'มาใหม่', onProbationSince: '2026-07-20'})
-  const misdated = await officialIn(parts, health, {surname: 'ผิดวัน', retiresOn: '2050-10-01'})
+  const deps = await testDeps(t)
+  const province = await unitIn(deps, 'จังหวัดมุกดาหาร')
+  const treasury = await unitIn(deps, 'สำนักงานคลังจังหวัดมุกดาหาร', province)
+  const health = await unitIn(deps, 'สำนักงานสาธารณสุขจังหวัดมุกดาหาร', province)
+  const absent = await officialIn(deps, treasury, {surname: 'ขาดงาน', absentSince: '2026-12-01', absenceExcused: 0})
+  const newcomer = await officialIn(deps, treasury, {surname: 'มาใหม่', onProbationSince: '2026-07-20'})
+  const misdated = await officialIn(deps, health, {surname: 'ผิดวัน', retiresOn: '2050-10-01'})
   const officials = [
     {id: absent, unitId: treasury},
     {id: newcomer, unitId: treasury},
     {id: misdated, unitId: health},
   ]
-  await checkAll(parts, {full: true})
-  return {parts, province, treasury, health, absent, newcomer, misdated, officials}
+  await checkAll(deps, {full: true})
+  return {deps, province, treasury, health, absent, newcomer, misdated, officials}
 }
 
 type Item = {
@@ -81,9 +81,9 @@ const roles: {role: Role; at: 'province' | 'treasury'}[] = [
 
 for (const {role, at} of roles)
   test(`${role}: the list holds exactly the results of what this role may see`, async (t) => {
-    const {parts, officials, ...units} = await office(t)
-    const {cookie, caller} = await person(parts, {roles: [role], unitId: units[at]})
-    const client = (await serve(t, parts)).as(cookie)
+    const {deps, officials, ...units} = await office(t)
+    const {cookie, caller} = await person(deps, {roles: [role], unitId: units[at]})
+    const client = (await serve(t, deps)).as(cookie)
     const expected = officials.flatMap(({id, unitId}) =>
       Object.entries(demanded)
         .filter(([, fields]) => fields.some((field) => can(caller.ability, 'read', 'Official', {id, unitId}, field)))
@@ -94,16 +94,16 @@ for (const {role, at} of roles)
     const overview = (await client.getJson('/compliance')).json()
     const counted = overview.totals.reduce((sum: number, {count}: {count: number}) => sum + count, 0)
     t.is(counted, expected.length)
-    const others = await parts.db.selectFrom('ruleResult').select('id').execute()
+    const others = await deps.db.selectFrom('ruleResult').select('id').execute()
     const known = new Set(listed.map(({id}) => id))
     for (const {id} of others)
       t.is((await client.getJson(`/compliance/results/${id}`)).status, known.has(id) ? 200 : 404)
   })
 
 test('an official knows the results of his own record, and of nobody else', async (t) => {
-  const {parts, absent} = await office(t)
-  const {cookie} = await person(parts, {officialId: absent})
-  const client = (await serve(t, parts)).as(cookie)
+  const {deps, absent} = await office(t)
+  const {cookie} = await person(deps, {officialId: absent})
+  const client = (await serve(t, deps)).as(cookie)
   const items = await everyItem(client)
   t.is(items.length, 4)
   t.true(items.every(({record}) => record.id === absent))
@@ -111,11 +111,11 @@ test('an official knows the results of his own record, and of nobody else', asyn
 })
 
 test('who may not see a birth date knows that a retirement day is wrong, and neither sentence, day nor reason', async (t) => {
-  const {parts, province, misdated} = await office(t)
-  const client = await serve(t, parts)
+  const {deps, province, misdated} = await office(t)
+  const client = await serve(t, deps)
   const [governor, hr] = [
-    await person(parts, {roles: ['governor'], unitId: province}),
-    await person(parts, {roles: ['hr-head'], unitId: province}),
+    await person(deps, {roles: ['governor'], unitId: province}),
+    await person(deps, {roles: ['hr-head'], unitId: province}),
   ]
   const find = (items: Item[]) => items.find(({record, rule}) => record.id === misdated && rule.id === rules.retirement)
   const seen = find(await everyItem(client.as(governor.cookie)))
@@ -130,9 +130,9 @@ test('who may not see a birth date knows that a retirement day is wrong, and nei
 })
 
 test('a result says what was found, why, by which law, and where it is put right', async (t) => {
-  const {parts, province, absent} = await office(t)
-  const {cookie} = await person(parts, {roles: ['hr-head'], unitId: province})
-  const client = (await serve(t, parts)).as(cookie)
+  const {deps, province, absent} = await office(t)
+  const {cookie} = await person(deps, {roles: ['hr-head'], unitId: province})
+  const client = (await serve(t, deps)).as(cookie)
   const [item] = await everyItem(client, `/compliance/results?outcome=breached&rule=${rules.absence}`)
   const model = (await client.getJson(item?.href ?? '')).json()
   t.like(model, {outcome: 'breached', since: '2027-01-15', withheld: false, ask: null})
@@ -150,9 +150,9 @@ test('a result says what was found, why, by which law, and where it is put right
 })
 
 test('who may not correct a record is told whom to ask', async (t) => {
-  const {parts, absent} = await office(t)
-  const {cookie} = await person(parts, {officialId: absent})
-  const client = (await serve(t, parts)).as(cookie)
+  const {deps, absent} = await office(t)
+  const {cookie} = await person(deps, {officialId: absent})
+  const client = (await serve(t, deps)).as(cookie)
   const [item] = await everyItem(client, '/compliance/results?outcome=breached')
   const model = (await client.getJson(item?.href ?? '')).json()
   t.is(model.mend, null)
@@ -160,20 +160,20 @@ test('who may not correct a record is told whom to ask', async (t) => {
 })
 
 test('a national id stands in no stored result and on no page', async (t) => {
-  const {parts, province} = await office(t)
-  const rows = await parts.db.selectFrom('ruleResult').select('grounds').execute()
+  const {deps, province} = await office(t)
+  const rows = await deps.db.selectFrom('ruleResult').select('grounds').execute()
   t.false(rows.some(({grounds}) => /[0-9]{13}/.test(grounds)))
-  const {cookie} = await person(parts, {roles: ['hr-head'], unitId: province})
-  const client = (await serve(t, parts)).as(cookie)
+  const {cookie} = await person(deps, {roles: ['hr-head'], unitId: province})
+  const client = (await serve(t, deps)).as(cookie)
   const [item] = await everyItem(client, `/compliance/results?rule=${rules.nationalId}`)
   const model = (await client.getJson(item?.href ?? '')).json()
   t.is(model.reasons[0].is, 'ไม่แสดง เพราะเป็นข้อมูลลับ')
 })
 
 test('a rule that was not read in the law says so wherever its result stands', async (t) => {
-  const {parts, province} = await office(t)
-  const {cookie} = await person(parts, {roles: ['hr-head'], unitId: province})
-  const client = (await serve(t, parts)).as(cookie)
+  const {deps, province} = await office(t)
+  const {cookie} = await person(deps, {roles: ['hr-head'], unitId: province})
+  const client = (await serve(t, deps)).as(cookie)
   const [item] = await everyItem(client, `/compliance/results?outcome=due`)
   const paths = [
     '/compliance',
@@ -186,9 +186,9 @@ test('a rule that was not read in the law says so wherever its result stands', a
 })
 
 test('filters stand in the address as chips, each of which leads to the list without it', async (t) => {
-  const {parts, province, health} = await office(t)
-  const {cookie} = await person(parts, {roles: ['hr-head'], unitId: province})
-  const client = (await serve(t, parts)).as(cookie)
+  const {deps, province, health} = await office(t)
+  const {cookie} = await person(deps, {roles: ['hr-head'], unitId: province})
+  const client = (await serve(t, deps)).as(cookie)
   const model = (
     await client.getJson(`/compliance/results?outcome=breached&unit=${health}&q=${encodeURIComponent('ผิดวัน')}`)
   ).json()
@@ -202,12 +202,12 @@ test('filters stand in the address as chips, each of which leads to the list wit
 })
 
 test('authority and severity narrow the list, its count, its pages and its workbook to their rules', async (t) => {
-  const {parts, province, treasury} = await office(t)
-  for (let place = 0; place < 30; place++) await officialIn(parts, treasury, {surname: `ที่${place}`})
-  await checkAll(parts, {full: true})
-  const {cookie} = await person(parts, {roles: ['hr-head'], unitId: province})
-  const client = (await serve(t, parts)).as(cookie)
-  const {rules: catalogue} = catalogueOf(parts)
+  const {deps, province, treasury} = await office(t)
+  for (let place = 0; place < 30; place++) await officialIn(deps, treasury, {surname: `ที่${place}`})
+  await checkAll(deps, {full: true})
+  const {cookie} = await person(deps, {roles: ['hr-head'], unitId: province})
+  const client = (await serve(t, deps)).as(cookie)
+  const {rules: catalogue} = catalogueOf(deps)
   const whole = await everyItem(client)
   for (const [question, belongs] of [
     ['authority=civil-service', (id: string) => id.startsWith('civil-service/')],
@@ -245,12 +245,12 @@ test('authority and severity narrow the list, its count, its pages and its workb
 })
 
 test('the overview tells by severity and by authority how many there are, each number leading to just these', async (t) => {
-  const {parts, treasury, province} = await office(t)
+  const {deps, treasury, province} = await office(t)
   for (const who of [
     {roles: ['hr-head'] as Role[], unitId: province},
     {roles: ['agency-hr-clerk'] as Role[], unitId: treasury},
   ]) {
-    const client = (await serve(t, parts)).as((await person(parts, who)).cookie)
+    const client = (await serve(t, deps)).as((await person(deps, who)).cookie)
     const overview = (await client.getJson('/compliance')).json()
     const whole = await everyItem(client)
     const views: {id: string; href: string; counts: {outcome: string; count: number; href: string}[]}[] = [
@@ -275,11 +275,11 @@ test('the overview tells by severity and by authority how many there are, each n
 })
 
 test('the list goes on from page to page, each result once, the most pressing first', async (t) => {
-  const {parts, province, treasury} = await office(t)
-  for (let place = 0; place < 30; place++) await officialIn(parts, treasury, {surname: `ที่${place}`})
-  await checkAll(parts, {full: true})
-  const {cookie} = await person(parts, {roles: ['hr-head'], unitId: province})
-  const items = await everyItem((await serve(t, parts)).as(cookie))
+  const {deps, province, treasury} = await office(t)
+  for (let place = 0; place < 30; place++) await officialIn(deps, treasury, {surname: `ที่${place}`})
+  await checkAll(deps, {full: true})
+  const {cookie} = await person(deps, {roles: ['hr-head'], unitId: province})
+  const items = await everyItem((await serve(t, deps)).as(cookie))
   t.is(items.length, 33 * 4)
   t.is(new Set(items.map(({id}) => id)).size, items.length)
   const order = ['breached', 'undecided', 'due', 'met', 'not-applicable']
@@ -291,16 +291,16 @@ test('the list goes on from page to page, each result once, the most pressing fi
 })
 
 test('the workbook holds what the list shows, and the trail tells who took it along', async (t) => {
-  const {parts, province} = await office(t)
-  const {cookie, accountId} = await person(parts, {roles: ['governor'], unitId: province})
-  const client = (await serve(t, parts)).as(cookie)
+  const {deps, province} = await office(t)
+  const {cookie, accountId} = await person(deps, {roles: ['governor'], unitId: province})
+  const client = (await serve(t, deps)).as(cookie)
   const items = await everyItem(client, '/compliance/results?outcome=breached')
   const response = await fetch(`${client.url}/compliance/results/export.xlsx?outcome=breached`, {headers: {cookie}})
   t.is(response.headers.get('content-type'), 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet')
   const {rows} = await parseSheet(new Uint8Array(await response.arrayBuffer()))
   t.is(rows.length, items.length + 1)
   t.false(JSON.stringify(rows).includes('2523'))
-  const events = await parts.db
+  const events = await deps.db
     .selectFrom('event')
     .select('accountId')
     .where('type', '=', 'compliance.results.exported')
@@ -309,36 +309,36 @@ test('the workbook holds what the list shows, and the trail tells who took it al
 })
 
 test('a workbook of very many results is made in the background, with the same rows', async (t) => {
-  const {parts, province} = await office(t)
-  const client = (await serve(t, parts)).as((await person(parts, {roles: ['governor'], unitId: province})).cookie)
+  const {deps, province} = await office(t)
+  const client = (await serve(t, deps)).as((await person(deps, {roles: ['governor'], unitId: province})).cookie)
   const items = await everyItem(client, '/compliance/results?outcome=breached')
   const {location} = await client.post('/compliance/results/export', {form: 'xlsx', list: 'outcome=breached'})
-  await runJobs(parts)
+  await runJobs(deps)
   const made = (await client.getJson(location ?? '')).json()
   t.is(made.result.rows, items.length)
   t.is((await client.get(made.location)).status, 200)
 })
 
 test('counts follow every change: a record put right, and one that has gone to another unit', async (t) => {
-  const {parts, treasury, health, absent, newcomer} = await office(t)
-  const {cookie} = await person(parts, {roles: ['hr-officer'], unitId: treasury})
-  const client = (await serve(t, parts)).as(cookie)
+  const {deps, treasury, health, absent, newcomer} = await office(t)
+  const {cookie} = await person(deps, {roles: ['hr-officer'], unitId: treasury})
+  const client = (await serve(t, deps)).as(cookie)
   const breached = async () =>
     (await client.getJson('/compliance')).json().totals.find(({outcome}: Item) => outcome === 'breached').count
   t.is(await breached(), 1)
-  await changeOfficial(parts, newcomer, {retiresOn: null})
-  await runJobs(parts)
+  await changeOfficial(deps, newcomer, {retiresOn: null})
+  await runJobs(deps)
   t.is(await breached(), 2)
-  await changeOfficial(parts, absent, {unitId: health})
+  await changeOfficial(deps, absent, {unitId: health})
   t.is(await breached(), 1)
   t.false((await everyItem(client)).some(({record}) => record.id === absent))
 })
 
 test('pages ask the database as often for many results as for few', async (t) => {
   const few = await office(t)
-  const {cookie} = await person(few.parts, {roles: ['hr-head'], unitId: few.province})
-  const queries = countQueries(few.parts)
-  const client = (await serve(t, few.parts)).as(cookie)
+  const {cookie} = await person(few.deps, {roles: ['hr-head'], unitId: few.province})
+  const queries = countQueries(few.deps)
+  const client = (await serve(t, few.deps)).as(cookie)
   const paths = ['/compliance', '/compliance/results', '/compliance/rules', `/compliance/rules/${rules.probation}`]
   const counts = async () => {
     const found: number[] = []
@@ -352,11 +352,11 @@ test('pages ask the database as often for many results as for few', async (t) =>
   await counts()
   const before = await counts()
   for (let place = 0; place < 40; place++)
-    await officialIn(few.parts, await unitIn(few.parts, `หน่วย ${place}`, few.province), {
+    await officialIn(few.deps, await unitIn(few.deps, `หน่วย ${place}`, few.province), {
       absentSince: '2026-12-01',
       absenceExcused: 0,
     })
-  await checkAll(few.parts, {full: true})
+  await checkAll(few.deps, {full: true})
   await counts()
   t.deepEqual(await counts(), before)
   t.true(
@@ -366,9 +366,9 @@ test('pages ask the database as often for many results as for few', async (t) =>
 })
 
 test('every page of the checks is valid HTML in both languages', async (t) => {
-  const {parts, province} = await office(t)
-  const {cookie} = await person(parts, {roles: ['hr-head'], unitId: province})
-  const client = (await serve(t, parts)).as(cookie)
+  const {deps, province} = await office(t)
+  const {cookie} = await person(deps, {roles: ['hr-head'], unitId: province})
+  const client = (await serve(t, deps)).as(cookie)
   const items = await everyItem(client)
   const result = (outcome: string) => items.find((item) => item.outcome === outcome)?.href ?? ''
   const paths = [
@@ -392,10 +392,10 @@ test('every page of the checks is valid HTML in both languages', async (t) => {
 })
 
 test('nobody signed in is asked to sign in, and an address that is none is not found', async (t) => {
-  const {parts, province} = await office(t)
-  const client = await serve(t, parts)
+  const {deps, province} = await office(t)
+  const client = await serve(t, deps)
   t.is((await client.getJson('/compliance')).status, 401)
-  const {cookie} = await person(parts, {roles: ['hr-head'], unitId: province})
+  const {cookie} = await person(deps, {roles: ['hr-head'], unitId: province})
   for (const path of [
     '/compliance/results/x',
     '/compliance/rules/civil-service/none',

@@ -1,5 +1,5 @@
 import type {Insertable} from 'kysely'
-import {inWork, type Parts, system} from '#core'
+import {type Deps, inWork, system} from '#core'
 import type {Rule} from '#core/rules'
 import {clockOn, newId} from '#lib'
 import {catalogueOf} from '#modules/compliance/catalogue.ts'
@@ -7,9 +7,9 @@ import {newRow} from '#modules/personnel/official/official-row.ts'
 import type {OfficialTable} from '#modules/personnel/tables.ts'
 
 /** A unit, the province itself where it has no parent. */
-export async function unitIn(parts: Parts, name: string, parentId: string | null = null): Promise<string> {
+export async function unitIn(deps: Deps, name: string, parentId: string | null = null): Promise<string> {
   const id = newId()
-  await parts.db
+  await deps.db
     .insertInto('unit')
     .values({
       id,
@@ -39,10 +39,10 @@ function nextNationalId(): string {
 }
 
 /** A civil servant born on 1 May 1980 who keeps every rule, but for what is said otherwise. */
-export async function officialIn(parts: Parts, unitId: string, own: Partial<Insertable<OfficialTable>> = {}) {
+export async function officialIn(deps: Deps, unitId: string, own: Partial<Insertable<OfficialTable>> = {}) {
   const id = newId()
   const row = newRow(
-    parts.keys,
+    deps.keys,
     id,
     {
       nationalId: nextNationalId(),
@@ -64,9 +64,9 @@ export async function officialIn(parts: Parts, unitId: string, own: Partial<Inse
       email: null,
       status: 'ปฏิบัติราชการ',
     },
-    parts.clock.now(),
+    deps.clock.now(),
   )
-  await parts.db
+  await deps.db
     .insertInto('official')
     .values({...row, ...own})
     .execute()
@@ -74,21 +74,21 @@ export async function officialIn(parts: Parts, unitId: string, own: Partial<Inse
 }
 
 /** Writes to an official as his register does: with an event of his. */
-export async function changeOfficial(parts: Parts, id: string, set: Partial<Insertable<OfficialTable>>) {
-  const caller = {actor: system, ability: await parts.abilityOf(system), address: null, requestId: null}
-  await inWork(parts, caller, async (work) => {
+export async function changeOfficial(deps: Deps, id: string, set: Partial<Insertable<OfficialTable>>) {
+  const caller = {actor: system, ability: await deps.abilityOf(system), address: null, requestId: null}
+  await inWork(deps, caller, async (work) => {
     await work.db.updateTable('official').set(set).where('id', '=', id).execute()
     work.record({type: 'personnel.official.corrected', subject: 'Official', subjectId: id, after: set})
   })
 }
 
 /** The same parts on another legal day. */
-export const onDay = (parts: Parts, day: string): Parts => ({...parts, clock: clockOn(day)})
+export const onDay = (deps: Deps, day: string): Deps => ({...deps, clock: clockOn(day)})
 
 /** The same parts as if a rule had been taken out of the catalogue. */
-export function withoutRule(parts: Parts, id: string): Parts {
-  const slices = [...parts.slices]
+export function withoutRule(deps: Deps, id: string): Deps {
+  const slices = [...deps.slices]
   const {rules} = catalogueOf({slices})
   ;(rules as Map<string, Rule>).delete(id)
-  return {...parts, slices}
+  return {...deps, slices}
 }

@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
-import type {Parts, Role} from '#core'
+import type {Deps, Role} from '#core'
 import {checkAll} from '#modules/compliance'
-import {serve, testParts} from '../../support/app.ts'
+import {serve, testDeps} from '../../support/app.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {person} from '../../support/people.ts'
 import {countQueries} from '../../support/queries.ts'
@@ -12,7 +12,7 @@ const retirement = 'civil-service/retirement-date'
 
 /** An office whose results are kept since 1 September 2026, on 15 January 2027. */
 async function office(t: ExecutionContext) {
-  const begun = await testParts(t, {today: '2026-09-01'})
+  const begun = await testDeps(t, {today: '2026-09-01'})
   const province = await unitIn(begun, 'จังหวัดมุกดาหาร')
   const treasury = await unitIn(begun, 'สำนักงานคลังจังหวัดมุกดาหาร', province)
   const health = await unitIn(begun, 'สำนักงานสาธารณสุขจังหวัดมุกดาหาร', province)
@@ -39,13 +39,13 @@ async function office(t: ExecutionContext) {
   await then('2026-12-05', brief, {absentSince: '2026-11-01', absenceExcused: 0})
   await then('2026-12-10', absent, {retiresOn: '2050-10-01'})
   await then('2026-12-10', absent, {retiresOn: '2040-10-01'})
-  const parts = onDay(begun, '2027-01-15')
-  await checkAll(parts)
-  return {parts, province, treasury, health, yearEnd}
+  const deps = onDay(begun, '2027-01-15')
+  await checkAll(deps)
+  return {deps, province, treasury, health, yearEnd}
 }
 
 /** What stands now, as a page tells it. */
-async function standing({db}: Parts) {
+async function standing({db}: Deps) {
   const rows = await db
     .selectFrom('ruleResult')
     .select(['ruleId', 'outcome', ({fn}) => fn.countAll<number | string>().as('count')])
@@ -73,14 +73,14 @@ const told = ({rules}: Shown) =>
 const lines = (card: Card | null | undefined) =>
   card?.lines.map(({label, on, rule, became}) => [label, rule.id, on, ...(became ? [became] : [])])
 
-async function reader(t: ExecutionContext, parts: Parts, role: Role, unitId: string) {
-  const client = (await serve(t, parts)).as((await person(parts, {roles: [role], unitId})).cookie)
+async function reader(t: ExecutionContext, deps: Deps, role: Role, unitId: string) {
+  const client = (await serve(t, deps)).as((await person(deps, {roles: [role], unitId})).cookie)
   return {client, year: async (year: number) => (await client.getJson(`/compliance/years/${year}`)).json()}
 }
 
 test('a past year is told as its last day left it, with what was found and put right in it', async (t) => {
-  const {parts, province, yearEnd} = await office(t)
-  const {year} = await reader(t, parts, 'hr-head', province)
+  const {deps, province, yearEnd} = await office(t)
+  const {year} = await reader(t, deps, 'hr-head', province)
   const page = await year(2569)
   t.like(page, {source: 'kept', asOf: '2026-09-30', from: '2025-10-01', to: '2026-09-30'})
   t.deepEqual(told(page), yearEnd)
@@ -101,11 +101,11 @@ test('a past year is told as its last day left it, with what was found and put r
 })
 
 test('the current year is told as of today; who left was not put right, and what was wrong for no day never was', async (t) => {
-  const {parts, province} = await office(t)
-  const {client, year} = await reader(t, parts, 'hr-head', province)
+  const {deps, province} = await office(t)
+  const {client, year} = await reader(t, deps, 'hr-head', province)
   const page = await year(2570)
   t.like(page, {source: 'standing', asOf: '2027-01-15', notice: null, breaches: null, command: null})
-  t.deepEqual(told(page), await standing(parts))
+  t.deepEqual(told(page), await standing(deps))
   const [begun, mended] = page.changes
   t.deepEqual(lines(begun), [['นายสมชาย วันเดียว', absence, '2026-12-05']])
   t.deepEqual(lines(mended), [['นายสมชาย ผิดวัน', retirement, '2026-11-10', 'met']])
@@ -116,12 +116,9 @@ test('the current year is told as of today; who left was not put right, and what
 })
 
 test('a clerk learns of the year what became of his own units, and nobody without reach anything', async (t) => {
-  const {parts, province, treasury, health} = await office(t)
-  const whole = await reader(t, parts, 'hr-head', province)
-  const clerks = [
-    await reader(t, parts, 'agency-hr-clerk', treasury),
-    await reader(t, parts, 'agency-hr-clerk', health),
-  ]
+  const {deps, province, treasury, health} = await office(t)
+  const whole = await reader(t, deps, 'hr-head', province)
+  const clerks = [await reader(t, deps, 'agency-hr-clerk', treasury), await reader(t, deps, 'agency-hr-clerk', health)]
   for (const asked of [2569, 2570]) {
     const all = await whole.year(asked)
     const [ours, theirs] = [await clerks[0]?.year(asked), await clerks[1]?.year(asked)]
@@ -134,14 +131,14 @@ test('a clerk learns of the year what became of his own units, and nobody withou
     t.notRegex(JSON.stringify(ours), /ลาออก|วันเดียว/)
     t.notRegex(JSON.stringify(theirs), /ขาดงาน|ผิดวัน/)
   }
-  const administrator = await reader(t, parts, 'administrator', province)
+  const administrator = await reader(t, deps, 'administrator', province)
   t.like(await administrator.year(2569), {rules: [], breaches: {count: 0, lines: []}})
   t.notRegex(JSON.stringify(await administrator.year(2569)), /นายสมชาย/)
 })
 
 test('a year before results were kept says so with the command that looks back, and then what that found', async (t) => {
-  const {parts, province, treasury} = await office(t)
-  const {client, year} = await reader(t, parts, 'hr-head', province)
+  const {deps, province, treasury} = await office(t)
+  const {client, year} = await reader(t, deps, 'hr-head', province)
   const before = await year(2568)
   t.like(before, {source: 'none', asOf: null, rules: [], changes: null, breaches: null})
   t.is(before.command, 'npm run -s mukda -- check --as-of 2025-09-30')
@@ -151,8 +148,8 @@ test('a year before results were kept says so with the command that looks back, 
   t.is(before.previous, null)
   t.like(before.next, {href: '/compliance/years/2569'})
 
-  await officialIn(parts, treasury, {surname: 'ขาดนาน', absentSince: '2025-01-01', absenceExcused: 0})
-  const report = await checkAll(parts, {asOf: '2025-09-30'})
+  await officialIn(deps, treasury, {surname: 'ขาดนาน', absentSince: '2025-01-01', absenceExcused: 0})
+  const report = await checkAll(deps, {asOf: '2025-09-30'})
   const after = await year(2568)
   t.like(after, {source: 'checked', asOf: '2025-09-30', changes: null, command: null})
   t.deepEqual(
@@ -164,24 +161,24 @@ test('a year before results were kept says so with the command that looks back, 
     after.years.map(({label}: {label: string}) => label),
     ['2570', '2569', '2568'],
   )
-  const clerk = await reader(t, parts, 'agency-hr-clerk', await unitIn(parts, 'สำนักงานอื่น', province))
+  const clerk = await reader(t, deps, 'agency-hr-clerk', await unitIn(deps, 'สำนักงานอื่น', province))
   t.like(await clerk.year(2568), {rules: []})
 })
 
 test('a year that has not begun, and what is no year, are not found; nobody signed in is asked to sign in', async (t) => {
-  const {parts, province} = await office(t)
-  const {client} = await reader(t, parts, 'hr-head', province)
+  const {deps, province} = await office(t)
+  const {client} = await reader(t, deps, 'hr-head', province)
   for (const year of ['2571', '2027', 'x', '99999'])
     t.is((await client.getJson(`/compliance/years/${year}`)).status, 404, year)
-  t.is((await (await serve(t, parts)).getJson('/compliance/years/2570')).status, 401)
+  t.is((await (await serve(t, deps)).getJson('/compliance/years/2570')).status, 401)
 })
 
 test('a year costs as many queries however much there is to tell', async (t) => {
-  const {parts, province, treasury} = await office(t)
-  await checkAll(parts, {asOf: '2025-09-30'})
-  const {cookie} = await person(parts, {roles: ['hr-head'], unitId: province})
-  const queries = countQueries(parts)
-  const client = (await serve(t, parts)).as(cookie)
+  const {deps, province, treasury} = await office(t)
+  await checkAll(deps, {asOf: '2025-09-30'})
+  const {cookie} = await person(deps, {roles: ['hr-head'], unitId: province})
+  const queries = countQueries(deps)
+  const client = (await serve(t, deps)).as(cookie)
   const counts = async () => {
     const found: number[] = []
     for (const year of [2567, 2568, 2569, 2570]) {
@@ -192,9 +189,9 @@ test('a year costs as many queries however much there is to tell', async (t) => 
     return found
   }
   const more = async () => {
-    for (let place = 0; place < 20; place++) await officialIn(parts, treasury, {retiresOn: '2050-10-01'})
-    await checkAll(parts, {full: true})
-    await checkAll(parts, {asOf: '2025-09-30'})
+    for (let place = 0; place < 20; place++) await officialIn(deps, treasury, {retiresOn: '2050-10-01'})
+    await checkAll(deps, {full: true})
+    await checkAll(deps, {asOf: '2025-09-30'})
   }
   await counts()
   await more()
@@ -207,10 +204,10 @@ test('a year costs as many queries however much there is to tell', async (t) => 
 })
 
 test('lists show the latest, and say how many more there are', async (t) => {
-  const {parts, province, treasury} = await office(t)
-  for (let place = 0; place < 30; place++) await officialIn(parts, treasury, {retiresOn: '2050-10-01'})
-  await checkAll(onDay(parts, '2027-01-20'), {full: true})
-  const {year} = await reader(t, onDay(parts, '2027-01-20'), 'hr-head', province)
+  const {deps, province, treasury} = await office(t)
+  for (let place = 0; place < 30; place++) await officialIn(deps, treasury, {retiresOn: '2050-10-01'})
+  await checkAll(onDay(deps, '2027-01-20'), {full: true})
+  const {year} = await reader(t, onDay(deps, '2027-01-20'), 'hr-head', province)
   const [begun] = (await year(2570)).changes
   t.is(begun.count, 31)
   t.is(begun.lines.length, 10)
@@ -219,9 +216,9 @@ test('lists show the latest, and say how many more there are', async (t) => {
 })
 
 test('every page of a year is valid HTML in both languages', async (t) => {
-  const {parts, province} = await office(t)
-  await checkAll(parts, {asOf: '2025-09-30'})
-  const {client} = await reader(t, parts, 'hr-head', province)
+  const {deps, province} = await office(t)
+  await checkAll(deps, {asOf: '2025-09-30'})
+  const {client} = await reader(t, deps, 'hr-head', province)
   for (const year of [2567, 2568, 2569, 2570])
     for (const lang of ['th', 'en']) {
       const page = await client.get(`/compliance/years/${year}?lang=${lang}`)

@@ -10,7 +10,7 @@ const risk = {
 const result = {progress: 'done', progressWords: 'หมุนเวียนแล้ว', likelihoodAfter: '1', impactAfter: '4'}
 
 test('a risk plan is approved, reported on and revised, and only what the governor saw is published', async (t) => {
-  const {secretary, auditor, send, decide, live, parts} = await controlOffice(t, await auditOffice(t))
+  const {secretary, auditor, send, decide, live, deps} = await controlOffice(t, await auditOffice(t))
   const plan = await send(secretary, '/duties/control/plans/new', {fiscalYear: '2570'})
   t.regex(
     (await secretary.client.get('/')).text,
@@ -37,7 +37,7 @@ test('a risk plan is approved, reported on and revised, and only what the govern
   await decide(await send(secretary, `${plan}/results`), 'note')
   t.regex((await live('corruption-risk-report', 2570)) ?? '', /หมุนเวียนแล้ว","ต่ำ \(1 × 4 = 4\)/)
   t.regex((await auditor.client.get(`${plan}/results/print`)).text, /หมุนเวียนแล้ว.*\(ผู้ว่า\)/s)
-  const [judged] = await judgedPlan.facts(parts, {after: null, limit: 5})
+  const [judged] = await judgedPlan.facts(deps, {after: null, limit: 5})
   t.deepEqual(judged?.facts, {
     plannedOn: '2027-01-15',
     fiscalYearStartsOn: '2026-10-01',

@@ -14,7 +14,7 @@ const officeOf = async (t: ExecutionContext) => controlOffice(t, await auditOffi
 const fieldsOf = (html: string) => [...html.matchAll(/href="#f-(\w+)/g)].map(([, name]) => name)
 
 test('the report is signed with its four forms, names who did not send, and is sent with its letter', async (t) => {
-  const {call, secretary, send, decide, parts, live} = await officeOf(t)
+  const {call, secretary, send, decide, deps, live} = await officeOf(t)
   const {report, reviewed, first, second, state} = await call()
   t.regex((await secretary.client.get('/')).text, /รวมผลการประเมินของหน่วยงาน/)
   t.regex((await first.head.client.get('/')).text, /จัดทำและส่ง ปค.4 และ ปค.5/)
@@ -34,7 +34,7 @@ test('the report is signed with its four forms, names who did not send, and is s
   t.deepEqual(fieldsOf((await fill(secretary, `${report}/sending`, {sentOn: '9/12/2569'})).text), ['letter', 'sentOn'])
   await send(secretary, `${report}/sending`, {letter: 'มห 0017/1', sentOn: '10/12/2569'})
   t.is(await state(), 'ส่งรายงานแล้ว')
-  t.like((await judgedReport.facts(parts, {after: null, limit: 5}))[0]?.facts, {filedOn: '2026-12-10'})
+  t.like((await judgedReport.facts(deps, {after: null, limit: 5}))[0]?.facts, {filedOn: '2026-12-10'})
 
   const says = {
     1: /ยังไม่ได้ส่งผลการประเมิน ได้แก่ สำนักงานที่ดิน.*1\.1 ยังมีลูกหนี้ค้าง.*2\.1 เตือนก่อนครบกำหนด.*\(ผู้ว่า\)/s,
@@ -54,11 +54,11 @@ test('the report is signed with its four forms, names who did not send, and is s
 })
 
 test('a head sends only the rows that he saw', async (t) => {
-  const {call, send, parts} = await officeOf(t)
+  const {call, send, deps} = await officeOf(t)
   const {head, own, write} = (await call()).first
   await write()
   const rowAddress = async () =>
-    `${own}/rows/${(await parts.db.selectFrom('controlRow').select('id').orderBy('id', 'desc').execute())[0]?.id}`
+    `${own}/rows/${(await deps.db.selectFrom('controlRow').select('id').orderBy('id', 'desc').execute())[0]?.id}`
   const changes = {
     added: () => send(head, `${own}/rows/new`, {...row, risk: 'แถวที่เพิ่มภายหลัง'}),
     changed: async () => send(head, await rowAddress(), {...row, risk: 'แถวที่แก้ภายหลัง'}),
@@ -168,10 +168,10 @@ test('any change after the review voids it, and saving the same words does not',
 })
 
 test('agencies, secretary and auditors each write their own part alone', async (t) => {
-  const {call, secretary, send, auditor, governor, staff, id, parts} = await officeOf(t)
+  const {call, secretary, send, auditor, governor, staff, id, deps} = await officeOf(t)
   const {report, first, second, merge} = await call()
   const contact = await staff('control-contact', 'ผู้ประสานงาน', {unitId: id(agencyNames[0] ?? '')})
-  const made = await person(parts, {roles: ['auditor', 'control-secretary', 'unit-head'], unitId: id('จังหวัดมุกดาหาร')})
+  const made = await person(deps, {roles: ['auditor', 'control-secretary', 'unit-head'], unitId: id('จังหวัดมุกดาหาร')})
   const both = {...made, client: secretary.client.as(made.cookie)}
   await send(contact, `${first.own}/components`, components)
   await send(contact, `${first.own}/rows/new`, row)
@@ -244,11 +244,11 @@ test("last year's rows are evaluated anew and their improvements followed up", a
 
 test('open findings are offered once, and only to who may read them', async (t) => {
   const engagement = await audited(t)
-  const {call, send, staff, parts, secretary} = await controlOffice(t, engagement)
+  const {call, send, staff, deps, secretary} = await controlOffice(t, engagement)
   const {first, second} = await call()
   const {id} = await engagement.rowOf(await engagement.add())
   await engagement.add({title: 'ยังเป็นร่าง'})
-  await past(parts, (db) =>
+  await past(deps, (db) =>
     db.updateTable('finding').set({state: 'issued', issuedOn: '2026-12-01'}).where('id', '=', id).execute(),
   )
   const contact = await staff('control-contact', 'ผู้ประสานงาน', {unitId: engagement.agency})
@@ -265,7 +265,7 @@ test('open findings are offered once, and only to who may read them', async (t) 
 })
 
 test('a signature with a pen is recorded by the front office, and the year of the duty leads to the report', async (t) => {
-  const {call, send, secretary, governor, staff, parts, id} = await officeOf(t)
+  const {call, send, secretary, governor, staff, deps, id} = await officeOf(t)
   const {report, reviewed, state} = await call()
   await reviewed()
   t.regex((await secretary.client.get(`${report}/print/1`)).text, /\(ร่าง\)/)
@@ -277,7 +277,7 @@ test('a signature with a pen is recorded by the front office, and the year of th
   t.is(await state(), 'ลงนามแล้ว')
   t.regex((await secretary.client.get(`${report}/print/1`)).text, /\(ผู้ว่า\).*10 ธันวาคม พ.ศ. 2569/s)
   const year = {unitId: id('จังหวัดมุกดาหาร'), kind: 'control', fiscalYear: 2569, copy: false} as const
-  const duty = dutyAddress(await inWork(parts, secretary.caller, (work) => openDuty(work, parts, year)))
+  const duty = dutyAddress(await inWork(deps, secretary.caller, (work) => openDuty(work, deps, year)))
   t.true((await secretary.client.get(duty)).text.includes(`href="${report}"`))
   t.false((await (await staff('hr-officer', 'บุคคล')).client.get(duty)).text.includes(report))
 })

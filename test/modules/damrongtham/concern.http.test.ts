@@ -16,7 +16,7 @@ const toNacc = {...letter, what: bribe.what, title: 'เงินสองแส
 
 async function office(t: ExecutionContext) {
   const centre = await linkOffice(t)
-  const {parts, nobody, province, officer} = centre
+  const {deps, nobody, province, officer} = centre
   const petitions = await petitionsIn(t, centre)
   const at = (id: string) => ({id, address: `/damrongtham/matters/${id}`})
 
@@ -26,15 +26,15 @@ async function office(t: ExecutionContext) {
     return at(answer.json().id)
   }
   async function called(name: string, roles: Role[], unitId = province) {
-    const {cookie, accountId} = await person(parts, {name, roles, unitId})
+    const {cookie, accountId} = await person(deps, {name, roles, unitId})
     return {client: nobody.as(cookie), accountId}
   }
   async function standIn(post: Office, roles: Role[] = []) {
     const {client, accountId} = await called(`แทน ${newId()}`, roles)
     const order = {orderNumber: '1/2569', orderedOn: '2026-01-01', fromDay: '2026-01-01', position: 'นักวิเคราะห์'}
-    const recorded = {recordedByName: 'ทดสอบ', recordedAt: parts.clock.now(), awaitsSecond: 0, version: 1}
+    const recorded = {recordedByName: 'ทดสอบ', recordedAt: deps.clock.now(), awaitsSecond: 0, version: 1}
     const place = {unitId: province, agencies: JSON.stringify([province])}
-    await parts.db
+    await deps.db
       .insertInto('mandate')
       .values({id: newId(), kind: 'acting-for', office: post, accountId, ...order, ...recorded, ...place})
       .execute()
@@ -56,14 +56,14 @@ async function office(t: ExecutionContext) {
 }
 
 test('the governor finds nothing of a matter that concerns him, which the Chief reads', async (t) => {
-  const {parts, enter, officer, chief, governor, statuses} = await office(t)
+  const {deps, enter, officer, chief, governor, statuses} = await office(t)
   await governor.get('/')
   const matter = await enter({named: ['governor']})
   const attachment = {field: 'files', name: 'โอน.txt', bytes: Buffer.from('200')}
   await officer.upload(`${matter.address}/noting`, {words: 'มีใบโอน'}, attachment)
   const file = (await officer.getJson(matter.address)).json().notes[0].files[0].href
-  await checkAll(parts, {full: true})
-  await runJobs(parts)
+  await checkAll(deps, {full: true})
+  await runJobs(deps)
   for (const address of [matter.address, file]) t.deepEqual(await statuses(address, governor, chief), [404, 200])
   const lists = ['/damrongtham', '/damrongtham/matters', '/damrongtham/matters?q=1/2570', '/search?q=ผู้รับเหมา']
   const history = `/trail?subject=Matter&subjectId=${matter.id}`
@@ -129,7 +129,7 @@ test('what comes by /tell is read by the centre alone until it is sorted', async
 })
 
 test('a bar is added later, and lifted only with a reason', async (t) => {
-  const {parts, enter, post, take, errors, officer, chief, statuses} = await office(t)
+  const {deps, enter, post, take, errors, officer, chief, statuses} = await office(t)
   const matter = await enter({named: ['nobody']})
   t.deepEqual(await statuses(matter.address, chief), [200])
   await take(matter, 'concern', {named: ['head-of-office']})
@@ -140,7 +140,7 @@ test('a bar is added later, and lifted only with a reason', async (t) => {
   t.deepEqual(await errors(post(matter, 'concern', {lifted: [lifted]})), ['reason'])
   await take(matter, 'concern', {lifted: [lifted], reason: 'เลือกผิดคน'})
   t.regex((await chief.get(matter.address)).text, /เลือกผิดคน/)
-  t.deepEqual(await parts.db.selectFrom('matterBar').selectAll().execute(), [])
+  t.deepEqual(await deps.db.selectFrom('matterBar').selectAll().execute(), [])
 })
 
 test('whoever leads after a withdrawal is closed to the same people', async (t) => {

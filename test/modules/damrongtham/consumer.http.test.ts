@@ -26,11 +26,11 @@ async function dispute(t: ExecutionContext, entry: Partial<Entry> = {}, identity
   await matter.put({state: 'ours'})
   const at = `${matter.address}/consumer`
   const on = async (today: string) => {
-    const {officer, parts} = await officeOn(t, office, today)
+    const {officer, deps} = await officeOn(t, office, today)
     const send = (step: string, form: object) => officer.postJson(`${at}/${step}`, form)
     return {
       officer,
-      parts,
+      deps,
       send,
       async take(step: string, form: object) {
         t.is((await officer.get(`${at}/${step}`)).status, 200, step)
@@ -41,7 +41,7 @@ async function dispute(t: ExecutionContext, entry: Partial<Entry> = {}, identity
       wrong: async (step: string, form: object) => Object.keys((await send(step, form)).json().error.fields),
       next: async () =>
         (await matter.page(officer)).next.flatMap(({name}: {name: string}) => name.match(/^consumer-(.*)/)?.[1] ?? []),
-      dues: () => tasksOf(parts, office, 'consumer.due.'),
+      dues: () => tasksOf(deps, office, 'consumer.due.'),
       paper: async (name: string) => (await officer.get(`${at}/papers/${name}`)).text,
     }
   }
@@ -62,8 +62,8 @@ test('mediation from 1 February ends on Sunday 2 May; known unsettled on 3 May, 
   t.deepEqual(await may.next(), ['unsettled'])
   await may.take('unsettled', {unsettledWhy: 'expired', unsettledKnownOn: '3/5/2570'})
   t.deepEqual(await may.dues(), {referral: '2027-06-02'})
-  await checkAll(may.parts, {full: true})
-  const results = may.parts.db
+  await checkAll(may.deps, {full: true})
+  const results = may.deps.db
     .selectFrom('ruleResult')
     .select('outcome')
     .where('subject', '=', 'consumer-dispute')
@@ -133,7 +133,7 @@ test('an agreement waits to be told; what was said is for the centre alone, and 
 })
 
 test('the buyer is named as he allows, on record, and is never stored with a paper', async (t) => {
-  const {on, parts} = await dispute(t, {}, {...villager, name: 'บัวลา <b>&'})
+  const {on, deps} = await dispute(t, {}, {...villager, name: 'บัวลา <b>&'})
   const {take, paper} = await on('2027-01-15')
   await take('sheet', sheet)
   await take('invitation', invitation('20/1/2570'))
@@ -142,10 +142,10 @@ test('the buyer is named as he allows, on record, and is never stored with a pap
   await take('sheet', {...sheet, mayName: ''})
   t.notRegex(await paper('invitation?round=1'), /บัวลา/)
   const stored = await Promise.all(
-    (['issuedPaper', 'eventPayload'] as const).map((table) => parts.db.selectFrom(table).selectAll().execute()),
+    (['issuedPaper', 'eventPayload'] as const).map((table) => deps.db.selectFrom(table).selectAll().execute()),
   )
   t.notRegex(JSON.stringify(stored), /บัวลา/)
-  const printed = parts.db.selectFrom('event').select('id').where('type', '=', 'damrongtham.consumer.printed')
+  const printed = deps.db.selectFrom('event').select('id').where('type', '=', 'damrongtham.consumer.printed')
   t.is((await printed.execute()).length, 3)
 
   const secret = await (await dispute(t, {petitionerKind: 'secret'})).on('2027-01-15')
@@ -177,12 +177,12 @@ test('a dispute under way is neither joined away nor given up past the sub-commi
 })
 
 test('the example takes disputes to every end', async (t) => {
-  const {parts, matter, bySystem} = await centreOffice(t)
+  const {deps, matter, bySystem} = await centreOffice(t)
   const all = []
   for (let count = 0; count < 6; count++) all.push(await matter({nature: 'consumer', receivedOn: '2026-12-01'}))
   for (const {put} of all) await put({state: 'ours'})
-  const rows = await parts.db.selectFrom('matter').selectAll().orderBy('number').execute()
-  await bySystem((work) => consumerDemo(work, parts, rows))
+  const rows = await deps.db.selectFrom('matter').selectAll().orderBy('number').execute()
+  await bySystem((work) => consumerDemo(work, deps, rows))
   const states = await Promise.all(all.map(async ({page}) => (await page()).state))
   t.deepEqual(states, ['checked', 'ours', 'ours', 'ours', 'checked', 'ours'])
 })

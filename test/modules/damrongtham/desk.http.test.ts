@@ -1,5 +1,5 @@
 import test from 'ava'
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {newId} from '#lib'
 import {addNote} from '#modules/damrongtham/matter/matter.actions.ts'
 import {matters, petitionerOf} from '#modules/damrongtham/matter/matter.store.ts'
@@ -9,7 +9,7 @@ import {centreOffice, villager} from '../../support/centre.ts'
 import {linkOffice} from '../../support/links.ts'
 
 const reason = 'โทรแจ้งความคืบหน้า'
-const trailOf = async ({db}: Parts) => JSON.stringify(await db.selectFrom('eventPayload').selectAll().execute())
+const trailOf = async ({db}: Deps) => JSON.stringify(await db.selectFrom('eventPayload').selectAll().execute())
 
 type Group = {name: string; items: {number: string; href: string | null; label: string}[]}
 type Page = {sections: Record<string, {model: {groups?: Group[]}}[]>}
@@ -20,7 +20,7 @@ const related = ({sections}: Page, wanted: string) =>
     .find(({name}) => name === wanted)?.items ?? []
 
 test('the petitioner is revealed for a reason, once, on the trail, and only to the centre', async (t) => {
-  const {parts, officer, governor, contact, matter} = await centreOffice(t)
+  const {deps, officer, governor, contact, matter} = await centreOffice(t)
   const {address, put} = await matter({petitionerKind: 'secret'})
   const sent = {reason, submission: newId()}
   const refused = [
@@ -37,13 +37,13 @@ test('the petitioner is revealed for a reason, once, on the trail, and only to t
   t.is((await officer.post(`${address}/reveal`, sent)).location, address)
   const {text} = await officer.get(address)
   t.true(text.includes(reason))
-  t.notRegex(text + (await trailOf(parts)), /บัวลา/)
+  t.notRegex(text + (await trailOf(deps)), /บัวลา/)
   await put({state: 'handed-over'})
   t.is((await officer.post(`${address}/reveal`, {reason})).status, 404)
 })
 
 test('his contact is corrected without being shown, and only the head ends a secrecy', async (t) => {
-  const {parts, officer, head, matter} = await centreOffice(t)
+  const {deps, officer, head, matter} = await centreOffice(t)
   const {address} = await matter({petitionerKind: 'secret'})
   t.notRegex((await officer.get(`${address}/contact`)).text, /บัวลา|0012/)
   const sent = {phone: '089-999-0000', erase: 'address', petitionerKind: 'person', reason, version: '1'}
@@ -59,15 +59,15 @@ test('his contact is corrected without being shown, and only the head ends a sec
   const found = async (person: unknown) =>
     (await officer.postJson('/damrongtham/matters', {person})).json().items.length
   t.deepEqual([await found('+66 89 999 0000'), await found(villager.phone)], [1, 0])
-  t.notRegex(await trailOf(parts), /089-999/)
+  t.notRegex(await trailOf(deps), /089-999/)
 })
 
 test('a lost code is replaced, but not for somebody of whom nothing is known', async (t) => {
-  const {parts, officer, matter} = await centreOffice(t)
+  const {deps, officer, matter} = await centreOffice(t)
   const [known, unnamed] = [await matter(), await matter({petitionerKind: 'unnamed'}, null)]
   const {code} = (await officer.postJson(`${known.address}/code`, {reason})).json()
   t.not(code, known.code)
-  t.is((await petitionerOf(parts.db, known.id)).receiptHash, receiptHash(parts.keys, code))
+  t.is((await petitionerOf(deps.db, known.id)).receiptHash, receiptHash(deps.keys, code))
   t.is((await officer.post(`${unnamed.address}/code`, {reason})).status, 409)
 })
 
@@ -121,13 +121,13 @@ test('a matter about a matter shows on both, and of one handed over only the num
 })
 
 test("the head hides a third person's data in text, notes, joined letters and search, and removes a file", async (t) => {
-  const {parts, officer, head, matter, bySystem} = await centreOffice(t)
+  const {deps, officer, head, matter, bySystem} = await centreOffice(t)
   const what = 'นายคำมี ใจเย็น โทร ๐๘๖-๑๑๑-๒๒๒๒ ป่วยติดเตียง'
   const [main, joined] = [await matter({title: 'คำมี ใจเย็น', what}), await matter({what})]
   await joined.put({state: 'joined', joinedToId: main.id})
   const uploads = [{field: 'files', name: 'ใบรับรองแพทย์.pdf', bytes: Buffer.from('%PDF-1.4\n%%EOF')}]
   await bySystem(async (work) =>
-    addNote(work, parts, await matters.locked(work, main.id, null), {kind: 'note', words: 'พบคำมีใจเย็นแล้ว', uploads}),
+    addNote(work, deps, await matters.locked(work, main.id, null), {kind: 'note', words: 'พบคำมีใจเย็นแล้ว', uploads}),
   )
   const [file] = (await head.getJson(`${main.address}/hiding`)).json().form.fields.fileIds.options
   const sent = {phrases: 'คำมี ใจเย็น\n0861112222', fileIds: file.value, reason: 'คำมี ใจเย็น ขอให้ปกปิด'}
@@ -136,7 +136,7 @@ test("the head hides a third person's data in text, notes, joined letters and se
     t.is((await head.post(`${main.address}/hiding`, {...sent, phrases})).status, 422)
   t.is((await head.post(`${main.address}/hiding`, sent)).status, 303)
   t.is((await joined.page()).what, 'นาย[ปกปิด] โทร [ปกปิด] ป่วยติดเตียง')
-  t.notRegex((await head.get(main.address)).text + (await trailOf(parts)), /คำมี|๒๒๒๒|ใบรับรองแพทย์/)
+  t.notRegex((await head.get(main.address)).text + (await trailOf(deps)), /คำมี|๒๒๒๒|ใบรับรองแพทย์/)
   t.deepEqual((await head.getJson('/damrongtham/matters?q=คำมี')).json().items, [])
   t.is((await head.get(`/files/${file.value}`)).status, 404)
 })

@@ -7,7 +7,7 @@ import {centreOffice, villager} from '../../support/centre.ts'
 const entry = '/damrongtham/matters/new'
 const least = {what: 'ไฟถนนดับทั้งสาย', channel: 'มาด้วยตนเอง', nature: 'complaint', petitionerKind: 'person'}
 type Office = Awaited<ReturnType<typeof centreOffice>>
-const rowsOf = ({parts}: Office) => parts.db.selectFrom('matter').selectAll().orderBy('id').execute()
+const rowsOf = ({deps}: Office) => deps.db.selectFrom('matter').selectAll().orderBy('id').execute()
 
 test('a text alone is a matter: without name and place it is unnamed, and the desk says that a place is missing', async (t) => {
   const office = await centreOffice(t)
@@ -39,10 +39,10 @@ test('all that is wrong is said at once, and nothing is registered', async (t) =
 
 test('a matter that is sent again is registered once, whoever sends it and however late', async (t) => {
   const office = await centreOffice(t)
-  const {officer, head, parts} = office
+  const {officer, head, deps} = office
   const sent = {...least, ...villager, submission: newId(), code: newReceiptCode(), waited: 3 * 86_400}
   const answers = await Promise.all([officer.postJson(entry, sent), officer.postJson(entry, sent)])
-  await parts.db.deleteFrom('submission').execute()
+  await deps.db.deleteFrom('submission').execute()
   answers.push(await head.postJson(entry, {...sent, topic: 'ไม่มีในรายการแล้ว'}))
   for (const answer of answers) t.like(answer.json(), {number: '1/2570', code: sent.code})
   t.like(await rowsOf(office), [{receivedOn: '2027-01-12', replyWay: 'phone'}])
@@ -59,7 +59,7 @@ test('a matter taken before midnight and sent after it keeps its day', (t) => {
 })
 
 test("the same person's matters are shown, on the trail, but never a secret one or one handed over", async (t) => {
-  const {officer, governor, matter, parts} = await centreOffice(t)
+  const {officer, governor, matter, deps} = await centreOffice(t)
   const open = await matter()
   await matter({petitionerKind: 'secret', what: 'มีบ่อนท้ายหมู่บ้าน', title: 'บ่อน', topic: 'บ่อนการพนัน'})
   await (await matter()).put({state: 'handed-over'})
@@ -72,7 +72,7 @@ test("the same person's matters are shown, on the trail, but never a secret one 
   t.deepEqual(await alike({name: 'บัวลา', what: 'ขอกู้เงินกองทุน'}), {same: [], similar: []})
   t.deepEqual(ids((await officer.postJson('/damrongtham/matters', {person: villager.phone})).json().items), [open.id])
   t.is((await governor.postJson('/damrongtham/matters', {person: villager.phone})).status, 404)
-  const events = await parts.db.selectFrom('event').selectAll().where('type', 'like', '%found-by-person').execute()
+  const events = await deps.db.selectFrom('event').selectAll().where('type', 'like', '%found-by-person').execute()
   t.deepEqual(
     events.map(({subjectId}) => subjectId),
     [open.id, open.id, open.id],

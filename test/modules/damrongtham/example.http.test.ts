@@ -9,15 +9,15 @@ onceOf(test)(
   'the example has matters of two years and old ones to destroy, seven districts and every state, which audit finds counted',
   async (t) => {
     t.timeout(120_000)
-    const parts = await seeded(t, exampleProvince)
-    const rows = await parts.db.selectFrom('matter').selectAll().execute()
+    const deps = await seeded(t, exampleProvince)
+    const rows = await deps.db.selectFrom('matter').selectAll().execute()
     t.true(rows.length >= 150)
     t.deepEqual([...new Set(rows.map(({state}) => state))].sort(), matterStates.toSorted())
     t.deepEqual([...new Set(rows.map(({fiscalYear}) => fiscalYear))].sort(), [2559, 2569, 2570])
     t.is(new Set(rows.flatMap(({district}) => district ?? [])).size, 7)
-    const nobody = await serve(t, parts)
+    const nobody = await serve(t, deps)
     t.is((await nobody.get('/tell')).status, 200)
-    const auditor = await signedIn(parts, nobody, 'auditor')
+    const auditor = await signedIn(deps, nobody, 'auditor')
     t.regex((await auditor.get('/audit/risk')).text, /id="centre-matters".*ที่ทำการปกครองอำเภอดอนตาล/s)
   },
 )

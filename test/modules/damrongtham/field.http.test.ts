@@ -26,7 +26,7 @@ test('coordinates are read as phones write them, and refused when they are the w
 })
 
 test('a site visit is recorded with its pictures, corrected once by two tabs, and printed', async (t) => {
-  const {parts, officer, governor, contact, matter} = await centreOffice(t)
+  const {deps, officer, governor, contact, matter} = await centreOffice(t)
   const {address, page, put} = await matter()
   const add = `${address}/visits/new`
   t.deepEqual(await htmlProblems((await officer.get(add)).text), [])
@@ -47,7 +47,7 @@ test('a site visit is recorded with its pictures, corrected once by two tabs, an
   t.regex(second.text, /ตอม่อร้าว[\s\S]*ราวสะพานหัก/)
   t.like(visitsIn(await page())[0], {found: 'ตอม่อร้าว', pictures: {length: 0}})
   t.regex((await page()).notes[0].words, /คอสะพานทรุด/)
-  t.notRegex(JSON.stringify(await parts.db.selectFrom('eventPayload').selectAll().execute()), /สะพาน|104\.7|นายก้อง/)
+  t.notRegex(JSON.stringify(await deps.db.selectFrom('eventPayload').selectAll().execute()), /สะพาน|104\.7|นายก้อง/)
   await put({state: 'closed'})
   t.is((await officer.post(add, visit)).status, 409)
 })
@@ -63,12 +63,12 @@ test("a third person's data are hidden in a site visit too", async (t) => {
 /** A matter that was offered to a fact-finding committee, whose meeting is today. */
 async function offered(t: ExecutionContext) {
   const office = await centreOffice(t)
-  const {parts, province, officer} = office
+  const {deps, province, officer} = office
   const one = await office.matter({title: 'นางบัวลาร้องเรื่องถนน', what: 'นางบัวลา ผาสุข แจ้งว่าถนนขาด'})
-  const committeeId = await committeeIn(parts, province, {kind: 'fact-finding'})
+  const committeeId = await committeeIn(deps, province, {kind: 'fact-finding'})
   const seats = []
   for (const [at, capacity] of ['chair', 'member', 'member'].entries())
-    seats.push(await memberOf(parts, committeeId, {capacity, name: `นายกรรมการ ที่${at}`}))
+    seats.push(await memberOf(deps, committeeId, {capacity, name: `นายกรรมการ ที่${at}`}))
   const secretary = await office.as('committee-secretary')
   const offer = {subject: 'Matter', ids: one.id, committeeId}
   t.regex((await officer.post('/meetings/offers', {...offer, note: 'นางบัวลาแจ้ง'})).text, /ใช้คำว่า “ผู้ร้อง”/)
@@ -119,10 +119,10 @@ test('a committee decides a hard matter without its petitioner, and keeps nothin
 test('a secretary whom a matter concerns loses its offer, or its item', async (t) => {
   const nameOf = async (who: Client) => /ผู้ทดสอบ \w{6}/.exec((await who.get('/')).text)?.[0] ?? ''
   for (const isPlaced of [false, true]) {
-    const {parts, officer, secretary, meeting, place, address, province} = await offered(t)
+    const {deps, officer, secretary, meeting, place, address, province} = await offered(t)
     const pages = ['/meetings/offers', meeting, `${meeting}/print`, ...(isPlaced ? [await place()] : [])]
-    const officialId = await officialIn(parts, province, {firstName: 'เลขา', surname: 'ถูกร้อง'})
-    await parts.db
+    const officialId = await officialIn(deps, province, {firstName: 'เลขา', surname: 'ถูกร้อง'})
+    await deps.db
       .updateTable('account')
       .set({officialId})
       .where('name', '=', await nameOf(secretary))
@@ -134,32 +134,32 @@ test('a secretary whom a matter concerns loses its offer, or its item', async (t
 })
 
 test('a matter that concerns somebody is offered as a secret one, with his name', async (t) => {
-  const {parts, province, officer, matter} = await centreOffice(t)
+  const {deps, province, officer, matter} = await centreOffice(t)
   const {id, address} = await matter()
   await send(t, officer, `${address}/concern`, {named: 'governor', version: '1'})
-  const committeeId = await committeeIn(parts, province, {kind: 'fact-finding'})
+  const committeeId = await committeeIn(deps, province, {kind: 'fact-finding'})
   await send(t, officer, '/meetings/offers', {subject: 'Matter', ids: id, committeeId, note: 'ตรวจสอบ'})
-  const {secrecy, concerned} = await parts.db.selectFrom('agendaOffer').selectAll().executeTakeFirstOrThrow()
+  const {secrecy, concerned} = await deps.db.selectFrom('agendaOffer').selectAll().executeTakeFirstOrThrow()
   t.is(secrecy, 'secret')
   t.regex(concerned ?? '', /ผู้ทดสอบ/)
 })
 
 for (const form of ['concern', 'handover'])
   test(`an open item becomes secret, with its papers, after the ${form} form of its matter`, async (t) => {
-    const {parts, officer, secretary, place, address} = await offered(t)
+    const {deps, officer, secretary, place, address} = await offered(t)
     await secretary.upload(`${await place()}/papers`, {}, pdfNamed('สำนวน.pdf'))
-    t.true(await isStoredPlain(parts, 'สำนวน'))
+    t.true(await isStoredPlain(deps, 'สำนวน'))
     const fields = {named: 'governor', category: 'corruption', against: 'ผู้ว่าฯ', version: '1'}
     await send(t, officer, `${address}/${form}`, fields)
-    t.false(await isStoredPlain(parts, 'สำนวน'))
-    t.deepEqual(await parts.db.selectFrom('agendaItem').select('secrecy').execute(), [{secrecy: 'secret'}])
+    t.false(await isStoredPlain(deps, 'สำนวน'))
+    t.deepEqual(await deps.db.selectFrom('agendaItem').select('secrecy').execute(), [{secrecy: 'secret'}])
   })
 
 test('a member leaves the room for a matter that is found to concern him after it was offered', async (t) => {
   for (const isPlaced of [false, true]) {
-    const {parts, officer, place, address, province, seats} = await offered(t)
-    const officialId = await officialIn(parts, province, {firstName: 'กรรมการ', surname: 'ที่ถูกร้อง'})
-    await parts.db
+    const {deps, officer, place, address, province, seats} = await offered(t)
+    const officialId = await officialIn(deps, province, {firstName: 'กรรมการ', surname: 'ที่ถูกร้อง'})
+    await deps.db
       .updateTable('committeeMember')
       .set({officialId})
       .where('id', '=', seats[1] ?? '')
@@ -167,8 +167,8 @@ test('a member leaves the room for a matter that is found to concern him after i
     if (isPlaced) await place()
     await send(t, officer, `${address}/concern`, {accused: 'กรรมการ ที่ถูกร้อง', version: '1'})
     if (!isPlaced) await place()
-    t.deepEqual(await parts.db.selectFrom('recusal').select('personId').execute(), [{personId: officialId}])
-    t.deepEqual(await parts.db.selectFrom('agendaItem').select('secrecy').execute(), [{secrecy: 'secret'}])
+    t.deepEqual(await deps.db.selectFrom('recusal').select('personId').execute(), [{personId: officialId}])
+    t.deepEqual(await deps.db.selectFrom('agendaItem').select('secrecy').execute(), [{secrecy: 'secret'}])
   }
 })
 
@@ -176,45 +176,45 @@ test('a matter that is handed over leaves the secretary, or the agenda', async (
   const waiting = await offered(t)
   await waiting.put({state: 'handed-over'})
   t.is((await waiting.secretary.getJson('/meetings/offers')).json().total, 0)
-  const {parts, secretary, meeting, place, put} = await offered(t)
+  const {deps, secretary, meeting, place, put} = await offered(t)
   const item = await place()
   await put({state: 'handed-over'})
   t.deepEqual(await traces(secretary, [item, meeting, `${meeting}/print`]), [])
-  t.deepEqual(await parts.db.selectFrom('agendaItem').select('state').execute(), [{state: 'withdrawn'}])
+  t.deepEqual(await deps.db.selectFrom('agendaItem').select('state').execute(), [{state: 'withdrawn'}])
 })
 
 test('the item of a consumer’s dispute is closed to its committee too once HR has the matter', async (t) => {
-  const {parts, secretary, place, put} = await offered(t)
+  const {deps, secretary, place, put} = await offered(t)
   const item = await place()
-  await parts.db.updateTable('agendaOffer').set({subject: 'ConsumerDispute'}).execute()
-  await parts.db.updateTable('agendaItem').set({sourceSubject: 'ConsumerDispute'}).execute()
+  await deps.db.updateTable('agendaOffer').set({subject: 'ConsumerDispute'}).execute()
+  await deps.db.updateTable('agendaItem').set({sourceSubject: 'ConsumerDispute'}).execute()
   t.deepEqual(await traces(secretary, [item]), [item])
   await put({state: 'handed-over'})
   t.deepEqual(await traces(secretary, [item]), [])
-  t.deepEqual(await parts.db.selectFrom('agendaItem').select('state').execute(), [{state: 'withdrawn'}])
+  t.deepEqual(await deps.db.selectFrom('agendaItem').select('state').execute(), [{state: 'withdrawn'}])
 })
 
 test('what waits for a committee hides a third person too, and leaves when the matter is withdrawn', async (t) => {
-  const {parts, head, secretary, place, address} = await offered(t)
+  const {deps, head, secretary, place, address} = await offered(t)
   const item = await place()
   await send(t, head, `${address}/hiding`, {phrases: 'เกี่ยงกัน', reason: 'เจ้าตัวขอ'})
   t.regex((await secretary.getJson(item)).text, /สองหน่วยงาน\[ปกปิด\]ซ่อม/)
   await send(t, head, `${address}/closing`, {outcome: 'withdrawn', version: '2'})
-  t.deepEqual(await parts.db.selectFrom('agendaItem').select('state').execute(), [{state: 'withdrawn'}])
+  t.deepEqual(await deps.db.selectFrom('agendaItem').select('state').execute(), [{state: 'withdrawn'}])
 })
 
 test('the visits of a matter go to HR with it', async (t) => {
-  const {parts, officer, as, matter} = await centreOffice(t)
+  const {deps, officer, as, matter} = await centreOffice(t)
   const hr = await as('hr-head')
   const {address} = await matter()
   await officer.upload(`${address}/visits/new`, visit, picture)
   await send(t, officer, `${address}/handover`, {category: 'corruption', against: 'ปลัดอำเภอ', version: '1'})
-  t.deepEqual(await parts.db.selectFrom('siteVisit').select('id').execute(), [])
-  const files = await parts.db.selectFrom('file').select('subject').execute()
+  t.deepEqual(await deps.db.selectFrom('siteVisit').select('id').execute(), [])
+  const files = await deps.db.selectFrom('file').select('subject').execute()
   t.deepEqual(
     files.map(({subject}) => subject === 'SiteVisit'),
     [false],
   )
-  const {docketId} = await parts.db.selectFrom('handover').select('docketId').executeTakeFirstOrThrow()
+  const {docketId} = await deps.db.selectFrom('handover').select('docketId').executeTakeFirstOrThrow()
   t.regex((await hr.get(docketAddress(docketId))).text, /คอสะพานทรุด/)
 })

@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {checkAll} from '#modules/compliance'
 import {identityOf} from '#modules/damrongtham/matter/petitioner.ts'
 import {identityOf as complainantOf} from '#modules/integrity/complainant/complainant.ts'
@@ -17,23 +17,23 @@ const toCentre = {kind: 'sent-on', details: {to: 'ศูนย์ดำรงธ
 
 async function bothGroups(t: ExecutionContext) {
   const hr = await docketOffice(t)
-  const {parts, bySystem} = hr
+  const {deps, bySystem} = hr
   const clerk = await hr.colleague('ศูนย์ ใจดี', ['centre-officer'])
-  const lastDocket = () => parts.db.selectFrom('docket').selectAll().orderBy('id', 'desc').executeTakeFirstOrThrow()
+  const lastDocket = () => deps.db.selectFrom('docket').selectAll().orderBy('id', 'desc').executeTakeFirstOrThrow()
   const write = async (step: NewStep) => {
     const {id} = await lastDocket()
-    return bySystem(async (work) => (await writeStep(work, atWork(work, parts, await lockDocket(work, id)), step)).id)
+    return bySystem(async (work) => (await writeStep(work, atWork(work, deps, await lockDocket(work, id)), step)).id)
   }
-  const matters = () => parts.db.selectFrom('matter').selectAll().orderBy('id').execute()
+  const matters = () => deps.db.selectFrom('matter').selectAll().orderBy('id').execute()
   const names = async () =>
-    (await parts.db.selectFrom('petitioner').selectAll().orderBy('id').execute()).map(
-      (row) => identityOf(parts.keys, row)?.name,
+    (await deps.db.selectFrom('petitioner').selectAll().orderBy('id').execute()).map(
+      (row) => identityOf(deps.keys, row)?.name,
     )
   return {...hr, ...(await petitionsIn(t, {...hr, officer: clerk})), clerk, lastDocket, write, matters, names}
 }
 
 test('a matter that is handed over is a docket, and the centre keeps number, day and when he was told', async (t) => {
-  const {parts, send, take, follow, clerk, head, chief, governor, lastDocket, matters, names} = await bothGroups(t)
+  const {deps, send, take, follow, clerk, head, chief, governor, lastDocket, matters, names} = await bothGroups(t)
   const [one, again] = [await send(accusation), await send(accusation)]
   await clerk.upload(
     `${one.address}/noting`,
@@ -41,7 +41,7 @@ test('a matter that is handed over is a docket, and the centre keeps number, day
     {field: 'files', name: 'โอน.txt', bytes: Buffer.from('500')},
   )
   const file = (await clerk.getJson(one.address)).json().notes[0].files[0].href
-  await checkAll(parts, {full: true})
+  await checkAll(deps, {full: true})
   await take(one, 'handover', {...handing, named: ['head-of-office']})
 
   const docket = await lastDocket()
@@ -50,13 +50,13 @@ test('a matter that is handed over is a docket, and the centre keeps number, day
   const {text} = await head.get(address)
   t.regex(text, /มีใบโอนเงิน/)
   t.is((await head.get(/\/files\/\w+/.exec(text)?.[0] ?? '')).text, '500')
-  const sealed = await parts.db.selectFrom('complainant').selectAll().execute()
+  const sealed = await deps.db.selectFrom('complainant').selectAll().execute()
   t.deepEqual(
-    sealed.map((row) => complainantOf(parts.keys, row)?.name),
+    sealed.map((row) => complainantOf(deps.keys, row)?.name),
     [byName.name, byName.name],
   )
 
-  const left = JSON.stringify([await matters(), await parts.db.selectFrom('matterNote').selectAll().execute()])
+  const left = JSON.stringify([await matters(), await deps.db.selectFrom('matterNote').selectAll().execute()])
   const secrets = new RegExp(`เรียกเงิน|น้ำชา|ใบโอน|ป่าไร่|ปลัดอำเภอ|${docket.reference}|${docket.id}`)
   t.notRegex(left, secrets)
   t.deepEqual(await names(), [undefined, undefined])
@@ -78,11 +78,11 @@ test('a matter that is handed over is a docket, and the centre keeps number, day
 })
 
 test("'told on' comes back from the docket, and goes when the step is withdrawn", async (t) => {
-  const {parts, send, take, follow, clerk, head, lastDocket} = await bothGroups(t)
+  const {deps, send, take, follow, clerk, head, lastDocket} = await bothGroups(t)
   const one = await send(accusation)
   await take(one, 'handover', handing)
-  const [{id}, today] = [await lastDocket(), parts.clock.today()]
-  parts.clock.today = () => '2027-01-19'
+  const [{id}, today] = [await lastDocket(), deps.clock.today()]
+  deps.clock.today = () => '2027-01-19'
   t.not(today, '2027-01-19')
   const told = await head.postJson(`/integrity/dockets/${id}/steps/new/told`, {
     onDay: '2027-01-19',
@@ -93,7 +93,7 @@ test("'told on' comes back from the docket, and goes when the step is withdrawn"
   const toldOn = async () => (await clerk.getJson(one.address)).json().toldOn
   t.is(await toldOn(), '2027-01-19')
   t.like(await follow(one.code), {handedOver: {toldOn: '2027-01-19'}, told: []})
-  const step = await parts.db.selectFrom('docketStep').select('id').where('kind', '=', 'told').executeTakeFirstOrThrow()
+  const step = await deps.db.selectFrom('docketStep').select('id').where('kind', '=', 'told').executeTakeFirstOrThrow()
   await head.postJson(`/integrity/dockets/${id}/steps/${step.id}/withdrawal`, {reason: 'บันทึกผิดแฟ้ม'})
   t.is(await toldOn(), null)
 })
@@ -142,9 +142,9 @@ test('no name crosses against his wish, and no text where a reader of matters is
   t.is((await follow(codes[1])).reference, '2/2570')
 })
 
-const answerBy = async (parts: Parts, subject: string) => {
-  await checkAll(parts, {full: true})
-  return parts.db
+const answerBy = async (deps: Deps, subject: string) => {
+  await checkAll(deps, {full: true})
+  return deps.db
     .selectFrom('ruleResult')
     .select('dueOn')
     .where('subject', '=', subject)
@@ -154,48 +154,48 @@ const answerBy = async (parts: Parts, subject: string) => {
 }
 
 test('a hand-over does not start the 15 days anew, and what the centre told him counts', async (t) => {
-  const {parts, send, take, rowOf, head, lastDocket} = await bothGroups(t)
+  const {deps, send, take, rowOf, head, lastDocket} = await bothGroups(t)
   const silent = await send(accusation)
   const informed = await send({...accusation, title: 'อีกเรื่อง'})
   const {receivedOn} = await rowOf(silent.id)
-  parts.clock.today = () => addDays(receivedOn, 10)
+  deps.clock.today = () => addDays(receivedOn, 10)
   await take(informed, 'telling', {what: 'progress', way: 'phone', words: 'รับเรื่องแล้ว'})
   for (const one of [informed, silent]) await take(one, 'handover', handing)
   const dueOn = addDays(receivedOn, 15)
-  t.deepEqual(await answerBy(parts, 'complaint'), [{dueOn}])
+  t.deepEqual(await answerBy(deps, 'complaint'), [{dueOn}])
   const {text} = await head.getJson(`/integrity/dockets/${(await lastDocket()).id}`)
   t.false(text.includes(addDays(receivedOn, 25)))
   t.true(text.includes(dueOn))
 })
 
 test('nor do they start anew when HR sends a complaint to the centre', async (t) => {
-  const {parts, nobody, write, matters, follow, clerk, lastDocket} = await bothGroups(t)
+  const {deps, nobody, write, matters, follow, clerk, lastDocket} = await bothGroups(t)
   const {code} = (await nobody.postJson('/report', {...letter, ...writer})).json()
   const {receivedOn} = await lastDocket()
-  parts.clock.today = () => addDays(receivedOn, 10)
+  deps.clock.today = () => addDays(receivedOn, 10)
   await write(toCentre)
   const dueOn = addDays(receivedOn, 15)
-  t.deepEqual(await answerBy(parts, 'centre-matter'), [{dueOn}])
+  t.deepEqual(await answerBy(deps, 'centre-matter'), [{dueOn}])
   t.is((await follow(code)).dueOn, dueOn)
   for (const page of ['/', `/damrongtham/matters/${(await matters())[0]?.id}`])
     t.true((await clerk.getJson(page)).text.includes(dueOn), page)
 
   await nobody.postJson('/report', {...letter, ...writer, what: 'สอง'})
-  parts.clock.today = () => addDays(receivedOn, 12)
+  deps.clock.today = () => addDays(receivedOn, 12)
   await write({kind: 'told', details: {what: 'progress'}})
   await write(toCentre)
-  t.deepEqual(await answerBy(parts, 'centre-matter'), [{dueOn}])
+  t.deepEqual(await answerBy(deps, 'centre-matter'), [{dueOn}])
 })
 
 test('whom a matter or a docket is closed to, it stays closed to when it crosses', async (t) => {
-  const {nobody, send, take, write, matters, colleague, chief, governor, lastDocket, parts} = await bothGroups(t)
+  const {nobody, send, take, write, matters, colleague, chief, governor, lastDocket, deps} = await bothGroups(t)
   await colleague('รอง รักงาน', ['deputy-governor'])
   const one = await send(accusation)
   await take(one, 'concern', {named: ['hr-head', 'head-of-office'], accused: 'รอง รักงาน'})
   await take(one, 'handover', handing)
   const docket = await lastDocket()
   t.is(docket.desk, 'governor')
-  t.is((await parts.db.selectFrom('docketBar').select('id').where('docketId', '=', docket.id).execute()).length, 3)
+  t.is((await deps.db.selectFrom('docketBar').select('id').where('docketId', '=', docket.id).execute()).length, 3)
 
   await nobody.postJson('/report', {...letter, ...writer, named: ['governor']})
   await write(toCentre)

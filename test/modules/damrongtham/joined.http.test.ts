@@ -48,16 +48,16 @@ test('a result is for all, and is told in the leading matter', async (t) => {
 })
 
 test('the reason for closing names no other petitioner', async (t) => {
-  const {a, b, join, take, follow, head, parts} = await neighbours(t)
+  const {a, b, join, take, follow, head, deps} = await neighbours(t)
   await join()
-  await parts.db.updateTable('matter').set({replyWay: 'phone'}).execute()
+  await deps.db.updateTable('matter').set({replyWay: 'phone'}).execute()
   await take(a, 'closing', {outcome: 'solved', words: 'ซ่อมให้นางคำมีและนายบุญมาแล้ว'}, head)
   t.is((await follow(a.code)).closing, 'ซ่อมให้นางคำมีและนาย[ปกปิด]แล้ว')
   t.notRegex((await follow(b.code)).closing, /คำมี/)
 })
 
 test('each says himself whether it helped, and is asked anew after a reopening', async (t) => {
-  const {a, b, join, take, follow, head, parts} = await neighbours(t)
+  const {a, b, join, take, follow, head, deps} = await neighbours(t)
   await join()
   await take(a, 'closing', {outcome: 'solved', words: 'ซ่อมฝายแล้ว'}, head)
   const answer = ({visitor, reference}: typeof a, helped: string) =>
@@ -65,7 +65,7 @@ test('each says himself whether it helped, and is asked anew after a reopening',
   t.is((await answer(b, 'no')).status, 200)
   t.truthy((await follow(a.code)).helped)
   t.deepEqual([(await answer(a, 'yes')).status, (await answer(b, 'yes')).status], [200, 409])
-  const rows = await parts.db.selectFrom('telling').select('helped').orderBy('matterId').execute()
+  const rows = await deps.db.selectFrom('telling').select('helped').orderBy('matterId').execute()
   t.deepEqual(rows, [{helped: 'yes'}, {helped: 'no'}])
   await take(a, 'reopening', {words: 'ฝายรั่วอีก'}, head)
   await take(a, 'closing', {outcome: 'solved', words: 'อุดรอยรั่วแล้ว'}, head)

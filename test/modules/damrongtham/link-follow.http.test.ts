@@ -26,7 +26,7 @@ test('the answer is due 15 days after receipt, over holidays too', async (t) => 
 })
 
 test('an unconfirmed letter counts as received after 7 days; only a paper proves a later day', async (t) => {
-  const {parts, officer, contact, on, sorted} = await linkOffice(t)
+  const {deps, officer, contact, on, sorted} = await linkOffice(t)
   const [one, other] = [await (await sorted()).sent(), await (await sorted()).sent()]
   const overdue = async () => (await officer.getJson('/damrongtham/links?show=overdue')).json().rows.length
   on('2027-02-06')
@@ -37,7 +37,7 @@ test('an unconfirmed letter counts as received after 7 days; only a paper proves
   await one.act(contact, 'receipt')
   await other.act(officer, 'receipt', {onDay: '1/2/2570'})
   t.deepEqual([(await one.row()).dueOn, (await other.row()).dueOn], ['2027-02-06', '2027-02-16'])
-  await runJobs(parts)
+  await runJobs(deps)
   t.regex((await officer.get(one.address)).text, /ไม่ได้รายงานผลภายใน/)
   t.regex((await officer.get('/damrongtham/links')).text, /เกินกำหนด/)
 })
@@ -147,12 +147,12 @@ test('the letters of a joined matter work for the leading one, and no agency ans
 })
 
 test('nothing of a letter shows once its matter is handed over to HR', async (t) => {
-  const {parts, officer, head, chief, governor, contact, land, sorted} = await linkOffice(t)
+  const {deps, officer, head, chief, governor, contact, land, sorted} = await linkOffice(t)
   const matter = await sorted()
   const link = await matter.sent()
   await link.act(contact, 'progress', words)
   const draft = await matter.proposed({agencyId: land})
-  await runJobs(parts)
+  await runJobs(deps)
   await matter.put({state: 'handed-over'})
   const papers = [(await link.paper()).id, (await draft.paper()).id].map((id) => `/decisions/${id}`)
   const lists = [
@@ -194,7 +194,7 @@ test('the open letters of a merged agency reach its successor; those of a closed
 })
 
 test('a third person who is hidden in a matter is hidden in its letters and answers', async (t) => {
-  const {parts, head, contact, land, sorted} = await linkOffice(t)
+  const {deps, head, contact, land, sorted} = await linkOffice(t)
   const matter = await sorted()
   const what = 'นายสมพร กั้นทาง <b>'
   const [sent, draft] = [await matter.sent({what}), await matter.proposed({what, agencyId: land})]
@@ -203,6 +203,6 @@ test('a third person who is hidden in a matter is hidden in its letters and answ
   t.regex((await contact.get(`${sent.address}/print`)).text, /\[ปกปิด\] กั้นทาง &lt;b&gt;/)
   t.is((await draft.row()).state, 'returned')
   const tables = ['link', 'linkEntry', 'issuedPaper', 'decision', 'eventPayload'] as const
-  const stored = await Promise.all(tables.map((table) => parts.db.selectFrom(table).selectAll().execute()))
+  const stored = await Promise.all(tables.map((table) => deps.db.selectFrom(table).selectAll().execute()))
   t.notRegex(JSON.stringify(stored), /สมพร/)
 })

@@ -10,7 +10,7 @@ const words = {words: 'ซ่อมถนนแล้ว'}
 const fieldsOf = (html: string) => [...html.matchAll(/href="#f-(\w+)/g)].map(([, name]) => name)
 
 test('a matter goes to the district, and its answer is checked, sent back and accepted', async (t) => {
-  const {parts, officer, chief, contact, district, sorted} = await linkOffice(t)
+  const {deps, officer, chief, contact, district, sorted} = await linkOffice(t)
   const matter = await sorted()
   const link = await matter.proposed()
   t.deepEqual(await matter.stands(), ['ours', null])
@@ -38,7 +38,7 @@ test('a matter goes to the district, and its answer is checked, sent back and ac
   t.regex((await link.page()).entries[0].by, /บันทึกจากหนังสือ/)
   await link.act(officer, 'accepted')
   t.deepEqual(await matter.stands(), ['checked', district])
-  const events = await parts.db
+  const events = await deps.db
     .selectFrom('event')
     .innerJoin('eventPayload', 'eventPayload.eventId', 'event.id')
     .select(['subject', 'body'])
@@ -67,7 +67,7 @@ test('letters are numbered as they are signed, without gaps or doubles, anew eac
 })
 
 test('a returned letter is corrected, and a colleague records its pen signature', async (t) => {
-  const {parts, head, officer, land, on, sorted} = await linkOffice(t)
+  const {deps, head, officer, land, on, sorted} = await linkOffice(t)
   const link = await (await sorted()).proposed()
   await link.sign({outcome: 'return', returnTo: '0', words: 'ควรส่งที่ดิน'})
   t.like(await link.page(), {state: 'returned', notice: {text: 'ควรส่งที่ดิน'}})
@@ -75,7 +75,7 @@ test('a returned letter is corrected, and a colleague records its pen signature'
   t.regex((await link.row()).addressee, /ที่ดิน/)
   on('2027-01-19')
   const {id, version} = await link.paper()
-  const signer = await parts.db
+  const signer = await deps.db
     .selectFrom('roleGrant')
     .select('accountId')
     .where('role', '=', 'head-of-office')
@@ -107,7 +107,7 @@ test('an agency opens its own letters, and neither the matter nor the history', 
 })
 
 test('the informant is named to the agency alone, with consent, and is not kept in clear', async (t) => {
-  const {parts, officer, governor, head, contact, on, sorted} = await linkOffice(t)
+  const {deps, officer, governor, head, contact, on, sorted} = await linkOffice(t)
   const matter = await sorted({mayShare: 1})
   const link = await matter.sent()
   const reads = async (who: Client) => {
@@ -126,7 +126,7 @@ test('the informant is named to the agency alone, with consent, and is not kept 
   await matter.put({mayShare: 0})
   t.deepEqual(await reads(contact), nothing)
   const tables = ['link', 'linkEntry', 'issuedPaper', 'decision', 'eventPayload'] as const
-  const stored = await Promise.all(tables.map((table) => parts.db.selectFrom(table).selectAll().execute()))
+  const stored = await Promise.all(tables.map((table) => deps.db.selectFrom(table).selectAll().execute()))
   t.notRegex(JSON.stringify(stored), /บัวลา|081-000/)
 })
 

@@ -35,9 +35,9 @@ test('matters are found by parts of words, number and filters; one handed over o
 })
 
 test('the desk shows the urgent and the oldest first, the list has pages, and neither asks more for more matters', async (t) => {
-  const {parts, officer, matter} = await centreOffice(t)
+  const {deps, officer, matter} = await centreOffice(t)
   await matter()
-  const queries = countQueries(parts)
+  const queries = countQueries(deps)
   async function asked() {
     for (const _ of ['warm', 'counted']) {
       queries.reset()

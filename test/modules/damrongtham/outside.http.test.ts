@@ -6,7 +6,7 @@ const address = '/damrongtham/outside'
 
 async function office(t: ExecutionContext) {
   const centre = await centreOffice(t)
-  const {officer, parts} = centre
+  const {officer, deps} = centre
   const upload = (name: string, bytes: Uint8Array) =>
     officer.upload(`${address}/import`, {}, {field: 'file', name, bytes})
   return {
@@ -17,7 +17,7 @@ async function office(t: ExecutionContext) {
     exported: async () =>
       (await fetch(`${officer.url}${address}/export.xlsx`, {headers: {cookie: officer.cookie ?? ''}})).bytes(),
     numbered: async () => {
-      const rows = await parts.db
+      const rows = await deps.db
         .selectFrom('matter')
         .leftJoin('outsideNumber', 'outsideNumber.matterId', 'matter.id')
         .select(['number', 'reference'])
@@ -81,7 +81,7 @@ test('the columns are chosen once, name no petitioner, and are read back', async
 const head = 'เลขที่เรื่อง,วันที่รับเรื่อง,เรื่อง,ตำบล,ชื่อผู้ร้อง'
 
 test('an imported row is never a second matter', async (t) => {
-  const {matter, send, numbered, waiting, parts} = await office(t)
+  const {matter, send, numbered, waiting, deps} = await office(t)
   await matter()
   await matter({title: 'ไฟดับ', receivedOn: '2027-01-05'})
   const rows = [
@@ -94,7 +94,7 @@ test('an imported row is never a second matter', async (t) => {
     t.is((await send(head, ...rows)).location, `${address}?system=1567`)
     t.deepEqual(await numbered(), ['A2', 'A3', 'A1', 'A4'])
   }
-  t.like(await parts.db.selectFrom('matter').selectAll().where('number', '=', 3).executeTakeFirst(), {
+  t.like(await deps.db.selectFrom('matter').selectAll().where('number', '=', 3).executeTakeFirst(), {
     channel: 'สายด่วน 1567',
     centreOnly: 1,
     district: 'ดงหลวง',

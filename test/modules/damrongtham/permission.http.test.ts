@@ -22,11 +22,11 @@ async function counter(t: ExecutionContext) {
   const office = await centreOffice(t)
   const first = (await office.officer.post(`${manualsAddress}/new`, manual)).location ?? ''
   const on = async (today: string) => {
-    const {officer, parts} = await officeOn(t, office, today)
+    const {officer, deps} = await officeOn(t, office, today)
     return {
       officer,
-      parts,
-      dues: () => tasksOf(parts, office, 'permission.due.'),
+      deps,
+      dues: () => tasksOf(deps, office, 'permission.due.'),
       async take(address: string, form: Record<string, string | string[]>) {
         t.is((await officer.get(address)).status, 200, address)
         const {status, location} = await officer.post(address, form)
@@ -46,13 +46,13 @@ test('complete on 1 March with 15 days: due on 16 March, then a reason by 23 and
   t.deepEqual(await last.dues(), {decision: '2027-03-16'})
   t.is((await last.officer.postJson(`${at}/delay`, {why: 'รอ', explainedOn: '16/3/2570'})).status, 409)
 
-  const {officer, parts, take, dues} = await on('2027-03-23')
+  const {officer, deps, take, dues} = await on('2027-03-23')
   t.deepEqual(await dues(), {decision: '2027-03-16', delay: '2027-03-23'})
   await take(`${at}/delay`, {why: 'รอตรวจสถานที่', explainedOn: '23/3/2570'})
   t.is((await dues()).delay, '2027-03-30')
   t.regex((await officer.get(`${at}/papers/delay?round=1`)).text, /นายคำพอง[\s\S]*รอตรวจสถานที่[\s\S]*เลขาธิการ ก\.พ\.ร\./)
-  await checkAll(parts, {full: true})
-  const results = parts.db.selectFrom('ruleResult').select('outcome').where('subject', '=', 'permission-request')
+  await checkAll(deps, {full: true})
+  const results = deps.db.selectFrom('ruleResult').select('outcome').where('subject', '=', 'permission-request')
   t.deepEqual(await results.orderBy('ruleId').execute(), [{outcome: 'due'}, {outcome: 'breached'}])
   t.deepEqual(wrong(await officer.postJson(`${at}/decision`, {decision: 'refused', decidedOn: '24/3/2570'})).sort(), [
     'decidedOn',
@@ -69,9 +69,9 @@ test('complete on 1 March with 15 days: due on 16 March, then a reason by 23 and
 test('one letter does not wipe out twelve weeks of silence', async (t) => {
   const {first, on} = await counter(t)
   const at = await (await on('2027-03-01')).take(`${first}/request`, {...applicant, receivedOn: '1/3/2570'})
-  const {officer, parts, take} = await on('2027-06-10')
+  const {officer, deps, take} = await on('2027-06-10')
   const result = async () => {
-    await checkAll(parts, {full: true})
+    await checkAll(deps, {full: true})
     const list = '/compliance/results?rule=public-sector-development/permission-delay-explained'
     return (await officer.getJson(list)).json().items[0]
   }
@@ -85,7 +85,7 @@ test('one letter does not wipe out twelve weeks of silence', async (t) => {
 })
 
 test('gaps are noted at once, no other paper is asked for later, and a request keeps its edition', async (t) => {
-  const {first, on, parts, governor, contact} = await counter(t)
+  const {first, on, deps, governor, contact} = await counter(t)
   const {officer, take, dues} = await on('2027-01-15')
   const form = {...applicant, receivedOn: '11/1/2570', papers: ['คำขอ']}
   t.deepEqual(wrong(await officer.postJson(`${first}/request`, {...form, contact: ''})), ['contact', 'supplyBy'])
@@ -109,7 +109,7 @@ test('gaps are noted at once, no other paper is asked for later, and a request k
   t.is((await governor.postJson(`${at}/withdrawal`)).status, 403)
   t.is((await contact.get(at)).status, 404)
   const tables = ['permissionRequest', 'issuedPaper', 'eventPayload'] as const
-  const stored = await Promise.all(tables.map((table) => parts.db.selectFrom(table).selectAll().execute()))
+  const stored = await Promise.all(tables.map((table) => deps.db.selectFrom(table).selectAll().execute()))
   t.notRegex(JSON.stringify(stored), /089-000-0077/)
 })
 
@@ -139,8 +139,8 @@ test('a request whose papers do not come is returned, but not before its day', a
 })
 
 test('the example has requests under way and ended, and one can be withdrawn', async (t) => {
-  const {parts, bySystem, officer} = await centreOffice(t)
-  await bySystem((work) => permissionDemo(work, parts))
+  const {deps, bySystem, officer} = await centreOffice(t)
+  await bySystem((work) => permissionDemo(work, deps))
   const listed = async (query = '') => (await officer.getJson(requestsAddress + query)).json().items
   const [latest, ...others] = await listed()
   t.deepEqual(

@@ -15,7 +15,7 @@ const neighbour = {name: 'นายบุญมา แสงใส', address: nu
 
 test('matters that an earlier version joined are separated, and files and letters of secret petitioners protected', async (t) => {
   const office = await linkOffice(t)
-  const {parts, bySystem, matter, sorted} = office
+  const {deps, bySystem, matter, sorted} = office
   const {follow, rowOf} = await petitionsIn(t, office)
   // these write as that version did
   const change = ({id}: {id: string}, changes: Partial<MatterTable>, verb: string) =>
@@ -23,7 +23,7 @@ test('matters that an earlier version joined are separated, and files and letter
   const join = (one: {id: string}, {id}: {id: string}) => change(one, {state: 'joined', joinedToId: id}, 'joined')
   const tell = ({id}: {id: string}, words: string, stands: number) =>
     bySystem(async (work) => {
-      const noteId = await addNote(work, parts, await matters.locked(work, id, null), {kind: 'told', words})
+      const noteId = await addNote(work, deps, await matters.locked(work, id, null), {kind: 'told', words})
       await tellings.add(
         work,
         {matterId: id, noteId, what: stands ? 'result' : 'progress', way: 'phone', onDay: work.today, stands},
@@ -55,15 +55,15 @@ test('matters that an earlier version joined are separated, and files and letter
     {field: 'files', name: `${maker}.jpg`, bytes: jpeg()},
   ]
   await bySystem(async (work) =>
-    addNote(work, parts, await matters.locked(work, secret.id, null), {kind: 'added', words: 'ภาพ', uploads}),
+    addNote(work, deps, await matters.locked(work, secret.id, null), {kind: 'added', words: 'ภาพ', uploads}),
   )
 
   for (const _ of ['once', 'again after a stop']) {
-    await up(parts.db as never)
-    await parts.db.updateTable('job').set({runAt: '2000-01-01T00:00:00.000Z'}).execute()
-    await runJobs(parts)
-    t.like(await parts.db.selectFrom('job').selectAll().where('kind', 'like', '%protect%').execute(), [{state: 'done'}])
-    await parts.db.deleteFrom('job').where('kind', 'like', '%protect%').execute()
+    await up(deps.db as never)
+    await deps.db.updateTable('job').set({runAt: '2000-01-01T00:00:00.000Z'}).execute()
+    await runJobs(deps)
+    t.like(await deps.db.selectFrom('job').selectAll().where('kind', 'like', '%protect%').execute(), [{state: 'done'}])
+    await deps.db.deleteFrom('job').where('kind', 'like', '%protect%').execute()
     const page = await follow(joined.code)
     t.deepEqual(
       [page.told.map(({words}: {words: string}) => words), page.helped !== null],
@@ -72,13 +72,13 @@ test('matters that an earlier version joined are separated, and files and letter
     t.is((await rowOf(lead.id)).urgent, 1)
     t.deepEqual([(await follow(late.code)).progress, (await follow(left.code)).progress], ['new', 'ours'])
     t.is((await link.row()).what, 'นาง[ปกปิด]แจ้งว่าถนนขาด')
-    const files = await parts.db.selectFrom('file').selectAll().orderBy('id').execute()
+    const files = await deps.db.selectFrom('file').selectAll().orderBy('id').execute()
     t.deepEqual(
       files.map(({subject}) => subject),
       ['Petitioner', 'Petitioner', 'MatterNote'],
     )
     for (const copy of files.slice(2))
-      t.false(`${fileName(parts, copy)}${Buffer.from(await wholeFile(parts, copy.id))}`.includes(maker))
+      t.false(`${fileName(deps, copy)}${Buffer.from(await wholeFile(deps, copy.id))}`.includes(maker))
   }
 })
 

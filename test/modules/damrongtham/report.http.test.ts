@@ -13,11 +13,11 @@ import {consoleCaller} from '../../support/console.ts'
 
 async function office(t: ExecutionContext) {
   const centre = await centreOffice(t)
-  const caller = await consoleCaller(centre.parts)
+  const caller = await consoleCaller(centre.deps)
   return {
     ...centre,
     on: (day: string, id: string, changes: Partial<MatterTable>) =>
-      inWork({...centre.parts, clock: clockOn(day)}, caller, async (work) =>
+      inWork({...centre.deps, clock: clockOn(day)}, caller, async (work) =>
         matters.change(work, await matters.locked(work, id, null), changes),
       ),
     report: async (query: string) => (await centre.governor.getJson(`/damrongtham/reports?${query}`)).json(),
@@ -91,11 +91,11 @@ test('an end that is entered late counts in its own month', async (t) => {
 })
 
 test('a matter that went to HR leaves no topic in the past', async (t) => {
-  const {matter, on, report, parts} = await office(t)
+  const {matter, on, report, deps} = await office(t)
   const {id} = await matter({receivedOn: '2026-11-20'})
   await on('2027-01-05', id, {state: 'handed-over', topic: null})
   t.like((await report('month=2026-11')).counts, {total: {all: 0}, handedOver: 1})
-  t.deepEqual(await parts.db.selectFrom('matterStanding').select('topic').distinct().execute(), [{topic: null}])
+  t.deepEqual(await deps.db.selectFrom('matterStanding').select('topic').distinct().execute(), [{topic: null}])
 })
 
 test('a period that cannot be read or has not begun is the present month', (t) => {

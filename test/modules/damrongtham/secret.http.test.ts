@@ -23,7 +23,7 @@ async function centre(t: ExecutionContext) {
     const files = await Promise.all([...new Set(text.match(/\/files\/\w+/g))].map((href) => who.get(href)))
     return [text, ...files.map((file) => file.text)].join()
   }
-  const sealed = () => office.parts.db.selectFrom('file').selectAll().where('subject', '=', 'Petitioner').execute()
+  const sealed = () => office.deps.db.selectFrom('file').selectAll().where('subject', '=', 'Petitioner').execute()
   async function secret() {
     const one = await office.matter({petitionerKind: 'secret'}, kham)
     await one.put({state: 'ours'})
@@ -69,11 +69,11 @@ test('a secret petitioner can have a file sealed that shows him; a named one sen
 })
 
 test('files of the desk are cleaned or sealed, also when he asks for secrecy later', async (t) => {
-  const {officer, parts, reachedBy, take} = await centre(t)
+  const {officer, deps, reachedBy, take} = await centre(t)
   const entry = {what: 'ฝายแตก', channel: 'จดหมาย', nature: 'complaint', name: kham.name}
   for (const petitionerKind of ['secret', 'person']) {
     await officer.upload('/damrongtham/matters/new', {...entry, petitionerKind}, [commented, photo])
-    const {id} = await parts.db.selectFrom('matter').select('id').orderBy('id', 'desc').executeTakeFirstOrThrow()
+    const {id} = await deps.db.selectFrom('matter').select('id').orderBy('id', 'desc').executeTakeFirstOrThrow()
     if (petitionerKind === 'person') await take({id}, 'contact', {petitionerKind: 'secret', reason: 'ผู้ร้องขอ'})
     const reached = await reachedBy(officer, `/damrongtham/matters/${id}`)
     t.deepEqual([reached.includes(maker), /ไฟล์-2\.jpg/.test(reached)], [false, true], petitionerKind)
@@ -81,11 +81,11 @@ test('files of the desk are cleaned or sealed, also when he asks for secrecy lat
 })
 
 test('sealed files stay sealed when the matter goes to HR', async (t) => {
-  const {send, take, parts} = await centre(t)
+  const {send, take, deps} = await centre(t)
   const one = await send()
   await one.visitor.upload('/tell/follow/files', {reference: one.reference, showsWriter: 'yes'}, photo)
   await take(one, 'handover', {category: 'corruption', against: 'ปลัดอำเภอ'})
-  t.deepEqual(await parts.db.selectFrom('file').select('subject').execute(), [{subject: 'Complainant'}])
+  t.deepEqual(await deps.db.selectFrom('file').select('subject').execute(), [{subject: 'Complainant'}])
 })
 
 test('sealed files are destroyed with their matter', async (t) => {

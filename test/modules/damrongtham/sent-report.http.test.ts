@@ -29,7 +29,7 @@ async function office(t: ExecutionContext) {
 }
 
 test('a month stays as it was sent, with what was entered later beside it', async (t) => {
-  const {parts, matter, officer, governor, send, page, on} = await office(t)
+  const {deps, matter, officer, governor, send, page, on} = await office(t)
   t.is((await send()).status, 303)
   const papers = () => Promise.all(['/memo', '/letter', '/print'].map((end) => sheetOf(governor, december(end))))
   const before = await papers()
@@ -39,7 +39,7 @@ test('a month stays as it was sent, with what was entered later beside it', asyn
 
   on('2027-01-20')
   await matter({receivedOn: '2026-12-28'})
-  await parts.db.updateTable('unit').set({name: 'ชื่อใหม่'}).execute()
+  await deps.db.updateTable('unit').set({name: 'ชื่อใหม่'}).execute()
   t.deepEqual(await papers(), before)
   t.like(await page(), {
     counts: {total: {received: 2}},
@@ -82,7 +82,7 @@ test('a correction needs a difference and a reason, gets new numbers, and leaves
 })
 
 test('only the centre sends, only a period that has ended, and only the numbers that it saw', async (t) => {
-  const {parts, matter, officer, governor, contact, form} = await office(t)
+  const {deps, matter, officer, governor, contact, form} = await office(t)
   const seen = await form()
   t.is((await governor.post(december('/sending'), seen)).status, 403)
   t.is((await contact.post(december('/sending'), seen)).status, 404)
@@ -90,13 +90,13 @@ test('only the centre sends, only a period that has ended, and only the numbers 
     t.is((await officer.postJson(`/damrongtham/reports/sending?${query}`, {})).status, 409, query)
   await matter({receivedOn: '2026-12-28'})
   t.is((await officer.post(december('/sending'), seen)).status, 409)
-  t.deepEqual(await parts.db.selectFrom('registerNumber').selectAll().execute(), [])
-  await recordsBegin(parts, 'records.centre', '2025-10-01')
+  t.deepEqual(await deps.db.selectFrom('registerNumber').selectAll().execute(), [])
+  await recordsBegin(deps, 'records.centre', '2025-10-01')
   t.is((await officer.post('/damrongtham/reports/sending?year=2569', {})).status, 303)
 })
 
 test('what differs from the sent table tells neither a matter nor its topic', async (t) => {
-  const {parts, governor, first, send, page} = await office(t)
+  const {deps, governor, first, send, page} = await office(t)
   await send()
   const before = await page()
   await first.put({state: 'handed-over', topic: null})
@@ -105,7 +105,7 @@ test('what differs from the sent table tells neither a matter nor its topic', as
   t.deepEqual(sent.differences.at(-1), {column: 'handedOver', sent: 0, now: 1})
   t.notRegex(JSON.stringify(sent), /ป่าไม้/)
   t.deepEqual((await governor.getJson(`${december()}&view=today`)).json().counts, before.counts)
-  t.false(JSON.stringify(await parts.db.selectFrom('centreReport').selectAll().execute()).includes(first.id))
+  t.false(JSON.stringify(await deps.db.selectFrom('centreReport').selectAll().execute()).includes(first.id))
 })
 
 test('a month whose sending is not on record says that its numbers are those of today', async (t) => {
@@ -116,7 +116,7 @@ test('a month whose sending is not on record says that its numbers are those of 
 })
 
 test('each reminder has its own number from the register, and stays as it was issued', async (t) => {
-  const {parts, contact, as, night, sorted} = await linkOffice(t)
+  const {deps, contact, as, night, sorted} = await linkOffice(t)
   const link = await (await sorted()).sent()
   await night('2027-03-02')
   await night('2027-03-02')
@@ -124,13 +124,13 @@ test('each reminder has its own number from the register, and stays as it was is
   const before = await letters()
   t.regex(before[0] ?? '', /ที่ มห 0017\.1\/1ศาลากลาง.*ถนนเข้าหมู่บ้านขาด/s)
   t.regex(before[1] ?? '', /ที่ มห 0017\.1\/2ศาลากลาง/)
-  await parts.db.updateTable('unit').set({name: 'ชื่อใหม่'}).execute()
-  await parts.db.updateTable('link').set({addressee: 'ผู้รับคนใหม่'}).execute()
+  await deps.db.updateTable('unit').set({name: 'ชื่อใหม่'}).execute()
+  await deps.db.updateTable('link').set({addressee: 'ผู้รับคนใหม่'}).execute()
   t.deepEqual(await letters(), before)
 
-  const numbers = await parts.db.selectFrom('registerNumber').selectAll().execute()
+  const numbers = await deps.db.selectFrom('registerNumber').selectAll().execute()
   t.is(numbers.length, 2)
-  const papers = await parts.db.selectFrom('issuedPaper').selectAll().execute()
+  const papers = await deps.db.selectFrom('issuedPaper').selectAll().execute()
   t.notRegex(
     JSON.stringify([numbers, papers]),
     /ถนนเข้าหมู่บ้านขาด/,
@@ -140,8 +140,8 @@ test('each reminder has its own number from the register, and stays as it was is
 })
 
 test('reminders from before the upgrade are kept without a number, and say that they were drawn later', async (t) => {
-  const parts = await upgraded(await releasedDatabase(t, 2))
-  const {db} = parts
+  const deps = await upgraded(await releasedDatabase(t, 2))
+  const {db} = deps
   const reminders = await db.selectFrom('linkEntry').selectAll().where('kind', '=', 'reminder').execute()
   const kept = await db.selectFrom('issuedPaper').selectAll().where('kind', '=', 'link-reminder').execute()
   t.true(reminders.length > 0)
@@ -151,7 +151,7 @@ test('reminders from before the upgrade are kept without a number, and say that 
   )
   const [first] = reminders
   const {unitId} = await db.selectFrom('link').select('unitId').executeTakeFirstOrThrow()
-  const officer = (await serve(t, parts)).as((await person(parts, {roles: ['centre-officer'], unitId})).cookie)
+  const officer = (await serve(t, deps)).as((await person(deps, {roles: ['centre-officer'], unitId})).cookie)
   t.regex(
     (await officer.get(`/damrongtham/links/${first?.linkId}/reminders/${first?.nth}`)).text,
     /ระบบไม่มีเลขที่ของหนังสือฉบับนี้/,

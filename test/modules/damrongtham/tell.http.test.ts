@@ -14,10 +14,10 @@ test('the public page is not there until it is switched on', async (t) => {
 })
 
 test('a matter from the page gets a code that follows it, and neither code nor name is stored in clear', async (t) => {
-  const {parts, send, follow, rowOf, officer, nobody} = await openCentre(t)
+  const {deps, send, follow, rowOf, officer, nobody} = await openCentre(t)
   const {id, code, reference, visitor, address} = await send({...byName, replyWay: 'phone', mayShare: true})
   t.like(await rowOf(id), {district: 'ดอนตาล', subdistrict: 'ป่าไร่', replyWay: 'phone', mayShare: 1, channel: 'เว็บไซต์'})
-  t.notRegex(await everythingIn(parts), new RegExp(`คำพัน|${byName.phone}|${code}`))
+  t.notRegex(await everythingIn(deps), new RegExp(`คำพัน|${byName.phone}|${code}`))
   t.like(await follow(code.toLowerCase()), {reference, progress: 'new', code: null})
   t.deepEqual(refusedAt(await nobody.postJson('/tell/follow', {code: 'AAAA'})), ['code'])
   await visitor.postJson('/tell/follow/words', {reference, words: 'ตอนนี้ข้าวเริ่มตาย'})
@@ -43,8 +43,8 @@ test('what does not fit together is refused at once, each at its field', async (
 
 test('sent on Saturday 9 January 2570 at 20:00, it is received on Monday and due on 26 January', async (t) => {
   const office = await centreOffice(t)
-  const {parts} = office
-  Object.assign(parts.clock, {now: () => '2027-01-09T13:00:00.000Z', today: () => '2027-01-09'})
+  const {deps} = office
+  Object.assign(deps.clock, {now: () => '2027-01-09T13:00:00.000Z', today: () => '2027-01-09'})
   const {send} = await petitionsIn(t, office)
   t.like(await send(), {receivedOn: '2027-01-11', dueOn: '2027-01-26'})
 })
@@ -62,13 +62,13 @@ test('the same letter again is joined and answered once; the same words of anoth
 })
 
 test('a flood is turned away, and somebody who takes time to write still comes in', async (t) => {
-  const {parts, nobody} = await openCentre(t)
+  const {deps, nobody} = await openCentre(t)
   const {ticket} = (await nobody.getJson('/tell')).json()
   const statuses = []
   for (let at = 0; at < 8; at += 1) statuses.push((await nobody.postJson('/tell', {...trouble, what: `${at}`})).status)
   t.deepEqual(statuses, [200, 200, 200, 200, 200, 429, 429, 429])
-  const later = new Date(Date.parse(parts.clock.now()) + 60_000).toISOString()
-  parts.clock.now = () => later
+  const later = new Date(Date.parse(deps.clock.now()) + 60_000).toISOString()
+  deps.clock.now = () => later
   t.is((await nobody.postJson('/tell', {...trouble, ticket})).json().reference, '6/2570')
 })
 

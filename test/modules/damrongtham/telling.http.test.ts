@@ -12,10 +12,10 @@ const result = {what: 'result', way: 'phone', words: 'ซ่อมถนนแ�
 const nextOn = ({next}: {next: {name: string}[]}) => next.map(({name}) => name)
 
 test('advice is given and the matter closed in one step; for another body he is told where', async (t) => {
-  const {matter, take, post, rowOf, parts, officer} = await openCentre(t)
+  const {matter, take, post, rowOf, deps, officer} = await openCentre(t)
   const [one, other] = [await matter(), await matter()]
   await take(one, 'sorting', {...ours, end: 'advised', words: 'ยื่นคำร้องที่ อบต.', way: 'in-person'})
-  t.like(await rowOf(one.id), {state: 'closed', outcome: 'advised', toldOn: parts.clock.today()})
+  t.like(await rowOf(one.id), {state: 'closed', outcome: 'advised', toldOn: deps.clock.today()})
   t.deepEqual(refusedAt(await post(other, 'sorting', {...ours, end: 'referred'})), ['words', 'elsewhere'])
   await take(other, 'sorting', {...ours, end: 'referred', words: 'เป็นคดีแพ่ง', elsewhere: 'อัยการ', way: 'later'})
   t.like(await rowOf(other.id), {outcome: 'referred', toldOn: null})
@@ -75,12 +75,12 @@ test('he is told by a way that reaches him, on a day that can be', async (t) => 
 })
 
 test('a letter is kept as it went out, and has his address only on the copy after a reveal', async (t) => {
-  const {matter, take, officer, governor, contact, head, parts} = await openCentre(t)
+  const {matter, take, officer, governor, contact, head, deps} = await openCentre(t)
   const one = await matter({replyWay: 'letter'})
   await take(one, 'telling', {what: 'progress', way: 'letter', letter: 'มห 0017.1/9', words: 'ส่งช่างไปแล้ว'})
   const [letter = ''] =
     /\/damrongtham\/matters\/\w+\/telling\/\w+\/print/.exec((await officer.get(one.address)).text) ?? []
-  await parts.db.updateTable('matterNote').set({words: 'อื่น'}).execute()
+  await deps.db.updateTable('matterNote').set({words: 'อื่น'}).execute()
   const {text} = await governor.get(letter)
   t.regex(text, /0017\.1\/9[\s\S]*ส่งช่างไปแล้ว/)
   t.notRegex(text, /บัวลา/)
@@ -139,14 +139,14 @@ test('my work says what to sort, to tell by its day, and to close', async (t) =>
 })
 
 test('the rules on answering and on routing judge matters too, for those who read them', async (t) => {
-  const {parts, matter, take, officer, as} = await openCentre(t)
+  const {deps, matter, take, officer, as} = await openCentre(t)
   const late = await matter({receivedOn: '2026-12-01'})
   const [told, silent, astray] = [await matter(), await matter({replyWay: 'none'}), await matter({topic: ofOfficials})]
   await take(told, 'sorting', ours)
   await take(told, 'telling', result)
   await astray.put({state: 'sent'})
-  for (const full of [true, false]) await checkAll(parts, {full})
-  const rows = await parts.db
+  for (const full of [true, false]) await checkAll(deps, {full})
+  const rows = await deps.db
     .selectFrom('ruleResult')
     .selectAll()
     .where('subject', '=', 'centre-matter')
@@ -168,7 +168,7 @@ test('the rules on answering and on routing judge matters too, for those who rea
 })
 
 test('the example takes matters to each of their ends through the real actions', async (t) => {
-  const {parts, matter, rowOf} = await openCentre(t)
+  const {deps, matter, rowOf} = await openCentre(t)
   const ends = []
   for (const steps of [
     ['advised'],
@@ -179,7 +179,7 @@ test('the example takes matters to each of their ends through the real actions',
     ['ours', 'not-solved', 'result'],
   ] as const) {
     const {id} = await matter({replyWay: 'letter'})
-    await tellingDemo(parts, await consoleCaller(parts), id, '2027-01-05', steps)
+    await tellingDemo(deps, await consoleCaller(deps), id, '2027-01-05', steps)
     const {outcome, state, toldOn} = await rowOf(id)
     ends.push(`${outcome ?? state}${toldOn ? '' : ' untold'}`)
   }

@@ -10,7 +10,7 @@ async function planned(t: ExecutionContext, more = {}) {
   const office = await appraisalOffice(t)
   const address = await send(t, office.hr, `${development}/courses/new`, course(more))
   const file = async (officialId: string) => {
-    const rows = office.parts.db.selectFrom('officialEntry').selectAll().where('officialId', '=', officialId)
+    const rows = office.deps.db.selectFrom('officialEntry').selectAll().where('officialId', '=', officialId)
     const valid = await rows.where('kind', '=', 'training').where('supersededAt', 'is', null).execute()
     return valid.map(({details, version}) => ({...JSON.parse(details), version}))
   }
@@ -39,8 +39,8 @@ test('an agency names its own people, once each and no more than there are place
 })
 
 test('who passed gets one entry in his file, which follows a corrected course and a corrected result', async (t) => {
-  const {parts, id, address, hr, official, colleague, file, fields} = await planned(t)
-  await moved(parts, official.id, id(culture), '2027-04-03')
+  const {deps, id, address, hr, official, colleague, file, fields} = await planned(t)
+  await moved(deps, official.id, id(culture), '2027-04-03')
   await send(t, hr, `${address}/participants`, {names: 'วีระ ขยันยิ่ง\nมานะ อดทน'})
   t.is((await read(hr, address)).rows[1].unit, treasury, 'where he worked then')
   t.regex((await hr.get('/')).text, /บันทึกผลการอบรม/)
@@ -66,9 +66,9 @@ test('who passed gets one entry in his file, which follows a corrected course an
 })
 
 test('nobody records his own result, and a course that was typed into a file is not written twice', async (t) => {
-  const {parts, nobody, id, address, hr, official, colleague, file, fields} = await planned(t)
-  await parts.db.updateTable('account').set({officialId: null}).where('officialId', '=', official.id).execute()
-  const own = await person(parts, {roles: ['hr-officer'], unitId: id(provinceName), officialId: official.id})
+  const {deps, nobody, id, address, hr, official, colleague, file, fields} = await planned(t)
+  await deps.db.updateTable('account').set({officialId: null}).where('officialId', '=', official.id).execute()
+  const own = await person(deps, {roles: ['hr-officer'], unitId: id(provinceName), officialId: official.id})
   const typed = {course: 'ทีมงานที่ดี', trainingKind: 'seminar', validFrom: '1/4/2570'}
   await send(t, hr, `/personnel/officials/${colleague.id}/entries/training`, typed)
   await send(t, hr, `${address}/participants`, {names: 'วีระ ขยันยิ่ง\nมานะ อดทน'})
@@ -93,18 +93,18 @@ test('a course that is still to come has no results, and a cancelled one frees i
 })
 
 test('the number of a post names its holder in any writing', async (t) => {
-  const {parts, address, hr, official} = await planned(t)
-  await parts.db.updateTable('official').set({positionNumber: '9001'}).where('id', '=', official.id).execute()
+  const {deps, address, hr, official} = await planned(t)
+  await deps.db.updateTable('official').set({positionNumber: '9001'}).where('id', '=', official.id).execute()
   t.is((await hr.post(`${address}/participants`, {names: 'วีระ ขยันยิ่ง (9,001)'})).status, 303)
 })
 
 test('a closed year takes no course, name or budget, but its results can still be put right', async (t) => {
-  const {parts, id, address, hr, official, file, fields} = await planned(t)
+  const {deps, id, address, hr, official, file, fields} = await planned(t)
   await send(t, hr, `${address}/participants`, {names: 'วีระ ขยันยิ่ง'})
-  const caller = {actor: system, ability: await parts.abilityOf(system), address: null, requestId: null}
+  const caller = {actor: system, ability: await deps.abilityOf(system), address: null, requestId: null}
   const year = {unitId: id(provinceName), kind: 'development', fiscalYear: 2570, copy: false} as const
-  await inWork(parts, caller, (work) => openDuty(work, parts, year))
-  await parts.db.updateTable('duty').set({closedOn: '2027-04-05'}).execute()
+  await inWork(deps, caller, (work) => openDuty(work, deps, year))
+  await deps.db.updateTable('duty').set({closedOn: '2027-04-05'}).execute()
   t.is((await hr.post(`${development}/courses/new`, course())).status, 422)
   t.is((await hr.post(`${development}/edit`, {aims: 'พัฒนาทีม', budget: '1'})).status, 409)
   t.is((await hr.post(`${address}/participants`, {names: 'มานะ อดทน'})).status, 409)

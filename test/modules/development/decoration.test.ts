@@ -86,8 +86,8 @@ test('a proposal goes from the list to the gazette, which writes the entry in th
 })
 
 test('HR may propose against the table with a reason, is warned of what changes, and may withdraw', async (t) => {
-  const {parts, hr, as, treasury, page, official} = await hrDesk(t)
-  const young = await officialIn(parts, 2, treasury, {enteredOn: '1/10/2566', positionSince: '1/10/2566'})
+  const {deps, hr, as, treasury, page, official} = await hrDesk(t)
+  const young = await officialIn(deps, 2, treasury, {enteredOn: '1/10/2566', positionSince: '1/10/2566'})
   const byHand = {ids: `${young.id}-order`, decoration: 'ตริตาภรณ์ช้างเผือก (ต.ช.)'}
   t.is((await hr.post(list('not'), byHand)).status, 422)
   t.is((await hr.post(list('not'), {...byHand, ground: 'นับเวลาที่เป็นข้าราชการท้องถิ่น'})).status, 303)

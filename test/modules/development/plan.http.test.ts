@@ -54,7 +54,7 @@ test('a gap shows nowhere until the result is told; then it is counted, and begi
 })
 
 test('a plan is seen by its official, those above him and HR, and goes with him to a new superior', async (t) => {
-  const {parts, plan, id, hr, governor, head, official, colleague, otherHead, clerk, admin} = await agreedPlan(t)
+  const {deps, plan, id, hr, governor, head, official, colleague, otherHead, clerk, admin} = await agreedPlan(t)
   const opens = async (...clients: Client[]) => {
     const answers = clients.flatMap((client) => [client.get(plan), client.get(`${plan}/print`)])
     return [...new Set((await Promise.all(answers)).map(({status}) => status))]
@@ -64,9 +64,9 @@ test('a plan is seen by its official, those above him and HR, and goes with him 
   t.deepEqual((await read(colleague.client, `${development}/plans`)).items, [])
   t.is((await governor.get(`${plan}/activities/new`)).status, 403)
   const {signers} = await read(hr, `${plan}/print`)
-  await moved(parts, official.id, id(culture), '2027-04-05')
-  await planJob(parts.db, {kind: followJob})
-  await doJobs(t, parts)
+  await moved(deps, official.id, id(culture), '2027-04-05')
+  await planJob(deps.db, {kind: followJob})
+  await doJobs(t, deps)
   t.deepEqual([await opens(head.client), await opens(otherHead.client)], [[404], [200]])
   t.deepEqual((await read(hr, `${plan}/print`)).signers, signers, 'who agreed stays on the paper')
 })
@@ -93,7 +93,7 @@ test('a change asks both again, and nobody agrees to what he has not seen', asyn
 })
 
 test('the superior finds an activity done or moves it into next year, and the days are counted', async (t) => {
-  const {parts, id: unit, plan, first, second, head, otherHead, official, hr} = await agreedPlan(t)
+  const {deps, id: unit, plan, first, second, head, otherHead, official, hr} = await agreedPlan(t)
   t.regex((await head.client.get('/')).text, /ติดตามผลแผนพัฒนารายบุคคล/)
   const address = await send(t, hr, `${development}/courses/new`, course())
   const offered = (await hr.get(`${address}/participants`)).text
@@ -113,9 +113,9 @@ test('the superior finds an activity done or moves it into next year, and the da
   t.is((await read(hr, plan)).status.label, 'ติดตามผลครบแล้ว')
   const next = await read(official.client, (await read(official.client, `${development}/plans?year=2571`)).own)
   t.like(next, {status: {label: 'ร่าง'}, activities: [{need: 'การใช้ตารางคำนวณ', under: '1 ต.ค. 2570 – 30 ก.ย. 2571'}]})
-  await moved(parts, official.id, unit(culture), '2027-04-05')
-  await planJob(parts.db, {kind: followJob})
-  await doJobs(t, parts)
+  await moved(deps, official.id, unit(culture), '2027-04-05')
+  await planJob(deps.db, {kind: followJob})
+  await doJobs(t, deps)
   const statuses = [(await head.client.get(plan)).status, (await otherHead.client.get(plan)).status]
   t.deepEqual(statuses, [404, 200], 'a plan that is done goes with him too while its year runs')
 })

@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import {inWork, type Parts} from '#core'
+import {type Deps, inWork} from '#core'
 import {type DutyKind, itemsOf} from '#modules/duties'
 import {listFor} from '#modules/duties/list/list.ts'
 import {openDuty} from '#modules/duties/year/year.actions.ts'
@@ -13,7 +13,7 @@ import {dutyOffice} from '../../support/duties.ts'
 import {releasedDatabase, upgraded} from '../../support/released.ts'
 
 /** The days of a year's items that are done, by code. */
-const doneIn = async ({db}: Parts, dutyId: string) =>
+const doneIn = async ({db}: Deps, dutyId: string) =>
   Object.fromEntries(
     (await itemsOf(db, dutyId)).flatMap(({code, state, doneOn}) => (state === 'done' ? [[code, doneOn]] : [])),
   )
@@ -23,7 +23,7 @@ async function ethicsYear(t: ExecutionContext) {
   const duty = await office.year('ethics', 2569)
   const at = `/duties/ethics/years/${duty.id}`
   await office.hr.postJson(`${at}/responsible`, {responsible: 'กลุ่มงานบริหารทรัพยากรบุคคล'})
-  return {...office, duty, at, done: () => doneIn(office.parts, duty.id)}
+  return {...office, duty, at, done: () => doneIn(office.deps, duty.id)}
 }
 
 test('the item of the ethics report is done on the day the report was sent, and no longer late', async (t) => {
@@ -54,8 +54,8 @@ test('only its record opens such an item again', async (t) => {
 })
 
 test('an item is open again when its record is withdrawn, and a closed year stays as it is', async (t) => {
-  const {parts, hr, at, duty, done} = await ethicsYear(t)
-  const today = bangkokDay(parts.clock.now())
+  const {deps, hr, at, duty, done} = await ethicsYear(t)
+  const today = bangkokDay(deps.clock.now())
   const named = {responsible: 'กลุ่มงานบริหารทรัพยากรบุคคล', namedBy: 'คำสั่งที่ 1/2569'}
   await hr.postJson(`${at}/responsible`, {...named, version: 1})
   const activity = {kind: 'clean-thailand', title: 'วันต่อต้านคอร์รัปชัน', heldOn: '9/12/2568', staff: '40'}
@@ -67,59 +67,59 @@ test('an item is open again when its record is withdrawn, and a closed year stay
   await hr.postJson(href, {...activity, kind: 'training', citizens: '0', version: 1})
   t.like(await duty.item('4'), {state: 'open', doneOn: null})
 
-  await parts.db.updateTable('duty').set({closedOn: '2027-01-15'}).execute()
-  await parts.db.updateTable('ethicsYear').set({namedBy: null}).execute()
-  await planJob(parts.db, {kind: 'duties.follow-records'})
-  await runJobs(parts)
+  await deps.db.updateTable('duty').set({closedOn: '2027-01-15'}).execute()
+  await deps.db.updateTable('ethicsYear').set({namedBy: null}).execute()
+  await planJob(deps.db, {kind: 'duties.follow-records'})
+  await runJobs(deps)
   t.deepEqual(await done(), {1: today})
 })
 
 test('the plan of development is done with its aims and a course, and stays so on that day', async (t) => {
-  const {parts, hr, year} = await dutyOffice(t)
-  const today = bangkokDay(parts.clock.now())
+  const {deps, hr, year} = await dutyOffice(t)
+  const today = bangkokDay(deps.clock.now())
   const {id} = await year('development')
   await hr.postJson(`${development}/edit?year=2570`, {aims: 'ทำงานเป็นทีม', budget: '1,000', version: 0})
-  t.deepEqual(await doneIn(parts, id), {})
+  t.deepEqual(await doneIn(deps, id), {})
   await hr.postJson(`${development}/courses/new`, course())
-  await parts.db.updateTable('developmentYear').set({recordedAt: '2040-01-01T03:00:00.000Z'}).execute()
+  await deps.db.updateTable('developmentYear').set({recordedAt: '2040-01-01T03:00:00.000Z'}).execute()
   await hr.postJson(`${development}/courses/new`, course())
-  t.deepEqual(await doneIn(parts, id), {D1: today})
+  t.deepEqual(await doneIn(deps, id), {D1: today})
 })
 
 async function governorsOffice(t: ExecutionContext) {
   const office = await controlOffice(t, await auditOffice(t, {today: '2026-12-10'}))
-  const {parts, id} = office
+  const {deps, id} = office
   const open = async (kind: DutyKind, fiscalYear: number) =>
-    inWork(parts, await consoleCaller(parts), (work) =>
-      openDuty(work, parts, {unitId: id('จังหวัดมุกดาหาร'), kind, fiscalYear}),
+    inWork(deps, await consoleCaller(deps), (work) =>
+      openDuty(work, deps, {unitId: id('จังหวัดมุกดาหาร'), kind, fiscalYear}),
     )
   return {...office, open}
 }
 
 test('the No Gift Policy finishes its item when the governor declares it', async (t) => {
-  const {parts, staff, send, decide, open} = await governorsOffice(t)
+  const {deps, staff, send, decide, open} = await governorsOffice(t)
   const [earlier, year] = [await open('ethics', 2569), await open('ethics', 2570)]
   const hr = await staff('hr-officer', 'ฝ่ายบุคคล')
   const paper = await send(hr, '/integrity/gift-policies/new', {fiscalYear: '2570', words: 'งดรับของขวัญ'})
-  t.deepEqual(await doneIn(parts, year), {})
+  t.deepEqual(await doneIn(deps, year), {})
   await decide(paper, 'approve')
-  t.deepEqual(await doneIn(parts, year), {3: '2026-12-10'})
-  t.deepEqual(await doneIn(parts, earlier), {})
+  t.deepEqual(await doneIn(deps, year), {3: '2026-12-10'})
+  t.deepEqual(await doneIn(deps, earlier), {})
 })
 
 test('ปค.1 finishes its item when it is sent, without ticking demands that nobody checked', async (t) => {
-  const {parts, secretary, call, send, decide, open} = await governorsOffice(t)
+  const {deps, secretary, call, send, decide, open} = await governorsOffice(t)
   const year = await open('control', 2569)
   const {report, reviewed} = await call()
   await reviewed()
   await decide(await send(secretary, `${report}/proposal`), 'sign')
-  t.deepEqual(await doneIn(parts, year), {})
+  t.deepEqual(await doneIn(deps, year), {})
   await send(secretary, `${report}/sending`, {letter: 'มห 0017/1', sentOn: '10/12/2569'})
-  t.like((await itemsOf(parts.db, year)).at(-1), {code: 'C5', state: 'done', doneOn: '2026-12-10', met: '[]'})
+  t.like((await itemsOf(deps.db, year)).at(-1), {code: 'C5', state: 'done', doneOn: '2026-12-10', met: '[]'})
 })
 
 test('a year that is opened late finds what was done before', async (t) => {
-  const {parts, secretary, send, decide, open} = await governorsOffice(t)
+  const {deps, secretary, send, decide, open} = await governorsOffice(t)
   const plan = await send(secretary, '/duties/control/plans/new', {fiscalYear: '2570'})
   await send(secretary, `${plan}/risks/new`, {
     ...{kind: 'technology', process: 'ระบบข้อมูล', risk: 'ไฟดับ', likelihood: '3', impact: '4'},
@@ -127,11 +127,11 @@ test('a year that is opened late finds what was done before', async (t) => {
   })
   await decide(await send(secretary, `${plan}/proposal`), 'approve')
   const year = await open('control', 2570)
-  t.deepEqual(await doneIn(parts, year), {C2: '2026-12-10'})
+  t.deepEqual(await doneIn(deps, year), {C2: '2026-12-10'})
   const [{ways}] = (await sectionOf(secretary, plan, 'risks')).entries
   await send(secretary, ways[0].href, {progress: 'done', progressWords: 'แล้ว', likelihoodAfter: '1', impactAfter: '4'})
   await decide(await send(secretary, `${plan}/results`), 'note')
-  t.deepEqual(await doneIn(parts, year), {C2: '2026-12-10', C4: '2026-12-10'})
+  t.deepEqual(await doneIn(deps, year), {C2: '2026-12-10', C4: '2026-12-10'})
 })
 
 test('stored items are finished by their records after the upgrade, and their lists do not look changed', async (t) => {
@@ -145,7 +145,7 @@ test('stored items are finished by their records after the upgrade, and their li
     ])
   const closedBefore = await closed()
   t.like(await open().where('code', 'in', ['3', 'C3']).execute(), [{state: 'open'}, {state: 'open'}])
-  const parts = await upgraded(db)
+  const deps = await upgraded(db)
   const policy = await db.selectFrom('giftPolicy').selectAll().orderBy('fiscalYear', 'desc').executeTakeFirstOrThrow()
   const plan = await db.selectFrom('riskPlan').selectAll().orderBy('fiscalYear', 'desc').executeTakeFirstOrThrow()
   t.like(await open().where('code', 'in', ['3', 'C3']).execute(), [
@@ -154,5 +154,5 @@ test('stored items are finished by their records after the upgrade, and their li
   ])
   t.deepEqual(await closed(), closedBefore)
   for (const {kind, fiscalYear, listHash} of await db.selectFrom('duty').selectAll().execute())
-    t.is(listHash, listFor(parts, kind, fiscalYear).head.listHash, kind)
+    t.is(listHash, listFor(deps, kind, fiscalYear).head.listHash, kind)
 })

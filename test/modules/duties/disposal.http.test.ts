@@ -9,7 +9,7 @@ import {yearFacts} from '#modules/duties/office-year.store.ts'
 import {planGap} from '#modules/duties/pmqa/answer.actions.ts'
 import {closeDuty, reopenDuty} from '#modules/duties/year/year.actions.ts'
 import {verifyTrail} from '#services/history'
-import {serve, testParts} from '../../support/app.ts'
+import {serve, testDeps} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
 import {destroying} from '../../support/destroying.ts'
 import {dutyOffice} from '../../support/duties.ts'
@@ -28,20 +28,20 @@ async function withLists<Office extends Omit<Awaited<ReturnType<typeof dutyOffic
   t: ExecutionContext,
   office: Office,
 ) {
-  const {parts, as, bySystem} = office
+  const {deps, as, bySystem} = office
   const [lister, chief, governor] = [await as('hr-head'), await as('head-of-office'), await as('governor')]
   const close = (id: string, reason = word) =>
     bySystem(async (work) => {
       for (const item of await itemsOf(work.db, id))
         if (item.state === 'open') await waiveItem(work, item.id, null, reason)
-      await closeDuty(work, parts, id)
+      await closeDuty(work, deps, id)
     })
-  return {...office, ...destroying(t, parts, {head: lister, chief, governor}), lister, chief, close}
+  return {...office, ...destroying(t, deps, {head: lister, chief, governor}), lister, chief, close}
 }
 
 async function ethicsOffice(t: ExecutionContext) {
   const office = await withLists(t, await dutyOffice(t))
-  const {parts, hr, bySystem} = office
+  const {deps, hr, bySystem} = office
   async function filled(fiscalYear: number, words: string) {
     office.list('ethics', fiscalYear, [{code: 'E1', title: words, demands: [words], due: '09-30'}])
     const year = await office.year('ethics', fiscalYear)
@@ -55,29 +55,29 @@ async function ethicsOffice(t: ExecutionContext) {
       await hr.upload(`${item.address}/file`, {title: words, onDay: '1/1/2570'}, file),
     ]
     t.deepEqual(new Set(answers.map(({status}) => status)), new Set([303]))
-    await bySystem((work) => addEvidence(work, parts, item.id, {form: 'page', page: 'ethics-report', fiscalYear}))
+    await bySystem((work) => addEvidence(work, deps, item.id, {form: 'page', page: 'ethics-report', fiscalYear}))
     return {...year, at, item}
   }
   return {...office, filled}
 }
 
 test('a closed year goes with all it holds; its row says so, and nothing opens it again', async (t) => {
-  const {parts, hr, head, nobody, filled, close, on, offered, destroyed, bySystem} = await ethicsOffice(t)
+  const {deps, hr, head, nobody, filled, close, on, offered, destroyed, bySystem} = await ethicsOffice(t)
   const [year, next] = [await filled(2568, word), await filled(2569, other)]
   await close(year.id)
-  await checkAll(parts, {full: true})
-  await checkAll(parts, {asOf: '2026-12-01'})
-  const neighbour = await rowsWith(parts, other)
-  t.true((await tablesWith(parts, year.id)).includes('rule_result_of_day'))
+  await checkAll(deps, {full: true})
+  await checkAll(deps, {asOf: '2026-12-01'})
+  const neighbour = await rowsWith(deps, other)
+  t.true((await tablesWith(deps, year.id)).includes('rule_result_of_day'))
   on('2037-01-15')
   t.deepEqual(await offered('duty'), [])
   on('2037-01-16')
   t.deepEqual(await destroyed('duty'), [year.address])
 
-  t.deepEqual(await tablesWith(parts, word), [])
-  t.deepEqual(await tablesWith(parts, year.id), ['disposal_line', 'duty', 'event'])
-  t.deepEqual(await rowsWith(parts, other), neighbour)
-  t.is((await parts.db.selectFrom('fileChunk').select('fileId').execute()).length, 1)
+  t.deepEqual(await tablesWith(deps, word), [])
+  t.deepEqual(await tablesWith(deps, year.id), ['disposal_line', 'duty', 'event'])
+  t.deepEqual(await rowsWith(deps, other), neighbour)
+  t.is((await deps.db.selectFrom('fileChunk').select('fileId').execute()).length, 1)
   const {text} = await head.get(year.address)
   t.regex(text, /จริยธรรม ปีงบประมาณ 2568[\s\S]*ถูกทำลายตามบัญชี.*16 ม.ค. 2580[\s\S]*ทำลายตามบัญชีที่อนุมัติ/)
   t.deepEqual(await htmlProblems(text), [])
@@ -92,12 +92,10 @@ test('a closed year goes with all it holds; its row says so, and nothing opens i
 
 test('a year stays while it is held, opened again, or evidence in an open year', async (t) => {
   const office = await ethicsOffice(t)
-  const {parts, lister, filled, close, on, offered, listed, hold, bySystem} = office
+  const {deps, lister, filled, close, on, offered, listed, hold, bySystem} = office
   const [year, next] = [await filled(2568, 'นางบัว ที่ก'), await filled(2569, other)]
   await close(year.id)
-  await bySystem((work) =>
-    addEvidence(work, parts, next.item.id, {form: 'page', page: 'ethics-code', fiscalYear: 2568}),
-  )
+  await bySystem((work) => addEvidence(work, deps, next.item.id, {form: 'page', page: 'ethics-code', fiscalYear: 2568}))
   on(runOut)
   t.deepEqual(await offered('duty'), [])
   await close(next.id)
@@ -117,7 +115,7 @@ test('a year stays while it is held, opened again, or evidence in an open year',
 })
 
 test('what a year published leaves the public page, and its ethics are judged as before', async (t) => {
-  const {parts, hr, nobody, list, year, close, on, offered, destroyed} = await withLists(t, await dutyOffice(t))
+  const {deps, hr, nobody, list, year, close, on, offered, destroyed} = await withLists(t, await dutyOffice(t))
   const asked = {title: word, demands: [word], due: '04-30'}
   list('openness', 2570, [
     {...asked, code: 'O1', page: 'gift-report'},
@@ -129,20 +127,20 @@ test('what a year published leaves the public page, and its ethics are judged as
   await publishLinkOf(hr, address, `https://www.example.org/${word}`)
   t.is((await hr.postJson(`${address}/disclosure/score`, {score: '50', remark: word, version: 0})).status, 200)
   await close(open.id)
-  const facts = await yearFacts(parts, {ids: [ethics.id]})
+  const facts = await yearFacts(deps, {ids: [ethics.id]})
   t.like(facts, [{facts: {giftReportPublishedOn: '2027-01-15'}}])
   on('2037-09-30')
   t.deepEqual([await offered('duty'), (await nobody.get('/open/2570/O1')).status], [[], 200])
   on(runOut)
   await destroyed('duty')
-  t.deepEqual(await tablesWith(parts, word), [])
-  t.deepEqual(await yearFacts(parts, {ids: [ethics.id, open.id]}), facts)
+  t.deepEqual(await tablesWith(deps, word), [])
+  t.deepEqual(await yearFacts(deps, {ids: [ethics.id, open.id]}), facts)
   for (const page of ['/open/2570', '/open/2570/O1']) t.is((await nobody.get(page)).status, 404)
 })
 
 test('a self-assessment goes with its paper for decision, and with what the next year left of its plan', async (t) => {
   const office = await pmqaOffice(t, 2569)
-  const {parts, hr, year, province, step, answer, decide, bySystem} = office
+  const {deps, hr, year, province, step, answer, decide, bySystem} = office
   await step('profile', {mission: word})
   await answer('1.1', [0], {approach: word})
   await step('review', {note: word})
@@ -153,46 +151,46 @@ test('a self-assessment goes with its paper for decision, and with what the next
   const {close, on, destroyed} = await withLists(t, office)
   await close(year.id)
   const next = await office.open('pmqa', 2570, true)
-  const copies = await rowsWith(parts, next.id)
+  const copies = await rowsWith(deps, next.id)
   on(runOut)
   await destroyed('duty')
 
-  t.deepEqual(await tablesWith(parts, other), [])
-  t.deepEqual(await tablesWith(parts, year.id), ['disposal_line', 'duty', 'event'])
+  t.deepEqual(await tablesWith(deps, other), [])
+  t.deepEqual(await tablesWith(deps, year.id), ['disposal_line', 'duty', 'event'])
   // the next year's drafts are its own
-  t.deepEqual(await tablesWith(parts, word), ['event_payload', 'pmqa_answer', 'pmqa_assessment'])
+  t.deepEqual(await tablesWith(deps, word), ['event_payload', 'pmqa_answer', 'pmqa_assessment'])
   const own = (rows: string[]) => rows.filter((row) => /^(duty|pmqa)/.test(row))
-  t.deepEqual(own(await rowsWith(parts, next.id)), own(copies))
+  t.deepEqual(own(await rowsWith(deps, next.id)), own(copies))
   for (const page of [next.address, (await next.item('1.1')).address]) t.is((await hr.get(page)).status, 200)
-  t.is(await drawLive(parts, parts.db, province, {page: 'pmqa-score', fiscalYear: 2569}), null)
+  t.is(await drawLive(deps, deps.db, province, {page: 'pmqa-score', fiscalYear: 2569}), null)
 })
 
 test('a year that is copied from a destroyed one begins empty', async (t) => {
-  const {parts, filled, year, close, on, destroyed} = await ethicsOffice(t)
+  const {deps, filled, year, close, on, destroyed} = await ethicsOffice(t)
   await close((await filled(2568, other)).id)
   on(runOut)
   await destroyed('duty')
   await year('ethics', 2569, true)
-  t.deepEqual(await parts.db.selectFrom('ethicsYear').selectAll().execute(), [])
+  t.deepEqual(await deps.db.selectFrom('ethicsYear').selectAll().execute(), [])
 })
 
 onceOf(test)('every table that points to a year, or to what it holds, goes with it', async (t) => {
   const tables = tablesOfYear.map((name) => name.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`))
-  t.deepEqual(await pointingTo(await testParts(t), ['duty', ...tables]), tables.toSorted())
+  t.deepEqual(await pointingTo(await testDeps(t), ['duty', ...tables]), tables.toSorted())
 })
 
 onceOf(test)('with the years, gifts, advice and plans of the example destroyed, its pages open', async (t) => {
   t.timeout(240_000)
-  const parts = await seeded(t, exampleProvince)
-  const nobody = await serve(t, parts)
-  const as = (account: string) => signedIn(parts, nobody, account)
+  const deps = await seeded(t, exampleProvince)
+  const nobody = await serve(t, deps)
+  const as = (account: string) => signedIn(deps, nobody, account)
   const [head, chief, governor] = [await as('hr-head'), await as('head-of-office'), await as('governor')]
-  const {on, destroyed} = destroying(t, parts, {head, chief, governor})
+  const {on, destroyed} = destroying(t, deps, {head, chief, governor})
   on(runOut)
   for (const kind of ['duty', 'gift', 'advice', 'development-plan'])
     for (const address of await destroyed(kind)) t.is((await head.getJson(address)).json().destroyedOn, runOut, address)
-  t.deepEqual((await verifyTrail(parts.db, parts.slices)).problems, [])
-  const years = await parts.db.selectFrom('duty').select('id').execute()
+  t.deepEqual((await verifyTrail(deps.db, deps.slices)).problems, [])
+  const years = await deps.db.selectFrom('duty').select('id').execute()
   const pages = [
     ...['/', '/trail', '/decisions', '/compliance', '/open', '/integrity/gifts', '/duties/ethics'],
     ...['', '/calendar', '/measures', '/control', '/development', '/development/plans'].flatMap((page) =>

@@ -23,7 +23,7 @@ async function office(t: ExecutionContext) {
   const all = await dutyOffice(t)
   const live: {blocks: Block[] | null} = {blocks: [{text: 'ข้าราชการ 10 คน'}]}
   const slice = {name: 'figures', live: {'hr-plan': async () => live.blocks}}
-  all.parts.slices = [...all.parts.slices, slice]
+  all.deps.slices = [...all.deps.slices, slice]
   all.list('development', 2570, [first, second])
   const duty = await all.year('development')
   async function answer(who: Client, code: string, more: object = {}) {
@@ -36,7 +36,7 @@ async function office(t: ExecutionContext) {
     await answer(all.hr, code)
   }
   const move = async (name: string, more: object = {}) => {
-    const {version} = await all.parts.db.selectFrom('duty').select('version').executeTakeFirstOrThrow()
+    const {version} = await all.deps.db.selectFrom('duty').select('version').executeTakeFirstOrThrow()
     return all.hr.postJson(`${duty.address}/${name}`, {version, ...more})
   }
   return {...all, duty, live, answer, finish, move}
@@ -206,19 +206,19 @@ test('a live page follows the records until its year is closed', async (t) => {
 })
 
 test('a page with nothing to tell is no evidence', async (t) => {
-  const {parts, duty, live, bySystem} = await office(t)
+  const {deps, duty, live, bySystem} = await office(t)
   live.blocks = null
   const {id} = await duty.item('ก')
   await t.throwsAsync(
-    bySystem((work) => addEvidence(work, parts, id, {form: 'page', page: 'hr-plan', fiscalYear: 2570})),
+    bySystem((work) => addEvidence(work, deps, id, {form: 'page', page: 'hr-plan', fiscalYear: 2570})),
   )
 })
 
 test('all in the province read; only its owner and the keepers of its kind write an item', async (t) => {
-  const {parts, nobody, as, hr, head, duty} = await office(t)
+  const {deps, nobody, as, hr, head, duty} = await office(t)
   const [own, other] = [await duty.item('ก'), await duty.item('ข')]
   await hr.postJson(`${duty.address}/owners`, {items: [own.id], ownerId: head.accountId})
-  const outsider = nobody.as((await person(parts, {roles: ['administrator']})).cookie)
+  const outsider = nobody.as((await person(deps, {roles: ['administrator']})).cookie)
   const statuses = async (who: Client) => [
     (await who.get(duty.address)).status,
     (await who.post(`${own.address}/link`, link)).status,
@@ -232,14 +232,14 @@ test('all in the province read; only its owner and the keepers of its kind write
 })
 
 test('an item waits for its owner, and for its keeper when it is late, has no owner, or he has left', async (t) => {
-  const {parts, hr, head, duty} = await office(t)
+  const {deps, hr, head, duty} = await office(t)
   const {id} = await duty.item('ข')
   const late = async () => (await pageOf(hr, '/duties/late')).items.map(({owner}: {owner: string}) => owner)
   t.is((await late()).length, 2)
   await hr.postJson(`${duty.address}/owners`, {items: [id], ownerId: head.accountId})
   t.regex((await head.get('/')).text, /ข รายงาน[\s\S]*ปฏิทินงานปีงบประมาณ 2570/)
   t.is((await late()).length, 1)
-  await parts.db.updateTable('account').set({closedAt: parts.clock.now()}).where('id', '=', head.accountId).execute()
+  await deps.db.updateTable('account').set({closedAt: deps.clock.now()}).where('id', '=', head.accountId).execute()
   t.regex((await late())[1], /พ้นหน้าที่/)
   t.deepEqual(fieldsOf(await hr.postJson(`${duty.address}/owners`, {items: [id], ownerId: head.accountId})), [
     'ownerId',
@@ -249,7 +249,7 @@ test('an item waits for its owner, and for its keeper when it is late, has no ow
 })
 
 test('the page of a year costs the same queries with 500 items as with two, and shows them in parts', async (t) => {
-  const {parts, hr, list, year, duty} = await office(t)
+  const {deps, hr, list, year, duty} = await office(t)
   list(
     'development',
     2571,
@@ -257,7 +257,7 @@ test('the page of a year costs the same queries with 500 items as with two, and 
   )
   const large = await year('development', 2571)
   await hr.postJson(`${(await large.item('ข้อ7')).address}/page`, {page: 'hr-plan', fiscalYear: '2570'})
-  const queries = countQueries(parts)
+  const queries = countQueries(deps)
   async function cost(address: string) {
     await hr.get(address)
     queries.reset()

@@ -21,25 +21,25 @@ const breach = {
 
 async function office(t: ExecutionContext) {
   const all = await dutyOffice(t)
-  const {parts, nobody, agency} = all
+  const {deps, nobody, agency} = all
   const duty = await all.year('ethics', 2569)
   const at = `/duties/ethics/years/${duty.id}`
   await all.hr.postJson(`${at}/responsible`, {responsible: 'กลุ่มงานบริหารทรัพยากรบุคคล'})
   async function official(more: Parameters<typeof person>[1] = {}) {
-    const id = await officialIn(parts, agency)
-    return Object.assign(nobody.as((await person(parts, {officialId: id, ...more})).cookie), {id})
+    const id = await officialIn(deps, agency)
+    return Object.assign(nobody.as((await person(deps, {officialId: id, ...more})).cookie), {id})
   }
   return {...all, duty, at, official, report: async () => (await all.head.get(`${at}/report`)).text}
 }
 
 test('the yearly report counts what was recorded, names nobody, and stays as it was sent', async (t) => {
-  const {parts, hr, duty, at, official, report} = await office(t)
+  const {deps, hr, duty, at, official, report} = await office(t)
   const [asker, other] = [await official(), await official()]
   const wrong = await hr.postJson(`${at}/activity`, {...activity, heldOn: '1/10/2569', staff: 'มาก'})
   t.deepEqual(Object.keys(wrong.json().error.fields), ['heldOn', 'staff'])
   await hr.postJson(`${at}/activity`, activity)
   await asker.postJson('/duties/ethics/questions/new', {question: 'ลับเฉพาะ'})
-  await parts.db.updateTable('ethicsQuestion').set({askedOn: '2026-09-30'}).execute()
+  await deps.db.updateTable('ethicsQuestion').set({askedOn: '2026-09-30'}).execute()
   await hr.postJson(`/duties/ethics/breaches/of/${other.id}`, breach)
   const sent = await report()
   t.regex(sent, /อบรมจริยธรรม[\s\S]*ขอคำปรึกษา 1 เรื่อง ตอบแล้ว 0[\s\S]*ตักเตือน<\/td><td[^>]*>1</)
@@ -55,12 +55,12 @@ test('the yearly report counts what was recorded, names nobody, and stays as it 
     letter: 'มห 0017.5/1',
   })
   t.regex((await hr.get(duty.address)).text, /มห 0017\.5\/2/)
-  const [judged] = await yearFacts(parts, {ids: [duty.id]})
+  const [judged] = await yearFacts(deps, {ids: [duty.id]})
   t.like(judged?.facts, {ethicsReportSentOn: '2026-10-30', fiscalYearEndsOn: '2026-09-30', giftPolicyDeclaredOn: null})
 })
 
 test('what has not happened yet is neither recorded nor told, and a year is not reported before its last month', async (t) => {
-  const {parts, province, hr, year, at} = await office(t)
+  const {deps, province, hr, year, at} = await office(t)
   const now = `/duties/ethics/years/${(await year('ethics', 2570, true)).id}`
   const wrongIn = async (path: string, body: object) =>
     Object.keys((await hr.postJson(path, body)).json().error?.fields ?? {})
@@ -71,7 +71,7 @@ test('what has not happened yet is neither recorded nor told, and a year is not 
   await hr.postJson(`${at}/activity`, activity)
   const told = async (day: string) =>
     JSON.stringify(
-      await drawLive({...parts, clock: clockOn(day)}, parts.db, province, {page: 'ethics-code', fiscalYear: 2569}),
+      await drawLive({...deps, clock: clockOn(day)}, deps.db, province, {page: 'ethics-code', fiscalYear: 2569}),
     ).includes(activity.title)
   t.deepEqual([await told('2026-03-08'), await told('2026-03-09')], [false, true])
 })

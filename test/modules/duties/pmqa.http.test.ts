@@ -18,8 +18,8 @@ import {inLibreOffice, pagesOf} from '../../support/word.ts'
 type Office = Awaited<ReturnType<typeof pmqaOffice>>
 
 const all = [0, 1, 2, 3, 4]
-const today = ({parts}: Office) => formatDay(parts.clock.today(), 'th', 'numeric')
-const factsOf = async ({parts, year}: Office) => (await judgedPmqa.facts(parts, {ids: [year.id]}))[0]?.facts
+const today = ({deps}: Office) => formatDay(deps.clock.today(), 'th', 'numeric')
+const factsOf = async ({deps, year}: Office) => (await judgedPmqa.facts(deps, {ids: [year.id]}))[0]?.facts
 
 async function submitted(office: Office) {
   await office.step('review')
@@ -28,8 +28,8 @@ async function submitted(office: Office) {
 }
 
 test('the profile counts the staff itself, and a category goes to one owner, who alone writes its answers', async (t) => {
-  const {parts, agency, hr, head, year, step, post} = await pmqaOffice(t)
-  await officialIn(parts, agency)
+  const {deps, agency, hr, head, year, step, post} = await pmqaOffice(t)
+  await officialIn(deps, agency)
   await step('profile', {mission: 'พันธกิจ'})
   t.regex((await head.get(`${year.address}/pmqa/print`)).text, /รวม 1 คน ตามทะเบียนประวัติ/)
   await step('owners', {'category-3': head.accountId})
@@ -60,8 +60,8 @@ test('check points above a gate, or without evidence, are shown and not counted'
 })
 
 test('an offered live page becomes evidence where it is chosen, and another item’s evidence is refused', async (t) => {
-  const {parts, agency, hr, year, post, answer} = await pmqaOffice(t)
-  await officialIn(parts, agency)
+  const {deps, agency, hr, year, post, answer} = await pmqaOffice(t)
+  await officialIn(deps, agency)
   const {address} = await year.item('5.1')
   const path = `${address}/pmqa/answer`
   const {name, options} = (await formOf(hr, path)).list[3]
@@ -92,10 +92,10 @@ test('all that is wrong with an answer is told at once', async (t) => {
 
 test('it goes from review to the assessor’s score, each step at its stage', async (t) => {
   const office = await pmqaOffice(t)
-  const {parts, province, hr, year, step, post, answer, decide} = office
+  const {deps, province, hr, year, step, post, answer, decide} = office
   const refused = async (name: string, fields = {}) => (await post(hr, `${year.address}/pmqa/${name}`, fields)).status
   const stands = async () => (await panelOf(hr, year.address)).stage
-  const live = () => drawLive(parts, parts.db, province, {page: 'pmqa-score', fiscalYear: 2570})
+  const live = () => drawLive(deps, deps.db, province, {page: 'pmqa-score', fiscalYear: 2570})
   const {address} = await answer('1.1', all)
   t.is(await refused('submission', {submittedOn: today(office)}), 409)
   await step('review')
@@ -113,10 +113,10 @@ test('it goes from review to the assessor’s score, each step at its stage', as
 })
 
 test('whoever signs or prints by the shipped check points is told where they come from', async (t) => {
-  const {parts, hr, governor, step, answer} = await pmqaOffice(t)
+  const {deps, hr, governor, step, answer} = await pmqaOffice(t)
   const {address} = await answer('1.1', all)
   await step('review')
-  const {id} = await parts.db.selectFrom('decision').select('id').executeTakeFirstOrThrow()
+  const {id} = await deps.db.selectFrom('decision').select('id').executeTakeFirstOrThrow()
   t.regex((await governor.get(`/decisions/${id}`)).text, /ที่มาของบัญชีรายการ/)
   t.regex((await hr.get(`${address}/pmqa/print`)).text, /ที่มาของบัญชีรายการ/)
 })
@@ -153,10 +153,10 @@ test('an item that lost its evidence after the review is finished with other evi
 
 test('the rules judge a year, and its page tells what they found', async (t) => {
   const office = await pmqaOffice(t, 2569)
-  const {parts, hr, year} = office
+  const {deps, hr, year} = office
   await office.answer('1.1', all)
   await submitted(office)
-  await checkAll(parts, {full: true})
+  await checkAll(deps, {full: true})
   const {text} = await hr.get(year.address)
   for (const said of ['มี 29 ข้อที่ขาด', 'ไม่ได้ส่งภายใน 31 ', 'คะแนนรวม 17.86 ยังไม่ถึงเป้าหมาย 300', 'ไม่มีข้อใดนับคะแนนข้ามขั้น'])
     t.true(text.includes(said), said)
@@ -193,8 +193,8 @@ test('an open action takes its evidence into the new year, and an answer does no
 })
 
 test('a year’s own file brings its own formula, and one that lacks it is told', async (t) => {
-  const {parts, hr, open, post} = await pmqaOffice(t, 2569)
-  const folder = join(parts.config.dataDir, 'duties', 'pmqa')
+  const {deps, hr, open, post} = await pmqaOffice(t, 2569)
+  const folder = join(deps.config.dataDir, 'duties', 'pmqa')
   mkdirSync(folder, {recursive: true})
   const levels = shipped.more.levels.map((level) => ({...level, name: `ขั้น ${level.name}`}))
   const items = [shipped.items[0], {code: '9', title: 'ไม่มีจุดตรวจ', due: '01-31'}]
@@ -208,7 +208,7 @@ test('a year’s own file brings its own formula, and one that lacks it is told'
 
 test('the score is reported in the province’s agreement without being typed', async (t) => {
   const office = await pmqaOffice(t)
-  const {parts, province, hr, year, step, answer, decide} = office
+  const {deps, province, hr, year, step, answer, decide} = office
   const agreement = await sent(t, hr, '/agreements', {
     kind: 'public-sector-development.province',
     fiscalYear: '2570',
@@ -226,14 +226,14 @@ test('the score is reported in the province’s agreement without being typed', 
     })
   await indicator('ร้อยละการเบิกจ่าย', ['80', '90', '100'])
   await indicator('ระบบราชการ 4.0', ['300', '400', '470'])
-  const {version} = await parts.db.selectFrom('agreement').select('version').executeTakeFirstOrThrow()
+  const {version} = await deps.db.selectFrom('agreement').select('version').executeTakeFirstOrThrow()
   await sent(t, hr, `${agreement}/proposal`, {version: String(version)})
   await decide('sign')
   await answer('1.1', all)
   await submitted(office)
   const {options, value: indicatorId} = (await formOf(hr, `${year.address}/pmqa/indicator`)).fields.indicatorId
   t.is(options.length, 1)
-  const result = () => parts.db.selectFrom('indicatorResult').selectAll().executeTakeFirstOrThrow()
+  const result = () => deps.db.selectFrom('indicatorResult').selectAll().executeTakeFirstOrThrow()
   await step('indicator', {indicatorId})
   t.like(await result(), {indicatorId, period: 12, value: 178_600})
   const scores = Object.fromEntries(shipped.items.map((_, at) => [`score-${at + 1}`, '322.20']))
@@ -245,7 +245,7 @@ test('the score is reported in the province’s agreement without being typed', 
 
 inLibreOffice(test)('the longest answers keep to two pages in LibreOffice', async (t) => {
   t.timeout(180_000)
-  const {parts, hr, year, answer, bySystem} = await pmqaOffice(t)
+  const {deps, hr, year, answer, bySystem} = await pmqaOffice(t)
   const prose = 'จังหวัดกำหนดแนวทางและมอบหมายหน่วยงานรายงานผลการดำเนินงานตามแผนทุกไตรมาส '.repeat(40)
   const taking = (lines: number) => {
     const letters = prose.match(/\P{Mn}\p{Mn}*/gu) ?? []
@@ -265,7 +265,7 @@ inLibreOffice(test)('the longest answers keep to two pages in LibreOffice', asyn
   for (const [code, text] of Object.entries(cases)) {
     const link = {form: 'link', title: prose.slice(0, 240), url: 'https://example.org/a'} as const
     const {id} = await year.item(code)
-    await bySystem((work) => addEvidence(work, parts, id, link))
+    await bySystem((work) => addEvidence(work, deps, id, link))
     const {address} = await answer(code, all, {
       approach: text,
       deployment: text,

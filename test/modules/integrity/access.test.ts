@@ -4,7 +4,7 @@ import type {Actor, Role} from '#core'
 import {newId} from '#lib'
 import {desks} from '#modules/integrity'
 import {type Action, docketsFor, knownDocket} from '#modules/integrity/docket/access.store.ts'
-import {testDay, testParts} from '../../support/app.ts'
+import {testDay, testDeps} from '../../support/app.ts'
 import {seededUnits} from '../../support/units.ts'
 
 const some = fc.constantFrom
@@ -74,12 +74,12 @@ function mayPlainly(who: Value<typeof reader>, it: Value<typeof docket>, action:
 }
 
 test('the filter in SQL lets through exactly whom plain code does, for any roles, mandates, duties and bars', async (t) => {
-  const parts = await testParts(t)
-  const {db} = parts
-  const {named} = await seededUnits(parts)
+  const deps = await testDeps(t)
+  const {db} = deps
+  const {named} = await seededUnits(deps)
   const [province, elsewhere] = [named('จังหวัดมุกดาหาร').id, named('สำนักงานคลังจังหวัดมุกดาหาร').id]
   const all = fc.sample(docket, {numRuns: 80, seed: 56}).map((each) => ({...each, id: newId()}))
-  const recorded = {recordedAt: parts.clock.now(), recordedByName: '-'}
+  const recorded = {recordedAt: deps.clock.now(), recordedByName: '-'}
   const usual = {
     ...recorded,
     kind: 'complaint',
@@ -132,7 +132,7 @@ test('the filter in SQL lets through exactly whom plain code does, for any roles
         agencyIds: [province],
       })),
     }
-    const ability = await parts.abilityOf(actor)
+    const ability = await deps.abilityOf(actor)
     const known = await knownDocket(db, ability, one.id)
     for (const action of ['read', 'inquire', 'keep', 'assign'] as const) {
       const listed = await docketsFor(db, ability, action).select('id').orderBy('id').execute()

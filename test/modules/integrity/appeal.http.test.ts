@@ -80,12 +80,12 @@ test('a report that comes after the appeal leaves the docket on appeal', async (
 })
 
 test("an appeal's last day rolls over Songkran, and a later one is marked", async (t) => {
-  const {minor, parts} = await decidingOffice(t)
-  Object.assign(parts.clock, clockOn('2027-03-07'))
+  const {minor, deps} = await decidingOffice(t)
+  Object.assign(deps.clock, clockOn('2027-03-07'))
   const dockets = [await minor(), await minor()]
   for (const {take} of dockets) await take('penalty-ordered', cut)
   for (const {take} of dockets) await take('penalty-served', {way: 'post'})
-  Object.assign(parts.clock, clockOn('2027-04-20'))
+  Object.assign(deps.clock, clockOn('2027-04-20'))
   const said = []
   for (const [at, {take, page}] of dockets.entries()) {
     await take('appealed', {onDay: `${16 + at}/4/2570`})
@@ -136,7 +136,7 @@ test('a penalty quashed for procedure is cancelled, and the case is decided anew
 })
 
 test('who had left does not come back, and is tried anew for two years from the ruling', async (t) => {
-  const {serious, colleague, parts, file} = await decidingOffice(t)
+  const {serious, colleague, deps, file} = await decidingOffice(t)
   const gone = await colleague('ลา ออกแล้ว', [], {status: left})
   const {put, take, send} = await serious('ไล่ออก', gone)
   await put('accused-left', {how: 'resigned'}, '2024-06-01')
@@ -144,7 +144,7 @@ test('who had left does not come back, and is tried anew for two years from the 
   await take('appeal-decided', {...ruling, by: 'court', outcome: 'quashed-procedure'})
   await take('penalty-cancelled')
   t.is((await file(gone)).status, left)
-  Object.assign(parts.clock, clockOn('2029-01-16'))
+  Object.assign(deps.clock, clockOn('2029-01-16'))
   t.deepEqual(refusedAt(await send('anew', {as: 'serious'})), ['onDay'])
   await take('anew', {as: 'serious', onDay: '15/1/2572'})
 })
@@ -165,23 +165,23 @@ test('whose post was filled meanwhile comes back to another', async (t) => {
 })
 
 test('a quashed dismissal leaves no gap in his service', async (t) => {
-  const {take, parts, officer, accused, id} = await dismissed(t)
-  Object.assign(parts.clock, clockOn('2027-06-01'))
+  const {take, deps, officer, accused, id} = await dismissed(t)
+  Object.assign(deps.clock, clockOn('2027-06-01'))
   await take('appeal-decided', {...ruling, by: 'court', outcome: 'quashed'})
   const {value} = (await officer.getJson(newStepAddress(id, 'penalty-cancelled'))).json().form.fields.effectiveOn
   t.is(value, '15/1/2570')
   await take('penalty-cancelled')
   for (const day of ['2027-01-15', '2027-06-01'])
-    t.like(await postsHeldOn(parts.db, [accused.officialId], day), [{status: atWork}])
+    t.like(await postsHeldOn(deps.db, [accused.officialId], day), [{status: atWork}])
 })
 
 test('a reduction that is quashed after a rise is added to the present salary', async (t) => {
-  const {minor, parts, accused, file} = await decidingOffice(t)
+  const {minor, deps, accused, file} = await decidingOffice(t)
   const {take} = await minor()
   await take('penalty-ordered', reduction)
-  Object.assign(parts.clock, clockOn('2027-11-01'))
-  const risen = {salary: 2_800_000, validFrom: '2027-10-01', pending: 0, recordedAt: parts.clock.now()}
-  await parts.db
+  Object.assign(deps.clock, clockOn('2027-11-01'))
+  const risen = {salary: 2_800_000, validFrom: '2027-10-01', pending: 0, recordedAt: deps.clock.now()}
+  await deps.db
     .insertInto('officialSalary')
     .values({...risen, id: newId(), officialId: accused.officialId})
     .execute()

@@ -50,7 +50,7 @@ test('a review is asked for within thirty days, and nothing is decided until its
   const office = await screeningOffice(t)
   const found = async (daysAgo: number) => {
     const one = await office.docket({channel: 'nacc', receivedOn: '2026-09-01'})
-    await one.take('finding-received', {...finding, onDay: addDays(office.parts.clock.today(), -daysAgo)})
+    await one.take('finding-received', {...finding, onDay: addDays(office.deps.clock.today(), -daysAgo)})
     return one
   }
   t.deepEqual(refusedAt(await (await found(31)).send('review-asked', {words})), ['words'])
@@ -72,7 +72,7 @@ test('an absence is manifest from its sixteenth day, if he never came back', asy
   const office = await screeningOffice(t)
   const one = await office.open()
   await one.put('grounds-decided', serious, undefined, one.accusedIds[0])
-  const since = (days: number) => addDays(office.parts.clock.today(), 1 - days)
+  const since = (days: number) => addDays(office.deps.clock.today(), 1 - days)
   const absence = {ground: 'absence', proof: 'บัญชีลงเวลา', words}
   t.deepEqual(refusedAt(await one.send('manifest', {...absence, absentFrom: since(15)})), ['neverBack', 'absentFrom'])
   t.regex((await one.send('manifest', {...absence, absentFrom: '4/1/2570'})).text, /19 ม\.ค\. 2570/)
@@ -142,16 +142,16 @@ test('death ends the case of that accused alone', async (t) => {
 })
 
 test('the page tells what the register knows, until the docket has it too', async (t) => {
-  const {open, parts, accused, province} = await screeningOffice(t)
+  const {open, deps, accused, province} = await screeningOffice(t)
   const {page, take} = await open()
   const top = async () => panelsOn(await page(), 'top')
   t.notRegex(await top(), /ทะเบียนประวัติ/)
-  const dated = {officialId: accused.officialId, validFrom: '2026-09-01', pending: 0, recordedAt: parts.clock.now()}
-  await parts.db
+  const dated = {officialId: accused.officialId, validFrom: '2026-09-01', pending: 0, recordedAt: deps.clock.now()}
+  await deps.db
     .insertInto('officialStatus')
     .values({...dated, id: 'Z'.repeat(26), status: 'พ้นจากราชการ'})
     .execute()
-  await parts.db
+  await deps.db
     .updateTable('officialPosting')
     .set({unitId: province})
     .where('officialId', '=', dated.officialId)

@@ -40,7 +40,7 @@ const dismissal: Details['penalty-ordered'] = {
 
 async function office(t: ExecutionContext) {
   const made = await docketOffice(t)
-  const setDay = (day: string) => void Object.assign(made.parts.clock, {today: () => day})
+  const setDay = (day: string) => void Object.assign(made.deps.clock, {today: () => day})
 
   /** A case whose matter reached the commander on 2 November 2026. */
   async function taken(...given: Parameters<typeof made.docket>) {
@@ -177,7 +177,7 @@ test('who is accused after leaving has a year until the inquiry; death stops his
 })
 
 test('the page by day shows what the reader may read, follows each step and each number, and names nobody', async (t) => {
-  const {docket, taken, listed, head, chief, governor, accused, parts} = await office(t)
+  const {docket, taken, listed, head, chief, governor, accused, deps} = await office(t)
   const [old, fresh, hidden] = [await taken(), await docket({receivedOn: '2027-01-15'}), await docket({}, [head])]
   const lines = async (who: Client, query = '') =>
     (await listed(who, query)).map(({reference, name, lastDay}) => `${reference} ${name} ${lastDay}`)
@@ -204,7 +204,7 @@ test('the page by day shows what the reader may read, follows each step and each
   t.is((await lines(head))[0], `${fresh.reference} screen 2027-01-18`)
   t.deepEqual(await lines(head, '?page=x&whose=%00'), await lines(head))
 
-  const queries = countQueries(parts)
+  const queries = countQueries(deps)
   async function askedWith(count: number) {
     for (let left = count; left > 0; left--) await taken()
     await head.get('/integrity/complaints')

@@ -13,7 +13,7 @@ const sectionOf = async (who: Client, address: string) =>
     .model
 
 test('an officer enters a letter and works on it; its writer stands nowhere in clear', async (t) => {
-  const {officer, parts} = await openOffice(t)
+  const {officer, deps} = await openOffice(t)
   const what = 'ข้าพเจ้า สมศรี  กล้าพูด โทร 0812345678 ถูกขอเงิน'
   const {location} = await officer.upload(entry, {...byPost, what, related: '2569-ABC'}, [
     {field: 'files', name: 'สมศรี.jpg', bytes: jpeg()},
@@ -26,13 +26,13 @@ test('an officer enters a letter and works on it; its writer stands nowhere in c
     ['ไฟล์-1.jpg'],
   )
   t.false((await officer.get(page.files[0].href)).text.includes(maker))
-  t.notRegex(await everythingIn(parts), /กล้าพูด|ของสมศรี|234-?5678/)
+  t.notRegex(await everythingIn(deps), /กล้าพูด|ของสมศรี|234-?5678/)
   for (const lang of ['th', 'en']) t.is((await officer.get(`${location}?lang=${lang}`)).status, 200)
   t.is((await officer.post(entry, {...byPost, what})).location, location, 'the same letter again')
 })
 
 test('all that is wrong with an entry is said at once, and nothing is kept', async (t) => {
-  const {officer, accused, parts} = await openOffice(t)
+  const {officer, accused, deps} = await openOffice(t)
   const wrong = {channel: 'damrongtham', receivedOn: '16/1/2570', accused: 'ไม่มี ตัวตน', what: '', signed: 'no'}
   const fields = ['accused', 'centreOn', 'handedBy', 'letter', 'name', 'phone', 'receivedOn', 'what']
   t.deepEqual(refusedAt(await officer.postJson(entry, {...byPost, ...wrong})).sort(), fields)
@@ -43,11 +43,11 @@ test('all that is wrong with an entry is said at once, and nothing is kept', asy
   const back = await officer.upload(entry, byPost, {field: 'sealedFiles', name: 'a.txt', bytes: jpeg()})
   t.deepEqual([back.status, back.text.includes(writer.name)], [422, true])
   t.is((await accused.postJson(entry, byPost)).status, 404)
-  t.deepEqual(await parts.db.selectFrom('docket').select('id').execute(), [])
+  t.deepEqual(await deps.db.selectFrom('docket').select('id').execute(), [])
 })
 
 test('whoever enters a complaint that concerns him is led to the list, and cannot open it', async (t) => {
-  const {officer, head, parts} = await openOffice(t)
+  const {officer, head, deps} = await openOffice(t)
   const own = [
     [officer, {accused: officer.name}],
     [officer, {what: `${officer.name} รู้เห็นด้วย`}],
@@ -55,7 +55,7 @@ test('whoever enters a complaint that concerns him is led to the list, and canno
   ] as const
   for (const [who, fields] of own) {
     t.is((await who.post(entry, {...byPost, ...fields})).location, '/integrity/complaints')
-    const {id} = await parts.db.selectFrom('docket').select('id').orderBy('id', 'desc').executeTakeFirstOrThrow()
+    const {id} = await deps.db.selectFrom('docket').select('id').orderBy('id', 'desc').executeTakeFirstOrThrow()
     t.is((await who.get(`/integrity/dockets/${id}`)).status, 404)
   }
 })
@@ -68,20 +68,20 @@ test('a matter from the Damrongtham centre has its hand-over record', async (t) 
 })
 
 test('the receipt shows its code once, and the code opens the progress', async (t) => {
-  const {officer, nobody, parts} = await openOffice(t)
+  const {officer, nobody, deps} = await openOffice(t)
   const {receipt} = await sectionOf(officer, (await officer.post(entry, byPost)).location ?? '')
   const {text} = await officer.post(receipt)
   const [code = ''] = /(\w{4}-){4}\w{4}/.exec(text) ?? []
   t.notRegex(text, /สมศรี|as=word/)
   t.is((await officer.post(receipt)).status, 409)
   t.like((await nobody.postJson('/report/follow', {code})).json(), {progress: 'received', code: null})
-  t.false((await everythingIn(parts)).includes(code))
+  t.false((await everythingIn(deps)).includes(code))
   const other = await sectionOf(officer, (await officer.post(entry, {...byPost, what: 'อีกเรื่อง'})).location ?? '')
   t.is((await officer.post(`${other.receipt}?as=word`)).headers.get('content-type'), wordType)
 })
 
 test('only the named custodian opens the seal, with a reason, and the head is told each time', async (t) => {
-  const {officer, head, accused, parts, pass} = await openOffice(t)
+  const {officer, head, accused, deps, pass} = await openOffice(t)
   const file = {field: 'sealedFiles', name: 'หนังสือ.txt', bytes: Buffer.from('ลงชื่อ สมศรี')}
   const address = (await officer.upload(entry, byPost, file)).location ?? ''
   const [naming, opening, reason] = [`${address}/complainant/custodian`, `${address}/complainant/opening`, 'นัดให้ถ้อยคำ']
@@ -112,7 +112,7 @@ test('only the named custodian opens the seal, with a reason, and the head is to
   t.true(await isTold(), 'of the one that he has not seen')
   await head.post(note.action, {latest: (await sectionOf(head, address)).note.latest})
   t.false(await isTold())
-  const events = await parts.db
+  const events = await deps.db
     .selectFrom('event')
     .select('actor')
     .where('type', 'like', '%complainant-opened')

@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import {allRecorded, inWork, type Parts} from '#core'
+import {allRecorded, type Deps, inWork} from '#core'
 import {newId} from '#lib'
 import {checkAll} from '#modules/compliance'
 import {destroyDockets} from '#modules/integrity/disposal/destroy.store.ts'
@@ -41,17 +41,17 @@ async function openAllDay(t: ExecutionContext): Promise<Office> {
 }
 
 function within(t: ExecutionContext, office: Office) {
-  const {parts, bySystem} = office
+  const {deps, bySystem} = office
   const write = (id: string, step: NewStep) =>
-    bySystem(async (work) => writeStep(work, atWork(work, parts, await lockDocket(work, id)), step))
+    bySystem(async (work) => writeStep(work, atWork(work, deps, await lockDocket(work, id)), step))
   async function closed(...given: Parameters<Office['docket']>) {
     const docket = await office.docket(...given)
     await write(docket.id, shelved)
     return docket
   }
-  const lists = disposalsIn(t, parts, office)
+  const lists = disposalsIn(t, deps, office)
   async function destroyAll() {
-    onDay(parts, runOut)
+    onDay(deps, runOut)
     const list = await lists.listed(office.head, 'docket')
     await list.approve()
     return list.destroy()
@@ -59,16 +59,16 @@ function within(t: ExecutionContext, office: Office) {
   return {...lists, write, closed, destroyAll, offered: () => lists.offered(office.head, 'docket')}
 }
 
-async function night(t: ExecutionContext, parts: Parts): Promise<void> {
+async function night(t: ExecutionContext, deps: Deps): Promise<void> {
   for (const kind of ['integrity.guard', 'integrity.follow-members', 'compliance.check-all'])
-    await planJob(parts.db, {kind})
-  await runJobs(parts)
-  t.deepEqual(await parts.db.selectFrom('job').select(['kind', 'error']).where('error', 'is not', null).execute(), [])
+    await planJob(deps.db, {kind})
+  await runJobs(deps)
+  t.deepEqual(await deps.db.selectFrom('job').select(['kind', 'error']).where('error', 'is not', null).execute(), [])
 }
 
 test('a docket goes with its complainant, files, papers and those joined to it; its figures stay', async (t) => {
   const office = await openAllDay(t)
-  const {parts, bySystem, head, officer, chief, governor, accused, nobody} = office
+  const {deps, bySystem, head, officer, chief, governor, accused, nobody} = office
   const {closed, destroyAll, offered} = within(t, office)
   const open = {value: 'on', from: null, to: null, reason: 'เปิด', version: 0}
   await bySystem((work) => changeSetting(work, 'report.open', open))
@@ -77,21 +77,21 @@ test('a docket goes with its complainant, files, papers and those joined to it; 
   const letter = {...texts, ...writer, channel: 'nacc', letter: word, receivedOn: '1/12/2569', accused: accused.name}
   const address = (await officer.upload('/integrity/complaints/new', letter, [file('files'), file('sealedFiles')]))
     .location as string
-  const {id, reference} = await parts.db.selectFrom('docket').selectAll().executeTakeFirstOrThrow()
+  const {id, reference} = await deps.db.selectFrom('docket').selectAll().executeTakeFirstOrThrow()
   const {code} = (await nobody.postJson('/report', {...texts, ...writer, what: `${word} อีก`})).json()
-  const second = await parts.db.selectFrom('docket').selectAll().where('id', '<>', id).executeTakeFirstOrThrow()
+  const second = await deps.db.selectFrom('docket').selectAll().where('id', '<>', id).executeTakeFirstOrThrow()
   const post = async (who: Colleague, path: string, fields: object) => {
-    const {status, text} = await who.postJson(path, {onDay: parts.clock.today(), ...fields})
+    const {status, text} = await who.postJson(path, {onDay: deps.clock.today(), ...fields})
     t.true(status < 400, `${path}: ${text}`)
   }
   await post(head, `/integrity/dockets/${second.id}/steps/new/joined`, {reference, words: word})
   await post(head, `${address}/complainant/custodian`, {accountId: officer.accountId})
   await post(officer, `${address}/complainant/opening`, {reason: word})
   await post(officer, `${address}/steps/new/told`, {what: 'receipt', words: word})
-  await checkAll(parts, {full: true})
+  await checkAll(deps, {full: true})
   for (const outcome of ['return', 'approve']) {
     await post(officer, `${address}/steps/new/screened`, {end: 'closed', words: word})
-    const waiting = parts.db.selectFrom('decision').selectAll().where('closedAt', 'is', null)
+    const waiting = deps.db.selectFrom('decision').selectAll().where('closedAt', 'is', null)
     for (const who of outcome === 'return' ? [chief] : [chief, governor]) {
       const paper = await waiting.orderBy('id', 'desc').executeTakeFirstOrThrow()
       const said = who === chief && outcome === 'approve' ? 'agree' : outcome
@@ -105,33 +105,33 @@ test('a docket goes with its complainant, files, papers and those joined to it; 
   }
   const neighbour = await closed()
   await neighbour.put('screened', {end: 'ours', proposedOn: '2027-01-15'})
-  onDay(parts, '2037-01-15')
+  onDay(deps, '2037-01-15')
   t.deepEqual(await offered(), [])
-  onDay(parts, runOut)
-  await night(t, parts)
-  await checkAll(parts, {asOf: '2027-09-30'})
+  onDay(deps, runOut)
+  await night(t, deps)
+  await checkAll(deps, {asOf: '2027-09-30'})
   const figures = () =>
     Promise.all(['own', 'public'].map(async (is) => (await head.getJson(`${statistics}&edition=${is}`)).json().tables))
   const statistics = '/integrity/statistics?year=2570'
   await allRecorded()
-  const [counted, beside] = [await figures(), await rowsWith(parts, neighbour.id)]
+  const [counted, beside] = [await figures(), await rowsWith(deps, neighbour.id)]
   t.truthy(counted[0])
-  t.deepEqual(await tablesWith(parts, word), [
+  t.deepEqual(await tablesWith(deps, word), [
     ...['decision', 'decision_step', 'docket', 'docket_step', 'event_payload', 'issued_paper', 'unsealing'],
   ])
 
   t.deepEqual(await destroyAll(), ['destroyed'])
-  t.deepEqual(await rowsWith(parts, neighbour.id), beside)
-  await night(t, parts)
-  t.deepEqual([await tablesWith(parts, word), await figures(), await offered()], [[], counted, []])
+  t.deepEqual(await rowsWith(deps, neighbour.id), beside)
+  await night(t, deps)
+  t.deepEqual([await tablesWith(deps, word), await figures(), await offered()], [[], counted, []])
   for (const table of ['file', 'fileChunk', 'issuedPaper', 'complainant', 'custodian'] as const)
-    t.deepEqual(await parts.db.selectFrom(table).selectAll().execute(), [], table)
+    t.deepEqual(await deps.db.selectFrom(table).selectAll().execute(), [], table)
   for (const gone of [id, second.id]) {
-    const left = (await rowsWith(parts, gone)).filter((row) => !row.startsWith('event '))
+    const left = (await rowsWith(deps, gone)).filter((row) => !row.startsWith('event '))
     t.notRegex(left.join(), new RegExp(`นาย|${accused.officialId}|${accused.accountId}|${officer.accountId}`))
     t.notRegex(left.join('\n'), /^(?!docket |docket_step |accused |disposal_line )/m)
   }
-  t.true((await verifyTrail(parts.db)).ok)
+  t.true((await verifyTrail(deps.db)).ok)
 
   for (const who of [head, governor]) {
     const {text} = await who.get(address)
@@ -151,7 +151,7 @@ test('a docket goes with its complainant, files, papers and those joined to it; 
 
 test('orders, the note in the file and the resolution stay, closed to whom they were closed', async (t) => {
   const office = await subcommitteeOffice(t)
-  const {parts, head, officer, accused, secretary, members, reported, meeting, colleague} = office
+  const {deps, head, officer, accused, secretary, members, reported, meeting, colleague} = office
   const {id, address, take, put, page, accusedIds} = await reported({title: word, what: word})
   const member = members[1] as Colleague
   await take('sent-to-committee', {to: 'province', words: word})
@@ -170,15 +170,15 @@ test('orders, the note in the file and the resolution stay, closed to whom they 
   const tables = ['personnelOrder', 'officialEntry', 'registerNumber', 'agendaItem', 'resolution', 'itemParty'] as const
   const kept = async () => [
     (await head.getJson(paper)).text,
-    ...(await Promise.all(tables.map((table) => parts.db.selectFrom(table).selectAll().execute()))),
+    ...(await Promise.all(tables.map((table) => deps.db.selectFrom(table).selectAll().execute()))),
   ]
   const before = await kept()
 
   t.deepEqual(await within(t, office).destroyAll(), ['destroyed'])
   const successor = await colleague('ใหม่ มาแทน', ['hr-head'])
-  await night(t, parts)
-  t.deepEqual([await tablesWith(parts, word), await kept()], [[], before])
-  t.deepEqual(await parts.db.selectFrom('issuedPaper').select('kind').where('kind', '=', 'docket-paper').execute(), [
+  await night(t, deps)
+  t.deepEqual([await tablesWith(deps, word), await kept()], [[], before])
+  t.deepEqual(await deps.db.selectFrom('issuedPaper').select('kind').where('kind', '=', 'docket-paper').execute(), [
     {kind: 'docket-paper'},
   ])
   t.deepEqual([(await secretary.get(item)).status, (await member.get(item)).status], [200, 404])
@@ -187,9 +187,9 @@ test('orders, the note in the file and the resolution stay, closed to whom they 
   t.is((await officer.get(paper)).status, 404)
 
   const heir = await colleague('ญาติ สนิท', ['hr-head'])
-  await parts.db.updateTable('docketBar').set({accountId: heir.accountId}).where('docketId', '=', id).execute()
+  await deps.db.updateTable('docketBar').set({accountId: heir.accountId}).where('docketId', '=', id).execute()
   t.deepEqual([(await heir.getJson(address)).json().items, (await heir.get(paper)).status], [[], 404])
-  t.true((await verifyTrail(parts.db)).ok)
+  t.true((await verifyTrail(deps.db)).ok)
 })
 
 test('a docket is not offered while something in it waits, or in one that was joined to it', async (t) => {
@@ -205,12 +205,12 @@ test('a docket is not offered while something in it waits, or in one that was jo
   await write(waiting.id, {...shelved, typed: {}})
   await suspended.put('suspended', {orderId: null}, undefined, suspended.accusedIds[0])
   const later = await office.docket()
-  onDay(office.parts, '2027-03-01')
+  onDay(office.deps, '2027-03-01')
   await later.put('joined', {docketId: first.id})
   await office.docket()
-  onDay(office.parts, runOut)
+  onDay(office.deps, runOut)
   t.deepEqual(await offered(), [plain.id, reopened.id])
-  onDay(office.parts, '2037-03-02')
+  onDay(office.deps, '2037-03-02')
   const list = await listed(office.head, 'docket')
   t.like((await list.page()).lines[2], {reference: `${first.reference}, ${later.reference}`, endedOn: '2027-03-01'})
   await list.approve()
@@ -220,7 +220,7 @@ test('a docket is not offered while something in it waits, or in one that was jo
 
 test('a docket that concerns somebody who sees lists or holds is on none, until he has left', async (t) => {
   const office = await openAllDay(t)
-  const {parts, head, chief, governor, colleague} = office
+  const {deps, head, chief, governor, colleague} = office
   const {closed, offered} = within(t, office)
   const [dpo, deputy] = [
     await colleague('ส่วน บุคคล', ['privacy-officer']),
@@ -228,19 +228,19 @@ test('a docket that concerns somebody who sees lists or holds is on none, until 
   ]
   const dockets = []
   for (const who of [deputy, head, chief, governor, dpo]) dockets.push(await closed({}, [who]))
-  onDay(parts, runOut)
+  onDay(deps, runOut)
   t.deepEqual(await offered(), [])
   const hold = (reference: string) => head.postJson(`${at}/holds/new/record`, {kind: 'docket', reference, reason: 'คดี'})
   const unknown = (await hold('2570-AAAAAAA')).json().error.fields
   for (const {reference} of dockets) t.deepEqual((await hold(reference)).json().error.fields, unknown)
   t.notRegex((await dpo.get(`${at}/holds/new/record`)).text, /value="docket"/)
-  await parts.db.updateTable('account').set({closedAt: parts.clock.now()}).where('id', '=', deputy.accountId).execute()
+  await deps.db.updateTable('account').set({closedAt: deps.clock.now()}).where('id', '=', deputy.accountId).execute()
   t.deepEqual(await offered(), [dockets[0]?.id])
 })
 
 test('a role or a mandate keeps a docket off the lists until its last day, also before its first', async (t) => {
   const office = await openAllDay(t)
-  const {parts, head, province: unitId, colleague} = office
+  const {deps, head, province: unitId, colleague} = office
   const {closed, offered, hold, listed} = within(t, office)
   const [auditor, acting, recalled, coming] = [
     await colleague('ตรวจ สอบดี', ['auditor']),
@@ -248,7 +248,7 @@ test('a role or a mandate keeps a docket off the lists until its last day, also 
     await colleague('ถอน คืนแล้ว'),
     await colleague('จะมา ภายหลัง', ['deputy-governor']),
   ]
-  const grantOf = ({accountId}: Colleague) => parts.db.updateTable('roleGrant').where('accountId', '=', accountId)
+  const grantOf = ({accountId}: Colleague) => deps.db.updateTable('roleGrant').where('accountId', '=', accountId)
   await grantOf(auditor).set({toDay: runOut}).execute()
   await grantOf(coming).set({fromDay: '2038-01-01'}).execute()
   const order = {orderNumber: '1/2570', orderedOn: '2027-01-01', fromDay: '2027-01-01', awaitsSecond: 0, version: 1}
@@ -257,15 +257,15 @@ test('a role or a mandate keeps a docket off the lists until its last day, also 
     {accountId: acting.accountId, toDay: runOut},
     {accountId: recalled.accountId, endedOn: '2037-01-17'},
   ])
-    await parts.db
+    await deps.db
       .insertInto('mandate')
-      .values({id: newId(), ...order, ...place, ...days, recordedByName: '', recordedAt: parts.clock.now()})
+      .values({id: newId(), ...order, ...place, ...days, recordedByName: '', recordedAt: deps.clock.now()})
       .execute()
   const dockets = []
   for (const who of [auditor, acting, recalled, coming]) dockets.push(await closed({}, [who]))
-  onDay(parts, runOut)
+  onDay(deps, runOut)
   t.deepEqual(await offered(), [])
-  onDay(parts, '2037-01-17')
+  onDay(deps, '2037-01-17')
   const list = await listed(head, 'docket')
   await list.approve()
   await hold(head, 'record', {kind: 'docket', reference: dockets[0]?.reference ?? ''})
@@ -274,7 +274,7 @@ test('a role or a mandate keeps a docket off the lists until its last day, also 
 
 test('a hold keeps a docket by its number, that of a joined one, or a name in it', async (t) => {
   const office = await openAllDay(t)
-  const {parts, head, officer, accused, colleague} = office
+  const {deps, head, officer, accused, colleague} = office
   const {closed, offered, hold, write} = within(t, office)
   const dpo = await colleague('ส่วน บุคคล', ['privacy-officer'])
   const [first, free] = [await closed(), await closed({}, [])]
@@ -287,10 +287,10 @@ test('a hold keeps a docket by its number, that of a joined one, or a name in it
     phone: '081-234-5678',
   }
   await officer.postJson('/integrity/complaints/new', {...letter, channel: 'letter', receivedOn: '1/12/2569'})
-  const later = await parts.db.selectFrom('docket').selectAll().where('title', '=', word).executeTakeFirstOrThrow()
+  const later = await deps.db.selectFrom('docket').selectAll().where('title', '=', word).executeTakeFirstOrThrow()
   await write(later.id, {kind: 'joined', details: {docketId: first.id}})
   await first.put('statement', {of: 'witness', witness: {name: 'นายเห็น กับตา', post: null, address: null}})
-  onDay(parts, runOut)
+  onDay(deps, runOut)
   for (const place of [
     ...[first, later].map(
       ({reference}) =>
@@ -310,7 +310,7 @@ test('a hold keeps a docket by its number, that of a joined one, or a name in it
 
 test('what the centre has left of a matter goes with the docket, unless it came back; a hold on it keeps both', async (t) => {
   const office = await openAllDay(t)
-  const {parts, colleague} = office
+  const {deps, colleague} = office
   const {write, destroyAll, hold} = within(t, office)
   const clerk = await colleague('ศูนย์ ใจดี', ['centre-officer', 'centre-head'])
   const {send, take, rowOf} = await petitionsIn(t, {...office, officer: clerk})
@@ -320,12 +320,12 @@ test('what the centre has left of a matter goes with the docket, unless it came 
     await take(matter, 'noting', {words: title})
     if (title === 'มีคดี') holds.push(await hold(clerk, 'record', {kind: 'matter', reference: matter.reference}))
     await take(matter, 'handover', {category: 'duty', against: 'ปลัดอำเภอ'})
-    const {id} = await parts.db.selectFrom('docket').select('id').where('title', '=', title).executeTakeFirstOrThrow()
+    const {id} = await deps.db.selectFrom('docket').select('id').where('title', '=', title).executeTakeFirstOrThrow()
     await write(id, matters.length === 1 ? {kind: 'sent-on', details: {to: 'ศูนย์', route: 'service'}} : shelved)
     matters.push(matter)
   }
   t.deepEqual(await destroyAll(), ['destroyed', 'destroyed'])
-  t.deepEqual(await tablesWith(parts, word), [])
+  t.deepEqual(await tablesWith(deps, word), [])
   const rows = await Promise.all(matters.map(({id}) => rowOf(id)))
   t.like(rows, [{destroyedOn: runOut}, {destroyedOn: null, title: 'กลับมาที่ศูนย์'}, {destroyedOn: null}])
   for (const {address} of matters) t.is((await clerk.get(address)).status, 200)
@@ -333,13 +333,13 @@ test('what the centre has left of a matter goes with the docket, unless it came 
   await holds[0]?.release()
   t.deepEqual(await destroyAll(), ['destroyed'])
   t.like(await rowOf(matters[2]?.id ?? ''), {destroyedOn: runOut})
-  t.true((await verifyTrail(parts.db)).ok)
+  t.true((await verifyTrail(deps.db)).ok)
 })
 
 for (const why of ['person', 'kind', 'period'] as const)
   test(`a docket waits for the matter that it came from, even on an approved list: ${why}`, async (t) => {
     const office = await openAllDay(t)
-    const {parts, head, colleague} = office
+    const {deps, head, colleague} = office
     const {write, closed, listed, offered, hold} = within(t, office)
     const clerk = await colleague('ศูนย์ ใจดี', ['centre-officer', 'centre-head'])
     const dpo = await colleague('ส่วน บุคคล', ['privacy-officer'])
@@ -347,12 +347,12 @@ for (const why of ['person', 'kind', 'period'] as const)
     const matter = await send(byName)
     await take(matter, 'handover', {category: 'duty', against: 'ปลัดอำเภอ'})
     // a name that only the centre's rows have
-    await parts.db.updateTable('matter').set({spot: 'บ้านนายเห็น กับตา'}).execute()
-    const {id} = await parts.db.selectFrom('docket').select('id').executeTakeFirstOrThrow()
+    await deps.db.updateTable('matter').set({spot: 'บ้านนายเห็น กับตา'}).execute()
+    const {id} = await deps.db.selectFrom('docket').select('id').executeTakeFirstOrThrow()
     const first = await closed()
     await write(id, {kind: 'joined', details: {docketId: first.id}})
     await closed()
-    onDay(parts, runOut)
+    onDay(deps, runOut)
     const list = await listed(head, 'docket')
     await list.approve()
     const held = why !== 'period' && (await hold(dpo, why, {person: 'เห็น กับตา', kind: 'matter'}))
@@ -360,14 +360,14 @@ for (const why of ['person', 'kind', 'period'] as const)
     t.deepEqual(await list.destroy(), [held ? 'held' : 'changed', 'destroyed'])
     t.deepEqual([await offered(), (await rowOf(matter.id)).destroyedOn], [[], null])
     if (held) await held.release()
-    else onDay(parts, '2038-01-16')
+    else onDay(deps, '2038-01-16')
     t.deepEqual(await offered(), [first.id])
   })
 
 test('what is left of the example’s dockets gives the same figures and none of their words', async (t) => {
   t.timeout(240_000)
-  const parts = await seeded(t, exampleProvince)
-  const {db} = parts
+  const deps = await seeded(t, exampleProvince)
+  const {db} = deps
   const figures = () =>
     Promise.all(
       [2568, 2569, 2570].map(async (year) =>
@@ -380,10 +380,10 @@ test('what is left of the example’s dockets gives the same figures and none of
   const matters = await db.selectFrom('matter').select('what').execute()
   const ids = dockets.map(({id}) => id)
   await db.updateTable('docket').set({state: 'final'}).execute()
-  await inWork(parts, await consoleCaller(parts), (work) => destroyDockets(work, ids))
-  await night(t, parts)
+  await inWork(deps, await consoleCaller(deps), (work) => destroyDockets(work, ids))
+  await night(t, deps)
   t.deepEqual(await figures(), before)
-  const all = (await rowsWith(parts, '')).join()
+  const all = (await rowsWith(deps, '')).join()
   // the centre's example tells each story many times
   const own = dockets.filter(({what}) => !matters.some((matter) => matter.what === what))
   const words = [...own.flatMap(({what, witnesses}) => [what, witnesses]), ...said.map(({words}) => words)]
@@ -391,9 +391,9 @@ test('what is left of the example’s dockets gives the same figures and none of
     words.filter((text) => text && text.length > 30 && all.includes(text.slice(0, 60))),
     [],
   )
-  const nobody = await serve(t, parts)
+  const nobody = await serve(t, deps)
   for (const account of ['hr-head', 'hr-officer', 'governor', 'official']) {
-    const who = await signedIn(parts, nobody, account)
+    const who = await signedIn(deps, nobody, account)
     for (const page of ['/', '/integrity/own', '/integrity/cases', '/decisions', '/trail', '/compliance', '/meetings'])
       t.true((await who.get(page)).status < 500, `${page} as ${account}`)
   }
@@ -401,7 +401,7 @@ test('what is left of the example’s dockets gives the same figures and none of
 })
 
 onceOf(test)('every table and column of a docket is emptied, or kept knowingly', async (t) => {
-  const {db} = (await docketOffice(t)).parts
+  const {db} = (await docketOffice(t)).deps
   const tables = await db.introspection.getTables()
   const pointing = tables.filter(({columns}) =>
     columns.some(({name}) => /(docket|accused|complainant|docket_step)_id$/.test(name)),

@@ -109,12 +109,12 @@ test('a file that is not what its name says is told together with the other erro
 })
 
 test('who records a pen signature is led to the paper, and a second tab is told who was first', async (t) => {
-  const {open, head, chief, governor, parts} = await takenUp(t)
+  const {open, head, chief, governor, deps} = await takenUp(t)
   const {send, sign, page} = await open()
   await send('grounds-decided', grounds)
   await sign([chief], {outcome: 'agree'})
   const form = `${(await page()).waiting[0].decision}/paper`
-  const {version} = await parts.db.selectFrom('decision').select('version').executeTakeFirstOrThrow()
+  const {version} = await deps.db.selectFrom('decision').select('version').executeTakeFirstOrThrow()
   const fields = {outcome: 'approve', signer: governor.accountId, signedOn: '15/1/2570', version: String(version)}
   const scan = {field: 'scan', name: 'scan.pdf', bytes: new TextEncoder().encode('%PDF-1.4\n%%EOF\n')}
   const {status, location} = await head.upload(form, fields, scan)

@@ -5,13 +5,13 @@ import {signedIn} from '../../support/people.ts'
 
 test('the example has twelve dockets, each where its story leaves it and open to whom the guide names', async (t) => {
   t.timeout(120_000)
-  const parts = await seeded(t, exampleProvince)
-  const nobody = await serve(t, parts)
-  const as = (account: string) => signedIn(parts, nobody, account)
+  const deps = await seeded(t, exampleProvince)
+  const nobody = await serve(t, deps)
+  const as = (account: string) => signedIn(deps, nobody, account)
   const [head, chief] = [await as('hr-head'), await as('head-of-office')]
   const [next, address]: [Record<string, string>, Record<string, string>] = [{}, {}]
-  const ofCentre = parts.db.selectFrom('handover').select('docketId')
-  const dockets = parts.db.selectFrom('docket').selectAll().where('id', 'not in', ofCentre)
+  const ofCentre = deps.db.selectFrom('handover').select('docketId')
+  const dockets = deps.db.selectFrom('docket').selectAll().where('id', 'not in', ofCentre)
   for (const {id, state, desk} of await dockets.execute()) {
     address[state] = `/integrity/dockets/${id}`
     const page = (await (desk === 'hr-head' ? head : chief).getJson(`/integrity/dockets/${id}`)).json()
@@ -37,11 +37,11 @@ test('the example has twelve dockets, each where its story leaves it and open to
   t.regex((await (await as('governor')).get('/decisions')).text, /การรับเรื่องร้องเรียนไว้ดำเนินการ/)
   t.is((await nobody.get('/report')).status, 200)
 
-  const item = parts.db.selectFrom('agendaItem').select('id').where('sourceSubject', '=', 'DocketStep')
+  const item = deps.db.selectFrom('agendaItem').select('id').where('sourceSubject', '=', 'DocketStep')
   const {id} = await item.orderBy('id', 'desc').executeTakeFirstOrThrow()
   t.is((await (await as('member')).get(`/integrity/items/${id}`)).status, 200)
 
-  const broken = await parts.db
+  const broken = await deps.db
     .selectFrom('ruleResult')
     .select('ruleId')
     .where('subject', 'in', ['complaint', 'grievance', 'disciplinary-case', 'penalty-order', 'appeal'])

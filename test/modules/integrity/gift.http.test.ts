@@ -22,7 +22,7 @@ const silk = {
 
 async function giftOffice(t: ExecutionContext) {
   const office = await docketOffice(t)
-  const {parts, province: provinceId} = office
+  const {deps, province: provinceId} = office
   const official = await office.colleague('ซื่อ ตรงดี')
   async function report(who: Client = official, more: Record<string, string> = {}) {
     const {status, location, text} = await who.post('/integrity/gifts/new', {...silk, ...more})
@@ -34,10 +34,10 @@ async function giftOffice(t: ExecutionContext) {
     return {address, page, send}
   }
   const live = async (name: string, fiscalYear = 2570) =>
-    livePagesOf(parts).get(name)?.({parts, db: parts.db, provinceId, fiscalYear, on: '2027-01-15', t: translator('th')})
+    livePagesOf(deps).get(name)?.({deps, db: deps.db, provinceId, fiscalYear, on: '2027-01-15', t: translator('th')})
   const results = async () => {
-    await runJobs(parts)
-    return parts.db.selectFrom('ruleResult').select(['outcome', 'dueOn']).where('subject', '=', 'gift-report').execute()
+    await runJobs(deps)
+    return deps.db.selectFrom('ruleResult').select(['outcome', 'dueOn']).where('subject', '=', 'gift-report').execute()
   }
   return {...office, official, report, live, results}
 }
@@ -64,14 +64,14 @@ test('a gift beyond custom is reported, ordered back, returned and closed', asyn
 })
 
 test('reported in time and returned after day 30: the time to return runs from the order, and is the office’s own', async (t) => {
-  const {parts, official, officer, governor, report, results} = await giftOffice(t)
+  const {deps, official, officer, governor, report, results} = await giftOffice(t)
   const {address, send} = await report(official, {receivedOn: '13/1/2570'})
   await send(governor, 'decision', {ruling: 'returned'})
   await send(official, 'settlement', {outcome: 'returned', settledOn: '15/1/2570'})
   await results()
   const returnedOn = async (settledOn: string) => {
-    await parts.db.updateTable('gift').set({decidedOn: '2027-01-20', settledOn}).execute()
-    await checkAll(onDay(parts, '2027-03-01'), {full: true})
+    await deps.db.updateTable('gift').set({decidedOn: '2027-01-20', settledOn}).execute()
+    await checkAll(onDay(deps, '2027-03-01'), {full: true})
     return (await officer.getJson('/compliance/results?subject=gift-report')).json().items
   }
   t.like(await returnedOn('2027-02-16'), [{outcome: 'met'}])
@@ -183,10 +183,10 @@ test('whoever acts for the governor decides neither his own gift nor the governo
 })
 
 test('only the reporter, the governor and HR find a gift, its photograph or its result', async (t) => {
-  const {parts, official, governor, officer, colleague, results, live} = await giftOffice(t)
+  const {deps, official, governor, officer, colleague, results, live} = await giftOffice(t)
   const sent = await official.upload('/integrity/gifts/new', silk, {field: 'files', name: 'a.pdf', bytes: samples.pdf})
   await results()
-  const {id} = await parts.db.selectFrom('file').select('id').executeTakeFirstOrThrow()
+  const {id} = await deps.db.selectFrom('file').select('id').executeTakeFirstOrThrow()
   const own = [sent.location ?? '', `${sent.location}/print`, `/files/${id}`]
   for (const who of [official, governor, officer]) for (const path of own) t.is((await who.get(path)).status, 200, path)
   const roles = [
@@ -209,16 +209,16 @@ test('only the reporter, the governor and HR find a gift, its photograph or its 
 })
 
 test('the policy of a year is declared by the governor’s signature, and is then for all to read', async (t) => {
-  const {parts, province, official, officer, governor, live} = await giftOffice(t)
+  const {deps, province, official, officer, governor, live} = await giftOffice(t)
   const list = '/integrity/gift-policies'
   const propose = (words: string) => officer.post(`${list}/new`, {fiscalYear: '2570', words, route: 'governor'})
   const first = await propose('ร่างแรก')
   t.is((await propose('ซ้ำ')).status, 409)
   t.deepEqual((await official.getJson(list)).json().items, [])
   await governor.postJson(`${first.location}/signature`, {outcome: 'return', returnTo: '0', words: 'แก้', version: 1})
-  t.deepEqual([await giftPolicyDeclaredOn(parts.db, province, 2570), await live('gift-policy')], [null, null])
+  t.deepEqual([await giftPolicyDeclaredOn(deps.db, province, 2570), await live('gift-policy')], [null, null])
   await governor.postJson(`${(await propose('งดรับ งดให้')).location}/signature`, {outcome: 'approve', version: 1})
-  t.is(await giftPolicyDeclaredOn(parts.db, province, 2570), '2027-01-15')
+  t.is(await giftPolicyDeclaredOn(deps.db, province, 2570), '2027-01-15')
   t.regex(JSON.stringify(await live('gift-policy')), /งดรับ งดให้.*นายเกรียง.*มาตรา 128/)
   t.is(await live('gift-policy', 2569), null)
   const {items} = (await officer.getJson(list)).json()

@@ -19,13 +19,13 @@ async function grieving(t: ExecutionContext) {
   async function file(more: object = {}, by: Client = office.officer) {
     const answer = await by.postJson(newGrievanceAddress, {...letter, ...more})
     t.is(answer.status, 201, answer.text)
-    const {id} = await office.parts.db.selectFrom('docket').select('id').orderBy('id', 'desc').executeTakeFirstOrThrow()
+    const {id} = await office.deps.db.selectFrom('docket').select('id').orderBy('id', 'desc').executeTakeFirstOrThrow()
     const address = `/integrity/dockets/${id}`
     const page = async (who: Client = office.officer) => (await who.getJson(address)).json()
     const send = (kind: string, fields: object) => office.officer.postJson(newStepAddress(id, kind), fields)
     async function sign(who: Client, outcome: string) {
       const {decision} = (await page()).waiting[0]
-      const row = office.parts.db.selectFrom('decision').select('version').where('id', '=', decision.split('/').at(-1))
+      const row = office.deps.db.selectFrom('decision').select('version').where('id', '=', decision.split('/').at(-1))
       await who.postJson(`${decision}/signature`, {outcome, ...(await row.executeTakeFirstOrThrow())})
     }
     return {address, page, send, sign}

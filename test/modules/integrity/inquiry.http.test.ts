@@ -116,7 +116,7 @@ test('an order whose member turned out to be kin since it was typed cannot be si
 })
 
 test('accused of two commanders get a joint order, which may have a member from outside', async (t) => {
-  const {caseOf, colleague, order, accused, parts, named, bySystem} = await inquiryOffice(t)
+  const {caseOf, colleague, order, accused, deps, named, bySystem} = await inquiryOffice(t)
   const other = await colleague('ต่าง กระทรวง', [], {unitId: named('สำนักงานเกษตรจังหวัดมุกดาหาร').id})
   const {send, take, paper, accusedIds} = await caseOf('serious', {}, [accused, other])
   await bySystem(async (work) => {
@@ -135,7 +135,7 @@ test('accused of two commanders get a joint order, which may have a member from 
   ])
   await take('inquiry-ordered', {...fields, accused: accusedIds, together: 'อธิบดีกรมส่งเสริมการเกษตร'})
   t.regex(await paper('inquiry-ordered'), /มาตรา 94[\s\S]*ร่วมกันแต่งตั้ง[\s\S]*กลาง กรมดี/)
-  t.is((await parts.db.selectFrom('docketDuty').select('id').where('duty', '=', 'investigator').execute()).length, 3)
+  t.is((await deps.db.selectFrom('docketDuty').select('id').where('duty', '=', 'investigator').execute()).length, 3)
 })
 
 test('a meeting needs its quorum, and a late first one its reason', async (t) => {
@@ -183,10 +183,10 @@ test('a minor case needs no committee, and silence counts only after his time, m
 })
 
 test('evidence shows the hash of each file as it was sent, and the report lists it', async (t) => {
-  const {caseOf, officer, parts} = await inquiryOffice(t)
+  const {caseOf, officer, deps} = await inquiryOffice(t)
   const {id, appoint, inquire, take, address, paper} = await caseOf()
   const bytes = Buffer.from('%PDF-1.4\nรายการโอนเงิน\n%%EOF')
-  const fields = {onDay: parts.clock.today(), item: 'รายการเดินบัญชี', from: 'ธนาคาร', form: 'electronic'}
+  const fields = {onDay: deps.clock.today(), item: 'รายการเดินบัญชี', from: 'ธนาคาร', form: 'electronic'}
   t.is((await officer.upload(newStepAddress(id, 'evidence'), fields, [])).status, 422)
   t.is(
     (await officer.upload(newStepAddress(id, 'evidence'), fields, {field: 'files', name: 'บัญชี.pdf', bytes})).status,

@@ -21,10 +21,10 @@ const declare = (who: Client, officialId: string | null, more: object = {}) =>
 
 async function orderOffice(t: ExecutionContext) {
   const office = await docketOffice(t)
-  const {parts, province, bySystem} = office
+  const {deps, province, bySystem} = office
   const order = (head: Parameters<typeof orderHead>[0], ...lines: ReturnType<typeof lineOf>[]) =>
     bySystem(async (work) => {
-      const id = await recordOrder(work, parts, province, orderHead(head))
+      const id = await recordOrder(work, deps, province, orderHead(head))
       for (const line of lines) await addLine(work, id, line)
       await enforceRecorded(work, id, {version: 1})
       await applyOrder(work, id)
@@ -32,9 +32,9 @@ async function orderOffice(t: ExecutionContext) {
     })
   const listed = async () => (await office.officer.getJson('/integrity/interests')).json().items
   const outcomes = async () => {
-    await runJobs(parts)
+    await runJobs(deps)
     const rules = ['anti-corruption/interests-given-up', 'anti-corruption/post-change-notified']
-    const rows = await parts.db
+    const rows = await deps.db
       .selectFrom('ruleResult')
       .selectAll()
       .where('ruleId', 'in', rules)
@@ -55,7 +55,7 @@ test('a line of the setting lists a type of position, a type with its level, or 
 })
 
 test('an order to a listed post asks for a declaration, for shares to be given up and for the notice', async (t) => {
-  const {parts, colleague, officer, chief, order, listed, outcomes} = await orderOffice(t)
+  const {deps, colleague, officer, chief, order, listed, outcomes} = await orderOffice(t)
   const [who, other] = [await colleague('ก้าว หน้าดี'), await colleague('อยู่ ที่เดิม')]
   await order({kind: 'promote', effectiveOn: '2027-02-01'}, lineOf(chief.officialId, director))
   await order(
@@ -76,7 +76,7 @@ test('an order to a listed post asks for a declaration, for shares to be given u
   t.regex((await who.get('/')).text, /สละหุ้น/)
   t.regex((await who.get(href)).text, /รายการที่ยืนยัน/)
 
-  const {id} = await parts.db.selectFrom('interest').select('id').executeTakeFirstOrThrow()
+  const {id} = await deps.db.selectFrom('interest').select('id').executeTakeFirstOrThrow()
   await who.postJson(`/integrity/interests/${id}/end`, {givenUpOn: '14/1/2570', reason: 'ขายหุ้น', version: 1})
   const notice = {naccLetter: 'มห 0017/5', naccToldOn: '15/1/2570', version: 2}
   t.is((await who.postJson(`${href}/notice`, notice)).status, 403)

@@ -25,13 +25,13 @@ async function office(t: ExecutionContext) {
 type Seated = Colleague & {memberId: string}
 
 test("members read the accused's file from the invitation to the end of each meeting that has it", async (t) => {
-  const {reported, meeting, members, secretary, colleague, accused, head, bySystem, parts} = await office(t)
+  const {reported, meeting, members, secretary, colleague, accused, head, bySystem, deps} = await office(t)
   const docket = await reported({what: 'ผู้ร้องเป็นผู้รับเหมา'}, [accused, await colleague('ร่วม กระทำ')])
   const [own = '', other = ''] = docket.accusedIds
   const write = (accusedId: string | null, step: Partial<NewStep>) =>
     bySystem(async (work) => {
       const uploads = [{field: 'files', name: `${step.words}.pdf`, bytes: Buffer.from('%PDF-1.4\n%%EOF')}]
-      const at = atWork(work, parts, await lockDocket(work, docket.id), accusedId)
+      const at = atWork(work, deps, await lockDocket(work, docket.id), accusedId)
       await writeStep(work, at, {details: {}, uploads, ...step} as never)
     })
   await write(null, {kind: 'evidence', words: 'ใบโอนเงิน'})
@@ -60,7 +60,7 @@ test("members read the accused's file from the invitation to the end of each mee
       t.is((await member.get(link)).status, 404, link)
   t.is((await member.get(docket.address)).status, 404)
   await allRecorded()
-  const views = await parts.db
+  const views = await deps.db
     .selectFrom('event')
     .select('id')
     .where('type', '=', 'integrity.docket.viewed')
@@ -73,7 +73,7 @@ test("members read the accused's file from the invitation to the end of each mee
   await first.end()
   for (const link of [file, ...links]) t.deepEqual(await statuses([member, secretary], link), [404, 404], link)
   const second = await meeting()
-  const carried = await parts.db
+  const carried = await deps.db
     .selectFrom('agendaItem')
     .select('id')
     .where('carriedFrom', 'is not', null)
@@ -106,7 +106,7 @@ async function tracesFor(who: Client, telling: RegExp): Promise<string[]> {
 }
 
 test('whoever is barred, before or after the meeting, finds no trace of the item', async (t) => {
-  const {reported, meeting, members, secretary, colleague, bar, accused, seat, parts} = await office(t)
+  const {reported, meeting, members, secretary, colleague, bar, accused, seat, deps} = await office(t)
   const [chair, member, named, during] = members
   const other = await colleague('รอง เลขาดี', ['committee-secretary', 'hr-head'])
   const docket = await reported({what: `${named.name} รู้เห็นด้วย`})
@@ -120,7 +120,7 @@ test('whoever is barred, before or after the meeting, finds no trace of the item
   await bar(docket.id, during)
   await held.open()
   await held.resolve(item)
-  t.like(await parts.db.selectFrom('resolution').selectAll().executeTakeFirst(), {members: 5, entitled: 3, present: 3})
+  t.like(await deps.db.selectFrom('resolution').selectAll().executeTakeFirst(), {members: 5, entitled: 3, present: 3})
   await held.end()
   await send(t, secretary, `${held.address}/minutes`, {takenBy: secretary.name})
   await send(t, secretary, `${held.address}/minutes/sending`, {sentOn: '15/1/2570', version: '1'})
@@ -135,7 +135,7 @@ test('whoever is barred, before or after the meeting, finds no trace of the item
 })
 
 test('a member who must leave the room loses the docket, and gets it back with his seat in the room', async (t) => {
-  const {reported, meeting, members, secretary, parts} = await office(t)
+  const {reported, meeting, members, secretary, deps} = await office(t)
   const [governor] = members
   const docket = await reported()
   await docket.take('sent-to-committee', covering)
@@ -154,7 +154,7 @@ test('a member who must leave the room loses the docket, and gets it back with h
     note: 'เป็นเพื่อน',
   })
   t.deepEqual(await reads(), [404, 404, 404])
-  const {id} = await parts.db.selectFrom('recusal').select('id').executeTakeFirstOrThrow()
+  const {id} = await deps.db.selectFrom('recusal').select('id').executeTakeFirstOrThrow()
   await send(t, secretary, `${item}/recusals/${id}/lifting`)
   t.deepEqual(await reads(), [200, 200, 200])
 })
@@ -181,8 +181,8 @@ test("the secretary's own case is put on the agenda from the docket, and kept by
 })
 
 test("whoever sets a member's password by a link reads no file, until the docket's keeper admits the account", async (t) => {
-  const {reported, meeting, members, head, officer, nobody, parts} = await office(t)
-  const admin = nobody.as((await person(parts, {roles: ['administrator']})).cookie)
+  const {reported, meeting, members, head, officer, nobody, deps} = await office(t)
+  const admin = nobody.as((await person(deps, {roles: ['administrator']})).cookie)
   const docket = await reported({title: 'นางสมศรี ถูกเรียกเงิน'})
   await docket.take('sent-to-committee', covering)
   const called = await meeting()

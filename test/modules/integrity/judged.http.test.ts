@@ -9,11 +9,11 @@ type Line = {href: string; outcome: string; rule: {id: string}; record: {label: 
 const ruleName = ({rule, outcome}: Line) => `${rule.id.split('/')[1]} ${outcome}`
 
 test('the results of a docket and of each accused follow its steps, and stand on its page', async (t) => {
-  const {parts, docket, accused, colleague, officer, chief} = await docketOffice(t)
+  const {deps, docket, accused, colleague, officer, chief} = await docketOffice(t)
   const {put, page, accusedIds, reference, address} = await docket({}, [accused, await colleague('ร่วม กระทำ')])
   const [him = '', other = ''] = accusedIds
   async function lines(): Promise<Line[]> {
-    await runJobs(parts)
+    await runJobs(deps)
     return (await page(officer)).panels[0].model.lines
   }
   t.deepEqual((await lines()).map(ruleName), ['complaint-answered-in-15-days breached'])
@@ -42,21 +42,21 @@ test('the results of a docket and of each accused follow its steps, and stand on
 
   await put('accused-died', {}, '2027-01-10', other)
   t.false((await lines()).map(ruleName).includes('decision-reported-up breached'))
-  await checkAll(parts, {asOf: '2026-12-01'})
-  const then = parts.db.selectFrom('ruleResultOfDay').select(['ruleId', 'outcome']).where('subjectId', '=', him)
+  await checkAll(deps, {asOf: '2026-12-01'})
+  const then = deps.db.selectFrom('ruleResultOfDay').select(['ruleId', 'outcome']).where('subjectId', '=', him)
   t.deepEqual(await then.where('outcome', '!=', 'not-applicable').execute(), [
     {ruleId: 'civil-service/minor-case-time', outcome: 'due'},
   ])
 })
 
 test('no count, event or job tells of a docket whoever may not read it', async (t) => {
-  const {parts, docket, colleague, head, governor, chief} = await docketOffice(t)
+  const {deps, docket, colleague, head, governor, chief} = await docketOffice(t)
   const [administrator, auditor] = [
     await colleague('ดูแล ระบบ', ['administrator']),
     await colleague('ตรวจ สอบ', ['chief-auditor']),
   ]
-  await runJobs(parts)
-  const {ms: _, ...report} = await checkAll(parts, {full: true})
+  await runJobs(deps)
+  const {ms: _, ...report} = await checkAll(deps, {full: true})
   const pages = [
     '/',
     '/compliance',
@@ -76,10 +76,10 @@ test('no count, event or job tells of a docket whoever may not read it', async (
   await put('screened', {end: 'ours', proposedOn: '2026-10-05'}, '2026-10-06')
   await put('grounds-decided', {grounds: 'minor', corruption: false}, '2026-10-19', accusedIds[0])
   t.deepEqual(await seen(), before)
-  await runJobs(parts)
+  await runJobs(deps)
   t.deepEqual(await seen(), before)
   for (const who of [chief, governor])
     t.is((await who.getJson('/compliance/results?outcome=breached&subject=disciplinary-case')).json().total, 1)
-  t.like(await checkAll(parts, {full: true}), {...report, changed: 0})
-  t.like(await checkAll(parts, {asOf: '2026-12-31'}), {evaluations: report.evaluations, judged: report.judged})
+  t.like(await checkAll(deps, {full: true}), {...report, changed: 0})
+  t.like(await checkAll(deps, {asOf: '2026-12-31'}), {evaluations: report.evaluations, judged: report.judged})
 })

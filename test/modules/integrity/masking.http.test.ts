@@ -7,7 +7,7 @@ import {refusedAt} from '../../support/dockets.ts'
 const telling = 'คนเดียวที่นั่งหน้าห้องการเงิน'
 
 test('telling words of an anonymous text are masked in the docket, and the first text is sealed', async (t) => {
-  const {parts, report, head, accused} = await openOffice(t)
+  const {deps, report, head, accused} = await openOffice(t)
   const {address, visitor, reference} = await report({what: `ฉันเป็น${telling} จึงเห็นซอง`, witnesses: telling})
   await visitor.post('/report/follow/words', {reference, words: `อย่าบอกว่า${telling}`})
   const form = `${address}/complainant/masking`
@@ -17,8 +17,8 @@ test('telling words of an anonymous text are masked in the docket, and the first
   t.deepEqual(refusedAt(await head.postJson(form, {phrases: 'ซอ', reason: 'ก'})), ['phrases'])
   t.is((await head.post(form, {phrases: telling, reason: `${telling} บอกตัวผู้ร้อง`})).status, 303)
   t.regex((await head.get(address)).text, /ฉันเป็น\[ปกปิด\] จึงเห็นซอง/)
-  t.false((await everythingIn(parts)).includes(telling))
-  t.like(await parts.db.selectFrom('file').selectAll().execute(), [{subject: 'Complainant', sealed: 1}])
+  t.false((await everythingIn(deps)).includes(telling))
+  t.like(await deps.db.selectFrom('file').selectAll().execute(), [{subject: 'Complainant', sealed: 1}])
 })
 
 test('no word of a complaint stands on the cover of its folder', async (t) => {
@@ -30,16 +30,16 @@ test('no word of a complaint stands on the cover of its folder', async (t) => {
 })
 
 test('a writer who calls himself by his first name is taken out of his text, and a namesake is not', async (t) => {
-  const {report, parts} = await openOffice(t)
+  const {report, deps} = await openOffice(t)
   await report({...writer, address: '7 หมู่ 2 บ้านนาทดลอง', what: 'ดิฉันนางสมศรี อยู่บ้านนาทดลอง ถูกนางสมศรี ใจร้าย ขอเงิน'})
-  const {what} = await parts.db.selectFrom('docket').select('what').executeTakeFirstOrThrow()
+  const {what} = await deps.db.selectFrom('docket').select('what').executeTakeFirstOrThrow()
   t.is(what, 'ดิฉันนาง[ผู้ร้อง] อยู่บ้าน[ผู้ร้อง] ถูกนางสมศรี ใจร้าย ขอเงิน')
 })
 
 test('who sends the same letter, or is joined, reads nothing from before and no name of another', async (t) => {
-  const {parts, head, report, bySystem} = await openOffice(t)
+  const {deps, head, report, bySystem} = await openOffice(t)
   const write = (id: string, step: object) =>
-    bySystem(async (work) => writeStep(work, atWork(work, parts, await lockDocket(work, id)), step as never))
+    bySystem(async (work) => writeStep(work, atWork(work, deps, await lockDocket(work, id)), step as never))
   const first = await report(writer)
   await write(first.id, {kind: 'told', details: {what: 'result'}, words: 'ก่อนหน้า'})
   const same = await report()

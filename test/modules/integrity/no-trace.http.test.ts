@@ -33,17 +33,17 @@ type Office = Awaited<ReturnType<typeof docketOffice>>
 const linksIn = (pages: object): string[] =>
   JSON.stringify(pages).match(/\/(integrity|decisions|files)\/[\w/-]+/g) ?? []
 
-async function night({parts}: Office): Promise<void> {
-  for (const kind of ['integrity.guard', 'compliance.check-all']) await planJob(parts.db, {kind})
-  await runJobs(parts)
+async function night({deps}: Office): Promise<void> {
+  for (const kind of ['integrity.guard', 'compliance.check-all']) await planJob(deps.db, {kind})
+  await runJobs(deps)
 }
 
 /** Words, references and ids that nobody outside may meet. */
-async function secretsOf({parts}: Office, rows: Rows): Promise<string[]> {
+async function secretsOf({deps}: Office, rows: Rows): Promise<string[]> {
   const ids = [...rows].flatMap(([table, all]) =>
     /^(docket|accused|complainant|decision|file$)/.test(table) ? all : [],
   )
-  const dockets = await parts.db.selectFrom('docket').select(['id', 'reference']).execute()
+  const dockets = await deps.db.selectFrom('docket').select(['id', 'reference']).execute()
   return [
     marker,
     ...ids.map(({id}) => id),
@@ -97,7 +97,7 @@ async function secretDockets(
   await take('inquiry-ordered', {...members, words: 'รับประโยชน์', accused: his})
   await take('chair-informed')
   await take('order-served', {way: 'hand'}, officer, his)
-  const {details} = await office.parts.db
+  const {details} = await office.deps.db
     .selectFrom('docketStep')
     .select('details')
     .where('kind', '=', 'inquiry-ordered')
@@ -132,7 +132,7 @@ async function secretDockets(
 
 once('nobody concerned and nobody unassigned finds a trace of a docket, at any address', async (t) => {
   const office = await docketOffice(t)
-  const {parts, bySystem, officer, accused, head, chief} = office
+  const {deps, bySystem, officer, accused, head, chief} = office
   await bySystem((work) =>
     changeSetting(work, 'report.open', {value: 'on', from: null, to: null, reason: 'เปิด', version: 0}),
   )
@@ -156,7 +156,7 @@ once('nobody concerned and nobody unassigned finds a trace of a docket, at any a
   ]
   await night(office)
   const before = await pagesOf(outsiders.all, more)
-  const earlier = await rowsIn(parts)
+  const earlier = await rowsIn(deps)
 
   const {links, address} = await secretDockets(t, office, outsiders)
   t.notRegex(
@@ -166,8 +166,8 @@ once('nobody concerned and nobody unassigned finds a trace of a docket, at any a
       .join(),
     /ลับ/,
   )
-  await runJobs(parts)
-  const rows = await rowsIn(parts, earlier)
+  await runJobs(deps)
+  const rows = await rowsIn(deps, earlier)
   const secrets = await secretsOf(office, rows)
   const after = await pagesOf(outsiders.all, more, before)
   t.deepEqual(changedPages(before, after), [])
@@ -183,24 +183,24 @@ once('nobody concerned and nobody unassigned finds a trace of a docket, at any a
 
 once('the governor finds no trace of a docket that concerns him, nor of the paper that goes past him', async (t) => {
   const office = await docketOffice(t)
-  const {parts, governor, chief} = office
+  const {deps, governor, chief} = office
   await night(office)
   const before = await pagesOf({governor}, [])
-  const earlier = await rowsIn(parts)
+  const earlier = await rowsIn(deps)
   const {send, sign, page} = await office.docket({title: marker, what: marker}, [governor])
   const screened = await send('screened', {end: 'other-commander', words: marker})
   t.is(screened.status, 200, screened.text)
   const links = linksIn(await page())
   await sign([chief])
-  await runJobs(parts)
-  const [rows, after] = [await rowsIn(parts, earlier), await pagesOf({governor}, [], before)]
+  await runJobs(deps)
+  const [rows, after] = [await rowsIn(deps, earlier), await pagesOf({governor}, [], before)]
   t.deepEqual([...changedPages(before, after), ...pagesWith(after, await secretsOf(office, rows))], [])
   t.deepEqual(await unlikeAbsent({governor}, rows, links, 'of dockets'), [])
 })
 
 once('an item and an order lead nobody to their docket, not even a member who must leave the room', async (t) => {
   const office = await subcommitteeOffice(t)
-  const {parts, colleague, seat, head, accused, members, reported} = office
+  const {deps, colleague, seat, head, accused, members, reported} = office
   const kin = await seat(await colleague('ญาติ สนิท'))
   const entry = {kinship: 'sibling', relative: kin.name, neededFor: 'committee', basis: 'แจ้งเอง'}
   await head.post(`/personnel/officials/${accused.officialId}/entries/family`, entry)
@@ -210,7 +210,7 @@ once('an item and an order lead nobody to their docket, not even a member who mu
     officer: await colleague('อื่น ไกลเรื่อง', ['hr-officer']),
     others: await colleague('หลาย หน้าที่', ['administrator', 'deputy-governor', 'chief-auditor', 'unit-head']),
   }
-  const earlier = await rowsIn(parts)
+  const earlier = await rowsIn(deps)
   const {take, write, page} = await reported({title: marker, what: marker})
   await write({kind: 'evidence', details: {}, words: marker, uploads: [file('evidence')]} as never)
   await take('sent-to-committee', {to: 'province', words: marker})
@@ -223,10 +223,10 @@ once('an item and an order lead nobody to their docket, not even a member who mu
   await meeting.resolve(item)
   await take('resolved', {guilt: 'serious', penalty: 'ไล่ออก'})
   await take('penalty-ordered', {penalty: 'ไล่ออก', section: charge.section, words: marker})
-  await runJobs(parts)
+  await runJobs(deps)
 
   // that there is a meeting with a secret item, and an order, is no secret: their own events and results are left out
-  const rows = await rowsIn(parts, earlier)
+  const rows = await rowsIn(deps, earlier)
   for (const table of ['event', 'rule_result']) rows.delete(table)
   const order = `/personnel/orders/${rows.get('personnel_order')?.[0]?.id}`
   const more = [

@@ -136,7 +136,7 @@ async function lowered(t: ExecutionContext, first: Record<string, string>, secon
   const docket = await (first.penalty === 'ไล่ออก' ? office.serious() : office.minor())
   await docket.take('penalty-ordered', first)
   await docket.take('appealed')
-  Object.assign(office.parts.clock, clockOn('2027-06-10'))
+  Object.assign(office.deps.clock, clockOn('2027-06-10'))
   await docket.take('appeal-decided', {...ruling, outcome: 'reduced', penalty: second.penalty ?? ''})
   await docket.take('penalty-ordered', second)
   const [note] = (await office.head.getJson(office.notesAddress)).json().items
@@ -150,8 +150,8 @@ test('an expulsion that is lowered to a dismissal keeps its day', async (t) => {
 })
 
 test('a dismissal that is lowered to a cut leaves no gap, and the cut runs from the first month', async (t) => {
-  const {note, paper, parts, accused} = await lowered(t, {...act, penalty: 'ไล่ออก'}, cut)
-  t.like(await postsHeldOn(parts.db, [accused.officialId], '2027-02-01'), [{status: 'ปฏิบัติราชการ'}])
+  const {note, paper, deps, accused} = await lowered(t, {...act, penalty: 'ไล่ออก'}, cut)
+  t.like(await postsHeldOn(deps.db, [accused.officialId], '2027-02-01'), [{status: 'ปฏิบัติราชการ'}])
   t.regex(paper, /3,390 บาท ตั้งแต่เดือนมกราคม 2570 ถึงเดือนมีนาคม 2570/)
   t.regex(note.beside, /มกราคม 2570 ถึงเดือนมีนาคม 2570/)
 })
@@ -173,11 +173,11 @@ test('a cut that an appeal lowers gets no higher rate', async (t) => {
 })
 
 test('a cut whose rate is raised from above runs from the month of the new order', async (t) => {
-  const {minor, parts, head, notesAddress} = await decidingOffice(t)
+  const {minor, deps, head, notesAddress} = await decidingOffice(t)
   const {take} = await minor()
   await take('penalty-ordered', {...cut, cutPercent: '2'})
   await take('reported-up', {to: 'ministry-subcommittee'})
-  Object.assign(parts.clock, clockOn('2027-06-10'))
+  Object.assign(deps.clock, clockOn('2027-06-10'))
   await take('superior-answered', {letter: 'มท 1/2570', answer: 'penalty', penalty: cut.penalty})
   await take('penalty-ordered', cut)
   t.regex((await head.getJson(notesAddress)).json().items[0].beside, /มิถุนายน 2570 ถึงเดือนสิงหาคม 2570/)
@@ -203,11 +203,11 @@ test('a typed number of an order is neither one that was given nor one that will
 })
 
 test('a number that the office gave on paper is typed once it is reserved, as its refusal says', async (t) => {
-  const {minor, parts, head} = await decidingOffice(t)
+  const {minor, deps, head} = await decidingOffice(t)
   await (await minor()).take('penalty-ordered', cut)
   const {send, take} = await minor()
   t.regex((await send('discharged', {...innocent, letter: '7/2570'})).text, /จองเลขถึง 7\/2570/)
-  const {registerId} = await parts.db.selectFrom('registerNumber').select('registerId').executeTakeFirstOrThrow()
+  const {registerId} = await deps.db.selectFrom('registerNumber').select('registerId').executeTakeFirstOrThrow()
   await head.postJson(`/registers/${registerId}/reservations`, {count: '6', label: 'ออกเลขในสมุดแล้ว'})
   await take('discharged', {...innocent, letter: '7/2570'})
 })

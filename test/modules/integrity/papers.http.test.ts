@@ -15,7 +15,7 @@ const marks = (html: string) => html.match(/<p class="secrecy" data-label="ล�
 
 inLibreOffice(test)('every page of each form of paper is marked secret in Word, above and below', async (t) => {
   t.timeout(240_000)
-  const {docket, bySystem, parts, officer} = await docketOffice(t)
+  const {docket, bySystem, deps, officer} = await docketOffice(t)
   const {id, address} = await docket()
   const files: Uint8Array[] = []
   for (const form of ['order', 'letter', 'memo', 'record'] as const) {
@@ -23,7 +23,7 @@ inLibreOffice(test)('every page of each form of paper is marked secret in Word, 
     const signers = form === 'record' ? ['ประธาน', 'กรรมการ', 'เลขานุการ'].map((post) => ['(นายสอบ สวน)', post]) : []
     const paper: StepPaper = {form, title: 'เรื่อง', to: 'ผู้รับ', opening: 'ด้วย', blocks, closing: 'จบ', signers}
     const step = await bySystem(async (work) =>
-      writeStep(work, atWork(work, parts, await lockDocket(work, id)), {kind: 'note', details: {}, paper}),
+      writeStep(work, atWork(work, deps, await lockDocket(work, id)), {kind: 'note', details: {}, paper}),
     )
     files.push(await wordFile(readSheet((await officer.get(`${address}/steps/${step.id}/paper`)).text), form))
   }

@@ -95,13 +95,13 @@ test('a cut of somebody who is brought back by the same order still runs from it
 })
 
 test('a dismissal ends service and roles, and names the resolution', async (t) => {
-  const {serious, colleague, file, parts} = await decidingOffice(t)
+  const {serious, colleague, file, deps} = await decidingOffice(t)
   const auditor = await colleague('ตรวจ ผิดเอง', ['auditor'])
   const {take, paper} = await serious('ไล่ออก', auditor)
   await take('penalty-ordered', {...act, penalty: 'ไล่ออก'})
   t.is((await file(auditor)).status, left)
   t.regex(await paper(), /มาตรา 97.*มติ อ.ก.พ.จังหวัด เมื่อวันที่ 20 ธันวาคม/)
-  const grants = parts.db.selectFrom('roleGrant').select('role').where('accountId', '=', auditor.accountId)
+  const grants = deps.db.selectFrom('roleGrant').select('role').where('accountId', '=', auditor.accountId)
   t.deepEqual(await grants.where('revokedAt', 'is', null).execute(), [])
 })
 
@@ -139,9 +139,9 @@ test('who has left is punished only for a serious offence, and only for three ye
 })
 
 test('somebody outside the register is punished from a typed salary, under a number of the province', async (t) => {
-  const {minor, parts, orders} = await decidingOffice(t)
+  const {minor, deps, orders} = await decidingOffice(t)
   const {send, take, page, paper} = await minor()
-  await parts.db.updateTable('accused').set({officialId: null}).execute()
+  await deps.db.updateTable('accused').set({officialId: null}).execute()
   t.deepEqual(refusedAt(await send('penalty-ordered', cut)), ['salary'])
   await take('penalty-ordered', {...cut, salary: '28,455'})
   t.regex(await paper(), /รวม 3,390/)
@@ -208,9 +208,9 @@ test('of a penalty and a discharge that wait together, only the first is signed'
 })
 
 test('a docket writes nothing of an absence into the file, and asks for that only once he is served', async (t) => {
-  const {docket, accused, parts, file, officer} = await decidingOffice(t)
+  const {docket, accused, deps, file, officer} = await decidingOffice(t)
   const absent = {absentSince: '2026-09-01', absenceExcused: 0}
-  await parts.db.updateTable('official').set(absent).where('id', '=', accused.officialId).execute()
+  await deps.db.updateTable('official').set(absent).where('id', '=', accused.officialId).execute()
   const {put, address, accusedIds} = await docket({category: 'absence'}, [accused])
   const asks = async () =>
     (await officer.get(address)).text.includes(`${officialAddress(accused.officialId)}/correction`)
@@ -222,10 +222,10 @@ test('a docket writes nothing of an absence into the file, and asks for that onl
 })
 
 test('a penalty after more than a year of suspension stops its clock', async (t) => {
-  const {minor, parts, bySystem} = await decidingOffice(t)
+  const {minor, deps, bySystem} = await decidingOffice(t)
   const {take, id} = await minor()
   await take('suspended', suspension)
-  Object.assign(parts.clock, clockOn('2028-02-01'))
+  Object.assign(deps.clock, clockOn('2028-02-01'))
   await take('penalty-ordered', cut)
   const dossier = await bySystem((work) => lockDocket(work, id))
   t.like(caseFacts(dossier, {...dossier, who: dossier.accused[0] ?? null}, '2028-02-01'), {backAtWorkOn: '2028-02-01'})

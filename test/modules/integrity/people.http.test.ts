@@ -48,9 +48,9 @@ test('who was accused by mistake is removed, and stays barred until the keeper l
 })
 
 test('the bar of an accused is never lifted', async (t) => {
-  const {docket, head, parts} = await docketOffice(t)
+  const {docket, head, deps} = await docketOffice(t)
   const {address} = await docket()
-  const {id} = await parts.db.selectFrom('docketBar').select('id').executeTakeFirstOrThrow()
+  const {id} = await deps.db.selectFrom('docketBar').select('id').executeTakeFirstOrThrow()
   t.is((await head.postJson(`${address}/bars/${id}/lifting`, reason)).status, 409)
 })
 
@@ -69,7 +69,7 @@ test('an officer is assigned unless the docket concerns him, and loses the docke
 
 test('a reader by order reads, changes nothing, and is out after his last day', async (t) => {
   const office = await docketOffice(t)
-  const {docket, head, colleague, parts} = office
+  const {docket, head, colleague, deps} = office
   const auditor = await colleague('ตรวจ ภายใน', ['auditor'])
   const {address, send, page} = await docket()
   const admit = (fields: object) => head.postJson(`${address}/readers/new`, {account: auditor.accountId, ...fields})
@@ -82,11 +82,11 @@ test('a reader by order reads, changes nothing, and is out after his last day', 
     letter: '13',
     untilOn: '1/2/2570',
   })
-  onDay(parts, '2027-01-16')
+  onDay(deps, '2027-01-16')
   t.is(await statusOf(auditor, address), 404, 'before any job has run')
   t.is(peopleOf(await page()).duties.length, 1)
-  await planGuard(parts)
-  await runJobs(parts)
+  await planGuard(deps)
+  await runJobs(deps)
   t.like((await page()).history[0], {what: 'พ้นหน้าที่ในแฟ้ม'})
 })
 

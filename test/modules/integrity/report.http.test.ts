@@ -29,11 +29,11 @@ test('the public page is there only once the office has switched it on', async (
 })
 
 test('even one who is signed in leaves no account, address, request id or code behind', async (t) => {
-  const {parts, accused, head, report} = await openOffice(t)
+  const {deps, accused, head, report} = await openOffice(t)
   const lines: string[] = []
-  const logging = await serve(t, {...parts, log: pino({level: 'trace'}, {write: (line) => void lines.push(line)})})
+  const logging = await serve(t, {...deps, log: pino({level: 'trace'}, {write: (line) => void lines.push(line)})})
   const traces = async () => {
-    const all = await everythingIn(parts)
+    const all = await everythingIn(deps)
     return [accused.accountId, accused.name, '127.0.0.1'].map((trace) => all.split(trace).length)
   }
   const before = await traces()
@@ -43,8 +43,8 @@ test('even one who is signed in leaves no account, address, request id or code b
   t.deepEqual([sent.location, sent.headers.get('x-request-id')], [follow, null])
   t.is((await visitor.upload(files, {reference, submission}, recording())).location, follow, 'sent twice, kept once')
   t.deepEqual([await traces(), lines], [before, []])
-  t.false((await everythingIn(parts)).includes(code))
-  const events = await parts.db
+  t.false((await everythingIn(deps)).includes(code))
+  const events = await deps.db
     .selectFrom('event')
     .select(['address', 'requestId'])
     .where('actor', '=', 'ผู้ร้อง')
@@ -89,30 +89,30 @@ test('it goes past those who are ticked, and the writer is told when it must go 
 })
 
 test('sent on a Friday night it is received on Monday, and can be worked on before', async (t) => {
-  const {parts, head, report} = await openOffice(t)
-  const {now} = parts.clock
-  parts.clock.now = () => '2027-01-15T15:00:00.000Z'
+  const {deps, head, report} = await openOffice(t)
+  const {now} = deps.clock
+  deps.clock.now = () => '2027-01-15T15:00:00.000Z'
   const {receivedOn, address} = await report()
-  parts.clock.now = now
+  deps.clock.now = now
   t.is(receivedOn, '2027-01-18')
   t.is((await head.post(`${address}/steps/new/note`, {onDay: '15/1/2570', words: 'อ่านแล้ว'})).status, 303)
 })
 
 test('the same letter five times is one docket, and each code opens it', async (t) => {
-  const {parts, nobody, report} = await openOffice(t)
+  const {deps, nobody, report} = await openOffice(t)
   const sent = []
   for (const what of ['ขอ เงิน', 'ขอเงิน', 'ขอ\nเงิน', 'ขอเงิน', 'ขอเงิน']) sent.push(await report({what, ...writer}))
-  t.is((await parts.db.selectFrom('docket').select('id').execute()).length, 1)
+  t.is((await deps.db.selectFrom('docket').select('id').execute()).length, 1)
   t.is(new Set(sent.map(({code}) => code)).size, 5)
   for (const {code, reference} of sent)
     t.like((await nobody.postJson(follow, {code: code.toLowerCase().replaceAll('-', ' ')})).json(), {reference})
 })
 
 test('the progress follows a joined docket, and tells only what was written for the complainant', async (t) => {
-  const {parts, head, bySystem, docket, report} = await openOffice(t)
+  const {deps, head, bySystem, docket, report} = await openOffice(t)
   const [{id, visitor, reference}, first] = [await report(writer), await docket()]
   await bySystem(async (work) =>
-    writeStep(work, atWork(work, parts, await lockDocket(work, id)), {kind: 'joined', details: {docketId: first.id}}),
+    writeStep(work, atWork(work, deps, await lockDocket(work, id)), {kind: 'joined', details: {docketId: first.id}}),
   )
   await first.put('screened', {end: 'ours', proposedOn: '2026-10-02'})
   await first.take('told', {what: 'progress', words: 'ถึงผู้ร้องคนแรก'})
@@ -145,7 +145,7 @@ test('guessing is slowed, and a visit ends by itself', async (t) => {
 })
 
 test('a flood is held, and somebody who takes time to write passes, even from the same network', async (t) => {
-  const {parts, nobody, pass} = await openOffice(t)
+  const {deps, nobody, pass} = await openOffice(t)
   const ticketNow = async () => String((await nobody.getJson('/report')).json().ticket)
   const [own, stolen] = [await ticketNow(), await ticketNow()]
   pass(60)
@@ -153,7 +153,7 @@ test('a flood is held, and somebody who takes time to write passes, even from th
     Array.from({length: 40}, (_, at) => nobody.post('/report', {...letter, what: `ที่ ${at}`, ticket: stolen})),
   )
   t.is(flood.filter(({status}) => status === 429).length, 34)
-  t.is((await parts.db.selectFrom('docket').select('id').execute()).length, 6)
+  t.is((await deps.db.selectFrom('docket').select('id').execute()).length, 6)
   t.is((await nobody.post('/report', {...letter, ticket: own})).status, 303)
   const quick = {...letter, what: 'วางข้อความที่เตรียมไว้', ticket: await ticketNow()}
   const back = await nobody.post('/report', quick)
@@ -163,9 +163,9 @@ test('a flood is held, and somebody who takes time to write passes, even from th
 })
 
 test('a line that breaks leaves nothing, and the recording is sent again', async (t) => {
-  const {parts, report} = await openOffice(t)
+  const {deps, report} = await openOffice(t)
   const {visitor, reference} = await report()
-  const kept = () => parts.db.selectFrom('file').select('size').execute()
+  const kept = () => deps.db.selectFrom('file').select('size').execute()
   const broken = beginUpload(visitor, files, 25)
   await broken.begun
   await visitor.get(follow)

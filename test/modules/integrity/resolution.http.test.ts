@@ -22,7 +22,7 @@ async function inRoom(t: ExecutionContext) {
   await meeting.invite()
   await meeting.open()
   const correct = async (vote: Record<string, string>) => {
-    const {version} = await office.parts.db
+    const {version} = await office.deps.db
       .selectFrom('agendaItem')
       .select('version')
       .where('part', '=', 4)
@@ -33,7 +33,7 @@ async function inRoom(t: ExecutionContext) {
 }
 
 test('a serious case becomes a secret item that names nobody, and is resolved only by its resolution', async (t) => {
-  const {reported, meeting, secretary, members, officer, accused, parts} = await subcommitteeOffice(t)
+  const {reported, meeting, secretary, members, officer, accused, deps} = await subcommitteeOffice(t)
   const {send: step, take, page, reference} = await reported()
   t.deepEqual(ours(await page()), ['sent-to-committee'])
   t.deepEqual(refusedAt(await step('sent-to-committee', {to: 'ministry'})), ['words', 'to'])
@@ -55,8 +55,8 @@ test('a serious case becomes a secret item that names nobody, and is resolved on
   await take('resolved', {...dismissal, onDay: '1/1/2570', letter: 'อื่น'})
   const after = await page(officer)
   t.like(after, {state: 'resolved', steps: [{kind: 'resolved', onDay: '2027-01-15', letter: 'ครั้งที่ 1/2570'}]})
-  const {id} = await parts.db.selectFrom('resolution').select('id').executeTakeFirstOrThrow()
-  const {details} = await parts.db
+  const {id} = await deps.db.selectFrom('resolution').select('id').executeTakeFirstOrThrow()
+  const {details} = await deps.db
     .selectFrom('docketStep')
     .select('details')
     .where('kind', '=', 'resolved')
@@ -90,7 +90,7 @@ test('a resolution that is corrected must be read anew; after the order the dock
 })
 
 test('a case that is lost, only noted, withdrawn or refused is sent again', async (t) => {
-  const {held, item, take, page, secretary, parts} = await inRoom(t)
+  const {held, item, take, page, secretary, deps} = await inRoom(t)
   const again = async (outcome: string) => {
     t.deepEqual([standing(await page())?.standing, ours(await page())], [outcome, ['sent-to-committee']])
     await take('sent-to-committee', covering)
@@ -103,7 +103,7 @@ test('a case that is lost, only noted, withdrawn or refused is sent again', asyn
   await again('noted')
   await send(t, secretary, `${await held.place()}/withdrawal`, {reason: 'เอกสารไม่ครบ', version: '1'})
   await again('withdrawn')
-  const offer = await parts.db
+  const offer = await deps.db
     .selectFrom('agendaOffer')
     .selectAll()
     .where('state', '=', 'waiting')
@@ -124,7 +124,7 @@ test('the item of an accused who dies leaves the agenda', async (t) => {
 })
 
 test('the resolution of a department is recorded from its letter, with the scan', async (t) => {
-  const {docket, officer, parts} = await docketOffice(t)
+  const {docket, officer, deps} = await docketOffice(t)
   const {id, put, send: step, page, accusedIds} = await docket()
   await put('screened', {end: 'ours', proposedOn: '2026-10-02'})
   await put('sent-to-committee', {to: 'department'}, '2026-12-01', accusedIds[0])
@@ -135,11 +135,11 @@ test('the resolution of a department is recorded from its letter, with the scan'
   const fields = {...dismissal, onDay: '20/12/2569', letter: 'กค 0401/9'}
   t.is((await officer.upload(newStepAddress(id, 'resolved'), fields, scan)).status, 303)
   t.like(await page(), {state: 'resolved', steps: [{onDay: '2026-12-20', files: [{name: 'มติ.pdf'}]}]})
-  t.deepEqual(await parts.db.selectFrom('agendaOffer').select('id').execute(), [])
+  t.deepEqual(await deps.db.selectFrom('agendaOffer').select('id').execute(), [])
 })
 
 test('a finding goes to the committee once there is one; unusual wealth does not', async (t) => {
-  const {docket, parts, province} = await docketOffice(t)
+  const {docket, deps, province} = await docketOffice(t)
   const found = async (finder: 'nacc' | 'nacc-unusual-wealth') => {
     const made = await docket()
     await made.put(
@@ -153,6 +153,6 @@ test('a finding goes to the committee once there is one; unusual wealth does not
   t.is((await (await found('nacc-unusual-wealth')).send('sent-to-committee', covering)).status, 409)
   const {send: step} = await found('nacc')
   t.deepEqual(refusedAt(await step('sent-to-committee', covering)), ['to'])
-  await committeeIn(parts, province)
+  await committeeIn(deps, province)
   t.is((await step('sent-to-committee', covering)).status, 200)
 })

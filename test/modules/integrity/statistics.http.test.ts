@@ -143,12 +143,12 @@ test('the live page has the figures of the public edition and no others', async 
   await came('2026-03-10', {}, [head])
   t.deepEqual(await linesOf(office, 'complaint-statistics', 2569), live, 'the head of HR would find his own docket')
   t.is(await linesOf(office, 'complaint-statistics', 2570), null, 'a year that has not ended')
-  await recordsBegin(office.parts, 'records.complaints', '2022-10-01')
+  await recordsBegin(office.deps, 'records.complaints', '2022-10-01')
   t.true((await linesOf(office, 'complaint-statistics', 2566))?.includes('รวม | ไม่มี | ไม่มี | ไม่มี'))
 })
 
 test("the ministry's workbook has a row for each accused of the reader's cases, and each trail tells of it", async (t) => {
-  const {head, came, pair, parts} = await year(t)
+  const {head, came, pair, deps} = await year(t)
   await came('2026-03-10', {}, [head])
   const [headings = [], ...rows] = await sheetFor(head, `${at}/ministry.xlsx?year=2569`)
   const column = (name: string) => rows.map((row) => row[headings.indexOf(name)] ?? null)
@@ -156,7 +156,7 @@ test("the ministry's workbook has a row for each accused of the reader's cases, 
   t.deepEqual(column('เรื่อง').slice(0, 2), ['=1+1', '=1+1'])
   t.deepEqual(column('เลขที่เรื่อง').slice(0, 2), [pair.reference, pair.reference])
   t.deepEqual(column('ผลอุทธรณ์').filter(Boolean), ['ลดโทษ', 'ยกเลิกคำสั่งลงโทษ'])
-  const told = await parts.db
+  const told = await deps.db
     .selectFrom('event')
     .select('subjectId')
     .where('type', '=', 'integrity.docket.exported')
@@ -165,9 +165,9 @@ test("the ministry's workbook has a row for each accused of the reader's cases, 
 })
 
 test('more dockets take no more queries', async (t) => {
-  const {head, came, parts} = await year(t)
-  const queries = countQueries(parts)
-  const client = (await serve(t, parts)).as(head.cookie)
+  const {head, came, deps} = await year(t)
+  const queries = countQueries(deps)
+  const client = (await serve(t, deps)).as(head.cookie)
   async function asked() {
     await client.get(at)
     queries.reset()

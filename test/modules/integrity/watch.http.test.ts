@@ -16,16 +16,16 @@ const statusOf = async (who: Client, address: string) => (await who.get(address)
 
 async function changing(t: ExecutionContext) {
   const office = await docketOffice(t)
-  const {parts, province, bySystem, colleague, governor} = office
-  const second = await person(parts, {roles: ['governor'], unitId: province, name: 'ผู้ยืนยัน'})
-  await parts.db.deleteFrom('roleGrant').where('accountId', '=', second.accountId).execute()
+  const {deps, province, bySystem, colleague, governor} = office
+  const second = await person(deps, {roles: ['governor'], unitId: province, name: 'ผู้ยืนยัน'})
+  await deps.db.deleteFrom('roleGrant').where('accountId', '=', second.accountId).execute()
   async function appoint({accountId}: Colleague, role: Role, fromDay = '2027-01-01') {
     const grant = {role, scopeKind: 'unit', scopeId: province, fromDay, toDay: null, reason: 'คำสั่ง'}
     const id = await bySystem((work) => grantRole(work, accountId, grant))
-    await inWork(parts, second.caller, (work) => confirmGrant(work, id, {version: 1}))
+    await inWork(deps, second.caller, (work) => confirmGrant(work, id, {version: 1}))
   }
   async function dismiss({accountId}: Colleague) {
-    const grant = parts.db.selectFrom('roleGrant').selectAll().where('accountId', '=', accountId)
+    const grant = deps.db.selectFrom('roleGrant').selectAll().where('accountId', '=', accountId)
     const {id, version} = await grant.executeTakeFirstOrThrow()
     await bySystem((work) => revokeGrant(work, id, {version, reason: 'ย้าย'}))
   }
@@ -38,20 +38,20 @@ async function changing(t: ExecutionContext) {
       position: 'ปลัดจังหวัด',
     }
     const given = {...order, kind, office: of, accountId, unitId: province, matters: [], agencies: [], limit: null}
-    const id = await bySystem((work) => recordMandate(work, parts, given as never))
+    const id = await bySystem((work) => recordMandate(work, deps, given as never))
     await bySystem((work) => confirmMandate(work, id, {version: 1}))
   }
   return {...office, governor, appoint, dismiss, standIn, admin: await colleague('แอด ระบบ', ['administrator'])}
 }
 
 test('who takes a desk later does not get the dockets that name him, not even ended ones or from midnight on', async (t) => {
-  const {docket, colleague, appoint, parts} = await changing(t)
+  const {docket, colleague, appoint, deps} = await changing(t)
   const [now, later] = [await colleague('ใหม่ มารับ'), await colleague('หน้า เดือนหน้า')]
   const [naming, other] = [await docket({witnesses: 'ใหม่ มารับ, หน้า เดือนหน้า'}), await docket()]
   await naming.put('screened', {end: 'closed', proposedOn: '2026-10-02'})
   await appoint(now, 'hr-head')
   await appoint(later, 'hr-head', '2027-01-16')
-  onDay(parts, '2027-01-16')
+  onDay(deps, '2027-01-16')
   for (const who of [now, later])
     t.deepEqual([await statusOf(who, naming.address), await statusOf(who, other.address)], [404, 200])
 })
@@ -81,15 +81,15 @@ test('a delegation of all matters brings no paper of a docket, whichever office 
 })
 
 test('an open docket does not lie on a vacant desk, and comes back to its next holder', async (t) => {
-  const {docket, colleague, appoint, dismiss, head, chief, parts} = await changing(t)
+  const {docket, colleague, appoint, dismiss, head, chief, deps} = await changing(t)
   const {address} = await docket()
   await dismiss(head)
   t.is(await statusOf(chief, address), 200)
   const next = await colleague('ใหม่ มารับ')
   await appoint(next, 'hr-head', '2027-01-16')
-  onDay(parts, '2027-01-16')
-  await planGuard(parts)
-  await runJobs(parts)
+  onDay(deps, '2027-01-16')
+  await planGuard(deps)
+  await runJobs(deps)
   t.deepEqual([await statusOf(next, address), await statusOf(chief, address)], [200, 404])
 })
 
@@ -145,13 +145,13 @@ test('whoever sets a new password by a link finds no docket and no paper, until 
 })
 
 test('whoever signs on by the national id of an assigned official opens nothing until a keeper admits him', async (t) => {
-  const {docket, head, colleague, parts, nobody} = await changing(t)
+  const {docket, head, colleague, deps, nobody} = await changing(t)
   const member = await colleague('สอบ สวนดี')
   const {address, page} = await docket()
   await head.postJson(`${address}/duties/new`, {official: member.name})
-  const file = parts.db.selectFrom('official').selectAll().where('id', '=', member.officialId)
-  const provider = await withProvider(t, parts, nobody.url)
-  provider.people.him = {pid: readableNationalId(parts.keys, await file.executeTakeFirstOrThrow())}
+  const file = deps.db.selectFrom('official').selectAll().where('id', '=', member.officialId)
+  const provider = await withProvider(t, deps, nobody.url)
+  provider.people.him = {pid: readableNationalId(deps.keys, await file.executeTakeFirstOrThrow())}
   const his = visitor(nobody.url)
   await his.signOn('him')
   t.is((await his.go(address)).status, 404)
@@ -160,13 +160,13 @@ test('whoever signs on by the national id of an assigned official opens nothing 
 })
 
 test('an account tied to an assigned official later opens nothing until a keeper admits it', async (t) => {
-  const {docket, head, admin, colleague, parts, nobody} = await changing(t)
+  const {docket, head, admin, colleague, deps, nobody} = await changing(t)
   const member = await colleague('สอบ สวนดี')
   await admin.post(`/accounts/${member.accountId}/person`, {officialId: ''})
   const {address, page} = await docket()
   await head.postJson(`${address}/duties/new`, {official: member.name})
   t.is(wayTo(await page(), 'admission'), '')
-  const made = await person(parts)
+  const made = await person(deps)
   t.is((await admin.post(`/accounts/${made.accountId}/person`, {officialId: member.officialId})).status, 303)
   t.is(await statusOf(nobody.as(made.cookie), address), 404)
   await head.postJson(wayTo(await page(), 'admission'), reason)
@@ -174,44 +174,40 @@ test('an account tied to an assigned official later opens nothing until a keeper
 })
 
 test('an officer does not take a docket out of the HR group, nor anybody out of the service', async (t) => {
-  const {docket, head, officer, dismiss, colleague, parts} = await changing(t)
+  const {docket, head, officer, dismiss, colleague, deps} = await changing(t)
   const left = await colleague('เกษียณ ไปแล้ว')
   const {address} = await docket()
   await head.postJson(`${address}/duties/new`, {official: left.name})
-  await parts.db.updateTable('official').set({status: 'พ้นจากราชการ'}).where('id', '=', left.officialId).execute()
+  await deps.db.updateTable('official').set({status: 'พ้นจากราชการ'}).where('id', '=', left.officialId).execute()
   await dismiss(officer)
   t.is(await statusOf(officer, address), 404)
-  await planGuard(parts)
-  await runJobs(parts)
+  await planGuard(deps)
+  await runJobs(deps)
   t.is(await statusOf(left, address), 404)
 })
 
 test('an officer whose role in the HR group ran out yesterday finds no docket, until he is assigned anew', async (t) => {
-  const {docket, head, officer, parts} = await changing(t)
+  const {docket, head, officer, deps} = await changing(t)
   const {address} = await docket()
-  await parts.db
-    .updateTable('roleGrant')
-    .set({toDay: '2027-01-15'})
-    .where('accountId', '=', officer.accountId)
-    .execute()
+  await deps.db.updateTable('roleGrant').set({toDay: '2027-01-15'}).where('accountId', '=', officer.accountId).execute()
   t.is(await statusOf(officer, address), 200)
-  onDay(parts, '2027-01-16')
+  onDay(deps, '2027-01-16')
   t.is(await statusOf(officer, address), 404, 'before any job has run')
-  await planGuard(parts)
-  await runJobs(parts)
+  await planGuard(deps)
+  await runJobs(deps)
   await head.postJson(`${address}/duties/new`, {official: officer.name})
-  await parts.db.updateTable('docketDuty').set({recordedAt: '2027-01-16T03:00:00.000Z'}).execute()
+  await deps.db.updateTable('docketDuty').set({recordedAt: '2027-01-16T03:00:00.000Z'}).execute()
   t.is(await statusOf(officer, address), 200)
 })
 
 test('who left the service yesterday finds no docket, also before any job has run', async (t) => {
-  const {docket, head, colleague, parts} = await changing(t)
+  const {docket, head, colleague, deps} = await changing(t)
   const left = await colleague('เกษียณ ไปแล้ว')
   const {address} = await docket()
   await head.postJson(`${address}/duties/new`, {official: left.name})
   t.is(await statusOf(left, address), 200)
-  await parts.db.updateTable('official').set({status: 'พ้นจากราชการ'}).where('id', '=', left.officialId).execute()
-  onDay(parts, '2027-01-16')
+  await deps.db.updateTable('official').set({status: 'พ้นจากราชการ'}).where('id', '=', left.officialId).execute()
+  onDay(deps, '2027-01-16')
   t.is(await statusOf(left, address), 404)
 })
 

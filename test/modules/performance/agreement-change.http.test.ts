@@ -17,7 +17,7 @@ const midYear = (framework: string): void => {
 
 test('a report stays as it was sent, also after it was reopened and sent again', async (t) => {
   const office = await agreementOffice(t, april)
-  const {hr, head, clerk, parts} = office
+  const {hr, head, clerk, deps} = office
   const address = await office.signed()
   const report = `${address}/reports/6`
   for (const [at, {href}] of (await pageOf(hr, address)).indicators.entries())
@@ -28,7 +28,7 @@ test('a report stays as it was sent, also after it was reopened and sent again',
     /<main[\s\S]*<\/main>/.exec((await hr.client.get(`${report}/print${query}`)).text)?.[0] ?? ''
   const first = await sheet()
   t.regex(first, /ตามแผน/)
-  await parts.db.updateTable('agreement').set({makerName: 'นายหัวหน้า คนใหม่'}).execute()
+  await deps.db.updateTable('agreement').set({makerName: 'นายหัวหน้า คนใหม่'}).execute()
   t.is(await sheet(), first)
   await sent(t, hr.client, `${report}/reopening`, {reason: 'ข้อความผิด', version: '3'})
   await sent(t, head.client, `${report}/edit`, {achievements: 'ช้ากว่าแผน', version: '4'})
@@ -40,7 +40,7 @@ test('a report stays as it was sent, also after it was reopened and sent again',
 
 test('a framework changed in mid-period is shown, and takes effect when both sides have signed', async (t) => {
   const office = await agreementOffice(t, april)
-  const {hr, head, clerk, governor, parts} = office
+  const {hr, head, clerk, governor, deps} = office
   const address = await office.signed()
   const [first, second, third] = (await pageOf(hr, address)).indicators.map(({href}: {href: string}) => href)
   await sent(t, clerk.client, `${first}/results/6`, {value: '82', version: '0'})
@@ -50,7 +50,7 @@ test('a framework changed in mid-period is shown, and takes effect when both sid
   await sent(t, head.client, `${address}/reports/6/sending`, {version: '2'})
   t.is((await pageOf(hr, address)).news, null)
   midYear('governor')
-  parts.clock.today = () => '2027-05-03'
+  deps.clock.today = () => '2027-05-03'
   t.regex((await hr.client.get(address)).text, /กรอบการประเมินเปลี่ยนตั้งแต่วันที่ 1 พฤษภาคม พ\.ศ\. 2570/)
   const version = async () => String((await office.pageVersion(address)).version)
   await sent(t, hr.client, `${address}/change`, {reason: 'กรอบการประเมินเปลี่ยน', version: await version()})
@@ -87,7 +87,7 @@ test('a framework changed in mid-period is shown, and takes effect when both sid
   t.regex((await governor.client.get(`${address}/reports/6/print`)).text, /3\.8275 จาก 5 คะแนน/)
   for (const path of [address, `${address}/reports/6`])
     t.deepEqual(await htmlProblems((await hr.client.get(path)).text), [], path)
-  t.like((await verifyTrail(parts.db)) as object, {problems: []})
+  t.like((await verifyTrail(deps.db)) as object, {problems: []})
 })
 
 test('a change of the province’s agreement holds once the ministry has signed it too', async (t) => {

@@ -18,7 +18,7 @@ async function desk(t: ExecutionContext) {
     (await client.upload(path, {}, {field: 'file', name: 'ก.xlsx', bytes})).location ?? ''
   const preview = async (path: string, bytes: Uint8Array) => pageOf(office.hr, await send(path, bytes))
   async function inputs(path: string, bytes: Uint8Array) {
-    const query = office.parts.db
+    const query = office.deps.db
       .selectFrom('agreementImport')
       .select('content')
       .where('id', '=', (await send(path, bytes)).slice(-26))
@@ -67,7 +67,7 @@ once('the filled templates give the same in every layout and mixture', async (t)
 })
 
 test('a column that the file lacks leaves what is stored, and an empty cell says what it deletes', async (t) => {
-  const {parts, hr, drafted, proposed, preview} = await desk(t)
+  const {deps, hr, drafted, proposed, preview} = await desk(t)
   const address = await drafted()
   await sent(t, hr.client, `${address}/indicators`, {
     ...indicators[1],
@@ -79,7 +79,7 @@ test('a column that the file lacks leaves what is stored, and an empty cell says
   t.regex(items[0].emptied, /: หลักฐาน$/)
   t.is(apply.follows.length, 1)
   await sent(t, hr.client, apply.action)
-  t.like(await parts.db.selectFrom('indicator').selectAll().execute(), [
+  t.like(await deps.db.selectFrom('indicator').selectAll().execute(), [
     {
       weight: 10_000,
       direction: 'falling',
@@ -116,11 +116,11 @@ test('an unknown heading and word are asked once and remembered for the agency',
 })
 
 once('an official without a role answers for his own file, not for his office', async (t) => {
-  const {parts, hr, unitId, drafted, send} = await desk(t)
-  const officialId = await officialIn(parts, unitId, {firstName: 'ห้า'})
-  const client = hr.client.as((await person(parts, {roles: [], officialId})).cookie)
+  const {deps, hr, unitId, drafted, send} = await desk(t)
+  const officialId = await officialIn(deps, unitId, {firstName: 'ห้า'})
+  const client = hr.client.as((await person(deps, {roles: [], officialId})).cookie)
   const path = `${await drafted()}/imports/indicators`
-  await (parts.db as Writer).updateTable('agreement').set({officialId}).execute()
+  await (deps.db as Writer).updateTable('agreement').set({officialId}).execute()
   t.notRegex((await client.get(path)).text, /settings\/words/)
   const {location} = await answerAt(client, await send(path, unknown, client), {งานที่วัด: 'name'})
   await answerAt(client, location, {ลง: 'falling'})

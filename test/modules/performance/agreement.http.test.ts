@@ -6,7 +6,7 @@ import {sign} from '../../support/paper-office.ts'
 
 test('HR drafts the agreement of an agency; its head signs, then the governor, and it is in force', async (t) => {
   const office = await agreementOffice(t)
-  const {hr, head, governor, parts} = office
+  const {hr, head, governor, deps} = office
   const address = await office.drafted()
   const draft = await pageOf(hr, address)
   t.is(draft.facts[0].value, 'คลังจังหวัด หัวหน้าสำนักงานคลังจังหวัดมุกดาหาร')
@@ -33,7 +33,7 @@ test('HR drafts the agreement of an agency; its head signs, then the governor, a
   )
   for (const path of [address, '/agreements', '/agreements/new', paper])
     t.deepEqual(await htmlProblems((await hr.client.get(path)).text), [], path)
-  t.like((await verifyTrail(parts.db)) as object, {problems: []})
+  t.like((await verifyTrail(deps.db)) as object, {problems: []})
 })
 
 test('everything wrong with an indicator is told at once at its field, and what was typed stays', async (t) => {

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {type Parts, system} from '#core'
+import {type Deps, system} from '#core'
 import {newId} from '#lib'
 import {followJob} from '#modules/performance/appraisal/appraisal.ts'
 import {followOfficials} from '#modules/performance/appraisal/forms.actions.ts'
@@ -20,29 +20,29 @@ import {send} from '../../support/meetings.ts'
 import {officialIn} from '../../support/officials.ts'
 
 /** Runs the nightly job as the program does. */
-async function follow(parts: Parts) {
-  const caller = {actor: system, ability: await parts.abilityOf(system), address: null, requestId: null}
-  return followOfficials(parts, {caller, signal: new AbortController().signal} as never)
+async function follow(deps: Deps) {
+  const caller = {actor: system, ability: await deps.abilityOf(system), address: null, requestId: null}
+  return followOfficials(deps, {caller, signal: new AbortController().signal} as never)
 }
 
 test('forms follow the register each night until they are scored', async (t) => {
   const office = await appraisalOffice(t)
-  const {parts, official, colleague, head, otherHead, id} = office
+  const {deps, official, colleague, head, otherHead, id} = office
   await openRound(t, office)
-  t.deepEqual(await follow(parts), {made: 0, changed: 0})
-  const scored = await formOf(parts, colleague.id)
+  t.deepEqual(await follow(deps), {made: 0, changed: 0})
+  const scored = await formOf(deps, colleague.id)
   await sendNow(t, head.client, `${scored.share()}/indicators`, {...indicators, agreed: 'yes'})
   await sendNow(t, head.client, `${scored.share()}/scores`, levels('4'))
-  const own = await formOf(parts, official.id)
+  const own = await formOf(deps, official.id)
   await sendNow(t, head.client, `${own.share()}/indicators`, indicators)
 
-  await moved(parts, official.id, id(culture), '2027-02-01')
-  await moved(parts, colleague.id, id(culture), '2027-02-01')
-  const newcomer = await officialIn(parts, id(culture), {enteredOn: '2027-03-01', positionSince: '2027-03-01'})
-  t.deepEqual(await follow(parts), {made: 1, changed: 1})
-  t.deepEqual(await follow(parts), {made: 0, changed: 0})
+  await moved(deps, official.id, id(culture), '2027-02-01')
+  await moved(deps, colleague.id, id(culture), '2027-02-01')
+  const newcomer = await officialIn(deps, id(culture), {enteredOn: '2027-03-01', positionSince: '2027-03-01'})
+  t.deepEqual(await follow(deps), {made: 1, changed: 1})
+  t.deepEqual(await follow(deps), {made: 0, changed: 0})
 
-  const after = await formOf(parts, official.id)
+  const after = await formOf(deps, official.id)
   t.is(after.form.assessorId, otherHead.id)
   t.deepEqual(
     after.shares.map(({unitId, days}) => [unitId, days]),
@@ -56,46 +56,46 @@ test('forms follow the register each night until they are scored', async (t) => 
     kept.map(({name}: {name: string}) => name),
     [indicators.name0, indicators.name1],
   )
-  t.is((await formOf(parts, colleague.id)).shares.length, 1)
+  t.is((await formOf(deps, colleague.id)).shares.length, 1)
 
   // the register is corrected later: he moved a month earlier
   await sendNow(t, head.client, `${after.share(0)}/indicators`, {...indicators, agreed: 'yes'})
   await sendNow(t, head.client, `${after.share(0)}/scores`, levels('4'))
-  await parts.db
+  await deps.db
     .updateTable('officialPosting')
     .set({validFrom: '2027-01-01'})
     .where('officialId', '=', official.id)
     .where('validFrom', '=', '2027-02-01')
     .execute()
-  t.deepEqual(await follow(parts), {made: 0, changed: 0})
+  t.deepEqual(await follow(deps), {made: 0, changed: 0})
   t.deepEqual(
-    (await formOf(parts, official.id)).shares.map(({days}) => days),
+    (await formOf(deps, official.id)).shares.map(({days}) => days),
     [123, 59],
   )
-  t.is((await formOf(parts, newcomer)).shares[0]?.days, 31)
+  t.is((await formOf(deps, newcomer)).shares[0]?.days, 31)
 })
 
 test('who is on probation is judged half by results, half by behaviour; who is away the whole round has no form', async (t) => {
   const office = await appraisalOffice(t)
-  const {parts, id} = office
-  const probationer = await officialIn(parts, id(treasury), {enteredOn: '2026-10-01', positionSince: '2026-10-01'})
-  await parts.db.updateTable('official').set({onProbationSince: '2026-10-01'}).where('id', '=', probationer).execute()
-  const away = await officialIn(parts, id(treasury), {status: 'ลาศึกษาต่อ'})
+  const {deps, id} = office
+  const probationer = await officialIn(deps, id(treasury), {enteredOn: '2026-10-01', positionSince: '2026-10-01'})
+  await deps.db.updateTable('official').set({onProbationSince: '2026-10-01'}).where('id', '=', probationer).execute()
+  const away = await officialIn(deps, id(treasury), {status: 'ลาศึกษาต่อ'})
   await openRound(t, office)
-  const {form} = await formOf(parts, probationer)
+  const {form} = await formOf(deps, probationer)
   t.deepEqual([form.resultsWeight, form.behaviourWeight], [5000, 5000])
-  t.is(await parts.db.selectFrom('appraisal').select('id').where('officialId', '=', away).executeTakeFirst(), undefined)
+  t.is(await deps.db.selectFrom('appraisal').select('id').where('officialId', '=', away).executeTakeFirst(), undefined)
 })
 
 test('HR names who assesses a group, and its people follow; two who would assess each other are refused', async (t) => {
   const office = await appraisalOffice(t)
-  const {parts, hr, id, official, colleague, clerk} = office
+  const {deps, hr, id, official, colleague, clerk} = office
   await openRound(t, office)
   const named = {unitId: id(treasury), fromDay: '1/10/2569', reason: 'หัวหน้าฝ่ายเป็นผู้มอบหมายงาน'}
   t.is((await clerk.post('/appraisal/assessors', {...named, assessor: 'มานะ อดทน'})).status, 403)
   await send(t, hr, '/appraisal/assessors', {...named, assessor: 'มานะ อดทน'})
   t.deepEqual(
-    await parts.db
+    await deps.db
       .selectFrom('job')
       .select('kind')
       .where('kind', '=', followJob)
@@ -103,14 +103,14 @@ test('HR names who assesses a group, and its people follow; two who would assess
       .execute(),
     [{kind: followJob}],
   )
-  await doJobs(t, parts)
-  t.is((await formOf(parts, official.id)).form.assessorId, colleague.id)
+  await doJobs(t, deps)
+  t.is((await formOf(deps, official.id)).form.assessorId, colleague.id)
   // the person who was named does not assess himself
-  t.is((await formOf(parts, colleague.id)).form.assessorOffice, 'governor')
+  t.is((await formOf(deps, colleague.id)).form.assessorOffice, 'governor')
   const {items} = (await hr.getJson('/appraisal/assessors')).json()
   t.is(items[0].name, 'นายมานะ อดทน')
   const circle = {unitId: id(culture), fromDay: '1/10/2569', reason: 'ทดลอง'}
-  await moved(parts, colleague.id, id(culture), '2026-10-01')
+  await moved(deps, colleague.id, id(culture), '2026-10-01')
   const refused = await hr.post('/appraisal/assessors', {...circle, assessor: 'วีระ ขยันยิ่ง'})
   t.is(refused.status, 422)
   t.regex(refused.text, /วนกัน/)
@@ -120,26 +120,26 @@ test('HR names who assesses a group, and its people follow; two who would assess
 
 test('who heads two offices has one form of his own, and assesses the people of both but never himself', async (t) => {
   const office = await appraisalOffice(t)
-  const {parts, hr, id, head, otherHead, official, somebody} = office
+  const {deps, hr, id, head, otherHead, official, somebody} = office
   const other = await somebody(culture, {firstName: 'ดวงใจ', surname: 'งามตา'})
   await openRound(t, office)
   const acting = {unitId: id(culture), fromDay: '1/10/2569', reason: 'รักษาราชการแทนวัฒนธรรมจังหวัด'}
   await send(t, hr, '/appraisal/assessors', {...acting, assessor: 'สมศรี บัญชีดี'})
-  await doJobs(t, parts)
-  for (const person of [official, other, otherHead]) t.is((await formOf(parts, person.id)).form.assessorId, head.id)
-  const own = await parts.db.selectFrom('appraisal').selectAll().where('officialId', '=', head.id).execute()
+  await doJobs(t, deps)
+  for (const person of [official, other, otherHead]) t.is((await formOf(deps, person.id)).form.assessorId, head.id)
+  const own = await deps.db.selectFrom('appraisal').selectAll().where('officialId', '=', head.id).execute()
   t.is(own.length, 1)
   t.like(own[0], {assessorId: null, assessorOffice: 'governor', unitId: id(treasury)})
   const {items} = (await head.client.getJson('/appraisals/to-assess')).json()
   t.is(items.length, 4)
-  const {share} = await formOf(parts, head.id)
+  const {share} = await formOf(deps, head.id)
   t.is((await head.client.get(`${share()}/scores`)).status, 403)
 })
 
 test('government employees have a round of their own for the whole year', async (t) => {
   const office = await appraisalOffice(t, {today: '2027-01-15'})
-  const {parts, hr, governor, id, head} = office
-  const employee = await officialIn(parts, id(treasury), {
+  const {deps, hr, governor, id, head} = office
+  const employee = await officialIn(deps, id(treasury), {
     personnelType: 'พนักงานราชการ',
     positionType: null,
     positionLevel: null,
@@ -155,7 +155,7 @@ test('government employees have a round of their own for the whole year', async 
     .items.find(({name}: {name: string}) => name === 'ประกาศจังหวัด')
   for (const takenOn of ['4/1/2570', '5/1/2570', '15/1/2570'])
     await send(t, hr, `${register.href}/entries`, {label: 'ประกาศ', takenOn})
-  const {version} = await parts.db
+  const {version} = await deps.db
     .selectFrom('appraisalRound')
     .select('version')
     .where('id', '=', own.href.slice(-26))
@@ -171,12 +171,12 @@ test('government employees have a round of their own for the whole year', async 
   await sendNow(t, hr, `${own.href}/announcement`, {announcedOn: '15/1/2570', announcementNumber: '3/2570'})
   t.is((await hr.get(`${own.href}/edit`)).status, 409)
   await send(t, hr, `${own.href}/forms`)
-  await doJobs(t, parts)
-  const {form, shares} = await formOf(parts, employee)
+  await doJobs(t, deps)
+  const {form, shares} = await formOf(deps, employee)
   t.is(form.assessorId, head.id)
   t.deepEqual([shares[0]?.startsOn, shares[0]?.endsOn], ['2026-10-01', '2027-09-30'])
   t.is(
-    await parts.db.selectFrom('appraisal').select('id').where('officialId', '=', head.id).executeTakeFirst(),
+    await deps.db.selectFrom('appraisal').select('id').where('officialId', '=', head.id).executeTakeFirst(),
     undefined,
   )
   const page = await hr.get(own.href)
@@ -185,10 +185,10 @@ test('government employees have a round of their own for the whole year', async 
 })
 
 /** A signed agreement of an office, with one indicator that somebody answers for and its reported results. */
-async function agreementWith(parts: Parts, unitId: string, ownerOfficialId: string) {
-  const recorded = {recordedAt: parts.clock.now(), recordedByName: 'ผู้ทดสอบ', version: 1}
+async function agreementWith(deps: Deps, unitId: string, ownerOfficialId: string) {
+  const recorded = {recordedAt: deps.clock.now(), recordedByName: 'ผู้ทดสอบ', version: 1}
   const agreementId = newId()
-  await parts.db
+  await deps.db
     .insertInto('agreement')
     .values({
       id: agreementId,
@@ -213,7 +213,7 @@ async function agreementWith(parts: Parts, unitId: string, ownerOfficialId: stri
     })
     .execute()
   const id = newId()
-  await parts.db
+  await deps.db
     .insertInto('indicator')
     .values({
       id,
@@ -231,7 +231,7 @@ async function agreementWith(parts: Parts, unitId: string, ownerOfficialId: stri
       ...recorded,
     })
     .execute()
-  await parts.db
+  await deps.db
     .insertInto('indicatorResult')
     .values({
       id: newId(),
@@ -248,13 +248,13 @@ async function agreementWith(parts: Parts, unitId: string, ownerOfficialId: stri
 
 test('the indicators somebody answers for in a signed agreement stand on his form, with the level that was reported', async (t) => {
   const office = await appraisalOffice(t)
-  const {parts, official, colleague, head, id} = office
-  await agreementWith(parts, id(treasury), official.id)
+  const {deps, official, colleague, head, id} = office
+  await agreementWith(deps, id(treasury), official.id)
   await openRound(t, office)
-  const {share} = await formOf(parts, official.id)
+  const {share} = await formOf(deps, official.id)
   const [result] = (await head.client.getJson(share())).json().share.results
   t.like(result, {name: 'ร้อยละการเบิกจ่ายงบลงทุน', weight: '100', target: '60 / 65 / 70 / 75 / 80 ร้อยละ'})
-  const other = await formOf(parts, colleague.id)
+  const other = await formOf(deps, colleague.id)
   t.deepEqual((await head.client.getJson(other.share())).json().share.results, [])
   await sendNow(t, head.client, `${share()}/indicators`, {name0: result.name, weight0: '100', agreed: 'yes'})
   t.is((await head.client.getJson(`${share()}/scores`)).json().form.fields.result1.value, '3.5')

@@ -3,7 +3,7 @@ import fc from 'fast-check'
 import {can, roles, visible} from '#core'
 import {newId} from '#lib'
 import type {AppraisalTable} from '#modules/performance/appraisal/tables.ts'
-import {testParts} from '../../support/app.ts'
+import {testDeps} from '../../support/app.ts'
 import {officialIn} from '../../support/officials.ts'
 import {person} from '../../support/people.ts'
 import {province} from '../../support/province.ts'
@@ -13,11 +13,11 @@ const states = ['under-way', 'scored', 'forwarded', 'reviewed', 'told', 'acknowl
 const actions = ['read', 'keep', 'review', 'transcribe', 'witness', 'develop', 'acknowledge', 'grieve'] as const
 
 test('a list holds exactly the forms and results that each may see, over generated forms of every state', async (t) => {
-  const parts = await testParts(t)
-  const {id} = await province(parts)
+  const deps = await testDeps(t)
+  const {id} = await province(deps)
   const units = places.map(id)
   const people: string[] = []
-  for (let count = 0; count < 4; count += 1) people.push(await officialIn(parts, units[count % 3] ?? ''))
+  for (let count = 0; count < 4; count += 1) people.push(await officialIn(deps, units[count % 3] ?? ''))
   const someone = fc.option(fc.constantFrom(...people), {nil: null})
   const office = fc.option(fc.constant('governor' as const), {nil: null})
   const generated = fc.record({
@@ -49,13 +49,13 @@ test('a list holds exactly the forms and results that each may see, over generat
       acknowledgedOn: null,
       refusalWitness: null,
       refusalReason: null,
-      recordedAt: parts.clock.now(),
+      recordedAt: deps.clock.now(),
       recordedByName: 'ผู้ทดสอบ',
       version: 1,
       ...made,
     }),
   )
-  const {db} = parts
+  const {db} = deps
   const round = {
     unitId: units[0] ?? '',
     staffKind: 'ข้าราชการ',
@@ -81,7 +81,7 @@ test('a list holds exactly the forms and results that each may see, over generat
     announcementNumber: null,
     openedAt: null,
     toldOn: null,
-    recordedAt: parts.clock.now(),
+    recordedAt: deps.clock.now(),
     recordedByName: 'ผู้ทดสอบ',
     version: 1,
   }
@@ -100,7 +100,7 @@ test('a list holds exactly the forms and results that each may see, over generat
     {officialId: people[2] ?? null, roles: ['unit-head' as const], unitId: units[2] ?? null},
   ]
   for (const reader of readers) {
-    const {ability} = (await person(parts, reader)).caller
+    const {ability} = (await person(deps, reader)).caller
     for (const [subject, action] of [
       ...actions.map((each) => ['Appraisal', each] as const),
       ['AppraisalResult', 'read'] as const,
@@ -122,7 +122,7 @@ test('a list holds exactly the forms and results that each may see, over generat
   }
   const sees = async (role: (typeof roles)[number]) => {
     const {ability} = (
-      await person(parts, {roles: [role], unitId: role === 'administrator' ? null : (units[0] ?? null)})
+      await person(deps, {roles: [role], unitId: role === 'administrator' ? null : (units[0] ?? null)})
     ).caller
     return rows.some((row) => can(ability, 'read', 'Appraisal', row) || can(ability, 'read', 'AppraisalResult', row))
   }

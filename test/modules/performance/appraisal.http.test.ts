@@ -15,9 +15,9 @@ import {problemsIn, send} from '../../support/meetings.ts'
 
 test('a round goes from its announcement to the signature of the official', async (t) => {
   const office = await appraisalOffice(t)
-  const {parts, hr, governor, head, official, colleague, clerk, admin} = office
+  const {deps, hr, governor, head, official, colleague, clerk, admin} = office
   const round = await openRound(t, office)
-  const {address, share, form} = await formOf(parts, official.id)
+  const {address, share, form} = await formOf(deps, official.id)
   t.is(form.assessorId, head.id)
   t.is(form.reviewerOffice, 'governor')
 
@@ -55,11 +55,11 @@ test('a round goes from its announcement to the signature of the official', asyn
   t.is(told.reviews[0].reason, 'งานเร่งด่วนช่วงปลายปีควรได้มากกว่านี้')
   t.regex((await official.client.get(`${address}/print`)).text, /84\.20[\s\S]*ดีมาก[\s\S]*มีความเห็นต่าง/)
   await send(t, official.client, `${address}/acknowledgement`, {version: told.acknowledge.form.version.toString()})
-  t.is((await formOf(parts, official.id)).form.state, 'acknowledged')
+  t.is((await formOf(deps, official.id)).form.state, 'acknowledged')
 
   for (const other of [colleague.client, clerk, admin, office.otherHead.client])
     t.is((await other.get(address)).status, 404)
-  t.like((await verifyTrail(parts.db)) as object, {problems: []})
+  t.like((await verifyTrail(deps.db)) as object, {problems: []})
 })
 
 test('the announcement says all that is wrong with it at once, and nothing typed is lost', async (t) => {
@@ -96,8 +96,8 @@ test('the announcement says all that is wrong with it at once, and nothing typed
 test('weights of 99.99, levels over the scale and forms that are not finished are refused at their fields', async (t) => {
   const office = await appraisalOffice(t)
   await openRound(t, office)
-  const {head, official, parts} = office
-  const {share} = await formOf(parts, official.id)
+  const {head, official, deps} = office
+  const {share} = await formOf(deps, official.id)
   const short = await head.client.post(`${share()}/indicators`, {...indicators, weight1: '39.99', version: '1'})
   t.is(short.status, 422)
   t.regex(short.text, /รวมได้ 99\.99/)
@@ -112,8 +112,8 @@ test('weights of 99.99, levels over the scale and forms that are not finished ar
 test('two who score one form lose nothing: the later one sees both', async (t) => {
   const office = await appraisalOffice(t)
   await openRound(t, office)
-  const {head, official, parts} = office
-  const {share} = await formOf(parts, official.id)
+  const {head, official, deps} = office
+  const {share} = await formOf(deps, official.id)
   await sendNow(t, head.client, `${share()}/indicators`, {...indicators, agreed: 'yes'})
   const draft = {...levels('3'), finished: '', version: '2'}
   const answers = await Promise.all(
@@ -128,10 +128,10 @@ test('two who score one form lose nothing: the later one sees both', async (t) =
 
 test('whoever moved in mid-round is scored by both heads, each for his days and neither seeing the other', async (t) => {
   const office = await appraisalOffice(t)
-  const {parts, head, otherHead, official, hr, id} = office
-  await moved(parts, official.id, id('สำนักงานวัฒนธรรมจังหวัดมุกดาหาร'), '2027-01-01')
+  const {deps, head, otherHead, official, hr, id} = office
+  await moved(deps, official.id, id('สำนักงานวัฒนธรรมจังหวัดมุกดาหาร'), '2027-01-01')
   await openRound(t, office)
-  const {address, share, shares, form} = await formOf(parts, official.id)
+  const {address, share, shares, form} = await formOf(deps, official.id)
   t.deepEqual(
     shares.map(({days, assessorId, startsOn, endsOn}) => [assessorId, startsOn, endsOn, days]),
     [
@@ -151,15 +151,15 @@ test('whoever moved in mid-round is scored by both heads, each for his days and 
     await sendNow(t, client, `${share(at)}/scores`, levels(level))
   }
   // 100 for 92 days and 60 for 90
-  t.is((await formOf(parts, official.id)).form.score, Math.round(((100 * 92 + 60 * 90) / 182) * 100))
+  t.is((await formOf(deps, official.id)).form.score, Math.round(((100 * 92 + 60 * 90) / 182) * 100))
   t.regex((await hr.get(address)).text, /92 วัน/)
 })
 
 test('HR names another assessor, never the official himself nor one whom he assesses', async (t) => {
   const office = await appraisalOffice(t)
-  const {parts, hr, head, official, colleague} = office
+  const {deps, hr, head, official, colleague} = office
   await openRound(t, office)
-  const own = await formOf(parts, official.id)
+  const own = await formOf(deps, official.id)
   const assign = async (form: typeof own, assessor: string) => {
     const path = `${form.share()}/assessor`
     const version = String((await hr.getJson(path)).json().form.version)
@@ -168,19 +168,19 @@ test('HR names another assessor, never the official himself nor one whom he asse
   t.regex((await assign(own, 'วีระ ขยันยิ่ง')).text, /ผู้ประเมินต้องไม่ใช่ผู้รับการประเมินเอง/)
   t.regex((await assign(own, 'ไม่มี ผู้นี้')).text, /ไม่พบ “ไม่มี ผู้นี้”/)
   t.is((await assign(own, 'มานะ อดทน')).status, 303)
-  t.is((await formOf(parts, official.id)).form.assessorId, colleague.id)
-  t.is((await formOf(parts, official.id)).form.reviewerId, head.id)
-  const circle = await assign(await formOf(parts, colleague.id), 'วีระ ขยันยิ่ง')
+  t.is((await formOf(deps, official.id)).form.assessorId, colleague.id)
+  t.is((await formOf(deps, official.id)).form.reviewerId, head.id)
+  const circle = await assign(await formOf(deps, colleague.id), 'วีระ ขยันยิ่ง')
   t.is(circle.status, 422)
   t.regex(circle.text, /วนกัน/)
 })
 
 test('a superior agrees to a page of results at once, but not to one that was scored anew since he saw it', async (t) => {
   const office = await appraisalOffice(t)
-  const {parts, governor, head, official, colleague} = office
+  const {deps, governor, head, official, colleague} = office
   await openRound(t, office)
   for (const {id} of [official, colleague]) {
-    const {share} = await formOf(parts, id)
+    const {share} = await formOf(deps, id)
     await sendNow(t, head.client, `${share()}/indicators`, {...indicators, agreed: 'yes'})
     await sendNow(t, head.client, `${share()}/scores`, levels('4'))
   }
@@ -190,21 +190,21 @@ test('a superior agrees to a page of results at once, but not to one that was sc
     old.items.map(({badge}: {badge: {label: string}}) => badge.label),
     ['80.00 ดีมาก', '80.00 ดีมาก'],
   )
-  const {share} = await formOf(parts, colleague.id)
+  const {share} = await formOf(deps, colleague.id)
   await send(t, head.client, `${share()}/reopening`)
   await sendNow(t, head.client, `${share()}/scores`, levels('5'))
   t.is((await governor.post(old.agree.action)).status, 409)
-  t.is((await formOf(parts, official.id)).form.state, 'scored', 'all or none')
+  t.is((await formOf(deps, official.id)).form.state, 'scored', 'all or none')
   t.is((await head.client.post((await seen()).agree.action)).status, 403)
   await send(t, governor, (await seen()).agree.action)
-  for (const {id} of [official, colleague]) t.is((await formOf(parts, id)).form.state, 'reviewed')
+  for (const {id} of [official, colleague]) t.is((await formOf(deps, id)).form.state, 'reviewed')
 })
 
 test('an official who will not sign has a witness, and his grievance is hidden from who assessed him', async (t) => {
   const office = await appraisalOffice(t)
-  const {parts, hr, governor, head, official} = office
+  const {deps, hr, governor, head, official} = office
   const round = await openRound(t, office)
-  const {address, share} = await formOf(parts, official.id)
+  const {address, share} = await formOf(deps, official.id)
   await sendNow(t, head.client, `${share()}/indicators`, {...indicators, agreed: 'yes'})
   t.is((await head.client.get(`${address}/paper`)).status, 403)
   await sendNow(t, head.client, `${share()}/scores`, levels('2'))
@@ -223,30 +223,30 @@ test('an official who will not sign has a witness, and his grievance is hidden f
   const {grievances} = (await hr.getJson(address)).json()
   await sendNow(t, hr, grievances[0].decide, {outcome: 'ยกคำร้อง', decidedOn: '5/4/2570'})
   t.regex((await official.client.get(address)).text, /ยกคำร้อง/)
-  t.like((await verifyTrail(parts.db)) as object, {problems: []})
+  t.like((await verifyTrail(deps.db)) as object, {problems: []})
 })
 
 test('HR records who signed the printed form, for an official without an account', async (t) => {
   const office = await appraisalOffice(t)
-  const {parts, hr, governor, head, official} = office
+  const {deps, hr, governor, head, official} = office
   const round = await openRound(t, office)
-  const {address, share} = await formOf(parts, official.id)
+  const {address, share} = await formOf(deps, official.id)
   await sendNow(t, head.client, `${share()}/indicators`, {...indicators, agreed: 'yes'})
   await sendNow(t, head.client, `${share()}/scores`, levels('4'))
   await sendNow(t, governor, `${address}/review`, {agrees: 'yes'})
   await send(t, hr, `${round}/results`)
   t.is((await official.client.get(`${address}/paper`)).status, 403)
   await sendNow(t, hr, `${address}/paper`, {signed: 'yes', on: '5/4/2570'})
-  const {form} = await formOf(parts, official.id)
+  const {form} = await formOf(deps, official.id)
   t.like(form, {state: 'acknowledged', acknowledgedOn: '2027-04-05', refusalWitness: null})
   t.regex((await hr.get(address)).text, /บันทึกการลงนามรับทราบบนกระดาษ/)
 })
 
 test('what superiors signed on paper is written down by HR, and the page says who signed and who recorded', async (t) => {
   const office = await appraisalOffice(t)
-  const {parts, hr, head, official, colleague, clerk} = office
+  const {deps, hr, head, official, colleague, clerk} = office
   const round = await openRound(t, office)
-  const {address, share} = await formOf(parts, official.id)
+  const {address, share} = await formOf(deps, official.id)
   t.is((await clerk.get(`${share()}/scores`)).status, 404)
   await sendNow(t, hr, `${share()}/indicators`, {...indicators, agreed: 'yes'})
   await sendNow(t, hr, `${share()}/scores`, levels('3'))
@@ -267,7 +267,7 @@ test('what superiors signed on paper is written down by HR, and the page says wh
   t.regex((await hr.get(address)).text, /บันทึกคะแนนจากกระดาษ[\s\S]*บันทึกตัวชี้วัดที่ตกลงบนกระดาษ/)
   t.regex((await hr.get(`${address}/print`)).text, /ผู้ว่าราชการจังหวัด มีความเห็นต่าง 2 เมษายน/)
 
-  const other = await formOf(parts, colleague.id)
+  const other = await formOf(deps, colleague.id)
   await sendNow(t, head.client, `${other.share()}/indicators`, {...indicators, agreed: 'yes'})
   await sendNow(t, head.client, `${other.share()}/scores`, levels('4'))
   t.is(
@@ -281,22 +281,22 @@ test('what superiors signed on paper is written down by HR, and the page says wh
   t.is(who?.options.length, 1)
   t.true((await hr.post(action, {on: '5/4/2570', forms: who?.options[0]?.value ?? ''})).status < 400)
   await send(t, hr, `${round}/results`)
-  for (const {id} of [official, colleague]) t.is((await formOf(parts, id)).form.state, 'told')
-  t.like((await verifyTrail(parts.db)) as object, {problems: []})
+  for (const {id} of [official, colleague]) t.is((await formOf(deps, id)).form.state, 'told')
+  t.like((await verifyTrail(deps.db)) as object, {problems: []})
 })
 
 test('who of a list signed the printed form is recorded at once, and the others wait on', async (t) => {
   const office = await appraisalOffice(t)
-  const {parts, hr, governor, head, official, colleague} = office
+  const {deps, hr, governor, head, official, colleague} = office
   const round = await openRound(t, office)
   for (const {id} of [official, colleague]) {
-    const {address, share} = await formOf(parts, id)
+    const {address, share} = await formOf(deps, id)
     await sendNow(t, head.client, `${share()}/indicators`, {...indicators, agreed: 'yes'})
     await sendNow(t, head.client, `${share()}/scores`, levels('4'))
     await sendNow(t, governor, `${address}/review`, {agrees: 'yes'})
   }
   await send(t, hr, `${round}/results`)
-  await parts.db.updateTable('account').set({officialId: null}).where('officialId', '=', colleague.id).execute()
+  await deps.db.updateTable('account').set({officialId: null}).where('officialId', '=', colleague.id).execute()
   const list = `/appraisal/waiting?step=acknowledge&round=${round.split('/').at(-1)}`
   const {signed, items} = (await hr.getJson(list)).json()
   t.deepEqual(items.map(({noAccount}: {noAccount: boolean}) => noAccount).sort(), [false, true])
@@ -309,15 +309,15 @@ test('who of a list signed the printed form is recorded at once, and the others 
   t.is((await hr.post(action, {on: '5/4/2580', forms: first})).status, 422)
   t.true((await hr.post(action, {on: '5/4/2570', forms: first})).status < 400)
   t.is((await hr.post(action, {on: '5/4/2570', forms: first})).status, 409)
-  const states = await Promise.all([official, colleague].map(async ({id}) => (await formOf(parts, id)).form.state))
+  const states = await Promise.all([official, colleague].map(async ({id}) => (await formOf(deps, id)).form.state))
   t.deepEqual(states.sort(), ['acknowledged', 'told'])
 })
 
 test('what waits stands on the page of each, and every page is valid HTML', async (t) => {
   const office = await appraisalOffice(t)
-  const {parts, hr, governor, head, official} = office
+  const {deps, hr, governor, head, official} = office
   const round = await openRound(t, office)
-  const {address, share} = await formOf(parts, official.id)
+  const {address, share} = await formOf(deps, official.id)
   t.regex((await head.client.get('/')).text, /ตกลงตัวชี้วัดกับผู้ที่ท่านประเมิน/)
   await sendNow(t, head.client, `${share()}/indicators`, {...indicators, agreed: 'yes'})
   t.regex((await official.client.get('/')).text, /ประเมินตนเอง/)
@@ -356,24 +356,24 @@ test('what waits stands on the page of each, and every page is valid HTML', asyn
 
 test('one person has one appraisal for one period, and a round that was never used can be removed', async (t) => {
   const office = await appraisalOffice(t)
-  const {parts, hr, id, official} = office
+  const {deps, hr, id, official} = office
   const round = await openRound(t, office)
   await send(t, hr, '/appraisal/rounds', {fiscalYear: '2570', unitId: id('สำนักงานคลังจังหวัดมุกดาหาร')})
-  const own = await parts.db
+  const own = await deps.db
     .selectFrom('appraisalRound')
     .selectAll()
     .where('unitId', '=', id('สำนักงานคลังจังหวัดมุกดาหาร'))
     .orderBy('id')
     .execute()
   const [second, unused] = own
-  await parts.db
+  await deps.db
     .updateTable('appraisalRound')
     .set({state: 'announced'})
     .where('id', '=', second?.id ?? '')
     .execute()
   await send(t, hr, `/appraisal/rounds/${second?.id}/forms`)
-  await doJobs(t, parts)
-  const forms = await parts.db.selectFrom('appraisal').select('roundId').where('officialId', '=', official.id).execute()
+  await doJobs(t, deps)
+  const forms = await deps.db.selectFrom('appraisal').select('roundId').where('officialId', '=', official.id).execute()
   t.deepEqual(forms, [{roundId: round.split('/').at(-1) ?? ''}])
 
   const address = `/appraisal/rounds/${unused?.id}`

@@ -2,7 +2,7 @@ import test, {type ExecutionContext} from 'ava'
 import {newId} from '#lib'
 import {wordType} from '#services/documents'
 import {agreementRow, indicatorRow, resultRow} from '../../support/agreement-rows.ts'
-import {type Client, serve, testParts} from '../../support/app.ts'
+import {type Client, serve, testDeps} from '../../support/app.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {person} from '../../support/people.ts'
 import {province} from '../../support/province.ts'
@@ -14,30 +14,30 @@ import {parseSheet} from '../../support/sheet.ts'
  * reports nothing on it.
  */
 async function house(t: ExecutionContext) {
-  const parts = await testParts(t)
-  const {id} = await province(parts)
+  const deps = await testDeps(t)
+  const {id} = await province(deps)
   const provinceId = id('จังหวัดมุกดาหาร')
-  const top = await agreementRow(parts, provinceId)
+  const top = await agreementRow(deps, provinceId)
   const indicators: string[] = []
-  for (const number of [1, 2, 3, 4]) indicators.push(await indicatorRow(parts, top, {number}))
+  for (const number of [1, 2, 3, 4]) indicators.push(await indicatorRow(deps, top, {number}))
   const [first = '', second = '', third = ''] = indicators
   const result = (indicatorId: string, period: number, value: number | null, score: number) =>
-    resultRow(parts, {indicatorId, agreementId: top, period, value, score})
+    resultRow(deps, {indicatorId, agreementId: top, period, value, score})
   await result(first, 3, 1_000_000, 500_000)
   await result(second, 3, 650_000, 150_000)
   await result(third, 3, null, 100_000)
   const below = {framework: 'governor', level: 'agency'} as const
-  const treasury = await agreementRow(parts, id('สำนักงานคลังจังหวัดมุกดาหาร'), below)
-  const carried = await indicatorRow(parts, treasury, {number: 1, weight: 10_000, parentId: first})
-  await resultRow(parts, {indicatorId: carried, agreementId: treasury, period: 3, value: 800_000, score: 300_000})
-  const farming = await agreementRow(parts, id('สำนักงานเกษตรจังหวัดมุกดาหาร'), below)
-  await indicatorRow(parts, farming, {number: 1, weight: 10_000, parentId: second})
-  const client = await serve(t, parts)
+  const treasury = await agreementRow(deps, id('สำนักงานคลังจังหวัดมุกดาหาร'), below)
+  const carried = await indicatorRow(deps, treasury, {number: 1, weight: 10_000, parentId: first})
+  await resultRow(deps, {indicatorId: carried, agreementId: treasury, period: 3, value: 800_000, score: 300_000})
+  const farming = await agreementRow(deps, id('สำนักงานเกษตรจังหวัดมุกดาหาร'), below)
+  await indicatorRow(deps, farming, {number: 1, weight: 10_000, parentId: second})
+  const client = await serve(t, deps)
   const as = async (more: Parameters<typeof person>[1]): Promise<Reader> => {
-    const {cookie} = await person(parts, {unitId: provinceId, ...more})
+    const {cookie} = await person(deps, {unitId: provinceId, ...more})
     return {...client.as(cookie), cookie}
   }
-  return {parts, id, top, indicators, treasury, farming, as}
+  return {deps, id, top, indicators, treasury, farming, as}
 }
 
 type Reader = Client & {cookie: string}
@@ -84,10 +84,10 @@ const tilesFor = async (reader: Client, query = ''): Promise<Tile[]> =>
   (await reader.getJson(`/agreements/dashboard${query}`)).json().shown.tiles
 
 test('an indicator whose next report is late stays as weak as it was last reported', async (t) => {
-  const {as, parts} = await house(t)
+  const {as, deps} = await house(t)
   const governor = await as({roles: ['governor']})
   t.like(await tilesFor(governor), [{tone: 'neutral'}, {value: '1'}, {value: '2', tone: 'attention'}])
-  parts.clock.today = () => '2027-04-20'
+  deps.clock.today = () => '2027-04-20'
   t.like(await tilesFor(governor), [
     {tone: 'neutral'},
     {value: '4', tone: 'attention'},
@@ -102,24 +102,24 @@ test('an indicator whose next report is late stays as weak as it was last report
 })
 
 test('no tile is green for what was not reported or is not due', async (t) => {
-  const {as, parts, id} = await house(t)
+  const {as, deps, id} = await house(t)
   const governor = await as({roles: ['governor']})
-  const next = await agreementRow(parts, id('จังหวัดมุกดาหาร'), {fiscalYear: 2571})
-  const indicatorId = await indicatorRow(parts, next, {number: 1})
-  await agreementRow(parts, id('สำนักงานคลังจังหวัดมุกดาหาร'), {fiscalYear: 2571, level: 'agency', state: 'draft'})
+  const next = await agreementRow(deps, id('จังหวัดมุกดาหาร'), {fiscalYear: 2571})
+  const indicatorId = await indicatorRow(deps, next, {number: 1})
+  await agreementRow(deps, id('สำนักงานคลังจังหวัดมุกดาหาร'), {fiscalYear: 2571, level: 'agency', state: 'draft'})
   const tones = async () => (await tilesFor(governor, '?year=2571')).slice(1, 4).map(({tone}) => tone)
   t.deepEqual(await tones(), ['neutral', 'neutral', 'neutral'])
-  await resultRow(parts, {indicatorId, agreementId: next, period: 3, value: 1_000_000, score: 500_000})
-  parts.clock.today = () => '2028-01-10'
+  await resultRow(deps, {indicatorId, agreementId: next, period: 3, value: 1_000_000, score: 500_000})
+  deps.clock.today = () => '2028-01-10'
   t.deepEqual(await tones(), ['good', 'good', 'neutral'])
-  parts.clock.today = () => '2028-04-10'
+  deps.clock.today = () => '2028-04-10'
   t.deepEqual(await tones(), ['attention', 'neutral', 'neutral'])
 })
 
 test('the Monday page has the late reports and the weak indicators, each on its own', async (t) => {
-  const {as, parts, farming} = await house(t)
-  const report = {period: 3, endsOn: '2026-12-31', recordedAt: parts.clock.now(), recordedByName: '-', version: 1}
-  await parts.db
+  const {as, deps, farming} = await house(t)
+  const report = {period: 3, endsOn: '2026-12-31', recordedAt: deps.clock.now(), recordedByName: '-', version: 1}
+  await deps.db
     .insertInto('agreementReport')
     .values({id: newId(), agreementId: farming, ...report})
     .execute()
@@ -132,7 +132,7 @@ test('the Monday page has the late reports and the weak indicators, each on its 
 })
 
 test('the dashboard goes to a meeting on paper, in Word, and as a workbook that is told in the trail', async (t) => {
-  const {parts, as} = await house(t)
+  const {deps, as} = await house(t)
   const governor = await as({roles: ['governor']})
   const {print, export: workbook} = (await governor.getJson('/agreements/dashboard')).json()
   const paper = await governor.get(print)
@@ -143,7 +143,7 @@ test('the dashboard goes to a meeting on paper, in Word, and as a workbook that 
   const rows = await rowsAt(governor, workbook.href)
   t.is(rows.length, 7, 'the headings and six indicators')
   t.deepEqual(rows[1]?.cells.slice(3, 11), [1, 'ร้อยละของงานที่ 1', 25, 'ร้อยละ', 100, 3, 100, 5])
-  const told = await parts.db.selectFrom('event').select('type').where('type', 'like', 'performance.%').execute()
+  const told = await deps.db.selectFrom('event').select('type').where('type', 'like', 'performance.%').execute()
   t.deepEqual(told, [{type: 'performance.agreements.exported'}])
 })
 
@@ -165,10 +165,10 @@ test('what nobody carries of the province is named with its weight, also in the 
 })
 
 test('an agreement stands beside those of the years before, though their scales differ', async (t) => {
-  const {parts, id, as, top} = await house(t)
-  const before = await agreementRow(parts, id('จังหวัดมุกดาหาร'), {fiscalYear: 2569, scale: '50-75-100'})
-  const same = await indicatorRow(parts, before, {number: 3, name: 'ร้อยละของ งานที่ 1', weight: 10_000})
-  await resultRow(parts, {indicatorId: same, agreementId: before, period: 12, value: 700_000, score: 7_500_000})
+  const {deps, id, as, top} = await house(t)
+  const before = await agreementRow(deps, id('จังหวัดมุกดาหาร'), {fiscalYear: 2569, scale: '50-75-100'})
+  const same = await indicatorRow(deps, before, {number: 3, name: 'ร้อยละของ งานที่ 1', weight: 10_000})
+  await resultRow(deps, {indicatorId: same, agreementId: before, period: 12, value: 700_000, score: 7_500_000})
   const governor = await as({roles: ['governor']})
   const page = (await governor.getJson(`/agreements/${top}/years`)).json()
   t.deepEqual(
@@ -195,9 +195,9 @@ test('who reads no agreement finds no dashboard', async (t) => {
 })
 
 test('the dashboard costs the same number of queries however many agreements there are', async (t) => {
-  const {parts, id, as} = await house(t)
+  const {deps, id, as} = await house(t)
   const governor = await as({roles: ['governor']})
-  const queries = countQueries(parts)
+  const queries = countQueries(deps)
   await governor.getJson('/agreements/dashboard')
   const cost = async () => {
     queries.reset()
@@ -206,8 +206,8 @@ test('the dashboard costs the same number of queries however many agreements the
   }
   const few = await cost()
   for (let at = 0; at < 10; at++) {
-    const more = await agreementRow(parts, id('สำนักงานแรงงานจังหวัดมุกดาหาร'), {framework: 'governor', level: 'agency'})
-    for (const number of [1, 2, 3]) await indicatorRow(parts, more, {number})
+    const more = await agreementRow(deps, id('สำนักงานแรงงานจังหวัดมุกดาหาร'), {framework: 'governor', level: 'agency'})
+    for (const number of [1, 2, 3]) await indicatorRow(deps, more, {number})
   }
   t.is(await cost(), few)
   t.true(few <= 7, `${few}`)

@@ -4,7 +4,7 @@ import {followJob} from '#modules/performance/appraisal/appraisal.ts'
 import {announcement} from '#modules/performance/round/announcement.paper.ts'
 import {verifyTrail} from '#services/history'
 import {planJob} from '#services/jobs'
-import {testParts} from '../../support/app.ts'
+import {testDeps} from '../../support/app.ts'
 import {
   appraisalOffice,
   doJobs,
@@ -33,15 +33,15 @@ const idOf = (address: string) => address.split('/').at(-1) ?? ''
 /** A round in which everybody is told, with the word in all that can be written about one official. */
 async function toldRound(t: ExecutionContext) {
   const office = await appraisalOffice(t)
-  const {parts, nobody, id, hr, head, official, governor} = office
+  const {deps, nobody, id, hr, head, official, governor} = office
   const round = await openRound(t, office)
   await send(t, hr, `${round}/reminders/agree`)
-  const {address, share} = await formOf(parts, official.id)
+  const {address, share} = await formOf(deps, official.id)
   await sendNow(t, head.client, `${share()}/indicators`, {...indicators, name0: word, target0: word, agreed: 'yes'})
   await send(t, official.client, `${address}/development`, {need: 'การเขียนหนังสือ', way: 'อบรม', period: 'ต้นปี'})
   await sendNow(t, head.client, `${share()}/scores`, {...levels('5'), comment: word, result1Note: word})
   await sendNow(t, governor, `${address}/review`, {agrees: 'no', reason: word})
-  await parts.db
+  await deps.db
     .updateTable('appraisal')
     .set({scoredAt: '2027-04-01T03:00:00.000Z'})
     .where('scoredAt', 'is not', null)
@@ -49,35 +49,35 @@ async function toldRound(t: ExecutionContext) {
   const {committeeId, meetingId, secretary} = await screeningCommittee(t, office)
   await send(t, hr, `${round}/screening`, {committeeId, version: '0'})
   await send(t, secretary, `${round}/opinions`, {meetingId, form: idOf(address), agrees: 'yes', opinion: word})
-  await parts.db.updateTable('appraisal').set({state: 'reviewed'}).execute()
-  await parts.db.updateTable('appraisalRound').set({method: word}).where('id', '=', idOf(round)).execute()
+  await deps.db.updateTable('appraisal').set({state: 'reviewed'}).execute()
+  await deps.db.updateTable('appraisalRound').set({method: word}).where('id', '=', idOf(round)).execute()
   await send(t, hr, `${round}/results`)
   await sendNow(t, hr, `${address}/paper`, {signed: 'no', on: day, witness: 'นางพยาน รู้เห็น', reason: word})
   await send(t, hr, `${round}/honours`, {publishedOn: day, number: word, percent0: '3.5', percent1: '3', version: '0'})
   const as = async (role: 'head-of-office' | 'privacy-officer') =>
-    nobody.as((await person(parts, {roles: [role], unitId: id(provinceName)})).cookie)
-  const steps = disposalsIn(t, parts, {chief: await as('head-of-office'), governor})
+    nobody.as((await person(deps, {roles: [role], unitId: id(provinceName)})).cookie)
+  const steps = disposalsIn(t, deps, {chief: await as('head-of-office'), governor})
   return {
     ...office,
     ...steps,
     round,
     address,
     dpo: await as('privacy-officer'),
-    on: (today: string) => Object.assign(parts.clock, {today: () => today}),
+    on: (today: string) => Object.assign(deps.clock, {today: () => today}),
     offered: () => steps.offered(hr, 'appraisal'),
     object: () => send(t, secretary, `${round}/opinions`, {meetingId, agrees: 'no', opinion: word}),
     grieve: () => send(t, official.client, `${address}/grievances`, {reason: word, filedOn: day, filedWith: word}),
     async decide(decidedOn: string) {
-      const {id} = await parts.db.selectFrom('appraisalGrievance').select('id').executeTakeFirstOrThrow()
+      const {id} = await deps.db.selectFrom('appraisalGrievance').select('id').executeTakeFirstOrThrow()
       await sendNow(t, hr, `${address}/grievances/${id}`, {outcome: word, decidedOn})
     },
     /** Opens the second round of the year, without its way through the governor. */
     async openNext() {
-      const second = parts.db.selectFrom('appraisalRound').select('id').where('number', '=', 2)
+      const second = deps.db.selectFrom('appraisalRound').select('id').where('number', '=', 2)
       const {id} = await second.executeTakeFirstOrThrow()
-      await parts.db.updateTable('appraisalRound').set({state: 'announced'}).where('id', '=', id).execute()
+      await deps.db.updateTable('appraisalRound').set({state: 'announced'}).where('id', '=', id).execute()
       await send(t, hr, `/appraisal/rounds/${id}/forms`)
-      await doJobs(t, parts)
+      await doJobs(t, deps)
       return id
     },
   }
@@ -85,26 +85,26 @@ async function toldRound(t: ExecutionContext) {
 
 test('a round goes with its forms and papers; files, plans and the next round stay', async (t) => {
   const office = await toldRound(t)
-  const {parts, hr, official, clerk, admin, round, address, on} = office
+  const {deps, hr, official, clerk, admin, round, address, on} = office
   await office.grieve()
   await office.decide(day)
   const plan = await send(t, official.client, `/duties/development/plans?appraisal=${idOf(address)}`)
-  const forms = (await parts.db.selectFrom('appraisal').select('id').execute()).map(({id}) => id)
+  const forms = (await deps.db.selectFrom('appraisal').select('id').execute()).map(({id}) => id)
   const next = await office.openNext()
-  await checkAll(parts, {asOf: '2027-04-01'})
+  await checkAll(deps, {asOf: '2027-04-01'})
   on(runOut)
   const list = await office.listed(hr, 'appraisal')
   await list.approve()
-  const before = await rowsWith(parts)
+  const before = await rowsWith(deps)
   for (const table of ['rule_result', 'rule_result_past', 'rule_result_of_day', 'individual_plan'])
     t.true(tablesAmong(before, forms).includes(table), table)
-  t.true((await tablesWith(parts, word)).includes('issued_paper'))
-  const nextForms = await parts.db.selectFrom('appraisal').select('id').where('roundId', '=', next).execute()
+  t.true((await tablesWith(deps, word)).includes('issued_paper'))
+  const nextForms = await deps.db.selectFrom('appraisal').select('id').where('roundId', '=', next).execute()
   t.is(nextForms.length, 4)
 
   t.deepEqual(await list.destroy(), ['destroyed'])
-  await checkAll(parts, {full: true})
-  const after = await rowsWith(parts)
+  await checkAll(deps, {full: true})
+  const after = await rowsWith(deps)
   t.deepEqual(tablesAmong(after, [word, 'พยาน รู้เห็น']), [])
   t.deepEqual(tablesAmong(after, forms), ['event'])
   t.deepEqual(tablesAmong(after, [idOf(round)]), ['appraisal_round', 'disposal_line', 'event', 'job'])
@@ -113,8 +113,8 @@ test('a round goes with its forms and papers; files, plans and the next round st
   t.deepEqual(tablesAmong(changed, [next, ...nextForms.map(({id}) => id), 'official_entry ']), [])
   const items = (lines: string[]) => lines.filter((line) => line.startsWith('appraisal_item ')).length
   t.true(items(after) > 0 && items(after) < items(before))
-  t.deepEqual((await verifyTrail(parts.db)).problems, [])
-  t.deepEqual(await announcement.unkept(parts.db, '', 10), [])
+  t.deepEqual((await verifyTrail(deps.db)).problems, [])
+  t.deepEqual(await announcement.unkept(deps.db, '', 10), [])
 
   for (const who of [hr, official.client, clerk]) {
     const {text} = await who.get(round)
@@ -138,7 +138,7 @@ test('a round goes with its forms and papers; files, plans and the next round st
 })
 
 test('a round ends with its last grievance, and not while one or an objection is undecided', async (t) => {
-  const {parts, hr, round, on, offered, listed, grieve, decide, object} = await toldRound(t)
+  const {deps, hr, round, on, offered, listed, grieve, decide, object} = await toldRound(t)
   on('2037-04-30')
   t.deepEqual(await offered(), [])
   on(runOut)
@@ -150,7 +150,7 @@ test('a round ends with its last grievance, and not while one or an objection is
   t.deepEqual(await offered(), [])
   on('2037-06-02')
   t.deepEqual(await offered(), [idOf(round)])
-  const told = parts.db.updateTable('appraisalRound').where('id', '=', idOf(round))
+  const told = deps.db.updateTable('appraisalRound').where('id', '=', idOf(round))
   await told.set({state: 'open'}).execute()
   t.deepEqual(await offered(), [])
   await told.set({state: 'told'}).execute()
@@ -178,25 +178,25 @@ test('a round is held by its code, and by the name of anybody who stands in it',
 })
 
 test('no round takes the emptied rules of a destroyed one, or appraises its time anew', async (t) => {
-  const {parts, hr, id, on, listed, round} = await toldRound(t)
-  await parts.db.deleteFrom('appraisalRound').where('id', '<>', idOf(round)).execute()
+  const {deps, hr, id, on, listed, round} = await toldRound(t)
+  await deps.db.deleteFrom('appraisalRound').where('id', '<>', idOf(round)).execute()
   await send(t, hr, '/appraisal/rounds', {fiscalYear: '2570', unitId: id(treasury)})
-  const own = parts.db.updateTable('appraisalRound').where('unitId', '=', id(treasury)).where('number', '=', 1)
+  const own = deps.db.updateTable('appraisalRound').where('unitId', '=', id(treasury)).where('number', '=', 1)
   await own.set({state: 'open'}).execute()
   on(runOut)
   const list = await listed(hr, 'appraisal')
   await list.approve()
   t.deepEqual(await list.destroy(), ['destroyed'])
-  await planJob(parts.db, {kind: followJob})
-  await doJobs(t, parts)
-  t.deepEqual(await parts.db.selectFrom('appraisal').select('id').execute(), [])
+  await planJob(deps.db, {kind: followJob})
+  await doJobs(t, deps)
+  t.deepEqual(await deps.db.selectFrom('appraisal').select('id').execute(), [])
   await send(t, hr, '/appraisal/rounds', {fiscalYear: '2580', unitId: id(provinceName)})
-  const empty = await parts.db.selectFrom('appraisalRound').select('id').where('method', '=', '').execute()
+  const empty = await deps.db.selectFrom('appraisalRound').select('id').where('method', '=', '').execute()
   t.deepEqual(empty, [{id: idOf(round)}])
 })
 
 onceOf(test)('the destruction of a round knows every table that points to it or to its forms', async (t) => {
-  t.deepEqual(await columnsLike(await testParts(t), /[._](round|appraisal|share|opinion|screening)_id$/), [
+  t.deepEqual(await columnsLike(await testDeps(t), /[._](round|appraisal|share|opinion|screening)_id$/), [
     'appraisal.round_id',
     'appraisal_development.appraisal_id',
     'appraisal_grievance.appraisal_id',

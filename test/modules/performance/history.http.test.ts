@@ -1,11 +1,11 @@
 import test from 'ava'
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {agreementOffice, indicators, sent} from '../../support/agreements.ts'
 import {appraisalOffice, openRound} from '../../support/appraisals.ts'
 import {scored} from '../../support/screening.ts'
 
-async function toldIn(parts: Parts, subject: string) {
-  const rows = await parts.db
+async function toldIn(deps: Deps, subject: string) {
+  const rows = await deps.db
     .selectFrom('event')
     .innerJoin('eventPayload', 'eventPayload.eventId', 'event.id')
     .select(['type', 'body'])
@@ -16,14 +16,14 @@ async function toldIn(parts: Parts, subject: string) {
 }
 
 test('the history of an agreement names a changed indicator, with what changed and nothing else', async (t) => {
-  const {parts, hr, drafted} = await agreementOffice(t)
+  const {deps, hr, drafted} = await agreementOffice(t)
   const address = await drafted()
   const [first = {}] = indicators
   await sent(t, hr.client, `${address}/indicators`, first)
-  const {id} = await parts.db.selectFrom('indicator').select('id').executeTakeFirstOrThrow()
+  const {id} = await deps.db.selectFrom('indicator').select('id').executeTakeFirstOrThrow()
   const changed = {...first, weight: '30', dataSource: 'ระบบ New GFMIS Thai', version: '1'}
   await sent(t, hr.client, `${address}/indicators/${id}`, changed)
-  const {before, after} = (await toldIn(parts, 'Agreement')).at(-1) ?? {}
+  const {before, after} = (await toldIn(deps, 'Agreement')).at(-1) ?? {}
   t.deepEqual(before, {weight: '40', dataSource: null})
   t.deepEqual(after, {indicator: first.name, weight: '30', dataSource: changed.dataSource})
 })
@@ -33,7 +33,7 @@ test('what an official may not know before he is told stands only in the history
   await openRound(t, office)
   await scored(t, office, office.official.id, '4')
   const fields = async (subject: string) =>
-    (await toldIn(office.parts, subject)).flatMap(({before, after}) => Object.keys({...before, ...after}))
+    (await toldIn(office.deps, subject)).flatMap(({before, after}) => Object.keys({...before, ...after}))
   const secret = ['resultsScore', 'behaviourScore', 'score', 'grade', 'comment']
   t.is(new Set(await fields('AppraisalResult')).intersection(new Set(secret)).size, 4, 'nobody commented')
   t.deepEqual(

@@ -7,8 +7,8 @@ const whole = {...indicators[0], weight: '100'}
 
 test('an official gives his own agreement: by sending it he signs, and the head of his agency receives it', async (t) => {
   const office = await agreementOffice(t)
-  const {head, governor, hr, staff, parts, unitId} = office
-  const officialId = await officialIn(parts, unitId, {firstName: 'หก'})
+  const {head, governor, hr, staff, deps, unitId} = office
+  const officialId = await officialIn(deps, unitId, {firstName: 'หก'})
   const official = await staff(null, 'นายหก', {officialId})
   const address = await sent(t, official.client, '/agreements', {kind: 'agency.person', fiscalYear: '2570'})
   await sent(t, official.client, `${address}/indicators`, whole)
@@ -19,7 +19,7 @@ test('an official gives his own agreement: by sending it he signs, and the head 
   t.is((await sign(office, head, paper, {outcome: 'sign'})).status, 303)
   t.is((await pageOf(official, address)).badge.label, 'ลงนามครบแล้ว')
 
-  const colleague = await staff(null, 'นายเจ็ด', {officialId: await officialIn(parts, unitId, {firstName: 'เจ็ด'})})
+  const colleague = await staff(null, 'นายเจ็ด', {officialId: await officialIn(deps, unitId, {firstName: 'เจ็ด'})})
   const contact = await staff('agency-hr-clerk', 'เจ้าหน้าที่', {unitId})
   const administrator = await staff('administrator', 'ผู้ดูแลระบบ')
   const [{href}] = (await pageOf(official, address)).indicators

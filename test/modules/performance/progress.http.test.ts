@@ -11,7 +11,7 @@ const april = {today: '2027-04-05'}
 
 test('progress is reported with evidence, scored between the levels, and sent as a self-assessment', async (t) => {
   const office = await agreementOffice(t, april)
-  const {head, clerk, hr, governor, parts} = office
+  const {head, clerk, hr, governor, deps} = office
   const address = await office.signed()
   t.regex((await clerk.client.get('/')).text, /รายงานคำรับรองที่ครบรอบแล้ว ยังไม่ส่ง/)
   const [first, second, third] = (await pageOf(clerk, address)).indicators.map(({href}: {href: string}) => href)
@@ -44,7 +44,7 @@ test('progress is reported with evidence, scored between the levels, and sent as
   await sent(t, clerk.client, `${first}/results/6`, {value: '90', version: '1'})
   for (const path of [report, `${report}/edit`, first, `${first}/results/6`, `${third}/results/6`])
     t.deepEqual(await htmlProblems((await head.client.get(path)).text), [], path)
-  t.like((await verifyTrail(parts.db)) as object, {problems: []})
+  t.like((await verifyTrail(deps.db)) as object, {problems: []})
 })
 
 test('two who report one result: the second is told, and nothing is lost', async (t) => {
@@ -61,8 +61,8 @@ test('two who report one result: the second is told, and nothing is lost', async
 
 test('whoever answers for an indicator reports it, and finds nothing else of the agreement', async (t) => {
   const office = await agreementOffice(t, april)
-  const {hr, staff, parts, unitId} = office
-  const officialId = await officialIn(parts, unitId, {firstName: 'ห้า', surname: 'รับผิดชอบ'})
+  const {hr, staff, deps, unitId} = office
+  const officialId = await officialIn(deps, unitId, {firstName: 'ห้า', surname: 'รับผิดชอบ'})
   const owner = await staff(null, 'นายห้า', {officialId})
   const address = await office.drafted()
   await sent(t, hr.client, `${address}/indicators`, {...indicators[0], owner: 'ห้า รับผิดชอบ', weight: '50'})

@@ -7,7 +7,7 @@ import {parseSheet} from '../../support/sheet.ts'
 
 test('a round of which some were told says how many, and a screening committee can still be named', async (t) => {
   const office = await appraisalOffice(t)
-  const {parts, hr, official, colleague, head, otherHead} = office
+  const {deps, hr, official, colleague, head, otherHead} = office
   const round = await openRound(t, office)
   const {committeeId} = await screeningCommittee(t, office)
   await scored(t, office, official.id, '4')
@@ -20,7 +20,7 @@ test('a round of which some were told says how many, and a screening committee c
   t.deepEqual(await labels(), ['แจ้งผลแล้วบางส่วน'])
   await send(t, hr, `${round}/screening`, {committeeId, version: '0'})
 
-  await parts.db
+  await deps.db
     .updateTable('appraisal')
     .set({state: 'reviewed', score: 8000, grade: 'ดีมาก'})
     .where('officialId', 'in', [colleague.id, head.id, otherHead.id])
@@ -46,9 +46,9 @@ test('results that can be told stand on the first page of HR, and lead to their 
 
 test('from somebody who is scored a way leads to the next who waits for a score, and so with indicators', async (t) => {
   const office = await appraisalOffice(t)
-  const {parts, head, official, colleague} = office
+  const {deps, head, official, colleague} = office
   await openRound(t, office)
-  const [first, second] = [await formOf(parts, official.id), await formOf(parts, colleague.id)]
+  const [first, second] = [await formOf(deps, official.id), await formOf(deps, colleague.id)]
   const following = async (path: string) => (await head.client.getJson(path)).json().following
   for (const {share} of [first, second])
     await sendNow(t, head.client, `${share()}/indicators`, {...indicators, agreed: 'yes'})
@@ -63,7 +63,7 @@ test('from somebody who is scored a way leads to the next who waits for a score,
 
 test('the results of a round lead to an order on pay: HR fills in the new pay and sends the list back', async (t) => {
   const office = await appraisalOffice(t)
-  const {parts, hr, head, official} = office
+  const {deps, hr, head, official} = office
   const round = await openRound(t, office)
   await scored(t, office, official.id, '4')
   const path = `${round}/salary-annex.xlsx`
@@ -71,7 +71,7 @@ test('the results of a round lead to an order on pay: HR fills in the new pay an
   await send(t, hr, `${round}/results`)
   t.is((await head.client.get(path)).status, 403)
   t.true((await hr.getJson(round)).json().follow.some(({href}: {href: string}) => href === path))
-  await parts.db.updateTable('official').set({salary: 2_547_000}).where('id', '=', official.id).execute()
+  await deps.db.updateTable('official').set({salary: 2_547_000}).where('id', '=', official.id).execute()
   const answer = await fetch(hr.url + path, {headers: {cookie: hr.cookie ?? ''}})
   const {rows} = await parseSheet(new Uint8Array(await answer.arrayBuffer()))
   const [headings = [], person = []] = rows.map(({cells}) => cells.map((cell) => textOf(cell)))
@@ -84,7 +84,7 @@ test('the results of a round lead to an order on pay: HR fills in the new pay an
   })
   const annex = await hr.upload(`${order}/annexes`, {}, {field: 'file', name: 'บัญชี.xlsx', bytes: filled})
   await send(t, hr, `${annex.location}/application`)
-  const lines = await parts.db.selectFrom('personnelOrderLine').select(['officialId', 'toSalary']).execute()
+  const lines = await deps.db.selectFrom('personnelOrderLine').select(['officialId', 'toSalary']).execute()
   t.deepEqual(lines, [{officialId: official.id, toSalary: 2_610_000}])
 })
 
@@ -94,7 +94,7 @@ test('the next step of an announced round is its most prominent button, and a le
   const buttonOf = async (words: string) =>
     (await office.hr.get(round)).text.match(new RegExp(`<summary class="([^"]+)">${words}`))?.[1]
   t.is(await buttonOf('ปรับตามทะเบียน'), 'btn')
-  await office.parts.db
+  await office.deps.db
     .updateTable('appraisalRound')
     .set({state: 'announced'})
     .where('openedAt', 'is not', null)

@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import {inWork} from '#core'
-import {type Client, serve, testParts} from '../../support/app.ts'
+import {type Client, serve, testDeps} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {asShown, officialIn} from '../../support/official-form.ts'
@@ -11,25 +11,25 @@ import {province} from '../../support/province.ts'
 const list = '/personnel/certificates'
 
 async function house(t: ExecutionContext) {
-  const parts = await testParts(t)
-  const {id, units} = await province(parts)
-  const official = await officialIn(parts, 1, id(office))
-  const officer = await officialIn(parts, 2, id(office))
+  const deps = await testDeps(t)
+  const {id, units} = await province(deps)
+  const official = await officialIn(deps, 1, id(office))
+  const officer = await officialIn(deps, 2, id(office))
   const unitId = units[0]?.id ?? ''
-  await person(parts, {roles: ['governor'], unitId, name: 'นายวิชัย ปกครองดี'})
-  const client = await serve(t, parts)
-  const owner = client.as((await person(parts, {officialId: official.id})).cookie)
-  const hr = client.as((await person(parts, {roles: ['hr-officer'], unitId, officialId: officer.id})).cookie)
-  const auditor = client.as((await person(parts, {roles: ['auditor'], unitId})).cookie)
+  await person(deps, {roles: ['governor'], unitId, name: 'นายวิชัย ปกครองดี'})
+  const client = await serve(t, deps)
+  const owner = client.as((await person(deps, {officialId: official.id})).cookie)
+  const hr = client.as((await person(deps, {roles: ['hr-officer'], unitId, officialId: officer.id})).cookie)
+  const auditor = client.as((await person(deps, {roles: ['auditor'], unitId})).cookie)
   const base = `/personnel/officials/${official.id}`
-  return {parts, official, officer, owner, hr, auditor, base}
+  return {deps, official, officer, owner, hr, auditor, base}
 }
 
 const waiting = async (client: Client) => (await client.getJson(list)).json().items
 const formAt = async (client: Client, address: string) => asShown((await client.getJson(address)).json().form)
 
 test('an official asks for a certificate with his salary, HR issues it with a number, and it stays as it was', async (t) => {
-  const {parts, official, owner, hr, auditor, base} = await house(t)
+  const {deps, official, owner, hr, auditor, base} = await house(t)
   t.deepEqual(await htmlProblems((await owner.get(`${base}/certificates/new`)).text), [])
   t.is((await auditor.get(`${base}/certificates/new`)).status, 403)
   const asked = await owner.post(`${base}/certificates`, {purpose: 'ประกอบการขอสินเชื่อ', withSalary: 'yes'})
@@ -62,7 +62,7 @@ test('an official asks for a certificate with his salary, HR issues it with a nu
   t.regex(paper.text[0], /นายสมชาย ใจดี เป็นข้าราชการพลเรือนสามัญ ตำแหน่งนักวิชาการเงินและบัญชีชำนาญการ/)
   t.is(paper.text[1], 'หนังสือรับรองฉบับนี้ออกให้เพื่อประกอบการขอสินเชื่อ')
 
-  await inWork(parts, await consoleCaller(parts), async (work) => {
+  await inWork(deps, await consoleCaller(deps), async (work) => {
     await work.db.updateTable('official').set({surname: 'เปลี่ยนแล้ว', salary: 1}).where('id', '=', official.id).execute()
     work.record({type: 'test.official.made', subject: 'Official', subjectId: official.id})
   })

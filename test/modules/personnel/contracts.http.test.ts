@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Role} from '#core'
 import {addMonths} from '#thai'
-import {serve, testDay, testParts} from '../../support/app.ts'
+import {serve, testDay, testDeps} from '../../support/app.ts'
 import {officialIn} from '../../support/official-form.ts'
 import {person} from '../../support/people.ts'
 import {office} from '../../support/personnel-file.ts'
@@ -17,16 +17,16 @@ const thai = (day: string) => {
 }
 
 async function house(t: ExecutionContext) {
-  const parts = await testParts(t)
-  const {id, units} = await province(parts)
+  const deps = await testDeps(t)
+  const {id, units} = await province(deps)
   const provinceId = units[0]?.provinceId ?? ''
-  const served = await serve(t, parts)
-  const as = async (role: Role, unitId = provinceId) => served.as((await person(parts, {roles: [role], unitId})).cookie)
+  const served = await serve(t, deps)
+  const as = async (role: Role, unitId = provinceId) => served.as((await person(deps, {roles: [role], unitId})).cookie)
   const hr = await as('hr-head')
   let number = 0
   const employed = async (firstName: string, to: string | null, from = '2023-10-01') => {
     number += 1
-    const official = await officialIn(parts, number, id(office), {...employee, firstName})
+    const official = await officialIn(deps, number, id(office), {...employee, firstName})
     if (to !== null) {
       const body = {
         contractNumber: `${number}/2566`,
@@ -40,7 +40,7 @@ async function house(t: ExecutionContext) {
     }
     return official
   }
-  return {parts, hr, as, employed, unitId: id(office)}
+  return {deps, hr, as, employed, unitId: id(office)}
 }
 
 const names = (page: {items: {name: string}[]}) => page.items.map(({name}) => name.replace('นาย', '').split(' ')[0])
@@ -93,9 +93,9 @@ test('who may not know of contracts finds nobody by them; the workbook is the re
 })
 
 test('the list asks the same number of questions however many contracts there are', async (t) => {
-  const {hr, parts, employed} = await house(t)
+  const {hr, deps, employed} = await house(t)
   await employed('หนึ่ง', '2027-01-14')
-  const queries = countQueries(parts)
+  const queries = countQueries(deps)
   const asked = async () => {
     queries.reset()
     await hr.getJson(address)

@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import {type Client, serve, testParts} from '../../support/app.ts'
+import {type Client, serve, testDeps} from '../../support/app.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {asShown, officialIn} from '../../support/official-form.ts'
 import {person} from '../../support/people.ts'
@@ -15,18 +15,18 @@ const degree = {
 }
 
 async function house(t: ExecutionContext) {
-  const parts = await testParts(t)
-  const {id, units} = await province(parts)
-  const official = await officialIn(parts, 1, id(office))
-  const other = await officialIn(parts, 2, id(office))
-  const officer = await officialIn(parts, 3, id(office))
-  const client = await serve(t, parts)
+  const deps = await testDeps(t)
+  const {id, units} = await province(deps)
+  const official = await officialIn(deps, 1, id(office))
+  const other = await officialIn(deps, 2, id(office))
+  const officer = await officialIn(deps, 3, id(office))
+  const client = await serve(t, deps)
   const unitId = units[0]?.id ?? ''
-  const owner = client.as((await person(parts, {officialId: official.id})).cookie)
-  const stranger = client.as((await person(parts, {officialId: other.id})).cookie)
-  const hr = client.as((await person(parts, {roles: ['hr-officer'], unitId, officialId: officer.id})).cookie)
+  const owner = client.as((await person(deps, {officialId: official.id})).cookie)
+  const stranger = client.as((await person(deps, {officialId: other.id})).cookie)
+  const hr = client.as((await person(deps, {roles: ['hr-officer'], unitId, officialId: officer.id})).cookie)
   const base = `/personnel/officials/${official.id}`
-  return {parts, owner, stranger, hr, base, ownOfHr: `/personnel/officials/${officer.id}`}
+  return {deps, owner, stranger, hr, base, ownOfHr: `/personnel/officials/${officer.id}`}
 }
 
 const requestsOf = async (client: Client) => (await client.getJson(inbox)).json().items

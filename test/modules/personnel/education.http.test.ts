@@ -14,9 +14,9 @@ async function graduate(t: ExecutionContext) {
   const desk = await hrDesk(t)
   const address = `/personnel/officials/${desk.official.id}`
   t.is((await desk.hr.post(`${address}/entries/education`, master)).status, 303)
-  const {entryId} = await desk.parts.db.selectFrom('officialEntry').select('entryId').executeTakeFirstOrThrow()
-  const caller = await consoleCaller(desk.parts)
-  const exported = async () => (await exportOfficials(desk.parts, caller, {asOf: testDay})).bytes
+  const {entryId} = await desk.deps.db.selectFrom('officialEntry').select('entryId').executeTakeFirstOrThrow()
+  const caller = await consoleCaller(desk.deps)
+  const exported = async () => (await exportOfficials(desk.deps, caller, {asOf: testDay})).bytes
   async function assertEducation(expected: string) {
     const {person, values} = await desk.page(address)
     t.deepEqual([person[0].value, values.education], [expected, expected])
@@ -36,15 +36,15 @@ test('a new degree is the education in file and export, and follows when it is c
 })
 
 test('neither the form nor a workbook copies a degree or contradicts it', async (t) => {
-  const {parts, hr, official, caller, exported, file} = await graduate(t)
+  const {deps, hr, official, caller, exported, file} = await graduate(t)
   t.is((await correct(hr, official.id, {phone: '042-111-111'})).status, 303)
   t.regex((await correct(hr, official.id, {education: 'ปวส.'})).text, /ประวัติการศึกษามี ปริญญาโท รป.ม./)
-  t.like(await importOfficials(parts, caller, await exported()), {unchanged: 1, warnings: []})
+  t.like(await importOfficials(deps, caller, await exported()), {unchanged: 1, warnings: []})
   const stale = [
     'เลขประจำตัวประชาชน,คำนำหน้า,ชื่อ,นามสกุล,วันเกิด,วันบรรจุ,หน่วยงาน,วุฒิการศึกษา',
     `${idOf(1)},นาย,สมชาย,ใจดี,5 มี.ค. 2531,1 ต.ค. 2555,สำนักงานคลังจังหวัดมุกดาหาร,ปวส.`,
   ]
-  const report = await importOfficials(parts, caller, Buffer.from(stale.join('\n')))
+  const report = await importOfficials(deps, caller, Buffer.from(stale.join('\n')))
   t.like(report, {unchanged: 1, warnings: [{column: 'วุฒิการศึกษา'}]})
   t.is((await file())?.education, 'ปริญญาตรี')
 })

@@ -9,7 +9,7 @@ import {vacantSince} from '#modules/personnel/position/occupancy.ts'
 import {addPositions} from '#modules/personnel/position/position.actions.ts'
 import {holdingsOfPositions} from '#modules/personnel/position/position.store.ts'
 import {positionRow} from '#modules/personnel/position/position.ts'
-import {serve, testParts} from '../../support/app.ts'
+import {serve, testDeps} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
 import {officialIn} from '../../support/officials.ts'
 import {person} from '../../support/people.ts'
@@ -30,32 +30,32 @@ type Table = {
 }
 
 async function province(t: ExecutionContext) {
-  const parts = await testParts(t)
-  const {named, units} = await seededUnits(parts)
-  const caller = await consoleCaller(parts)
-  const client = await serve(t, parts)
-  const {cookie} = await person(parts, {roles: ['hr-head'], unitId: named('จังหวัดมุกดาหาร').id})
+  const deps = await testDeps(t)
+  const {named, units} = await seededUnits(deps)
+  const caller = await consoleCaller(deps)
+  const client = await serve(t, deps)
+  const {cookie} = await person(deps, {roles: ['hr-head'], unitId: named('จังหวัดมุกดาหาร').id})
   const add = (inputs: Parameters<typeof positionInput>[]) =>
-    inWork(parts, caller, (work) => {
+    inWork(deps, caller, (work) => {
       const rows = inputs.map(([unitId, more]) => positionRow(positionInput(unitId, more), work.now))
       return addPositions(work, rows, null)
     })
   /** From a day on, the official has another post, title or status. */
   const change = async (id: string, fields: Record<string, string>) => {
-    const row = await visibleOfficial(parts.db, caller.ability, id)
+    const row = await visibleOfficial(deps.db, caller.ability, id)
     if (!row) throw new Error('nobody')
     const body = {...storedValues(row, 'th'), nationalId: '', version: String(row.version), reason: 'คำสั่ง', ...fields}
-    await inWork(parts, caller, (work) => correctOfficial(work, parts.keys, id, body as Record<string, string>))
+    await inWork(deps, caller, (work) => correctOfficial(work, deps.keys, id, body as Record<string, string>))
   }
-  return {parts, named, units, caller, client: client.as(cookie), add, change}
+  return {deps, named, units, caller, client: client.as(cookie), add, change}
 }
 
 test('the table counts posts by unit, kind, type and level, and tells since when nobody holds one', async (t) => {
-  const {named, client, add, change, parts} = await province(t)
+  const {named, client, add, change, deps} = await province(t)
   const [finance, hospital] = [named(treasury).id, named(health).id]
-  await officialIn(parts, finance, {positionNumber: '1'})
-  const moved = await officialIn(parts, finance, {positionNumber: '2'})
-  const gone = await officialIn(parts, finance, {positionNumber: '3'})
+  await officialIn(deps, finance, {positionNumber: '1'})
+  const moved = await officialIn(deps, finance, {positionNumber: '2'})
+  const gone = await officialIn(deps, finance, {positionNumber: '3'})
   await add([
     [finance, {number: '1'}],
     [finance, {number: '2'}],
@@ -92,19 +92,19 @@ test('the table counts posts by unit, kind, type and level, and tells since when
 })
 
 test('since when a post is vacant, the one query says what the story of its holders says', async (t) => {
-  const {named, add, change, parts, caller} = await province(t)
+  const {named, add, change, deps, caller} = await province(t)
   const finance = named(treasury).id
   const numbers = ['1', '2', '3']
   const ids = await add(numbers.map((number) => [finance, {number}]))
-  const official = await officialIn(parts, finance, {positionNumber: '1'})
-  const later = await officialIn(parts, finance, {positionNumber: '3'})
+  const official = await officialIn(deps, finance, {positionNumber: '1'})
+  const later = await officialIn(deps, finance, {positionNumber: '3'})
   await change(official, {positionNumber: '2', postingManner: 'change', postingSince: '1/2/2567'})
   await change(official, {positionNumber: '1', postingManner: 'change', postingSince: '1/2/2568'})
   await change(official, {positionNumber: '9', postingManner: 'change', postingSince: '1/3/2568'})
   await change(later, {status: 'พ้นจากราชการ', statusManner: 'change', statusSince: '1/1/2566'})
-  const today = parts.clock.today()
-  const rows = await establishmentRows(parts.db, caller.ability, {units: null, kind: ''}, today)
-  const holdings = await holdingsOfPositions(parts.db, ids)
+  const today = deps.clock.today()
+  const rows = await establishmentRows(deps.db, caller.ability, {units: null, kind: ''}, today)
+  const holdings = await holdingsOfPositions(deps.db, ids)
   t.deepEqual(
     rows.map(({number, since}) => [number, since]),
     ids.map((id, at) => [numbers[at] ?? '', vacantSince(holdings.get(id) ?? [], today)]),
@@ -116,21 +116,21 @@ test('since when a post is vacant, the one query says what the story of its hold
 })
 
 test('the table of sixty units is one query', async (t) => {
-  const {parts, units, add, caller} = await province(t)
+  const {deps, units, add, caller} = await province(t)
   const sixty = units.slice(0, 60)
   await add(sixty.map(({id}, at) => [id, {number: String(at)}]))
-  const queries = countQueries(parts)
-  const rows = await establishmentRows(parts.db, caller.ability, {units: null, kind: ''}, parts.clock.today())
+  const queries = countQueries(deps)
+  const rows = await establishmentRows(deps.db, caller.ability, {units: null, kind: ''}, deps.clock.today())
   t.is(rows.length, sixty.length)
   t.is(queries.count(), 1)
 })
 
 test('a table of no unit there is can be taken away: it is empty, and the trail names a unit there is', async (t) => {
-  const {client, parts, named} = await province(t)
+  const {client, deps, named} = await province(t)
   for (const list of ['establishment', 'positions'])
     for (const unit of ['x', newId()])
       t.is((await client.get(`/personnel/${list}/export.xlsx?unit=${unit}`)).status, 200, `${list} ${unit}`)
-  const told = await parts.db
+  const told = await deps.db
     .selectFrom('event')
     .select('subjectId')
     .distinct()

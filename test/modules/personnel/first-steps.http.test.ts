@@ -1,12 +1,12 @@
 import test from 'ava'
-import {serve, testParts} from '../../support/app.ts'
+import {serve, testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
 import {seededUnits} from '../../support/units.ts'
 
 test('a new installation tells its administrator all that is left to do, until it is done', async (t) => {
-  const parts = await testParts(t)
-  const client = await serve(t, parts)
-  const admin = client.as((await person(parts, {roles: ['administrator']})).cookie)
+  const deps = await testDeps(t)
+  const client = await serve(t, deps)
+  const admin = client.as((await person(deps, {roles: ['administrator']})).cookie)
   const next = async (who = admin): Promise<string[]> =>
     (await who.getJson('/')).json().awaits.map(({label}: {label: string}) => label.replace('เริ่มใช้งาน: ', ''))
   t.deepEqual(await next(), [
@@ -17,12 +17,12 @@ test('a new installation tells its administrator all that is left to do, until i
     'สร้างบัญชีหัวหน้ากลุ่มงานทรัพยากรบุคคล',
     'นำเข้าหน่วยงานของจังหวัด',
   ])
-  const {units} = await seededUnits(parts)
+  const {units} = await seededUnits(deps)
   const unitId = units.find(({kind}) => kind === 'province')?.id ?? ''
   t.is((await next()).at(-1), 'สร้างบัญชีและให้บทบาทผู้ว่าราชการจังหวัดหรือหัวหน้าสำนักงานจังหวัดก่อนผู้อื่น')
-  await person(parts, {roles: ['governor'], unitId})
-  await person(parts, {roles: ['administrator']})
-  const hr = client.as((await person(parts, {roles: ['hr-head'], unitId})).cookie)
+  await person(deps, {roles: ['governor'], unitId})
+  await person(deps, {roles: ['administrator']})
+  const hr = client.as((await person(deps, {roles: ['hr-head'], unitId})).cookie)
   const named = {value: 'สำนักงานจังหวัดมุกดาหาร', reason: 'เริ่มใช้งาน'}
   t.is((await admin.post('/settings/office.name', named)).status, 303)
   t.is((await admin.post('/health/key')).status, 303)

@@ -2,7 +2,7 @@ import test, {type ExecutionContext} from 'ava'
 import {can, type Role} from '#core'
 import {importOfficials} from '#modules/personnel'
 import {runJobs} from '#services/jobs'
-import {type Client, serve, testParts} from '../../support/app.ts'
+import {type Client, serve, testDeps} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
 import {person as account} from '../../support/people.ts'
 import {fileOf, office, person} from '../../support/personnel-file.ts'
@@ -13,18 +13,18 @@ const health = 'สำนักงานสาธารณสุขจังห�
 const unknown = () => fileOf([person(1, {unit: 'ตึกสอง'}), person(2, {unit: 'ตึก สอง'}), person(3)])
 
 async function desk(t: ExecutionContext) {
-  const parts = await testParts(t)
-  const {id} = await province(parts)
-  const nobody = await serve(t, parts)
+  const deps = await testDeps(t)
+  const {id} = await province(deps)
+  const nobody = await serve(t, deps)
   const as = async (role: Role, unit = 'จังหวัดมุกดาหาร') =>
-    nobody.as((await account(parts, {roles: [role], unitId: id(unit)})).cookie)
+    nobody.as((await account(deps, {roles: [role], unitId: id(unit)})).cookie)
   async function page(client: Client, address: string | null) {
-    await runJobs(parts)
+    await runJobs(deps)
     return (await client.getJson(address ?? '')).json()
   }
   const send = async (client: Client, bytes: Uint8Array) =>
     page(client, (await client.upload('/personnel/imports', {}, {field: 'file', name: 'ก.xlsx', bytes})).location)
-  return {parts, id, as, page, send, hr: await as('hr-officer')}
+  return {deps, id, as, page, send, hr: await as('hr-officer')}
 }
 
 type Seen = {reading: {action: string; form: {version: number}; questions: {field: {name: string}}[]}}
@@ -87,7 +87,7 @@ test('a second tab neither undoes an answer nor applies what it did not show; af
 })
 
 test('a file that lacks a heading is read once somebody says which column it is; rows are named with their sheets', async (t) => {
-  const {parts, page, send, hr} = await desk(t)
+  const {deps, page, send, hr} = await desk(t)
   const {headings, rows} = await cleanTable(await fileOf([person(1), person(2, {salary: 'x'})]))
   const renamed = headings.map((each) => (each === 'วันบรรจุ' ? 'เริ่มนับอายุงาน' : each))
   const sent = await send(hr, workbookOf(laidOut({headings: renamed, rows}, ['sheets'])))
@@ -100,24 +100,24 @@ test('a file that lacks a heading is read once somebody says which column it is;
   ])
   t.is((await hr.get(read.refusedBook.href)).status, 200)
   await hr.post(`${sent.href}/removal`, {version: String(read.version)})
-  t.deepEqual(await parts.db.selectFrom('sentTable').select('id').execute(), [])
+  t.deepEqual(await deps.db.selectFrom('sentTable').select('id').execute(), [])
 })
 
 test('values that empty cells would delete are counted before anything is written', async (t) => {
-  const {parts, send, hr} = await desk(t)
-  const caller = await consoleCaller(parts)
-  await importOfficials(parts, caller, await fileOf([person(1), person(2)]))
+  const {deps, send, hr} = await desk(t)
+  const caller = await consoleCaller(deps)
+  await importOfficials(deps, caller, await fileOf([person(1), person(2)]))
   const emptied = await fileOf([person(1, {phone: null}), person(2, {phone: '-'}), person(3, {phone: null})])
   const sent = await send(hr, emptied)
   t.regex(sent.cleared.items[0].text, /โทรศัพท์ว่างใน 2 แถว/)
   t.regex(sent.apply.follows.join(), /ลบโทรศัพท์เดิมของ 2 คน/)
-  t.like((await importOfficials(parts, caller, emptied, {dryRun: true})).warnings, [{column: 'โทรศัพท์'}])
+  t.like((await importOfficials(deps, caller, emptied, {dryRun: true})).warnings, [{column: 'โทรศัพท์'}])
 })
 
 test('whoever has another duty now no longer reaches the tables he sent', async (t) => {
-  const parts = await testParts(t)
-  const {id} = await province(parts)
-  const {caller, accountId} = await account(parts, {roles: ['auditor'], unitId: id('จังหวัดมุกดาหาร')})
+  const deps = await testDeps(t)
+  const {id} = await province(deps)
+  const {caller, accountId} = await account(deps, {roles: ['auditor'], unitId: id('จังหวัดมุกดาหาร')})
   const reads = (area: string) =>
     can(caller.ability, 'read', 'SentTable', {area, accountId, unitId: id('หน่วยงานตรวจสอบภายใน')})
   t.deepEqual(['audit', 'personnel'].map(reads), [true, false])

@@ -1,80 +1,80 @@
 import test, {type ExecutionContext} from 'ava'
 import {sql} from 'kysely'
-import {inWork, isFull, isServer, type Parts} from '#core'
+import {type Deps, inWork, isFull, isServer} from '#core'
 import {importOfficials} from '#modules/personnel'
 import {runJobs} from '#services/jobs'
 import {changeSetting} from '#services/settings'
-import {type Client, serve, testParts} from '../../support/app.ts'
+import {type Client, serve, testDeps} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
 import {person as account} from '../../support/people.ts'
 import {fileOf, office, person} from '../../support/personnel-file.ts'
 import {province} from '../../support/province.ts'
 import {zipOf} from '../../support/zip.ts'
 
-async function clerk(t: ExecutionContext): Promise<{parts: Parts; client: Client}> {
-  const parts = await testParts(t)
-  const {id} = await province(parts)
-  const {cookie} = await account(parts, {roles: ['hr-officer'], unitId: id(office)})
-  return {parts, client: (await serve(t, parts)).as(cookie)}
+async function clerk(t: ExecutionContext): Promise<{deps: Deps; client: Client}> {
+  const deps = await testDeps(t)
+  const {id} = await province(deps)
+  const {cookie} = await account(deps, {roles: ['hr-officer'], unitId: id(office)})
+  return {deps, client: (await serve(t, deps)).as(cookie)}
 }
 
 const send = (client: Client, bytes: Uint8Array) =>
   client.upload('/personnel/imports', {}, {field: 'file', name: 'บุคลากร.xlsx', bytes})
 
-const officials = async ({db}: Parts) => (await db.selectFrom('official').select('id').execute()).length
+const officials = async ({db}: Deps) => (await db.selectFrom('official').select('id').execute()).length
 
 /** Limits by how many pages the embedded database may grow. The largest number lifts the limit. */
-async function roomFor({db}: Parts, pages: number): Promise<void> {
+async function roomFor({db}: Deps, pages: number): Promise<void> {
   const {rows} = await sql<{pageCount: number}>`pragma page_count`.execute(db)
   await sql.raw(`pragma max_page_count = ${(rows[0]?.pageCount ?? 0) + pages}`).execute(db)
 }
 
 test('a full disk refuses an import whole, and it succeeds when there is room', async (t) => {
-  const {parts} = await clerk(t)
-  if (isServer(parts.db)) return t.pass('the room of a server is its own affair')
-  const caller = await consoleCaller(parts)
+  const {deps} = await clerk(t)
+  if (isServer(deps.db)) return t.pass('the room of a server is its own affair')
+  const caller = await consoleCaller(deps)
   const bytes = await fileOf(Array.from({length: 1200}, (_, at) => person(at)))
-  await roomFor(parts, 100)
-  const error = await t.throwsAsync(importOfficials(parts, caller, bytes))
+  await roomFor(deps, 100)
+  const error = await t.throwsAsync(importOfficials(deps, caller, bytes))
   t.true(isFull(error))
-  t.is(await officials(parts), 0)
-  t.is((await parts.db.selectFrom('import').select('id').execute()).length, 0)
-  await roomFor(parts, 1_000_000)
-  t.is((await importOfficials(parts, caller, bytes)).created, 1200)
+  t.is(await officials(deps), 0)
+  t.is((await deps.db.selectFrom('import').select('id').execute()).length, 0)
+  await roomFor(deps, 1_000_000)
+  t.is((await importOfficials(deps, caller, bytes)).created, 1200)
 })
 
 test('a disk that fills up while an import is applied leaves the register as it was, and the page says so', async (t) => {
-  const {parts, client} = await clerk(t)
-  if (isServer(parts.db)) return t.pass('the room of a server is its own affair')
+  const {deps, client} = await clerk(t)
+  if (isServer(deps.db)) return t.pass('the room of a server is its own affair')
   const {location} = await send(client, await fileOf(Array.from({length: 1200}, (_, at) => person(at))))
-  await runJobs(parts)
+  await runJobs(deps)
   const page = async () => (await client.getJson(location ?? '')).json()
   const press = async () => {
     await client.post(`${location}/application`, {version: String((await page()).version)})
-    await runJobs(parts)
+    await runJobs(deps)
   }
-  await roomFor(parts, 100)
+  await roomFor(deps, 100)
   await press()
   const failed = await page()
   t.like(failed, {state: {word: 'previewed'}, can: {apply: true}})
   t.regex(failed.failed, /พื้นที่จัดเก็บข้อมูลเต็ม/)
-  t.is(await officials(parts), 0)
-  await roomFor(parts, 1_000_000)
+  t.is(await officials(deps), 0)
+  await roomFor(deps, 1_000_000)
   await press()
   t.like(await page(), {state: {word: 'applied'}, failed: null})
-  t.is(await officials(parts), 1200)
+  t.is(await officials(deps), 1200)
 })
 
 test('a file over the limit is refused before it is read', async (t) => {
-  const {parts, client} = await clerk(t)
+  const {deps, client} = await clerk(t)
   const answer = await send(client, Buffer.alloc(100 * 1024 * 1024, 'PK'))
   t.is(answer.status, 413)
   t.regex(answer.text, /64 MB/)
-  t.is((await parts.db.selectFrom('import').select('id').execute()).length, 0)
+  t.is((await deps.db.selectFrom('import').select('id').execute()).length, 0)
 })
 
 test('a workbook that inflates without end is refused on its page', async (t) => {
-  const {parts, client} = await clerk(t)
+  const {deps, client} = await clerk(t)
   const relation = (type: string, target: string) =>
     `<Relationships><Relationship Id="r1" Type="x/${type}" Target="${target}"/></Relationships>`
   const bomb = await zipOf({
@@ -85,16 +85,16 @@ test('a workbook that inflates without end is refused on its page', async (t) =>
   })
   t.true(bomb.length < 1024 * 1024)
   const {location} = await send(client, bomb)
-  await runJobs(parts)
+  await runJobs(deps)
   t.like((await client.getJson(location ?? '')).json(), {
     state: {word: 'unreadable'},
     can: {apply: false, remove: true},
   })
-  t.is(await officials(parts), 0)
+  t.is(await officials(deps), 0)
 })
 
 test('formulas and scripts in cells are text on every page', async (t) => {
-  const {parts, client} = await clerk(t)
+  const {deps, client} = await clerk(t)
   const script = '<script>alert(1)</script>'
   const formula = '=HYPERLINK("http://example.org";"x")'
   const people = [
@@ -103,7 +103,7 @@ test('formulas and scripts in cells are text on every page', async (t) => {
     person(3, {salary: formula}),
   ]
   const {location} = await send(client, await fileOf(people))
-  await runJobs(parts)
+  await runJobs(deps)
   const {text} = await client.get(`${location}?view=all`)
   t.false(text.includes(script))
   t.true(text.includes('&lt;script&gt;'))
@@ -111,33 +111,33 @@ test('formulas and scripts in cells are text on every page', async (t) => {
 })
 
 test('two imports of the same new officials at the same moment bring each of them once', async (t) => {
-  const {parts} = await clerk(t)
-  const caller = await consoleCaller(parts)
+  const {deps} = await clerk(t)
+  const caller = await consoleCaller(deps)
   const bytes = await fileOf(Array.from({length: 300}, (_, at) => person(at)))
-  const reports = await Promise.all([importOfficials(parts, caller, bytes), importOfficials(parts, caller, bytes)])
+  const reports = await Promise.all([importOfficials(deps, caller, bytes), importOfficials(deps, caller, bytes)])
   t.deepEqual(reports.map(({created}) => created).sort(), [0, 300])
   t.deepEqual(reports.map(({unchanged}) => unchanged).sort(), [0, 300])
-  t.is(await officials(parts), 300)
+  t.is(await officials(deps), 300)
 })
 
 test('two imports that change the same officials at the same moment follow one another', async (t) => {
-  const {parts} = await clerk(t)
-  const caller = await consoleCaller(parts)
-  await inWork(parts, caller, (work) =>
+  const {deps} = await clerk(t)
+  const caller = await consoleCaller(deps)
+  await inWork(deps, caller, (work) =>
     changeSetting(work, 'imports.movedRows', {value: 300, from: null, to: null, reason: 'ปรับฐานข้อมูล', version: 0}),
   )
   const everybody = (salary: number) => fileOf(Array.from({length: 300}, (_, at) => person(at, {salary})))
-  await importOfficials(parts, caller, await everybody(20_000))
+  await importOfficials(deps, caller, await everybody(20_000))
   const [one, two] = [await everybody(21_000), await everybody(22_000)]
-  const reports = await Promise.all([importOfficials(parts, caller, one), importOfficials(parts, caller, two)])
+  const reports = await Promise.all([importOfficials(deps, caller, one), importOfficials(deps, caller, two)])
   t.deepEqual(
     reports.map(({changed}) => changed),
     [300, 300],
   )
-  const rows = await parts.db.selectFrom('official').select(['salary', 'version']).execute()
+  const rows = await deps.db.selectFrom('official').select(['salary', 'version']).execute()
   t.is(new Set(rows.map(({salary}) => salary)).size, 1)
   t.true(rows.every(({version}) => version === 3))
-  const open = await parts.db
+  const open = await deps.db
     .selectFrom('officialSalary')
     .select('id')
     .where('supersededAt', 'is', null)

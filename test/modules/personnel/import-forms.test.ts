@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import {type ImportOptions, importOfficials} from '#modules/personnel'
-import {testParts} from '../../support/app.ts'
+import {testDeps} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
 import {province} from '../../support/province.ts'
 import {formFile} from '../../support/table-forms.ts'
@@ -8,13 +8,13 @@ import {formFile} from '../../support/table-forms.ts'
 const expected: Record<string, object> = JSON.parse(formFile('expected.json').toString())
 
 async function register(t: ExecutionContext, first: string | null = '00-base.xlsx') {
-  const parts = await testParts(t)
-  await province(parts)
-  const caller = await consoleCaller(parts)
+  const deps = await testDeps(t)
+  await province(deps)
+  const caller = await consoleCaller(deps)
   const bring = (name: string, options: ImportOptions = {dryRun: true}) =>
-    importOfficials(parts, caller, formFile(name), {alone: true, ...options})
+    importOfficials(deps, caller, formFile(name), {alone: true, ...options})
   if (first) await bring(first, {})
-  return {parts, bring}
+  return {deps, bring}
 }
 
 /** What has to be said of a file; of the others nothing is. */
@@ -57,8 +57,8 @@ for (const name of [
   '11-post-number-with-decimal',
 ])
   test(`${name} is stored as the clean workbook is`, async (t) => {
-    const {parts} = await register(t, `${name}.xlsx`)
-    const stored = await parts.db.selectFrom('official').selectAll().execute()
+    const {deps} = await register(t, `${name}.xlsx`)
+    const stored = await deps.db.selectFrom('official').selectAll().execute()
     for (const it of JSON.parse(formFile('people.json').toString()))
       t.like(
         stored.find(({surname}) => surname === it.last),

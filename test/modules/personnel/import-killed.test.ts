@@ -2,10 +2,10 @@ import {spawn} from 'node:child_process'
 import {once} from 'node:events'
 import {fileURLToPath} from 'node:url'
 import test, {type ExecutionContext} from 'ava'
-import {inWork, openDatabase, type Parts} from '#core'
+import {type Deps, inWork, openDatabase} from '#core'
 import {planImport} from '#modules/personnel/import/import.actions.ts'
 import {runJobs} from '#services/jobs'
-import {partsOn, serve} from '../../support/app.ts'
+import {depsOn, serve} from '../../support/app.ts'
 import {freshAddress} from '../../support/database.ts'
 import {person as account} from '../../support/people.ts'
 import {fileOf, office, person} from '../../support/personnel-file.ts'
@@ -18,17 +18,17 @@ async function sent(t: ExecutionContext) {
   const address = await freshAddress()
   const db = openDatabase(address)
   t.teardown(() => db.destroy())
-  const parts = partsOn(db)
-  const {id} = await province(parts)
-  const {caller, cookie} = await account(parts, {roles: ['hr-officer'], unitId: id(office)})
+  const deps = depsOn(db)
+  const {id} = await province(deps)
+  const {caller, cookie} = await account(deps, {roles: ['hr-officer'], unitId: id(office)})
   const bytes = await fileOf(Array.from({length: many}, (_, at) => person(at)))
-  const client = (await serve(t, parts)).as(cookie)
+  const client = (await serve(t, deps)).as(cookie)
   const {location} = await client.upload('/personnel/imports', {}, {field: 'file', name: 'บุคลากร.xlsx', bytes})
-  return {address, parts, caller, importId: location?.split('/').at(-1) ?? ''}
+  return {address, deps, caller, importId: location?.split('/').at(-1) ?? ''}
 }
 
 /** Another process takes the job and is killed in the middle of it. */
-async function killedDoing(kind: string, address: string, {keys}: Parts): Promise<void> {
+async function killedDoing(kind: string, address: string, {keys}: Deps): Promise<void> {
   const program = fileURLToPath(new URL('../../support/killed-import.ts', import.meta.url))
   const told = [keys.field, keys.index, keys.file].map((key) => key.toString('base64url')).join(' ')
   const child = spawn(process.execPath, [program, address, told, kind], {stdio: ['ignore', 'pipe', 'inherit']})
@@ -37,12 +37,12 @@ async function killedDoing(kind: string, address: string, {keys}: Parts): Promis
   await once(child, 'exit')
 }
 
-const inAnHour = (parts: Parts): Parts => ({
-  ...parts,
-  clock: {...parts.clock, now: () => new Date(Date.now() + 3_600_000).toISOString()},
+const inAnHour = (deps: Deps): Deps => ({
+  ...deps,
+  clock: {...deps.clock, now: () => new Date(Date.now() + 3_600_000).toISOString()},
 })
 
-const count = async ({db}: Parts, table: 'official' | 'officialPosting' | 'event', type?: string) => {
+const count = async ({db}: Deps, table: 'official' | 'officialPosting' | 'event', type?: string) => {
   const rows = await db
     .selectFrom(table as 'event')
     .select('id' as never)
@@ -51,36 +51,36 @@ const count = async ({db}: Parts, table: 'official' | 'officialPosting' | 'event
   return rows.length
 }
 
-const stateOf = async ({db}: Parts, id: string) =>
+const stateOf = async ({db}: Deps, id: string) =>
   (await db.selectFrom('import').select('state').where('id', '=', id).executeTakeFirst())?.state
 
 test('a program killed while it applies an import leaves nothing half-written, and another one finishes', async (t) => {
   t.timeout(180_000)
-  const {address, parts, caller, importId} = await sent(t)
-  await runJobs(parts)
-  t.is(await stateOf(parts, importId), 'previewed')
-  await inWork(parts, caller, (work) => planImport(work, {id: importId, version: 2}, 'apply'))
-  await killedDoing('personnel.apply-import', address, parts)
-  t.is(await count(parts, 'official'), 0)
-  t.is(await count(parts, 'officialPosting'), 0)
-  t.is(await count(parts, 'event', 'personnel.official.imported'), 0)
-  t.is(await stateOf(parts, importId), 'previewed')
-  t.deepEqual(await runJobs(parts), [], 'not before its lease has run out')
-  await runJobs(inAnHour(parts))
-  t.is(await stateOf(parts, importId), 'applied')
-  t.is(await count(parts, 'official'), many)
-  t.is(await count(parts, 'officialPosting'), many)
-  t.is(await count(parts, 'event', 'personnel.official.imported'), many)
+  const {address, deps, caller, importId} = await sent(t)
+  await runJobs(deps)
+  t.is(await stateOf(deps, importId), 'previewed')
+  await inWork(deps, caller, (work) => planImport(work, {id: importId, version: 2}, 'apply'))
+  await killedDoing('personnel.apply-import', address, deps)
+  t.is(await count(deps, 'official'), 0)
+  t.is(await count(deps, 'officialPosting'), 0)
+  t.is(await count(deps, 'event', 'personnel.official.imported'), 0)
+  t.is(await stateOf(deps, importId), 'previewed')
+  t.deepEqual(await runJobs(deps), [], 'not before its lease has run out')
+  await runJobs(inAnHour(deps))
+  t.is(await stateOf(deps, importId), 'applied')
+  t.is(await count(deps, 'official'), many)
+  t.is(await count(deps, 'officialPosting'), many)
+  t.is(await count(deps, 'event', 'personnel.official.imported'), many)
 })
 
 test('a program killed while it reads a file leaves it to another one, which begins anew', async (t) => {
   t.timeout(180_000)
-  const {address, parts, importId} = await sent(t)
-  await killedDoing('personnel.preview-import', address, parts)
-  t.is(await stateOf(parts, importId), 'reading')
-  await runJobs(inAnHour(parts))
-  t.is(await stateOf(parts, importId), 'previewed')
-  const rows = await parts.db.selectFrom('importRow').select('sheetRow').execute()
+  const {address, deps, importId} = await sent(t)
+  await killedDoing('personnel.preview-import', address, deps)
+  t.is(await stateOf(deps, importId), 'reading')
+  await runJobs(inAnHour(deps))
+  t.is(await stateOf(deps, importId), 'previewed')
+  const rows = await deps.db.selectFrom('importRow').select('sheetRow').execute()
   t.is(rows.length, many)
-  t.is(await count(parts, 'official'), 0)
+  t.is(await count(deps, 'official'), 0)
 })

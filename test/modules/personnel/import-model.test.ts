@@ -1,11 +1,11 @@
 import test from 'ava'
 import fc from 'fast-check'
-import {inWork, type Parts} from '#core'
+import {type Deps, inWork} from '#core'
 import {importOfficials} from '#modules/personnel'
 import {planImport} from '#modules/personnel/import/import.actions.ts'
 import {openNationalId} from '#modules/personnel/official/official-row.ts'
 import {runJobs} from '#services/jobs'
-import {testParts} from '../../support/app.ts'
+import {testDeps} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
 import {allFields, fileOf, idOf, person} from '../../support/personnel-file.ts'
 import {province} from '../../support/province.ts'
@@ -87,11 +87,11 @@ function foreseeUndo({people, imports}: Model, which: number): boolean | null {
   return true
 }
 
-async function importsOf({db}: Parts) {
+async function importsOf({db}: Deps) {
   return db.selectFrom('import').select(['id', 'state', 'version', 'touched']).orderBy('id').execute()
 }
 
-async function registerOf({db, keys}: Parts) {
+async function registerOf({db, keys}: Deps) {
   const officials = await db.selectFrom('official').selectAll().execute()
   return new Map(
     officials.map((row) => [
@@ -109,7 +109,7 @@ async function registerOf({db, keys}: Parts) {
 }
 
 /** The latest valid dated rows must match the official's own row; returns those that do not. */
-async function untrueRows({db, clock}: Parts): Promise<string[]> {
+async function untrueRows({db, clock}: Deps): Promise<string[]> {
   const wrong: string[] = []
   const officials = await db.selectFrom('official').selectAll().execute()
   for (const official of officials)
@@ -138,9 +138,9 @@ async function untrueRows({db, clock}: Parts): Promise<string[]> {
 test('whatever is imported and taken back in whatever order, the register is what a simple model says', async (t) => {
   t.timeout(600_000)
   const run = fc.asyncProperty(fc.array(step, {minLength: 2, maxLength: 8}), async (steps) => {
-    const parts = await testParts(t)
-    await province(parts)
-    const caller = await consoleCaller(parts)
+    const deps = await testDeps(t)
+    await province(deps)
+    const caller = await consoleCaller(deps)
     const model: Model = {people: new Map(), imports: []}
     for (const given of steps) {
       const expected = foresee(model, given)
@@ -150,32 +150,32 @@ test('whatever is imported and taken back in whatever order, the register is wha
           given.rows.map(({number, said}) => person(number, said)),
           fields,
         )
-        t.like(await importOfficials(parts, caller, bytes), {...(expected as object), refused: 0})
+        t.like(await importOfficials(deps, caller, bytes), {...(expected as object), refused: 0})
       } else if (expected !== null) {
-        const [id, version] = await ofImport(parts, given.which)
-        await inWork(parts, caller, (work) => planImport(work, {id, version}, 'reverse'))
-        await runJobs(parts)
-        const after = (await importsOf(parts))[given.which]
+        const [id, version] = await ofImport(deps, given.which)
+        await inWork(deps, caller, (work) => planImport(work, {id, version}, 'reverse'))
+        await runJobs(deps)
+        const after = (await importsOf(deps))[given.which]
         t.is(after?.state, expected ? 'reversed' : 'applied')
         t.is(after?.touched === null, expected === true)
       }
-      t.deepEqual(sorted(await registerOf(parts)), sorted(model.people))
-      t.deepEqual(await untrueRows(parts), [])
+      t.deepEqual(sorted(await registerOf(deps)), sorted(model.people))
+      t.deepEqual(await untrueRows(deps), [])
     }
-    const events = await parts.db.selectFrom('event').select('id').where('subject', '=', 'Official').execute()
+    const events = await deps.db.selectFrom('event').select('id').where('subject', '=', 'Official').execute()
     const made = model.imports.map(({left, isUndone}) => left.size * (isUndone ? 2 : 1))
     t.is(
       events.length,
       made.reduce((sum, each) => sum + each, 0),
       'each touch of an official is one event',
     )
-    await parts.db.destroy()
+    await deps.db.destroy()
   })
   await fc.assert(run, {numRuns: Number(process.env.TEST_RUNS ?? 12)})
 })
 
-const ofImport = async (parts: Parts, which: number): Promise<[string, number]> => {
-  const row = (await importsOf(parts))[which]
+const ofImport = async (deps: Deps, which: number): Promise<[string, number]> => {
+  const row = (await importsOf(deps))[which]
   return [row?.id ?? '', row?.version ?? 0]
 }
 

@@ -10,7 +10,7 @@ import {addLine} from '#modules/personnel/order/line/line.actions.ts'
 import type {NewLine} from '#modules/personnel/order/line/line.ts'
 import {enforceRecorded} from '#modules/personnel/order/order.actions.ts'
 import {type JobRun, runJobs} from '#services/jobs'
-import {serve, testParts} from '../../support/app.ts'
+import {serve, testDeps} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
 import {lineOf, orderHead} from '../../support/orders.ts'
 import {person as account} from '../../support/people.ts'
@@ -20,34 +20,34 @@ import {province} from '../../support/province.ts'
 const other = 'สำนักงานจังหวัดมุกดาหาร'
 
 async function house(t: ExecutionContext) {
-  const parts = await testParts(t)
-  const {id, units} = await province(parts)
+  const deps = await testDeps(t)
+  const {id, units} = await province(deps)
   const provinceId = units[0]?.provinceId ?? ''
-  const hr = await account(parts, {roles: ['hr-head'], unitId: provinceId})
-  const caller = await consoleCaller(parts)
-  const send = async (...people: Person[]) => importOfficials(parts, caller, await fileOf(people))
+  const hr = await account(deps, {roles: ['hr-head'], unitId: provinceId})
+  const caller = await consoleCaller(deps)
+  const send = async (...people: Person[]) => importOfficials(deps, caller, await fileOf(people))
   await send(person(1), person(2))
-  const row = () => parts.db.selectFrom('official').selectAll().orderBy('id').executeTakeFirstOrThrow()
+  const row = () => deps.db.selectFrom('official').selectAll().orderBy('id').executeTakeFirstOrThrow()
   const official = await row()
   const order = async (head: Partial<RecordedOrder>, line: Partial<NewLine> = {}) => {
-    const made = await inWork(parts, hr.caller, async (work) => {
-      const orderId = await recordOrder(work, parts, provinceId, orderHead(head))
+    const made = await inWork(deps, hr.caller, async (work) => {
+      const orderId = await recordOrder(work, deps, provinceId, orderHead(head))
       if (head.kind !== 'cancel') await addLine(work, orderId, lineOf(official.id, line))
       await enforceRecorded(work, orderId, {version: 1})
       return orderId
     })
     const run = {caller, signal: new AbortController().signal} as JobRun
-    await applyOrders(parts, run)
-    await takeEffectNightly(parts, run)
+    await applyOrders(deps, run)
+    await takeEffectNightly(deps, run)
     return made
   }
-  return {parts, id, hr, send, row, order}
+  return {deps, id, hr, send, row, order}
 }
 
 const columnsOf = ({problems}: {problems: {column: string}[]}) => problems.map(({column}) => column)
 
 test('a workbook older than an order brings nobody back to service, and names the order', async (t) => {
-  const {parts, hr, send, row, order} = await house(t)
+  const {deps, hr, send, row, order} = await house(t)
   await order({kind: 'resign', number: '12'})
   const report = await send(person(1), person(2, {phone: '042-111-111'}))
   t.like(report, {refused: 1, changed: 1})
@@ -55,10 +55,10 @@ test('a workbook older than an order brings nobody back to service, and names th
   t.regex(report.problems[0]?.problem ?? '', /คำสั่งที่ 12\/2570 มีผลตั้งแต่ 10 ม\.ค\. 2570/)
   t.regex(report.problems[0]?.hint ?? '', /บันทึกคำสั่ง/)
   t.is((await row()).status, 'พ้นจากราชการ')
-  const client = (await serve(t, parts)).as(hr.cookie)
+  const client = (await serve(t, deps)).as(hr.cookie)
   const file = {field: 'file', name: 'เก่า.xlsx', bytes: await fileOf([person(1)])}
   const sent = await client.upload('/personnel/imports', {}, file)
-  await runJobs(parts)
+  await runJobs(deps)
   const at = sent.location?.split('?')[0] ?? ''
   t.regex(JSON.stringify((await client.getJson(`${at}?view=refused`)).json()), /12\/2570/)
 })

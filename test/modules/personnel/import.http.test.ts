@@ -1,38 +1,38 @@
 import test, {type ExecutionContext} from 'ava'
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import type {Cell} from '#lib/sheets'
 import {importOfficials} from '#modules/personnel'
 import {headingOf} from '#modules/personnel/workbook/columns.ts'
 import {planJob, runJobs} from '#services/jobs'
-import {type Client, serve, testParts} from '../../support/app.ts'
+import {type Client, serve, testDeps} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
 import {person as account} from '../../support/people.ts'
 import {allFields, fileOf, idOf, office, type Person, person} from '../../support/personnel-file.ts'
 import {province} from '../../support/province.ts'
 import {parseSheet} from '../../support/sheet.ts'
 
-type Office = {parts: Parts; client: Client; cookie: string; unitId: string; register(people: Person[]): Promise<void>}
+type Office = {deps: Deps; client: Client; cookie: string; unitId: string; register(people: Person[]): Promise<void>}
 
 /** An HR officer of one office, signed in, with a function to fill the register. */
 async function hrOffice(t: ExecutionContext): Promise<Office> {
-  const parts = await testParts(t)
-  const {id} = await province(parts)
+  const deps = await testDeps(t)
+  const {id} = await province(deps)
   const unitId = id(office)
-  const {cookie} = await account(parts, {roles: ['hr-officer'], unitId, name: 'สุดา ผู้ส่งไฟล์'})
-  const client = (await serve(t, parts)).as(cookie)
+  const {cookie} = await account(deps, {roles: ['hr-officer'], unitId, name: 'สุดา ผู้ส่งไฟล์'})
+  const client = (await serve(t, deps)).as(cookie)
   const register = async (people: Person[]) => {
-    await importOfficials(parts, await consoleCaller(parts), await fileOf(people))
+    await importOfficials(deps, await consoleCaller(deps), await fileOf(people))
   }
-  return {parts, client, cookie, unitId, register}
+  return {deps, client, cookie, unitId, register}
 }
 
 const sendBytes = async (client: Client, bytes: Uint8Array, name = 'บุคลากร.xlsx') =>
   client.upload('/personnel/imports', {}, {field: 'file', name, bytes})
 
 /** Sends a file and has it read. Returns the address of its page. */
-async function previewed({parts, client}: Office, people: Person[], fields = allFields): Promise<string> {
+async function previewed({deps, client}: Office, people: Person[], fields = allFields): Promise<string> {
   const sent = await sendBytes(client, await fileOf(people, fields))
-  await runJobs(parts)
+  await runJobs(deps)
   return sent.location ?? ''
 }
 
@@ -44,11 +44,11 @@ const page = async ({client}: Office, address: string) => (await client.getJson(
 const press = async (at: Office, address: string, noun: string) => {
   const {version} = await page(at, address)
   const answer = await at.client.post(`${address}/${noun}`, {version: String(version)})
-  await runJobs(at.parts)
+  await runJobs(at.deps)
   return answer
 }
 
-const officials = ({parts}: Office) => parts.db.selectFrom('official').selectAll().orderBy('id').execute()
+const officials = ({deps}: Office) => deps.db.selectFrom('official').selectAll().orderBy('id').execute()
 
 test('a file is sent, previewed, applied and taken back', async (t) => {
   const at = await hrOffice(t)
@@ -62,7 +62,7 @@ test('a file is sent, previewed, applied and taken back', async (t) => {
   const waiting = await page(at, address)
   t.like(waiting, {state: {word: 'reading'}, underWay: true, items: []})
   t.regex((await at.client.get(address)).text, /hx-trigger="every 1s"/)
-  await runJobs(at.parts)
+  await runJobs(at.deps)
   const before = await page(at, address)
   t.like(before, {
     state: {word: 'previewed'},
@@ -197,7 +197,7 @@ test('two people importing the same rows at once: the second is told, and nobody
   const at = await hrOffice(t)
   const people = [person(1), person(2)]
   const mine = await previewed(at, people)
-  const other = await account(at.parts, {roles: ['hr-officer'], unitId: at.unitId})
+  const other = await account(at.deps, {roles: ['hr-officer'], unitId: at.unitId})
   const theirs = {...at, client: at.client.as(other.cookie)}
   const address = await previewed(theirs, people)
   await press(at, mine, 'application')
@@ -228,7 +228,7 @@ test('an import whose officials have accounts is not taken back', async (t) => {
   const address = await previewed(at, [person(1)])
   await press(at, address, 'application')
   const [official] = await officials(at)
-  await account(at.parts, {officialId: official?.id ?? null})
+  await account(at.deps, {officialId: official?.id ?? null})
   await press(at, address, 'reversal')
   t.regex((await page(at, address)).failed, /มีบัญชีผู้ใช้แล้ว/)
   t.is((await officials(at)).length, 1)
@@ -260,7 +260,7 @@ test('the same form sent twice has one effect', async (t) => {
   const send = () => at.client.upload('/personnel/imports', {submission}, {field: 'file', name: 'ก.xlsx', bytes})
   const [first, second] = [await send(), await send()]
   t.is(first.location, second.location)
-  await runJobs(at.parts)
+  await runJobs(at.deps)
   const address = first.location ?? ''
   const {version, apply} = await page(at, address)
   const fields = {version: String(version), submission: apply.form.submission}
@@ -275,7 +275,7 @@ test('the same form sent twice has one effect', async (t) => {
       [303, address],
     ],
   )
-  await runJobs(at.parts)
+  await runJobs(at.deps)
   t.is((await officials(at)).length, 1)
   const again = await at.client.post(`${address}/application`, {version: String(version)})
   t.is(again.status, 409)
@@ -295,7 +295,7 @@ test('what is no workbook is told so in the form, and nothing of it is kept', as
   }
   const missing = await at.client.post('/personnel/imports', {})
   t.is(missing.status, 422)
-  t.is((await at.parts.db.selectFrom('file').select('id').execute()).length, 0)
+  t.is((await at.deps.db.selectFrom('file').select('id').execute()).length, 0)
 })
 
 test('a workbook without a required heading is refused whole, on its page', async (t) => {
@@ -313,33 +313,33 @@ test('a workbook without a required heading is refused whole, on its page', asyn
 test('who may not keep the register sees no imports, and another’s is not there', async (t) => {
   const at = await hrOffice(t)
   const address = await previewed(at, [person(1)])
-  const head = await account(at.parts, {roles: ['unit-head'], unitId: at.unitId})
+  const head = await account(at.deps, {roles: ['unit-head'], unitId: at.unitId})
   const client = at.client.as(head.cookie)
   t.is((await client.get('/personnel/imports')).status, 403)
   t.is((await client.get(address)).status, 404)
   t.is((await sendBytes(client, await fileOf([person(1)]))).status, 403)
   t.is((await client.post(`${address}/application`, {version: '2'})).status, 404)
-  const chief = await account(at.parts, {roles: ['hr-head'], unitId: at.unitId})
+  const chief = await account(at.deps, {roles: ['hr-head'], unitId: at.unitId})
   t.is((await client.as(chief.cookie).get(address)).status, 200, 'the head of HR sees those of his units')
   t.is((await client.as(chief.cookie).post(`${address}/application`, {version: '2'})).status, 403)
 })
 
 test('an import is deleted with its file at once when asked, else when its time is over', async (t) => {
   const at = await hrOffice(t)
-  const rows = async () => (await at.parts.db.selectFrom('importRow').select('sheetRow').execute()).length
-  const files = async () => (await at.parts.db.selectFrom('file').select('id').execute()).length
+  const rows = async () => (await at.deps.db.selectFrom('importRow').select('sheetRow').execute()).length
+  const files = async () => (await at.deps.db.selectFrom('file').select('id').execute()).length
   const first = await previewed(at, [person(1), person(2)])
   t.deepEqual([await rows(), await files()], [2, 1])
   t.is((await press(at, first, 'removal')).location, '/personnel/imports')
   t.deepEqual([await rows(), await files()], [0, 0])
   t.is((await at.client.get(first)).status, 404)
   const second = await previewed(at, [person(3)])
-  await planJob(at.parts.db, {kind: 'personnel.forget-imports'})
-  await runJobs(at.parts)
+  await planJob(at.deps.db, {kind: 'personnel.forget-imports'})
+  await runJobs(at.deps)
   t.is((await at.client.get(second)).status, 200)
-  await at.parts.db.updateTable('import').set({expiresAt: '2026-01-01T00:00:00.000Z'}).execute()
-  await planJob(at.parts.db, {kind: 'personnel.forget-imports'})
-  await runJobs(at.parts)
+  await at.deps.db.updateTable('import').set({expiresAt: '2026-01-01T00:00:00.000Z'}).execute()
+  await planJob(at.deps.db, {kind: 'personnel.forget-imports'})
+  await runJobs(at.deps)
   t.deepEqual([await rows(), await files()], [0, 0])
   t.is((await at.client.get(second)).status, 404)
 })
@@ -347,8 +347,8 @@ test('an import is deleted with its file at once when asked, else when its time 
 test('nothing of a preview stands readable in the database', async (t) => {
   const at = await hrOffice(t)
   await previewed(at, [person(1), person(2, {salary: 'ตามวุฒิ'})])
-  const rows = await at.parts.db.selectFrom('importRow').selectAll().execute()
-  const imports = await at.parts.db.selectFrom('import').selectAll().execute()
+  const rows = await at.deps.db.selectFrom('importRow').selectAll().execute()
+  const imports = await at.deps.db.selectFrom('import').selectAll().execute()
   for (const {content} of rows) {
     const text = Buffer.from(content).toString('utf8')
     t.false(text.includes(idOf(1)) || text.includes(idOf(2)) || text.includes('ใจดี'))
@@ -363,7 +363,7 @@ test('signing out meanwhile does not stop what was asked for', async (t) => {
   await at.client.post(`${address}/application`, {version: String(version)})
   await at.client.post('/sign-out')
   t.is((await at.client.get(address)).status, 303)
-  await runJobs(at.parts)
+  await runJobs(at.deps)
   t.is((await officials(at)).length, 1)
 })
 

@@ -6,7 +6,7 @@ import {addLine} from '#modules/personnel/order/line/line.actions.ts'
 import {enforceRecorded} from '#modules/personnel/order/order.actions.ts'
 import {wordType} from '#services/documents'
 import type {JobRun} from '#services/jobs'
-import {type Client, serve, testParts} from '../../support/app.ts'
+import {type Client, serve, testDeps} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
 import {officialIn} from '../../support/official-form.ts'
 import {lineOf, orderHead} from '../../support/orders.ts'
@@ -15,24 +15,24 @@ import {office} from '../../support/personnel-file.ts'
 import {province} from '../../support/province.ts'
 
 async function house(t: ExecutionContext) {
-  const parts = await testParts(t)
-  const {id, units} = await province(parts)
+  const deps = await testDeps(t)
+  const {id, units} = await province(deps)
   const provinceId = units[0]?.provinceId ?? ''
-  const official = await officialIn(parts, 1, id(office))
-  const served = await serve(t, parts)
+  const official = await officialIn(deps, 1, id(office))
+  const served = await serve(t, deps)
   const as = async (role: Role | null, unitId = provinceId, officialId: string | null = null) =>
-    served.as((await person(parts, {roles: role ? [role] : [], unitId: role ? unitId : null, officialId})).cookie)
-  const keeper = await person(parts, {roles: ['hr-head'], unitId: provinceId})
+    served.as((await person(deps, {roles: role ? [role] : [], unitId: role ? unitId : null, officialId})).cookie)
+  const keeper = await person(deps, {roles: ['hr-head'], unitId: provinceId})
   const pay = async (effectiveOn: string, toSalary: number, more = {}) => {
-    await inWork(parts, keeper.caller, async (work) => {
-      const orderId = await recordOrder(work, parts, provinceId, orderHead({effectiveOn, ...more}))
+    await inWork(deps, keeper.caller, async (work) => {
+      const orderId = await recordOrder(work, deps, provinceId, orderHead({effectiveOn, ...more}))
       await addLine(work, orderId, lineOf(official.id, {toSalary}))
       await enforceRecorded(work, orderId, {version: 1})
     })
-    await applyOrders(parts, {caller: await consoleCaller(parts), signal: new AbortController().signal} as JobRun)
+    await applyOrders(deps, {caller: await consoleCaller(deps), signal: new AbortController().signal} as JobRun)
   }
   return {
-    parts,
+    deps,
     official,
     as,
     pay,

@@ -28,30 +28,30 @@ test('a form stores clean values, and the name is found with the surname first',
 onBoth(test)(
   'names that an earlier version stored with slips are found and sorted once their keys are renewed',
   async (t) => {
-    const {parts, hr, official, province, treasury, page, file} = await hrDesk(t)
-    const other = await officialIn(parts, 2, treasury, {firstName: 'ขวัญ'})
+    const {deps, hr, official, province, treasury, page, file} = await hrDesk(t)
+    const other = await officialIn(deps, 2, treasury, {firstName: 'ขวัญ'})
     const old = {
       firstName: `${ee}ก้ว`,
       surname: `${ee}สงดี`,
       positionTitle: `นักวิชาการ${ee}รงงาน`,
       retiresOn: '2050-10-01',
     }
-    await parts.db.updateTable('official').set(old).where('id', '=', official.id).execute()
-    await planJob(parts.db, {kind: 'personnel.renew-keys'})
-    await runJobs(parts)
+    await deps.db.updateTable('official').set(old).where('id', '=', official.id).execute()
+    await planJob(deps.db, {kind: 'personnel.renew-keys'})
+    await runJobs(deps)
     const found = async (q: string) => (await page(sought('officials', q))).items.map(({id}: {id: string}) => id)
     t.deepEqual(await found('แสงดี แก้ว'), [official.id])
     t.deepEqual(await found(''), [official.id, other.id])
     t.like(await file(), {...old, version: 1})
-    t.is((await officialsCalled(parts.db, province, ['แก้ว แสงดี'])).get('แก้ว แสงดี')?.length, 1)
+    t.is((await officialsCalled(deps.db, province, ['แก้ว แสงดี'])).get('แก้ว แสงดี')?.length, 1)
     t.is((await correct(hr, official.id, {education: 'ปริญญาโท'})).status, 303, 'his post has not changed')
   },
 )
 
 test('a text without a search key is found in either kind of digits, and with its slips', async (t) => {
-  const {parts, record, page} = await hrDesk(t)
+  const {deps, record, page} = await hrDesk(t)
   await record()
-  await parts.db
+  await deps.db
     .updateTable('personnelOrder')
     .set({subject: `${ee}ต่งตั้ง รอบ ๒ ปี 2570`})
     .execute()

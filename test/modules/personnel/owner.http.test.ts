@@ -1,20 +1,20 @@
 import test from 'ava'
 import type {Role} from '#core'
-import {serve, testParts} from '../../support/app.ts'
+import {serve, testDeps} from '../../support/app.ts'
 import {officialIn} from '../../support/official-form.ts'
 import {person} from '../../support/people.ts'
 import {office} from '../../support/personnel-file.ts'
 import {province} from '../../support/province.ts'
 
 test('an owner certifies his file, hears how often it changed since, and sees who looked', async (t) => {
-  const parts = await testParts(t)
-  const {id, units} = await province(parts)
-  const official = await officialIn(parts, 1, id(office))
-  const other = await officialIn(parts, 2, id(office))
-  const client = await serve(t, parts)
-  const owner = client.as((await person(parts, {officialId: official.id})).cookie)
-  const stranger = client.as((await person(parts, {officialId: other.id})).cookie)
-  const hr = client.as((await person(parts, {roles: ['hr-officer'], unitId: units[0]?.id ?? ''})).cookie)
+  const deps = await testDeps(t)
+  const {id, units} = await province(deps)
+  const official = await officialIn(deps, 1, id(office))
+  const other = await officialIn(deps, 2, id(office))
+  const client = await serve(t, deps)
+  const owner = client.as((await person(deps, {officialId: official.id})).cookie)
+  const stranger = client.as((await person(deps, {officialId: other.id})).cookie)
+  const hr = client.as((await person(deps, {roles: ['hr-officer'], unitId: units[0]?.id ?? ''})).cookie)
   const base = `/personnel/officials/${official.id}`
   for (const [reader, status] of [
     [stranger, 404],
@@ -38,19 +38,19 @@ test('an owner certifies his file, hears how often it changed since, and sees wh
 })
 
 test('who looks at a file by duty stands in the trail once a day, whatever part he opens', async (t) => {
-  const parts = await testParts(t)
-  const {id, units} = await province(parts)
-  const official = await officialIn(parts, 1, id(office))
-  const client = await serve(t, parts)
+  const deps = await testDeps(t)
+  const {id, units} = await province(deps)
+  const official = await officialIn(deps, 1, id(office))
+  const client = await serve(t, deps)
   const unitId = units[0]?.id ?? ''
-  const as = async (role: Role) => client.as((await person(parts, {roles: [role], unitId})).cookie)
+  const as = async (role: Role) => client.as((await person(deps, {roles: [role], unitId})).cookie)
   const [hr, governor, auditor] = [await as('hr-officer'), await as('governor'), await as('auditor')]
-  const owner = client.as((await person(parts, {officialId: official.id})).cookie)
+  const owner = client.as((await person(deps, {officialId: official.id})).cookie)
   const base = `/personnel/officials/${official.id}`
   for (const part of ['', '', '/record', '/entries/education', '/correction', '?asOf=2026-01-01'])
     t.is((await hr.get(base + part)).status, 200)
   for (const reader of [governor, auditor, owner]) t.is((await reader.get(base)).status, 200)
-  const looks = await parts.db.selectFrom('event').selectAll().where('type', '=', 'personnel.official.viewed').execute()
+  const looks = await deps.db.selectFrom('event').selectAll().where('type', '=', 'personnel.official.viewed').execute()
   t.deepEqual(
     looks.map(({subject, subjectId}) => [subject, subjectId]),
     Array(2).fill(['OfficialFile', official.id]),

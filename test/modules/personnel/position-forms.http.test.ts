@@ -17,7 +17,7 @@ async function desk(t: ExecutionContext) {
   const hr = await sendingOffice(t, 'hr-officer')
   async function apply({at}: {at: string}) {
     await hr.client.post(`${at}/application`, {})
-    await runJobs(hr.parts)
+    await runJobs(hr.deps)
     return hr.page(at)
   }
   return {...hr, apply, send: (bytes: Uint8Array) => hr.send(imports, bytes)}
@@ -96,7 +96,7 @@ test('an unknown heading and an unknown office are asked once and remembered', a
 })
 
 test('a second tab does not apply a reading that it has not shown, and what is applied is not read again', async (t) => {
-  const {parts, client, send, answer, answered, id} = await desk(t)
+  const {deps, client, send, answer, answered, id} = await desk(t)
   const {headings, rows} = await control()
   const old = await send(
     fileIn({headings, rows: rows.map((cells, at) => (at < 2 ? cells.with(6, `ตึก ${at}`) : cells))}),
@@ -106,24 +106,24 @@ test('a second tab does not apply a reading that it has not shown, and what is a
     (await client.post(apply.action, {version: `${apply.form.version}`})).status
   t.deepEqual([await press(old), await press(now)], [409, 303])
   t.is((await answer(now, id(office))).status, 409)
-  await runJobs(parts)
+  await runJobs(deps)
   t.is((await answer(now, id(office))).status, 409)
-  t.is((await parts.db.selectFrom('position').select('id').execute()).length, 4)
+  t.is((await deps.db.selectFrom('position').select('id').execute()).length, 4)
 })
 
 test('a preview from before files were kept opens and is applied', async (t) => {
-  const {parts, send, apply, client} = await desk(t)
+  const {deps, send, apply, client} = await desk(t)
   const sent = await send(formFile('80-posts-control.xlsx'))
-  const {content} = await parts.db.selectFrom('positionImport').select('content').executeTakeFirstOrThrow()
+  const {content} = await deps.db.selectFrom('positionImport').select('content').executeTakeFirstOrThrow()
   const problem = {key: 'listed.unit.unknown', values: {unit: 'ก'}}
   const refused = [
     {row: 7, number: '1', title: 'ข', problems: [{column: '', problem, todo: {key: 'listed.unitTodo.unknown'}}]},
   ]
-  await parts.db
+  await deps.db
     .updateTable('positionImport')
     .set({content: JSON.stringify({accepted: JSON.parse(content).accepted, refused})})
     .execute()
-  await parts.db.deleteFrom('sentTable').execute()
+  await deps.db.deleteFrom('sentTable').execute()
   t.regex((await client.get(sent.at)).text, /ไม่พบหน่วยงาน ก/)
   t.like(await apply(sent), {reading: null, state: {tone: 'good'}})
 })

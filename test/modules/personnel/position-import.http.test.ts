@@ -2,7 +2,7 @@ import test, {type ExecutionContext} from 'ava'
 import {writeWorkbook} from '#lib/sheets'
 import {type ImportField, importColumns, importFields} from '#modules/personnel/position/position-import.ts'
 import {runJobs} from '#services/jobs'
-import {serve, testParts} from '../../support/app.ts'
+import {serve, testDeps} from '../../support/app.ts'
 import {officialIn} from '../../support/officials.ts'
 import {person} from '../../support/people.ts'
 import {seededUnits} from '../../support/units.ts'
@@ -34,17 +34,17 @@ const workbook = (posts: Post[], fields: readonly ImportField[] = importFields) 
   })
 
 async function office(t: ExecutionContext) {
-  const parts = await testParts(t)
-  const {named} = await seededUnits(parts)
-  const server = await serve(t, parts)
+  const deps = await testDeps(t)
+  const {named} = await seededUnits(deps)
+  const server = await serve(t, deps)
   const sign = async (role: 'hr-officer' | 'agency-hr-clerk' | 'unit-head', unit: string) =>
-    server.as((await person(parts, {roles: [role], unitId: named(unit).id})).cookie)
+    server.as((await person(deps, {roles: [role], unitId: named(unit).id})).cookie)
   const client = await sign('hr-officer', 'จังหวัดมุกดาหาร')
   const send = async (bytes: Uint8Array, by = client) =>
     by.upload('/personnel/positions/imports', {}, {field: 'file', name: 'ตำแหน่ง.xlsx', bytes})
   const numbers = async () =>
-    (await parts.db.selectFrom('position').select('number').orderBy('numberKey').execute()).map(({number}) => number)
-  return {parts, named, client, sign, send, numbers}
+    (await deps.db.selectFrom('position').select('number').orderBy('numberKey').execute()).map(({number}) => number)
+  return {deps, named, client, sign, send, numbers}
 }
 
 type Preview = {
@@ -55,8 +55,8 @@ type Preview = {
 }
 
 test('posts of a workbook are looked at, accepted and added once, and their holders hold them', async (t) => {
-  const {parts, named, client, send, numbers} = await office(t)
-  const official = await officialIn(parts, named(treasury).id, {positionNumber: '2', positionTitle: 'นักวิชาการคลัง'})
+  const {deps, named, client, send, numbers} = await office(t)
+  const official = await officialIn(deps, named(treasury).id, {positionNumber: '2', positionTitle: 'นักวิชาการคลัง'})
   const sent = await send(await workbook([post(), post({number: '2'}), post({number: '3', unitId: health})]))
   t.is(sent.status, 303)
   const address = sent.location ?? ''
@@ -64,13 +64,13 @@ test('posts of a workbook are looked at, accepted and added once, and their hold
   t.deepEqual(await numbers(), [])
   t.is((await client.post(`${address}/application`, {})).status, 303)
   t.true((await client.get(address)).text.includes('กำลังบันทึกตำแหน่ง'))
-  await runJobs(parts)
+  await runJobs(deps)
   t.deepEqual(await numbers(), ['1', '2', '3'])
   const again = await client.post(`${address}/application`, {})
   t.is(again.status, 409)
-  await runJobs(parts)
+  await runJobs(deps)
   t.is((await numbers()).length, 3)
-  const {positionId} = await parts.db
+  const {positionId} = await deps.db
     .selectFrom('official')
     .select('positionId')
     .where('id', '=', official)
@@ -80,9 +80,9 @@ test('posts of a workbook are looked at, accepted and added once, and their hold
 })
 
 test('each bad row is told with what to do, and the good ones can be added', async (t) => {
-  const {parts, client, send, numbers} = await office(t)
+  const {deps, client, send, numbers} = await office(t)
   await send(await workbook([post({number: '9'})])).then(({location}) => client.post(`${location}/application`, {}))
-  await runJobs(parts)
+  await runJobs(deps)
   const sent = await send(
     await workbook([
       post(),
@@ -115,7 +115,7 @@ test('each bad row is told with what to do, and the good ones can be added', asy
   t.true(preview.items[2]?.problems[0]?.todo.includes(treasury))
   t.is((await client.get(sent.location ?? '')).status, 200)
   await client.post(`${sent.location}/application`, {})
-  await runJobs(parts)
+  await runJobs(deps)
   t.deepEqual(await numbers(), ['1', '9'])
 })
 
@@ -131,12 +131,12 @@ test('a file without its headings or that is no workbook is refused beside the f
 })
 
 test('where a number was taken after the look, nothing is added and that is told', async (t) => {
-  const {parts, client, send, numbers} = await office(t)
+  const {deps, client, send, numbers} = await office(t)
   const first = (await send(await workbook([post({number: '1'}), post({number: '2'})]))).location ?? ''
   const second = (await send(await workbook([post({number: '2'})]))).location ?? ''
   for (const address of [second, first]) {
     await client.post(`${address}/application`, {})
-    await runJobs(parts)
+    await runJobs(deps)
   }
   t.deepEqual(await numbers(), ['2'])
   const {failed} = (await client.getJson(first)).json() as Preview

@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Role} from '#core'
-import {serve, testParts} from '../../support/app.ts'
+import {serve, testDeps} from '../../support/app.ts'
 import {officialIn} from '../../support/officials.ts'
 import {person} from '../../support/people.ts'
 import {positionInput} from '../../support/positions.ts'
@@ -10,11 +10,11 @@ const treasury = 'สำนักงานคลังจังหวัดม�
 const health = 'สำนักงานสาธารณสุขจังหวัดมุกดาหาร'
 
 async function office(t: ExecutionContext) {
-  const parts = await testParts(t)
-  const {named} = await seededUnits(parts)
-  const client = await serve(t, parts)
+  const deps = await testDeps(t)
+  const {named} = await seededUnits(deps)
+  const client = await serve(t, deps)
   const sign = async (roles: Role[], unit: string) => {
-    const {cookie} = await person(parts, {roles, unitId: named(unit).id})
+    const {cookie} = await person(deps, {roles, unitId: named(unit).id})
     return client.as(cookie)
   }
   const head = await sign(['hr-head'], 'จังหวัดมุกดาหาร')
@@ -22,7 +22,7 @@ async function office(t: ExecutionContext) {
     const input = Object.entries(positionInput(named(treasury).id, more)).filter(([, value]) => value !== null)
     return head.post('/personnel/positions', Object.fromEntries(input) as Record<string, string>)
   }
-  return {parts, named, sign, head, add}
+  return {deps, named, sign, head, add}
 }
 
 type Listed = {
@@ -32,10 +32,10 @@ type Listed = {
 }
 
 test('posts are listed as people count, found by number and title, and filtered by whether anybody holds them', async (t) => {
-  const {parts, named, head, add} = await office(t)
-  const holder = await officialIn(parts, named(treasury).id, {positionNumber: '10'})
+  const {deps, named, head, add} = await office(t)
+  const holder = await officialIn(deps, named(treasury).id, {positionNumber: '10'})
   for (const number of ['10', '2', '100']) t.is((await add({number})).status, 303)
-  await parts.db
+  await deps.db
     .updateTable('official')
     .set({unitId: named(health).id})
     .where('id', '=', holder)

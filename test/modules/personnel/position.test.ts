@@ -9,7 +9,7 @@ import {
   releasePosition,
 } from '#modules/personnel/position/position.actions.ts'
 import {holdersOf, holdingsOfPositions, positions, statesOf} from '#modules/personnel/position/position.store.ts'
-import {testParts} from '../../support/app.ts'
+import {testDeps} from '../../support/app.ts'
 import {officialIn} from '../../support/officials.ts'
 import {person} from '../../support/people.ts'
 import {positionInput} from '../../support/positions.ts'
@@ -19,23 +19,23 @@ const treasury = 'สำนักงานคลังจังหวัดม�
 const health = 'สำนักงานสาธารณสุขจังหวัดมุกดาหาร'
 
 async function office(t: ExecutionContext) {
-  const parts = await testParts(t)
-  const {named} = await seededUnits(parts)
+  const deps = await testDeps(t)
+  const {named} = await seededUnits(deps)
   const unitId = named(treasury).id
-  const {caller} = await person(parts, {roles: ['hr-head'], unitId: named('จังหวัดมุกดาหาร').id})
-  const act = <T>(what: (work: Work) => Promise<T>) => inWork(parts, caller, what)
+  const {caller} = await person(deps, {roles: ['hr-head'], unitId: named('จังหวัดมุกดาหาร').id})
+  const act = <T>(what: (work: Work) => Promise<T>) => inWork(deps, caller, what)
   const refused = async (what: (work: Work) => Promise<unknown>) => {
     const error = await t.throwsAsync(act(what), {instanceOf: Refusal})
     return [error?.kind, error?.told.key, ...(error?.problems ?? []).map(({field}) => field)]
   }
-  const row = (id: string) => parts.db.selectFrom('position').selectAll().where('id', '=', id).executeTakeFirstOrThrow()
-  return {parts, named, unitId, act, refused, row, ability: caller.ability}
+  const row = (id: string) => deps.db.selectFrom('position').selectAll().where('id', '=', id).executeTakeFirstOrThrow()
+  return {deps, named, unitId, act, refused, row, ability: caller.ability}
 }
 
 test('a post gives itself to whoever was written with its number, and to nobody where two departments use it', async (t) => {
-  const {parts, unitId, act, ability, named} = await office(t)
-  const holder = await officialIn(parts, unitId, {positionNumber: '1001'})
-  const twin = await officialIn(parts, unitId, {
+  const {deps, unitId, act, ability, named} = await office(t)
+  const holder = await officialIn(deps, unitId, {positionNumber: '1001'})
+  const twin = await officialIn(deps, unitId, {
     positionNumber: '7',
     personnelType: 'พนักงานราชการ',
     positionType: null,
@@ -43,19 +43,19 @@ test('a post gives itself to whoever was written with its number, and to nobody 
   })
   const id = await act((work) => createPosition(work, {...positionInput(unitId), since: null}))
   const other = await act((work) => createPosition(work, {...positionInput(unitId, {number: '7'}), since: null}))
-  t.is((await holdersOf(parts.db, ability, [id])).get(id)?.[0]?.id, holder)
-  t.is((await holdersOf(parts.db, ability, [other])).size, 0, twin)
+  t.is((await holdersOf(deps.db, ability, [id])).get(id)?.[0]?.id, holder)
+  t.is((await holdersOf(deps.db, ability, [other])).size, 0, twin)
   const elsewhere = positionInput(named(health).id, {department: 'สำนักงานปลัด', ministry: 'กระทรวงสาธารณสุข'})
   await act((work) => createPosition(work, {...elsewhere, since: null}))
-  const late = await officialIn(parts, named(health).id, {positionNumber: '1001'})
-  const {positionId} = await parts.db
+  const late = await officialIn(deps, named(health).id, {positionNumber: '1001'})
+  const {positionId} = await deps.db
     .selectFrom('official')
     .select('positionId')
     .where('id', '=', late)
     .executeTakeFirstOrThrow()
   t.not(positionId, null)
   t.not(positionId, id)
-  const [holding] = (await holdingsOfPositions(parts.db, [id])).get(id) ?? []
+  const [holding] = (await holdingsOfPositions(deps.db, [id])).get(id) ?? []
   t.like(holding, {officialId: holder, from: '2022-04-01', to: null})
 })
 
@@ -70,14 +70,14 @@ test('a number stands once in a department, and a second one is refused at its f
 })
 
 test('a change counts from its day and keeps what was before; a correction takes its place', async (t) => {
-  const {parts, unitId, act, refused, row, named} = await office(t)
+  const {deps, unitId, act, refused, row, named} = await office(t)
   const id = await act((work) => createPosition(work, {...positionInput(unitId), since: '2020-10-01'}))
   const input = {...positionInput(named(health).id), reason: 'ตัดโอนตำแหน่ง', version: 1}
   await act((work) => changePosition(work, id, {...input, manner: 'change', since: '2026-10-01'}))
   await act((work) =>
     changePosition(work, id, {...input, title: 'เจ้าพนักงาน', manner: 'correction', since: null, version: 2}),
   )
-  const states = await statesOf(parts.db, id)
+  const states = await statesOf(deps.db, id)
   t.deepEqual(
     states.map(({validFrom, unitId, title}) => [validFrom, unitId, title]),
     [
@@ -92,13 +92,13 @@ test('a change counts from its day and keeps what was before; a correction takes
 })
 
 test('a post is frozen and released with a reason, and abolished only when nobody holds it', async (t) => {
-  const {parts, unitId, act, refused, row} = await office(t)
+  const {deps, unitId, act, refused, row} = await office(t)
   const id = await act((work) => createPosition(work, {...positionInput(unitId), since: null}))
   const input = {since: '2027-01-01', reason: 'มาตรการบริหารกำลังคน'}
   await act((work) => freezePosition(work, id, {...input, version: 1}))
   t.is((await refused((work) => freezePosition(work, id, {...input, version: 2})))[1], 'position.problem.frozenAlready')
   await act((work) => releasePosition(work, id, {...input, version: 2}))
-  const holder = await officialIn(parts, unitId, {positionNumber: '1001'})
+  const holder = await officialIn(deps, unitId, {positionNumber: '1001'})
   t.is(
     (await refused((work) => abolishPosition(work, id, {...input, version: 3})))[1],
     'position.problem.occupied',
@@ -114,15 +114,15 @@ test('a post is frozen and released with a reason, and abolished only when nobod
 })
 
 test('for every role, a list of posts holds those its ability allows one by one, and nobody but a registrar keeps one', async (t) => {
-  const {parts, named, act} = await office(t)
+  const {deps, named, act} = await office(t)
   const units = ['จังหวัดมุกดาหาร', treasury, health, 'หน่วยงานตรวจสอบภายใน'].map((name) => named(name))
   for (const [at, unit] of units.entries())
     await act((work) => createPosition(work, {...positionInput(unit.id, {number: String(at + 1)}), since: null}))
-  const rows = await parts.db.selectFrom('position').selectAll().orderBy('id').execute()
+  const rows = await deps.db.selectFrom('position').selectAll().orderBy('id').execute()
   for (const role of roles)
     for (const unit of units.slice(0, 2)) {
-      const {caller} = await person(parts, {roles: [role], unitId: unit.id})
-      const listed = await positions.all(parts.db, caller.ability).execute()
+      const {caller} = await person(deps, {roles: [role], unitId: unit.id})
+      const listed = await positions.all(deps.db, caller.ability).execute()
       t.deepEqual(
         listed.map(({id}) => id).sort(),
         rows.filter((row) => can(caller.ability, 'read', 'Position', row)).map(({id}) => id),

@@ -3,7 +3,7 @@ import {inWork} from '#core'
 import {importOfficials} from '#modules/personnel'
 import {createPosition} from '#modules/personnel/position/position.actions.ts'
 import {grouped, plainNumber} from '#thai'
-import {serve, testParts} from '../../support/app.ts'
+import {serve, testDeps} from '../../support/app.ts'
 import {filledForm} from '../../support/official-form.ts'
 import {officialIn} from '../../support/officials.ts'
 import {person as account} from '../../support/people.ts'
@@ -21,30 +21,30 @@ const row = (n: number, unit: string, positionNumber: string, more: Person = {})
   person(n, {unit, group: null, positionNumber, positionTitle: title, ...more})
 
 async function register(t: ExecutionContext) {
-  const parts = await testParts(t)
-  const {named} = await seededUnits(parts)
-  const head = (unit: string) => account(parts, {roles: ['hr-head'], unitId: named(unit).id})
+  const deps = await testDeps(t)
+  const {named} = await seededUnits(deps)
+  const head = (unit: string) => account(deps, {roles: ['hr-head'], unitId: named(unit).id})
   const {caller, cookie} = await head('จังหวัดมุกดาหาร')
   return {
-    parts,
+    deps,
     unitId: named(office).id,
     head,
-    bring: (name: string) => importOfficials(parts, caller, formFile(name), {alone: true}),
-    client: async () => (await serve(t, parts)).as(cookie),
+    bring: (name: string) => importOfficials(deps, caller, formFile(name), {alone: true}),
+    client: async () => (await serve(t, deps)).as(cookie),
     post(unit: string, number: string) {
       const {id, ministry} = named(unit)
       const input = positionInput(id, {number, title, ministry, department: unit})
-      return inWork(parts, caller, (work) => createPosition(work, {...input, since: null}))
+      return inWork(deps, caller, (work) => createPosition(work, {...input, since: null}))
     },
     official: (unit: string, positionNumber: string, more = {}) =>
-      officialIn(parts, named(unit).id, {positionNumber, positionTitle: title, ...more}),
+      officialIn(deps, named(unit).id, {positionNumber, positionTitle: title, ...more}),
     async warnings(people: Person[], by = caller) {
-      const {warnings, problems} = await importOfficials(parts, by, await fileOf(people, allFields))
+      const {warnings, problems} = await importOfficials(deps, by, await fileOf(people, allFields))
       t.deepEqual(problems, [])
       return warnings.map(({row, problem}) => `${row} ${problem}`).join('\n')
     },
     links: async (table: 'official' | 'officialPosting' = 'official') =>
-      (await parts.db.selectFrom(table).select('positionId').orderBy('id').execute()).map(({positionId}) => positionId),
+      (await deps.db.selectFrom(table).select('positionId').orderBy('id').execute()).map(({positionId}) => positionId),
   }
 }
 
@@ -119,13 +119,13 @@ test('the file of an official tells of a shared post only within his department'
 })
 
 test('post number 9,001 is 9001 in workbooks, forms and searches', async (t) => {
-  const {post, warnings, links, client, parts, unitId} = await register(t)
+  const {post, warnings, links, client, deps, unitId} = await register(t)
   const id = await post(office, '9001')
   t.is(await warnings([row(1, office, '9,001')]), '')
   t.deepEqual(await links(), [id])
   const hr = await client()
   t.is((await hr.post('/personnel/officials', filledForm(2, unitId, {positionNumber: '๙,๐๐๒'}))).status, 303)
-  const rows = await parts.db.selectFrom('official').select('positionNumber').orderBy('id').execute()
+  const rows = await deps.db.selectFrom('official').select('positionNumber').orderBy('id').execute()
   t.deepEqual(rows, [{positionNumber: '9001'}, {positionNumber: '9002'}])
   for (const list of ['officials', 'positions'])
     t.is((await hr.getJson(`/personnel/${list}?q=9,001`)).json().items.length, 1, list)

@@ -7,7 +7,7 @@ import {visibleOfficial} from '#modules/personnel/official/official-file.store.t
 import {abolishPosition, createPosition, freezePosition} from '#modules/personnel/position/position.actions.ts'
 import {closeUnit} from '#modules/personnel/unit/unit.actions.ts'
 import {mergeUnit} from '#modules/personnel/unit/unit-merger.actions.ts'
-import {serve, testParts} from '../../support/app.ts'
+import {serve, testDeps} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
 import {officialIn} from '../../support/officials.ts'
 import {person} from '../../support/people.ts'
@@ -18,30 +18,30 @@ const treasury = 'สำนักงานคลังจังหวัดม�
 const labour = 'สำนักงานแรงงานจังหวัดมุกดาหาร'
 
 async function office(t: ExecutionContext) {
-  const parts = await testParts(t)
-  const {named} = await seededUnits(parts)
-  const caller = await consoleCaller(parts)
-  const act = <T>(what: (work: Work) => Promise<T>) => inWork(parts, caller, what)
+  const deps = await testDeps(t)
+  const {named} = await seededUnits(deps)
+  const caller = await consoleCaller(deps)
+  const act = <T>(what: (work: Work) => Promise<T>) => inWork(deps, caller, what)
   const post = (number: string, unit = treasury) =>
     act((work) => createPosition(work, {...positionInput(named(unit).id, {number}), since: null}))
   const move = async (id: string, positionNumber: string, more = {}) => {
-    const row = await visibleOfficial(parts.db, caller.ability, id)
+    const row = await visibleOfficial(deps.db, caller.ability, id)
     if (!row) throw new Error('nobody')
     const way = {postingManner: 'change', postingSince: '1/1/2569'}
     const body = {...storedValues(row, 'th'), nationalId: '', version: String(row.version), reason: 'คำสั่ง', ...way}
     return act((work) =>
-      correctOfficial(work, parts.keys, id, {...body, positionNumber, ...more} as unknown as Record<string, string>),
+      correctOfficial(work, deps.keys, id, {...body, positionNumber, ...more} as unknown as Record<string, string>),
     )
   }
-  return {parts, named, caller, act, post, move}
+  return {deps, named, caller, act, post, move}
 }
 
 const keysOf = (refusal: Refusal | undefined) => refusal?.problems.map(({message}) => message)
 
 test('a post that somebody holds is refused to a second, who is told who holds it; left, it is free', async (t) => {
-  const {parts, named, post, move} = await office(t)
-  const holder = await officialIn(parts, named(treasury).id, {positionNumber: '1', firstName: 'สมศรี'})
-  const other = await officialIn(parts, named(treasury).id, {positionNumber: '2'})
+  const {deps, named, post, move} = await office(t)
+  const holder = await officialIn(deps, named(treasury).id, {positionNumber: '1', firstName: 'สมศรี'})
+  const other = await officialIn(deps, named(treasury).id, {positionNumber: '2'})
   for (const number of ['1', '2', '3']) await post(number)
   const refused = await t.throwsAsync<Refusal>(move(other, '1'))
   t.deepEqual(keysOf(refused), [{key: 'position.problem.heldByNamed', values: {name: 'นายสมศรี ใจดี'}}])
@@ -50,9 +50,9 @@ test('a post that somebody holds is refused to a second, who is told who holds i
 })
 
 test('a frozen or abolished post cannot be filled', async (t) => {
-  const {parts, named, act, post, move} = await office(t)
-  const official = await officialIn(parts, named(treasury).id, {positionNumber: '1'})
-  const input = {since: parts.clock.today(), reason: 'มติ', version: 1}
+  const {deps, named, act, post, move} = await office(t)
+  const official = await officialIn(deps, named(treasury).id, {positionNumber: '1'})
+  const input = {since: deps.clock.today(), reason: 'มติ', version: 1}
   const [frozen, gone] = [await post('2'), await post('3')]
   await act((work) => freezePosition(work, frozen, input))
   await act((work) => abolishPosition(work, gone, input))
@@ -61,16 +61,16 @@ test('a frozen or abolished post cannot be filled', async (t) => {
 })
 
 test('a unit with posts is not closed; merged into another, its posts stand there from that day', async (t) => {
-  const {parts, named, act, post} = await office(t)
+  const {deps, named, act, post} = await office(t)
   const id = await post('1', labour)
   const unit = named(labour)
-  const since = parts.clock.today()
+  const since = deps.clock.today()
   const closing = act((work) => closeUnit(work, unit.id, {since, version: 1}))
   t.like(await t.throwsAsync<Refusal>(closing), {told: {key: 'personnel.unit.notEmpty'}})
   await act((work) => mergeUnit(work, unit.id, {intoId: named(treasury).id, since, version: 1}))
-  const row = await parts.db.selectFrom('position').selectAll().where('id', '=', id).executeTakeFirstOrThrow()
+  const row = await deps.db.selectFrom('position').selectAll().where('id', '=', id).executeTakeFirstOrThrow()
   t.is(row.unitId, named(treasury).id)
-  const states = await parts.db
+  const states = await deps.db
     .selectFrom('positionState')
     .select(['validFrom', 'unitId'])
     .where('positionId', '=', id)
@@ -87,13 +87,13 @@ test('a unit with posts is not closed; merged into another, its posts stand ther
 })
 
 test('the file links to the post, says where it stands, and what the governor may do and why', async (t) => {
-  const {parts, named, post, move} = await office(t)
-  const official = await officialIn(parts, named(treasury).id, {positionNumber: '1'})
-  const unknown = await officialIn(parts, named(labour).id, {positionNumber: '2'})
+  const {deps, named, post, move} = await office(t)
+  const official = await officialIn(deps, named(treasury).id, {positionNumber: '1'})
+  const unknown = await officialIn(deps, named(labour).id, {positionNumber: '2'})
   const id = await post('1')
   await move(official, '1', {unitId: named(labour).id})
-  const {cookie} = await person(parts, {roles: ['hr-head'], unitId: named('จังหวัดมุกดาหาร').id})
-  const client = (await serve(t, parts)).as(cookie)
+  const {cookie} = await person(deps, {roles: ['hr-head'], unitId: named('จังหวัดมุกดาหาร').id})
+  const client = (await serve(t, deps)).as(cookie)
   const {text} = await client.get(`/personnel/officials/${official}`)
   t.true(text.includes(`/personnel/positions/${id}`))
   t.true(text.includes(`ตำแหน่งตั้งอยู่ที่${treasury} แต่ปฏิบัติงานที่${labour}`))

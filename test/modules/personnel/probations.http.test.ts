@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Role} from '#core'
 import {runJobs} from '#services/jobs'
-import {serve, testParts} from '../../support/app.ts'
+import {serve, testDeps} from '../../support/app.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {correct, type Fields, officialIn} from '../../support/official-form.ts'
 import {person} from '../../support/people.ts'
@@ -14,23 +14,23 @@ const address = '/personnel/officials/probations'
 const labour = 'สำนักงานแรงงานจังหวัดมุกดาหาร'
 
 async function house(t: ExecutionContext) {
-  const parts = await testParts(t)
-  const {id, units} = await province(parts)
+  const deps = await testDeps(t)
+  const {id, units} = await province(deps)
   const provinceId = units[0]?.provinceId ?? ''
-  const served = await serve(t, parts)
+  const served = await serve(t, deps)
   const as = async (role: Role, unitId = provinceId) => {
-    const {cookie} = await person(parts, {roles: [role], unitId})
+    const {cookie} = await person(deps, {roles: [role], unitId})
     return {cookie, client: served.as(cookie)}
   }
   let number = 0
   const begun = async (firstName: string, since: string, made = 0, more: Fields = {}, unit = office) => {
     number += 1
-    const official = await officialIn(parts, number, id(unit), {firstName, ...more})
+    const official = await officialIn(deps, number, id(unit), {firstName, ...more})
     const probation = {onProbationSince: since, probationEvaluations: made}
-    await parts.db.updateTable('official').set(probation).where('id', '=', official.id).execute()
+    await deps.db.updateTable('official').set(probation).where('id', '=', official.id).execute()
     return official
   }
-  return {parts, id, as, begun, hr: (await as('hr-head')).client}
+  return {deps, id, as, begun, hr: (await as('hr-head')).client}
 }
 
 type Item = {
@@ -43,12 +43,12 @@ type Item = {
 const names = (page: {items: Item[]}) => page.items.map(({name}) => name.replace('นาย', '').split(' ')[0])
 
 test('evaluations are due after 3 and 6 months, 9 when extended; the last day is still in time', async (t) => {
-  const {hr, parts, begun} = await house(t)
+  const {hr, deps, begun} = await house(t)
   await begun('พอดี', '2026-10-15')
   await begun('เกินวัน', '2026-10-14')
   await begun('ครั้งสอง', '2026-08-15', 1)
   const {id} = await begun('ขยาย', '2026-05-15', 2)
-  await parts.db.updateTable('official').set({probationExtended: 1}).where('id', '=', id).execute()
+  await deps.db.updateTable('official').set({probationExtended: 1}).where('id', '=', id).execute()
   await begun('ครบ', '2026-07-01', 2)
   await begun('ลูกจ้าง', '2026-07-01', 0, {personnelType: 'พนักงานราชการ', positionType: '', positionLevel: ''})
   const {items, total} = (await hr.getJson(address)).json()
@@ -71,11 +71,11 @@ test('evaluations are due after 3 and 6 months, 9 when extended; the last day is
 })
 
 test('each extension has its own evaluation, and a probation that is never decided does not stay met', async (t) => {
-  const {hr, parts, begun} = await house(t)
+  const {hr, deps, begun} = await house(t)
   const {id} = await begun('ขยาย', '2026-03-15', 2)
   const after = async (typed: Fields) => {
     t.is((await correct(hr, id, typed)).status, 303)
-    await runJobs(parts)
+    await runJobs(deps)
     const [{outcome}] = (await hr.getJson('/compliance/results?rule=civil-service/probation-evaluated')).json().items
     const [{last}] = (await hr.getJson(address)).json().items
     return [outcome, last.dueOn, last.done]
@@ -124,7 +124,7 @@ test('each unit has its own count, the calendar is narrowed to one, and the work
 })
 
 test('who was evaluated gets the order on his result from the calendar, with his name in it; passed, he leaves it', async (t) => {
-  const {parts, hr, begun} = await house(t)
+  const {deps, hr, begun} = await house(t)
   const official = await begun('ครบ', '2026-07-01', 2)
   const [item] = (await hr.getJson(address)).json().items
   const start: string = item.results[0].href
@@ -141,7 +141,7 @@ test('who was evaluated gets the order on his result from the calendar, with his
   const signed = {signedByName: 'นายก', signedByPost: 'อธิบดี'}
   const recorded = await hr.post('/personnel/orders/recorded', {...typed, ...paper, ...signed})
   await hr.post(`${recorded.location}/enforcement`, {version: '1'})
-  await runJobs(parts)
+  await runJobs(deps)
   t.deepEqual(names((await hr.getJson(address)).json()), [])
 })
 
@@ -170,9 +170,9 @@ test('who may not know of somebody’s probation does not find him here', async 
 })
 
 test('the calendar asks the same number of questions however many there are', async (t) => {
-  const {hr, parts, begun} = await house(t)
+  const {hr, deps, begun} = await house(t)
   await begun('หนึ่ง', '2026-10-01')
-  const queries = countQueries(parts)
+  const queries = countQueries(deps)
   const asked = async () => {
     queries.reset()
     await hr.getJson(address)

@@ -6,9 +6,9 @@ import {officialIn} from '../../support/official-form.ts'
 const born = {birthDate: '5/3/2510'}
 
 test('the list of retirements says who has an order, to those who read orders', async (t) => {
-  const {parts, treasury, inForce, page, as} = await hrDesk(t)
-  const {id} = await officialIn(parts, 2, treasury, {...born, firstName: 'กมล'})
-  await officialIn(parts, 3, treasury, born)
+  const {deps, treasury, inForce, page, as} = await hrDesk(t)
+  const {id} = await officialIn(deps, 2, treasury, {...born, firstName: 'กมล'})
+  await officialIn(deps, 3, treasury, born)
   const href = await inForce({kind: 'retire', effectiveOn: '1/10/2570'}, {officialId: id})
   t.like(await page(retirementsAddress), {
     ordered: 'มีชื่อในคำสั่งแล้ว 1 คน ยังไม่มีคำสั่ง 1 คน',
@@ -19,7 +19,7 @@ test('the list of retirements says who has an order, to those who read orders', 
 })
 
 test('each cell of the notice names its column, for a phone', async (t) => {
-  const {parts, treasury, hr} = await hrDesk(t)
-  await officialIn(parts, 2, treasury, born)
+  const {deps, treasury, hr} = await hrDesk(t)
+  await officialIn(deps, 2, treasury, born)
   t.regex((await hr.get(`${retirementsAddress}/notice`)).text, /<td data-label="ตำแหน่ง">นักวิชาการเงินและบัญชีชำนาญการ</)
 })

@@ -4,7 +4,7 @@ import type {Role} from '#core'
 import {retirementAge, retirementDay} from '#modules/personnel/retirement/retirement.ts'
 import {spanOf, yearOfLeaving, yearsFrom} from '#modules/personnel/retirement/retirement-filter.ts'
 import {addDays} from '#thai'
-import {serve, testParts} from '../../support/app.ts'
+import {serve, testDeps} from '../../support/app.ts'
 import {officialIn} from '../../support/officials.ts'
 import {person} from '../../support/people.ts'
 import {countQueries} from '../../support/queries.ts'
@@ -14,18 +14,18 @@ const treasury = 'สำนักงานคลังจังหวัดม�
 const province = 'จังหวัดมุกดาหาร'
 
 async function register(t: ExecutionContext) {
-  const parts = await testParts(t)
-  const {named} = await seededUnits(parts)
-  const born = async (birthDate: string, more = {}) => officialIn(parts, named(treasury).id, {birthDate, ...more})
+  const deps = await testDeps(t)
+  const {named} = await seededUnits(deps)
+  const born = async (birthDate: string, more = {}) => officialIn(deps, named(treasury).id, {birthDate, ...more})
   const ids = {
     first: await born('1967-10-01', {firstName: 'หนึ่ง'}),
     second: await born('1967-10-02', {firstName: 'สอง'}),
     gone: await born('1967-01-01', {firstName: 'สาม', status: 'พ้นจากราชการ'}),
   }
-  const client = await serve(t, parts)
+  const client = await serve(t, deps)
   const sign = async (roles: Role[], officialId: string | null = null) =>
-    client.as((await person(parts, {roles, unitId: roles.length > 0 ? named(province).id : null, officialId})).cookie)
-  return {parts, sign, ids, treasuryId: named(treasury).id}
+    client.as((await person(deps, {roles, unitId: roles.length > 0 ? named(province).id : null, officialId})).cookie)
+  return {deps, sign, ids, treasuryId: named(treasury).id}
 }
 
 const names = (page: {items: {name: string}[]}) => page.items.map(({name}) => name)
@@ -102,7 +102,7 @@ test('ten years lie side by side, by kind, rank and unit, and lead to the names 
 })
 
 test('filters narrow list, chart, paper and workbook alike; only registrars take the workbook away', async (t) => {
-  const {sign, parts} = await register(t)
+  const {sign, deps} = await register(t)
   const head = await sign(['hr-head'])
   const address = '/personnel/officials/retirements'
   const asked = new URLSearchParams({kind: 'ลูกจ้างประจำ'})
@@ -113,7 +113,7 @@ test('filters narrow list, chart, paper and workbook alike; only registrars take
   t.regex((await head.get(`${address}/print?from=2571&to=2571`)).text, /นายสอง ใจดี/)
   t.notRegex((await head.get(`${address}/print?from=2571&to=2571`)).text, /นายหนึ่ง ใจดี/)
   t.is((await head.get(`${address}/export.xlsx?to=2570`)).status, 200)
-  const told = await parts.db
+  const told = await deps.db
     .selectFrom('event')
     .select('type')
     .where('type', '=', 'personnel.official.exported')
@@ -140,25 +140,25 @@ test('whoever is born on 1 October or before leaves with his fiscal year, the ne
 })
 
 test('the list asks the same number of questions however many leave', async (t) => {
-  const {sign, parts, treasuryId} = await register(t)
+  const {sign, deps, treasuryId} = await register(t)
   const head = await sign(['hr-head'])
   const asked = async () => {
     queries.reset()
     await head.getJson('/personnel/officials/retirements')
     return queries.count()
   }
-  const queries = countQueries(parts)
+  const queries = countQueries(deps)
   await asked()
   const few = await asked()
   for (let each = 0; each < 5; each += 1)
-    await officialIn(parts, treasuryId, {birthDate: '1968-03-01', firstName: `คน${each}`})
+    await officialIn(deps, treasuryId, {birthDate: '1968-03-01', firstName: `คน${each}`})
   await asked()
   t.is(await asked(), few)
 })
 
 test('the notice of a fiscal year names everybody who leaves at its end, and cites the law for officials alone', async (t) => {
-  const {parts, sign, treasuryId} = await register(t)
-  await officialIn(parts, treasuryId, {
+  const {deps, sign, treasuryId} = await register(t)
+  await officialIn(deps, treasuryId, {
     firstName: 'สี่',
     birthDate: '1967-05-01',
     personnelType: 'ลูกจ้างประจำ',

@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Role} from '#core'
-import {serve, testParts} from '../../support/app.ts'
+import {serve, testDeps} from '../../support/app.ts'
 import {send} from '../../support/meetings.ts'
 import {officialIn} from '../../support/official-form.ts'
 import {person} from '../../support/people.ts'
@@ -9,48 +9,48 @@ import {province} from '../../support/province.ts'
 import {isStoredPlain, pdfNamed} from '../../support/stored-files.ts'
 
 async function register(t: ExecutionContext) {
-  const parts = await testParts(t)
-  const {id, units} = await province(parts)
-  const nobody = await serve(t, parts)
-  const holder = (role: Role) => person(parts, {roles: [role], unitId: units[0]?.provinceId ?? ''})
+  const deps = await testDeps(t)
+  const {id, units} = await province(deps)
+  const nobody = await serve(t, deps)
+  const holder = (role: Role) => person(deps, {roles: [role], unitId: units[0]?.provinceId ?? ''})
   const hr = nobody.as((await holder('hr-head')).cookie)
-  return {parts, holder, hr, official: await officialIn(parts, 1, id(office))}
+  return {deps, holder, hr, official: await officialIn(deps, 1, id(office))}
 }
 
 const draft = {kind: 'salary', subject: 'เลื่อนเงินเดือน', effectiveOn: '1/4/2570'}
 
 test('the scans of a secret order are encrypted, also those attached before it became secret', async (t) => {
-  const {parts, hr} = await register(t)
+  const {deps, hr} = await register(t)
   const order = await send(t, hr, '/personnel/orders', draft)
   await hr.upload(`${order}/scans`, {}, pdfNamed('สำเนา ก่อน.pdf', 'file'))
-  t.true(await isStoredPlain(parts, 'สำเนา'))
+  t.true(await isStoredPlain(deps, 'สำเนา'))
   await send(t, hr, `${order}/heading`, {...draft, secret: 'yes', version: '1'})
-  t.false(await isStoredPlain(parts, 'สำเนา'))
+  t.false(await isStoredPlain(deps, 'สำเนา'))
   await hr.upload(`${order}/scans`, {}, pdfNamed('สำเนา หลัง.pdf', 'file'))
-  t.false(await isStoredPlain(parts, 'สำเนา'))
+  t.false(await isStoredPlain(deps, 'สำเนา'))
   const {files, history} = (await hr.getJson(order)).json()
   t.like(files, [{name: 'สำเนา ก่อน.pdf'}, {name: 'สำเนา หลัง.pdf'}])
   t.notRegex(JSON.stringify(history), /\.pdf/)
 })
 
 test('a recorded order that is corrected to secret has its scans encrypted', async (t) => {
-  const {parts, hr, official} = await register(t)
+  const {deps, hr, official} = await register(t)
   const paper = {issuer: 'กระทรวงมหาดไทย', number: '12/2570', orderedOn: '5/1/2570', signedByName: 'นายปลัด กระทรวง'}
   const heading = {...draft, ...paper, signedByPost: 'ปลัดกระทรวงมหาดไทย'}
   const order = await send(t, hr, '/personnel/orders/recorded', heading)
   await send(t, hr, `${order}/lines`, {officialId: official.id, toSalary: '41,230'})
   await hr.upload(`${order}/scans`, {}, pdfNamed('สำเนา.pdf', 'file'))
   const seen = async () => {
-    const {version} = await parts.db.selectFrom('personnelOrder').select('version').executeTakeFirstOrThrow()
+    const {version} = await deps.db.selectFrom('personnelOrder').select('version').executeTakeFirstOrThrow()
     return {version: String(version)}
   }
   await send(t, hr, `${order}/enforcement`, await seen())
   await send(t, hr, `${order}/correction`, {...heading, ...(await seen()), secret: 'yes', reason: 'ต้นฉบับประทับลับ'})
-  t.false(await isStoredPlain(parts, 'สำเนา'))
+  t.false(await isStoredPlain(deps, 'สำเนา'))
 })
 
 test('the scan of a secret paper that was signed with a pen is encrypted', async (t) => {
-  const {parts, holder, hr, official} = await register(t)
+  const {deps, holder, hr, official} = await register(t)
   const governor = await holder('governor')
   const front = hr.as((await holder('front-office')).cookie)
   const order = await send(t, hr, '/personnel/orders', {...draft, secret: 'yes'})
@@ -58,12 +58,12 @@ test('the scan of a secret paper that was signed with a pen is encrypted', async
   const paper = await send(t, hr, `${order}/proposal`, {route: 'governor'})
   const signed = {signer: governor.accountId, outcome: 'approve', signedOn: '15/1/2570', version: '1'}
   t.is((await front.upload(`${paper}/paper`, signed, pdfNamed('ใบสั่งการ.pdf', 'scan'))).status, 303)
-  t.false(await isStoredPlain(parts, 'ใบสั่งการ'))
+  t.false(await isStoredPlain(deps, 'ใบสั่งการ'))
 })
 
 test('the evidence of a request goes to the entry that answers it, and to no entry of another kind', async (t) => {
-  const {parts, hr, official} = await register(t)
-  const owner = hr.as((await person(parts, {officialId: official.id})).cookie)
+  const {deps, hr, official} = await register(t)
+  const owner = hr.as((await person(deps, {officialId: official.id})).cookie)
   const file = `/personnel/officials/${official.id}`
   const degree = {educationLevel: 'bachelor', degree: 'นิติศาสตรบัณฑิต', institution: 'มหาวิทยาลัย'}
   const answered = async (about: string, name: string, fields: Record<string, string>) => {
@@ -73,7 +73,7 @@ test('the evidence of a request goes to the entry that answers it, and to no ent
       pdfNamed(name, 'document'),
     )
     t.is(sent.status, 303)
-    const {id} = await parts.db
+    const {id} = await deps.db
       .selectFrom('correctionRequest')
       .select('id')
       .orderBy('id', 'desc')
@@ -82,6 +82,6 @@ test('the evidence of a request goes to the entry that answers it, and to no ent
     return (await hr.get(`${file}/entries/education`)).text
   }
   t.regex(await answered('education', 'ปริญญาบัตร.pdf', degree), /ปริญญาบัตร\.pdf/)
-  t.false(await isStoredPlain(parts, 'ปริญญาบัตร'))
+  t.false(await isStoredPlain(deps, 'ปริญญาบัตร'))
   t.notRegex(await answered('file', 'บัตรประชาชน.pdf', {}), /บัตรประชาชน\.pdf/)
 })

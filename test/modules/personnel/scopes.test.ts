@@ -1,14 +1,14 @@
 import test from 'ava'
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {newId} from '#lib'
 import {personnel} from '#modules/personnel'
-import {testParts} from '../../support/app.ts'
+import {testDeps} from '../../support/app.ts'
 import {seededUnits} from '../../support/units.ts'
 
 const provincialOffice = 'สำนักงานจังหวัดมุกดาหาร'
 const auditUnit = 'หน่วยงานตรวจสอบภายใน'
 
-async function reach(parts: Parts, unitId: string): Promise<Set<string>> {
+async function reach(deps: Deps, unitId: string): Promise<Set<string>> {
   const grant = {
     id: newId(),
     role: 'hr-head' as const,
@@ -17,41 +17,41 @@ async function reach(parts: Parts, unitId: string): Promise<Set<string>> {
     from: '2020-01-01',
     to: null,
   }
-  const reached = await personnel.scopes?.unit?.(parts.db, [grant], parts.clock.today())
+  const reached = await personnel.scopes?.unit?.(deps.db, [grant], deps.clock.today())
   return new Set(reached?.get(grant.id))
 }
 
 test('a role over the Provincial Office does not reach the internal audit unit housed in it', async (t) => {
-  const parts = await testParts(t)
-  const {named} = await seededUnits(parts)
-  const reached = await reach(parts, named(provincialOffice).id)
+  const deps = await testDeps(t)
+  const {named} = await seededUnits(deps)
+  const reached = await reach(deps, named(provincialOffice).id)
   t.true(reached.has(named('กลุ่มงานอำนวยการ').id))
   t.is(named(auditUnit).parentId, named(provincialOffice).id)
   t.false(reached.has(named(auditUnit).id))
 })
 
 test('a role over the province reaches everything that reports to it', async (t) => {
-  const parts = await testParts(t)
-  const {named, units} = await seededUnits(parts)
-  const reached = await reach(parts, named('จังหวัดมุกดาหาร').id)
+  const deps = await testDeps(t)
+  const {named, units} = await seededUnits(deps)
+  const reached = await reach(deps, named('จังหวัดมุกดาหาร').id)
   t.is(reached.size, units.length)
 })
 
 test('a role over a unit without others below it reaches that unit alone', async (t) => {
-  const parts = await testParts(t)
-  const {named} = await seededUnits(parts)
-  t.deepEqual([...(await reach(parts, named(auditUnit).id))], [named(auditUnit).id])
+  const deps = await testDeps(t)
+  const {named} = await seededUnits(deps)
+  t.deepEqual([...(await reach(deps, named(auditUnit).id))], [named(auditUnit).id])
 })
 
 test('a role over a unit reaches what became part of it, and what became part of that', async (t) => {
-  const parts = await testParts(t)
-  const {named} = await seededUnits(parts)
+  const deps = await testDeps(t)
+  const {named} = await seededUnits(deps)
   const [first, second, third] = ['สำนักงานคลังจังหวัดมุกดาหาร', 'สำนักงานพาณิชย์จังหวัดมุกดาหาร', 'สำนักงานเกษตรจังหวัดมุกดาหาร'].map(
     (name) => named(name),
   )
   if (!first || !second || !third) return t.fail()
   const merged = (from: string, into: string, supersededAt: string | null = null) =>
-    parts.db
+    deps.db
       .insertInto('unitState')
       .values({
         id: newId(),
@@ -72,10 +72,10 @@ test('a role over a unit reaches what became part of it, and what became part of
   await merged(first.id, second.id)
   await merged(second.id, third.id)
   await merged(named(auditUnit).id, third.id, '2027-01-02T00:00:00.000Z')
-  const ofThird = await reach(parts, third.id)
+  const ofThird = await reach(deps, third.id)
   t.true([first, second, third].every(({id}) => ofThird.has(id)))
   t.false(ofThird.has(named(auditUnit).id))
-  t.false((await reach(parts, first.id)).has(third.id))
+  t.false((await reach(deps, first.id)).has(third.id))
 })
 
 const other = `name,abbreviation,parent,reports_to,ministry,kind
@@ -85,18 +85,18 @@ const other = `name,abbreviation,parent,reports_to,ministry,kind
 `
 
 test('several provinces in one database stay apart', async (t) => {
-  const parts = await testParts(t)
-  const mukdahan = await seededUnits(parts)
-  const both = await seededUnits(parts, other)
-  const reached = await reach(parts, both.named('จังหวัดนครพนม').id)
+  const deps = await testDeps(t)
+  const mukdahan = await seededUnits(deps)
+  const both = await seededUnits(deps, other)
+  const reached = await reach(deps, both.named('จังหวัดนครพนม').id)
   t.is(reached.size, 3)
   t.true(mukdahan.units.every(({id}) => !reached.has(id)))
-  t.is((await reach(parts, both.named('จังหวัดมุกดาหาร').id)).size, mukdahan.units.length)
+  t.is((await reach(deps, both.named('จังหวัดมุกดาหาร').id)).size, mukdahan.units.length)
 })
 
 test('all grants of a person are resolved at once, also when there are none', async (t) => {
-  const parts = await testParts(t)
-  const {named} = await seededUnits(parts)
+  const deps = await testDeps(t)
+  const {named} = await seededUnits(deps)
   const grants = [named(provincialOffice), named(auditUnit)].map(({id}) => ({
     id: newId(),
     role: 'hr-officer' as const,
@@ -105,10 +105,10 @@ test('all grants of a person are resolved at once, also when there are none', as
     from: '2020-01-01',
     to: null,
   }))
-  const reached = await personnel.scopes?.unit?.(parts.db, grants, parts.clock.today())
+  const reached = await personnel.scopes?.unit?.(deps.db, grants, deps.clock.today())
   t.deepEqual(
     grants.map(({id}) => reached?.get(id)?.length),
     [5, 1],
   )
-  t.is((await personnel.scopes?.unit?.(parts.db, [], parts.clock.today()))?.size, 0)
+  t.is((await personnel.scopes?.unit?.(deps.db, [], deps.clock.today()))?.size, 0)
 })

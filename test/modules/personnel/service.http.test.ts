@@ -12,7 +12,7 @@ const atWork = 'ปฏิบัติราชการ'
 async function veteran(t: ExecutionContext, more: Fields = {}) {
   const desk = await hrDesk(t)
   const since = {birthDate: '5/3/2520', enteredOn: '1/1/2550', positionSince: '1/1/2560', ...more}
-  const {id} = await officialIn(desk.parts, 2, desk.treasury, since)
+  const {id} = await officialIn(desk.deps, 2, desk.treasury, since)
   const address = `/personnel/officials/${id}`
   async function becomes(status: string, statusSince: string) {
     t.is((await correct(desk.hr, id, {status, statusSince, statusManner: 'change'})).status, 303)
@@ -24,7 +24,7 @@ async function veteran(t: ExecutionContext, more: Fields = {}) {
   const years = async (query = '') =>
     (await desk.page(address + query)).days.slice(1, 3).map(({note}: {note: string | null}) => note)
   async function career(): Promise<Career> {
-    const careers = await careersFor(desk.parts.db, (await consoleCaller(desk.parts)).ability)
+    const careers = await careersFor(desk.deps.db, (await consoleCaller(desk.deps)).ability)
     return careers.find((each) => each.id === id) as Career
   }
   async function leavingDays(): Promise<string[]> {

@@ -18,9 +18,9 @@ for (const name of [
   '94-units-only-new.csv',
 ])
   once(`${name} adds two agencies to the province`, async (t) => {
-    const {parts, upload, id} = await sendingOffice(t, 'administrator')
+    const {deps, upload, id} = await sendingOffice(t, 'administrator')
     t.is((await upload(address, formFile(name))).location, list)
-    const units = await allUnits(parts.db)
+    const units = await allUnits(deps.db)
     const agency = {kind: 'agency', parentId: id('จังหวัดมุกดาหาร'), provinceId: id('จังหวัดมุกดาหาร')}
     t.is(units.length, 53)
     t.like(
@@ -30,7 +30,7 @@ for (const name of [
   })
 
 once('an office in its everyday writing is the one that the register has', async (t) => {
-  const {parts, upload} = await sendingOffice(t, 'administrator')
+  const {deps, upload} = await sendingOffice(t, 'administrator')
   const rows = ['สนง.คลังจังหวัดมุกดาหาร', 'สำนักงานคลังจังหวัด'].map((name) => [
     name,
     null,
@@ -40,32 +40,32 @@ once('an office in its everyday writing is the one that the register has', async
     'agency',
   ])
   t.is((await upload(address, fileIn({...(await control()), rows}))).location, list)
-  t.is((await allUnits(parts.db)).length, 51)
+  t.is((await allUnits(deps.db)).length, 51)
 })
 
 once('the example gives the same units in every layout and in their mixtures', async (t) => {
-  const {parts, upload, page, answer, download} = await sendingOffice(t, 'administrator')
+  const {deps, upload, page, answer, download} = await sendingOffice(t, 'administrator')
   const clean = await download(`${address}/example.csv`)
   for (const layout of layouts) {
     // another province each time
     const rows = clean.rows.map((cells) => cells.map((cell, at) => (cell && at < 4 ? `${cell} ${layout}` : cell)))
     const {location} = await upload(address, fileIn({...clean, rows}, layout))
     if (location !== list) await answer(await page(location), '')
-    t.is((await allUnits(parts.db)).filter(({name}) => name.endsWith(` ${layout}`)).length, 51, layout)
+    t.is((await allUnits(deps.db)).filter(({name}) => name.endsWith(` ${layout}`)).length, 51, layout)
   }
   readsAlikeInMixtures(t, clean, unitsForm)
 })
 
 test('no unit is added until an unknown heading and an unknown kind are answered, which are remembered', async (t) => {
-  const {parts, send, answered} = await sendingOffice(t, 'administrator')
+  const {deps, send, answered} = await sendingOffice(t, 'administrator')
   const file = fileIn(reworded(await control(), {parent: 'หน่วยเหนือ', agency: 'ภูมิภาค'}))
   const first = await send(address, file)
   t.deepEqual(askedOn(first), ['หน่วยเหนือ'])
   const second = await answered(first, 'parent')
   t.deepEqual(askedOn(second), ['ภูมิภาค'])
-  t.is((await allUnits(parts.db)).length, 51)
+  t.is((await allUnits(deps.db)).length, 51)
   t.is((await answered(second, 'agency')).at, list)
-  t.is((await allUnits(parts.db)).length, 53)
+  t.is((await allUnits(deps.db)).length, 53)
   t.deepEqual(askedOn(await send(address, file)), [])
 })
 

@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Role} from '#core'
 import {readUnits} from '#modules/personnel/unit/unit-table.ts'
-import {serve, testParts} from '../../support/app.ts'
+import {serve, testDeps} from '../../support/app.ts'
 import {officialIn} from '../../support/officials.ts'
 import {person} from '../../support/people.ts'
 import {seededUnits} from '../../support/units.ts'
@@ -11,23 +11,23 @@ const health = 'สำนักงานสาธารณสุขจังห�
 const auditUnit = 'หน่วยงานตรวจสอบภายใน'
 
 async function office(t: ExecutionContext) {
-  const parts = await testParts(t)
-  const {named} = await seededUnits(parts)
-  const client = await serve(t, parts)
+  const deps = await testDeps(t)
+  const {named} = await seededUnits(deps)
+  const client = await serve(t, deps)
   const sign = async (roles: Role[], unit?: string) => {
-    const {cookie} = await person(parts, {roles, unitId: unit ? named(unit).id : null})
+    const {cookie} = await person(deps, {roles, unitId: unit ? named(unit).id : null})
     return client.as(cookie)
   }
-  return {parts, named, sign}
+  return {deps, named, sign}
 }
 
 type Shown = {id: string; name: string; people: number | null; parentId: string | null}
 
 test('the tree shows every unit, and how many people of those units one may see', async (t) => {
-  const {parts, named, sign} = await office(t)
-  await officialIn(parts, named(treasury).id)
-  await officialIn(parts, named(treasury).id, {status: 'พ้นจากราชการ'})
-  await officialIn(parts, named(health).id)
+  const {deps, named, sign} = await office(t)
+  await officialIn(deps, named(treasury).id)
+  await officialIn(deps, named(treasury).id, {status: 'พ้นจากราชการ'})
+  await officialIn(deps, named(health).id)
   const clerk = await sign(['agency-hr-clerk'], treasury)
   const {items, total, next} = (await clerk.getJson('/personnel/units')).json() as {
     items: Shown[]
@@ -83,9 +83,9 @@ test('on a day that has passed the tree is as it was, and a day that cannot be r
 })
 
 test('the page of a unit tells what it is, who belongs to it, and what became of it', async (t) => {
-  const {parts, named, sign} = await office(t)
-  await officialIn(parts, named(health).id)
-  await officialIn(parts, named('กลุ่มงานควบคุมโรคติดต่อ').id)
+  const {deps, named, sign} = await office(t)
+  await officialIn(deps, named(health).id)
+  await officialIn(deps, named('กลุ่มงานควบคุมโรคติดต่อ').id)
   const head = await sign(['hr-head'], 'จังหวัดมุกดาหาร')
   const page = (await head.getJson(`/personnel/units/${named(health).id}`)).json()
   t.is(page.title, health)
@@ -112,7 +112,7 @@ test('a form that was sent wrongly comes back with everything typed, and every p
 })
 
 test('the same form sent twice opens one unit', async (t) => {
-  const {parts, named, sign} = await office(t)
+  const {deps, named, sign} = await office(t)
   const head = await sign(['hr-head'], 'จังหวัดมุกดาหาร')
   const submission = '01KGABCDEFGHJKMNPQRSTVWXYZ'
   const typed = {
@@ -126,7 +126,7 @@ test('the same form sent twice opens one unit', async (t) => {
   const [first, second] = [await head.post('/personnel/units', typed), await head.post('/personnel/units', typed)]
   t.is(first.status, 303)
   t.is(second.location, first.location)
-  t.is((await parts.db.selectFrom('unit').select('id').execute()).length, 52)
+  t.is((await deps.db.selectFrom('unit').select('id').execute()).length, 52)
   const again = await head.post('/personnel/units', {...typed, submission: ''})
   t.is(again.status, 422)
   const made = await head.postJson('/personnel/units', {...typed, name: 'กลุ่มอื่น', submission: ''})
@@ -135,8 +135,8 @@ test('the same form sent twice opens one unit', async (t) => {
 })
 
 test('a unit that is not empty offers to be merged instead of closed', async (t) => {
-  const {parts, named, sign} = await office(t)
-  await officialIn(parts, named(health).id)
+  const {deps, named, sign} = await office(t)
+  await officialIn(deps, named(health).id)
   const head = await sign(['hr-head'], 'จังหวัดมุกดาหาร')
   const page = await head.getJson(`/personnel/units/${named(health).id}/closure`)
   t.is(page.json().blocked.merge.href, `/personnel/units/${named(health).id}/merger`)
@@ -176,9 +176,9 @@ test('who keeps no register opens, names, moves, merges and closes nothing', asy
 })
 
 test('the administrator imports a table of units, once or again, and a wrong one is refused with its rows', async (t) => {
-  const parts = await testParts(t)
-  const client = await serve(t, parts)
-  const admin = client.as((await person(parts, {roles: ['administrator']})).cookie)
+  const deps = await testDeps(t)
+  const client = await serve(t, deps)
+  const admin = client.as((await person(deps, {roles: ['administrator']})).cookie)
   const table = (rows: string) => ({
     field: 'file',
     name: 'units.csv',
@@ -189,7 +189,7 @@ test('the administrator imports a table of units, once or again, and a wrong one
   t.is((await admin.get('/personnel/units/import')).status, 200)
   t.is((await admin.upload('/personnel/units/import', {}, table(good))).status, 303)
   t.is((await admin.upload('/personnel/units/import', {}, table(good))).status, 303)
-  t.is((await parts.db.selectFrom('unit').select('id').execute()).length, 2)
+  t.is((await deps.db.selectFrom('unit').select('id').execute()).length, 2)
   const example = await admin.get('/personnel/units/import/example.csv')
   t.true(readUnits(Buffer.from(example.text)).length > 50, 'what one downloads as an example can be sent')
   const wrong = await admin.upload('/personnel/units/import', {}, table('สำนักงาน,,ไม่มี,,กระทรวงมหาดไทย,agency\n'))
@@ -201,6 +201,6 @@ test('the administrator imports a table of units, once or again, and a wrong one
     table(`${good}หน่วยตรวจสอบภายใน,,สำนักงานจังหวัดนครพนม,,กระทรวงมหาดไทย,audit-unit\n`),
   )
   t.is(audit.status, 422)
-  const official = client.as((await person(parts, {roles: ['hr-officer']})).cookie)
+  const official = client.as((await person(deps, {roles: ['hr-officer']})).cookie)
   t.is((await official.get('/personnel/units/import')).status, 403)
 })

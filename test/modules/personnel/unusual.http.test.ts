@@ -39,8 +39,8 @@ test('a salary is unusual above its ceiling, or when it is doubled or halved', (
 })
 
 test('an order asks back before it raises 21,180 to 218,100, and the governor sees both with the warning', async (t) => {
-  const {parts, hr, as, treasury, page} = await hrDesk(t)
-  const {id: officialId} = await officialIn(parts, 2, treasury, {salary: '21,180'})
+  const {deps, hr, as, treasury, page} = await hrDesk(t)
+  const {id: officialId} = await officialIn(deps, 2, treasury, {salary: '21,180'})
   const governor = await as({roles: ['governor']})
   const order = (await hr.post('/personnel/orders', raise)).location ?? ''
   t.false((await hr.get(`${order}/lines/new`)).text.includes('unusualConfirmed'))
@@ -82,23 +82,23 @@ test('the form of an official replaces nothing that an order wrote, and still re
 })
 
 test('a paper from before the warnings, with an unusual salary, says so and must be proposed anew', async (t) => {
-  const {parts, hr, as, official} = await hrDesk(t)
+  const {deps, hr, as, official} = await hrDesk(t)
   const governor = await as({roles: ['governor']})
   const order = (await hr.post('/personnel/orders', raise)).location
   await hr.post(`${order}/lines`, {officialId: official.id, toSalary: '218,100', ...confirmed})
   const paper = (await hr.post(`${order}/proposal`, {route: 'governor'})).location ?? ''
-  const decision = await parts.db.selectFrom('decision').selectAll().executeTakeFirstOrThrow()
+  const decision = await deps.db.selectFrom('decision').selectAll().executeTakeFirstOrThrow()
   const current = contentOf({content: decision.content.replace(' เงินเดือน 25,470 บาท', '')})
   const document = {...current, blocks: current.blocks.filter(({kind}) => kind === 'table')}
   const older = {content: JSON.stringify(document), contentHash: hashOf({...decision, document}), names: '{}'}
-  await parts.db.updateTable('decision').set(older).execute()
+  await deps.db.updateTable('decision').set(older).execute()
   t.regex((await governor.get(paper)).text, /มีรายการที่ควรตรวจสอบ 1 ราย/)
   t.is((await approve(governor, paper)).status, 409)
 })
 
 test('pay that has no ceiling is compared with the pay before', async (t) => {
-  const {parts, hr, treasury} = await hrDesk(t)
-  const {id: officialId} = await officialIn(parts, 2, treasury, employee)
+  const {deps, hr, treasury} = await hrDesk(t)
+  const {id: officialId} = await officialIn(deps, 2, treasury, employee)
   const order = (await hr.post('/personnel/orders', raise)).location
   for (const toSalary of ['218,100', '2,181']) {
     const answer = await hr.post(`${order}/lines`, {officialId, toSalary})
@@ -118,8 +118,8 @@ test('the correction of a recorded order asks back, and compares with the pay be
 })
 
 test('an annex warns of its unusual rows, and the button that takes it says so', async (t) => {
-  const {parts, hr, record, treasury, page} = await hrDesk(t)
-  await officialIn(parts, 2, treasury)
+  const {deps, hr, record, treasury, page} = await hrDesk(t)
+  await officialIn(deps, 2, treasury)
   const order = (await record()).location?.split('?')[0]
   const file = csv('เลขประจำตัวประชาชน,ชื่อและนามสกุล,เงินเดือนใหม่', `${idOf(1)},,26000`, `${idOf(2)},,218100`)
   const annex = (await hr.upload(`${order}/annexes`, {}, file)).location ?? ''
@@ -134,8 +134,8 @@ test('an annex warns of its unusual rows, and the button that takes it says so',
 })
 
 test('no order gives a level of another type than the official has, or a level to an employee', async (t) => {
-  const {parts, hr, official, treasury, page} = await hrDesk(t)
-  const {id: employeeId} = await officialIn(parts, 2, treasury, employee)
+  const {deps, hr, official, treasury, page} = await hrDesk(t)
+  const {id: employeeId} = await officialIn(deps, 2, treasury, employee)
   const order = (await hr.post('/personnel/orders', {...raise, kind: 'promote'})).location
   const add = (officialId: string, more = {}) =>
     hr.post(`${order}/lines`, {officialId, toPositionLevel: 'อาวุโส', ...confirmed, ...more})
@@ -148,8 +148,8 @@ test('no order gives a level of another type than the official has, or a level t
 })
 
 test('an order warns of a title with another level, and of a number that somebody else keeps', async (t) => {
-  const {parts, hr, official, treasury, page} = await hrDesk(t)
-  const other = await officialIn(parts, 2, treasury)
+  const {deps, hr, official, treasury, page} = await hrDesk(t)
+  const other = await officialIn(deps, 2, treasury)
   const order = (await hr.post('/personnel/orders', {...raise, kind: 'relocate'})).location ?? ''
   const line = {officialId: official.id, toUnitId: treasury, toPositionNumber: '1002'}
   t.true(asksBack(await hr.post(`${order}/lines`, {...line, toPositionTitle: 'นิติกรปฏิบัติการ'})))
@@ -160,8 +160,8 @@ test('an order warns of a title with another level, and of a number that somebod
 })
 
 test('a renewed contract may end no later than one that is typed into the file', async (t) => {
-  const {parts, hr, treasury, page} = await hrDesk(t)
-  const {id: officialId} = await officialIn(parts, 2, treasury, employee)
+  const {deps, hr, treasury, page} = await hrDesk(t)
+  const {id: officialId} = await officialIn(deps, 2, treasury, employee)
   const order = (await hr.post('/personnel/orders', {...raise, kind: 'renew'})).location ?? ''
   await hr.post(`${order}/lines`, {officialId, untilOn: '30/9/2583'})
   t.regex((await page(order)).notice.items[0].text, /ล่วงหน้าเกินหกปี/)
@@ -195,8 +195,8 @@ test('a salary that is taken over from DPIS is asked back', async (t) => {
 })
 
 test('the import warns of what only the file shows: pay far from the stored one, and a former name', async (t) => {
-  const {parts, hr, official, treasury} = await hrDesk(t)
-  await officialIn(parts, 2, treasury, employee)
+  const {deps, hr, official, treasury} = await hrDesk(t)
+  await officialIn(deps, 2, treasury, employee)
   const name = {formerTitle: 'นาย', formerFirstName: 'สมชาย', formerSurname: 'ใจดี', nameCause: 'choice'}
   const renamed = {...name, newTitle: 'นาย', newFirstName: 'สมชาย', newSurname: 'รักไทย', validFrom: '1/2/2566'}
   await hr.post(`/personnel/officials/${official.id}/entries/name`, renamed)
@@ -204,7 +204,7 @@ test('the import warns of what only the file shows: pay far from the stored one,
   const same = {firstName: 'สมชาย', surname: 'ใจดี', salary: 218_100}
   const fields = ['nationalId', 'title', 'firstName', 'surname', 'birthDate', 'enteredOn', 'unit', 'salary'] as const
   const workbook = await fileOf([person(1, same), person(2, same)], fields)
-  const {warnings} = await importOfficials(parts, await consoleCaller(parts), workbook)
+  const {warnings} = await importOfficials(deps, await consoleCaller(deps), workbook)
   t.deepEqual(
     warnings.map(({row, column}) => `${row} ${column}`),
     ['2 เงินเดือน', '2 นามสกุล', '3 เงินเดือน'],
@@ -212,8 +212,8 @@ test('the import warns of what only the file shows: pay far from the stored one,
 })
 
 test('the file says when the wage of its latest step is not the pay', async (t) => {
-  const {parts, hr, treasury, page} = await hrDesk(t)
-  const {id} = await officialIn(parts, 2, treasury, {personnelType: 'ลูกจ้างประจำ', salary: '21,180'})
+  const {deps, hr, treasury, page} = await hrDesk(t)
+  const {id} = await officialIn(deps, 2, treasury, {personnelType: 'ลูกจ้างประจำ', salary: '21,180'})
   const file = `/personnel/officials/${id}`
   const step = {wageGroup: 'basic', wageStep: '12'}
   await hr.post(`${file}/entries/wage`, {...step, wageAmount: '21,180', validFrom: '1/4/2569'})

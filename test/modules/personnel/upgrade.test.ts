@@ -22,9 +22,9 @@ for (const format of formats)
     const withComma = {number: '99,001', numberKey: numberOrder('99;001')}
     await db.updateTable('position').set(withComma).where('id', '=', positionId).execute()
 
-    const parts = await upgraded(db)
-    const served = await serve(t, parts)
-    const hr = await signedIn(parts, served, 'hr-head')
+    const deps = await upgraded(db)
+    const served = await serve(t, deps)
+    const hr = await signedIn(deps, served, 'hr-head')
     t.is((await hr.getJson(`/personnel/officials/${id}`)).json().values.education, 'ปริญญาเอก ปร.ด.')
     t.is((await hr.getJson('/personnel/positions?q=99001')).json().items.length, 1)
     t.like(await db.selectFrom('official').select('positionId').where('id', '=', id).execute(), [{positionId}])

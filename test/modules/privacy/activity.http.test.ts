@@ -24,14 +24,14 @@ test('every table that points to an official or an account belongs to an activit
 })
 
 test('the officer completes what the program wrote and adds what lies outside; everybody reads it', async (t) => {
-  const {guardian, accused, parts} = await privacyOffice(t)
-  const {id: provinceId} = await parts.db
+  const {guardian, accused, deps} = await privacyOffice(t)
+  const {id: provinceId} = await deps.db
     .selectFrom('unit')
     .select('id')
     .where('parentId', 'is', null)
     .executeTakeFirstOrThrow()
   const live = () =>
-    processingRecord({parts, db: parts.db, provinceId, fiscalYear: 2570, on: '2027-01-15', t: translator('th')})
+    processingRecord({deps, db: deps.db, provinceId, fiscalYear: 2570, on: '2027-01-15', t: translator('th')})
   t.is(await live(), null)
   t.regex((await accused.get(`${at}/personnel`)).text, /ประวัติเงินเดือน.*เงินเดือน/s)
   t.is((await accused.postJson(`${at}/personnel/edit`, completed)).status, 403)

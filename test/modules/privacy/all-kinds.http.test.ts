@@ -11,35 +11,35 @@ import {signedIn} from '../../support/people.ts'
 
 onceOf(test)('records of all kinds go one after the other, and figures that lack them say so', async (t) => {
   t.timeout(240_000)
-  const parts = await seeded(t, exampleProvince)
-  const {db} = parts
-  const nobody = await serve(t, parts)
-  const as = (account = '') => signedIn(parts, nobody, account)
+  const deps = await seeded(t, exampleProvince)
+  const {db} = deps
+  const nobody = await serve(t, deps)
+  const as = (account = '') => signedIn(deps, nobody, account)
   const [chief, governor] = [await as('head-of-office'), await as('governor')]
-  const {listed} = disposalsIn(t, parts, {chief, governor})
+  const {listed} = disposalsIn(t, deps, {chief, governor})
   const outcomes = async () =>
     (await db.selectFrom('ruleResult').select(['ruleId', 'subjectId', 'outcome']).execute()).map((row) =>
       Object.values(row).join(' '),
     )
   await db.updateTable('interest').set({givenUpOn: '2027-01-15'}).execute()
-  Object.assign(parts.clock, {today: () => '2038-01-16'})
-  await runJobs(parts)
-  await checkAll(parts, {full: true})
+  Object.assign(deps.clock, {today: () => '2038-01-16'})
+  await runJobs(deps)
+  await checkAll(deps, {full: true})
   const before = new Set(await outcomes())
 
-  for (const {kind, lister, direct} of kinds.filter((each) => offeredKinds(parts).includes(each.kind))) {
+  for (const {kind, lister, direct} of kinds.filter((each) => offeredKinds(deps).includes(each.kind))) {
     const list = await listed(await as(lister), kind)
     if (direct) t.is(await list.sign(governor, {outcome: 'approve'}), 200)
     else await list.approve()
     t.deepEqual(new Set(await list.destroy()), new Set(['destroyed']), kind)
   }
-  await checkAll(parts, {full: true})
+  await checkAll(deps, {full: true})
   t.deepEqual(
     (await outcomes()).filter((each) => !before.has(each)),
     [],
   )
   t.deepEqual(await db.selectFrom('job').select('kind').where('state', '=', 'failed').execute(), [])
-  t.deepEqual((await verifyTrail(db, parts.slices)).problems, [])
+  t.deepEqual((await verifyTrail(db, deps.slices)).problems, [])
 
   const gap = /ถูกทำลายแล้ว ตัวเลขนี้จึงไม่รวม/
   const said = [

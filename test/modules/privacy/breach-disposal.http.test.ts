@@ -3,7 +3,7 @@ import {translator} from '#core'
 import {checkAll} from '#modules/compliance'
 import {privacyReport} from '#modules/privacy/live.store.ts'
 import {verifyTrail} from '#services/history'
-import {testParts} from '../../support/app.ts'
+import {testDeps} from '../../support/app.ts'
 import {appraisalOffice, doJobs, provinceName} from '../../support/appraisals.ts'
 import {onceOf} from '../../support/database.ts'
 import {at, disposalsIn} from '../../support/disposals.ts'
@@ -26,19 +26,19 @@ const factsWith = (word: string, risk = 'high') => ({
 
 async function office(t: ExecutionContext) {
   const made = await appraisalOffice(t, {today: '2027-01-15'})
-  const {parts, nobody, id, governor} = made
+  const {deps, nobody, id, governor} = made
   const as = async (role: 'head-of-office' | 'privacy-officer') =>
-    nobody.as((await person(parts, {roles: [role], unitId: id(provinceName)})).cookie)
+    nobody.as((await person(deps, {roles: [role], unitId: id(provinceName)})).cookie)
   const [dpo, chief] = [await as('privacy-officer'), await as('head-of-office')]
-  const steps = disposalsIn(t, parts, {chief, governor})
+  const steps = disposalsIn(t, deps, {chief, governor})
   // whatever the real day is, what is written is written on the day of the test
-  const writtenOn = (day: string) => Object.assign(parts.clock, {inTrail: () => `${day}T03:00:00.000Z`})
+  const writtenOn = (day: string) => Object.assign(deps.clock, {inTrail: () => `${day}T03:00:00.000Z`})
   return {
     ...made,
     ...steps,
     dpo,
     writtenOn,
-    on: (today: string) => Object.assign(parts.clock, {today: () => today}),
+    on: (today: string) => Object.assign(deps.clock, {today: () => today}),
     offered: () => steps.offered(dpo, 'data-breach'),
     record: (fields: Record<string, string>) => send(t, dpo, `${breachesAt}/new`, fields),
     notify: (address: string, word: string) =>
@@ -49,10 +49,10 @@ async function office(t: ExecutionContext) {
 }
 
 test('a breach goes with its notices, evidence and results; the figures of its year and the next one stay', async (t) => {
-  const {parts, id, dpo, hr, clerk, on, record, notify, tell, listed, hold} = await office(t)
+  const {deps, id, dpo, hr, clerk, on, record, notify, tell, listed, hold} = await office(t)
   async function whole(word: string) {
     const address = await record(factsWith(word))
-    await doJobs(t, parts)
+    await doJobs(t, deps)
     await notify(address, word)
     await send(t, dpo, `${address}/supplement`, {lastSentOn: '10/1/2570', letter: word})
     await tell(address, word)
@@ -62,7 +62,7 @@ test('a breach goes with its notices, evidence and results; the figures of its y
   }
   const word = 'ควายเผือก'
   const [address, other] = [await whole(word), await whole('ช้างน้ำ')]
-  await checkAll(parts, {asOf: '2027-01-12'})
+  await checkAll(deps, {asOf: '2027-01-12'})
   // evidence is attached on the real day
   on('2100-01-01')
   const reference = other.slice(-8)
@@ -70,22 +70,22 @@ test('a breach goes with its notices, evidence and results; the figures of its y
   await hold(dpo, 'record', {kind: 'data-breach', reference: reference.toLowerCase()})
   const list = await listed(dpo, 'data-breach')
   await list.approve()
-  await checkAll(parts, {full: true})
-  const asked = {parts, db: parts.db, provinceId: id(provinceName), fiscalYear: 2570, on: runOut, t: translator('th')}
-  const [before, figures] = [await rowsWith(parts), await privacyReport(asked)]
+  await checkAll(deps, {full: true})
+  const asked = {deps, db: deps.db, provinceId: id(provinceName), fiscalYear: 2570, on: runOut, t: translator('th')}
+  const [before, figures] = [await rowsWith(deps), await privacyReport(asked)]
   for (const table of ['rule_result', 'rule_result_past', 'rule_result_of_day', 'issued_paper', 'event_payload'])
     t.true(tablesAmong(before, [word]).includes(table), table)
 
   t.deepEqual(await list.destroy(), ['destroyed'])
-  await checkAll(parts, {full: true})
-  const after = await rowsWith(parts)
+  await checkAll(deps, {full: true})
+  const after = await rowsWith(deps)
   t.deepEqual(tablesAmong(after, [word]), [])
   t.deepEqual(tablesAmong(after, [idOf(address)]), ['data_breach', 'disposal_line', 'event'])
   t.is(after.filter((line) => /^file(_chunk)? /.test(line)).length, 2)
   const changed = before.filter((line) => !after.includes(line))
   t.deepEqual(tablesAmong(changed, [idOf(other), 'ช้างน้ำ']), [])
   t.deepEqual(await privacyReport(asked), figures)
-  t.deepEqual((await verifyTrail(parts.db)).problems, [])
+  t.deepEqual((await verifyTrail(deps.db)).problems, [])
 
   for (const who of [dpo, hr]) {
     const {text} = await who.get(address)
@@ -118,5 +118,5 @@ test('a breach ends when nothing is owed, on the last day on which it was writte
 })
 
 onceOf(test)('no table points to a breach, so its destruction has none to empty', async (t) => {
-  t.deepEqual(await columnsLike(await testParts(t), /^data_breach_|[._]breach_id$/), [])
+  t.deepEqual(await columnsLike(await testDeps(t), /^data_breach_|[._]breach_id$/), [])
 })

@@ -27,7 +27,7 @@ test('72 hours end at the same time of day, three days later in Bangkok', (t) =>
 })
 
 test('a breach is notified in time with what is known, supplemented, and told to the persons', async (t) => {
-  const {guardian, head, officer, parts} = await privacyOffice(t)
+  const {guardian, head, officer, deps} = await privacyOffice(t)
   const wrong = {...known, knownOn: '16/1/2570', knownTime: 'บ่าย', kinds: [], risk: 'none'}
   t.deepEqual(refusedAt(await guardian.postJson(`${breachesAt}/new`, wrong)).sort(), [
     'kinds',
@@ -37,8 +37,8 @@ test('a breach is notified in time with what is known, supplemented, and told to
   ])
   const address = addressOf(await guardian.postJson(`${breachesAt}/new`, {...known, risk: 'high'}))
   const outcome = async () => {
-    await runJobs(parts)
-    const results = parts.db.selectFrom('ruleResult').select('outcome').where('subject', '=', 'data-breach')
+    await runJobs(deps)
+    const results = deps.db.selectFrom('ruleResult').select('outcome').where('subject', '=', 'data-breach')
     return (await results.executeTakeFirstOrThrow()).outcome
   }
   t.regex((await guardian.get('/')).text, /ภายใน 7 ม\.ค\. 2570 14:30/)
@@ -95,11 +95,11 @@ test('a notice one minute late needs its reasons, which stand in the paper', asy
 })
 
 test('an extract of the trail holds what its maker may read, and nothing of dockets or of the files themselves', async (t) => {
-  const {guardian, head, officer, accused, docket, parts} = await privacyOffice(t)
+  const {guardian, head, officer, accused, docket, deps} = await privacyOffice(t)
   const address = addressOf(await guardian.postJson(`${breachesAt}/new`, known))
-  const day = (days: number) => formatDay(addDays(bangkokDay(parts.clock.now()), days), 'th', 'numeric')
+  const day = (days: number) => formatDay(addDays(bangkokDay(deps.clock.now()), days), 'th', 'numeric')
   const period = {from: day(-1), to: day(0)}
-  parts.clock = {...parts.clock, today: () => addDays(bangkokDay(parts.clock.now()), 1)}
+  deps.clock = {...deps.clock, today: () => addDays(bangkokDay(deps.clock.now()), 1)}
   async function extractBy(who: Client): Promise<string> {
     const {files} = (await who.postJson(`${address}/extract`, period)).json()
     const file = await fetch(guardian.url + files.at(-1).href, {headers: {cookie: guardian.cookie ?? ''}})

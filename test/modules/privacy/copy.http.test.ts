@@ -8,10 +8,10 @@ import {actorNamed} from '#services/accounts'
 import {exampleProvince, seeded} from '../../support/example.ts'
 
 test('the copies of the example’s officials are in Thai words, and hold no appraisal or order that they were not told', async (t) => {
-  const parts = await seeded(t, exampleProvince)
-  const {db} = parts
-  const actor = await actorNamed(parts, 'official')
-  const ability = await parts.abilityOf(actor)
+  const deps = await seeded(t, exampleProvince)
+  const {db} = deps
+  const actor = await actorNamed(deps, 'official')
+  const ability = await deps.abilityOf(actor)
   const member = await db
     .selectFrom('engagementMember')
     .select(['engagementId', 'officialId'])
@@ -19,7 +19,7 @@ test('the copies of the example’s officials are in Thai words, and hold no app
   const declared = {kind: 'declared', what: 'เคยร่วมงานกับหัวหน้าหน่วยรับตรวจ', declaredOn: '2027-01-04'} as const
   const disclosed = {disclosedOn: '2027-01-05', disclosureLetter: 'มห 1', safeguard: 'ให้ผู้อื่นสอบทาน'}
   const ended = {endedOn: '2027-01-06', endReason: 'ย้ายแล้ว'}
-  const recorded = {id: newId(), recordedAt: parts.clock.now(), recordedByName: 'เขา', version: 1}
+  const recorded = {id: newId(), recordedAt: deps.clock.now(), recordedByName: 'เขา', version: 1}
   await db
     .insertInto('impairment')
     .values({...member, ...declared, ...disclosed, ...ended, ...recorded})
@@ -43,7 +43,7 @@ test('the copies of the example’s officials are in Thai words, and hold no app
   const {unitId} = await db.selectFrom('dataRequest').select('unitId').executeTakeFirstOrThrow()
   const rowsOf = async (officialId: string) => {
     const caller = {actor: {...actor, officialId}, ability, address: null, requestId: null}
-    return (await copyOf(parts, caller, {officialId, applicant: 'เขา', unitId, back: '/'})).model.blocks
+    return (await copyOf(deps, caller, {officialId, applicant: 'เขา', unitId, back: '/'})).model.blocks
   }
   const codes = new Set<string>()
   const headings = new Map<string | null, string>()

@@ -10,7 +10,7 @@ import {addLine} from '#modules/personnel/order/line/line.actions.ts'
 import {enforceRecorded} from '#modules/personnel/order/order.actions.ts'
 import {runJobs} from '#services/jobs'
 import {addDays, addYears, bangkokDay} from '#thai'
-import {type Client, testParts} from '../../support/app.ts'
+import {type Client, testDeps} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
 import {destroying} from '../../support/destroying.ts'
 import {at} from '../../support/disposals.ts'
@@ -27,8 +27,8 @@ const idOf = (address: string) => address.slice(-26)
 
 async function office(t: ExecutionContext) {
   const made = await docketOffice(t)
-  const {parts, head, chief, province, colleague} = made
-  const lists = destroying(t, parts, made)
+  const {deps, head, chief, province, colleague} = made
+  const lists = destroying(t, deps, made)
   const [who, dpo] = [await colleague('ซื่อ ตรงดี'), await colleague('คุ้ม ครองดี', ['privacy-officer'])]
   async function send(by: Client, path: string, fields: Record<string, string> = {}) {
     const {status, location, text} = await by.post(path, fields)
@@ -49,22 +49,22 @@ async function office(t: ExecutionContext) {
 
   /** Destroys what has run out: its words go, those of the other stay, and only HR is told that it was there. */
   async function goes(kind: string) {
-    const neighbour = async () => (await rowsWith(parts, other)).filter((row) => !row.startsWith('rule_result'))
+    const neighbour = async () => (await rowsWith(deps, other)).filter((row) => !row.startsWith('rule_result'))
     const before = await neighbour()
-    t.true(before.length > 0 && (await tablesWith(parts, word)).length > 0)
+    t.true(before.length > 0 && (await tablesWith(deps, word)).length > 0)
     for (const address of await lists.destroyed(kind)) {
       const {text} = await head.get(address)
       t.regex(text, /ถูกทำลายตามบัญชีที่ได้รับอนุมัติ/)
       t.notRegex(text, /ตรงดี/)
       t.deepEqual(await htmlProblems(text), [])
       for (const reader of [who, chief]) t.is((await reader.get(address)).status, 404)
-      const left = (await tablesWith(parts, idOf(address))).filter((table) => !['event', 'legal_hold'].includes(table))
+      const left = (await tablesWith(deps, idOf(address))).filter((table) => !['event', 'legal_hold'].includes(table))
       t.deepEqual(left, ['deleted_record', 'disposal_line'])
     }
-    t.deepEqual([await tablesWith(parts, word), await neighbour()], [[], before])
+    t.deepEqual([await tablesWith(deps, word), await neighbour()], [[], before])
   }
   const live = async (page: string, fiscalYear = 2570) =>
-    JSON.stringify(await drawLive(parts, parts.db, province, {page, fiscalYear}))
+    JSON.stringify(await drawLive(deps, deps.db, province, {page, fiscalYear}))
   return {...made, ...lists, who, send, offers, goes, live}
 }
 
@@ -74,12 +74,12 @@ const gift = (words: string) => ({
 })
 
 test('a closed gift goes with its file and what the rules found; its year still counts it', async (t) => {
-  const {parts, who, governor, send, on, offered, offers, goes, live} = await office(t)
+  const {deps, who, governor, send, on, offered, offers, goes, live} = await office(t)
   const file = {field: 'files', name: `${word}.png`, bytes: samples.png}
   const address = (await who.upload('/integrity/gifts/new', gift(word), file)).location ?? ''
   const waiting = await send(who, '/integrity/gifts/new', gift(other))
-  await runJobs(parts)
-  await checkAll(parts, {asOf: '2027-01-20'})
+  await runJobs(deps)
+  await checkAll(deps, {asOf: '2027-01-20'})
   for (const each of [address, waiting]) await send(governor, `${each}/decision`, {ruling: 'returned', version: '1'})
   on('2027-01-25')
   await send(who, `${address}/settlement`, {
@@ -88,20 +88,20 @@ test('a closed gift goes with its file and what the rules found; its year still 
     settledWords: word,
     version: '2',
   })
-  await runJobs(parts)
-  t.true((await tablesWith(parts, word)).includes('rule_result'))
+  await runJobs(deps)
+  t.true((await tablesWith(deps, word)).includes('rule_result'))
   on('2037-01-20')
   t.deepEqual(await offered('gift'), [])
   on('2037-01-21')
   await offers('gift', [idOf(address)])
   await goes('gift')
-  t.deepEqual(await parts.db.selectFrom('fileChunk').selectAll().execute(), [])
+  t.deepEqual(await deps.db.selectFrom('fileChunk').selectAll().execute(), [])
   t.regex(await live('gift-report'), /ของกำนัล 2 ครั้ง.*ถูกทำลาย.* 1 ฉบับ/)
 })
 
 test('a withdrawn gift is kept from the day of its withdrawal, and counts in no year', async (t) => {
-  const {parts, who, send, on, offered, goes, live} = await office(t)
-  const today = bangkokDay(parts.clock.now())
+  const {deps, who, send, on, offered, goes, live} = await office(t)
+  const today = bangkokDay(deps.clock.now())
   on(addDays(today, -30))
   const report = (words: string) => send(who, '/integrity/gifts/new', {...gift(words), receivedOn: '1/1/2565'})
   await send(who, `${await report(word)}/withdrawal`, {reason: word, version: '1'})
@@ -115,11 +115,11 @@ test('a withdrawn gift is kept from the day of its withdrawal, and counts in no 
 
 async function interestOffice(t: ExecutionContext) {
   const made = await office(t)
-  const {parts, who, send} = made
+  const {deps, who, send} = made
   const page = `/integrity/interests/officials/${who.officialId}`
   async function declared(party: string, words: string, ends = true) {
     await send(who, `${page}/new`, {nature: 'job', heldBy: 'self', party, words})
-    const {id} = await parts.db.selectFrom('interest').select('id').orderBy('id', 'desc').executeTakeFirstOrThrow()
+    const {id} = await deps.db.selectFrom('interest').select('id').orderBy('id', 'desc').executeTakeFirstOrThrow()
     if (ends) await send(who, `/integrity/interests/${id}/end`, {givenUpOn: '1/1/2570', reason: words, version: '1'})
     return id
   }
@@ -140,20 +140,20 @@ test('an ended interest goes out of the history that it shares with the others o
 })
 
 test('the reason for which a held interest ended stays when another one like it goes', async (t) => {
-  const {parts, head, declared, on, hold, destroyed} = await interestOffice(t)
+  const {deps, head, declared, on, hold, destroyed} = await interestOffice(t)
   const held = await declared('ร้านโขง', other)
   await declared('ร้านโขง', word)
-  const before = await rowsWith(parts, other)
+  const before = await rowsWith(deps, other)
   on(runOut)
   await hold(head, 'record', {kind: 'interest', reference: held.slice(-8)})
   await destroyed('interest')
-  t.deepEqual(await rowsWith(parts, other), before)
+  t.deepEqual(await rowsWith(deps, other), before)
 })
 
 test('an interest that was affirmed for a listed post stays with that change of post', async (t) => {
-  const {parts, who, province, bySystem, send, declared, on, offered} = await interestOffice(t)
+  const {deps, who, province, bySystem, send, declared, on, offered} = await interestOffice(t)
   await bySystem(async (work) => {
-    const id = await recordOrder(work, parts, province, orderHead({kind: 'promote'}))
+    const id = await recordOrder(work, deps, province, orderHead({kind: 'promote'}))
     const director = {toPositionTitle: 'ผู้อำนวยการกอง', toPositionType: 'อำนวยการ', toPositionLevel: 'ต้น'} as const
     await addLine(work, id, lineOf(who.officialId, director))
     await enforceRecorded(work, id, {version: 1})
@@ -163,7 +163,7 @@ test('an interest that was affirmed for a listed post stays with that change of 
   on('2038-01-01')
   t.deepEqual(await offered('interest'), [])
   on('2027-01-15')
-  const {id} = await parts.db.selectFrom('postChange').select('id').executeTakeFirstOrThrow()
+  const {id} = await deps.db.selectFrom('postChange').select('id').executeTakeFirstOrThrow()
   await send(who, `/integrity/post-changes/${id}/declaration`, {affirmed: 'yes', version: '1'})
   on('2027-01-16')
   const later = await declared(other, other)
@@ -172,11 +172,11 @@ test('an interest that was affirmed for a listed post stays with that change of 
 })
 
 test('an answered question goes with its advice; the report of its year still counts it', async (t) => {
-  const {parts, who, officer, province: unitId, bySystem, send, on, offered, offers, goes, live} = await office(t)
-  const year = await bySystem((work) => openDuty(work, parts, {unitId, kind: 'ethics', fiscalYear: 2570}))
+  const {deps, who, officer, province: unitId, bySystem, send, on, offered, offers, goes, live} = await office(t)
+  const year = await bySystem((work) => openDuty(work, deps, {unitId, kind: 'ethics', fiscalYear: 2570}))
   await send(officer, `/duties/ethics/years/${year}/responsible`, {responsible: 'กลุ่มงาน'})
   for (const question of [word, other]) await send(who, '/duties/ethics/questions/new', {question})
-  const {id} = await parts.db.selectFrom('ethicsQuestion').select('id').orderBy('id').executeTakeFirstOrThrow()
+  const {id} = await deps.db.selectFrom('ethicsQuestion').select('id').orderBy('id').executeTakeFirstOrThrow()
   await send(officer, `/duties/ethics/questions/${id}/answer`, {answer: word, forAll: word, version: '1'})
   const report = await live('ethics-report')
   t.regex(report, /2 เรื่อง ตอบแล้ว 1/)
@@ -189,8 +189,8 @@ test('an answered question goes with its advice; the report of its year still co
 })
 
 test('a head of HR over one agency has no part in the lists and holds of what she reads only there', async (t) => {
-  const {parts, who, head, nobody, treasury, send, on, listed, hold} = await office(t)
-  const narrow = nobody.as((await person(parts, {roles: ['hr-head'], unitId: treasury})).cookie)
+  const {deps, who, head, nobody, treasury, send, on, listed, hold} = await office(t)
+  const narrow = nobody.as((await person(deps, {roles: ['hr-head'], unitId: treasury})).cookie)
   await send(who, '/duties/development/plans')
   on('2037-10-01')
   const list = await listed('development-plan')
@@ -226,5 +226,5 @@ test('a plan goes ten years after its year, and the figures say that they lack i
 
 onceOf(test)('no table points to one of them but the activities of a plan', async (t) => {
   const tables = ['gift', 'interest', 'ethics_question', 'individual_plan', 'plan_activity']
-  t.deepEqual(await pointingTo(await testParts(t), tables), ['plan_activity'])
+  t.deepEqual(await pointingTo(await testDeps(t), tables), ['plan_activity'])
 })

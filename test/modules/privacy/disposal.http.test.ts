@@ -33,7 +33,7 @@ async function office(t: ExecutionContext, closedMatters = 0) {
   }
   if (closedMatters > 0) made.on(runOut)
   const dpo = await made.as('privacy-officer')
-  return {...made, ...disposalsIn(t, made.parts, made), dpo, matters, ids: matters.map(({id}) => id)}
+  return {...made, ...disposalsIn(t, made.deps, made), dpo, matters, ids: matters.map(({id}) => id)}
 }
 
 test('a record has run out on the day after its last, also around 29 February', (t) => {
@@ -52,7 +52,7 @@ test('a record has run out on the day after its last, also around 29 February', 
 
 test('a matter goes with its letters, files and those joined to it; the trail verifies and says so', async (t) => {
   const made = await office(t)
-  const {parts, head, officer, contact, nobody, sorted, matter, on, offered, listed} = made
+  const {deps, head, officer, contact, nobody, sorted, matter, on, offered, listed} = made
   const {take} = await petitionsIn(t, made)
   const word = 'ควายเผือก'
   const one = await sorted({title: word, what: word, spot: word, replyWay: 'letter'})
@@ -69,10 +69,10 @@ test('a matter goes with its letters, files and those joined to it; the trail ve
   await take(one, 'telling', {what: 'progress', way: 'letter', letter: 'มห 0017/1', words: word})
   await one.put(closed)
   const paper = await link.paper()
-  t.true((await tablesWith(parts, word)).includes('issued_paper'))
-  const entries = parts.db.selectFrom('searchEntry').select('id').where('id', 'in', [one.id, link.id])
+  t.true((await tablesWith(deps, word)).includes('issued_paper'))
+  const entries = deps.db.selectFrom('searchEntry').select('id').where('id', 'in', [one.id, link.id])
   t.is((await entries.execute()).length, 2)
-  await t.throwsAsync(parts.db.deleteFrom('issuedPaper').execute(), {message: /append-only/})
+  await t.throwsAsync(deps.db.deleteFrom('issuedPaper').execute(), {message: /append-only/})
 
   on('2037-01-15')
   t.deepEqual(await offered(head), [])
@@ -80,7 +80,7 @@ test('a matter goes with its letters, files and those joined to it; the trail ve
   const list = await listed(head)
   t.deepEqual(await offered(head), [])
   t.deepEqual([await list.order(), (await head.get(`${list.address}/destroy`)).status], [409, 409])
-  const {id: memo} = await parts.db
+  const {id: memo} = await deps.db
     .selectFrom('decision')
     .select('id')
     .where('matter', '=', 'disposal-list')
@@ -89,18 +89,18 @@ test('a matter goes with its letters, files and those joined to it; the trail ve
   await list.approve()
   t.deepEqual(await list.destroy(), ['destroyed'])
 
-  t.deepEqual([await tablesWith(parts, word), await entries.execute()], [[], []])
+  t.deepEqual([await tablesWith(deps, word), await entries.execute()], [[], []])
   for (const table of ['file', 'fileChunk', 'issuedPaper', 'link'] as const)
-    t.deepEqual(await parts.db.selectFrom(table).selectAll().execute(), [], table)
-  const named = await parts.db
+    t.deepEqual(await deps.db.selectFrom(table).selectAll().execute(), [], table)
+  const named = await deps.db
     .selectFrom('petitioner')
     .select('matterId')
     .where('identitySealed', 'is not', null)
     .execute()
   t.deepEqual(named, [{matterId: other.id}])
-  const payloads = parts.db.selectFrom('event').innerJoin('eventPayload', 'eventId', 'event.id').select('type')
+  const payloads = deps.db.selectFrom('event').innerJoin('eventPayload', 'eventId', 'event.id').select('type')
   t.deepEqual(await payloads.where('subjectId', 'in', [one.id, joined.id, link.id, paper.id]).execute(), [])
-  const verified = await verifyTrail(parts.db)
+  const verified = await verifyTrail(deps.db)
   t.true(verified.ok && verified.disposed > 5)
 
   for (const address of [one.address, joined.address]) {
@@ -181,13 +181,13 @@ test('nobody sees both a hold on a person and the list that it shortens', async 
 })
 
 test('a list that is rejected or given up destroys nothing, and its records can be listed again', async (t) => {
-  const {parts, head, chief, governor, ids, offered, listed} = await office(t, 1)
+  const {deps, head, chief, governor, ids, offered, listed} = await office(t, 1)
   const rejected = await listed(head)
   await rejected.sign(chief, {outcome: 'agree'})
   await rejected.sign(governor, {outcome: 'reject', words: 'ให้เก็บไว้ก่อน'})
   t.is(await rejected.order(), 409)
-  await planJob(parts.db, {kind: 'retention.destroy', payload: {id: (await rejected.page()).id}})
-  await runJobs(parts)
+  await planJob(deps.db, {kind: 'retention.destroy', payload: {id: (await rejected.page()).id}})
+  await runJobs(deps)
   const returned = await listed(head)
   await returned.sign(chief, {outcome: 'return', returnTo: '0', words: 'ทบทวน'})
   t.deepEqual([(await returned.page()).state, await returned.step('give-up', {reason: 'จะทำใหม่'})], ['returned', 200])
@@ -195,12 +195,12 @@ test('a list that is rejected or given up destroys nothing, and its records can 
   await ordered.approve()
   await ordered.order()
   await ordered.step('give-up', {reason: 'สั่งผิด'})
-  await runJobs(parts)
+  await runJobs(deps)
   t.deepEqual([await ordered.fates(), await offered(head)], [['stays'], ids])
 })
 
 test('a period is no shorter than the law asks, and a longer one holds for an approved list', async (t) => {
-  const {parts, head, dpo, listed} = await office(t, 1)
+  const {deps, head, dpo, listed} = await office(t, 1)
   const list = await listed(head)
   await list.approve()
   const set = (years: number, who = dpo, kind = 'matter') =>
@@ -222,33 +222,33 @@ test('a period is no shorter than the law asks, and a longer one holds for an ap
   t.like(of, {matter: ['15 ปี', 'list'], docket: ['10 ปี', 'list'], order: ['ตลอดไป', 'never']})
   const ending = shipped.kinds.filter(({years, lister}) => years && lister).map(({kind}) => kind)
   t.deepEqual(
-    [offeredKinds(parts), kinds.filter(({way}: never) => way === 'list').map(({kind}: never) => kind)],
+    [offeredKinds(deps), kinds.filter(({way}: never) => way === 'list').map(({kind}: never) => kind)],
     [ending, ending],
   )
 })
 
 test('after a fault each record is whole or gone, and the list is carried on', async (t) => {
-  const {parts, head, matters, listed} = await office(t, 2)
+  const {deps, head, matters, listed} = await office(t, 2)
   const list = await listed(head)
   await list.approve()
-  parts.listeners.push({
+  deps.listeners.push({
     listen(_work, events) {
       if (events.some(({subjectId}) => subjectId === matters[1]?.id)) throw new Error('the power is gone')
     },
   })
   await list.order()
-  await runJobs(parts)
+  await runJobs(deps)
   t.deepEqual(await list.fates(), ['destroyed', 'listed'])
   t.regex((await head.get(matters[1]?.address ?? '')).text, /น้ำเซาะถนนขาด/)
-  t.deepEqual((await verifyTrail(parts.db)).problems, [])
-  parts.listeners.pop()
-  await parts.db.updateTable('job').set({runAt: parts.clock.now()}).execute()
-  await runJobs(parts)
+  t.deepEqual((await verifyTrail(deps.db)).problems, [])
+  deps.listeners.pop()
+  await deps.db.updateTable('job').set({runAt: deps.clock.now()}).execute()
+  await runJobs(deps)
   t.deepEqual([await list.fates(), (await list.page()).state], [['destroyed', 'destroyed'], 'destroyed'])
 })
 
 test('a request about personal data is held by its code, and goes with its letter and file', async (t) => {
-  const {parts, dpo, on, offered, listed, hold} = await office(t)
+  const {deps, dpo, on, offered, listed, hold} = await office(t)
   const word = 'ควายเผือก'
   const asked = {kind: 'see', from: 'public', applicant: word, contact: word, identifiedBy: word, words: word}
   const scan = {field: 'files', name: `${word}.png`, bytes: samples.png}
@@ -262,20 +262,20 @@ test('a request about personal data is held by its code, and goes with its lette
   const list = await listed(dpo, 'data-request')
   await list.approve()
   t.deepEqual(await list.destroy(), ['destroyed'])
-  t.deepEqual(await tablesWith(parts, word), [])
-  t.deepEqual(await parts.db.selectFrom('file').selectAll().execute(), [])
+  t.deepEqual(await tablesWith(deps, word), [])
+  t.deepEqual(await deps.db.selectFrom('file').selectAll().execute(), [])
   t.is((await dpo.getJson(address)).json().destroyedOn, runOut)
   t.deepEqual([(await dpo.get(`${address}/letter`)).status, (await dpo.get(`${at}/requests`)).status], [404, 200])
 })
 
 test('uploaded tables outlast their days while their kind is held', async (t) => {
-  const {parts, dpo, bySystem, hold} = await office(t)
+  const {deps, dpo, bySystem, hold} = await office(t)
   const file = {name: 'a.csv', bytes: Buffer.from('a'), mediaType: 'text/csv', subject: 'SentTable', subjectId: 'a'}
   await bySystem((work) => storeFile(work, {...file, unitId: null, expiresAt: '2020-01-01T00:00:00.000Z'}))
   async function leftAfterNight() {
-    await planJob(parts.db, {kind: 'files.forget'})
-    await runJobs(parts)
-    return (await parts.db.selectFrom('file').select('id').execute()).length
+    await planJob(deps.db, {kind: 'files.forget'})
+    await runJobs(deps)
+    return (await deps.db.selectFrom('file').select('id').execute()).length
   }
   const held = await hold(dpo, 'kind', {kind: 'working-copy'})
   t.is(await leftAfterNight(), 1)
@@ -287,14 +287,14 @@ onceOf(test)(
   'with all that has ended in the example destroyed, its pages open, its figures are the same and its trail verifies',
   async (t) => {
     t.timeout(120_000)
-    const parts = await seeded(t, exampleProvince)
-    const nobody = await serve(t, parts)
-    const as = (account: string) => signedIn(parts, nobody, account)
+    const deps = await seeded(t, exampleProvince)
+    const nobody = await serve(t, deps)
+    const as = (account: string) => signedIn(deps, nobody, account)
     const [head, chief, governor] = [await as('centre-head'), await as('head-of-office'), await as('governor')]
-    const {listed} = disposalsIn(t, parts, {chief, governor})
-    Object.assign(parts.clock, {today: () => runOut})
+    const {listed} = disposalsIn(t, deps, {chief, governor})
+    Object.assign(deps.clock, {today: () => runOut})
     const figures = async () =>
-      countMatters(parts.db, await parts.abilityOf(system), periodOf({year: '2569'}, '2027-01-15'))
+      countMatters(deps.db, await deps.abilityOf(system), periodOf({year: '2569'}, '2027-01-15'))
     const before = await figures()
     t.true(before.length > 5)
     for (const kind of ['matter', 'permission-request']) {
@@ -304,9 +304,9 @@ onceOf(test)(
       for (const {href} of (await list.page()).lines) t.is((await head.getJson(href)).json().destroyedOn, runOut)
     }
     t.deepEqual(await figures(), before)
-    t.deepEqual((await verifyTrail(parts.db, parts.slices)).problems, [])
+    t.deepEqual((await verifyTrail(deps.db, deps.slices)).problems, [])
     const secretary = await as('secretary')
-    const meetings = await parts.db.selectFrom('meeting').select('id').execute()
+    const meetings = await deps.db.selectFrom('meeting').select('id').execute()
     for (const {id} of meetings) t.true((await secretary.get(`/meetings/${id}`)).status < 500)
     for (const who of [head, chief, await as('district-contact')])
       for (const page of ['/', '/trail', '/decisions', '/compliance', '/damrongtham', '/damrongtham/matters'])

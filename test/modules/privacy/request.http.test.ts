@@ -20,13 +20,13 @@ const letter = {
 }
 
 test('an official asks for his data and takes the copy, with his files; the officer who grants it cannot', async (t) => {
-  const {accused: he, guardian, head, officer, grant, parts, bySystem} = await privacyOffice(t)
+  const {accused: he, guardian, head, officer, grant, deps, bySystem} = await privacyOffice(t)
   const paper = (officialId: string, name: string) => ({
     name,
     bytes: samples.pdf,
     subject: 'OfficialDocument',
     subjectId: officialId,
-    sealWith: parts.keys,
+    sealWith: deps.keys,
   })
   await bySystem(async (work) => {
     await storeFile(work, paper(he.officialId, 'ปริญญา.pdf'))
@@ -66,13 +66,13 @@ test('an official asks for his data and takes the copy, with his files; the offi
   t.is(await partOf(zip, '1 ปริญญา.pdf'), samples.pdf.toString())
   t.regex(await partOf(zip, 'สำเนาข้อมูลส่วนบุคคล.docx'), /word\/document\.xml/)
 
-  const later = (await serve(t, {...parts, clock: clockOn('2027-02-15')})).as(he.cookie)
+  const later = (await serve(t, {...deps, clock: clockOn('2027-02-15')})).as(he.cookie)
   t.is((await later.get(`${address}/copy`)).status, 409)
 })
 
 test('a proposal for a decoration stands in his copy and in that of its bearer, without HR’s reasons', async (t) => {
-  const {accused: he, guardian, head, grant, parts} = await privacyOffice(t)
-  const {unitId} = await parts.db
+  const {accused: he, guardian, head, grant, deps} = await privacyOffice(t)
+  const {unitId} = await deps.db
     .selectFrom('official')
     .select('unitId')
     .where('id', '=', he.officialId)
@@ -84,8 +84,8 @@ test('a proposal for a decoration stands in his copy and in that of its bearer, 
     family: 'order',
     decoration: 'ตริตาภรณ์มงกุฎไทย',
   } as const
-  const recorded = {id: newId(), recordedAt: parts.clock.now(), recordedByName: 'x', version: 1}
-  await parts.db
+  const recorded = {id: newId(), recordedAt: deps.clock.now(), recordedByName: 'x', version: 1}
+  await deps.db
     .insertInto('decorationProposal')
     .values({...proposal, ...recorded, state: 'dropped', whyDropped: 'ถูกร้องเรียน'})
     .execute()
@@ -101,7 +101,7 @@ test('a proposal for a decoration stands in his copy and in that of its bearer, 
 })
 
 test('the copy is the same whether or not there is a docket about him', async (t) => {
-  const {accused: he, docket, grant, parts} = await privacyOffice(t)
+  const {accused: he, docket, grant, deps} = await privacyOffice(t)
   const address = addressOf(await he.postJson(`${requestsAt}/own`, {}))
   await grant(address)
   const copy = async () => sheetOf(await he.get(`${address}/copy`)).replace(/\d\d:\d\d/g, '')
@@ -109,13 +109,13 @@ test('the copy is the same whether or not there is a docket about him', async (t
   const {put, take, accusedIds} = await docket()
   await put('screened', {end: 'ours', proposedOn: '2026-10-02'}, '2026-10-02')
   await take('grounds-decided', {grounds: 'serious', corruption: 'yes', words: 'มีมูล'}, undefined, accusedIds[0])
-  await parts.db.updateTable('official').set({disciplinaryCaseOpenedOn: '2026-10-02'}).execute()
+  await deps.db.updateTable('official').set({disciplinaryCaseOpenedOn: '2026-10-02'}).execute()
   t.regex(before, /ไม่ว่าจะมีอยู่หรือไม่/)
   t.is(await copy(), before)
 })
 
 test('for an official who wrote a letter the head of HR takes the copy, as far as she may read it', async (t) => {
-  const {accused: he, guardian, head, grant, colleague, parts} = await privacyOffice(t)
+  const {accused: he, guardian, head, grant, colleague, deps} = await privacyOffice(t)
   const his = {...letter, from: 'official', applicant: he.name}
   t.deepEqual(
     refusedAt(
@@ -135,16 +135,16 @@ test('for an official who wrote a letter the head of HR takes the copy, as far a
   t.regex(handed, /ผู้อื่นจัดทำแทน.*วันเกิด/s)
   t.notRegex(handed, /ชื่อผู้ใช้|อุปกรณ์ที่เข้าสู่ระบบ/)
   t.regex(sheetOf(await he.get(`${address}/copy`)), /อุปกรณ์ที่เข้าสู่ระบบ/)
-  const looks = parts.db.selectFrom('event').select('subjectId').where('type', '=', 'personnel.official.viewed')
+  const looks = deps.db.selectFrom('event').select('subjectId').where('type', '=', 'personnel.official.viewed')
   t.deepEqual(await looks.execute(), [{subjectId: he.officialId}])
   await colleague('จำเลย สมมุติ')
   t.deepEqual(refusedAt(await guardian.postJson(`${requestsAt}/new`, his)), ['postNumber'])
-  await parts.db.updateTable('official').set({positionNumber: '9,001'}).where('id', '=', he.officialId).execute()
+  await deps.db.updateTable('official').set({positionNumber: '9,001'}).where('id', '=', he.officialId).execute()
   t.is((await guardian.postJson(`${requestsAt}/new`, {...his, postNumber: '9001'})).status, 201)
 })
 
 test('a refusal needs its reason, nobody answers himself, and the year counts corrections of files too', async (t) => {
-  const {accused: he, guardian, chief, head, grant, parts} = await privacyOffice(t)
+  const {accused: he, guardian, chief, head, grant, deps} = await privacyOffice(t)
   const address = addressOf(await guardian.postJson(`${requestsAt}/new`, letter))
   t.is((await guardian.getJson(address)).json().badge.tone, 'danger')
   t.is((await head.get(address)).status, 404)
@@ -168,11 +168,11 @@ test('a refusal needs its reason, nobody answers himself, and the year counts co
   const list = (await guardian.get(requestsAt)).text
   t.regex(list, /จำเลย สมมุติ.*รอฝ่ายบุคคลตอบ/)
   t.notRegex(list, /วันเกิดผิด/)
-  const {unitId: provinceId} = await parts.db.selectFrom('dataRequest').select('unitId').executeTakeFirstOrThrow()
-  await parts.db.updateTable('correctionRequest').set({askedAt: '2027-01-10T03:00:00.000Z'}).execute()
+  const {unitId: provinceId} = await deps.db.selectFrom('dataRequest').select('unitId').executeTakeFirstOrThrow()
+  await deps.db.updateTable('correctionRequest').set({askedAt: '2027-01-10T03:00:00.000Z'}).execute()
   const report = await privacyReport({
-    parts,
-    db: parts.db,
+    deps,
+    db: deps.db,
     provinceId,
     fiscalYear: 2570,
     on: '2027-01-15',

@@ -13,28 +13,28 @@ import {openCentre} from '../../support/petitions.ts'
 
 async function office(t: ExecutionContext) {
   const made = await openCentre(t)
-  const {parts, nobody} = made
-  const today = dayNow(parts.clock)
-  const admin = nobody.as((await person(parts, {roles: ['administrator'], name: 'ผู้ดูแล ระบบ'})).cookie)
-  const kept = () => parts.db.selectFrom('trafficLine').selectAll().orderBy('at').orderBy('id').execute()
+  const {deps, nobody} = made
+  const today = dayNow(deps.clock)
+  const admin = nobody.as((await person(deps, {roles: ['administrator'], name: 'ผู้ดูแล ระบบ'})).cookie)
+  const kept = () => deps.db.selectFrom('trafficLine').selectAll().orderBy('at').orderBy('id').execute()
   const line = {accountId: null, address: '10.0.0.1', method: 'GET', page: '/', status: 200}
-  const lineAt = (at: string, actor: string) => insertLines(parts.db, [{...line, at, actor}])
+  const lineAt = (at: string, actor: string) => insertLines(deps.db, [{...line, at, actor}])
   const ago = (days: number) => startOf(addDays(today, -days))
   async function night() {
-    await planJob(parts.db, {kind: 'traffic.forget'})
-    await runJobs(parts)
+    await planJob(deps.db, {kind: 'traffic.forget'})
+    await runJobs(deps)
     return (await kept()).filter(({at}) => at < ago(0)).map(({actor}) => actor)
   }
   async function outcome() {
-    await checkAll(parts, {full: true})
-    const results = parts.db.selectFrom('ruleResult').select('outcome').where('subject', '=', 'traffic-log')
+    await checkAll(deps, {full: true})
+    const results = deps.db.selectFrom('ruleResult').select('outcome').where('subject', '=', 'traffic-log')
     return (await results.executeTakeFirstOrThrow()).outcome
   }
   return {...made, admin, today, kept, lineAt, ago, night, outcome}
 }
 
 test('the log says who opened which page, and nothing that was typed or that tells of a complaint', async (t) => {
-  const {parts, admin, nobody, officer, as, matter, send, kept} = await office(t)
+  const {deps, admin, nobody, officer, as, matter, send, kept} = await office(t)
   const [{address}, hr] = [await matter(), await as('hr-head')]
   await admin.get('/accounts?q=secret')
   await admin.get('/no/such/secret')
@@ -46,7 +46,7 @@ test('the log says who opened which page, and nothing that was typed or that tel
   for (const path of ['/', '/sign-in', '/report']) await nobody.get(path)
   await send()
   t.deepEqual(await kept(), [], 'no page waits for the log')
-  await Promise.all([writeTraffic(parts), writeTraffic(parts)])
+  await Promise.all([writeTraffic(deps), writeTraffic(deps)])
   const lines = await kept()
   t.deepEqual(
     lines.map(({method, page}) => `${method} ${page}`),
@@ -58,8 +58,8 @@ test('the log says who opened which page, and nothing that was typed or that tel
 
 test('lines are kept for 90 whole days and then go, unless they are held', async (t) => {
   const made = await office(t)
-  const {parts, as, lineAt, ago, night, outcome} = made
-  const [{hold}, dpo] = [disposalsIn(t, parts, made), await as('privacy-officer')]
+  const {deps, as, lineAt, ago, night, outcome} = made
+  const [{hold}, dpo] = [disposalsIn(t, deps, made), await as('privacy-officer')]
   await lineAt(ago(200), 'นายดำ แดง')
   await lineAt(new Date(Date.parse(ago(90)) - 1).toISOString(), 'too old')
   await lineAt(ago(90), 'kept')
@@ -72,12 +72,12 @@ test('lines are kept for 90 whole days and then go, unless they are held', async
 })
 
 test('a young log meets the rule until lines are missing, and the next night does not hide that', async (t) => {
-  const {parts, lineAt, ago, night, outcome} = await office(t)
+  const {deps, lineAt, ago, night, outcome} = await office(t)
   await lineAt(ago(30), 'first')
   await lineAt(ago(10), 'second')
   await night()
   t.is(await outcome(), 'met')
-  await parts.db.deleteFrom('trafficLine').where('actor', '=', 'first').execute()
+  await deps.db.deleteFrom('trafficLine').where('actor', '=', 'first').execute()
   t.is(await outcome(), 'breached')
   await night()
   t.is(await outcome(), 'breached')

@@ -5,7 +5,7 @@ import {ledgerAddress} from '#modules/audit/ledger/ledger.ts'
 import {actorOfAccount, sessionCookie} from '#services/accounts'
 import {openSession} from '#services/accounts/session.store.ts'
 import {addresses} from '../../support/addresses.ts'
-import {partsOn, serve} from '../../support/app.ts'
+import {depsOn, serve} from '../../support/app.ts'
 import {invited} from '../../support/assessors.ts'
 import {idIn, read, send} from '../../support/audit-plans.ts'
 import {onceOf} from '../../support/database.ts'
@@ -74,10 +74,10 @@ test('his lists hold what was opened to him, and nothing beside it', async (t) =
 })
 
 onceOf(test)('he reads the ledgers on which the papers of his sample rest, and no others', async (t) => {
-  const {parts, outsider, sampled, others, unit} = await invited(t)
+  const {deps, outsider, sampled, others, unit} = await invited(t)
   const statuses = []
   for (const id of [sampled[0] ?? '', others[0] ?? '']) {
-    const ledger = await ledgerOf(parts, {id, unitId: unit}, 'payments', [{day: '2026-10-05', amount: 100}])
+    const ledger = await ledgerOf(deps, {id, unitId: unit}, 'payments', [{day: '2026-10-05', amount: 100}])
     for (const page of ['', '/tests']) statuses.push((await outsider.client.get(ledgerAddress(ledger) + page)).status)
   }
   t.deepEqual(statuses, [200, 200, 404, 404])
@@ -123,10 +123,10 @@ const actions: Action[] = [
 ]
 
 test('whatever a row holds, he may do nothing with it unless it is of his assessment or its sample', async (t) => {
-  const {parts, outsider, assessment, sampled, others, unit, agencyId, place} = await invited(t)
-  const actor = await actorOfAccount(parts.db, outsider.accountId, parts.clock.today())
+  const {deps, outsider, assessment, sampled, others, unit, agencyId, place} = await invited(t)
+  const actor = await actorOfAccount(deps.db, outsider.accountId, deps.clock.today())
   if (!actor) return t.fail()
-  const ability = await parts.abilityOf(actor)
+  const ability = await deps.abilityOf(actor)
   const own = new Set([idIn(assessment), ...sampled])
   const ids = [idIn(assessment), ...sampled, ...others, newId(), null]
   let allowed = 0
@@ -153,18 +153,18 @@ test('whatever a row holds, he may do nothing with it unless it is of his assess
           }
   t.true(allowed > 0)
   const [mine, hidden] = [
-    await findingIn(parts, place, {engagementId: sampled[0] ?? ''}),
-    await findingIn(parts, place, {engagementId: others[0] ?? ''}),
+    await findingIn(deps, place, {engagementId: sampled[0] ?? ''}),
+    await findingIn(deps, place, {engagementId: others[0] ?? ''}),
   ]
   t.is((await outsider.client.get(`/audit/findings/${mine}`)).status, 200)
   t.is((await outsider.client.get(`/audit/findings/${hidden}`)).status, 404)
 })
 
 test('the day after his time is over the open page answers no more, and says whom to ask', async (t) => {
-  const {parts, outsider, assessment, sampled} = await invited(t)
-  const later = partsOn(parts.db, {today: '2027-07-01'})
+  const {deps, outsider, assessment, sampled} = await invited(t)
+  const later = depsOn(deps.db, {today: '2027-07-01'})
   const client = await serve(t, later)
-  const token = await openSession(parts.db, {
+  const token = await openSession(deps.db, {
     accountId: outsider.accountId,
     now: later.clock.now(),
     address: '127.0.0.1',

@@ -22,8 +22,8 @@ test('an assessor is registered once with everything that ties him, and only the
 })
 
 test('who works here, bears the name of somebody who does, has kin here, or whose unit we assessed is not independent', async (t) => {
-  const {parts, chief, agencyId, register, unit, choose} = await assessedUnit(t)
-  const official = await officialIn(parts, agencyId, {title: 'นางสาว', firstName: 'พิมพ์ใจ', surname: 'รัตนากร'})
+  const {deps, chief, agencyId, register, unit, choose} = await assessedUnit(t)
+  const official = await officialIn(deps, agencyId, {title: 'นางสาว', firstName: 'พิมพ์ใจ', surname: 'รัตนากร'})
   const id = await register()
   const [tie] = (await read(chief, `${assessors}/${id}`)).ties.items
   t.regex(tie.text, /ชื่อตรงกับ.*สำนักงานคลังจังหวัดมุกดาหาร/)
@@ -52,7 +52,7 @@ test('who works here, bears the name of somebody who does, has kin here, or whos
 })
 
 test('whoever is chosen is independent, qualified, has an account of his own from outside, and a last day', async (t) => {
-  const {parts, chief, auditor, staff, register, choose, accountNameOf, assessment} = await assessedUnit(t)
+  const {deps, chief, auditor, staff, register, choose, accountNameOf, assessment} = await assessedUnit(t)
   const id = await register()
   const outsider = await staff(null, 'ผู้ประเมิน')
   const accountName = await accountNameOf(outsider)
@@ -66,7 +66,7 @@ test('whoever is chosen is independent, qualified, has an account of his own fro
   t.is((await auditor.client.post(`${assessment}/assessors`, selected(id, {accountName}))).status, 403)
   t.is((await choose(id, {accountName})).status, 303)
   t.regex(problemsOf((await choose(id, {accountName})).text), /ได้รับเลือกไว้แล้ว.*มีหัวหน้าคณะ.*ใช้บัญชีนี้อยู่/)
-  const grant = await parts.db
+  const grant = await deps.db
     .selectFrom('roleGrant')
     .selectAll()
     .where('accountId', '=', outsider.accountId)
@@ -77,9 +77,9 @@ test('whoever is chosen is independent, qualified, has an account of his own fro
 })
 
 test('an assessor who turns out to be related in mid-course is shown to the chief auditor with what to do, and ended at once', async (t) => {
-  const {parts, chief, outsider, assessment, agencyId} = await invited(t)
+  const {deps, chief, outsider, assessment, agencyId} = await invited(t)
   t.is((await outsider.client.get(assessment)).status, 200)
-  await officialIn(parts, agencyId, {title: 'นางสาว', firstName: 'พิมพ์ใจ', surname: 'รัตนากร'})
+  await officialIn(deps, agencyId, {title: 'นางสาว', firstName: 'พิมพ์ใจ', surname: 'รัตนากร'})
   const page = await read(chief, `${assessment}/assessors`)
   t.regex(page.notices[0].title, /พิมพ์ใจ.*กระทบความเป็นอิสระ/)
   t.regex(page.notices[0].text, /ให้ผู้นี้พ้นจากการประเมิน/)

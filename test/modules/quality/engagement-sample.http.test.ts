@@ -7,10 +7,10 @@ import {engagementIn} from '../../support/judged-work.ts'
 const idsOf = (page: {items: {id: string}[]}) => page.items.map(({id}) => id).sort()
 
 test('a sample is drawn by groups out of completed work, never of what was cancelled, and drawn again by its seed', async (t) => {
-  const {parts, place, chief, auditor, assessment, engagements} = await assessedUnit(t)
+  const {deps, place, chief, auditor, assessment, engagements} = await assessedUnit(t)
   const cancelled = {state: 'cancelled', cancelledOn: '2026-03-01', cancelReason: 'ซ้ำ'} as const
-  const given = await engagementIn(parts, place, {...cancelled, reportDecidedOn: '2026-02-10'})
-  await engagementIn(parts, place, {title: 'ยังไม่เสร็จ'})
+  const given = await engagementIn(deps, place, {...cancelled, reportDecidedOn: '2026-02-10'})
+  await engagementIn(deps, place, {title: 'ยังไม่เสร็จ'})
   const sample = `${assessment}/sample`
   t.regex(problemsOf((await chief.client.post(sample, draw({fromDay: '1/1/2560', toDay: '1/1/2561'}))).text), /ไม่มีงาน/)
   t.is((await auditor.client.post(sample, draw())).status, 403)
@@ -38,10 +38,10 @@ test('a sample is drawn by groups out of completed work, never of what was cance
 })
 
 test('an engagement that was cancelled since is shown, and another of its group drawn in its place', async (t) => {
-  const {parts, chief, outsider, assessment, sampled, others} = await invited(t)
+  const {deps, chief, outsider, assessment, sampled, others} = await invited(t)
   const sample = `${assessment}/sample`
   const [gone = ''] = sampled
-  await past(parts, (db) => db.updateTable('engagement').set({state: 'cancelled'}).where('id', '=', gone).execute())
+  await past(deps, (db) => db.updateTable('engagement').set({state: 'cancelled'}).where('id', '=', gone).execute())
   const page = await read(outsider, sample)
   t.regex(page.notice.title, /ถูกยกเลิก/)
   t.is(page.add, null, 'an assessor does not look through what there is')

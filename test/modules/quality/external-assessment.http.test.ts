@@ -64,7 +64,7 @@ test('an assessment from outside is drafted, answered and concluded, and goes to
 })
 
 test('a draft goes out only when every low score has its gap, which the unit can answer', async (t) => {
-  const {parts, auditor, assessor, assessment} = await assessed(t)
+  const {deps, auditor, assessor, assessment} = await assessed(t)
   await score(t, assessor, assessment, '4', {'1000.2': '1', '2500.1': '2'})
   const edit = (code: string) => `${assessment}/practices/${code}/edit`
   const page = await read(assessor, assessment)
@@ -79,7 +79,7 @@ test('a draft goes out only when every low score has its gap, which the unit can
   await send(t, assessor, `${assessment}/draft`, {version: '2'})
   t.is((await read(auditor, assessment)).remarks.items.length, 2)
 
-  await past(parts, (db) => db.updateTable('practiceScore').set({gap: null, remedy: null}).execute())
+  await past(deps, (db) => db.updateTable('practiceScore').set({gap: null, remedy: null}).execute())
   const {remarks} = await read(auditor, assessment)
   t.is(remarks.title, 'ผู้ประเมินพบปัญหา 2 ข้อ ชี้แจงได้เป็นรายข้อ', 'of a draft that went out without its gaps')
   t.is(remarks.items[0].text, '1000.2 ได้ 1 คะแนน โดยผู้ประเมินไม่ได้ระบุปัญหาที่พบ')
@@ -233,9 +233,9 @@ test('steps lead to the self-assessment and to readiness, and one that is conclu
 })
 
 test('a unit never assessed counts from its establishment, and is warned a year before the day', async (t) => {
-  const {parts, chief, governor, unit} = await auditOffice(t)
+  const {deps, chief, governor, unit} = await auditOffice(t)
   const established = (day: string | null) =>
-    past(parts, (db) => db.updateTable('unit').set({openedOn: day}).where('id', '=', unit).execute())
+    past(deps, (db) => db.updateTable('unit').set({openedOn: day}).where('id', '=', unit).execute())
   const tile = async () =>
     (await governor.client.get('/')).text.match(/(ต้อง|เกินกำหนด)ประเมินคุณภาพจากภายนอก/)?.[0] ?? null
   await established(null)

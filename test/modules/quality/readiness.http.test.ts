@@ -1,6 +1,6 @@
 import {readFileSync} from 'node:fs'
 import test, {type ExecutionContext} from 'ava'
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {newId} from '#lib'
 import {type Client, serve} from '../../support/app.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
@@ -9,17 +9,17 @@ import {signedIn} from '../../support/people.ts'
 import {countQueries} from '../../support/queries.ts'
 
 const closing: (() => unknown)[] = []
-let house: {parts: Parts; chief: Client; governor: Client}
+let house: {deps: Deps; chief: Client; governor: Client}
 
 /** The records of the example province's audit unit, with its quality assessments. */
 test.before(async () => {
   const t = {teardown: (close: () => unknown) => closing.push(close)} as unknown as ExecutionContext
-  const parts = await seeded(t, exampleProvince)
-  const nobody = await serve(t, parts)
+  const deps = await seeded(t, exampleProvince)
+  const nobody = await serve(t, deps)
   house = {
-    parts,
-    chief: await signedIn(parts, nobody, 'chief-auditor'),
-    governor: await signedIn(parts, nobody, 'governor'),
+    deps,
+    chief: await signedIn(deps, nobody, 'chief-auditor'),
+    governor: await signedIn(deps, nobody, 'governor'),
   }
 })
 
@@ -216,8 +216,8 @@ test.serial('what is lacking is told once, however many standards ask for it', a
 })
 
 test.serial('readiness costs the same queries however many engagements and findings there are', async (t) => {
-  const {parts, chief} = house
-  const queries = countQueries(parts)
+  const {deps, chief} = house
+  const queries = countQueries(deps)
   const cost = async (path: string) => {
     await chief.getJson(path)
     queries.reset()
@@ -227,7 +227,7 @@ test.serial('readiness costs the same queries however many engagements and findi
   const pages = ['/audit/quality?years=10', '/audit/quality/standards/15.2?years=10', '/audit/quality/monitoring']
   const few = []
   for (const page of pages) few.push(await cost(page))
-  await past(parts, async (db) => {
+  await past(deps, async (db) => {
     const engagements = await db.selectFrom('engagement').selectAll().execute()
     const findings = await db.selectFrom('finding').selectAll().where('engagementId', 'is not', null).execute()
     for (let round = 1; round <= 20; round++) {

@@ -128,10 +128,10 @@ test('an assessment begun by mistake is given up with a reason, one that is conc
 })
 
 test('when other standards come into force meanwhile it may go on, or take them and keep what was written', async (t) => {
-  const {parts, chief, auditor} = await auditOffice(t)
+  const {deps, chief, auditor} = await auditOffice(t)
   const own = await send(t, auditor, assessments, {year: '2570'})
   await practice(t, auditor, own, '1000.1', {score: '2', gap: 'ไม่ได้เผยแพร่', remedy: 'เผยแพร่กฎบัตร'})
-  await past(parts, (db) => db.updateTable('qualityAssessment').set({edition: 'global-2024'}).execute())
+  await past(deps, (db) => db.updateTable('qualityAssessment').set({edition: 'global-2024'}).execute())
   const page = await read(chief, own)
   t.regex(page.replaced.callout.title, /มาตรฐานการตรวจสอบภายในสำหรับหน่วยงานของรัฐ/)
   t.is((await read(auditor, own)).replaced.adopt, null, 'its head says by which')

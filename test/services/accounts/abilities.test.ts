@@ -5,7 +5,7 @@ import {accountIdOf, actorOfAccount, confirmGrant, grantRole, identity, linkFor,
 import {abilities} from '#services/accounts/abilities.ts'
 import {records} from '#services/accounts/records.ts'
 import {grantsInForce} from '#services/accounts/role-grant.store.ts'
-import {testParts} from '../../support/app.ts'
+import {testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
 import {unit} from './office.ts'
 
@@ -19,8 +19,8 @@ const grantOf = (role: (typeof roles)[number], accountId = 'me') => ({
 })
 
 test('an administrator’s ability knows accounts, grants and settings, and nothing of officials', async (t) => {
-  const parts = await testParts(t, {slices})
-  const {caller} = await person(parts, {roles: ['administrator']})
+  const deps = await testDeps(t, {slices})
+  const {caller} = await person(deps, {roles: ['administrator']})
   const subjects = new Set(caller.ability.rules.filter((rule) => !rule.inverted).map(({subject}) => String(subject)))
   t.false(subjects.has('Official'))
   t.false(subjects.has('all'))
@@ -62,12 +62,12 @@ test('the governor, the Chief of the Provincial Office and a holder of the same 
 })
 
 test('the trail of an account and a grant is readable to whom they are', async (t) => {
-  const parts = await testParts(t, {slices: [identity]})
-  const admin = await person(parts, {roles: ['administrator']})
-  const governor = await person(parts, {roles: ['governor']})
-  const auditor = await person(parts, {roles: ['auditor']})
+  const deps = await testDeps(t, {slices: [identity]})
+  const admin = await person(deps, {roles: ['administrator']})
+  const governor = await person(deps, {roles: ['governor']})
+  const auditor = await person(deps, {roles: ['auditor']})
   const ids = async (kind: string, {caller}: typeof admin) => {
-    const readable = records[kind]?.readable(parts.db, caller.ability)
+    const readable = records[kind]?.readable(deps.db, caller.ability)
     if (!readable) return null
     const rows = await (readable as unknown as {execute(): Promise<{id: string}[]>}).execute()
     return rows.length
@@ -80,10 +80,10 @@ test('the trail of an account and a grant is readable to whom they are', async (
 })
 
 test('the console makes accounts, grants and links by the same rules', async (t) => {
-  const parts = await testParts(t, {slices: [identity]})
+  const deps = await testDeps(t, {slices: [identity]})
   const actor = atConsole('root')
-  const caller = {actor, ability: await parts.abilityOf(actor), address: null, requestId: null}
-  const scopeId = await unit(parts)
+  const caller = {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
+  const scopeId = await unit(deps)
   const give = (role: (typeof roles)[number]) => ({
     role,
     scopeKind: 'unit',
@@ -93,31 +93,31 @@ test('the console makes accounts, grants and links by the same rules', async (t)
     reason: null,
   })
   const make = (accountName: string, role: (typeof roles)[number]) =>
-    inWork(parts, caller, async (work) => {
+    inWork(deps, caller, async (work) => {
       const id = await makeAccount(work, {accountName, name: accountName, officialId: null, lang: 'th'})
       return {id, grant: await grantRole(work, id, give(role)), link: await linkFor(work, id)}
     })
   const governor = await make('governor', 'governor')
   const auditor = await make('auditor', 'auditor')
-  t.is(await accountIdOf(parts.db, 'auditor'), auditor.id)
-  t.is(await accountIdOf(parts.db, 'nobody'), null)
-  const waived = await parts.db
+  t.is(await accountIdOf(deps.db, 'auditor'), auditor.id)
+  t.is(await accountIdOf(deps.db, 'nobody'), null)
+  const waived = await deps.db
     .selectFrom('roleGrant')
     .select('waived')
     .where('id', '=', governor.grant)
     .executeTakeFirst()
   t.is(waived?.waived, 'nobody-could')
   t.true(auditor.link.waits)
-  const alone = inWork(parts, caller, (work) => confirmGrant(work, auditor.grant, {version: 1}))
+  const alone = inWork(deps, caller, (work) => confirmGrant(work, auditor.grant, {version: 1}))
   await t.throwsAsync(alone, {message: /needsPerson/})
-  const second = await actorOfAccount(parts.db, governor.id, '2027-01-15')
+  const second = await actorOfAccount(deps.db, governor.id, '2027-01-15')
   if (!second) return t.fail()
-  const asGovernor = {...caller, actor: second, ability: await parts.abilityOf(second)}
-  await inWork(parts, asGovernor, (work) => confirmGrant(work, auditor.grant, {version: 1}))
+  const asGovernor = {...caller, actor: second, ability: await deps.abilityOf(second)}
+  await inWork(deps, asGovernor, (work) => confirmGrant(work, auditor.grant, {version: 1}))
   t.deepEqual(
-    (await grantsInForce(parts.db, auditor.id, '2027-01-15')).map(({role}) => role),
+    (await grantsInForce(deps.db, auditor.id, '2027-01-15')).map(({role}) => role),
     ['auditor'],
   )
-  const events = await parts.db.selectFrom('event').select('actor').execute()
+  const events = await deps.db.selectFrom('event').select('actor').execute()
   t.deepEqual([...new Set(events.map((event) => event.actor))], ['console:root', 'governor'])
 })

@@ -9,8 +9,8 @@ const both = {password: newPassword, passwordAgain: newPassword}
 const made = {accountName: 'malee', name: 'มาลี แก้วใส', lang: 'th'}
 
 test('a new account comes with a link shown once, by which its owner sets a password and is signed in', async (t) => {
-  const {parts, client} = await office(t)
-  const admin = await account(parts, 'admin', ['administrator'])
+  const {deps, client} = await office(t)
+  const admin = await account(deps, 'admin', ['administrator'])
   const answer = await client.as(admin.cookie).postJson('/accounts', {...made, submission: newId()})
   t.is(answer.status, 201)
   const {link, id, waits, expiresAt} = answer.json()
@@ -18,7 +18,7 @@ test('a new account comes with a link shown once, by which its owner sets a pass
   t.is(expiresAt, '2027-01-18T02:00:00.000Z')
   const path = new URL(link).pathname
   t.is(
-    (await parts.db.selectFrom('accountLink').select('id').where('tokenHash', '=', path.slice(7)).execute()).length,
+    (await deps.db.selectFrom('accountLink').select('id').where('tokenHash', '=', path.slice(7)).execute()).length,
     0,
   )
   t.regex((await client.get(path)).text, /value="malee"/)
@@ -33,8 +33,8 @@ test('a new account comes with a link shown once, by which its owner sets a pass
 })
 
 test('a link serves once, and one that never was is answered in the same words', async (t) => {
-  const {parts, client, clock} = await office(t)
-  const admin = client.as((await account(parts, 'admin', ['administrator'])).cookie)
+  const {deps, client, clock} = await office(t)
+  const admin = client.as((await account(deps, 'admin', ['administrator'])).cookie)
   const {link, id} = (await admin.postJson('/accounts', made)).json()
   const path = new URL(link).pathname
   t.is((await client.post(path, both)).status, 303)
@@ -50,8 +50,8 @@ test('a link serves once, and one that never was is answered in the same words',
 })
 
 test('a new link ends the older one, and a closed account has none', async (t) => {
-  const {parts, client} = await office(t)
-  const admin = client.as((await account(parts, 'admin', ['administrator'])).cookie)
+  const {deps, client} = await office(t)
+  const admin = client.as((await account(deps, 'admin', ['administrator'])).cookie)
   const {link: first, id} = (await admin.postJson('/accounts', made)).json()
   const {link: second} = (await admin.postJson(`/accounts/${id}/links`)).json()
   t.is((await client.getJson(new URL(first).pathname)).status, 404)
@@ -62,9 +62,9 @@ test('a new link ends the older one, and a closed account has none', async (t) =
 })
 
 test('a reset by link signs the account out everywhere', async (t) => {
-  const {parts, client} = await office(t)
-  const admin = client.as((await account(parts, 'admin', ['administrator'])).cookie)
-  const malee = await account(parts, 'malee')
+  const {deps, client} = await office(t)
+  const admin = client.as((await account(deps, 'admin', ['administrator'])).cookie)
+  const malee = await account(deps, 'malee')
   const {link} = (await admin.postJson(`/accounts/${malee.accountId}/links`)).json()
   t.is((await client.as(malee.cookie).getJson('/')).status, 200)
   await client.post(new URL(link).pathname, both)
@@ -73,8 +73,8 @@ test('a reset by link signs the account out everywhere', async (t) => {
 })
 
 test('a password too short, guessable or typed twice differently is refused, all at once at its field', async (t) => {
-  const {parts, client} = await office(t)
-  const admin = client.as((await account(parts, 'admin', ['administrator'])).cookie)
+  const {deps, client} = await office(t)
+  const admin = client.as((await account(deps, 'admin', ['administrator'])).cookie)
   const {link} = (await admin.postJson('/accounts', made)).json()
   const fields = async (given: string, again = given) =>
     (await client.postJson(new URL(link).pathname, {password: given, passwordAgain: again})).json().error?.fields ?? {}
@@ -93,8 +93,8 @@ test('a password too short, guessable or typed twice differently is refused, all
 })
 
 test('an account name is taken once, in whatever letters it is written', async (t) => {
-  const {parts, client} = await office(t)
-  const admin = client.as((await account(parts, 'admin', ['administrator'])).cookie)
+  const {deps, client} = await office(t)
+  const admin = client.as((await account(deps, 'admin', ['administrator'])).cookie)
   t.is((await admin.postJson('/accounts', made)).status, 201)
   const again = await admin.postJson('/accounts', {...made, accountName: 'MALEE'})
   t.is(again.status, 422)
@@ -105,21 +105,21 @@ test('an account name is taken once, in whatever letters it is written', async (
 })
 
 test('the same form sent twice makes one account', async (t) => {
-  const {parts, client} = await office(t)
-  const admin = client.as((await account(parts, 'admin', ['administrator'])).cookie)
+  const {deps, client} = await office(t)
+  const admin = client.as((await account(deps, 'admin', ['administrator'])).cookie)
   const form = {...made, submission: newId()}
   const first = await admin.post('/accounts', form)
   t.is(first.status, 201)
   const second = await admin.post('/accounts', form)
   t.is(second.status, 303)
   t.regex(second.location ?? '', /^\/accounts\/[0-9A-Z]{26}$/)
-  t.is((await parts.db.selectFrom('account').select('id').execute()).length, 2)
+  t.is((await deps.db.selectFrom('account').select('id').execute()).length, 2)
 })
 
 test('of two who rename an account at once the later one sees both names and loses nothing', async (t) => {
-  const {parts, client} = await office(t)
-  const admin = client.as((await account(parts, 'admin', ['administrator'])).cookie)
-  const malee = await person(parts, {name: 'มาลี'})
+  const {deps, client} = await office(t)
+  const admin = client.as((await account(deps, 'admin', ['administrator'])).cookie)
+  const malee = await person(deps, {name: 'มาลี'})
   const path = `/accounts/${malee.accountId}`
   t.is((await admin.post(path, {name: 'มาลี แก้วใส', version: '1'})).location, path)
   const late = await admin.post(path, {name: 'มาลี แก้วสี', version: '1'})
@@ -128,13 +128,13 @@ test('of two who rename an account at once the later one sees both names and los
   t.regex(late.text, /value="มาลี แก้วสี"/)
   t.regex(late.text, /name="version" value="2"/)
   t.is((await admin.postJson(path, {name: 'x', version: 1})).status, 409)
-  t.deepEqual(await eventTypes(parts), ['identity.account.renamed'])
+  t.deepEqual(await eventTypes(deps), ['identity.account.renamed'])
 })
 
 test('a closed account is signed out at once and cannot sign in; reopened it can', async (t) => {
-  const {parts, client} = await office(t)
-  const admin = client.as((await account(parts, 'admin', ['administrator'])).cookie)
-  const malee = await account(parts, 'malee')
+  const {deps, client} = await office(t)
+  const admin = client.as((await account(deps, 'admin', ['administrator'])).cookie)
+  const malee = await account(deps, 'malee')
   const path = `/accounts/${malee.accountId}`
   t.is((await admin.postJson(`${path}/closure`, {})).status, 422)
   t.is((await admin.postJson(`${path}/closure`, {reason: 'ลาออก'})).status, 200)
@@ -147,8 +147,8 @@ test('a closed account is signed out at once and cannot sign in; reopened it can
 })
 
 test('an administrator neither closes nor ties her own account nor makes herself a link', async (t) => {
-  const {parts, client} = await office(t)
-  const admin = await account(parts, 'admin', ['administrator'])
+  const {deps, client} = await office(t)
+  const admin = await account(deps, 'admin', ['administrator'])
   const own = client.as(admin.cookie)
   t.is((await own.postJson(`/accounts/${admin.accountId}/closure`, {reason: 'x'})).status, 403)
   t.is((await own.postJson(`/accounts/${admin.accountId}/links`)).status, 403)
@@ -158,9 +158,9 @@ test('an administrator neither closes nor ties her own account nor makes herself
 })
 
 test('the pages of accounts are the administrator’s alone', async (t) => {
-  const {parts, client} = await office(t)
-  const malee = await account(parts, 'malee')
-  const governor = await account(parts, 'governor', ['governor'])
+  const {deps, client} = await office(t)
+  const malee = await account(deps, 'malee')
+  const governor = await account(deps, 'governor', ['governor'])
   for (const {cookie} of [malee, governor]) {
     const nobody = client.as(cookie)
     for (const path of ['/accounts', '/accounts/new']) t.is((await nobody.getJson(path)).status, 403, path)
@@ -173,10 +173,10 @@ test('the pages of accounts are the administrator’s alone', async (t) => {
 })
 
 test('the list is searched, filtered and walked page by page', async (t) => {
-  const {parts, client} = await office(t)
-  const admin = client.as((await account(parts, 'admin', ['administrator'])).cookie)
+  const {deps, client} = await office(t)
+  const admin = client.as((await account(deps, 'admin', ['administrator'])).cookie)
   for (let i = 0; i < 60; i++)
-    await account(parts, `clerk-${String(i).padStart(2, '0')}`, i < 3 ? ['auditee-contact'] : [])
+    await account(deps, `clerk-${String(i).padStart(2, '0')}`, i < 3 ? ['auditee-contact'] : [])
   const first = (await admin.getJson('/accounts')).json()
   t.is(first.total, 61)
   t.is(first.items.length, 50)
@@ -194,9 +194,9 @@ test('the list is searched, filtered and walked page by page', async (t) => {
 })
 
 test('no page and no JSON of an account holds the hash of a password or a token', async (t) => {
-  const {parts, client} = await office(t)
-  const admin = await account(parts, 'admin', ['administrator'])
-  const malee = await account(parts, 'malee')
+  const {deps, client} = await office(t)
+  const admin = await account(deps, 'admin', ['administrator'])
+  const malee = await account(deps, 'malee')
   const own = client.as(admin.cookie)
   await own.postJson(`/accounts/${malee.accountId}/links`)
   for (const path of ['/accounts', `/accounts/${malee.accountId}`, '/account', '/account/sessions']) {

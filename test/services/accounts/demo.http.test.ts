@@ -2,11 +2,11 @@ import test from 'ava'
 import {account, cookiesOf, office, unit} from './office.ts'
 
 test('in the demo one signs in as anybody with one click, chosen by role and unit', async (t) => {
-  const {parts, client} = await office(t, {demo: true})
-  const unitId = await unit(parts)
-  await account(parts, 'official')
-  await account(parts, 'unit-head', ['unit-head'], unitId)
-  await account(parts, 'admin', ['administrator'])
+  const {deps, client} = await office(t, {demo: true})
+  const unitId = await unit(deps)
+  await account(deps, 'official')
+  await account(deps, 'unit-head', ['unit-head'], unitId)
+  await account(deps, 'admin', ['administrator'])
   t.deepEqual((await client.getJson('/demo/people')).json(), [
     {account: 'admin', name: 'ผู้ทดสอบ admin', role: 'administrator', unit: null},
     {account: 'unit-head', name: 'ผู้ทดสอบ unit-head', role: 'unit-head', unit: 'สำนักงานคลังจังหวัดมุกดาหาร'},
@@ -23,8 +23,8 @@ test('in the demo one signs in as anybody with one click, chosen by role and uni
 })
 
 test('outside the demo neither its people nor its way in exist', async (t) => {
-  const {parts, client} = await office(t)
-  const {cookie} = await account(parts, 'malee')
+  const {deps, client} = await office(t)
+  const {cookie} = await account(deps, 'malee')
   t.is((await client.getJson('/demo/people')).status, 401)
   t.is((await client.as(cookie).getJson('/demo/people')).status, 404)
   const answer = await client.as(cookie).postJson('/demo/sign-in', {account: 'malee'})

@@ -2,18 +2,18 @@ import test from 'ava'
 import {inWork} from '#core'
 import {newId} from '#lib'
 import {grantOverRecord} from '#services/accounts'
-import {testParts} from '../../support/app.ts'
+import {testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
 import {province} from '../../support/province.ts'
 
 test('nobody gives himself a role over a record, although he gives it to others', async (t) => {
-  const parts = await testParts(t)
-  const {units} = await province(parts)
+  const deps = await testDeps(t)
+  const {units} = await province(deps)
   const unitId = units[0]?.provinceId ?? ''
-  const secretary = await person(parts, {roles: ['committee-secretary'], unitId})
-  const other = await person(parts)
+  const secretary = await person(deps, {roles: ['committee-secretary'], unitId})
+  const other = await person(deps)
   const give = (accountId: string) =>
-    inWork(parts, secretary.caller, (work) =>
+    inWork(deps, secretary.caller, (work) =>
       grantOverRecord(
         work,
         accountId,

@@ -1,9 +1,9 @@
 import type {ExecutionContext} from 'ava'
-import type {Parts, Role, Slice} from '#core'
+import type {Deps, Role, Slice} from '#core'
 import {type Clock, newId} from '#lib'
 import {identity} from '#services/accounts'
 import {hashPassword} from '#services/accounts/password.ts'
-import {type Answer, type Client, serve, testDay, testParts} from '../../support/app.ts'
+import {type Answer, type Client, serve, testDay, testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
 
 /** A clock that stands still until the test moves it. */
@@ -33,24 +33,24 @@ const home: Slice = {
   },
 }
 
-export type Office = {parts: Parts; clock: MovedClock; client: Client}
+export type Office = {deps: Deps; clock: MovedClock; client: Client}
 
 /** An installation with nothing but identity, on a clock of its own. */
 export async function office(t: ExecutionContext, options: {demo?: boolean; slices?: Slice[]} = {}): Promise<Office> {
-  const parts = await testParts(t, {slices: [identity, home, ...(options.slices ?? [])], demo: options.demo === true})
+  const deps = await testDeps(t, {slices: [identity, home, ...(options.slices ?? [])], demo: options.demo === true})
   const clock = movedClock()
-  parts.clock = clock
-  return {parts, clock, client: await serve(t, parts)}
+  deps.clock = clock
+  return {deps, clock, client: await serve(t, deps)}
 }
 
 export const password = 'สะพานมิตรภาพ ข้ามโขง'
 let hash: Promise<string> | undefined
 
 /** An account that signs in with `password`, with a role or without. */
-export async function account(parts: Parts, accountName: string, roles: Role[] = [], unitId: string | null = null) {
+export async function account(deps: Deps, accountName: string, roles: Role[] = [], unitId: string | null = null) {
   hash ??= hashPassword(password)
-  const made = await person(parts, {roles, unitId, name: `ผู้ทดสอบ ${accountName}`})
-  await parts.db
+  const made = await person(deps, {roles, unitId, name: `ผู้ทดสอบ ${accountName}`})
+  await deps.db
     .updateTable('account')
     .set({accountName, passwordHash: await hash})
     .where('id', '=', made.accountId)
@@ -58,10 +58,10 @@ export async function account(parts: Parts, accountName: string, roles: Role[] =
   return made
 }
 
-export async function unit(parts: Parts, name = 'สำนักงานคลังจังหวัดมุกดาหาร'): Promise<string> {
+export async function unit(deps: Deps, name = 'สำนักงานคลังจังหวัดมุกดาหาร'): Promise<string> {
   const id = newId()
   const empty = {abbreviation: null, parentId: null, reportsToId: null, openedOn: null, closedOn: null}
-  await parts.db
+  await deps.db
     .insertInto('unit')
     .values({id, name, provinceId: id, ministry: 'กระทรวงการคลัง', kind: 'agency', version: 1, ...empty})
     .execute()
@@ -77,5 +77,5 @@ export const cookiesOf = (answer: Answer): string =>
     .join('; ')
 
 /** The types of all events, the oldest first. */
-export const eventTypes = async (parts: Parts): Promise<string[]> =>
-  (await parts.db.selectFrom('event').select('type').orderBy('id').execute()).map(({type}) => type)
+export const eventTypes = async (deps: Deps): Promise<string[]> =>
+  (await deps.db.selectFrom('event').select('type').orderBy('id').execute()).map(({type}) => type)

@@ -15,8 +15,8 @@ const chrome =
   'Mozilla/5.0 (Windows NT 10.0; Win64; x64) AppleWebKit/537.36 (KHTML, like Gecko) Chrome/141.0.0.0 Safari/537.36'
 
 test('one sees one’s own account and chooses the language of the pages', async (t) => {
-  const {parts, client} = await office(t)
-  const malee = client.as((await account(parts, 'malee')).cookie)
+  const {deps, client} = await office(t)
+  const malee = client.as((await account(deps, 'malee')).cookie)
   t.regex((await malee.get('/account')).text, /ชื่อที่แสดง/)
   t.is((await malee.post('/account', {lang: 'en', submission: newId()})).location, '/account')
   t.regex((await malee.get('/account')).text, /Display name/)
@@ -26,9 +26,9 @@ test('one sees one’s own account and chooses the language of the pages', async
 })
 
 test('people who ask at the same moment each see their own account, and an unknown session nothing', async (t) => {
-  const {parts, client} = await office(t)
+  const {deps, client} = await office(t)
   const names = ['malee', 'somchai', 'wichai', 'anong', 'prasit']
-  const people = await Promise.all(names.map((name) => account(parts, name)))
+  const people = await Promise.all(names.map((name) => account(deps, name)))
   const asked = [...people, ...people].map(({cookie}) => client.as(cookie).getJson('/account'))
   const stranger = client.as(`mukda_session=${'x'.repeat(43)}`).getJson('/account')
   const shown = (await Promise.all(asked)).map((answer) => names.filter((name) => answer.text.includes(name)))
@@ -40,17 +40,17 @@ test('people who ask at the same moment each see their own account, and an unkno
 })
 
 test('the name others see in the history is not one’s own to change', async (t) => {
-  const {parts, client} = await office(t)
-  const {cookie, accountId} = await account(parts, 'malee')
+  const {deps, client} = await office(t)
+  const {cookie, accountId} = await account(deps, 'malee')
   await client.as(cookie).post('/account', {lang: 'th', name: 'ผู้ว่าราชการจังหวัด'})
   t.is((await client.as(cookie).postJson(`/accounts/${accountId}`, {name: 'x', version: 1})).status, 403)
-  const row = await parts.db.selectFrom('account').select('name').where('id', '=', accountId).executeTakeFirst()
+  const row = await deps.db.selectFrom('account').select('name').where('id', '=', accountId).executeTakeFirst()
   t.is(row?.name, 'ผู้ทดสอบ malee')
 })
 
 test('another password needs the old one, ends every other session, and keeps this one', async (t) => {
   const there = await office(t)
-  await account(there.parts, 'malee')
+  await account(there.deps, 'malee')
   const [here, elsewhere] = [await signIn(there), await signIn(there)]
   const wrong = await here.postJson('/account/password', {...change, oldPassword: 'ไม่ใช่'})
   t.is(wrong.status, 422)
@@ -61,12 +61,12 @@ test('another password needs the old one, ends every other session, and keeps th
   t.is((await elsewhere.getJson('/')).status, 401)
   t.is((await there.client.postJson('/sign-in', {accountName: 'malee', password})).status, 422)
   t.is((await there.client.postJson('/sign-in', {accountName: 'malee', password: another})).status, 200)
-  t.true((await eventTypes(there.parts)).includes('identity.account.password-changed'))
+  t.true((await eventTypes(there.deps)).includes('identity.account.password-changed'))
 })
 
 test('the form sent twice changes the password once and says so, not that the old one is wrong', async (t) => {
   const there = await office(t)
-  await account(there.parts, 'malee')
+  await account(there.deps, 'malee')
   const here = await signIn(there)
   const form = {...change, submission: newId()}
   t.is((await here.post('/account/password', form)).status, 303)
@@ -77,7 +77,7 @@ test('the form sent twice changes the password once and says so, not that the ol
 
 test('whoever found a session open cannot guess the old password for long', async (t) => {
   const there = await office(t)
-  await account(there.parts, 'malee')
+  await account(there.deps, 'malee')
   const here = await signIn(there)
   const guess = () => here.postJson('/account/password', {...change, oldPassword: 'เดา'})
   for (let i = 0; i < 5; i++) t.is((await guess()).status, 422)
@@ -86,8 +86,8 @@ test('whoever found a session open cannot guess the old password for long', asyn
 
 test('one sees where one is signed in, ends one session, or all of them', async (t) => {
   const there = await office(t)
-  const other = await account(there.parts, 'somchai')
-  const {cookie} = await account(there.parts, 'malee')
+  const other = await account(there.deps, 'somchai')
+  const {cookie} = await account(there.deps, 'malee')
   const here = await signIn(there)
   const list = (await here.getJson('/account/sessions')).json()
   t.is(list.total, 2)
@@ -108,21 +108,21 @@ test('one sees where one is signed in, ends one session, or all of them', async 
 })
 
 test('a program that signs out everywhere is told where to sign in', async (t) => {
-  const {parts, client} = await office(t)
-  const malee = client.as((await account(parts, 'malee')).cookie)
+  const {deps, client} = await office(t)
+  const malee = client.as((await account(deps, 'malee')).cookie)
   const answer = await malee.postJson('/account/sessions/removal')
   t.is(answer.status, 200)
   t.deepEqual(answer.json(), {location: '/sign-in'})
 })
 
 test('a session ends after two hours without use, and twelve hours after signing in though used all the time', async (t) => {
-  const {parts, client, clock} = await office(t)
-  const idle = client.as((await account(parts, 'malee')).cookie)
+  const {deps, client, clock} = await office(t)
+  const idle = client.as((await account(deps, 'malee')).cookie)
   clock.forward(2 * 3600 - 1)
   t.is((await idle.getJson('/')).status, 200)
   clock.forward(2 * 3600)
   t.is((await idle.getJson('/')).status, 401)
-  const busy = client.as((await account(parts, 'somchai')).cookie)
+  const busy = client.as((await account(deps, 'somchai')).cookie)
   for (let hour = 0; hour < 11; hour++) {
     clock.forward(3600)
     t.is((await busy.getJson('/')).status, 200)
@@ -132,28 +132,28 @@ test('a session ends after two hours without use, and twelve hours after signing
 })
 
 test('what has ended is forgotten by night: sessions, forms sent, failures', async (t) => {
-  const {parts, client, clock} = await office(t)
-  const old = await account(parts, 'old')
+  const {deps, client, clock} = await office(t)
+  const old = await account(deps, 'old')
   await client.as(old.cookie).post('/account', {lang: 'en', submission: newId()})
   await client.postJson('/sign-in', {accountName: 'nobody', password})
   clock.forward(31 * 86_400)
-  const fresh = await account(parts, 'fresh')
+  const fresh = await account(deps, 'fresh')
   const submission = newId()
   await client.as(fresh.cookie).post('/account', {lang: 'en', submission})
-  t.deepEqual(await forgetOld(parts), {sessions: 1, submissions: 1, failures: 3})
+  t.deepEqual(await forgetOld(deps), {sessions: 1, submissions: 1, failures: 3})
   t.is((await client.as(fresh.cookie).getJson('/')).status, 200)
-  t.is((await parts.db.selectFrom('submission').select('id').execute())[0]?.id, submission)
-  t.deepEqual(await forgetOld(parts), {sessions: 0, submissions: 0, failures: 0})
+  t.is((await deps.db.selectFrom('submission').select('id').execute())[0]?.id, submission)
+  t.deepEqual(await forgetOld(deps), {sessions: 0, submissions: 0, failures: 0})
 })
 
 test('the office sets how long a session lasts, and the next request of everybody goes by it', async (t) => {
-  const {parts, client, clock} = await office(t, {slices: [settings]})
-  const {caller} = await account(parts, 'admin', ['administrator'])
+  const {deps, client, clock} = await office(t, {slices: [settings]})
+  const {caller} = await account(deps, 'admin', ['administrator'])
   const say = (key: 'sessions.idleHours' | 'sessions.absoluteHours', value: number, from: string | null = null) =>
-    inWork(parts, caller, (work) =>
+    inWork(deps, caller, (work) =>
       changeSetting(work, key, {value, from, to: null, reason: 'นโยบายความปลอดภัย', version: 0}),
     )
-  const malee = client.as((await account(parts, 'malee')).cookie)
+  const malee = client.as((await account(deps, 'malee')).cookie)
   t.regex((await malee.getJson('/account/sessions')).json().lead, /\b2\b.*\b12\b/)
   clock.forward(3600)
   t.is((await malee.getJson('/')).status, 200)
@@ -165,9 +165,9 @@ test('the office sets how long a session lasts, and the next request of everybod
   t.is((await malee.getJson('/account/sessions')).json().items.length, 1)
   clock.forward(3600)
   t.is((await malee.getJson('/')).status, 401)
-  t.is((await forgetOld(parts)).sessions, 2)
+  t.is((await forgetOld(deps)).sessions, 2)
   clock.forward(20 * 3600)
-  const somchai = client.as((await account(parts, 'somchai')).cookie)
+  const somchai = client.as((await account(deps, 'somchai')).cookie)
   clock.forward(3600 - 1)
   t.is((await somchai.getJson('/')).status, 200)
   clock.forward(3600)
@@ -175,9 +175,9 @@ test('the office sets how long a session lasts, and the next request of everybod
 })
 
 test('one sees one’s own grants in full, and nobody else’s', async (t) => {
-  const {parts, client} = await office(t)
-  const malee = await account(parts, 'malee', ['auditee-contact'])
-  const somchai = await account(parts, 'somchai', ['auditee-contact'])
+  const {deps, client} = await office(t)
+  const malee = await account(deps, 'malee', ['auditee-contact'])
+  const somchai = await account(deps, 'somchai', ['auditee-contact'])
   const {grants} = (await client.as(malee.cookie).getJson('/account')).json()
   t.is(grants.length, 1)
   t.is((await client.as(malee.cookie).get(grants[0].href)).status, 200)

@@ -1,13 +1,13 @@
 import test from 'ava'
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {newId} from '#lib'
 import {account, office, unit} from './office.ts'
 
 /** Inserts an official as the personnel slice would. */
-async function official(parts: Parts, firstName: string, surname: string, unitId: string): Promise<string> {
+async function official(deps: Deps, firstName: string, surname: string, unitId: string): Promise<string> {
   const id = newId()
   const day = '2010-10-01'
-  await parts.db
+  await deps.db
     .insertInto('official')
     .values({
       id,
@@ -29,8 +29,8 @@ async function official(parts: Parts, firstName: string, surname: string, unitId
       probationEvaluations: 0,
       probationExtended: 0,
       probationExtendedAgain: 0,
-      createdAt: parts.clock.now(),
-      changedAt: parts.clock.now(),
+      createdAt: deps.clock.now(),
+      changedAt: deps.clock.now(),
       version: 1,
     } as never)
     .execute()
@@ -38,10 +38,10 @@ async function official(parts: Parts, firstName: string, surname: string, unitId
 }
 
 test('the administrator ties an account to an official found by name, and no official has two accounts', async (t) => {
-  const {parts, client} = await office(t)
-  const admin = client.as((await account(parts, 'admin', ['administrator'])).cookie)
-  const officialId = await official(parts, 'สมชาย', 'ทองดี', await unit(parts))
-  const [one, two] = [await account(parts, 'one'), await account(parts, 'two')]
+  const {deps, client} = await office(t)
+  const admin = client.as((await account(deps, 'admin', ['administrator'])).cookie)
+  const officialId = await official(deps, 'สมชาย', 'ทองดี', await unit(deps))
+  const [one, two] = [await account(deps, 'one'), await account(deps, 'two')]
   const found = (await admin.getJson(`/accounts/${one.accountId}/person?q=${encodeURIComponent('ทองดี สม')}`)).json()
   t.is(found.people.length, 1)
   t.like(found.people[0], {id: officialId, name: 'นายสมชาย ทองดี', unit: 'สำนักงานคลังจังหวัดมุกดาหาร'})
@@ -57,13 +57,13 @@ test('the administrator ties an account to an official found by name, and no off
 })
 
 test('an account can be made for an official right away', async (t) => {
-  const {parts, client} = await office(t)
-  const admin = client.as((await account(parts, 'admin', ['administrator'])).cookie)
-  const officialId = await official(parts, 'สมชาย', 'ทองดี', await unit(parts))
+  const {deps, client} = await office(t)
+  const admin = client.as((await account(deps, 'admin', ['administrator'])).cookie)
+  const officialId = await official(deps, 'สมชาย', 'ทองดี', await unit(deps))
   const form = await admin.get(`/accounts/new?official=${officialId}`)
   t.regex(form.text, /value="นายสมชาย ทองดี"/)
   const made = await admin.postJson('/accounts', {accountName: 'somchai', name: 'นายสมชาย ทองดี', officialId})
   t.is(made.status, 201)
-  const row = await parts.db.selectFrom('account').selectAll().where('accountName', '=', 'somchai').executeTakeFirst()
+  const row = await deps.db.selectFrom('account').selectAll().where('accountName', '=', 'somchai').executeTakeFirst()
   t.is(row?.officialId, officialId)
 })

@@ -12,16 +12,16 @@ const asked = <U extends string | null>(role: string, unitId: U, more: object = 
 })
 
 test('a role is granted over a unit for a time, typed in the Buddhist Era', async (t) => {
-  const {parts, client} = await office(t)
-  const admin = await account(parts, 'admin', ['administrator'])
-  const malee = await account(parts, 'malee')
-  const unitId = await unit(parts)
+  const {deps, client} = await office(t)
+  const admin = await account(deps, 'admin', ['administrator'])
+  const malee = await account(deps, 'malee')
+  const unitId = await unit(deps)
   const path = `/accounts/${malee.accountId}/grants`
   const answer = await client
     .as(admin.cookie)
     .post(path, {...asked('auditee-contact', null), unitId, toDay: '30 ก.ย. 2570', submission: newId()})
   t.is(answer.location, `/accounts/${malee.accountId}`)
-  const grant = await parts.db
+  const grant = await deps.db
     .selectFrom('roleGrant')
     .selectAll()
     .where('accountId', '=', malee.accountId)
@@ -42,10 +42,10 @@ test('a role is granted over a unit for a time, typed in the Buddhist Era', asyn
 })
 
 test('everything wrong with a grant is told at its field', async (t) => {
-  const {parts, client} = await office(t)
-  const admin = client.as((await account(parts, 'admin', ['administrator'])).cookie)
-  const malee = await account(parts, 'malee')
-  const unitId = await unit(parts)
+  const {deps, client} = await office(t)
+  const admin = client.as((await account(deps, 'admin', ['administrator'])).cookie)
+  const malee = await account(deps, 'malee')
+  const unitId = await unit(deps)
   const fields = async (form: object) =>
     Object.keys((await admin.postJson(`/accounts/${malee.accountId}/grants`, form)).json().error?.fields ?? {})
   t.deepEqual(await fields({}), ['role', 'fromDay', 'reason'])
@@ -57,21 +57,21 @@ test('everything wrong with a grant is told at its field', async (t) => {
 })
 
 test('nobody grants to himself, whatever he is', async (t) => {
-  const {parts, client} = await office(t)
-  const admin = await account(parts, 'admin', ['administrator', 'governor'])
+  const {deps, client} = await office(t)
+  const admin = await account(deps, 'admin', ['administrator', 'governor'])
   const path = `/accounts/${admin.accountId}/grants`
-  const unitId = await unit(parts)
+  const unitId = await unit(deps)
   t.is((await client.as(admin.cookie).postJson(path, asked('auditee-contact', unitId))).status, 403)
   t.is((await client.as(admin.cookie).getJson(`${path}/new`)).status, 403)
-  t.is((await parts.db.selectFrom('roleGrant').select('id').execute()).length, 2)
+  t.is((await deps.db.selectFrom('roleGrant').select('id').execute()).length, 2)
 })
 
 test('only an administrator grants', async (t) => {
-  const {parts, client} = await office(t)
-  const malee = await account(parts, 'malee')
-  const unitId = await unit(parts)
+  const {deps, client} = await office(t)
+  const malee = await account(deps, 'malee')
+  const unitId = await unit(deps)
   for (const role of ['governor', 'hr-head', 'chief-auditor'] as const) {
-    const {cookie} = await account(parts, role, [role])
+    const {cookie} = await account(deps, role, [role])
     const answer = await client
       .as(cookie)
       .postJson(`/accounts/${malee.accountId}/grants`, asked('auditee-contact', unitId))
@@ -80,13 +80,13 @@ test('only an administrator grants', async (t) => {
 })
 
 test('a powerful role takes effect when the governor confirms, and not by who granted it or who gets it', async (t) => {
-  const {parts, client} = await office(t)
-  const admin = await account(parts, 'admin', ['administrator', 'auditor'])
-  const governor = await account(parts, 'governor', ['governor'])
-  const malee = await account(parts, 'malee')
-  const unitId = await unit(parts)
+  const {deps, client} = await office(t)
+  const admin = await account(deps, 'admin', ['administrator', 'auditor'])
+  const governor = await account(deps, 'governor', ['governor'])
+  const malee = await account(deps, 'malee')
+  const unitId = await unit(deps)
   await client.as(admin.cookie).postJson(`/accounts/${malee.accountId}/grants`, asked('auditor', unitId))
-  const grant = await parts.db
+  const grant = await deps.db
     .selectFrom('roleGrant')
     .selectAll()
     .where('accountId', '=', malee.accountId)
@@ -105,18 +105,18 @@ test('a powerful role takes effect when the governor confirms, and not by who gr
   t.is(confirmed.location, '/accounts/confirmations')
   t.deepEqual((await client.as(malee.cookie).getJson('/account')).json().grants[0].state.label, 'มีผล')
   t.is((await client.as(governor.cookie).postJson(confirmation, {version: 2})).status, 409)
-  const types = await eventTypes(parts)
+  const types = await eventTypes(deps)
   t.deepEqual(types, ['identity.role-grant.made', 'identity.role-grant.confirmed'])
 })
 
 test('a holder of the same role confirms it, a holder of another does not', async (t) => {
-  const {parts, client} = await office(t)
-  const admin = await account(parts, 'admin', ['administrator'])
-  const auditor = await account(parts, 'auditor', ['auditor'])
-  const clerk = await account(parts, 'hr', ['hr-officer'])
-  const malee = await account(parts, 'malee')
-  await client.as(admin.cookie).postJson(`/accounts/${malee.accountId}/grants`, asked('auditor', await unit(parts)))
-  const {id} = await parts.db
+  const {deps, client} = await office(t)
+  const admin = await account(deps, 'admin', ['administrator'])
+  const auditor = await account(deps, 'auditor', ['auditor'])
+  const clerk = await account(deps, 'hr', ['hr-officer'])
+  const malee = await account(deps, 'malee')
+  await client.as(admin.cookie).postJson(`/accounts/${malee.accountId}/grants`, asked('auditor', await unit(deps)))
+  const {id} = await deps.db
     .selectFrom('roleGrant')
     .select('id')
     .where('accountId', '=', malee.accountId)
@@ -128,12 +128,12 @@ test('a holder of the same role confirms it, a holder of another does not', asyn
 })
 
 test('the second person may refuse with a reason, and the role never takes effect', async (t) => {
-  const {parts, client} = await office(t)
-  const admin = await account(parts, 'admin', ['administrator'])
-  const head = await account(parts, 'head', ['head-of-office'])
-  const malee = await account(parts, 'malee')
-  await client.as(admin.cookie).postJson(`/accounts/${malee.accountId}/grants`, asked('hr-head', await unit(parts)))
-  const {id} = await parts.db
+  const {deps, client} = await office(t)
+  const admin = await account(deps, 'admin', ['administrator'])
+  const head = await account(deps, 'head', ['head-of-office'])
+  const malee = await account(deps, 'malee')
+  await client.as(admin.cookie).postJson(`/accounts/${malee.accountId}/grants`, asked('hr-head', await unit(deps)))
+  const {id} = await deps.db
     .selectFrom('roleGrant')
     .select('id')
     .where('accountId', '=', malee.accountId)
@@ -149,13 +149,13 @@ test('the second person may refuse with a reason, and the role never takes effec
 })
 
 test('while nobody could confirm, a powerful role takes effect at once, and says so for ever', async (t) => {
-  const {parts, client} = await office(t)
-  const admin = await account(parts, 'admin', ['administrator'])
-  const unitId = await unit(parts)
-  const [governor, head] = [await account(parts, 'governor'), await account(parts, 'head')]
+  const {deps, client} = await office(t)
+  const admin = await account(deps, 'admin', ['administrator'])
+  const unitId = await unit(deps)
+  const [governor, head] = [await account(deps, 'governor'), await account(deps, 'head')]
   await client.as(admin.cookie).postJson(`/accounts/${governor.accountId}/grants`, asked('governor', unitId))
   await client.as(admin.cookie).postJson(`/accounts/${head.accountId}/grants`, asked('head-of-office', unitId))
-  const grants = await parts.db
+  const grants = await deps.db
     .selectFrom('roleGrant')
     .selectAll()
     .where('role', '!=', 'administrator')
@@ -172,15 +172,15 @@ test('while nobody could confirm, a powerful role takes effect at once, and says
 })
 
 test('neither a closed account nor one whose role has ended counts as a second person', async (t) => {
-  const {parts, client} = await office(t)
-  const admin = await account(parts, 'admin', ['administrator'])
-  const old = await account(parts, 'old', ['governor'])
-  const gone = await account(parts, 'gone', ['head-of-office'])
-  await parts.db.updateTable('roleGrant').set({toDay: '2026-09-30'}).where('accountId', '=', old.accountId).execute()
-  await parts.db.updateTable('account').set({closedAt: parts.clock.now()}).where('id', '=', gone.accountId).execute()
-  const malee = await account(parts, 'malee')
-  await client.as(admin.cookie).postJson(`/accounts/${malee.accountId}/grants`, asked('governor', await unit(parts)))
-  const grant = await parts.db
+  const {deps, client} = await office(t)
+  const admin = await account(deps, 'admin', ['administrator'])
+  const old = await account(deps, 'old', ['governor'])
+  const gone = await account(deps, 'gone', ['head-of-office'])
+  await deps.db.updateTable('roleGrant').set({toDay: '2026-09-30'}).where('accountId', '=', old.accountId).execute()
+  await deps.db.updateTable('account').set({closedAt: deps.clock.now()}).where('id', '=', gone.accountId).execute()
+  const malee = await account(deps, 'malee')
+  await client.as(admin.cookie).postJson(`/accounts/${malee.accountId}/grants`, asked('governor', await unit(deps)))
+  const grant = await deps.db
     .selectFrom('roleGrant')
     .selectAll()
     .where('accountId', '=', malee.accountId)
@@ -189,14 +189,14 @@ test('neither a closed account nor one whose role has ended counts as a second p
 })
 
 test('a role granted, confirmed or revoked counts at the very next request', async (t) => {
-  const {parts, client} = await office(t)
-  const admin = await account(parts, 'admin', ['administrator'])
-  const malee = await account(parts, 'malee')
+  const {deps, client} = await office(t)
+  const admin = await account(deps, 'admin', ['administrator'])
+  const malee = await account(deps, 'malee')
   const own = client.as(malee.cookie)
   t.is((await own.getJson('/accounts')).status, 403)
   await client.as(admin.cookie).postJson(`/accounts/${malee.accountId}/grants`, asked('administrator', null))
   t.is((await own.getJson('/accounts')).status, 200)
-  const {id} = await parts.db
+  const {id} = await deps.db
     .selectFrom('roleGrant')
     .select('id')
     .where('accountId', '=', malee.accountId)
@@ -209,14 +209,14 @@ test('a role granted, confirmed or revoked counts at the very next request', asy
 })
 
 test('a role begins and ends with its days', async (t) => {
-  const {parts, client, clock} = await office(t)
-  const admin = await account(parts, 'admin', ['administrator'])
-  const malee = await account(parts, 'malee')
+  const {deps, client, clock} = await office(t)
+  const admin = await account(deps, 'admin', ['administrator'])
+  const malee = await account(deps, 'malee')
   const form = asked('administrator', null, {fromDay: '16/1/2570', toDay: '16/1/2570'})
   await client.as(admin.cookie).postJson(`/accounts/${malee.accountId}/grants`, form)
   const statusAfter = async (seconds: number) => {
     clock.forward(seconds)
-    await parts.db.updateTable('session').set({lastSeenAt: clock.now(), createdAt: clock.now()}).execute()
+    await deps.db.updateTable('session').set({lastSeenAt: clock.now(), createdAt: clock.now()}).execute()
     return (await client.as(malee.cookie).getJson('/accounts')).status
   }
   t.is(await statusAfter(0), 403)
@@ -225,12 +225,12 @@ test('a role begins and ends with its days', async (t) => {
 })
 
 test('the last administrator cannot be revoked', async (t) => {
-  const {parts, client} = await office(t)
-  const admin = await account(parts, 'admin', ['administrator'])
-  const {id} = await parts.db.selectFrom('roleGrant').select('id').executeTakeFirstOrThrow()
+  const {deps, client} = await office(t)
+  const admin = await account(deps, 'admin', ['administrator'])
+  const {id} = await deps.db.selectFrom('roleGrant').select('id').executeTakeFirstOrThrow()
   const revocation = {version: 1, reason: 'เกษียณ'}
   t.is((await client.as(admin.cookie).postJson(`/accounts/grants/${id}/revocation`, revocation)).status, 409)
-  await account(parts, 'second', ['administrator'])
+  await account(deps, 'second', ['administrator'])
   const revoked = await client
     .as(admin.cookie)
     .post(`/accounts/grants/${id}/revocation`, {version: '1', reason: 'เกษียณ'})
@@ -238,10 +238,10 @@ test('the last administrator cannot be revoked', async (t) => {
 })
 
 test('a grant revoked by two at once is revoked once', async (t) => {
-  const {parts, client} = await office(t)
-  const admin = await account(parts, 'admin', ['administrator'])
-  await account(parts, 'malee', ['auditee-contact'])
-  const {id} = await parts.db
+  const {deps, client} = await office(t)
+  const admin = await account(deps, 'admin', ['administrator'])
+  await account(deps, 'malee', ['auditee-contact'])
+  const {id} = await deps.db
     .selectFrom('roleGrant')
     .select('id')
     .where('role', '=', 'auditee-contact')
@@ -252,37 +252,37 @@ test('a grant revoked by two at once is revoked once', async (t) => {
 })
 
 test('a reset of an account with a powerful role serves only after a second person has confirmed', async (t) => {
-  const {parts, client, clock} = await office(t)
-  const admin = await account(parts, 'admin', ['administrator'])
-  const head = await account(parts, 'head', ['head-of-office'])
-  const clerk = await account(parts, 'clerk', ['hr-officer'])
-  const auditor = await account(parts, 'auditor', ['auditor'])
+  const {deps, client, clock} = await office(t)
+  const admin = await account(deps, 'admin', ['administrator'])
+  const head = await account(deps, 'head', ['head-of-office'])
+  const clerk = await account(deps, 'clerk', ['hr-officer'])
+  const auditor = await account(deps, 'auditor', ['auditor'])
   const {link, waits} = (await client.as(admin.cookie).postJson(`/accounts/${auditor.accountId}/links`)).json()
   t.true(waits)
   const path = new URL(link).pathname
   t.is((await client.getJson(path)).status, 409)
   const fresh = {password: 'แก่งกะเบา ยามเย็น', passwordAgain: 'แก่งกะเบา ยามเย็น'}
   t.is((await client.postJson(path, fresh)).status, 409)
-  const {id} = await parts.db.selectFrom('accountLink').select('id').executeTakeFirstOrThrow()
+  const {id} = await deps.db.selectFrom('accountLink').select('id').executeTakeFirstOrThrow()
   for (const other of [clerk, auditor])
     t.is((await client.as(other.cookie).postJson(`/accounts/links/${id}/confirmation`, {version: 1})).status, 404)
   t.is((await client.as(admin.cookie).postJson(`/accounts/links/${id}/confirmation`, {version: 1})).status, 403)
   t.is((await client.as(head.cookie).getJson('/accounts/confirmations')).json().items[0].kind, 'link')
   t.is((await client.as(head.cookie).get(`/accounts/links/${id}`)).status, 200)
   clock.forward(2 * 86_400)
-  await parts.db.updateTable('session').set({lastSeenAt: clock.now(), createdAt: clock.now()}).execute()
+  await deps.db.updateTable('session').set({lastSeenAt: clock.now(), createdAt: clock.now()}).execute()
   t.is((await client.as(head.cookie).postJson(`/accounts/links/${id}/confirmation`, {version: 1})).status, 200)
   clock.forward(2 * 86_400)
   t.is((await client.postJson(path, fresh)).status, 200)
 })
 
 test('a refused reset never serves', async (t) => {
-  const {parts, client} = await office(t)
-  const admin = await account(parts, 'admin', ['administrator'])
-  const head = await account(parts, 'head', ['head-of-office'])
-  const auditor = await account(parts, 'auditor', ['auditor'])
+  const {deps, client} = await office(t)
+  const admin = await account(deps, 'admin', ['administrator'])
+  const head = await account(deps, 'head', ['head-of-office'])
+  const auditor = await account(deps, 'auditor', ['auditor'])
   const {link} = (await client.as(admin.cookie).postJson(`/accounts/${auditor.accountId}/links`)).json()
-  const {id} = await parts.db.selectFrom('accountLink').select('id').executeTakeFirstOrThrow()
+  const {id} = await deps.db.selectFrom('accountLink').select('id').executeTakeFirstOrThrow()
   const refusal = `/accounts/links/${id}/refusal`
   t.is((await client.as(head.cookie).get(refusal)).status, 200)
   t.is((await client.as(head.cookie).post(refusal, {version: '1', reason: 'ไม่ได้ขอ'})).status, 303)
@@ -290,12 +290,12 @@ test('a refused reset never serves', async (t) => {
 })
 
 test('no link from before an account became powerful sets its password afterwards', async (t) => {
-  const {parts, client} = await office(t)
-  const admin = await account(parts, 'admin', ['administrator'])
-  await account(parts, 'head', ['head-of-office'])
-  const malee = await account(parts, 'malee')
+  const {deps, client} = await office(t)
+  const admin = await account(deps, 'admin', ['administrator'])
+  await account(deps, 'head', ['head-of-office'])
+  const malee = await account(deps, 'malee')
   const {link} = (await client.as(admin.cookie).postJson(`/accounts/${malee.accountId}/links`)).json()
-  await client.as(admin.cookie).postJson(`/accounts/${malee.accountId}/grants`, asked('auditor', await unit(parts)))
+  await client.as(admin.cookie).postJson(`/accounts/${malee.accountId}/grants`, asked('auditor', await unit(deps)))
   t.is((await client.getJson(new URL(link).pathname)).status, 404)
   const {waits} = (await client.as(admin.cookie).postJson(`/accounts/${malee.accountId}/links`)).json()
   t.true(waits, 'the role has not taken effect yet, but whoever sets the password now would hold it then')

@@ -8,11 +8,11 @@ import {account, cookiesOf, eventTypes, type Office, office, password} from './o
 const wrong = 'ไม่ใช่รหัสผ่านนี้แน่นอน'
 
 /** Failed attempts in the past, inserted directly to save time. */
-async function haveFailed({parts}: Office, what: keyof typeof limits, text: string, times: number) {
-  const key = counted(parts, what, text)
+async function haveFailed({deps}: Office, what: keyof typeof limits, text: string, times: number) {
+  const key = counted(deps, what, text)
   const patient = {...key, limit: {...key.limit, free: Number.POSITIVE_INFINITY}}
-  const nobodys = {actor: nobody, ability: await parts.abilityOf(nobody), address: null, requestId: null}
-  for (let i = 0; i < times; i++) await inWork(parts, nobodys, (work) => countAttempt(work.db, [patient], work.now))
+  const nobodys = {actor: nobody, ability: await deps.abilityOf(nobody), address: null, requestId: null}
+  for (let i = 0; i < times; i++) await inWork(deps, nobodys, (work) => countAttempt(work.db, [patient], work.now))
 }
 
 /** Signs in from an address, as a trusted proxy reports it. */
@@ -20,13 +20,13 @@ const from = (address: string) => ({'x-forwarded-for': address})
 
 async function behindProxy(t: Parameters<typeof office>[0]): Promise<Office> {
   const made = await office(t)
-  made.parts.config.trustedProxies.push('127.0.0.1')
+  made.deps.config.trustedProxies.push('127.0.0.1')
   return made
 }
 
 test('one signs in with name and password under a new session, and the cookie is closed to scripts and other sites', async (t) => {
-  const {parts, client} = await office(t)
-  await account(parts, 'somchai')
+  const {deps, client} = await office(t)
+  await account(deps, 'somchai')
   const answer = await client.post('/sign-in', {accountName: ' Somchai ', password, to: '/accounts?q=a'})
   t.is(answer.status, 303)
   t.is(answer.location, '/accounts?q=a')
@@ -35,13 +35,13 @@ test('one signs in with name and password under a new session, and the cookie is
   t.regex(cookie, /; samesite=lax/i)
   t.notRegex(cookie, /; secure|expires/i)
   t.is((await client.as(cookiesOf(answer)).getJson('/')).json().name, 'ผู้ทดสอบ somchai')
-  t.true((await eventTypes(parts)).includes('identity.sign-in.made'))
+  t.true((await eventTypes(deps)).includes('identity.sign-in.made'))
 })
 
 test('behind https the cookies travel over https alone', async (t) => {
-  const {parts, client} = await office(t)
-  parts.config.publicUrl = 'https://mukda.example'
-  await account(parts, 'somchai')
+  const {deps, client} = await office(t)
+  deps.config.publicUrl = 'https://mukda.example'
+  await account(deps, 'somchai')
   const answer = await client.post('/sign-in', {accountName: 'somchai', password}, {origin: 'https://mukda.example'})
   t.is(answer.status, 303)
   for (const cookie of answer.headers.getSetCookie().filter((each) => !each.startsWith('mukda_said')))
@@ -49,8 +49,8 @@ test('behind https the cookies travel over https alone', async (t) => {
 })
 
 test('the session a browser had before ends when it signs in', async (t) => {
-  const {parts, client} = await office(t)
-  const somchai = await account(parts, 'somchai')
+  const {deps, client} = await office(t)
+  const somchai = await account(deps, 'somchai')
   const answer = await client.as(somchai.cookie).post('/sign-in', {accountName: 'somchai', password})
   t.is(answer.status, 303)
   t.not(cookiesOf(answer).split(';')[0], somchai.cookie)
@@ -58,12 +58,12 @@ test('the session a browser had before ends when it signs in', async (t) => {
 })
 
 test('a wrong password, an unknown, a closed and a never used account are answered alike', async (t) => {
-  const {parts, client} = await office(t)
-  await account(parts, 'somchai')
-  const closed = await account(parts, 'closed')
-  const unused = await account(parts, 'unused')
-  await parts.db.updateTable('account').set({closedAt: parts.clock.now()}).where('id', '=', closed.accountId).execute()
-  await parts.db.updateTable('account').set({passwordHash: null}).where('id', '=', unused.accountId).execute()
+  const {deps, client} = await office(t)
+  await account(deps, 'somchai')
+  const closed = await account(deps, 'closed')
+  const unused = await account(deps, 'unused')
+  await deps.db.updateTable('account').set({closedAt: deps.clock.now()}).where('id', '=', closed.accountId).execute()
+  await deps.db.updateTable('account').set({passwordHash: null}).where('id', '=', unused.accountId).execute()
   const tries = [
     {accountName: 'somchai', password: wrong},
     {accountName: 'nobody-of-that-name', password},
@@ -82,13 +82,13 @@ test('a wrong password, an unknown, a closed and a never used account are answer
   const plain = (text: string, name: string) => text.replaceAll(name, '')
   for (const [index, page] of pages.entries())
     t.is(plain(page.text, tries[index]?.accountName ?? ''), plain(pages[0]?.text ?? '', 'somchai'))
-  t.is((await parts.db.selectFrom('session').select('id').execute()).length, 3)
+  t.is((await deps.db.selectFrom('session').select('id').execute()).length, 3)
 })
 
 test('unknown and known names wait equally after as many failures', async (t) => {
   const there = await office(t)
-  const {parts, client} = there
-  await account(parts, 'somchai')
+  const {deps, client} = there
+  await account(deps, 'somchai')
   for (const accountName of ['somchai', 'nobody']) {
     await haveFailed(there, 'pair', `${accountName} 127.0.0.1`, 4)
     t.is((await client.postJson('/sign-in', {accountName, password: wrong})).status, 422)
@@ -100,8 +100,8 @@ test('unknown and known names wait equally after as many failures', async (t) =>
 
 test('waits grow, are told, end, and are forgotten with the right password', async (t) => {
   const there = await office(t)
-  const {parts, client, clock} = there
-  await account(parts, 'somchai')
+  const {deps, client, clock} = there
+  await account(deps, 'somchai')
   const attempt = (given: string) => client.postJson('/sign-in', {accountName: 'somchai', password: given})
   await haveFailed(there, 'pair', 'somchai 127.0.0.1', 4)
   t.is((await attempt(wrong)).status, 422)
@@ -120,8 +120,8 @@ test('waits grow, are told, end, and are forgotten with the right password', asy
 })
 
 test('guesses sent all at once are all counted', async (t) => {
-  const {parts, client} = await office(t)
-  await account(parts, 'somchai')
+  const {deps, client} = await office(t)
+  await account(deps, 'somchai')
   const guesses = Array.from({length: 8}, (_, i) =>
     client.postJson('/sign-in', {accountName: 'somchai', password: wrong + i}),
   )
@@ -132,8 +132,8 @@ test('guesses sent all at once are all counted', async (t) => {
 
 test('a stranger who keeps guessing elsewhere does not lock the owner out', async (t) => {
   const there = await behindProxy(t)
-  const {parts, client} = there
-  await account(parts, 'somchai')
+  const {deps, client} = there
+  await account(deps, 'somchai')
   await haveFailed(there, 'account', 'somchai', 50)
   await haveFailed(there, 'pair', 'somchai 203.0.113.9', 4)
   const attempt = (address: string, given: string) =>
@@ -145,7 +145,7 @@ test('a stranger who keeps guessing elsewhere does not lock the owner out', asyn
 
 test('while an account is under attack a new address has one guess before it waits', async (t) => {
   const there = await behindProxy(t)
-  await account(there.parts, 'somchai')
+  await account(there.deps, 'somchai')
   await haveFailed(there, 'account', 'somchai', 20)
   const attempt = () => there.client.post('/sign-in', {accountName: 'somchai', password: wrong}, from('192.0.2.1'))
   t.is((await attempt()).status, 422)
@@ -156,8 +156,8 @@ test('while an account is under attack a new address has one guess before it wai
 
 test('a browser that signed in before is held up neither by its own address nor by what others do', async (t) => {
   const there = await office(t)
-  const {parts, client} = there
-  await account(parts, 'somchai')
+  const {deps, client} = there
+  await account(deps, 'somchai')
   const known = cookiesOf(await client.post('/sign-in', {accountName: 'somchai', password}))
   const mark = known.split('; ').find((pair) => pair.startsWith('mukda_known=')) ?? ''
   await haveFailed(there, 'pair', 'somchai 127.0.0.1', 4)
@@ -170,8 +170,8 @@ test('a browser that signed in before is held up neither by its own address nor 
 })
 
 test('a known browser that keeps guessing waits too', async (t) => {
-  const {parts, client} = await office(t)
-  await account(parts, 'somchai')
+  const {deps, client} = await office(t)
+  await account(deps, 'somchai')
   const known = client.as(cookiesOf(await client.post('/sign-in', {accountName: 'somchai', password})))
   for (let i = 0; i < 5; i++)
     t.is((await known.post('/sign-in', {accountName: 'somchai', password: wrong})).status, 422)
@@ -180,8 +180,8 @@ test('a known browser that keeps guessing waits too', async (t) => {
 
 test('trying one password on many accounts from one address makes that address wait', async (t) => {
   const there = await behindProxy(t)
-  const {parts, client} = there
-  await account(parts, 'somchai')
+  const {deps, client} = there
+  await account(deps, 'somchai')
   await haveFailed(there, 'address', '203.0.113.9', 49)
   await client.post('/sign-in', {accountName: 'somebody', password: wrong}, from('203.0.113.9'))
   t.is((await client.post('/sign-in', {accountName: 'somchai', password}, from('203.0.113.9'))).status, 429)
@@ -190,8 +190,8 @@ test('trying one password on many accounts from one address makes that address w
 
 test('signing in oneself does not clear what an address has tried on others', async (t) => {
   const there = await office(t)
-  const {parts, client} = there
-  await account(parts, 'somchai')
+  const {deps, client} = there
+  await account(deps, 'somchai')
   await haveFailed(there, 'address', '127.0.0.1', 49)
   t.is((await client.post('/sign-in', {accountName: 'somchai', password})).status, 303)
   t.is((await client.post('/sign-in', {accountName: 'another', password: wrong})).status, 422)
@@ -199,16 +199,16 @@ test('signing in oneself does not clear what an address has tried on others', as
 })
 
 test('what is missing is told at the fields', async (t) => {
-  const {parts, client} = await office(t)
-  await account(parts, 'somchai')
+  const {deps, client} = await office(t)
+  await account(deps, 'somchai')
   const answer = await client.postJson('/sign-in', {})
   t.is(answer.status, 422)
   t.deepEqual(Object.keys(answer.json().error.fields), ['accountName', 'password'])
 })
 
 test('signing out ends the session on the server', async (t) => {
-  const {parts, client} = await office(t)
-  const {cookie} = await account(parts, 'somchai')
+  const {deps, client} = await office(t)
+  const {cookie} = await account(deps, 'somchai')
   const answer = await client.as(cookie).post('/sign-out')
   t.is(answer.location, '/sign-in')
   t.is((await client.as(cookie).getJson('/')).status, 401)
@@ -216,8 +216,8 @@ test('signing out ends the session on the server', async (t) => {
 })
 
 test('signing in or out from another site is refused', async (t) => {
-  const {parts, client} = await office(t)
-  const {cookie} = await account(parts, 'somchai')
+  const {deps, client} = await office(t)
+  const {cookie} = await account(deps, 'somchai')
   const elsewhere = {origin: 'http://elsewhere.example'}
   t.is((await client.post('/sign-in', {accountName: 'somchai', password}, elsewhere)).status, 403)
   t.is((await client.as(cookie).post('/sign-out', {}, elsewhere)).status, 403)
@@ -225,8 +225,8 @@ test('signing in or out from another site is refused', async (t) => {
 })
 
 test('who is not signed in is led to signing in and back, and who is signed in needs no second time', async (t) => {
-  const {parts, client} = await office(t)
-  const {cookie} = await account(parts, 'somchai')
+  const {deps, client} = await office(t)
+  const {cookie} = await account(deps, 'somchai')
   t.is((await client.get('/account/sessions?lang=en')).location, '/sign-in?to=%2Faccount%2Fsessions%3Flang%3Den')
   t.notRegex((await client.get('/sign-in')).text, /สิ้นสุดแล้ว/)
   t.regex((await client.as('mukda_session=old').get('/sign-in')).text, /การเข้าสู่ระบบครั้งก่อนสิ้นสุดแล้ว/)

@@ -4,7 +4,7 @@ import {promisify} from 'node:util'
 import {Validator} from '@seriousme/openapi-schema-validator'
 import test from 'ava'
 import {z} from 'zod'
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {identityOf} from '#modules/damrongtham/matter/petitioner.ts'
 import {readableNationalId} from '#modules/personnel'
 import {allRoutes} from '#services/api/description.ts'
@@ -12,7 +12,7 @@ import {curlExample, powerQueryExample} from '#services/api/examples.ts'
 import {areaOf} from '#services/api/reach.ts'
 import {routesOf} from '#web'
 import {addresses, who} from '../../support/addresses.ts'
-import {type Client, serve, testParts} from '../../support/app.ts'
+import {type Client, serve, testDeps} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
 import {installed} from '../../support/installed.ts'
@@ -26,9 +26,9 @@ const faults = (schema: object, value: unknown) =>
   z.fromJSONSchema(schema as never).safeParse(value).error?.issues ?? []
 
 once('the description is valid OpenAPI 3.1, with every address and its path parameters', async (t) => {
-  const parts = await testParts(t)
-  await person(parts)
-  const nobody = await serve(t, parts)
+  const deps = await testDeps(t)
+  await person(deps)
+  const nobody = await serve(t, deps)
   const document = (await nobody.get('/api/openapi.json')).json()
   const validator = new Validator()
   t.deepEqual(await validator.validate(structuredClone(document)), {valid: true})
@@ -67,13 +67,13 @@ const values: Record<string, string> = {year: '2500', asOf: '2020-01-01', knownO
 type Parameter = {name?: string; schema: {enum?: string[]}}
 
 once("the example's lists answer as they are described", async (t) => {
-  const parts = await seeded(t, exampleProvince)
-  const nobody = await serve(t, parts)
+  const deps = await seeded(t, exampleProvince)
+  const nobody = await serve(t, deps)
   const {paths} = (await nobody.get('/api/openapi.json')).json()
   const described = Object.keys(paths).filter((path) => paths[path].get?.tags.includes('lists'))
   t.deepEqual(described.sort(), Object.keys(readers).sort())
   for (const [path, account] of Object.entries(readers)) {
-    const program = await programOf(await signedIn(parts, nobody, account), {access: 'read'})
+    const program = await programOf(await signedIn(deps, nobody, account), {access: 'read'})
     const {responses, parameters} = paths[path].get
     const {schema} = responses[200].content['application/json']
     const read = async (address: string) => {
@@ -103,10 +103,10 @@ type Schema = {$ref?: string; properties?: object; anyOf?: Schema[]; allOf?: Sch
 type Field = {name: string; kind: string; options: {value: string}[]}
 
 /** A page of each route that the example's people come to by links, as JSON. */
-async function* pagesIn(parts: Parts, nobody: Client, routeOf: (href: string) => string) {
+async function* pagesIn(deps: Deps, nobody: Client, routeOf: (href: string) => string) {
   const seen = new Set<string>()
   for (const account of ['hr-head', 'chief-auditor', 'centre-head'] as const) {
-    const client = await signedIn(parts, nobody, account)
+    const client = await signedIn(deps, nobody, account)
     const own = Object.entries(addresses).filter(([each, may]) => /^GET [^:.]+$/.test(each) && who(may, account))
     const ahead = new Map(own.map(([address]) => [address.slice(4), address.slice(4)]))
     for (const [route, href] of ahead) {
@@ -120,8 +120,8 @@ async function* pagesIn(parts: Parts, nobody: Client, routeOf: (href: string) =>
 }
 
 once("the example's pages answer, and its forms ask, as they are described", async (t) => {
-  const parts = await seeded(t, exampleProvince)
-  const [nobody, {stack}] = [await serve(t, parts), await routesOf(parts)]
+  const deps = await seeded(t, exampleProvince)
+  const [nobody, {stack}] = [await serve(t, deps), await routesOf(deps)]
   const document = (await nobody.get('/api/openapi.json')).text.replaceAll('#/components/schemas/', '#/$defs/')
   const {paths, components} = JSON.parse(document)
   const $defs = components.schemas
@@ -134,7 +134,7 @@ once("the example's pages answer, and its forms ask, as they are described", asy
   const advice = 'if a page or a form was changed: npm run describe'
   const [wrong, named]: [unknown[], boolean[]] = [[], []]
   let pages = 0
-  for await (const [route, page] of pagesIn(parts, nobody, routeOf)) {
+  for await (const [route, page] of pagesIn(deps, nobody, routeOf)) {
     const schema = paths[route].get.responses[200].content?.['application/json'].schema
     pages++
     if (fieldsOf(schema).length === 0) wrong.push([route, 'is not described'])
@@ -157,8 +157,8 @@ once("the example's pages answer, and its forms ask, as they are described", asy
 })
 
 once('no address is open to tokens until somebody has decided so', async (t) => {
-  const parts = await testParts(t)
-  const open = (await allRoutes(parts)).filter(({method, path}) => areaOf(parts.slices, method, path) !== null)
+  const deps = await testDeps(t)
+  const open = (await allRoutes(deps)).filter(({method, path}) => areaOf(deps.slices, method, path) !== null)
   const byPath = Map.groupBy(open, ({path}) => path)
   const found = [...byPath].map(([path, routes]) => [path, ...routes.map(({method}) => method).sort()].join(' '))
   const file = 'test/services/api/open-to-tokens.txt'
@@ -167,8 +167,8 @@ once('no address is open to tokens until somebody has decided so', async (t) => 
 })
 
 once('whatever links a program follows, it meets no docket, national id or petitioner', async (t) => {
-  const parts = await seeded(t, exampleProvince)
-  const [{db, keys}, nobody] = [parts, await serve(t, parts)]
+  const deps = await seeded(t, exampleProvince)
+  const [{db, keys}, nobody] = [deps, await serve(t, deps)]
   const secrets = [
     ...(await db.selectFrom('docket').select('id').execute()).map(({id}) => id),
     ...(await db.selectFrom('docketStep').select('id').execute()).map(({id}) => id),
@@ -178,7 +178,7 @@ once('whatever links a program follows, it meets no docket, national id or petit
   const secret = new RegExp(secrets.filter(Boolean).join('|'))
   const lists = Object.keys(addresses).flatMap((address) => (/^GET [^:]+$/.test(address) ? address.slice(4) : []))
   for (const account of ['hr-head', 'governor', 'secretary', 'centre-head']) {
-    const program = await programOf(await signedIn(parts, nobody, account), {access: 'read'})
+    const program = await programOf(await signedIn(deps, nobody, account), {access: 'read'})
     const byKind = new Map(lists.map((path) => [path, path]))
     let opened = 0
     for (const path of byKind.values()) {
@@ -203,8 +203,8 @@ once('the manual has the examples of the page', (t) => {
 
 if (installed('curl') && installed('jq'))
   once('the example in curl, as the manual has it, reads every page, or fails', async (t) => {
-    const parts = await seeded(t, exampleProvince)
-    const hr = await signedIn(parts, await serve(t, parts), 'hr-head')
+    const deps = await seeded(t, exampleProvince)
+    const hr = await signedIn(deps, await serve(t, deps), 'hr-head')
     const {secret} = await programOf(hr, {areas: ['personnel'], access: 'read'})
     const [, script = ''] = /```sh\n(\(\s+next=.+?)```/s.exec(manual) ?? []
     const env = {PATH: process.env.PATH, MUKDA_URL: hr.url, MUKDA_TOKEN: secret}

@@ -4,7 +4,7 @@ import {newId} from '#lib'
 import {writeTraffic} from '#modules/privacy/traffic/recorder.ts'
 import {makeToken} from '#services/api'
 import {longestName, mostTokens} from '#services/api/token.ts'
-import {type Client, serve, testParts} from '../../support/app.ts'
+import {type Client, serve, testDeps} from '../../support/app.ts'
 import {villager} from '../../support/centre.ts'
 import {consoleCaller} from '../../support/console.ts'
 import {onceOf} from '../../support/database.ts'
@@ -22,21 +22,21 @@ const once = onceOf(test)
 const officials = '/personnel/officials'
 
 async function office(t: ExecutionContext) {
-  const parts = await testParts(t)
-  const province = (await seededUnits(parts)).named('จังหวัดมุกดาหาร').id
-  const nobody = await serve(t, parts)
+  const deps = await testDeps(t)
+  const province = (await seededUnits(deps)).named('จังหวัดมุกดาหาร').id
+  const nobody = await serve(t, deps)
   async function as(...roles: Role[]) {
-    const {cookie, accountId} = await person(parts, {roles, unitId: province, name: 'นางสมศรี ใจดี'})
+    const {cookie, accountId} = await person(deps, {roles, unitId: province, name: 'นางสมศรี ใจดี'})
     return {...nobody.as(cookie), accountId}
   }
-  return {parts, province, nobody, as, hr: await as('hr-head'), admin: await as('administrator')}
+  return {deps, province, nobody, as, hr: await as('hr-head'), admin: await as('administrator')}
 }
 
 const listOf = async (who: Client, address = '/account/tokens') => (await who.getJson(address)).json()
 const newUnit = (parentId: string) => ({name: 'กลุ่มงานทดสอบ', kind: 'group', parentId, submission: newId()})
 
 test('a token is shown once, is kept nowhere, and tells when it was last used', async (t) => {
-  const {parts, hr} = await office(t)
+  const {deps, hr} = await office(t)
   const form = {...usualToken, submission: newId()}
   const [secret = ''] = /mukda_[\w-]{43}/.exec((await hr.post('/account/tokens', form)).text) ?? []
   t.like(await hr.post('/account/tokens', form), {status: 303, location: '/account/tokens'})
@@ -45,9 +45,9 @@ test('a token is shown once, is kept nowhere, and tells when it was last used', 
   t.deepEqual([status, headers.getSetCookie(), json().items], [200, [], []])
   t.truthy((await listOf(hr)).items[0].lastUsedAt)
   t.false((await hr.get('/account/tokens')).text.includes(secret))
-  const {tokenHash} = await parts.db.selectFrom('apiToken').select('tokenHash').executeTakeFirstOrThrow()
+  const {tokenHash} = await deps.db.selectFrom('apiToken').select('tokenHash').executeTakeFirstOrThrow()
   const kept = async (table: 'apiToken' | 'event' | 'eventPayload') =>
-    JSON.stringify(await parts.db.selectFrom(table).selectAll().execute())
+    JSON.stringify(await deps.db.selectFrom(table).selectAll().execute())
   t.false(`${await kept('apiToken')}${await kept('event')}${await kept('eventPayload')}`.includes(secret.slice(6)))
   t.false((await kept('eventPayload')).includes(tokenHash))
 })
@@ -64,21 +64,21 @@ test('all that is wrong with a new token is told at once, and their number is li
 })
 
 once('whoever finds a session open makes no token without a fresh proof', async (t) => {
-  const {parts, owner, wait} = await factorOffice(t)
+  const {deps, owner, wait} = await factorOffice(t)
   const {client, key} = await owner(['hr-head'])
   const proof = '/sign-in/factor?to=%2Faccount%2Ftokens%2Fnew'
   wait(600)
   t.is((await client.get('/account/tokens/new')).location, proof)
   t.is((await client.post('/account/tokens', usualToken)).location, proof)
   t.deepEqual((await listOf(client)).items, [])
-  t.is((await client.post(proof, {code: codeOf(key, parts.clock.now())})).location, '/account/tokens/new')
+  t.is((await client.post(proof, {code: codeOf(key, deps.clock.now())})).location, '/account/tokens/new')
   t.is((await client.post('/account/tokens', usualToken)).status, 201)
 })
 
 once('its owner is told of a new token by a mail that holds neither it nor its name', async (t) => {
-  const {parts, hr} = await office(t)
-  const smtp = await withMail(t, parts)
-  await giveAddress(parts, hr.accountId, 'somsri@office.example')
+  const {deps, hr} = await office(t)
+  const smtp = await withMail(t, deps)
+  await giveAddress(deps, hr.accountId, 'somsri@office.example')
   const {secret} = await programOf(hr)
   const mails = await smtp.deliver()
   const [subject, links] = ['มีการสร้างโทเค็นสำหรับบัญชีของท่าน', ['https://mukda.example.go.th/account/tokens']]
@@ -87,13 +87,13 @@ once('its owner is told of a new token by a mail that holds neither it nor its n
 })
 
 once('refused tokens stand in the traffic log, but not on the way to a docket or a complaint', async (t) => {
-  const {parts, hr} = await office(t)
+  const {deps, hr} = await office(t)
   const [program, wrong] = [await programOf(hr), programWith(hr, 'mukda_wrong')]
   for (const each of [program, wrong]) for (const path of ['/accounts', '/integrity', '/report']) await each.get(path)
   await hr.post('/account/tokens', {}, {origin: 'http://elsewhere.invalid'})
   await hr.post('/report', {}, {origin: ''})
-  await writeTraffic(parts)
-  t.deepEqual(await parts.db.selectFrom('trafficLine').select(['actor', 'status']).orderBy('id').execute(), [
+  await writeTraffic(deps)
+  t.deepEqual(await deps.db.selectFrom('trafficLine').select(['actor', 'status']).orderBy('id').execute(), [
     {actor: 'นางสมศรี ใจดี', status: 201},
     {actor: `นางสมศรี ใจดี (API: ${usualToken.name} #${program.id.slice(-6)})`, status: 403},
     {actor: null, status: 401},
@@ -106,16 +106,16 @@ once('the longest names of owner and token fit into the trail', (t) => {
 })
 
 test('a token keeps to its areas and its access, and to what its account may do today', async (t) => {
-  const {parts, province, hr, as} = await office(t)
+  const {deps, province, hr, as} = await office(t)
   const reader = await programOf(hr, {areas: ['personnel'], access: 'read'})
   t.is((await reader.get(officials)).status, 200)
   t.is((await reader.get('/api/openapi.json')).status, 200)
   t.is((await reader.get('/compliance/results')).status, 403)
   t.is((await reader.post('/personnel/units', newUnit(province))).status, 403)
   t.is((await (await programOf(await as())).get('/personnel/orders')).status, 403)
-  await parts.db.updateTable('roleGrant').set({toDay: '2027-01-15'}).where('accountId', '=', hr.accountId).execute()
+  await deps.db.updateTable('roleGrant').set({toDay: '2027-01-15'}).where('accountId', '=', hr.accountId).execute()
   t.is((await reader.get('/personnel/orders')).status, 200)
-  onDay(parts, '2027-01-16')
+  onDay(deps, '2027-01-16')
   t.is((await reader.get('/personnel/orders')).status, 403)
 })
 
@@ -136,9 +136,9 @@ test('no token reaches accounts, tokens, signatures, dockets or what is sealed, 
 })
 
 test('the trail says which token acted, and a change shows no page beyond the token', async (t) => {
-  const {parts, officer, matter} = await linkOffice(t)
+  const {deps, officer, matter} = await linkOffice(t)
   const [program, {id, address}] = [await programOf(officer, {name: 'ตู้รับเรื่อง'}), await matter()]
-  const {version} = await parts.db.selectFrom('matter').select('version').executeTakeFirstOrThrow()
+  const {version} = await deps.db.selectFrom('matter').select('version').executeTakeFirstOrThrow()
   const noted = await program.post(`${address}/noting`, {words: 'โทรแล้ว', version: String(version)})
   t.is(noted.status, 200, noted.text)
   const {items} = await listOf(officer, `/trail?subject=Matter&id=${id}`)
@@ -166,7 +166,7 @@ test('a cookie counts for nothing beside a token, and without one still needs ou
 })
 
 test('its owner and the administrator revoke a token, nobody else does, and it ends with its last day', async (t) => {
-  const {parts, hr, admin, as} = await office(t)
+  const {deps, hr, admin, as} = await office(t)
   const [one, other, last] = [await programOf(hr), await programOf(hr), await programOf(hr, {lastDay: '2027-01-15'})]
   const revoke = (who: Client, {id}: {id: string}) => who.post(`/account/tokens/${id}/revocation`)
   const statuses = () => Promise.all([one, other, last].map(async (each) => (await each.get(officials)).status))
@@ -178,7 +178,7 @@ test('its owner and the administrator revoke a token, nobody else does, and it e
   t.is((await revoke(admin, other)).location, '/api/tokens')
   t.is((await revoke(hr, other)).status, 409)
   t.deepEqual(await statuses(), [401, 401, 200])
-  onDay(parts, '2027-01-16')
+  onDay(deps, '2027-01-16')
   t.deepEqual(await statuses(), [401, 401, 401])
   t.like((await listOf(hr)).items, [{state: 'expired'}, {state: 'ended'}, {state: 'ended'}])
 })
@@ -195,9 +195,9 @@ test('tokens end for good with their account, and when its password is set by a 
 })
 
 test('a token from the command line stands before its owner until he has seen it, even when revoked', async (t) => {
-  const {parts, hr, admin} = await office(t)
-  const {id} = await inWork(parts, await consoleCaller(parts), (work) =>
-    makeToken(work, parts, hr.accountId, {...usualToken, access: 'read'}),
+  const {deps, hr, admin} = await office(t)
+  const {id} = await inWork(deps, await consoleCaller(deps), (work) =>
+    makeToken(work, deps, hr.accountId, {...usualToken, access: 'read'}),
   )
   const isTold = async () => (await hr.get('/')).text.includes('มีผู้สร้างโทเค็นในนามของท่าน')
   t.is((await admin.post(`/account/tokens/${id}/revocation`)).status, 303)

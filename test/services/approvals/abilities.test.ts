@@ -4,10 +4,10 @@ import {
   type Ability,
   type Action,
   can,
+  type Deps,
   type Mandate,
   mandateKinds,
   offices,
-  type Parts,
   type Role,
   roles,
   type Subject,
@@ -19,7 +19,7 @@ import type {DecisionTable} from '#services/approvals'
 import {insertDecision, insertSteps} from '#services/approvals/decision.store.ts'
 import {newStep} from '#services/approvals/steps.ts'
 import type {DecisionStepTable} from '#services/approvals/tables.ts'
-import {testParts} from '../../support/app.ts'
+import {testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
 import {province} from '../../support/province.ts'
 
@@ -27,7 +27,7 @@ const matters = ['audit-charter', 'purchase']
 const amount = fc.option(fc.constantFrom(0, 1, 500, 501), {nil: null})
 
 /** Rows of every kind for a few units and people. `me` is the reader. */
-async function filled(parts: Parts, units: string[], people: string[]) {
+async function filled(deps: Deps, units: string[], people: string[]) {
   const [unit, whose] = [fc.constantFrom(...units), fc.constantFrom(...people)]
   const whoever = fc.option(whose, {nil: null})
   const papers = fc.sample(fc.record({unitId: unit, amount, matter: fc.constantFrom(...matters), by: whoever}), {
@@ -57,7 +57,7 @@ async function filled(parts: Parts, units: string[], people: string[]) {
       {numRuns: 120, seed: 13},
     )
     .map((each): MandateTable => ({...mandateLike, ...each, id: newId()}))
-  await parts.db.transaction().execute(async (db) => {
+  await deps.db.transaction().execute(async (db) => {
     for (const row of decisions) await insertDecision(db, row)
     await insertSteps(db, steps)
     for (const row of mandates) await db.insertInto('mandate').values(row).execute()
@@ -72,13 +72,13 @@ async function filled(parts: Parts, units: string[], people: string[]) {
 type Filled = Awaited<ReturnType<typeof filled>>
 
 async function listed(
-  parts: Parts,
+  deps: Deps,
   ability: Ability,
   action: Action,
   subject: Subject,
   table: Filled[keyof Filled]['table'],
 ) {
-  const rows = await parts.db
+  const rows = await deps.db
     .selectFrom(table)
     .select('id')
     .where(visible(ability, action, subject, table))
@@ -92,7 +92,7 @@ async function listed(
  * @returns how many were allowed
  */
 async function compare(
-  parts: Parts,
+  deps: Deps,
   all: Filled,
   ability: Ability,
   who: string,
@@ -105,7 +105,7 @@ async function compare(
       const may = (rows as readonly {id: string}[])
         .filter((row) => can(ability, action, subject, row))
         .map(({id}) => id)
-      const shown = await listed(parts, ability, action, subject, table)
+      const shown = await listed(deps, ability, action, subject, table)
       allowed += may.length
       if (may.sort().join() !== shown.join()) wrong.push(`${who}: ${action} ${subject}`)
     }
@@ -113,8 +113,8 @@ async function compare(
   return {wrong, allowed}
 }
 
-async function house(parts: Parts) {
-  const {id, units} = await province(parts)
+async function house(deps: Deps) {
+  const {id, units} = await province(deps)
   const some = ['จังหวัดมุกดาหาร', 'สำนักงานจังหวัดมุกดาหาร', 'หน่วยงานตรวจสอบภายใน', 'สำนักงานคลังจังหวัดมุกดาหาร'].map(id)
   return {units, some}
 }
@@ -123,19 +123,19 @@ const unitFor = (role: Role, some: string[]) =>
   role === 'head-of-office' ? some[1] : role === 'unit-head' || role === 'agency-hr-clerk' ? some[3] : some[0]
 
 test('for every role, lists of papers, steps and orders show what may be done to each row, without amounts too', async (t) => {
-  const parts = await testParts(t)
-  const {some} = await house(parts)
+  const deps = await testDeps(t)
+  const {some} = await house(deps)
   const staff = []
   for (const role of roles)
-    staff.push({role, ...(await person(parts, {roles: [role], unitId: unitFor(role, some) ?? null}))})
+    staff.push({role, ...(await person(deps, {roles: [role], unitId: unitFor(role, some) ?? null}))})
   const all = await filled(
-    parts,
+    deps,
     some,
     staff.map(({accountId}) => accountId),
   )
   const reached = new Map<string, number>()
   for (const {role, caller} of staff) {
-    const {wrong, allowed} = await compare(parts, all, caller.ability, role)
+    const {wrong, allowed} = await compare(deps, all, caller.ability, role)
     t.deepEqual(wrong, [])
     reached.set(role, allowed)
   }
@@ -144,11 +144,11 @@ test('for every role, lists of papers, steps and orders show what may be done to
 })
 
 test('whatever orders stand beside a role, one row and a list agree; an order gives no more than its matters, limit and agencies', async (t) => {
-  const parts = await testParts(t)
-  const {some} = await house(parts)
-  const me = await person(parts, {roles: [], unitId: null})
-  const other = await person(parts)
-  const all = await filled(parts, some, [me.accountId, other.accountId])
+  const deps = await testDeps(t)
+  const {some} = await house(deps)
+  const me = await person(deps, {roles: [], unitId: null})
+  const other = await person(deps)
+  const all = await filled(deps, some, [me.accountId, other.accountId])
   const mandate: fc.Arbitrary<Mandate> = fc.record({
     id: fc.uuid(),
     kind: fc.constantFrom(...mandateKinds),
@@ -164,8 +164,8 @@ test('whatever orders stand beside a role, one row and a list agree; an order gi
       const grants = held
         ? [{id: 'g', role: held, scopeKind: 'unit', scopeId: some[3] ?? null, from: '2020-01-01', to: null}]
         : []
-      const ability = await parts.abilityOf({...me.caller.actor, grants, mandates})
-      const {wrong} = await compare(parts, all, ability, `${held} ${JSON.stringify(mandates)}`)
+      const ability = await deps.abilityOf({...me.caller.actor, grants, mandates})
+      const {wrong} = await compare(deps, all, ability, `${held} ${JSON.stringify(mandates)}`)
       t.deepEqual(wrong, [])
       for (const step of all.DecisionStep.rows)
         if (can(ability, 'decide', 'DecisionStep', step)) {

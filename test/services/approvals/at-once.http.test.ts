@@ -55,7 +55,7 @@ test('the page and the pen at once: the front office hears that it was signed, w
   t.regex(late.text, /ลงนามล่าสุดโดย ผู้ว่า/)
   t.regex(late.text, /ตามที่เขียนในใบสั่งการ/)
   t.is((await office.clerk.client.post(`${paper}/recall`, {reason: 'ขอคืน', version: '1'})).status, 409)
-  t.deepEqual(await office.parts.db.selectFrom('file').select('id').execute(), [])
+  t.deepEqual(await office.deps.db.selectFrom('file').select('id').execute(), [])
   t.like(office.bought.ended, [{state: 'approved'}])
   t.is(office.bought.ended.length, 1)
 })
@@ -76,7 +76,7 @@ test('who was overtaken in one office and may sign in the next finds the words i
 test('a paper whose record is not what was proposed cannot be decided, only sent back', async (t) => {
   const office = await paperOffice(t)
   const paper = await office.proposed({amount: 50_000_00})
-  const [row] = await office.parts.db.selectFrom('decision').select('subjectId').execute()
+  const [row] = await office.deps.db.selectFrom('decision').select('subjectId').execute()
   office.bought.change(row?.subjectId ?? '', {amount: 90_000_00})
   const answer = await sign(office, office.governor, paper, {outcome: 'approve'})
   t.is(answer.status, 409)

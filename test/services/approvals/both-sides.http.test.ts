@@ -41,5 +41,5 @@ test('a side that does not sign says why, and nothing comes of it', async (t) =>
 test('what lacks a side is not proposed', async (t) => {
   const office = await paperOffice(t)
   await t.throwsAsync(office.proposed({route: 'sides'}))
-  t.is((await office.parts.db.selectFrom('decision').select('id').execute()).length, 0)
+  t.is((await office.deps.db.selectFrom('decision').select('id').execute()).length, 0)
 })

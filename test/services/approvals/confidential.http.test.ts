@@ -85,7 +85,7 @@ test('a scan is given to who may read its paper, and the trail says who took it'
   const [scan] = (await read(office.governor, paper)).files
   t.is((await office.governor.client.get(scan.href)).status, 200)
   t.is((await office.chief.client.get(scan.href)).status, 404)
-  const event = await office.parts.db
+  const event = await office.deps.db
     .selectFrom('event')
     .select('actor')
     .where('type', '=', 'files.file.downloaded')

@@ -39,8 +39,8 @@ test('the governor reads what was proposed and approves it; the charter is appro
 })
 
 test('a charter changed in the database behind its paper is not approved; sent back it can be proposed again', async (t) => {
-  const {governor, chief, charter, paper, parts} = await proposed(t)
-  await parts.db.updateTable('auditCharter').set({text: 'ข้อ 1 อย่างอื่น'}).execute()
+  const {governor, chief, charter, paper, deps} = await proposed(t)
+  await deps.db.updateTable('auditCharter').set({text: 'ข้อ 1 อย่างอื่น'}).execute()
   const sign = (outcome: string) =>
     governor.client.post(`${paper}/signature`, {outcome, words: 'เหตุผล', returnTo: '0', version: '1'})
   t.is((await sign('approve')).status, 409)
@@ -54,10 +54,10 @@ test('a charter changed in the database behind its paper is not approved; sent b
 })
 
 test('what stands frozen is what is decided: a paper changed in the database is not approved either', async (t) => {
-  const {governor, paper, parts} = await proposed(t)
-  const {content} = await parts.db.selectFrom('decision').select('content').executeTakeFirstOrThrow()
+  const {governor, paper, deps} = await proposed(t)
+  const {content} = await deps.db.selectFrom('decision').select('content').executeTakeFirstOrThrow()
   for (const changes of [{content: content.replace('อำนาจหน้าที่', 'อำนาจทั้งปวง')}, {content, title: 'เรื่องอื่น'}]) {
-    await parts.db.updateTable('decision').set(changes).execute()
+    await deps.db.updateTable('decision').set(changes).execute()
     const answer = await governor.client.post(`${paper}/signature`, {outcome: 'approve', version: '1'})
     t.is(answer.status, 409)
   }

@@ -8,8 +8,8 @@ test('the front office records what was signed with a pen: the day of the pen co
   const office = await paperOffice(t)
   const front = await office.staff('front-office', 'หน้าห้อง')
   const paper = await office.proposed()
-  await office.parts.db.updateTable('decision').set({proposedOn: '2027-01-08'}).execute()
-  await office.parts.db.updateTable('decisionStep').set({sinceOn: '2027-01-08'}).execute()
+  await office.deps.db.updateTable('decision').set({proposedOn: '2027-01-08'}).execute()
+  await office.deps.db.updateTable('decisionStep').set({sinceOn: '2027-01-08'}).execute()
   t.is((await read(front, '/decisions/paper')).total, 1)
   const form = await front.client.get(`${paper}/paper`)
   t.regex(form.text, new RegExp(`value="${office.governor.accountId}"`))
@@ -21,7 +21,7 @@ test('the front office records what was signed with a pen: the day of the pen co
   t.is(page.steps[0].signedOn, '2027-01-12')
   t.is(page.steps[0].onPaper, 'ลงนามบนกระดาษ บันทึกโดย หน้าห้อง')
   t.is(page.files[0].name, 'ใบสั่งการ.pdf')
-  const event = await office.parts.db
+  const event = await office.deps.db
     .selectFrom('event')
     .innerJoin('eventPayload', 'eventPayload.eventId', 'event.id')
     .select(['event.actor', 'eventPayload.body'])
@@ -44,7 +44,7 @@ test('a pen’s day before the paper came there, or to come, is refused', async 
   t.is(late.status, 422)
   t.regex(late.text, /วันที่ลงนามต้องไม่เกินวันนี้/)
   await sign(office, deputy, paper, {outcome: 'agree'})
-  await office.parts.db.updateTable('decision').set({proposedOn: '2027-01-08'}).execute()
+  await office.deps.db.updateTable('decision').set({proposedOn: '2027-01-08'}).execute()
   const before = await recordPen(office, front, paper, {
     signer: office.governor,
     outcome: 'approve',
@@ -62,7 +62,7 @@ test('who signed must have been entitled on that day: also by an order that is o
   const revoked = await office.mandate(ended, {fromDay: '2027-01-12'})
   await office.governor.client.post(`/mandates/${revoked}/end`, {version: '1'})
   const paper = await office.proposed()
-  await office.parts.db.updateTable('decisionStep').set({sinceOn: '2027-01-08'}).execute()
+  await office.deps.db.updateTable('decisionStep').set({sinceOn: '2027-01-08'}).execute()
   const form = await front.client.get(`${paper}/paper`)
   t.regex(form.text, new RegExp(acting.accountId), 'he may be chosen')
   const on = (signedOn: string, signer = acting) =>
@@ -76,7 +76,7 @@ test('who signed must have been entitled on that day: also by an order that is o
   t.is((await on('15/1/2570', ended)).status, 422, 'ended on this day')
   t.is((await on('13/1/2570', office.chief)).status, 422)
   t.is((await on('13/1/2570')).status, 303)
-  const step = await office.parts.db.selectFrom('decisionStep').select(['mandateId', 'capacity']).executeTakeFirst()
+  const step = await office.deps.db.selectFrom('decisionStep').select(['mandateId', 'capacity']).executeTakeFirst()
   t.deepEqual(step, {mandateId: order, capacity: 'acting-for'})
 })
 
@@ -86,7 +86,7 @@ test('an order ended today still stands for what was signed under it yesterday',
   const delegate = await office.staff(null, 'ปลัดจังหวัด')
   const order = await office.mandate(delegate)
   const paper = await office.proposed()
-  await office.parts.db.updateTable('decisionStep').set({sinceOn: '2027-01-08'}).execute()
+  await office.deps.db.updateTable('decisionStep').set({sinceOn: '2027-01-08'}).execute()
   await office.governor.client.post(`/mandates/${order}/end`, {version: '1'})
   const pen = {signer: delegate, outcome: 'approve'}
   t.is((await recordPen(office, front, paper, {...pen, signedOn: '15/1/2570'})).status, 422)
@@ -110,9 +110,9 @@ test('without a scan, with one too large, or with a program called .pdf nothing 
     t.regex(answer.text, says, why)
     t.regex(answer.text, /ไม่จำเป็น<\/textarea>/, why)
   }
-  t.deepEqual(await office.parts.db.selectFrom('file').select('id').execute(), [])
-  t.deepEqual(await office.parts.db.selectFrom('fileChunk').select('fileId').execute(), [])
-  t.deepEqual(await office.parts.db.selectFrom('decision').select(['state', 'version']).execute(), [
+  t.deepEqual(await office.deps.db.selectFrom('file').select('id').execute(), [])
+  t.deepEqual(await office.deps.db.selectFrom('fileChunk').select('fileId').execute(), [])
+  t.deepEqual(await office.deps.db.selectFrom('decision').select(['state', 'version']).execute(), [
     {state: 'open', version: 1},
   ])
   t.is((await read(office.governor, paper)).steps[0].who, null)
@@ -126,7 +126,7 @@ test('the same record from paper sent twice is one record with one scan', async 
   const {submission} = (await read(front, `${paper}/paper`)).form
   const pen = {signer: office.governor, outcome: 'approve', signedOn: '15/1/2570', submission}
   for (const _ of [1, 2]) t.is((await recordPen(office, front, paper, pen)).status, 303)
-  t.is((await office.parts.db.selectFrom('file').select('id').execute()).length, 1)
+  t.is((await office.deps.db.selectFrom('file').select('id').execute()).length, 1)
   t.is(office.bought.ended.length, 1)
 })
 

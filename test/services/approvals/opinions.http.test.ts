@@ -109,7 +109,7 @@ test('the trail says who did what for whom, and is whole', async (t) => {
   await deputy.client.get(paper)
   await sign(office, deputy, paper, {outcome: 'agree'})
   await sign(office, deputy, paper, {outcome: 'approve'})
-  const events = await office.parts.db
+  const events = await office.deps.db
     .selectFrom('event')
     .select(['type', 'actor', 'actingFor'])
     .where('subject', '=', 'Decision')
@@ -124,5 +124,5 @@ test('the trail says who did what for whom, and is whole', async (t) => {
       ['signed', 'รองผู้ว่า', 'ผู้ว่าราชการจังหวัดมุกดาหาร'],
     ],
   )
-  t.true((await verifyTrail(office.parts.db)).ok)
+  t.true((await verifyTrail(office.deps.db)).ok)
 })

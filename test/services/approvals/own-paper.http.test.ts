@@ -20,7 +20,7 @@ test('whose only decider would be the proposer himself is not proposed', async (
   const office = await paperOffice(t)
   const error = await t.throwsAsync(office.proposed({by: office.governor}))
   t.regex(String(error), /invalid/)
-  t.is((await office.parts.db.selectFrom('decision').select('id').execute()).length, 0)
+  t.is((await office.deps.db.selectFrom('decision').select('id').execute()).length, 0)
 })
 
 test('nobody records the result of his own paper, nor that he signed it on paper', async (t) => {

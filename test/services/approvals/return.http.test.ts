@@ -65,7 +65,7 @@ test('what would be sent back to an office where nobody can sign any more is ref
   const deputy = await office.staff('deputy-governor', 'รองผู้ว่า')
   const paper = await office.proposed({route: 'deputy'})
   await sign(office, deputy, paper, {outcome: 'agree'})
-  await office.parts.db.deleteFrom('roleGrant').where('accountId', '=', deputy.accountId).execute()
+  await office.deps.db.deleteFrom('roleGrant').where('accountId', '=', deputy.accountId).execute()
   const answer = await sign(office, office.governor, paper, {outcome: 'return', returnTo: '1', words: 'ทบทวน'})
   t.is(answer.status, 422)
   t.regex(answer.text, /ตำแหน่งนั้นยังไม่มีผู้ลงนามได้/)

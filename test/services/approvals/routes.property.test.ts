@@ -1,13 +1,13 @@
 import test from 'ava'
 import fc from 'fast-check'
 import {slices} from '#app/modules.ts'
-import {type Caller, inWork, offices, type Parts, type Work} from '#core'
+import {type Caller, type Deps, inWork, offices, type Work} from '#core'
 import {Refusal} from '#lib'
 import {type DecisionTable, propose, type RouteTemplate, recordOnPaper, sign, stepsOf} from '#services/approvals'
 import {recallPaper} from '#services/approvals/decision.actions.ts'
 import {currentRound} from '#services/approvals/decision.ts'
 import type {DecisionStepTable} from '#services/approvals/tables.ts'
-import {testParts} from '../../support/app.ts'
+import {testDeps} from '../../support/app.ts'
 import {runs} from '../../support/database.ts'
 import {person, type TestPerson} from '../../support/people.ts'
 import {province} from '../../support/province.ts'
@@ -58,18 +58,18 @@ type Act = typeof act extends fc.Arbitrary<infer A> ? A : never
 
 test('whatever is done in whatever order, a paper is at one office at most, and approved only by who decides', async (t) => {
   const bought = purchases(routes as never)
-  const parts = await testParts(t, {slices: [...slices, bought.slice]})
-  const {id} = await province(parts)
+  const deps = await testDeps(t, {slices: [...slices, bought.slice]})
+  const {id} = await province(deps)
   const unitId = id('จังหวัดมุกดาหาร')
   const holders: TestPerson[] = []
-  for (const office of offices) holders.push(await person(parts, {roles: [office], unitId}))
+  for (const office of offices) holders.push(await person(deps, {roles: [office], unitId}))
   // one person holds every office, another holds two
   holders.push(
-    await person(parts, {roles: [...offices], unitId}),
-    await person(parts, {roles: ['deputy-governor', 'governor'], unitId}),
+    await person(deps, {roles: [...offices], unitId}),
+    await person(deps, {roles: ['deputy-governor', 'governor'], unitId}),
   )
-  const front = await person(parts, {roles: ['front-office', 'deputy-governor'], unitId})
-  holders.push(front, await person(parts))
+  const front = await person(deps, {roles: ['front-office', 'deputy-governor'], unitId})
+  holders.push(front, await person(deps))
   const ends = new Map<string, number>()
   await fc.assert(
     fc.asyncProperty(
@@ -78,15 +78,15 @@ test('whatever is done in whatever order, a paper is at one office at most, and 
       fc.constantFrom(...holders),
       fc.array(act, {minLength: 8, maxLength: 20}),
       async (route, asks, proposer, acts) => {
-        await parts.db.updateTable('roleGrant').set({toDay: null}).execute()
+        await deps.db.updateTable('roleGrant').set({toDay: null}).execute()
         const subjectId = bought.make(unitId, null, asks)
         const proposal = {matter: 'purchase', subjectId, route: route.id, note: null}
-        const made = await attempt(parts, proposer.caller, (work) => propose(work, parts, proposal))
+        const made = await attempt(deps, proposer.caller, (work) => propose(work, deps, proposal))
         if (!made) return
         const before = bought.ended.length
         for (const each of acts) {
-          await doAct(parts, made, each, {holders, proposer, front})
-          await holdsStill(parts, made)
+          await doAct(deps, made, each, {holders, proposer, front})
+          await holdsStill(deps, made)
         }
         const ended = bought.ended.slice(before).at(-1)?.state ?? 'open'
         t.true(bought.ended.length - before <= 1, 'a paper ends once')
@@ -102,22 +102,22 @@ test('whatever is done in whatever order, a paper is at one office at most, and 
 
 type People = {holders: TestPerson[]; proposer: TestPerson; front: TestPerson}
 
-async function doAct(parts: Parts, id: string, {how, who, answer, returnTo, stale}: Act, people: People) {
+async function doAct(deps: Deps, id: string, {how, who, answer, returnTo, stale}: Act, people: People) {
   const {holders, proposer, front} = people
   const actor = holders[who] ?? proposer
-  const {version} = await decisionAt(parts, id)
-  const kind = (await stepsOf(parts.db, id)).find(({state}) => state === 'current')?.kind ?? 'decision'
+  const {version} = await decisionAt(deps, id)
+  const kind = (await stepsOf(deps.db, id)).find(({state}) => state === 'current')?.kind ?? 'decision'
   const given = {outcome: answers[answer][kind], words: 'เหตุผล', returnTo, version: version - stale}
-  const signedOn = parts.clock.today()
-  if (how === 'sign') await attempt(parts, actor.caller, (work) => sign(work, parts, id, given))
+  const signedOn = deps.clock.today()
+  if (how === 'sign') await attempt(deps, actor.caller, (work) => sign(work, deps, id, given))
   if (how === 'pen')
-    await attempt(parts, front.caller, (work) =>
-      recordOnPaper(work, parts, id, {...given, signer: actor.accountId, signedOn}),
+    await attempt(deps, front.caller, (work) =>
+      recordOnPaper(work, deps, id, {...given, signer: actor.accountId, signedOn}),
     )
   if (how === 'recall' && who === 0)
-    await attempt(parts, proposer.caller, (work) => recallPaper(work, parts, id, {reason: 'ขอคืน', version}))
+    await attempt(deps, proposer.caller, (work) => recallPaper(work, deps, id, {reason: 'ขอคืน', version}))
   if (how === 'leave' || how === 'come')
-    await parts.db
+    await deps.db
       .updateTable('roleGrant')
       .set({toDay: how === 'leave' ? '2027-01-14' : null})
       .where('accountId', '=', actor.accountId)
@@ -125,22 +125,22 @@ async function doAct(parts: Parts, id: string, {how, who, answer, returnTo, stal
 }
 
 /** Null if it was refused, in which case nothing may have changed. */
-async function attempt<T>(parts: Parts, caller: Caller, doIt: (work: Work) => Promise<T>): Promise<T | null> {
-  const ability = await parts.abilityOf(caller.actor)
+async function attempt<T>(deps: Deps, caller: Caller, doIt: (work: Work) => Promise<T>): Promise<T | null> {
+  const ability = await deps.abilityOf(caller.actor)
   try {
-    return await inWork(parts, {...caller, ability}, doIt)
+    return await inWork(deps, {...caller, ability}, doIt)
   } catch (error) {
     if (error instanceof Refusal) return null
     throw error
   }
 }
 
-const decisionAt = (parts: Parts, id: string) =>
-  parts.db.selectFrom('decision').selectAll().where('id', '=', id).executeTakeFirstOrThrow()
+const decisionAt = (deps: Deps, id: string) =>
+  deps.db.selectFrom('decision').selectAll().where('id', '=', id).executeTakeFirstOrThrow()
 
-async function holdsStill(parts: Parts, id: string): Promise<void> {
-  const decision = await decisionAt(parts, id)
-  const steps = await stepsOf(parts.db, id)
+async function holdsStill(deps: Deps, id: string): Promise<void> {
+  const decision = await decisionAt(deps, id)
+  const steps = await stepsOf(deps.db, id)
   const problem = problemOf(decision, steps)
   if (problem)
     throw new Error(

@@ -33,7 +33,7 @@ test('one that was changed meanwhile does not hold up the others', async (t) => 
   const {governor} = office
   const papers = [await office.proposed(), await office.proposed(), await office.proposed()]
   for (const paper of papers) await governor.client.get(paper)
-  const row = await office.parts.db
+  const row = await office.deps.db
     .selectFrom('decision')
     .select('subjectId')
     .where('id', '=', idOf(papers[1] ?? ''))
@@ -97,7 +97,7 @@ test('signing several when nothing is chosen, or what is not his, signs nothing'
 
 test('an inbox of many papers is as many queries as one of few', async (t) => {
   const office = await paperOffice(t)
-  const queries = countQueries(office.parts)
+  const queries = countQueries(office.deps)
   const front = await office.staff('front-office', 'หน้าห้อง')
   const asked = async (path: string) => {
     const {client} = path.endsWith('/paper') ? front : office.governor
@@ -146,9 +146,9 @@ test("an inbox and the front office's list go on page by page, the oldest first,
   const front = await office.staff('front-office', 'หน้าห้อง')
   const papers: string[] = []
   for (let count = 0; count < 53; count++) papers.push(await office.proposed())
-  const together = {since: office.parts.clock.now()}
+  const together = {since: office.deps.clock.now()}
   const across = papers.slice(45).map(idOf)
-  await office.parts.db.updateTable('decisionStep').set(together).where('decisionId', 'in', across).execute()
+  await office.deps.db.updateTable('decisionStep').set(together).where('decisionId', 'in', across).execute()
   for (const [who, list] of [
     [office.governor, '/decisions'],
     [front, '/decisions/paper'],

@@ -3,8 +3,8 @@ import {Refusal} from '#lib'
 import type {Staff} from '../../support/audit-office.ts'
 import {type PaperOffice, paperOffice, read, sign} from '../../support/paper-office.ts'
 
-const leaves = ({parts}: PaperOffice, {accountId}: Staff) =>
-  parts.db.updateTable('roleGrant').set({toDay: '2027-01-14'}).where('accountId', '=', accountId).execute()
+const leaves = ({deps}: PaperOffice, {accountId}: Staff) =>
+  deps.db.updateTable('roleGrant').set({toDay: '2027-01-14'}).where('accountId', '=', accountId).execute()
 
 test('an opinion nobody can give is passed over, and the paper says so', async (t) => {
   const office = await paperOffice(t)

@@ -11,7 +11,7 @@ import {makeBackup} from '#services/backup/backup.ts'
 import {DamagedBackup, ForeignBackup, NotEmpty} from '#services/backup/command.ts'
 import {storeFile} from '#services/files'
 import {runJobs} from '#services/jobs'
-import {serve, testParts} from '../../support/app.ts'
+import {serve, testDeps} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
 import {emptyAddress, onceOf} from '../../support/database.ts'
 import {seeded} from '../../support/example.ts'
@@ -55,9 +55,9 @@ const contentOf = async (db: Open): Promise<Record<string, string[]>> => {
 
 test('an office moves to the other kind of database and back, and every row is as it was', async (t) => {
   t.timeout(120_000)
-  const parts = await seeded(t, seedProvince)
-  const {db, keys, clock} = parts
-  await inWork(parts, await consoleCaller(parts), (work) =>
+  const deps = await seeded(t, seedProvince)
+  const {db, keys, clock} = deps
+  await inWork(deps, await consoleCaller(deps), (work) =>
     storeFile(work, {name: 'scan.pdf', bytes: samples.pdf, subject: 'Official', subjectId: newId(), sealWith: keys}),
   )
   const folder = folderFor(t)
@@ -78,10 +78,10 @@ test('an office moves to the other kind of database and back, and every row is a
 })
 
 test('a backup made while people write holds what was there at one moment', async (t) => {
-  const parts = await testParts(t)
-  const caller = await consoleCaller(parts)
+  const deps = await testDeps(t)
+  const caller = await consoleCaller(deps)
   const write = (at: number) =>
-    inWork(parts, caller, async (work) => {
+    inWork(deps, caller, async (work) => {
       const name = `name-${at}`
       const row = {
         passwordHash: null,
@@ -110,11 +110,11 @@ test('a backup made while people write holds what was there at one moment', asyn
       await turn()
     }
   })()
-  const made = await makeBackup(parts, join(folder, 'busy.backup'))
+  const made = await makeBackup(deps, join(folder, 'busy.backup'))
   isWriting = false
   await writing
   const restored = opened(t, `sqlite:${join(folder, 'busy.db')}`)
-  await restoreBackup(restored, parts.keys, made.file)
+  await restoreBackup(restored, deps.keys, made.file)
   const rows = await restored.selectFrom('account').select('name').execute()
   const counts = Map.groupBy(rows, ({name}) => name)
   t.true([...counts.values()].every((both) => both.length === 2))
@@ -122,27 +122,27 @@ test('a backup made while people write holds what was there at one moment', asyn
 })
 
 onceOf(test)('the administrator backs up from the page, and the oldest backups go', async (t) => {
-  const parts = await testParts(t)
+  const deps = await testDeps(t)
   const backupDir = folderFor(t)
   for (let day = 1; day < 10; day++) writeFileSync(join(backupDir, `mukda-2026-12-0${day}.backup`), 'old')
   writeFileSync(join(backupDir, 'notes.txt'), 'kept')
-  const office = {...parts, config: {...parts.config, backupDir}}
-  const admin = (await serve(t, office)).as((await person(parts, {roles: ['administrator']})).cookie)
+  const office = {...deps, config: {...deps.config, backupDir}}
+  const admin = (await serve(t, office)).as((await person(deps, {roles: ['administrator']})).cookie)
   t.regex((await admin.get('/health')).text, /action="\/health\/backups"/)
   t.is((await admin.post('/health/backups', {})).status, 303)
   await runJobs(office)
   const files = readdirSync(backupDir).sort()
   t.deepEqual(
     [files.length, files.at(0), files.at(-2)],
-    [8, 'mukda-2026-12-04.backup', `mukda-${parts.clock.today()}.backup`],
+    [8, 'mukda-2026-12-04.backup', `mukda-${deps.clock.today()}.backup`],
   )
   t.regex((await admin.get('/health')).text, /สำเนาสำรอง[\s\S]*ครั้งล่าสุด/)
 })
 
 onceOf(test)('a damaged backup, or one of another key, is refused before anything is written', async (t) => {
-  const parts = await testParts(t)
+  const deps = await testDeps(t)
   const folder = folderFor(t)
-  const {file} = await makeBackup(parts, join(folder, 'whole.backup'))
+  const {file} = await makeBackup(deps, join(folder, 'whole.backup'))
   const whole = readFileSync(file)
   const db = opened(t, await emptyAddress())
   const damaged = join(folder, 'damaged.backup')
@@ -150,9 +150,9 @@ onceOf(test)('a damaged backup, or one of another key, is refused before anythin
   changed[whole.length - 40] = (changed[whole.length - 40] ?? 0) ^ 1
   for (const bytes of [changed, whole.subarray(0, -60), whole.subarray(0, 20), Buffer.from('text'), Buffer.alloc(0)]) {
     writeFileSync(damaged, bytes)
-    await t.throwsAsync(restoreBackup(db, parts.keys, damaged), {instanceOf: DamagedBackup}, `${bytes.length} bytes`)
+    await t.throwsAsync(restoreBackup(db, deps.keys, damaged), {instanceOf: DamagedBackup}, `${bytes.length} bytes`)
   }
-  const others = {...parts.keys, index: Buffer.alloc(32, 9)}
+  const others = {...deps.keys, index: Buffer.alloc(32, 9)}
   await t.throwsAsync(restoreBackup(db, others, file), {instanceOf: ForeignBackup})
   t.deepEqual(await tablesOf(db), [])
 })

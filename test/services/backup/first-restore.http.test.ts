@@ -3,18 +3,18 @@ import {tmpdir} from 'node:os'
 import {join} from 'node:path'
 import test, {type ExecutionContext} from 'ava'
 import {sql} from 'kysely'
-import {openDatabase, type Parts} from '#core'
+import {type Deps, openDatabase} from '#core'
 import {seedProvince} from '#example/province.ts'
 import {firstRunCode} from '#services/accounts'
 import {makeBackup} from '#services/backup/backup.ts'
-import {serve, testParts} from '../../support/app.ts'
+import {serve, testDeps} from '../../support/app.ts'
 import {onServer} from '../../support/database.ts'
 import {seeded} from '../../support/example.ts'
 import {person} from '../../support/people.ts'
 
 const address = '/setup/restore'
 
-const officialsIn = async ({db}: Parts): Promise<number> =>
+const officialsIn = async ({db}: Deps): Promise<number> =>
   (await db.selectFrom('official').select('id').execute()).length
 
 /** A new installation beside the backup of an office, with that office's keys. */
@@ -25,16 +25,16 @@ async function newBeside(t: ExecutionContext) {
   t.teardown(() => rmSync(folder, {recursive: true, force: true}))
   const {file} = await makeBackup(office, join(folder, 'office.backup'))
   const officials = await officialsIn(office)
-  const parts: Parts = {...(await testParts(t)), keys: office.keys}
-  return {parts, client: await serve(t, parts), folder, file, officials, cookie}
+  const deps: Deps = {...(await testDeps(t)), keys: office.keys}
+  return {deps, client: await serve(t, deps), folder, file, officials, cookie}
 }
 
 test('a backup takes the place of a new installation, and everybody signs in as before', async (t) => {
   t.timeout(120_000)
-  const {parts, client, file, officials, cookie} = await newBeside(t)
+  const {deps, client, file, officials, cookie} = await newBeside(t)
   t.regex((await client.get('/setup')).text, /href="\/setup\/restore"/)
   t.is((await client.get(address)).status, 200)
-  const code = (await firstRunCode(parts)) ?? ''
+  const code = (await firstRunCode(deps)) ?? ''
   let isRestoring = true
   const restored = client.post(address, {code, file}).finally(() => {
     isRestoring = false
@@ -50,15 +50,15 @@ test('a backup takes the place of a new installation, and everybody signs in as 
   const answer = await restored
   t.deepEqual([answer.status, answer.location], [303, '/sign-in'])
   t.true(officials > 100)
-  t.is(await officialsIn(parts), officials)
+  t.is(await officialsIn(deps), officials)
   t.is((await client.as(cookie).get('/health')).status, 200)
   t.is((await client.get(address)).status, 404)
   t.is((await client.post(address, {code, file})).status, 404)
 })
 
 test('a wrong code, or a file that cannot be used, leaves the new installation as it was', async (t) => {
-  const {parts, client, folder, file} = await newBeside(t)
-  const code = (await firstRunCode(parts)) ?? ''
+  const {deps, client, folder, file} = await newBeside(t)
+  const code = (await firstRunCode(deps)) ?? ''
   const damaged = join(folder, 'damaged.backup')
   cpSync(file, damaged)
   writeFileSync(damaged, readFileSync(file).subarray(0, 5000))
@@ -73,24 +73,24 @@ test('a wrong code, or a file that cannot be used, leaves the new installation a
     t.is(answer.status, 422, JSON.stringify(given))
     t.regex(answer.text, said)
   }
-  t.is(await firstRunCode(parts), code)
+  t.is(await firstRunCode(deps), code)
   t.is((await client.get('/setup')).status, 200)
 })
 
 onServer(test)('a program that may not drop tables says who can help, and stays new', async (t) => {
-  const {parts, file} = await newBeside(t)
+  const {deps, file} = await newBeside(t)
   const address = new URL(process.env.TEST_DATABASE_SERVER ?? '')
-  const {rows} = await sql<{name: string}>`select database() as name`.execute(parts.db)
+  const {rows} = await sql<{name: string}>`select database() as name`.execute(deps.db)
   address.username = 'writer'
   address.pathname = rows[0]?.name ?? ''
   const socket = process.env.TEST_DATABASE_SOCKET
   if (socket) address.searchParams.set('socketPath', socket)
-  await sql`create or replace user writer`.execute(parts.db)
-  await sql.raw(`grant select, insert, update, delete on ${rows[0]?.name}.* to writer`).execute(parts.db)
+  await sql`create or replace user writer`.execute(deps.db)
+  await sql.raw(`grant select, insert, update, delete on ${rows[0]?.name}.* to writer`).execute(deps.db)
   const db = openDatabase(address.href)
   t.teardown(() => db.destroy())
-  const client = await serve(t, {...parts, db})
-  const answer = await client.post('/setup/restore', {code: (await firstRunCode(parts)) ?? '', file})
+  const client = await serve(t, {...deps, db})
+  const answer = await client.post('/setup/restore', {code: (await firstRunCode(deps)) ?? '', file})
   t.is(answer.status, 409)
   t.regex(answer.text, /ไม่มีสิทธิ์เปลี่ยนตาราง/)
   const checks = () => sql<{on: number}>`select @@foreign_key_checks as \`on\``.execute(db)

@@ -5,7 +5,7 @@ import {orderMatter} from '#modules/personnel/order/order.ts'
 import {asText, type MondayNews} from '#services/briefing'
 import {fitted, mondayParts} from '#services/briefing/monday.ts'
 import {planJob, runJobs} from '#services/jobs'
-import {serve, testParts} from '../../support/app.ts'
+import {serve, testDeps} from '../../support/app.ts'
 import {committeeIn} from '../../support/committees.ts'
 import {onceOf} from '../../support/database.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
@@ -52,10 +52,10 @@ onceOf(test)('a part that is shown whole needs no line for the more', (t) => {
 })
 
 inLibreOffice(test)('the Word file is one page, however much there is', async (t) => {
-  const parts = await testParts(t)
-  const {cookie} = await person(parts, {roles: ['governor']})
-  const {url} = await serve(t, parts)
-  const {slices} = parts
+  const deps = await testDeps(t)
+  const {cookie} = await person(deps, {roles: ['governor']})
+  const {url} = await serve(t, deps)
+  const {slices} = deps
   const files: Uint8Array[] = []
   for (const text of [
     'สั้น',
@@ -64,10 +64,10 @@ inLibreOffice(test)('the Word file is one page, however much there is', async (t
     'W'.repeat(900),
   ]) {
     const monday = async () => mondayParts.map((part) => newsOf(part, Array(500).fill(text)))
-    parts.slices = [...slices, {name: 'much', monday}]
+    deps.slices = [...slices, {name: 'much', monday}]
     files.push(await (await fetch(`${url}/monday/print?as=word&digits=thai`, {headers: {cookie}})).bytes())
   }
-  parts.slices = [...slices, {name: 'full', monday: async () => full}]
+  deps.slices = [...slices, {name: 'full', monday: async () => full}]
   files.push(await (await fetch(`${url}/monday/print?as=word`, {headers: {cookie}})).bytes())
   t.deepEqual(
     pagesOf(files).map(({length}) => length),
@@ -78,35 +78,35 @@ inLibreOffice(test)('the Word file is one page, however much there is', async (t
 type Part = {count: number; items: {label: string; href: string}[]}
 
 test('the governor and his deputy each get what they may open, and no title of a secret order', async (t) => {
-  const parts = await seeded(t, exampleProvince)
-  const nobody = await serve(t, parts)
+  const deps = await seeded(t, exampleProvince)
+  const nobody = await serve(t, deps)
   const counts: number[][] = []
   for (const name of ['governor', 'deputy-governor']) {
-    const client = await signedIn(parts, nobody, name)
+    const client = await signedIn(deps, nobody, name)
     const page: Part[] = (await client.getJson('/monday')).json().parts
     for (const {href} of page.flatMap(({items}) => items)) t.is((await client.get(href)).status, 200, `${name} ${href}`)
     t.is(page[0]?.count, (await client.getJson('/decisions')).json().total)
     counts.push(page.map(({count}) => count))
   }
   t.true(counts[0]?.slice(0, 3).every((count) => count > 0))
-  const governor = await signedIn(parts, nobody, 'governor')
+  const governor = await signedIn(deps, nobody, 'governor')
   const [first] = (await governor.getJson('/decisions')).json().items
-  const order = await parts.db.selectFrom('personnelOrder').select('id').executeTakeFirstOrThrow()
+  const order = await deps.db.selectFrom('personnelOrder').select('id').executeTakeFirstOrThrow()
   const paper = {matter: orderMatter, subjectId: order.id, title: 'ไล่ออก'}
-  await parts.db.updateTable('decision').set(paper).where('id', '=', first.id).execute()
+  await deps.db.updateTable('decision').set(paper).where('id', '=', first.id).execute()
   for (const secret of [0, 1]) {
-    await parts.db.updateTable('personnelOrder').set({secret}).where('id', '=', order.id).execute()
+    await deps.db.updateTable('personnelOrder').set({secret}).where('id', '=', order.id).execute()
     t.is((await governor.get('/monday/print')).text.includes('ไล่ออก'), secret === 0)
   }
 })
 
 test('the page has the meetings to which the governor is called this week, an inquiry without its name', async (t) => {
-  const {parts, secretary, nobody, unitId} = await committeeOf(t, {members: 0})
-  const {accountId, cookie} = await person(parts, {roles: ['governor'], unitId})
+  const {deps, secretary, nobody, unitId} = await committeeOf(t, {members: 0})
+  const {accountId, cookie} = await person(deps, {roles: ['governor'], unitId})
   async function committee(kind: string, name: string, sits = true) {
-    const committeeId = await committeeIn(parts, unitId, {kind, name})
+    const committeeId = await committeeIn(deps, unitId, {kind, name})
     const chair = {committeeId, name: 'นายประธาน ที่ประชุม', capacity: 'chair', unitId}
-    await seat(parts, nobody, chair, sits ? {accountId, cookie} : undefined)
+    await seat(deps, nobody, chair, sits ? {accountId, cookie} : undefined)
     return async (day: number, startsAt: string, called = true) => {
       const meeting = await send(t, secretary, '/meetings', {
         committeeId,
@@ -137,11 +137,11 @@ test('the page has the meetings to which the governor is called this week, an in
 })
 
 test('the paper of a docket stands on the page and in print without its title', async (t) => {
-  const {reported, chief, governor, parts} = await subcommitteeOffice(t)
+  const {reported, chief, governor, deps} = await subcommitteeOffice(t)
   const docket = await reported()
   await docket.send('sent-to-committee', {to: 'province', words: 'เห็นควรไล่ออก'})
   const {id, version} =
-    (await parts.db.selectFrom('decision').selectAll().where('state', '=', 'open').execute())[0] ?? {}
+    (await deps.db.selectFrom('decision').selectAll().where('state', '=', 'open').execute())[0] ?? {}
   await chief.postJson(`/decisions/${id}/signature`, {outcome: 'agree', version})
   t.regex((await governor.get('/decisions')).text, new RegExp(docket.reference))
   for (const page of ['/monday', '/monday/print']) {
@@ -151,15 +151,15 @@ test('the paper of a docket stands on the page and in print without its title', 
 })
 
 test('on Monday morning who asked for it gets the numbers and a link, once', async (t) => {
-  const {parts, sorted, on, officer} = await linkOffice(t)
-  const smtp = await withMail(t, parts)
+  const {deps, sorted, on, officer} = await linkOffice(t)
+  const smtp = await withMail(t, deps)
   const {unitId} = await (await (await sorted()).sent()).row()
   const [asks, other] = [
-    await person(parts, {roles: ['governor'], unitId}),
-    await person(parts, {roles: ['deputy-governor'], unitId}),
+    await person(deps, {roles: ['governor'], unitId}),
+    await person(deps, {roles: ['deputy-governor'], unitId}),
   ]
   for (const [at, {accountId, cookie}] of [asks, other].entries()) {
-    await giveAddress(parts, accountId, `g${at}@example.go.th`)
+    await giveAddress(deps, accountId, `g${at}@example.go.th`)
     t.is((await officer.as(cookie).post('/monday/mail', {monday: 'on'})).status, 303)
   }
   await officer.as(other.cookie).post('/monday/mail', {monday: 'off'})
@@ -168,8 +168,8 @@ test('on Monday morning who asked for it gets the numbers and a link, once', asy
   t.regex((await officer.as(asks.cookie).get('/monday/print')).text, /เรื่องศูนย์ดำรงธรรม: .*ดอนตาล/)
   async function at(day: string, instant: string, plans = true) {
     Object.assign(on(day), {now: () => instant})
-    if (plans) await planJob(parts.db, {kind: 'monday.mail', runAt: instant})
-    await runJobs(parts)
+    if (plans) await planJob(deps.db, {kind: 'monday.mail', runAt: instant})
+    await runJobs(deps)
     return (await smtp.deliver()).filter(({subject}) => subject?.startsWith('สรุปงาน'))
   }
   t.deepEqual(await at('2027-02-28', '2027-02-28T03:00:00.000Z'), [], 'Sunday')

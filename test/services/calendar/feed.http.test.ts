@@ -6,7 +6,7 @@ import {meetingEntry} from '#modules/committee'
 import {writeTraffic} from '#modules/privacy/traffic/recorder.ts'
 import {entryForMail, plainDeadline} from '#services/calendar'
 import type {Task} from '#services/tasks'
-import {serve, testParts} from '../../support/app.ts'
+import {serve, testDeps} from '../../support/app.ts'
 import {idIn, read, send as sendAs} from '../../support/audit-plans.ts'
 import {entriesIn, feedOf, fetched} from '../../support/calendars.ts'
 import {engagementOffice, fill} from '../../support/engagement-walk.ts'
@@ -17,11 +17,11 @@ import {takeOver} from '../../support/secrecy.ts'
 
 const page = '/account/calendar'
 
-async function somebody(t: ExecutionContext, options: Parameters<typeof testParts>[1] = {}) {
-  const parts = await testParts(t, options)
-  const nobody = await serve(t, parts)
-  const {cookie, accountId} = await person(parts)
-  return {parts, nobody, accountId, own: nobody.as(cookie)}
+async function somebody(t: ExecutionContext, options: Parameters<typeof testDeps>[1] = {}) {
+  const deps = await testDeps(t, options)
+  const nobody = await serve(t, deps)
+  const {cookie, accountId} = await person(deps)
+  return {deps, nobody, accountId, own: nobody.as(cookie)}
 }
 
 test('an address is shown once, tells its last use, and ends when it is renewed or revoked', async (t) => {
@@ -45,8 +45,8 @@ test('an address is shown once, tells its last use, and ends when it is renewed 
 })
 
 test('the feed of a closed account is gone, also when the account is opened again', async (t) => {
-  const {parts, own, nobody, accountId} = await somebody(t)
-  const admin = nobody.as((await person(parts, {roles: ['administrator']})).cookie)
+  const {deps, own, nobody, accountId} = await somebody(t)
+  const admin = nobody.as((await person(deps, {roles: ['administrator']})).cookie)
   const path = await feedOf(own)
   await send(t, admin, `/accounts/${accountId}/closure`, {reason: 'ย้าย', version: '1'})
   t.is((await nobody.get(path)).status, 404)
@@ -55,8 +55,8 @@ test('the feed of a closed account is gone, also when the account is opened agai
 })
 
 test('a feed ends when its account gets a password by a link', async (t) => {
-  const {parts, own, nobody, accountId} = await somebody(t)
-  const admin = nobody.as((await person(parts, {roles: ['administrator']})).cookie)
+  const {deps, own, nobody, accountId} = await somebody(t)
+  const admin = nobody.as((await person(deps, {roles: ['administrator']})).cookie)
   const path = await feedOf(own)
   await takeOver(admin, {accountId})
   t.is((await nobody.get(path)).status, 404)
@@ -66,16 +66,16 @@ test('the token is in no table and no log, even when the feed fails', async (t) 
   const lines: string[] = []
   const failing: Slice = {name: 'failing', calendar: {entries: () => Promise.reject(new Error('away'))}}
   const log = pino({level: 'debug'}, {write: (line) => void lines.push(line)})
-  const {parts, own} = await somebody(t, {log, slices: [...slices, failing]})
+  const {deps, own} = await somebody(t, {log, slices: [...slices, failing]})
   const made = await own.postJson(page, {submission: '0'.repeat(26)})
   const token = /([\w-]{43})\.ics$/.exec(made.json().link)?.[1] ?? ''
   // half a feed would take the other half out of the calendar
   for (const word of ['calendar', 'Calendar']) t.is((await own.get(`/${word}/${token}.ics`)).status, 500)
-  await writeTraffic(parts)
-  for (const {name} of await parts.db.introspection.getTables())
+  await writeTraffic(deps)
+  for (const {name} of await deps.db.introspection.getTables())
     lines.push(
       JSON.stringify(
-        await parts.db
+        await deps.db
           .selectFrom(name as 'event')
           .selectAll()
           .execute(),
@@ -115,7 +115,7 @@ async function planned(t: ExecutionContext, kind = 'ocsc-subcommittee') {
 }
 
 test('a meeting is one entry in feed and mail, from its notice to its cancellation', async (t) => {
-  const {parts, secretary, meeting, call, his} = await planned(t)
+  const {deps, secretary, meeting, call, his} = await planned(t)
   await send(t, secretary, `${meeting}/items`, matter({title: 'เรื่องของนายสมปอง'}))
   t.like((await fetched(t, secretary, await feedOf(secretary))).entries, [{status: 'TENTATIVE'}])
   t.deepEqual((await his()).entries, [])
@@ -124,8 +124,8 @@ test('a meeting is one entry in feed and mail, from its notice to its cancellati
     const {entries, text} = await his()
     t.like(entries, [{uid, ...wanted}])
     t.notRegex(text, /สมปอง|ติดราชการ/)
-    const entry = await meetingEntry(parts.db, idIn(meeting))
-    const mail = entry && (await entryForMail(parts, entry, {from: 'มุกดา <mukda@example.org>', to: 'a@example.org'}))
+    const entry = await meetingEntry(deps.db, idIn(meeting))
+    const mail = entry && (await entryForMail(deps, entry, {from: 'มุกดา <mukda@example.org>', to: 'a@example.org'}))
     t.regex(mail?.content ?? '', new RegExp(`METHOD:${method}.*ORGANIZER.*ATTENDEE`, 's'))
     t.deepEqual(entriesIn(t, mail?.content ?? ''), [{...entries[0], url: ''}])
   }
@@ -139,10 +139,10 @@ test('a meeting is one entry in feed and mail, from its notice to its cancellati
 })
 
 test('an inquiry meets without name or place, and a member who has left sees no meeting', async (t) => {
-  const {parts, call, his} = await planned(t, 'fact-finding')
+  const {deps, call, his} = await planned(t, 'fact-finding')
   await call()
   t.like((await his()).entries, [{summary: 'การประชุม', location: ''}])
-  await parts.db.updateTable('roleGrant').set({toDay: '2027-01-14'}).where('role', '=', 'committee-member').execute()
+  await deps.db.updateTable('roleGrant').set({toDay: '2027-01-14'}).where('role', '=', 'committee-member').execute()
   t.deepEqual((await his()).entries, [])
 })
 

@@ -5,9 +5,9 @@ import {exampleProvince, seeded} from '../../support/example.ts'
 import {signedIn} from '../../support/people.ts'
 
 test('every feed of the example leads only to what its owner may read, and names no person and nothing secret', async (t) => {
-  const parts = await seeded(t, exampleProvince)
-  const {db} = parts
-  const nobody = await serve(t, parts)
+  const deps = await seeded(t, exampleProvince)
+  const {db} = deps
+  const nobody = await serve(t, deps)
   const accounts = await db.selectFrom('account').selectAll().where('closedAt', 'is', null).execute()
   const unannounced = db.selectFrom('engagement').select(['id', 'title']).where('notifiedOn', 'is', null)
   const secrets = [
@@ -22,7 +22,7 @@ test('every feed of the example leads only to what its owner may read, and names
   const meetings = await db.selectFrom('meeting').select('id').where('heldOn', '>=', '2026-11-01').execute()
   const [wrong, kinds] = [[] as string[], new Set<string>()]
   for (const {accountName} of accounts) {
-    const own = await signedIn(parts, nobody, accountName)
+    const own = await signedIn(deps, nobody, accountName)
     const {entries, text} = await fetched(t, own, await feedOf(own))
     const opens = async (path: string) => [200, 303].includes((await own.getJson(path)).status)
     const found = secrets.filter((secret) => text.includes(secret))

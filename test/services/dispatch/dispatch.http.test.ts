@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {wipe} from '#services/disposal'
 import {runJobs} from '#services/jobs'
 import type {Client} from '../../support/app.ts'
@@ -52,10 +52,10 @@ async function wordsOf(got?: Received): Promise<string> {
 const entryOf = (got?: Received) =>
   String(got?.attachments.find(({filename}) => filename?.endsWith('.ics'))?.content ?? '').replaceAll('\r\n ', '')
 
-async function followed(parts: Parts) {
-  minutesLater(parts, 20)
-  await runJobs(parts)
-  const rows = await parts.db
+async function followed(deps: Deps) {
+  minutesLater(deps, 20)
+  await runJobs(deps)
+  const rows = await deps.db
     .selectFrom('event')
     .innerJoin('eventPayload', 'eventPayload.eventId', 'event.id')
     .select(['type', 'subject', 'body'])
@@ -67,12 +67,12 @@ async function followed(parts: Parts) {
 
 test('the letters of an audit reach the agency, and the distribution list holds only what the server took', async (t) => {
   const office = await engagementOffice(t)
-  const {parts, engagement, people} = office
+  const {deps, engagement, people} = office
   for (const stage of stages) await stage.come(t, office)
   const auditor = people.auditor.client
   t.deepEqual(await papersOn(auditor, engagement), [], 'nothing is offered without mail')
-  const smtp = await withMail(t, parts)
-  await giveAddress(parts, people.contact.accountId, 'contact@example.go.th')
+  const smtp = await withMail(t, deps)
+  await giveAddress(deps, people.contact.accountId, 'contact@example.go.th')
   const papers = await papersOn(auditor, engagement)
   const href = papers[0]?.href ?? ''
   t.is(papers.length, 3)
@@ -96,15 +96,15 @@ test('the letters of an audit reach the agency, and the distribution list holds 
   t.like(got, [{rcpt: 'contact@example.go.th'}])
   t.is(got.length, 1)
   t.regex(await wordsOf(got[0]), /จะเข้าตรวจสอบ/)
-  const events = await followed(parts)
+  const events = await followed(deps)
   t.deepEqual(events.map(({type}) => type).sort(), [
     'dispatch.mail.failed',
     'dispatch.mail.queued',
     'dispatch.mail.sent',
   ])
   t.deepEqual(events.flatMap(unreadable), [])
-  t.is((await followed(parts)).length, 3, 'told once')
-  const listed = await parts.db.selectFrom('distribution').selectAll().where('way', '=', 'e-mail').execute()
+  t.is((await followed(deps)).length, 3, 'told once')
+  const listed = await deps.db.selectFrom('distribution').selectAll().where('way', '=', 'e-mail').execute()
   t.deepEqual(
     listed.map(({paper, recipient}) => [paper, recipient]),
     [['notice', people.contact.caller.actor.name]],
@@ -118,7 +118,7 @@ test('the letters of an audit reach the agency, and the distribution list holds 
   for (const paper of papers.slice(1)) await mail(t, auditor, paper.href)
   smtp.mode = 'down'
   await smtp.deliver()
-  minutesLater(parts, 61)
+  minutesLater(deps, 61)
   t.regex((await auditor.get('/')).text, /ยังไม่ออกจากระบบ/)
   smtp.mode = 'up'
   t.deepEqual(
@@ -135,9 +135,9 @@ const items = [
 
 async function committee(t: ExecutionContext, given: Parameters<typeof heldMeeting>[1]) {
   const office = await heldMeeting(t, given)
-  const smtp = await withMail(t, office.parts)
+  const smtp = await withMail(t, office.deps)
   for (const [at, name] of [[0, 'chair'] as const, [3, 'piti'] as const])
-    await giveAddress(office.parts, office.members[at]?.accountId ?? '', `${name}@example.go.th`)
+    await giveAddress(office.deps, office.members[at]?.accountId ?? '', `${name}@example.go.th`)
   async function sent(at = 0, page = office.meeting) {
     await mail(t, office.secretary, (await papersOn(office.secretary, page))[at]?.href, 'outside@example.go.th')
     return Object.fromEntries((await smtp.deliver()).map((got) => [got.rcpt.split('@')[0], got])) as Record<
@@ -178,7 +178,7 @@ test('an invitation carries its entry, which a postponement moves and a cancella
 })
 
 test('a secret item is in no invitation, no minutes and no letter that go by mail', async (t) => {
-  const {parts, secretary, meeting, sent, items: pages} = await committee(t, {items})
+  const {deps, secretary, meeting, sent, items: pages} = await committee(t, {items})
   const invited = await sent()
   t.deepEqual(
     wordFiles(invited.chair).map(({filename}) => filename?.slice(0, 11)),
@@ -198,12 +198,12 @@ test('a secret item is in no invitation, no minutes and no letter that go by mai
   for (const got of [minutes.piti, minutes.outside]) t.regex(await wordsOf(got), /เรื่องที่ 4.2, 4.3 ไม่ได้ส่งมา/)
   for (const got of [invited, minutes].flatMap(Object.values)) t.notRegex(await wordsOf(got), /ลงโทษทางวินัย/)
 
-  const resolutions = await parts.db.selectFrom('resolution').select('id').orderBy('id').execute()
+  const resolutions = await deps.db.selectFrom('resolution').select('id').orderBy('id').execute()
   const words = {concerned: 'เทศบาล', addressee: 'นายกเทศมนตรี', text: 'เพื่อทราบ', signer: 'ประธาน', sentOn: '15/1/2570'}
   for (const {id} of resolutions) await send(t, secretary, `/resolutions/${id}/letters`, {...words, letter: 'มห 55'})
   t.regex(await wordsOf((await sent(0, pages[0])).outside), /มห 55[\s\S]*แนวทางการพัฒนา/)
   t.like(await papersOn(secretary, pages[2] ?? ''), [{href: null, secret: true}])
-  const secret = await parts.db
+  const secret = await deps.db
     .selectFrom('resolutionLetter')
     .selectAll()
     .orderBy('id', 'desc')
@@ -213,8 +213,8 @@ test('a secret item is in no invitation, no minutes and no letter that go by mai
 })
 
 test('the letter of a matter that is closed to somebody does not go by mail', async (t) => {
-  const {parts, officer, sorted} = await linkOffice(t)
-  await withMail(t, parts)
+  const {deps, officer, sorted} = await linkOffice(t)
+  await withMail(t, deps)
   const matter = await sorted()
   const link = await matter.sent()
   const href = (await papersOn(officer, link.address))[0]?.href ?? ''
@@ -224,10 +224,10 @@ test('the letter of a matter that is closed to somebody does not go by mail', as
 })
 
 test('a Service Link letter goes without its informant, and not at all once its matter is hidden', async (t) => {
-  const {parts, officer, district, sorted} = await linkOffice(t)
-  const smtp = await withMail(t, parts)
-  const contact = await person(parts, {roles: ['centre-contact'], unitId: district})
-  await giveAddress(parts, contact.accountId, 'district@example.go.th')
+  const {deps, officer, district, sorted} = await linkOffice(t)
+  const smtp = await withMail(t, deps)
+  const contact = await person(deps, {roles: ['centre-contact'], unitId: district})
+  await giveAddress(deps, contact.accountId, 'district@example.go.th')
   const told = await sorted({mayShare: 1})
   const link = await told.proposed()
   t.deepEqual(await papersOn(officer, link.address), [], 'not before it is signed')
@@ -246,10 +246,10 @@ test('a Service Link letter goes without its informant, and not at all once its 
   await mail(t, officer, href, 'saraban@example.go.th')
   await told.put({state: 'handed-over'})
   t.deepEqual(await smtp.deliver(), [])
-  t.deepEqual(await parts.db.selectFrom('dispatch').select('id').execute(), [])
+  t.deepEqual(await deps.db.selectFrom('dispatch').select('id').execute(), [])
 
   const other = await (await sorted()).sent()
   await mail(t, officer, (await papersOn(officer, other.address))[0]?.href)
-  await past(parts, (_, work) => wipe(work, {Link: [other.id]}))
-  t.deepEqual(await parts.db.selectFrom('dispatch').select('id').execute(), [], 'nor is a destroyed one remembered')
+  await past(deps, (_, work) => wipe(work, {Link: [other.id]}))
+  t.deepEqual(await deps.db.selectFrom('dispatch').select('id').execute(), [], 'nor is a destroyed one remembered')
 })

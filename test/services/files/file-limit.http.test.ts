@@ -10,11 +10,11 @@ const evidence = '/audit/quality/standards/7.2/evidence/new'
 const said = (html: string) => /<p [^>]*id="f-files-limit">(.*?)<\/p>/.exec(html)?.[1]?.replace(/<[^>]*>/g, '')
 
 test('a field for attachments says the limit that the office has set, before anything is chosen', async (t) => {
-  const {parts, chief} = await auditOffice(t)
+  const {deps, chief} = await auditOffice(t)
   const page = (await chief.client.get(evidence)).text
   t.is(said(page), 'ไฟล์ละไม่เกิน 25 MB ครั้งละไม่เกิน 20 ไฟล์')
   t.deepEqual(await htmlProblems(page), [])
-  const admin = (await serve(t, parts)).as((await person(parts, {roles: ['administrator']})).cookie)
+  const admin = (await serve(t, deps)).as((await person(deps, {roles: ['administrator']})).cookie)
   await admin.post('/settings/files.megabytes', {value: '10', reason: 'เครือข่ายช้า'})
   t.is(said((await chief.client.get(`${evidence}?lang=en`)).text), 'At most 10 MB a file, and 20 files at a time')
 })
@@ -28,7 +28,7 @@ test('there is one field for files, so that none is without its limit', (t) => {
 })
 
 onceOf(test)('without scripts, what was typed comes back with the refusal of a file of any size', async (t) => {
-  const {parts, chief} = await auditOffice(t)
+  const {deps, chief} = await auditOffice(t)
   const sent = async (files: Blob[]) => {
     const body = new FormData()
     for (const [at, file] of files.entries()) body.append('files', file, `ภาพ${at + 1}.pdf`)
@@ -42,5 +42,5 @@ onceOf(test)('without scripts, what was typed comes back with the refusal of a f
   }
   t.regex(await sent([new Blob(['%PDF-1.4']), new Blob([new Uint8Array(65 * 1024 * 1024)])]), /“ภาพ2\.pdf” ใหญ่เกิน/)
   t.regex(await sent(Array.from({length: 21}, () => new Blob(['%PDF-1.4']))), /20 ไฟล์.*ภาพ21\.pdf/)
-  t.deepEqual(await parts.db.selectFrom('file').select('id').execute(), [])
+  t.deepEqual(await deps.db.selectFrom('file').select('id').execute(), [])
 })

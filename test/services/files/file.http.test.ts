@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
-import {historyOf, inWork, type Parts, type Slice} from '#core'
+import {type Deps, historyOf, inWork, type Slice} from '#core'
 import {files, type NewFile, storeFile} from '#services/files'
-import {serve, testParts} from '../../support/app.ts'
+import {serve, testDeps} from '../../support/app.ts'
 import {samples} from '../../support/files.ts'
 import {person, type TestPerson} from '../../support/people.ts'
 
@@ -23,18 +23,18 @@ const papers = (confidential: boolean): Slice => ({
 })
 
 const open = async (t: ExecutionContext, confidential = false) => {
-  const parts = await testParts(t, {slices: [files, papers(confidential)]})
-  return {parts, client: await serve(t, parts), owner: await person(parts), other: await person(parts)}
+  const deps = await testDeps(t, {slices: [files, papers(confidential)]})
+  return {deps, client: await serve(t, deps), owner: await person(deps), other: await person(deps)}
 }
 
-const store = (parts: Parts, {caller, accountId}: TestPerson, more: Partial<NewFile> = {}) =>
-  inWork(parts, caller, (work) =>
+const store = (deps: Deps, {caller, accountId}: TestPerson, more: Partial<NewFile> = {}) =>
+  inWork(deps, caller, (work) =>
     storeFile(work, {name: 'รายงานผล.pdf', bytes: samples.pdf, subject: 'Paper', subjectId: accountId, ...more}),
   )
 
 test('who may read the record gets the file, as a download nothing in it can act from', async (t) => {
-  const {parts, client, owner} = await open(t)
-  const id = await store(parts, owner)
+  const {deps, client, owner} = await open(t)
+  const id = await store(deps, owner)
   const answer = await client.as(owner.cookie).get(`/files/${id}`)
   t.is(answer.status, 200)
   t.is(answer.text, samples.pdf.toString())
@@ -48,9 +48,9 @@ test('who may read the record gets the file, as a download nothing in it can act
 })
 
 test('who may not read the record finds no file, as one that never was', async (t) => {
-  const {parts, client, owner, other} = await open(t)
-  const id = await store(parts, owner)
-  const orphan = await store(parts, owner, {subject: 'Nothing'})
+  const {deps, client, owner, other} = await open(t)
+  const id = await store(deps, owner)
+  const orphan = await store(deps, owner, {subject: 'Nothing'})
   const hidden = await client.as(other.cookie).getJson(`/files/${id}`)
   t.is(hidden.status, 404)
   t.is(hidden.text, (await client.as(other.cookie).getJson('/files/01ARZ3NDEKTSV4RRFFQ69G5FAV')).text)
@@ -59,9 +59,9 @@ test('who may not read the record finds no file, as one that never was', async (
 })
 
 test('only pictures are shown in the window, and only when asked for', async (t) => {
-  const {parts, client, owner} = await open(t)
-  const picture = await store(parts, owner, {name: 'ภาพ.png', bytes: samples.png})
-  const paper = await store(parts, owner)
+  const {deps, client, owner} = await open(t)
+  const picture = await store(deps, owner, {name: 'ภาพ.png', bytes: samples.png})
+  const paper = await store(deps, owner)
   const disposition = async (path: string) =>
     (await client.as(owner.cookie).get(path)).headers.get('content-disposition')?.split(';')[0]
   t.is(await disposition(`/files/${picture}?inline`), 'inline')
@@ -69,20 +69,20 @@ test('only pictures are shown in the window, and only when asked for', async (t)
   t.is(await disposition(`/files/${paper}?inline`), 'attachment')
 })
 
-const downloads = async (parts: Parts, {accountId}: TestPerson) =>
-  (await historyOf(parts.db, 'Paper', accountId)).filter(({type}) => type === 'files.file.downloaded')
+const downloads = async (deps: Deps, {accountId}: TestPerson) =>
+  (await historyOf(deps.db, 'Paper', accountId)).filter(({type}) => type === 'files.file.downloaded')
 
 test('whoever downloads a file of a confidential record stands in the trail', async (t) => {
-  const {parts, client, owner} = await open(t, true)
-  await client.as(owner.cookie).get(`/files/${await store(parts, owner)}`)
-  t.is((await downloads(parts, owner))[0]?.accountId, owner.accountId)
+  const {deps, client, owner} = await open(t, true)
+  await client.as(owner.cookie).get(`/files/${await store(deps, owner)}`)
+  t.is((await downloads(deps, owner))[0]?.accountId, owner.accountId)
 })
 
 test('of other records only the download of an encrypted file stands in the trail', async (t) => {
-  const {parts, client, owner} = await open(t)
-  await client.as(owner.cookie).get(`/files/${await store(parts, owner)}`)
-  t.is((await downloads(parts, owner)).length, 0)
-  const sealed = await store(parts, owner, {sealWith: parts.keys})
+  const {deps, client, owner} = await open(t)
+  await client.as(owner.cookie).get(`/files/${await store(deps, owner)}`)
+  t.is((await downloads(deps, owner)).length, 0)
+  const sealed = await store(deps, owner, {sealWith: deps.keys})
   t.is((await client.as(owner.cookie).get(`/files/${sealed}`)).text, samples.pdf.toString())
-  t.is((await downloads(parts, owner)).length, 1)
+  t.is((await downloads(deps, owner)).length, 1)
 })

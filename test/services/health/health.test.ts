@@ -3,68 +3,68 @@ import {tmpdir} from 'node:os'
 import {join} from 'node:path'
 import test, {type ExecutionContext} from 'ava'
 import {sql} from 'kysely'
-import {inWork, type Parts} from '#core'
+import {type Deps, inWork} from '#core'
 import {files} from '#services/files'
 import {doctor, health} from '#services/health'
 import {jobs, planJob} from '#services/jobs'
-import {serve, testParts} from '../../support/app.ts'
+import {serve, testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
 
-async function open(t: ExecutionContext): Promise<Parts> {
-  const parts = await testParts(t, {slices: [health, jobs, files]})
+async function open(t: ExecutionContext): Promise<Deps> {
+  const deps = await testDeps(t, {slices: [health, jobs, files]})
   const dataDir = mkdtempSync(join(tmpdir(), 'mukda-health-'))
   const secretFile = join(dataDir, 'secret')
   writeFileSync(secretFile, 'x', {mode: 0o600})
-  return {...parts, config: {...parts.config, dataDir, secretFile}}
+  return {...deps, config: {...deps.config, dataDir, secretFile}}
 }
 
-const wrongOf = async (parts: Parts) => (await doctor(parts)).filter(({ok}) => !ok).map(({name}) => name)
+const wrongOf = async (deps: Deps) => (await doctor(deps)).filter(({ok}) => !ok).map(({name}) => name)
 
 test('a new installation is well, and says which database it stands on', async (t) => {
-  const parts = await open(t)
-  const checks = await doctor(parts)
-  t.deepEqual(await wrongOf(parts), [])
+  const deps = await open(t)
+  const checks = await doctor(deps)
+  t.deepEqual(await wrongOf(deps), [])
   t.regex(checks.find(({name}) => name === 'database')?.message ?? '', /(MariaDB|MySQL|SQLite) \d+\.\d+/)
 })
 
 test('a trail without its guard, keys anybody can read, a missing folder and jobs nobody does are found', async (t) => {
-  const parts = await open(t)
-  writeFileSync(join(parts.config.dataDir, 'open'), 'x', {mode: 0o644})
-  const open644 = {...parts, config: {...parts.config, secretFile: join(parts.config.dataDir, 'open')}}
+  const deps = await open(t)
+  writeFileSync(join(deps.config.dataDir, 'open'), 'x', {mode: 0o644})
+  const open644 = {...deps, config: {...deps.config, secretFile: join(deps.config.dataDir, 'open')}}
   t.deepEqual(await wrongOf(open644), ['secret'])
-  t.deepEqual(await wrongOf({...parts, config: {...parts.config, dataDir: '/nonexistent'}}), ['disk'])
-  await planJob(parts.db, {kind: 'files.forget', runAt: new Date(Date.now() - 3_600_000).toISOString()})
-  t.deepEqual(await wrongOf(parts), ['jobs'])
+  t.deepEqual(await wrongOf({...deps, config: {...deps.config, dataDir: '/nonexistent'}}), ['disk'])
+  await planJob(deps.db, {kind: 'files.forget', runAt: new Date(Date.now() - 3_600_000).toISOString()})
+  t.deepEqual(await wrongOf(deps), ['jobs'])
 })
 
 test('a clock that has gone back behind the trail is found', async (t) => {
-  const parts = await open(t)
-  const {caller} = await person(parts)
-  await inWork(parts, caller, async (work) => work.record({type: 'test.mark.made', subject: 'Mark', subjectId: '1'}))
-  const yesterday = {...parts, clock: {...parts.clock, now: () => new Date(Date.now() - 86_400_000).toISOString()}}
+  const deps = await open(t)
+  const {caller} = await person(deps)
+  await inWork(deps, caller, async (work) => work.record({type: 'test.mark.made', subject: 'Mark', subjectId: '1'}))
+  const yesterday = {...deps, clock: {...deps.clock, now: () => new Date(Date.now() - 86_400_000).toISOString()}}
   t.deepEqual(await wrongOf(yesterday), ['clock'])
 })
 
 test('a trail whose triggers are gone is not well', async (t) => {
-  const parts = await open(t)
-  await sql`drop trigger event_no_delete`.execute(parts.db)
+  const deps = await open(t)
+  await sql`drop trigger event_no_delete`.execute(deps.db)
   t.teardown(async () => {
     const refuse = process.env.TEST_DATABASE_SERVER
       ? `signal sqlstate '45000' set message_text = 'event is append-only'`
       : `begin select raise(abort, 'event is append-only'); end`
-    await sql.raw(`create trigger event_no_delete before delete on event for each row ${refuse}`).execute(parts.db)
+    await sql.raw(`create trigger event_no_delete before delete on event for each row ${refuse}`).execute(deps.db)
   })
-  t.deepEqual(await wrongOf(parts), ['guard'])
+  t.deepEqual(await wrongOf(deps), ['guard'])
 })
 
 test('the administrator sees how the installation is; a machine without a session gets one word; others nothing', async (t) => {
-  const parts = await open(t)
+  const deps = await open(t)
   const [administrator, head] = [
-    await person(parts, {roles: ['administrator']}),
-    await person(parts, {roles: ['hr-head']}),
+    await person(deps, {roles: ['administrator']}),
+    await person(deps, {roles: ['hr-head']}),
   ]
-  await planJob(parts.db, {kind: 'files.forget', payload: {name: 'ลับ'}, accountId: head.accountId})
-  const client = await serve(t, parts)
+  await planJob(deps.db, {kind: 'files.forget', payload: {name: 'ลับ'}, accountId: head.accountId})
+  const client = await serve(t, deps)
   t.deepEqual((await client.getJson('/health')).json(), {status: 'ok'})
   t.is((await client.as(head.cookie).get('/health')).status, 403)
   const page = await client.as(administrator.cookie).getJson('/health')

@@ -2,7 +2,7 @@ import test from 'ava'
 import {can, inWork, type Role, readAreas, roles} from '#core'
 import {recordKinds} from '#services/history'
 import {readingTypes} from '#services/history/words.ts'
-import {serve, testParts} from '../../support/app.ts'
+import {serve, testDeps} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
 import {officialIn} from '../../support/official-form.ts'
 import {paperOffice, recordPen} from '../../support/paper-office.ts'
@@ -12,16 +12,16 @@ import {province} from '../../support/province.ts'
 import {trailOf} from '../../support/stored-files.ts'
 
 test('who looked at an official or exported the register is shown to HR and the owner, not to other readers', async (t) => {
-  const parts = await testParts(t)
-  const {id, units} = await province(parts)
-  const official = await officialIn(parts, 1, id(office))
+  const deps = await testDeps(t)
+  const {id, units} = await province(deps)
+  const official = await officialIn(deps, 1, id(office))
   const unitId = units[0]?.id ?? ''
-  const client = await serve(t, parts)
-  const as = async (role: Role) => client.as((await person(parts, {roles: [role], unitId})).cookie)
-  const looker = await person(parts, {roles: ['hr-officer'], unitId, name: 'ผู้เปิดดู'})
-  const owner = client.as((await person(parts, {officialId: official.id})).cookie)
+  const client = await serve(t, deps)
+  const as = async (role: Role) => client.as((await person(deps, {roles: [role], unitId})).cookie)
+  const looker = await person(deps, {roles: ['hr-officer'], unitId, name: 'ผู้เปิดดู'})
+  const owner = client.as((await person(deps, {officialId: official.id})).cookie)
   await client.as(looker.cookie).post(`/personnel/officials/${official.id}/revelation`)
-  await inWork(parts, looker.caller, async (work) =>
+  await inWork(deps, looker.caller, async (work) =>
     work.record({type: 'personnel.official.exported', subject: 'Unit', subjectId: unitId, unitId}),
   )
   const seen = async (reader: typeof client) =>
@@ -53,12 +53,12 @@ test('who read a paper or took its scan is shown to whoever proposed it, not to 
 })
 
 onceOf(test)('some role sees who downloaded the files of each confidential kind of record', async (t) => {
-  const parts = await testParts(t)
-  const {units} = await province(parts)
+  const deps = await testDeps(t)
+  const {units} = await province(deps)
   const unitId = units[0]?.id ?? ''
   const ofOffice = roles.filter((role) => !['committee-member', 'external-assessor', 'peer-reviewer'].includes(role))
-  const {ability} = (await person(parts, {roles: ofOffice, unitId})).caller
-  const unwatched = [...recordKinds(parts)]
+  const {ability} = (await person(deps, {roles: ofOffice, unitId})).caller
+  const unwatched = [...recordKinds(deps)]
     .filter(([subject, {confidential}]) => confidential && !can(ability, 'read', 'Reading', {subject, unitId}))
     .map(([subject]) => subject)
   // only one person reads an export or a sent table; a paper has its own rule; the other two have no files

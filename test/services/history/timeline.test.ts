@@ -1,37 +1,37 @@
 import test from 'ava'
 import {timelineFor} from '#services/history'
-import {testParts} from '../../support/app.ts'
+import {testDeps} from '../../support/app.ts'
 import {happen, makePapers, papers} from '../../support/papers.ts'
 import {person} from '../../support/people.ts'
 
 test('a record’s timeline tells its newest events in words, and leads to the rest', async (t) => {
-  const parts = await testParts(t, {slices: [papers()]})
-  const reader = await person(parts, {name: 'ผู้อ่าน'})
-  const [id = ''] = await makePapers(parts, reader)
+  const deps = await testDeps(t, {slices: [papers()]})
+  const reader = await person(deps, {name: 'ผู้อ่าน'})
+  const [id = ''] = await makePapers(deps, reader)
   for (let round = 1; round <= 21; round++)
-    await happen(parts, reader, [id], {before: {value: round - 1}, after: {value: round}, reason: `รอบ ${round}`})
-  const {events, all} = await timelineFor(parts, reader.caller, 'Paper', id, 'th')
+    await happen(deps, reader, [id], {before: {value: round - 1}, after: {value: round}, reason: `รอบ ${round}`})
+  const {events, all} = await timelineFor(deps, reader.caller, 'Paper', id, 'th')
   t.is(events.length, 20)
   t.like(events[0], {what: 'เปลี่ยนการตั้งค่า', who: 'ผู้อ่าน', note: 'ค่า: 20 → 21 · รอบ 21', tone: 'neutral'})
   t.is(all, `/trail?subject=Paper&id=${id}`)
 })
 
 test('the timeline of a record one may not read is empty', async (t) => {
-  const parts = await testParts(t, {slices: [papers()]})
-  const [reader, other] = [await person(parts), await person(parts)]
-  const [id = ''] = await makePapers(parts, reader)
-  await happen(parts, reader, [id])
-  t.deepEqual(await timelineFor(parts, other.caller, 'Paper', id, 'th'), {events: [], all: null})
-  t.deepEqual(await timelineFor(parts, reader.caller, 'Nothing', id, 'th'), {events: [], all: null})
+  const deps = await testDeps(t, {slices: [papers()]})
+  const [reader, other] = [await person(deps), await person(deps)]
+  const [id = ''] = await makePapers(deps, reader)
+  await happen(deps, reader, [id])
+  t.deepEqual(await timelineFor(deps, other.caller, 'Paper', id, 'th'), {events: [], all: null})
+  t.deepEqual(await timelineFor(deps, reader.caller, 'Nothing', id, 'th'), {events: [], all: null})
 })
 
 test('what happens daily is left to the trail, to which the history leads', async (t) => {
-  const parts = await testParts(t, {slices: [papers({routine: ['settings.setting.changed']})]})
-  const reader = await person(parts)
-  const [id = ''] = await makePapers(parts, reader)
-  await happen(parts, reader, [id])
-  await happen(parts, reader, [id], {type: 'settings.holiday.added'})
-  const {events, all} = await timelineFor(parts, reader.caller, 'Paper', id, 'th')
+  const deps = await testDeps(t, {slices: [papers({routine: ['settings.setting.changed']})]})
+  const reader = await person(deps)
+  const [id = ''] = await makePapers(deps, reader)
+  await happen(deps, reader, [id])
+  await happen(deps, reader, [id], {type: 'settings.holiday.added'})
+  const {events, all} = await timelineFor(deps, reader.caller, 'Paper', id, 'th')
   t.is(events.length, 1)
   t.is(all, `/trail?subject=Paper&id=${id}`)
 })

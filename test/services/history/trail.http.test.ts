@@ -2,21 +2,21 @@ import test, {type ExecutionContext} from 'ava'
 import type {RecordKind} from '#core'
 import {trail} from '#services/history'
 import {settings} from '#services/settings'
-import {serve, testParts} from '../../support/app.ts'
+import {serve, testDeps} from '../../support/app.ts'
 import {happen, makePapers, papers} from '../../support/papers.ts'
 import {person} from '../../support/people.ts'
 
 const open = async (t: ExecutionContext, more: Partial<RecordKind> = {}) => {
-  const parts = await testParts(t, {slices: [settings, papers(more), trail]})
-  const [reader, other] = [await person(parts, {name: 'ผู้อ่าน'}), await person(parts, {name: 'ผู้อื่น'})]
-  const client = await serve(t, parts)
-  return {parts, reader, other, client: client.as(reader.cookie), others: client.as(other.cookie)}
+  const deps = await testDeps(t, {slices: [settings, papers(more), trail]})
+  const [reader, other] = [await person(deps, {name: 'ผู้อ่าน'}), await person(deps, {name: 'ผู้อื่น'})]
+  const client = await serve(t, deps)
+  return {deps, reader, other, client: client.as(reader.cookie), others: client.as(other.cookie)}
 }
 
 test('the trail says what was done to which record, by whom and when', async (t) => {
-  const {parts, reader, client} = await open(t)
-  const [id = ''] = await makePapers(parts, reader)
-  await happen(parts, reader, [id], {actingFor: 'ผู้ว่าราชการจังหวัด'})
+  const {deps, reader, client} = await open(t)
+  const [id = ''] = await makePapers(deps, reader)
+  await happen(deps, reader, [id], {actingFor: 'ผู้ว่าราชการจังหวัด'})
   const {items, next, total} = (await client.getJson('/trail')).json()
   t.like(items[0], {
     what: 'เปลี่ยนการตั้งค่า',
@@ -29,8 +29,8 @@ test('the trail says what was done to which record, by whom and when', async (t)
 })
 
 test('an event of a record one may not read is not found, as one that never was', async (t) => {
-  const {parts, reader, client, others} = await open(t)
-  await happen(parts, reader, await makePapers(parts, reader))
+  const {deps, reader, client, others} = await open(t)
+  await happen(deps, reader, await makePapers(deps, reader))
   const [{href}] = (await client.getJson('/trail')).json().items
   t.is((await client.get(href)).status, 200)
   const hidden = await others.getJson(href)
@@ -40,9 +40,9 @@ test('an event of a record one may not read is not found, as one that never was'
 })
 
 test('before and after stand in words; a field without words is not shown, an encrypted one only named', async (t) => {
-  const {parts, reader, client} = await open(t)
-  const [id = ''] = await makePapers(parts, reader)
-  await happen(parts, reader, [id], {
+  const {deps, reader, client} = await open(t)
+  const [id = ''] = await makePapers(deps, reader)
+  await happen(deps, reader, [id], {
     before: {name: 'เดิม', value: 25, nationalId: 'c2VjcmV0', secretInternal: 'raw'},
     after: {name: 'ใหม่', value: 1500, from: '2027-02-01', nationalId: 'b3RoZXI', to: null},
     reason: 'ตามคำสั่ง',
@@ -63,8 +63,8 @@ test('before and after stand in words; a field without words is not shown, an en
 })
 
 test('a field the reader may not see is missing from the event', async (t) => {
-  const {parts, reader, client} = await open(t, {fields: () => (field) => field !== 'value'})
-  await happen(parts, reader, await makePapers(parts, reader), {
+  const {deps, reader, client} = await open(t, {fields: () => (field) => field !== 'value'})
+  await happen(deps, reader, await makePapers(deps, reader), {
     before: {name: 'ก', value: 7},
     after: {name: 'ข', value: 8},
   })
@@ -77,12 +77,12 @@ test('a field the reader may not see is missing from the event', async (t) => {
 })
 
 test('the trail can be narrowed to a record, a kind, a person and days, and each filter taken away', async (t) => {
-  const {parts, reader, other, client} = await open(t)
-  const [first = '', second = ''] = await makePapers(parts, reader, 2)
-  const [note = ''] = await makePapers(parts, reader, 1, 'Note')
-  await happen(parts, reader, [first, second])
-  await happen(parts, other, [first], {type: 'files.file.attached'})
-  await happen(parts, reader, [note], {subject: 'Note'})
+  const {deps, reader, other, client} = await open(t)
+  const [first = '', second = ''] = await makePapers(deps, reader, 2)
+  const [note = ''] = await makePapers(deps, reader, 1, 'Note')
+  await happen(deps, reader, [first, second])
+  await happen(deps, other, [first], {type: 'files.file.attached'})
+  await happen(deps, reader, [note], {subject: 'Note'})
   const count = async (query: string) => (await client.getJson(`/trail?${query}`)).json().items.length
   t.is(await count(''), 4)
   t.is(await count(`subject=Paper&id=${first}`), 2)
@@ -101,8 +101,8 @@ test('the trail can be narrowed to a record, a kind, a person and days, and each
 })
 
 test('a day in the address that cannot be read is told, and the rest still shown', async (t) => {
-  const {parts, reader, client} = await open(t)
-  await happen(parts, reader, await makePapers(parts, reader))
+  const {deps, reader, client} = await open(t)
+  await happen(deps, reader, await makePapers(deps, reader))
   const page = await client.get('/trail?from=1/2/69')
   t.is(page.status, 422)
   t.regex(page.text, /มีไม่ครบสี่หลัก/)
@@ -110,10 +110,10 @@ test('a day in the address that cannot be read is told, and the rest still shown
 })
 
 test('the administrator reads what happened to settings and nothing of the departments’ records', async (t) => {
-  const {parts, reader} = await open(t)
-  const administrator = await person(parts, {roles: ['administrator']})
-  const client = (await serve(t, parts)).as(administrator.cookie)
-  await happen(parts, reader, await makePapers(parts, reader))
+  const {deps, reader} = await open(t)
+  const administrator = await person(deps, {roles: ['administrator']})
+  const client = (await serve(t, deps)).as(administrator.cookie)
+  await happen(deps, reader, await makePapers(deps, reader))
   await client.post('/settings/files.megabytes', {value: '10', reason: 'เครือข่ายช้า'})
   const {items} = (await client.getJson('/trail')).json()
   t.deepEqual(

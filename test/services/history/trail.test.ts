@@ -1,23 +1,23 @@
 import test, {type ExecutionContext} from 'ava'
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {newId} from '#lib'
 import {eventsReached, reachOf} from '#services/history'
 import {firstIdAt} from '#services/history/trail-list.store.ts'
-import {testParts} from '../../support/app.ts'
+import {testDeps} from '../../support/app.ts'
 import {happen, makePapers, papers} from '../../support/papers.ts'
 import {person, type TestPerson} from '../../support/people.ts'
 import {watch} from '../../support/plans.ts'
 
 const open = async (t: ExecutionContext) => {
-  const parts = await testParts(t, {slices: [papers()]})
-  return {parts, reader: await person(parts), other: await person(parts)}
+  const deps = await testDeps(t, {slices: [papers()]})
+  return {deps, reader: await person(deps), other: await person(deps)}
 }
 
-async function seen(parts: Parts, {caller}: TestPerson, size = 1000) {
-  const reached = await reachOf(parts, caller.ability)
+async function seen(deps: Deps, {caller}: TestPerson, size = 1000) {
+  const reached = await reachOf(deps, caller.ability)
   const found: {id: string; subject: string; subjectId: string}[] = []
   for (let before: string | null = null; ; ) {
-    const some = await eventsReached(parts.db, caller.ability, reached, {}, before, size)
+    const some = await eventsReached(deps.db, caller.ability, reached, {}, before, size)
     found.push(...some)
     const last = some.at(-1)
     if (!last || some.length < size) return found
@@ -26,10 +26,10 @@ async function seen(parts: Parts, {caller}: TestPerson, size = 1000) {
 }
 
 test('a reader of few records sees their events, newest first, and nobody else’s', async (t) => {
-  const {parts, reader, other} = await open(t)
-  const [mine, theirs] = [await makePapers(parts, reader, 3), await makePapers(parts, other, 3)]
-  for (let round = 0; round < 3; round++) await happen(parts, reader, [...mine, ...theirs])
-  const events = await seen(parts, reader)
+  const {deps, reader, other} = await open(t)
+  const [mine, theirs] = [await makePapers(deps, reader, 3), await makePapers(deps, other, 3)]
+  for (let round = 0; round < 3; round++) await happen(deps, reader, [...mine, ...theirs])
+  const events = await seen(deps, reader)
   t.is(events.length, 9)
   t.true(events.every(({subjectId}) => mine.includes(subjectId)))
   const ids = events.map(({id}) => id)
@@ -37,16 +37,16 @@ test('a reader of few records sees their events, newest first, and nobody else�
 })
 
 test('a reader of many records of one kind and few of another sees both in one order, page by page, each once', async (t) => {
-  const {parts, reader, other} = await open(t)
-  const many = await makePapers(parts, reader, 305)
-  const few = await makePapers(parts, reader, 2, 'Note')
-  const theirs = await makePapers(parts, other, 40)
-  const hidden = await makePapers(parts, other, 2, 'Note')
-  await happen(parts, reader, [...many, ...theirs])
-  await happen(parts, reader, [...few, ...hidden], {subject: 'Note'})
-  await happen(parts, other, many.slice(0, 50))
-  const events = await seen(parts, reader, 20)
-  const whole = await parts.db.selectFrom('event').selectAll().orderBy('id', 'desc').execute()
+  const {deps, reader, other} = await open(t)
+  const many = await makePapers(deps, reader, 305)
+  const few = await makePapers(deps, reader, 2, 'Note')
+  const theirs = await makePapers(deps, other, 40)
+  const hidden = await makePapers(deps, other, 2, 'Note')
+  await happen(deps, reader, [...many, ...theirs])
+  await happen(deps, reader, [...few, ...hidden], {subject: 'Note'})
+  await happen(deps, other, many.slice(0, 50))
+  const events = await seen(deps, reader, 20)
+  const whole = await deps.db.selectFrom('event').selectAll().orderBy('id', 'desc').execute()
   const mine = new Set([...many, ...few])
   t.deepEqual(
     events.map(({id}) => id),
@@ -56,15 +56,15 @@ test('a reader of many records of one kind and few of another sees both in one o
 })
 
 test('a rare type of event is found by its index, not on a way through the whole trail', async (t) => {
-  const {parts, reader} = await open(t)
-  const many = await makePapers(parts, reader, 305)
-  const [note = ''] = await makePapers(parts, reader, 1, 'Note')
+  const {deps, reader} = await open(t)
+  const many = await makePapers(deps, reader, 305)
+  const [note = ''] = await makePapers(deps, reader, 1, 'Note')
   const type = 'files.file.attached'
-  await happen(parts, reader, [note], {subject: 'Note', type})
-  await happen(parts, reader, many.slice(0, 2), {type})
-  for (let round = 0; round < 5; round++) await happen(parts, reader, many)
-  const reached = await reachOf(parts, reader.caller.ability)
-  const watched = watch(parts.db)
+  await happen(deps, reader, [note], {subject: 'Note', type})
+  await happen(deps, reader, many.slice(0, 2), {type})
+  for (let round = 0; round < 5; round++) await happen(deps, reader, many)
+  const reached = await reachOf(deps, reader.caller.ability)
+  const watched = watch(deps.db)
   const events = await eventsReached(watched.db, reader.caller.ability, reached, {type}, null, 50)
   t.deepEqual(
     events.map(({subjectId}) => subjectId),
@@ -79,36 +79,36 @@ test('a rare type of event is found by its index, not on a way through the whole
 })
 
 test('an id of one kind gives no sight of another kind’s events', async (t) => {
-  const {parts, reader} = await open(t)
-  const mine = await makePapers(parts, reader, 1)
-  await happen(parts, reader, mine, {subject: 'Note'})
-  await happen(parts, reader, mine, {subject: 'Unknown'})
-  t.deepEqual(await seen(parts, reader), [])
+  const {deps, reader} = await open(t)
+  const mine = await makePapers(deps, reader, 1)
+  await happen(deps, reader, mine, {subject: 'Note'})
+  await happen(deps, reader, mine, {subject: 'Unknown'})
+  t.deepEqual(await seen(deps, reader), [])
 })
 
 test('who may read nothing sees no event', async (t) => {
-  const {parts, reader, other} = await open(t)
-  await happen(parts, reader, await makePapers(parts, reader, 2))
-  t.deepEqual(await seen(parts, other), [])
+  const {deps, reader, other} = await open(t)
+  await happen(deps, reader, await makePapers(deps, reader, 2))
+  t.deepEqual(await seen(deps, other), [])
 })
 
 test('how many questions a page of the trail asks does not grow with what there is to see', async (t) => {
-  const {parts, reader} = await open(t)
+  const {deps, reader} = await open(t)
   const asked = async () => {
     let count = 0
-    const db = parts.db.withPlugin({
+    const db = deps.db.withPlugin({
       transformQuery: ({node}) => {
         count++
         return node
       },
       transformResult: async ({result}) => result,
     })
-    await eventsReached(db, reader.caller.ability, await reachOf({...parts, db}, reader.caller.ability), {}, null, 50)
+    await eventsReached(db, reader.caller.ability, await reachOf({...deps, db}, reader.caller.ability), {}, null, 50)
     return count
   }
-  await happen(parts, reader, await makePapers(parts, reader, 1))
+  await happen(deps, reader, await makePapers(deps, reader, 1))
   const before = await asked()
-  await happen(parts, reader, await makePapers(parts, reader, 200))
+  await happen(deps, reader, await makePapers(deps, reader, 200))
   t.is(await asked(), before)
 })
 

@@ -1,13 +1,13 @@
 import test from 'ava'
-import {inWork, type Parts} from '#core'
+import {type Deps, inWork} from '#core'
 import {clockAt, newId} from '#lib'
 import {verifyTrail} from '#services/history'
-import {testParts} from '../../support/app.ts'
+import {testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
 
-const recorded = async (parts: Parts, count = 3) => {
-  const {caller} = await person(parts)
-  await inWork(parts, caller, async (work) => {
+const recorded = async (deps: Deps, count = 3) => {
+  const {caller} = await person(deps)
+  await inWork(deps, caller, async (work) => {
     for (let at = 0; at < count; at++)
       work.record({type: 'test.mark.made', subject: 'Mark', subjectId: `${at}`, after: {at}})
     work.record({type: 'test.mark.seen', subject: 'Mark', subjectId: '0'})
@@ -22,20 +22,20 @@ const forged = (more: {at?: string; payloadHash?: string | null} = {}) => ({
 })
 
 test('a trail that is as it was written holds', async (t) => {
-  const parts = await testParts(t, {slices: []})
-  await recorded(parts, 30)
-  t.deepEqual(await verifyTrail(parts.db), {events: 31, ok: true, problems: [], disposed: 0})
+  const deps = await testDeps(t, {slices: []})
+  await recorded(deps, 30)
+  t.deepEqual(await verifyTrail(deps.db), {events: 31, ok: true, problems: [], disposed: 0})
 })
 
 test('a payload that is not what its event says is reported', async (t) => {
-  const parts = await testParts(t, {slices: []})
-  await recorded(parts)
+  const deps = await testDeps(t, {slices: []})
+  await recorded(deps)
   const changed = forged({payloadHash: 'a'.repeat(64)})
   const added = forged()
-  await parts.db.insertInto('event').values([changed, added]).execute()
+  await deps.db.insertInto('event').values([changed, added]).execute()
   for (const {id} of [changed, added])
-    await parts.db.insertInto('eventPayload').values({eventId: id, salt: 's', body: '{"after":{"at":9}}'}).execute()
-  const {ok, problems} = await verifyTrail(parts.db)
+    await deps.db.insertInto('eventPayload').values({eventId: id, salt: 's', body: '{"after":{"at":9}}'}).execute()
+  const {ok, problems} = await verifyTrail(deps.db)
   t.false(ok)
   t.deepEqual(problems, [
     {event: changed.id, problem: 'payload-changed'},
@@ -44,30 +44,30 @@ test('a payload that is not what its event says is reported', async (t) => {
 })
 
 test('a payload that is gone is reported, unless its disposal stands on record', async (t) => {
-  const parts = await testParts(t, {slices: []})
-  const caller = await recorded(parts)
-  const events = await parts.db
+  const deps = await testDeps(t, {slices: []})
+  const caller = await recorded(deps)
+  const events = await deps.db
     .selectFrom('event')
     .select('id')
     .where('payloadHash', 'is not', null)
     .orderBy('id')
     .execute()
   const [stolen = '', disposed = ''] = events.map(({id}) => id)
-  await inWork(parts, caller, async (work) =>
+  await inWork(deps, caller, async (work) =>
     work.record({type: 'trail.payload.disposed', subject: 'Event', subjectId: disposed}),
   )
-  await parts.db.deleteFrom('eventPayload').where('eventId', 'in', [stolen, disposed]).execute()
-  const found = await verifyTrail(parts.db)
+  await deps.db.deleteFrom('eventPayload').where('eventId', 'in', [stolen, disposed]).execute()
+  const found = await verifyTrail(deps.db)
   t.deepEqual(found.problems, [{event: stolen, problem: 'payload-gone'}])
   t.is(found.disposed, 1)
 })
 
 test('an event that claims an instant after it was written is reported', async (t) => {
-  const parts = await testParts(t, {slices: []})
+  const deps = await testDeps(t, {slices: []})
   const late = forged({at: new Date(Date.now() + 60_000).toISOString()})
   const unreadable = forged({at: 'some day'})
-  await parts.db.insertInto('event').values([late, unreadable]).execute()
-  const {problems} = await verifyTrail(parts.db)
+  await deps.db.insertInto('event').values([late, unreadable]).execute()
+  const {problems} = await verifyTrail(deps.db)
   t.deepEqual(problems, [
     {event: late.id, problem: 'time'},
     {event: unreadable.id, problem: 'time'},
@@ -75,21 +75,21 @@ test('an event that claims an instant after it was written is reported', async (
 })
 
 test('work on a day of the example that is still to come is dated when it is written, and earlier work on its day', async (t) => {
-  const parts = await testParts(t, {slices: []})
-  const {caller} = await person(parts)
+  const deps = await testDeps(t, {slices: []})
+  const {caller} = await person(deps)
   for (const day of ['2020-01-15', '2999-01-15'])
-    await inWork({...parts, clock: clockAt(day, `${day}T03:00:00.000Z`)}, caller, async (work) =>
+    await inWork({...deps, clock: clockAt(day, `${day}T03:00:00.000Z`)}, caller, async (work) =>
       work.record({type: 'test.mark.made', subject: 'Mark', subjectId: day}),
     )
-  t.deepEqual((await verifyTrail(parts.db)).problems, [])
-  const first = parts.db.selectFrom('event').select('at').where('subjectId', '=', '2020-01-15')
+  t.deepEqual((await verifyTrail(deps.db)).problems, [])
+  const first = deps.db.selectFrom('event').select('at').where('subjectId', '=', '2020-01-15')
   t.deepEqual(await first.execute(), [{at: '2020-01-15T03:00:00.000Z'}])
 })
 
 test('a record that no event tells of is reported', async (t) => {
-  const parts = await testParts(t)
-  const {accountId} = await person(parts)
-  const {problems, ok} = await verifyTrail(parts.db, parts.slices)
+  const deps = await testDeps(t)
+  const {accountId} = await person(deps)
+  const {problems, ok} = await verifyTrail(deps.db, deps.slices)
   t.false(ok)
   t.deepEqual(problems, [{event: accountId, problem: 'untold', record: 'Account'}])
 })

@@ -1,7 +1,7 @@
 import test from 'ava'
 import {inWork} from '#core'
 import {type JobRunner, jobs, planJob, runJobs, startJobs} from '#services/jobs'
-import {serve, testParts} from '../../support/app.ts'
+import {serve, testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
 
 const kind = 'files.forget'
@@ -10,15 +10,15 @@ const runner = (run: JobRunner) => [jobs, {name: 'test', jobs: {[kind]: run}}]
 const opened: JobRunner = async () => ({location: '/jobs', said: {key: 'job.lead'}, secret: 'ลับ'})
 
 test('who asked for a job sees how it ended and where its result is', async (t) => {
-  const parts = await testParts(t, {slices: runner(opened)})
-  const asker = await person(parts)
-  const client = (await serve(t, parts)).as(asker.cookie)
-  const id = await planJob(parts.db, {kind, accountId: asker.accountId})
+  const deps = await testDeps(t, {slices: runner(opened)})
+  const asker = await person(deps)
+  const client = (await serve(t, deps)).as(asker.cookie)
+  const id = await planJob(deps.db, {kind, accountId: asker.accountId})
   const before = await client.get(`/jobs/${id}`)
   t.is(before.status, 200)
   t.regex(before.text, /ดูความคืบหน้าล่าสุด/)
   t.regex(before.text, /hx-trigger="every 1s"/)
-  await runJobs(parts)
+  await runJobs(deps)
   const after = await client.get(`/jobs/${id}`)
   t.notRegex(after.text, /ดูความคืบหน้าล่าสุด|hx-trigger="every/)
   t.regex(after.text, /href="\/jobs">เปิดดูผล/)
@@ -26,12 +26,12 @@ test('who asked for a job sees how it ended and where its result is', async (t) 
 })
 
 test('the administrator sees the kind and state of anybody’s job, and nothing it holds', async (t) => {
-  const parts = await testParts(t, {slices: runner(opened)})
-  const asker = await person(parts)
-  const administrator = await person(parts, {roles: ['administrator']})
-  const client = (await serve(t, parts)).as(administrator.cookie)
-  const id = await planJob(parts.db, {kind, accountId: asker.accountId, payload: {name: 'ลับ'}})
-  await runJobs(parts)
+  const deps = await testDeps(t, {slices: runner(opened)})
+  const asker = await person(deps)
+  const administrator = await person(deps, {roles: ['administrator']})
+  const client = (await serve(t, deps)).as(administrator.cookie)
+  const id = await planJob(deps.db, {kind, accountId: asker.accountId, payload: {name: 'ลับ'}})
+  await runJobs(deps)
   const page = await client.getJson(`/jobs/${id}`)
   t.like(page.json(), {state: {word: 'done'}, result: null, location: null, said: null, mine: false})
   t.notRegex(page.text, /ลับ/)
@@ -39,10 +39,10 @@ test('the administrator sees the kind and state of anybody’s job, and nothing 
 })
 
 test('a job of somebody else is not found, as one that never was', async (t) => {
-  const parts = await testParts(t, {slices: runner(opened)})
-  const [asker, other] = [await person(parts), await person(parts)]
-  const client = (await serve(t, parts)).as(other.cookie)
-  const id = await planJob(parts.db, {kind, accountId: asker.accountId})
+  const deps = await testDeps(t, {slices: runner(opened)})
+  const [asker, other] = [await person(deps), await person(deps)]
+  const client = (await serve(t, deps)).as(other.cookie)
+  const id = await planJob(deps.db, {kind, accountId: asker.accountId})
   const [hidden, absent] = [
     await client.getJson(`/jobs/${id}`),
     await client.getJson('/jobs/01ARZ3NDEKTSV4RRFFQ69G5FAV'),
@@ -52,12 +52,12 @@ test('a job of somebody else is not found, as one that never was', async (t) => 
 })
 
 test('the list of jobs shows one’s own, latest first, and keeps its place', async (t) => {
-  const parts = await testParts(t, {slices: runner(opened)})
-  const [asker, other] = [await person(parts), await person(parts)]
-  const client = (await serve(t, parts)).as(asker.cookie)
-  await planJob(parts.db, {kind, accountId: other.accountId})
+  const deps = await testDeps(t, {slices: runner(opened)})
+  const [asker, other] = [await person(deps), await person(deps)]
+  const client = (await serve(t, deps)).as(asker.cookie)
+  await planJob(deps.db, {kind, accountId: other.accountId})
   const ids: string[] = []
-  for (let count = 0; count < 51; count++) ids.unshift(await planJob(parts.db, {kind, accountId: asker.accountId}))
+  for (let count = 0; count < 51; count++) ids.unshift(await planJob(deps.db, {kind, accountId: asker.accountId}))
   const first = (await client.getJson('/jobs')).json()
   const second = (await client.getJson(first.next)).json()
   const shown = [...first.items, ...second.items].map((item: {id: string}) => item.id)
@@ -75,7 +75,7 @@ test('how far a job is can be seen while its transaction holds the database', as
   const ended = new Promise<void>((resolve) => {
     end = resolve
   })
-  const parts = await testParts(t, {
+  const deps = await testDeps(t, {
     slices: runner((p, {caller, progress}) =>
       inWork(p, caller, async (work) => {
         work.record({type: 'test.mark.made', subject: 'Mark', subjectId: 'mark'})
@@ -86,10 +86,10 @@ test('how far a job is can be seen while its transaction holds the database', as
       }),
     ),
   })
-  const asker = await person(parts)
-  const client = (await serve(t, parts)).as(asker.cookie)
-  const id = await planJob(parts.db, {kind, accountId: asker.accountId})
-  const running = startJobs(parts, {pollMs: 20})
+  const asker = await person(deps)
+  const client = (await serve(t, deps)).as(asker.cookie)
+  const id = await planJob(deps.db, {kind, accountId: asker.accountId})
+  const running = startJobs(deps, {pollMs: 20})
   await halfWay
   const page = (await client.getJson(`/jobs/${id}`)).json()
   end()

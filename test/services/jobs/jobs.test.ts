@@ -1,94 +1,94 @@
 import test, {type ExecutionContext} from 'ava'
-import {inWork, type Parts, type Slice} from '#core'
+import {type Deps, inWork, type Slice} from '#core'
 import {Refusal} from '#lib'
 import {type JobRunner, jobProgress, jobs, planJob, runJobs} from '#services/jobs'
-import {testParts} from '../../support/app.ts'
+import {testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
 
 const withRunner = (t: ExecutionContext, run: JobRunner, more: Partial<Slice> = {}) =>
-  testParts(t, {slices: [jobs, {name: 'test', jobs: {'test.work': run}, ...more}]})
+  testDeps(t, {slices: [jobs, {name: 'test', jobs: {'test.work': run}, ...more}]})
 
 const kind = 'test.work'
 
-const jobRow = (parts: Parts, id: string) =>
-  parts.db.selectFrom('job').selectAll().where('id', '=', id).executeTakeFirstOrThrow()
+const jobRow = (deps: Deps, id: string) =>
+  deps.db.selectFrom('job').selectAll().where('id', '=', id).executeTakeFirstOrThrow()
 
-const later = (parts: Parts, seconds: number): Parts => ({
-  ...parts,
-  clock: {...parts.clock, now: () => new Date(Date.now() + seconds * 1000).toISOString()},
+const later = (deps: Deps, seconds: number): Deps => ({
+  ...deps,
+  clock: {...deps.clock, now: () => new Date(Date.now() + seconds * 1000).toISOString()},
 })
 
 test('a job planned in a work that is not committed never runs', async (t) => {
-  const parts = await withRunner(t, async () => t.fail() as never)
-  const {caller} = await person(parts)
-  const work = inWork(parts, caller, async ({db}) => {
+  const deps = await withRunner(t, async () => t.fail() as never)
+  const {caller} = await person(deps)
+  const work = inWork(deps, caller, async ({db}) => {
     await planJob(db, {kind})
     throw new Error('not this time')
   })
   await t.throwsAsync(work, {message: 'not this time'})
-  t.deepEqual(await runJobs(parts), [])
+  t.deepEqual(await runJobs(deps), [])
 })
 
 test('what a runner answers is kept, and the job is done', async (t) => {
-  const parts = await withRunner(t, async (_, {payload}) => ({doubled: Number(payload.count) * 2}))
-  const id = await planJob(parts.db, {kind, payload: {count: 21}})
-  t.deepEqual(await runJobs(parts), [{id, kind}])
-  const job = await jobRow(parts, id)
+  const deps = await withRunner(t, async (_, {payload}) => ({doubled: Number(payload.count) * 2}))
+  const id = await planJob(deps.db, {kind, payload: {count: 21}})
+  t.deepEqual(await runJobs(deps), [{id, kind}])
+  const job = await jobRow(deps, id)
   t.like(job, {state: 'done', result: '{"doubled":42}', progress: 1000, attempts: 1, leasedBy: null})
 })
 
 test('a job is not done before its time, and one nobody knows how to do waits', async (t) => {
-  const parts = await withRunner(t, async () => ({}))
-  await planJob(parts.db, {kind: 'unknown.to-this-program'})
-  const id = await planJob(parts.db, {kind, runAt: new Date(Date.now() + 60_000).toISOString()})
-  t.deepEqual(await runJobs(parts), [])
-  t.deepEqual(await runJobs(later(parts, 61)), [{id, kind}])
+  const deps = await withRunner(t, async () => ({}))
+  await planJob(deps.db, {kind: 'unknown.to-this-program'})
+  const id = await planJob(deps.db, {kind, runAt: new Date(Date.now() + 60_000).toISOString()})
+  t.deepEqual(await runJobs(deps), [])
+  t.deepEqual(await runJobs(later(deps, 61)), [{id, kind}])
 })
 
 test('of jobs with one slot only one waits, at the earlier of their instants; once it runs, the next may wait', async (t) => {
   const seen: string[] = []
-  const parts = await withRunner(t, async (p, {id}) => {
+  const deps = await withRunner(t, async (p, {id}) => {
     seen.push(id)
     if (seen.length === 1) t.not(await planJob(p.db, {kind, slot: 'one'}), id)
     return {}
   })
-  const first = await planJob(parts.db, {kind, slot: 'one', runAt: new Date(Date.now() + 60_000).toISOString()})
-  t.is(await planJob(parts.db, {kind, slot: 'one'}), first)
-  t.not(await planJob(parts.db, {kind, slot: 'another', runAt: '2999-01-01T00:00:00.000Z'}), first)
-  t.is((await runJobs(parts)).length, 2)
+  const first = await planJob(deps.db, {kind, slot: 'one', runAt: new Date(Date.now() + 60_000).toISOString()})
+  t.is(await planJob(deps.db, {kind, slot: 'one'}), first)
+  t.not(await planJob(deps.db, {kind, slot: 'another', runAt: '2999-01-01T00:00:00.000Z'}), first)
+  t.is((await runJobs(deps)).length, 2)
   t.is(seen.length, 2)
 })
 
 test('a refusal fails the job in its own words and is not tried again', async (t) => {
-  const parts = await withRunner(t, async () => {
+  const deps = await withRunner(t, async () => {
     throw new Refusal('conflict', {key: 'refusal.sentTwice'})
   })
-  const id = await planJob(parts.db, {kind})
-  await runJobs(parts)
-  t.like(await jobRow(parts, id), {state: 'failed', error: '{"key":"refusal.sentTwice"}', attempts: 1})
+  const id = await planJob(deps.db, {kind})
+  await runJobs(deps)
+  t.like(await jobRow(deps, id), {state: 'failed', error: '{"key":"refusal.sentTwice"}', attempts: 1})
 })
 
 test('any other fault is tried three times, each time later, then the job has failed', async (t) => {
   let tries = 0
-  const parts = await withRunner(t, async () => {
+  const deps = await withRunner(t, async () => {
     tries++
     throw new Error('broken')
   })
-  const id = await planJob(parts.db, {kind})
-  await runJobs(parts)
-  t.is((await jobRow(parts, id)).state, 'waiting')
-  t.deepEqual(await runJobs(parts), [], 'not at once')
-  await runJobs(later(parts, 40))
-  await runJobs(later(parts, 200))
+  const id = await planJob(deps.db, {kind})
+  await runJobs(deps)
+  t.is((await jobRow(deps, id)).state, 'waiting')
+  t.deepEqual(await runJobs(deps), [], 'not at once')
+  await runJobs(later(deps, 40))
+  await runJobs(later(deps, 200))
   t.is(tries, 3)
-  const job = await jobRow(parts, id)
+  const job = await jobRow(deps, id)
   t.like(job, {state: 'failed', attempts: 3})
   t.is(JSON.parse(job.error ?? '').key, 'job.error.fault')
 })
 
 test('a job acts as the account that asked, with its grants of today', async (t) => {
   const seen: unknown[] = []
-  const parts = await withRunner(t, async (_, {caller}) => {
+  const deps = await withRunner(t, async (_, {caller}) => {
     seen.push(
       caller.actor.accountId,
       caller.actor.grants.map(({role}) => role),
@@ -96,54 +96,54 @@ test('a job acts as the account that asked, with its grants of today', async (t)
     )
     return {}
   })
-  const asker = await person(parts, {roles: ['administrator']})
-  await planJob(parts.db, {kind, accountId: asker.accountId})
-  await runJobs(parts)
+  const asker = await person(deps, {roles: ['administrator']})
+  await planJob(deps.db, {kind, accountId: asker.accountId})
+  await runJobs(deps)
   t.deepEqual(seen, [asker.accountId, ['administrator'], true])
-  await parts.db.updateTable('roleGrant').set({revokedAt: parts.clock.now()}).execute()
-  await planJob(parts.db, {kind, accountId: asker.accountId})
-  await runJobs(parts)
+  await deps.db.updateTable('roleGrant').set({revokedAt: deps.clock.now()}).execute()
+  await planJob(deps.db, {kind, accountId: asker.accountId})
+  await runJobs(deps)
   t.deepEqual(seen.slice(3), [asker.accountId, [], false])
 })
 
 test('the job of an account that was closed meanwhile is not done', async (t) => {
-  const parts = await withRunner(t, async () => t.fail() as never)
-  const {accountId} = await person(parts)
-  const id = await planJob(parts.db, {kind, accountId})
-  await parts.db.updateTable('account').set({closedAt: parts.clock.now()}).execute()
-  await runJobs(parts)
-  t.like(await jobRow(parts, id), {state: 'failed', error: '{"key":"job.error.accountClosed"}'})
+  const deps = await withRunner(t, async () => t.fail() as never)
+  const {accountId} = await person(deps)
+  const id = await planJob(deps.db, {kind, accountId})
+  await deps.db.updateTable('account').set({closedAt: deps.clock.now()}).execute()
+  await runJobs(deps)
+  t.like(await jobRow(deps, id), {state: 'failed', error: '{"key":"job.error.accountClosed"}'})
 })
 
 test('jobs that ended ninety days ago are forgotten, with what they were asked', async (t) => {
-  const parts = await testParts(t, {slices: [jobs]})
-  const old = await planJob(parts.db, {kind: 'gone', payload: {name: 'สมชาย'}})
-  const recent = await planJob(parts.db, {kind: 'gone'})
+  const deps = await testDeps(t, {slices: [jobs]})
+  const old = await planJob(deps.db, {kind: 'gone', payload: {name: 'สมชาย'}})
+  const recent = await planJob(deps.db, {kind: 'gone'})
   const ended = (id: string, days: number) =>
-    parts.db
+    deps.db
       .updateTable('job')
       .set({state: 'done', finishedAt: new Date(Date.now() - days * 86_400_000).toISOString()})
       .where('id', '=', id)
       .execute()
   await ended(old, 91)
   await ended(recent, 89)
-  await planJob(parts.db, {kind: 'jobs.forget'})
-  await runJobs(parts)
-  const left = await parts.db.selectFrom('job').select('id').where('kind', '=', 'gone').execute()
+  await planJob(deps.db, {kind: 'jobs.forget'})
+  await runJobs(deps)
+  const left = await deps.db.selectFrom('job').select('id').where('kind', '=', 'gone').execute()
   t.deepEqual(left, [{id: recent}])
 })
 
 test('the page of a record can say how far its job is, whoever asked for it', async (t) => {
   const seen: unknown[] = []
-  const parts = await withRunner(t, async (p, {id, progress}) => {
+  const deps = await withRunner(t, async (p, {id, progress}) => {
     progress(0.4, {key: 'job.state.running'})
     seen.push(await jobProgress(p.db, id))
     throw new Refusal('conflict', {key: 'refusal.conflict'})
   })
-  const id = await planJob(parts.db, {kind})
-  t.like(await jobProgress(parts.db, id), {state: 'waiting', percent: 0, said: null, error: null})
-  await runJobs(parts)
+  const id = await planJob(deps.db, {kind})
+  t.like(await jobProgress(deps.db, id), {state: 'waiting', percent: 0, said: null, error: null})
+  await runJobs(deps)
   t.deepEqual(seen, [{state: 'running', percent: 40, said: {key: 'job.state.running'}, error: null}])
-  t.like(await jobProgress(parts.db, id), {state: 'failed', error: {key: 'refusal.conflict'}})
-  t.is(await jobProgress(parts.db, 'nobody knows it'), null)
+  t.like(await jobProgress(deps.db, id), {state: 'failed', error: {key: 'refusal.conflict'}})
+  t.is(await jobProgress(deps.db, 'nobody knows it'), null)
 })

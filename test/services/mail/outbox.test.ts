@@ -12,7 +12,7 @@ import {planJob, runJobs} from '#services/jobs'
 import {forgetMailAbout, type Mail, mailAbout, queueMail, sendDue} from '#services/mail'
 import {keepSending} from '#services/mail/keep-sending.ts'
 import {dueMail, holdMail} from '#services/mail/outbox.store.ts'
-import {partsOn, serve, testParts} from '../../support/app.ts'
+import {depsOn, serve, testDeps} from '../../support/app.ts'
 import {emptyAddress, onceOf} from '../../support/database.ts'
 import {person} from '../../support/people.ts'
 import {giveAddress, minutesLater, withMail} from '../../support/smtp.ts'
@@ -21,19 +21,19 @@ const once = onceOf(test)
 const day = 24 * 60
 
 async function office(t: ExecutionContext, options: SMTPServerOptions = {}) {
-  const parts = await testParts(t)
-  const smtp = await withMail(t, parts, undefined, options)
-  const {accountId, caller, cookie} = await person(parts)
-  await giveAddress(parts, accountId, 'somchai@example.go.th')
+  const deps = await testDeps(t)
+  const smtp = await withMail(t, deps, undefined, options)
+  const {accountId, caller, cookie} = await person(deps)
+  await giveAddress(deps, accountId, 'somchai@example.go.th')
   const about = {subject: 'Letter', id: newId()}
   const usual = {to: {accountId}, subject: 'เชิญประชุม', text: 'เรียน กรรมการ', about}
   const queue = (...mails: Partial<Mail>[]) =>
-    inWork(parts, caller, async (work) => {
-      for (const mail of mails) await queueMail(work, parts, {...usual, ...mail})
+    inWork(deps, caller, async (work) => {
+      for (const mail of mails) await queueMail(work, deps, {...usual, ...mail})
     })
-  const fates = async () => (await mailAbout(parts.db, parts.keys, about)).map(({state, why}) => `${state} ${why}`)
-  const pieces = () => parts.db.selectFrom('mailPiece').select('bytes').execute()
-  return {parts, smtp, accountId, caller, cookie, about, usual, queue, fates, pieces}
+  const fates = async () => (await mailAbout(deps.db, deps.keys, about)).map(({state, why}) => `${state} ${why}`)
+  const pieces = () => deps.db.selectFrom('mailPiece').select('bytes').execute()
+  return {deps, smtp, accountId, caller, cookie, about, usual, queue, fates, pieces}
 }
 
 const many = (count: number) => Array.from({length: count}, (_, at) => ({to: {address: `n${at}@example.go.th`}}))
@@ -52,8 +52,8 @@ test('a mail goes once, over TLS, with its Thai subject, text and files, and wha
 })
 
 test('nothing goes for work that was rolled back, twice for one key, too late, or about a forgotten record', async (t) => {
-  const {parts, smtp, caller, usual, about, queue} = await office(t)
-  const failing = inWork(parts, caller, (work) => queueMail(work, parts, usual).then(() => Promise.reject(new Error())))
+  const {deps, smtp, caller, usual, about, queue} = await office(t)
+  const failing = inWork(deps, caller, (work) => queueMail(work, deps, usual).then(() => Promise.reject(new Error())))
   await t.throwsAsync(failing)
   await queue(
     {once: 'a'},
@@ -63,7 +63,7 @@ test('nothing goes for work that was rolled back, twice for one key, too late, o
   )
   t.deepEqual((await smtp.deliver()).map(({rcpt}) => rcpt).sort(), ['b@example.go.th', 'somchai@example.go.th'])
   await queue({})
-  await inWork(parts, caller, (work) => forgetMailAbout(work.db, about.subject, [about.id]))
+  await inWork(deps, caller, (work) => forgetMailAbout(work.db, about.subject, [about.id]))
   t.deepEqual(await smtp.deliver(), [])
 })
 
@@ -79,33 +79,33 @@ once('what is typed into a subject or an address adds no header and no addressee
 })
 
 test('two programs on one database send each mail once, over a few connections', async (t) => {
-  const {parts, smtp, queue} = await office(t)
+  const {deps, smtp, queue} = await office(t)
   await queue(...many(40))
-  await Promise.all([sendDue(parts), sendDue({...parts})])
+  await Promise.all([sendDue(deps), sendDue({...deps})])
   t.deepEqual([smtp.received.length, new Set(smtp.received.map(({rcpt}) => rcpt)).size], [40, 40])
   t.true(smtp.connections <= 8)
 })
 
 test('the mail of a program that died is taken over when its lease ends', async (t) => {
-  const {parts, smtp, queue} = await office(t)
+  const {deps, smtp, queue} = await office(t)
   await queue({})
   const soon = new Date(Date.now() + 5 * 60_000).toISOString()
-  for (const mail of await dueMail(parts.db, parts.clock.now())) await holdMail(parts.db, mail, newId(), soon)
+  for (const mail of await dueMail(deps.db, deps.clock.now())) await holdMail(deps.db, mail, newId(), soon)
   t.is((await smtp.deliver()).length, 0)
-  minutesLater(parts, 6)
+  minutesLater(deps, 6)
   t.is((await smtp.deliver()).length, 1)
 })
 
 test('while the server is down for a day the pauses grow, and then everything goes', async (t) => {
-  const {parts, smtp, queue, fates} = await office(t)
+  const {deps, smtp, queue, fates} = await office(t)
   smtp.mode = 'down'
   await queue(...many(12))
   const pauses: number[] = []
   while (pauses.length < 8) {
     await smtp.deliver()
-    const rows = await parts.db.selectFrom('mail').select('dueAt').orderBy('dueAt', 'desc').execute()
-    pauses.push(Math.ceil((Date.parse(rows[0]?.dueAt ?? '') - Date.parse(parts.clock.now())) / 60_000))
-    minutesLater(parts, pauses.length === 8 ? day : (pauses.at(-1) ?? 0))
+    const rows = await deps.db.selectFrom('mail').select('dueAt').orderBy('dueAt', 'desc').execute()
+    pauses.push(Math.ceil((Date.parse(rows[0]?.dueAt ?? '') - Date.parse(deps.clock.now())) / 60_000))
+    minutesLater(deps, pauses.length === 8 ? day : (pauses.at(-1) ?? 0))
   }
   t.deepEqual(pauses, [1, 2, 4, 8, 16, 32, 60, 60])
   t.deepEqual(new Set(await fates()), new Set(['waiting down']))
@@ -117,16 +117,16 @@ test('while the server is down for a day the pauses grow, and then everything go
 })
 
 test('after five days a mail has failed, two weeks later its content is gone, and at last its row', async (t) => {
-  const {parts, smtp, queue, fates, pieces} = await office(t)
+  const {deps, smtp, queue, fates, pieces} = await office(t)
   smtp.mode = 'down'
   await queue({}, {about: undefined as never})
   const later = async (days: number) => {
     await smtp.deliver()
-    minutesLater(parts, days * day + 1)
+    minutesLater(deps, days * day + 1)
     await smtp.deliver()
-    await planJob(parts.db, {kind: 'mail.forget'})
-    await runJobs(parts)
-    return [await fates(), (await pieces()).length, (await parts.db.selectFrom('mail').select('id').execute()).length]
+    await planJob(deps.db, {kind: 'mail.forget'})
+    await runJobs(deps)
+    return [await fates(), (await pieces()).length, (await deps.db.selectFrom('mail').select('id').execute()).length]
   }
   t.deepEqual(await later(5), [['failed down'], 2, 2])
   t.deepEqual(await later(14), [['dropped down'], 0, 2])
@@ -134,13 +134,13 @@ test('after five days a mail has failed, two weeks later its content is gone, an
 })
 
 test('a refused address stops nobody else, and one refused for now is tried again', async (t) => {
-  const {parts, smtp, queue, fates} = await office(t)
+  const {deps, smtp, queue, fates} = await office(t)
   smtp.refuse.set('n0@example.go.th', 550).set('n1@example.go.th', 450)
   await queue(...many(3))
   t.is((await smtp.deliver()).length, 1)
   t.deepEqual(await fates(), ['failed refused', 'waiting later', 'sent null'])
   smtp.refuse.clear()
-  minutesLater(parts, 2)
+  minutesLater(deps, 2)
   t.deepEqual(
     (await smtp.deliver()).map(({rcpt}) => rcpt),
     ['n1@example.go.th'],
@@ -148,12 +148,12 @@ test('a refused address stops nobody else, and one refused for now is tried agai
 })
 
 test('the address is looked up when the mail is sent: a changed one is followed, a closed account gets nothing', async (t) => {
-  const {parts, smtp, accountId, queue, fates} = await office(t)
-  const [closed, bare] = [await person(parts), await person(parts)]
-  await giveAddress(parts, closed.accountId, 'gone@example.go.th')
+  const {deps, smtp, accountId, queue, fates} = await office(t)
+  const [closed, bare] = [await person(deps), await person(deps)]
+  await giveAddress(deps, closed.accountId, 'gone@example.go.th')
   await queue({}, {to: {accountId: closed.accountId}}, {to: {accountId: bare.accountId}})
-  await giveAddress(parts, accountId, 'new@example.go.th')
-  await parts.db.updateTable('account').set({closedAt: parts.clock.now()}).where('id', '=', closed.accountId).execute()
+  await giveAddress(deps, accountId, 'new@example.go.th')
+  await deps.db.updateTable('account').set({closedAt: deps.clock.now()}).where('id', '=', closed.accountId).execute()
   t.deepEqual(
     (await smtp.deliver()).map(({rcpt}) => rcpt),
     ['new@example.go.th'],
@@ -162,21 +162,21 @@ test('the address is looked up when the mail is sent: a changed one is followed,
 })
 
 test('a server that hangs holds up no page and no job, and the mail comes again under the same Message-ID', async (t) => {
-  const {parts, smtp, cookie, queue, fates} = await office(t)
+  const {deps, smtp, cookie, queue, fates} = await office(t)
   smtp.mode = 'hang-after-data'
   await queue({})
   const closing = new AbortController()
-  const sending = sendDue(parts, {closing: closing.signal})
+  const sending = sendDue(deps, {closing: closing.signal})
   while (smtp.received.length === 0) await pause(10)
-  t.is((await (await serve(t, parts)).as(cookie).get('/account')).status, 200)
-  await planJob(parts.db, {kind: 'jobs.forget'})
-  t.is((await runJobs(parts)).length, 1)
+  t.is((await (await serve(t, deps)).as(cookie).get('/account')).status, 200)
+  await planJob(deps.db, {kind: 'jobs.forget'})
+  t.is((await runJobs(deps)).length, 1)
   t.deepEqual(await fates(), ['waiting null'])
   closing.abort()
   await sending
   t.deepEqual(await fates(), ['waiting silent'])
   smtp.mode = 'up'
-  minutesLater(parts, 2)
+  minutesLater(deps, 2)
   const [again] = await smtp.deliver()
   t.regex(again?.messageId ?? '', /^<\w+@example\.go\.th>$/)
   t.is(again?.messageId, smtp.received[0]?.messageId)
@@ -198,18 +198,18 @@ once(
       ['sent null', {authOptional: true}, {tls: 'none', ca: null, auth: null}],
     ]
     for (const [fate, options, config] of cases) {
-      const {parts, smtp, queue, fates} = await office(t, options)
+      const {deps, smtp, queue, fates} = await office(t, options)
       Object.assign(smtp.config, config)
       await queue({})
-      await sendDue(parts, options.onConnect ? {patienceMs: 100} : {})
+      await sendDue(deps, options.onConnect ? {patienceMs: 100} : {})
       t.deepEqual([await fates(), smtp.received.length], [[fate], fate === 'sent null' ? 1 : 0], JSON.stringify(config))
     }
   },
 )
 
 once('the program sends by itself until it is stopped', async (t) => {
-  const {parts, queue, fates} = await office(t)
-  const stop = keepSending(parts, 10)
+  const {deps, queue, fates} = await office(t)
+  const stop = keepSending(deps, 10)
   await queue({})
   while ((await fates())[0] === 'waiting null') await pause(10)
   await stop()
@@ -217,16 +217,16 @@ once('the program sends by itself until it is stopped', async (t) => {
 })
 
 test('a restored backup does not send what waited in it', async (t) => {
-  const {parts, smtp, about, queue} = await office(t)
+  const {deps, smtp, about, queue} = await office(t)
   const folder = mkdtempSync(join(tmpdir(), 'mukda-mail-'))
   t.teardown(() => rmSync(folder, {recursive: true}))
   await queue({})
-  const {file} = await makeBackup(parts, join(folder, 'backup'))
+  const {file} = await makeBackup(deps, join(folder, 'backup'))
   const db = openDatabase(await emptyAddress())
   t.teardown(() => db.destroy())
-  await restoreBackup(db, parts.keys, file)
-  const restored = partsOn(db, {keys: parts.keys})
+  await restoreBackup(db, deps.keys, file)
+  const restored = depsOn(db, {keys: deps.keys})
   restored.config.mail = smtp.config
   t.is(await sendDue(restored), 0)
-  t.like(await mailAbout(db, parts.keys, about), [{state: 'dropped', why: 'restored'}])
+  t.like(await mailAbout(db, deps.keys, about), [{state: 'dropped', why: 'restored'}])
 })

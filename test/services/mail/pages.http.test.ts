@@ -1,32 +1,32 @@
 import test, {type ExecutionContext} from 'ava'
 import {inWork} from '#core'
 import {accountOfConfirmedAddress, type Mail, queueMail, sendDue} from '#services/mail'
-import {type Client, serve, testParts} from '../../support/app.ts'
+import {type Client, serve, testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
 import {giveAddress, minutesLater, type Received, withMail} from '../../support/smtp.ts'
 
 async function office(t: ExecutionContext, demo = false) {
-  const parts = await testParts(t, {demo})
-  const nobody = await serve(t, parts)
+  const deps = await testDeps(t, {demo})
+  const nobody = await serve(t, deps)
   const [somchai, administrator] = [
-    await person(parts, {name: 'สมชาย ใจดี'}),
-    await person(parts, {roles: ['administrator']}),
+    await person(deps, {name: 'สมชาย ใจดี'}),
+    await person(deps, {roles: ['administrator']}),
   ]
   const queue = (mail: Partial<Mail> = {}) =>
-    inWork(parts, somchai.caller, (work) =>
-      queueMail(work, parts, {to: {accountId: somchai.accountId}, subject: 'หัวเรื่องลับ', text: 'เนื้อความลับ', ...mail}),
+    inWork(deps, somchai.caller, (work) =>
+      queueMail(work, deps, {to: {accountId: somchai.accountId}, subject: 'หัวเรื่องลับ', text: 'เนื้อความลับ', ...mail}),
     )
-  return {parts, queue, id: somchai.accountId, he: nobody.as(somchai.cookie), admin: nobody.as(administrator.cookie)}
+  return {deps, queue, id: somchai.accountId, he: nobody.as(somchai.cookie), admin: nobody.as(administrator.cookie)}
 }
 
 const tokenOf = (mail?: Received) => new URL(mail?.links[0] ?? '').searchParams.get('token') ?? ''
 const confirm = (client: Client, mail?: Received) => client.post('/account/mail/confirmation', {token: tokenOf(mail)})
 
 test('an address counts once its owner has confirmed the link, and the old one is told', async (t) => {
-  const {parts, id, he, admin} = await office(t)
+  const {deps, id, he, admin} = await office(t)
   t.notRegex((await he.get('/account')).text, /\/account\/mail/)
-  const smtp = await withMail(t, parts)
-  await giveAddress(parts, id, 'old@example.go.th')
+  const smtp = await withMail(t, deps)
+  await giveAddress(deps, id, 'old@example.go.th')
   t.is((await he.post('/account/mail', {email: ' New@Example.go.th '})).status, 303)
   const [link] = await smtp.deliver()
   t.is(link?.rcpt, 'new@example.go.th')
@@ -34,27 +34,27 @@ test('an address counts once its owner has confirmed the link, and the old one i
   t.is((await he.get(`/account/mail/confirmation?token=${tokenOf(link)}`)).status, 200)
   t.is((await confirm(admin, link)).status, 409)
   t.is((await he.post('/account/mail/confirmation', {token: 'x'})).status, 409)
-  t.is(await accountOfConfirmedAddress(parts.db, 'new@example.go.th'), null)
+  t.is(await accountOfConfirmedAddress(deps.db, 'new@example.go.th'), null)
   t.is((await confirm(he, link)).status, 303)
-  t.is(await accountOfConfirmedAddress(parts.db, 'NEW@example.go.th'), id)
+  t.is(await accountOfConfirmedAddress(deps.db, 'NEW@example.go.th'), id)
   t.is((await confirm(he, link)).status, 409)
   const [told] = await smtp.deliver()
   t.is(told?.rcpt, 'old@example.go.th')
   t.regex(told?.text ?? '', /ถูกเปลี่ยนเป็น n…@example\.go\.th/)
   await he.post('/account/mail/removal')
   t.like(await smtp.deliver(), [{rcpt: 'new@example.go.th'}])
-  t.is(await accountOfConfirmedAddress(parts.db, 'new@example.go.th'), null)
+  t.is(await accountOfConfirmedAddress(deps.db, 'new@example.go.th'), null)
 })
 
 test('an address that two accounts share names neither', async (t) => {
-  const {parts, id} = await office(t)
-  for (const each of [id, (await person(parts)).accountId]) await giveAddress(parts, each, 'desk@example.go.th')
-  t.is(await accountOfConfirmedAddress(parts.db, 'desk@example.go.th'), null)
+  const {deps, id} = await office(t)
+  for (const each of [id, (await person(deps)).accountId]) await giveAddress(deps, each, 'desk@example.go.th')
+  t.is(await accountOfConfirmedAddress(deps.db, 'desk@example.go.th'), null)
 })
 
 test('a wrong address is refused at its field; only the latest link holds, for a day; five are sent a day', async (t) => {
-  const {parts, he} = await office(t)
-  const smtp = await withMail(t, parts)
+  const {deps, he} = await office(t)
+  const smtp = await withMail(t, deps)
   for (const email of [
     '',
     'สมชาย@example.go.th',
@@ -72,7 +72,7 @@ test('a wrong address is refused at its field; only the latest link holds, for a
   t.is(sixth.status, 429)
   t.regex(sixth.text, /value="a6@example.go.th"/)
   t.is((await confirm(he, smtp.received[3])).status, 409)
-  await parts.db
+  await deps.db
     .updateTable('mailConfirmation')
     .set({askedAt: new Date(Date.now() - 86_500_000).toISOString()})
     .execute()
@@ -81,9 +81,9 @@ test('a wrong address is refused at its field; only the latest link holds, for a
 })
 
 test('a person is told that his address is refused, and gets that mail when he has confirmed another', async (t) => {
-  const {parts, id, he, queue} = await office(t)
-  const smtp = await withMail(t, parts)
-  await giveAddress(parts, id, 'old@example.go.th')
+  const {deps, id, he, queue} = await office(t)
+  const smtp = await withMail(t, deps)
+  await giveAddress(deps, id, 'old@example.go.th')
   smtp.refuse.set('old@example.go.th', 550)
   await queue()
   await smtp.deliver()
@@ -95,9 +95,9 @@ test('a person is told that his address is refused, and gets that mail when he h
 })
 
 test('the administrator sees who was not reached and why, nothing of what it says, and has it tried again', async (t) => {
-  const {parts, id, he, admin, queue} = await office(t)
-  const smtp = await withMail(t, parts)
-  await giveAddress(parts, id, 'somchai@example.go.th')
+  const {deps, id, he, admin, queue} = await office(t)
+  const smtp = await withMail(t, deps)
+  await giveAddress(deps, id, 'somchai@example.go.th')
   smtp.refuse.set('somchai@example.go.th', 550).set('outsider@other.example', 550)
   const seen = async () => {
     const {lead, unreached, withoutCount} = (await admin.getJson('/health/mail')).json()
@@ -132,8 +132,8 @@ test('the administrator sees who was not reached and why, nothing of what it say
 })
 
 test('a test mail tells the administrator what the server said', async (t) => {
-  const {parts, admin} = await office(t)
-  const smtp = await withMail(t, parts)
+  const {deps, admin} = await office(t)
+  const smtp = await withMail(t, deps)
   t.is((await admin.post('/health/mail/test', {email: 'x'})).status, 422)
   smtp.mode = 'down'
   await admin.post('/health/mail/test', {email: 'it@example.go.th'})
@@ -144,7 +144,7 @@ test('a test mail tells the administrator what the server said', async (t) => {
   })
   smtp.mode = 'up'
   await admin.post('/health/mail/test', {email: 'it@example.go.th'})
-  minutesLater(parts, 2)
+  minutesLater(deps, 2)
   t.is((await smtp.deliver()).length, 1)
   const page = await admin.get('/health/mail')
   t.regex(page.text, /เซิร์ฟเวอร์รับอีเมลถึง it@example/)
@@ -153,11 +153,11 @@ test('a test mail tells the administrator what the server said', async (t) => {
 })
 
 test('in the demo a mail stands on a page, for its addressee alone', async (t) => {
-  const {parts, id, he, admin, queue} = await office(t, true)
-  await giveAddress(parts, id, 'somchai@mukdahan.example')
+  const {deps, id, he, admin, queue} = await office(t, true)
+  await giveAddress(deps, id, 'somchai@mukdahan.example')
   const attachments = [{name: 'หนังสือ.txt', type: 'text/plain', bytes: Buffer.from('แนบ')}]
   await queue({text: '<b>ดู</b> http://127.0.0.1:3000/jobs', attachments})
-  await sendDue(parts)
+  await sendDue(deps)
   t.regex((await he.get('/account/mail/inbox')).text, /&lt;b&gt;ดู&lt;\/b&gt; <a href="\/jobs">/)
   const [{files}] = (await he.getJson('/account/mail/inbox')).json().mails
   t.is((await he.get(files[0].href)).text, 'แนบ')

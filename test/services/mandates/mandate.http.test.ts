@@ -75,7 +75,7 @@ test('nobody records an order for himself, or confirms one', async (t) => {
   const address = made.location ?? ''
   t.is((await read(deputy, address)).confirm, null)
   t.is((await deputy.client.post(`${address}/confirmation`, {version: '1'})).status, 403)
-  const waits = (await office.parts.db.selectFrom('mandate').select('confirmedAt').execute()).map(
+  const waits = (await office.deps.db.selectFrom('mandate').select('confirmedAt').execute()).map(
     (row) => row.confirmedAt,
   )
   t.deepEqual(waits, [null])
@@ -156,7 +156,7 @@ test('the order’s scan stands with it; an order with something else instead is
   const {client} = office.governor
   const bad = await client.upload('/mandates', fields, {field: 'scan', name: 'คำสั่ง.pdf', bytes: samples.exe})
   t.is(bad.status, 422)
-  t.deepEqual(await office.parts.db.selectFrom('mandate').select('id').execute(), [])
+  t.deepEqual(await office.deps.db.selectFrom('mandate').select('id').execute(), [])
   const good = await client.upload('/mandates', fields, {field: 'scan', name: 'คำสั่ง.pdf', bytes: samples.pdf})
   t.is(good.status, 303)
   t.is((await read(delegate, good.location ?? '')).files[0].name, 'คำสั่ง.pdf')

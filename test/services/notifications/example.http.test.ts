@@ -10,16 +10,16 @@ import {signedIn} from '../../support/people.ts'
 const words = translator('th')
 
 onceOf(test)('each notice of the example leads only to what its reader may read, and names nothing', async (t) => {
-  const parts = await seeded(t, exampleProvince)
-  const nobody = await serve(t, parts)
-  const mails = await (await withNotices(t, parts, nobody.url)).morning(parts.clock.today())
-  const accounts = await parts.db.selectFrom('account').selectAll().where('closedAt', 'is', null).execute()
-  const surnames = (await parts.db.selectFrom('official').select(['firstName', 'surname']).execute()).map(
+  const deps = await seeded(t, exampleProvince)
+  const nobody = await serve(t, deps)
+  const mails = await (await withNotices(t, deps, nobody.url)).morning(deps.clock.today())
+  const accounts = await deps.db.selectFrom('account').selectAll().where('closedAt', 'is', null).execute()
+  const surnames = (await deps.db.selectFrom('official').select(['firstName', 'surname']).execute()).map(
     ({firstName, surname}) => `${firstName} ${surname}`,
   )
   t.true(mails.length >= 15, `${mails.length} mails`)
   for (const {id, accountName} of accounts) {
-    const client = await signedIn(parts, nobody, accountName)
+    const client = await signedIn(deps, nobody, accountName)
     const {days, awaits} = (await client.getJson('/')).json()
     const mine: {href: string}[] = [...awaits, ...days.flatMap(({items}: {items: object[]}) => items)]
     const own = mails.filter(({rcpt}) => rcpt === mailOf(id))
@@ -35,13 +35,13 @@ onceOf(test)('each notice of the example leads only to what its reader may read,
       t.not((await nobody.get(path)).status, 200, path)
     }
 
-    const actor = await actorOfAccount(parts.db, id, parts.clock.today())
+    const actor = await actorOfAccount(deps.db, id, deps.clock.today())
     if (!actor) throw new Error(accountName)
-    const caller = {actor, ability: await parts.abilityOf(actor), address: null, requestId: null}
+    const caller = {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
     const hidden = [...surnames, ...accounts.map(({name}) => name).filter((name) => name.includes(' '))]
-    for (const slice of parts.slices) {
-      const tasks = (await slice.tasks?.(parts, caller)) ?? []
-      const labels = [...tasks, ...((await slice.tiles?.(parts, caller)) ?? [])].map(({label}) => label)
+    for (const slice of deps.slices) {
+      const tasks = (await slice.tasks?.(deps, caller)) ?? []
+      const labels = [...tasks, ...((await slice.tiles?.(deps, caller)) ?? [])].map(({label}) => label)
       const values = [...labels, ...tasks.map(({about}) => about)].flatMap(({values}) => Object.values(values ?? {}))
       hidden.push(...values.map(String).filter((it) => it.length > 8 && /[ก-๙]/.test(it)))
       if (slice.discreet) hidden.push(...tasks.map(({label}) => words(label.key, label.values)))

@@ -5,7 +5,7 @@ import {planJob, runJobs} from '#services/jobs'
 import {usual} from '#services/notifications/notice.ts'
 import {digestJob} from '#services/notifications/planning.ts'
 import type {Task, Tile} from '#services/tasks'
-import {serve, testParts} from '../../support/app.ts'
+import {serve, testDeps} from '../../support/app.ts'
 import {read, send} from '../../support/audit-plans.ts'
 import {docketOffice} from '../../support/dockets.ts'
 import {auditedAgency} from '../../support/follow-up.ts'
@@ -38,21 +38,21 @@ async function desk(t: ExecutionContext) {
       return actor.accountId === me.accountId ? work.tasks : []
     },
   }
-  const parts = await testParts(t, {
+  const deps = await testDeps(t, {
     slices: [...slices.filter((it) => !it.tiles || ['notice', 'settings'].includes(it.name)), slice],
   })
-  const me = await person(parts, {roles: ['auditor', 'hr-officer', 'front-office']})
-  const bystander = await person(parts)
-  const notices = await withNotices(t, parts)
-  const client = (await serve(t, parts)).as(me.cookie)
+  const me = await person(deps, {roles: ['auditor', 'hr-officer', 'front-office']})
+  const bystander = await person(deps)
+  const notices = await withNotices(t, deps)
+  const client = (await serve(t, deps)).as(me.cookie)
   const change = (then = () => {}) =>
-    inWork(parts, me.caller, async ({record, flush}) => {
+    inWork(deps, me.caller, async ({record, flush}) => {
       record({type: 'test.unit.changed', subject: 'Unit', subjectId: '01ARZ3NDEKTSV4RRFFQ69G5FAV'})
       await flush()
       then()
     })
   const changed = () => change().then(notices.soon)
-  return {parts, me, bystander, work, client, change, changed, ...notices}
+  return {deps, me, bystander, work, client, change, changed, ...notices}
 }
 
 test('a backlog is one short mail, for somebody with three roles too, and nothing is told twice', async (t) => {
@@ -94,8 +94,8 @@ test('a deadline is told the weekday before, and once more when it has passed', 
 })
 
 test('a deadline after a holiday of the office is told on the last working day', async (t) => {
-  const {parts, work, client, morning} = await desk(t)
-  const head = client.as((await person(parts, {roles: ['hr-head']})).cookie)
+  const {deps, work, client, morning} = await desk(t)
+  const head = client.as((await person(deps, {roles: ['hr-head']})).cookie)
   await head.post('/settings/holidays', {day: '22/1/2570', name: 'งานมุกดาหาร', reason: 'ประกาศจังหวัด'})
   work.tasks = [task('/t', {dueOn: '2027-01-25'})]
   await morning('2027-01-20')
@@ -120,40 +120,40 @@ test('a count is news when it grows or one came as another went, and not when it
 })
 
 test('a change that fails tells nobody; one that holds asks only whom it may concern', async (t) => {
-  const {parts, work, me, bystander, change, changed, soon, morning} = await desk(t)
+  const {deps, work, me, bystander, change, changed, soon, morning} = await desk(t)
   work.tasks = [task('/t', {notice: 'asked'})]
   await t.throwsAsync(change(() => t.is(JSON.parse('{'), 0)))
   t.deepEqual([await soon(), work.asked], [[], []])
   t.is((await changed()).length, 1)
   t.deepEqual(work.asked, [me.accountId])
-  t.deepEqual(await parts.db.selectFrom('noticeChange').selectAll().execute(), [])
+  t.deepEqual(await deps.db.selectFrom('noticeChange').selectAll().execute(), [])
   await morning('2027-01-16')
   t.true(work.asked.includes(bystander.accountId))
 })
 
 test('a slice that fails makes no old thing new, and a server that is down loses nothing', async (t) => {
-  const {parts, work, smtp, changed, soon} = await desk(t)
+  const {deps, work, smtp, changed, soon} = await desk(t)
   work.tasks = [task('/t', {notice: 'asked'})]
   smtp.mode = 'down'
   t.deepEqual(await changed(), [])
   work.fails = true
   await changed()
   ;[work.fails, smtp.mode] = [false, 'up']
-  minutesLater(parts, 24 * 60)
+  minutesLater(deps, 24 * 60)
   t.deepEqual([(await changed()).length, await soon()], [1, []])
 })
 
 test('digests plan the next ones for 07:00, and without mail nothing is noted or planned', async (t) => {
-  const {parts, change, morning} = await desk(t)
-  const waiting = () => parts.db.selectFrom('job').select(['kind', 'runAt']).where('state', '=', 'waiting').execute()
+  const {deps, change, morning} = await desk(t)
+  const waiting = () => deps.db.selectFrom('job').select(['kind', 'runAt']).where('state', '=', 'waiting').execute()
   await morning('2027-01-16')
   t.deepEqual(
     (await waiting()).map(({kind, runAt}) => [kind, runAt.slice(11)]),
     [[digestJob, '00:00:00.000Z']],
   )
-  parts.config.mail = null
-  await planJob(parts.db, {kind: digestJob, slot: digestJob})
-  await runJobs(parts)
+  deps.config.mail = null
+  await planJob(deps.db, {kind: digestJob, slot: digestJob})
+  await runJobs(deps)
   await change()
   t.deepEqual(await waiting(), [])
 })
@@ -169,8 +169,8 @@ test('choices are kept, wrong ones are refused at their field, and a second tab 
 })
 
 test('an agency is told of a request with its day and address, and no other agency is', async (t) => {
-  const {parts, auditor, contact, stranger, address} = await auditedAgency(t)
-  const {soon} = await withNotices(t, parts)
+  const {deps, auditor, contact, stranger, address} = await auditedAgency(t)
+  const {soon} = await withNotices(t, deps)
   await send(t, auditor, `${address}/requests`, {what: 'ใบสำคัญคำลับ', askedOn: '15/1/2570', dueOn: '29/1/2570'})
   const mails = await soon()
   const [{href}] = (await read(contact, '/audits')).requests
@@ -182,8 +182,8 @@ test('an agency is told of a request with its day and address, and no other agen
 })
 
 test('members are told of a meeting when it is called, and again when it is postponed', async (t) => {
-  const {parts, secretary, committeeId, members} = await committeeOf(t, {members: 3})
-  const {soon} = await withNotices(t, parts)
+  const {deps, secretary, committeeId, members} = await committeeOf(t, {members: 3})
+  const {soon} = await withNotices(t, deps)
   const told = async () => {
     const mails = await soon()
     return members.flatMap((member) => to(mails, member).map(({subject}) => subject?.slice(-12)))
@@ -207,11 +207,11 @@ test('members are told of a meeting when it is called, and again when it is post
 })
 
 test('of a docket its officer learns only that something waits, and accused and administrator nothing', async (t) => {
-  const {parts, docket, officer, accused, colleague} = await docketOffice(t)
+  const {deps, docket, officer, accused, colleague} = await docketOffice(t)
   const admin = await colleague('แอด ระบบ', ['administrator'])
-  const {soon, morning} = await withNotices(t, parts)
+  const {soon, morning} = await withNotices(t, deps)
   await morning('2027-01-15')
-  const shown = () => parts.db.selectFrom('mail').select('id').where('secret', '=', 0).execute()
+  const shown = () => deps.db.selectFrom('mail').select('id').where('secret', '=', 0).execute()
   const before = await shown()
   const {id, reference} = await docket({receivedOn: '2027-01-15'})
   const mails = [...(await soon()), ...(await morning('2027-01-16'))]
@@ -221,8 +221,8 @@ test('of a docket its officer learns only that something waits, and accused and 
 })
 
 test('lines for LINE need no mail, and lead only to this program', async (t) => {
-  const {parts, work, client} = await desk(t)
-  parts.config.mail = null
+  const {deps, work, client} = await desk(t)
+  deps.config.mail = null
   work.tasks = [task('/t/1', {dueOn: '2027-02-01'}), task('/t/2', {secret: true})]
   work.tasks.push(...['2027-03-02', '2027-03-01'].map((dueOn) => task('/t/3', {secret: true, dueOn})))
   const {lines} = (await client.getJson('/line')).json()

@@ -9,12 +9,12 @@ import {person} from '../../support/people.ts'
 import {subcommitteeOffice} from '../../support/subcommittee.ts'
 
 test('the administrator sees no failed mail of a docket on its way to be signed and to the committee', async (t) => {
-  const {parts, reported, colleague, chief, secretary} = await subcommitteeOffice(t)
+  const {deps, reported, colleague, chief, secretary} = await subcommitteeOffice(t)
   const admin = await colleague('แอด ระบบ', ['administrator'])
   const docket = await reported()
-  const {smtp, soon, morning} = await withNotices(t, parts)
+  const {smtp, soon, morning} = await withNotices(t, deps)
   await morning('2027-01-15')
-  for (const {id} of await parts.db.selectFrom('account').select('id').execute()) smtp.refuse.set(mailOf(id), 550)
+  for (const {id} of await deps.db.selectFrom('account').select('id').execute()) smtp.refuse.set(mailOf(id), 550)
   await docket.send('sent-to-committee', {to: 'province', words: 'เห็นควรไล่ออก'})
   await soon()
   await docket.sign()
@@ -42,9 +42,9 @@ for (const [kind, shown] of [
   ['ethics', 2],
 ] as const)
   test(`of the mails that call a committee (${kind}) the administrator sees ${shown} fail`, async (t) => {
-    const {parts, secretary, meeting, members} = await heldMeeting(t, {kind, there: 0, members: 3, items: []})
-    const admin = (await serve(t, parts)).as((await person(parts, {roles: ['administrator']})).cookie)
-    const {smtp, morning} = await withNotices(t, parts)
+    const {deps, secretary, meeting, members} = await heldMeeting(t, {kind, there: 0, members: 3, items: []})
+    const admin = (await serve(t, deps)).as((await person(deps, {roles: ['administrator']})).cookie)
+    const {smtp, morning} = await withNotices(t, deps)
     smtp.refuse.set(mailOf(members[0]?.accountId ?? ''), 550).set('outside@example.go.th', 550)
     const form = `/dispatch/Meeting/${meeting.split('/').at(-1)}/invitation`
     t.is((await secretary.post(form, {addresses: 'outside@example.go.th'})).status, 303)

@@ -3,21 +3,21 @@ import {inWork} from '#core'
 import {Refusal} from '#lib'
 import {keepOutsideNumber, takeNumber, type WantedNumber} from '#services/registers'
 import type {Day} from '#thai'
-import {serve, testParts} from '../../support/app.ts'
+import {serve, testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
 import {province} from '../../support/province.ts'
 
 async function house(t: ExecutionContext) {
-  const parts = await testParts(t)
-  const {id, units} = await province(parts)
+  const deps = await testDeps(t)
+  const {id, units} = await province(deps)
   const provinceId = units[0]?.provinceId ?? ''
-  const hr = await person(parts, {roles: ['hr-head'], unitId: provinceId})
-  const chief = await person(parts, {roles: ['head-of-office'], unitId: id('สำนักงานจังหวัดมุกดาหาร')})
+  const hr = await person(deps, {roles: ['hr-head'], unitId: provinceId})
+  const chief = await person(deps, {roles: ['head-of-office'], unitId: id('สำนักงานจังหวัดมุกดาหาร')})
   const take = (on: Day, wanted: WantedNumber = {manner: 'next'}, label = 'แต่งตั้งคณะทำงาน') =>
-    inWork(parts, hr.caller, (work) =>
-      takeNumber(work, parts, {provinceId, code: 'order'}, wanted, {subject: null, subjectId: null, label, on}),
+    inWork(deps, hr.caller, (work) =>
+      takeNumber(work, deps, {provinceId, code: 'order'}, wanted, {subject: null, subjectId: null, label, on}),
     )
-  return {parts, provinceId, hr, chief, take, client: (await serve(t, parts)).as(hr.cookie)}
+  return {deps, provinceId, hr, chief, take, client: (await serve(t, deps)).as(hr.cookie)}
 }
 
 /** The problem reported at the field `number`. */
@@ -69,23 +69,21 @@ test('a reserved number is passed by, given to what it was kept for, or released
 })
 
 test('what has a used number is told only to who may see that paper', async (t) => {
-  const {parts, provinceId, hr, take} = await house(t)
+  const {deps, provinceId, hr, take} = await house(t)
   const on = '2027-01-04'
   const holder = {subject: 'Mandate', subjectId: '01ARZ3NDEKTSV4RRFFQ69G5FAV', label: 'ลับ', on}
-  await inWork(parts, hr.caller, (work) =>
-    takeNumber(work, parts, {provinceId, code: 'order'}, {manner: 'next'}, holder),
-  )
+  await inWork(deps, hr.caller, (work) => takeNumber(work, deps, {provinceId, code: 'order'}, {manner: 'next'}, holder))
   const again = await refusalOf(t, () => take(on, {manner: 'back-filled', number: 1, reason: 'ลืม'}))
   t.deepEqual(again, {key: 'register.problem.used', values: {number: '1/2570'}})
 })
 
 test("another's number is kept as it stands on his paper, once", async (t) => {
-  const {parts, provinceId, hr} = await house(t)
+  const {deps, provinceId, hr} = await house(t)
   const from = {provinceId, issuer: 'กรมการปกครอง', year: 2570, number: '12/1'}
   const holder = {subject: null, subjectId: null, label: 'ย้ายข้าราชการ', on: '2027-01-04'}
   const keep = (more: object = {}) =>
-    inWork(parts, hr.caller, async (work) => {
-      await keepOutsideNumber(work, parts, {...from, ...more}, holder)
+    inWork(deps, hr.caller, async (work) => {
+      await keepOutsideNumber(work, deps, {...from, ...more}, holder)
       work.record({type: 'test.paper.kept', subject: 'Unit', subjectId: provinceId})
     })
   await keep()

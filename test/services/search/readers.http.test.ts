@@ -101,15 +101,15 @@ const questionsOf = (records: Known[]) =>
 
 test('each person of the example finds exactly those records whose pages open for him', async (t) => {
   t.timeout(240_000)
-  const parts = await seeded(t, exampleProvince)
-  const {db} = parts
+  const deps = await seeded(t, exampleProvince)
+  const {db} = deps
   const entries = () => db.selectFrom('searchEntry').select(['id', 'onDay', 'searchText']).orderBy('id').execute()
   const written = await entries()
   await db.deleteFrom('searchEntry').execute()
-  await shelve(parts)
+  await shelve(deps)
   t.deepEqual(await entries(), written, 'what each change entered is what the job enters')
 
-  const nobody = await serve(t, parts)
+  const nobody = await serve(t, deps)
   const records = await recordsIn(db)
   const questions = questionsOf(records)
   const dockets = await db.selectFrom('docket').select('reference').limit(2).execute()
@@ -119,7 +119,7 @@ test('each person of the example finds exactly those records whose pages open fo
     .select('accountName')
     .where('closedAt', 'is', null)
     .execute()) {
-    const client = await signedIn(parts, nobody, accountName)
+    const client = await signedIn(deps, nobody, accountName)
     const opens = new Map<string, boolean>()
     for (const {kind, word} of questions) {
       const his: string[] = []

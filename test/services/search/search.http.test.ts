@@ -14,7 +14,7 @@ import {found, searchFor, shelve} from '../../support/search.ts'
 onBoth(test)(
   'a finding is found by parts of its words however they are typed, at once and after the night',
   async (t) => {
-    const {parts, auditor, add} = await audited(t)
+    const {deps, auditor, add} = await audited(t)
     const address = await add({title: 'น้ำมันเชื้อเพลิงของแขวงขาดบัญชี 120 ลิตร', cause: 'ไม่บันทึกใน GFMIS ครบ 100%'})
     await add()
     const ways = [
@@ -33,7 +33,7 @@ onBoth(test)(
       for (const q of ways) t.deepEqual(await found(auditor.client, q, {kind: 'findings'}), [address], q)
       for (const q of ['เชื้อเพ ถนน', '1_0', '%%', 'ลิตรสำนัก', "' or 1=1", 'ลิ\0ถนน', '😀😀'])
         t.deepEqual(await found(auditor.client, q, {kind: 'findings'}), [], q)
-      await shelve(parts)
+      await shelve(deps)
     }
     const [hit] = (await auditor.client.getJson(searchFor('gfmis'))).json().groups[0].items
     t.is(hit.excerpt, 'ไม่บันทึกใน GFMIS ครบ 100%')
@@ -41,37 +41,37 @@ onBoth(test)(
 )
 
 test('the search follows a record in its transaction: changed, issued, taken back, removed', async (t) => {
-  const {parts, auditor, add, rowOf, staff, agency} = await audited(t)
+  const {deps, auditor, add, rowOf, staff, agency} = await audited(t)
   const address = await add({title: 'ครุภัณฑ์สูญหาย'})
   const contact = await staff('auditee-contact', 'ผู้ประสานงาน', {unitId: agency})
-  await shelve(parts)
+  await shelve(deps)
   const row = await rowOf(address)
   await t.throwsAsync(
     inWork(
-      {...parts, listeners: [...parts.listeners, {listen: () => Promise.reject(new Error('late'))}]},
+      {...deps, listeners: [...deps.listeners, {listen: () => Promise.reject(new Error('late'))}]},
       auditor.caller,
       (work) => findings.change(work, row, {title: 'ยางมะตอย'}),
     ),
   )
   t.deepEqual([await found(auditor.client, 'มะตอย'), await found(auditor.client, 'สูญหา')], [[], [address]])
-  await past(parts, (_, work) => findings.change(work, row, {title: 'ยางมะตอย'}))
+  await past(deps, (_, work) => findings.change(work, row, {title: 'ยางมะตอย'}))
   t.deepEqual([await found(auditor.client, 'มะตอย'), await found(auditor.client, 'สูญหา')], [[address], []])
   t.deepEqual(await found(contact.client, 'มะตอย'), [])
-  await past(parts, (_, work) => findings.change(work, row, {state: 'issued', issuedOn: '2027-01-10'}))
+  await past(deps, (_, work) => findings.change(work, row, {state: 'issued', issuedOn: '2027-01-10'}))
   t.deepEqual(await found(contact.client, 'มะตอย'), [`/audits/findings/${row.id}`])
-  await past(parts, (_, work) => findings.remove(work, row))
-  t.deepEqual(await parts.db.selectFrom('searchEntry').selectAll().where('id', '=', row.id).execute(), [])
+  await past(deps, (_, work) => findings.remove(work, row))
+  t.deepEqual(await deps.db.selectFrom('searchEntry').selectAll().where('id', '=', row.id).execute(), [])
 })
 
 test('people are found surname first, with a title, page by page; by a former name only by who may know it', async (t) => {
-  const {parts, id, staff, auditor} = await auditOffice(t)
+  const {deps, id, staff, auditor} = await auditOffice(t)
   const unit = id('สำนักงานคลังจังหวัดมุกดาหาร')
   const hr = await staff('hr-head', 'ฝ่ายบุคคล')
-  const officialId = await officialIn(parts, unit, {firstName: 'ประยงค์', surname: 'ทองสุก'})
+  const officialId = await officialIn(deps, unit, {firstName: 'ประยงค์', surname: 'ทองสุก'})
   const his = [`/personnel/officials/${officialId}`]
   for (const q of ['ทองสุก ประยงค์', 'ทองสุกประยง', 'นายประยงค์ ทอง', 'นาย ยงค์'])
     t.deepEqual(await found(hr.client, q), his, q)
-  await past(parts, async (db) => {
+  await past(deps, async (db) => {
     const row = await db.selectFrom('official').selectAll().where('id', '=', officialId).executeTakeFirstOrThrow()
     const searchText = `${row.searchText} แก้วเก่า`
     await db.updateTable('official').set({searchText}).where('id', '=', officialId).execute()
@@ -80,16 +80,16 @@ test('people are found surname first, with a title, page by page; by a former na
   t.deepEqual([await found(hr.client, 'แก้วเก่า'), await found(auditor.client, 'แก้วเก่า')], [his, []])
   t.deepEqual(await found(auditor.client, 'ทองสุก'), his)
   for (let nth = 0; nth < 33; nth++)
-    await officialIn(parts, unit, {firstName: 'กขค'.repeat(1 + (nth % 3)), surname: 'ทองสุก'})
+    await officialIn(deps, unit, {firstName: 'กขค'.repeat(1 + (nth % 3)), surname: 'ทองสุก'})
   const all = await found(hr.client, 'ทองสุก')
   t.deepEqual([all.length, new Set(all).size, all.at(-1)], [34, 34, his[0]])
 })
 
 test('records come latest first, page by page and between two days, whether they are shelved or not', async (t) => {
-  const {parts, officer, matter} = await centreOffice(t)
+  const {deps, officer, matter} = await centreOffice(t)
   const made: {address: string; day: string}[] = []
   for (let nth = 0; nth < 50; nth++) {
-    if (nth === 40) await shelve(parts)
+    if (nth === 40) await shelve(deps)
     const day = addDays('2026-12-01', (nth * 7) % 20)
     made.push({day, address: (await matter({receivedOn: day}, null)).address})
   }
@@ -106,9 +106,9 @@ test('records come latest first, page by page and between two days, whether they
 })
 
 test('a matter is found by its number, never by its petitioner; what is hidden leaves the index', async (t) => {
-  const {parts, head, officer, contact, matter} = await centreOffice(t)
+  const {deps, head, officer, contact, matter} = await centreOffice(t)
   const {address, put} = await matter({what: 'นายฮฐฆฌปิดทางน้ำ'})
-  await shelve(parts)
+  await shelve(deps)
   t.deepEqual(
     [await found(officer, '๑ / ๒๕๗๐', {kind: 'matters'}), await found(officer, 'ฮฐฆฌ')],
     [[address], [address]],
@@ -116,14 +116,14 @@ test('a matter is found by its number, never by its petitioner; what is hidden l
   t.deepEqual([await found(head, 'บัวลา'), await found(contact, 'ฮฐฆฌ')], [[], []])
   t.is((await head.post(`${address}/hiding`, {phrases: 'ฮฐฆฌ', reason: 'เจ้าตัวขอ'})).status, 303)
   t.deepEqual(await found(officer, 'ฮฐฆฌ'), [])
-  const traces = async () => (await shelvesIn('searchTrigram', 10).find(parts.db, 'ฮฐฆ')).length
+  const traces = async () => (await shelvesIn('searchTrigram', 10).find(deps.db, 'ฮฐฆ')).length
   t.is(await traces(), 1)
-  await shelve(parts)
+  await shelve(deps)
   t.deepEqual([await traces(), await found(officer, 'ปิดทางน้ำ')], [0, [address]])
   await put({destroyedOn: '2027-01-15'})
-  await shelve(parts)
+  await shelve(deps)
   for (const table of ['searchEntry', 'searchTrigram'] as const)
-    t.deepEqual(await parts.db.selectFrom(table).select('id').execute(), [])
+    t.deepEqual(await deps.db.selectFrom(table).select('id').execute(), [])
 })
 
 test('a wrong question is told all its faults at their fields, and keeps what was typed', async (t) => {
@@ -144,12 +144,12 @@ test('a wrong question is told all its faults at their fields, and keeps what wa
 })
 
 onceOf(test)('a reader is offered only the kinds of which he may read some', async (t) => {
-  const {parts, staff} = await auditOffice(t)
+  const {deps, staff} = await auditOffice(t)
   const {options} = (await (await staff('administrator', 'ผู้ดูแล')).client.getJson('/search')).json().form.fields.kind
   t.deepEqual(
     options.map(({value}: {value: string}) => value),
     ['rules'],
   )
-  const numbers = (await sourcesOf(parts)).flatMap(({index}) => index?.part ?? [])
+  const numbers = (await sourcesOf(deps)).flatMap(({index}) => index?.part ?? [])
   t.is(new Set(numbers).size, numbers.length, 'no two sources share a part of the index')
 })

@@ -1,12 +1,12 @@
 import test from 'ava'
 import {settings} from '#services/settings'
-import {serve, testParts} from '../../support/app.ts'
+import {serve, testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
 
 test('everybody signed in sees the holidays; the head of HR and the administrator keep them', async (t) => {
-  const parts = await testParts(t, {slices: [settings]})
-  const [official, head] = [await person(parts), await person(parts, {roles: ['hr-head']})]
-  const client = await serve(t, parts)
+  const deps = await testDeps(t, {slices: [settings]})
+  const [official, head] = [await person(deps), await person(deps, {roles: ['hr-head']})]
+  const client = await serve(t, deps)
   const seen = (await client.as(official.cookie).getJson('/settings/holidays')).json()
   t.is(seen.year, 2570)
   t.is(seen.warning.title, 'ตารางวันหยุดปี พ.ศ. 2570 ยังไม่ยืนยัน')
@@ -23,9 +23,9 @@ test('everybody signed in sees the holidays; the head of HR and the administrato
 })
 
 test('a holiday is taken out with a reason and put back', async (t) => {
-  const parts = await testParts(t, {slices: [settings]})
-  const {cookie} = await person(parts, {roles: ['administrator']})
-  const client = (await serve(t, parts)).as(cookie)
+  const deps = await testDeps(t, {slices: [settings]})
+  const {cookie} = await person(deps, {roles: ['administrator']})
+  const client = (await serve(t, deps)).as(cookie)
   const path = '/settings/holidays/2027-04-13'
   t.is((await client.post(`${path}/removal`, {reason: ''})).status, 422)
   t.is((await client.post(`${path}/removal`, {reason: 'คำสั่ง'})).location, path)
@@ -40,9 +40,9 @@ test('a holiday is taken out with a reason and put back', async (t) => {
 })
 
 test('the form of a whole year begins with the table as it stands, and sent unchanged it changes no holiday', async (t) => {
-  const parts = await testParts(t, {slices: [settings]})
-  const {cookie} = await person(parts, {roles: ['hr-head']})
-  const client = (await serve(t, parts)).as(cookie)
+  const deps = await testDeps(t, {slices: [settings]})
+  const {cookie} = await person(deps, {roles: ['hr-head']})
+  const client = (await serve(t, deps)).as(cookie)
   const before = (await client.getJson('/settings/holidays?year=2570')).json()
   const {value} = (await client.getJson('/settings/holidays/years/new?year=2570')).json().form.fields.days
   t.regex(value, /^1 ม\.ค\. 2570 วันขึ้นปีใหม่\n/)
@@ -55,9 +55,9 @@ test('the form of a whole year begins with the table as it stands, and sent unch
 })
 
 test('each page of the holidays stands in both languages', async (t) => {
-  const parts = await testParts(t, {slices: [settings]})
-  const {cookie} = await person(parts, {roles: ['administrator']})
-  const client = (await serve(t, parts)).as(cookie)
+  const deps = await testDeps(t, {slices: [settings]})
+  const {cookie} = await person(deps, {roles: ['administrator']})
+  const client = (await serve(t, deps)).as(cookie)
   for (const path of ['', '/new', '/years/new', '/2027-04-13', '?year=2580'])
     for (const lang of ['th', 'en']) {
       const url = `/settings/holidays${path}${path.includes('?') ? '&' : '?'}lang=${lang}`

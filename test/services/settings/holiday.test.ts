@@ -6,7 +6,7 @@ import {holidayCalendar, settings} from '#services/settings'
 import {addHoliday, addHolidayYear, removeHoliday, restoreHoliday} from '#services/settings/holiday.actions.ts'
 import {holidayLines, readYear} from '#services/settings/holiday.ts'
 import {isWorkingDay, shippedCalendar, shippedHolidays} from '#thai'
-import {partsOn, testParts} from '../../support/app.ts'
+import {depsOn, testDeps} from '../../support/app.ts'
 import {freshAddress} from '../../support/database.ts'
 import {person} from '../../support/people.ts'
 
@@ -14,70 +14,70 @@ const songkran = '2027-04-13'
 const reason = 'มติคณะรัฐมนตรี'
 
 test('with nothing said by the office its calendar is the shipped one', async (t) => {
-  const parts = await testParts(t, {slices: [settings]})
-  const calendar = await holidayCalendar(parts.db)
+  const deps = await testDeps(t, {slices: [settings]})
+  const calendar = await holidayCalendar(deps.db)
   for (const {day} of shippedHolidays()) t.is(calendar.holiday(day), shippedCalendar().holiday(day))
   t.true(calendar.covers(songkran))
   t.false(calendar.covers('2035-01-01'))
 })
 
 test('a day the office adds is no working day, one it takes out is, and one it puts back is none again', async (t) => {
-  const parts = await testParts(t, {slices: [settings]})
-  const {caller} = await person(parts, {roles: ['hr-head']})
-  const open = async (day: string) => isWorkingDay(day, await holidayCalendar(parts.db))
+  const deps = await testDeps(t, {slices: [settings]})
+  const {caller} = await person(deps, {roles: ['hr-head']})
+  const open = async (day: string) => isWorkingDay(day, await holidayCalendar(deps.db))
   t.true(await open('2027-03-05'))
-  await inWork(parts, caller, (work) => addHoliday(work, {day: '2027-03-05', name: 'งานมุกดาหาร', reason}))
+  await inWork(deps, caller, (work) => addHoliday(work, {day: '2027-03-05', name: 'งานมุกดาหาร', reason}))
   t.false(await open('2027-03-05'))
-  t.is((await holidayCalendar(parts.db)).holiday('2027-03-05'), 'งานมุกดาหาร')
-  await inWork(parts, caller, (work) => removeHoliday(work, '2027-03-05', {reason, version: 1}))
+  t.is((await holidayCalendar(deps.db)).holiday('2027-03-05'), 'งานมุกดาหาร')
+  await inWork(deps, caller, (work) => removeHoliday(work, '2027-03-05', {reason, version: 1}))
   t.true(await open('2027-03-05'))
-  await inWork(parts, caller, (work) => restoreHoliday(work, '2027-03-05', {reason, version: 2}))
+  await inWork(deps, caller, (work) => restoreHoliday(work, '2027-03-05', {reason, version: 2}))
   t.false(await open('2027-03-05'))
-  await inWork(parts, caller, (work) => removeHoliday(work, songkran, {reason, version: 0}))
+  await inWork(deps, caller, (work) => removeHoliday(work, songkran, {reason, version: 0}))
   t.true(await open(songkran))
-  await inWork(parts, caller, (work) => restoreHoliday(work, songkran, {reason, version: 1}))
-  t.is((await holidayCalendar(parts.db)).holiday(songkran), shippedCalendar().holiday(songkran))
+  await inWork(deps, caller, (work) => restoreHoliday(work, songkran, {reason, version: 1}))
+  t.is((await holidayCalendar(deps.db)).holiday(songkran), shippedCalendar().holiday(songkran))
 })
 
 test('a program sees at once what another one’s office said of holidays', async (t) => {
   const address = await freshAddress()
   const [first, second] = [openDatabase(address), openDatabase(address)]
   t.teardown(() => Promise.all([first.destroy(), second.destroy()]))
-  const parts = partsOn(first, {slices: [settings]})
-  const {caller} = await person(parts, {roles: ['administrator']})
+  const deps = depsOn(first, {slices: [settings]})
+  const {caller} = await person(deps, {roles: ['administrator']})
   const before = await holidayCalendar(second)
   t.is(await holidayCalendar(second), before, 'kept while nothing is said')
-  await inWork(parts, caller, (work) => addHoliday(work, {day: '2027-03-05', name: 'งานมุกดาหาร', reason}))
+  await inWork(deps, caller, (work) => addHoliday(work, {day: '2027-03-05', name: 'งานมุกดาหาร', reason}))
   // another program would learn of it no sooner
   await turn()
   t.is((await holidayCalendar(second)).holiday('2027-03-05'), 'งานมุกดาหาร')
 })
 
 test('what a work says of holidays counts inside it, and nowhere when it is not committed', async (t) => {
-  const parts = await testParts(t, {slices: [settings]})
-  const {caller} = await person(parts, {roles: ['administrator']})
-  const undone = inWork(parts, caller, async (work) => {
+  const deps = await testDeps(t, {slices: [settings]})
+  const {caller} = await person(deps, {roles: ['administrator']})
+  const undone = inWork(deps, caller, async (work) => {
     await addHoliday(work, {day: '2027-03-05', name: 'งานมุกดาหาร', reason})
     t.is((await holidayCalendar(work.db)).holiday('2027-03-05'), 'งานมุกดาหาร')
     throw new Error('not this time')
   })
   await t.throwsAsync(undone, {message: 'not this time'})
-  t.is((await holidayCalendar(parts.db)).holiday('2027-03-05'), null)
+  t.is((await holidayCalendar(deps.db)).holiday('2027-03-05'), null)
 })
 
 test('a whole year said by the office stands alone: what it does not list is no holiday', async (t) => {
-  const parts = await testParts(t, {slices: [settings]})
-  const {caller} = await person(parts, {roles: ['administrator']})
+  const deps = await testDeps(t, {slices: [settings]})
+  const {caller} = await person(deps, {roles: ['administrator']})
   const days = '1 ม.ค. 2570 วันขึ้นปีใหม่\n\n๑๓ เมษายน ๒๕๗๐ - วันสงกรานต์\n'
-  t.is(await inWork(parts, caller, (work) => addHolidayYear(work, {year: 2570, days, reason})), 2)
-  const calendar = await holidayCalendar(parts.db)
+  t.is(await inWork(deps, caller, (work) => addHolidayYear(work, {year: 2570, days, reason})), 2)
+  const calendar = await holidayCalendar(deps.db)
   const year = shippedHolidays().filter(({day}) => day.startsWith('2027'))
   t.deepEqual(
     year.filter(({day}) => calendar.holiday(day)).map(({day}) => day),
     ['2027-01-01', '2027-04-13'],
   )
-  await inWork(parts, caller, (work) => addHolidayYear(work, {year: 2580, days: '1/1/2580 วันขึ้นปีใหม่', reason}))
-  t.true((await holidayCalendar(parts.db)).covers('2037-06-01'))
+  await inWork(deps, caller, (work) => addHolidayYear(work, {year: 2580, days: '1/1/2580 วันขึ้นปีใหม่', reason}))
+  t.true((await holidayCalendar(deps.db)).covers('2037-06-01'))
 })
 
 test('every line of a year that cannot be read is told by its number', (t) => {
@@ -102,9 +102,9 @@ test('a name that is too long is refused, not cut', (t) => {
 })
 
 test('a day that is a holiday already is not added again', async (t) => {
-  const parts = await testParts(t, {slices: [settings]})
-  const {caller} = await person(parts, {roles: ['administrator']})
-  const add = inWork(parts, caller, (work) => addHoliday(work, {day: songkran, name: 'ก', reason}))
+  const deps = await testDeps(t, {slices: [settings]})
+  const {caller} = await person(deps, {roles: ['administrator']})
+  const add = inWork(deps, caller, (work) => addHoliday(work, {day: songkran, name: 'ก', reason}))
   const refusal = (await t.throwsAsync(add)) as Refusal
   t.is(refusal.problems[0]?.message.key, 'setting.holiday.problem.already')
 })

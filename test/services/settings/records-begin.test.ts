@@ -2,7 +2,7 @@ import test from 'ava'
 import fc from 'fast-check'
 import {beginningOf} from '#services/settings/records-begin.ts'
 import {addDays} from '#thai'
-import {serve, testParts} from '../../support/app.ts'
+import {serve, testDeps} from '../../support/app.ts'
 import {linesOf, recordsBegin} from '../../support/live.ts'
 import {person, signedIn} from '../../support/people.ts'
 import {releasedDatabase, upgraded} from '../../support/released.ts'
@@ -19,12 +19,12 @@ test('records begin in the month of the first, unless that stands alone more tha
 test.serial(
   "a year before the records is not known, and is 'none' once the office says that they reach back",
   async (t) => {
-    const parts = await testParts(t)
-    const province = (await seededUnits(parts)).units.find(({kind}) => kind === 'province')?.id ?? ''
-    const admin = (await serve(t, parts)).as((await person(parts, {roles: ['administrator']})).cookie)
+    const deps = await testDeps(t)
+    const province = (await seededUnits(deps)).units.find(({kind}) => kind === 'province')?.id ?? ''
+    const admin = (await serve(t, deps)).as((await person(deps, {roles: ['administrator']})).cookie)
     const pages = {complaints: 'complaint-statistics', gifts: 'gift-report', privacy: 'privacy-report'}
     for (const [records, page] of Object.entries(pages)) {
-      const lines = async (year: number) => (await linesOf({parts, province}, page, year)) ?? []
+      const lines = async (year: number) => (await linesOf({deps, province}, page, year)) ?? []
       t.deepEqual(await lines(2569), ['สำนักงานยังไม่ได้เริ่มบันทึกข้อมูลส่วนนี้ในระบบ จึงไม่ทราบจำนวนของช่วงเวลานี้'])
       const setting = `/settings/records.${records}`
       t.is((await admin.post(setting, {value: 'ปีก่อน', reason: 'เริ่มใช้'})).status, 422)
@@ -38,8 +38,8 @@ test.serial(
 )
 
 test.serial('what was published of a time before the records no longer says that there was nothing', async (t) => {
-  const parts = await upgraded(await releasedDatabase(t, 2))
-  const nobody = await serve(t, parts)
+  const deps = await upgraded(await releasedDatabase(t, 2))
+  const nobody = await serve(t, deps)
   const published: Record<string, string> = {}
   for (const {href} of (await nobody.getJson('/open/2569')).json().items)
     for (const part of (await nobody.getJson(href)).json().parts) published[part.title] = JSON.stringify(part.blocks)
@@ -50,8 +50,8 @@ test.serial('what was published of a time before the records no longer says that
     t.notRegex(published[title] ?? '', /"ไม่มี"|ไม่มีรายงาน/)
   }
 
-  await recordsBegin(parts, 'records.complaints', '2025-07-01')
-  const hr = await signedIn(parts, nobody, 'hr-head')
+  await recordsBegin(deps, 'records.complaints', '2025-07-01')
+  const hr = await signedIn(deps, nobody, 'hr-head')
   const {tables, unrecorded} = (await hr.getJson('/integrity/statistics?year=2568&report=ita&edition=own')).json()
   t.regex(unrecorded.text, /1 ก\.ค\. 2568 ตัวเลขจึงไม่ครบ/)
   const totals = tables[0].rows.map((row: {text: string}[]) => row[1]?.text)

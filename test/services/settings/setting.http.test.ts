@@ -1,12 +1,12 @@
 import test from 'ava'
 import {settings} from '#services/settings'
-import {serve, testParts} from '../../support/app.ts'
+import {serve, testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
 
 test('the administrator changes a setting with a reason, and the page says since when, by whom and why', async (t) => {
-  const parts = await testParts(t, {slices: [settings]})
-  const {cookie} = await person(parts, {roles: ['administrator'], name: 'นางสาวมุกดา ดูแลระบบ'})
-  const client = (await serve(t, parts)).as(cookie)
+  const deps = await testDeps(t, {slices: [settings]})
+  const {cookie} = await person(deps, {roles: ['administrator'], name: 'นางสาวมุกดา ดูแลระบบ'})
+  const client = (await serve(t, deps)).as(cookie)
   const sent = await client.post('/settings/files.megabytes', {value: '๑๐', reason: 'เครือข่ายช้า'})
   t.is(sent.status, 303)
   t.is(sent.location, '/settings/files.megabytes')
@@ -26,9 +26,9 @@ test('the administrator changes a setting with a reason, and the page says since
 })
 
 test('a wrong value comes back with what was typed, and every problem at once', async (t) => {
-  const parts = await testParts(t, {slices: [settings]})
-  const {cookie} = await person(parts, {roles: ['administrator']})
-  const client = (await serve(t, parts)).as(cookie)
+  const deps = await testDeps(t, {slices: [settings]})
+  const {cookie} = await person(deps, {roles: ['administrator']})
+  const client = (await serve(t, deps)).as(cookie)
   const page = await client.post('/settings/files.megabytes', {value: '6000', from: '1/2/69', reason: ''})
   t.is(page.status, 422)
   t.regex(page.text, /value="6000"/)
@@ -37,9 +37,9 @@ test('a wrong value comes back with what was typed, and every problem at once', 
 })
 
 test('a setting changed by another meanwhile is shown again, with what was typed', async (t) => {
-  const parts = await testParts(t, {slices: [settings]})
-  const {cookie} = await person(parts, {roles: ['administrator']})
-  const client = (await serve(t, parts)).as(cookie)
+  const deps = await testDeps(t, {slices: [settings]})
+  const {cookie} = await person(deps, {roles: ['administrator']})
+  const client = (await serve(t, deps)).as(cookie)
   await client.post('/settings/files.megabytes', {value: '10', reason: 'ก'})
   const second = await client.post('/settings/files.megabytes', {value: '33', reason: 'ข'})
   t.is(second.status, 409)
@@ -48,12 +48,12 @@ test('a setting changed by another meanwhile is shown again, with what was typed
 })
 
 test('settings are the administrator’s alone; a setting that does not exist is not found', async (t) => {
-  const parts = await testParts(t, {slices: [settings]})
+  const deps = await testDeps(t, {slices: [settings]})
   const [head, administrator] = [
-    await person(parts, {roles: ['hr-head']}),
-    await person(parts, {roles: ['administrator']}),
+    await person(deps, {roles: ['hr-head']}),
+    await person(deps, {roles: ['administrator']}),
   ]
-  const client = await serve(t, parts)
+  const client = await serve(t, deps)
   t.is((await client.as(head.cookie).get('/settings')).status, 403)
   t.is((await client.as(head.cookie).post('/settings/files.megabytes', {value: '1', reason: 'x'})).status, 403)
   t.is((await client.as(administrator.cookie).get('/settings/constructor')).status, 404)

@@ -4,7 +4,7 @@ import {demo as exampleSettings} from '#example/settings.ts'
 import {Refusal} from '#lib'
 import {changeSetting, readSetting, settings} from '#services/settings'
 import type {SettingChange} from '#services/settings/setting.ts'
-import {testParts} from '../../support/app.ts'
+import {testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
 
 const key = 'files.megabytes'
@@ -18,22 +18,22 @@ const change = (more: Partial<SettingChange>): SettingChange => ({
 })
 
 test('a setting nobody touched has the value it shipped with', async (t) => {
-  const parts = await testParts(t, {slices: [settings]})
-  t.is(await readSetting(parts.db, key, '2027-01-15'), 25)
+  const deps = await testDeps(t, {slices: [settings]})
+  t.is(await readSetting(deps.db, key, '2027-01-15'), 25)
 })
 
 test('a setting changes from its day on, for as long as was said; the days before keep what they had', async (t) => {
-  const parts = await testParts(t, {slices: [settings], today: '2027-01-15'})
-  const {caller} = await person(parts, {roles: ['administrator']})
-  const say = (more: Partial<SettingChange>) => inWork(parts, caller, (work) => changeSetting(work, key, change(more)))
-  const on = (day: string) => readSetting(parts.db, key, day)
+  const deps = await testDeps(t, {slices: [settings], today: '2027-01-15'})
+  const {caller} = await person(deps, {roles: ['administrator']})
+  const say = (more: Partial<SettingChange>) => inWork(deps, caller, (work) => changeSetting(work, key, change(more)))
+  const on = (day: string) => readSetting(deps.db, key, day)
   await say({value: 10, from: '2027-02-01'})
   await say({value: 40, from: '2027-03-01', to: '2027-03-31', version: 1})
   t.deepEqual(
     await Promise.all(['2027-01-31', '2027-02-01', '2027-03-01', '2027-03-31', '2027-04-01'].map(on)),
     [25, 10, 40, 40, 10],
   )
-  const [event] = await historyOf(parts.db, 'Setting', key)
+  const [event] = await historyOf(deps.db, 'Setting', key)
   t.is(event?.type, 'settings.setting.changed')
   t.deepEqual(event?.payload, {
     before: {value: 10},
@@ -43,24 +43,24 @@ test('a setting changes from its day on, for as long as was said; the days befor
 })
 
 test('what a setting was is never overwritten, not even by hand', async (t) => {
-  const parts = await testParts(t, {slices: [settings]})
-  const {caller} = await person(parts, {roles: ['administrator']})
-  await inWork(parts, caller, (work) => changeSetting(work, key, change({})))
-  await t.throwsAsync(parts.db.updateTable('setting').set({value: '1'}).execute(), {message: /append-only/})
-  await t.throwsAsync(parts.db.deleteFrom('setting').execute(), {message: /append-only/})
+  const deps = await testDeps(t, {slices: [settings]})
+  const {caller} = await person(deps, {roles: ['administrator']})
+  await inWork(deps, caller, (work) => changeSetting(work, key, change({})))
+  await t.throwsAsync(deps.db.updateTable('setting').set({value: '1'}).execute(), {message: /append-only/})
+  await t.throwsAsync(deps.db.deleteFrom('setting').execute(), {message: /append-only/})
 })
 
 test('the example province is called by its own name', async (t) => {
-  const parts = await testParts(t, {slices: [settings]})
-  await exampleSettings(parts)
-  t.is(await readSetting(parts.db, 'office.name', parts.clock.today()), 'สำนักงานจังหวัดมุกดาหาร')
+  const deps = await testDeps(t, {slices: [settings]})
+  await exampleSettings(deps)
+  t.is(await readSetting(deps.db, 'office.name', deps.clock.today()), 'สำนักงานจังหวัดมุกดาหาร')
 })
 
 test('nobody settles the past, or a time that ends before it begins', async (t) => {
-  const parts = await testParts(t, {slices: [settings], today: '2027-01-15'})
-  const {caller} = await person(parts, {roles: ['administrator']})
+  const deps = await testDeps(t, {slices: [settings], today: '2027-01-15'})
+  const {caller} = await person(deps, {roles: ['administrator']})
   const problem = async (more: Partial<SettingChange>) => {
-    const error = await t.throwsAsync(inWork(parts, caller, (work) => changeSetting(work, key, change(more))))
+    const error = await t.throwsAsync(inWork(deps, caller, (work) => changeSetting(work, key, change(more))))
     return (error as Refusal).problems[0]?.message.key
   }
   t.is(await problem({from: '2027-01-14'}), 'setting.problem.past')
@@ -68,10 +68,10 @@ test('nobody settles the past, or a time that ends before it begins', async (t) 
 })
 
 test('of two who change the same setting at once, the second is told of the first', async (t) => {
-  const parts = await testParts(t, {slices: [settings]})
-  const {caller} = await person(parts, {roles: ['administrator']})
+  const deps = await testDeps(t, {slices: [settings]})
+  const {caller} = await person(deps, {roles: ['administrator']})
   const both = await Promise.allSettled(
-    [10, 20].map((value) => inWork(parts, caller, (work) => changeSetting(work, key, change({value})))),
+    [10, 20].map((value) => inWork(deps, caller, (work) => changeSetting(work, key, change({value})))),
   )
   const refused = both.filter((each) => each.status === 'rejected').map((each) => each.reason as Refusal)
   t.is(refused.length, 1)
@@ -80,8 +80,8 @@ test('of two who change the same setting at once, the second is told of the firs
 })
 
 test('only the administrator changes settings', async (t) => {
-  const parts = await testParts(t, {slices: [settings]})
-  const {caller} = await person(parts, {roles: ['hr-head']})
-  const error = await t.throwsAsync(inWork(parts, caller, (work) => changeSetting(work, key, change({}))))
+  const deps = await testDeps(t, {slices: [settings]})
+  const {caller} = await person(deps, {roles: ['hr-head']})
+  const error = await t.throwsAsync(inWork(deps, caller, (work) => changeSetting(work, key, change({}))))
   t.is((error as Refusal).kind, 'forbidden')
 })

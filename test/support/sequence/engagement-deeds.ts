@@ -25,8 +25,8 @@ export const engagementDeeds = {
       engagements.concludeEngagement(work, id, {conclusion: words, version: engagement.version}),
   notice:
     ({id, today, engagement}) =>
-    (work, parts) =>
-      steps.issueNotice(work, parts, id, {onDay: today, letter: words, version: engagement.version}),
+    (work, deps) =>
+      steps.issueNotice(work, deps, id, {onDay: today, letter: words, version: engagement.version}),
   start:
     ({id, today, engagement}) =>
     (work) =>

@@ -23,7 +23,7 @@ type Signed = {
 
 /** The laws that are broken, in words. `known` are signatures checked before; new ones are added to it. */
 export async function broken(office: Office, id: string, today: string, hands: Hands, known: Set<string>) {
-  const {db} = office.parts
+  const {db} = office.deps
   const {rows: signatures} =
     await sql<Signed>`select id, subject, subject_id, role, way, account_id, official_id, signed_on,
     content, checklist from sign_off where engagement_id = ${id} order by id`.execute(db)
@@ -76,7 +76,7 @@ const preparation = ({id, subjectId, content}: Signed, all: readonly Signed[]): 
 
 /** Reviewing one's own work requires the office's waiting time, the checklist, and that nobody else can review. */
 async function secondLook(
-  {parts: {db}, people}: Office,
+  {deps: {db}, people}: Office,
   id: string,
   review: Signed,
   own: Own,

@@ -1,11 +1,11 @@
 // The people in random sequences of steps, and one engagement with all its rows as a step finds it.
 import type {ExecutionContext} from 'ava'
-import {inWork, type Parts, type Work} from '#core'
+import {type Deps, inWork, type Work} from '#core'
 import {clockOn, newId, Refusal} from '#lib'
 import {openSpecial} from '#modules/audit/engagement/engagement.actions.ts'
 import {engagementById} from '#modules/audit/engagement/engagement.store.ts'
 import {readEngagementFile} from '#modules/audit/engagement/read-engagement.ts'
-import {testParts} from '../app.ts'
+import {testDeps} from '../app.ts'
 import {officialIn} from '../officials.ts'
 import {callerNow} from '../paper-office.ts'
 import {person, type TestPerson} from '../people.ts'
@@ -20,38 +20,38 @@ export type Who = (typeof names)[number]
 
 /** In the past year one auditor came to the unit from the treasury, and the chief auditor from the land office. */
 export async function sequenceOffice(t: ExecutionContext) {
-  const parts = await testParts(t, {today: firstDay})
-  const {id} = await province(parts)
+  const deps = await testDeps(t, {today: firstDay})
+  const {id} = await province(deps)
   const unit = id('หน่วยงานตรวจสอบภายใน')
   const everywhere = id('จังหวัดมุกดาหาร')
   const [treasury, land] = [id('สำนักงานคลังจังหวัดมุกดาหาร'), id('สำนักงานที่ดินจังหวัดมุกดาหาร')]
-  const official = (firstName: string) => officialIn(parts, unit, {firstName})
+  const official = (firstName: string) => officialIn(deps, unit, {firstName})
   const officials = {
     chief: await official('หนึ่ง'),
     first: await official('สอง'),
     second: await official('สี่'),
     served: await official('สาม'),
   }
-  await cameFrom(parts, officials.served, treasury)
-  await cameFrom(parts, officials.chief, land)
+  await cameFrom(deps, officials.served, treasury)
+  await cameFrom(deps, officials.chief, land)
   const auditor = (role: 'chief-auditor' | 'auditor', officialId: string) =>
-    person(parts, {roles: [role], unitId: everywhere, officialId})
+    person(deps, {roles: [role], unitId: everywhere, officialId})
   const people: Record<Who, TestPerson> = {
     chief: await auditor('chief-auditor', officials.chief),
     first: await auditor('auditor', officials.first),
     served: await auditor('auditor', officials.served),
     second: await auditor('auditor', officials.second),
-    peer: await person(parts),
-    contact: await person(parts, {roles: ['auditee-contact'], unitId: everywhere}),
-    head: await person(parts, {roles: ['unit-head'], unitId: everywhere}),
-    governor: await person(parts, {roles: ['governor'], unitId: everywhere}),
+    peer: await person(deps),
+    contact: await person(deps, {roles: ['auditee-contact'], unitId: everywhere}),
+    head: await person(deps, {roles: ['unit-head'], unitId: everywhere}),
+    governor: await person(deps, {roles: ['governor'], unitId: everywhere}),
   }
-  return {parts, unit, treasury, land, people, officials: Object.values(officials)}
+  return {deps, unit, treasury, land, people, officials: Object.values(officials)}
 }
 
 export type Office = Awaited<ReturnType<typeof sequenceOffice>>
 
-async function cameFrom({db}: Parts, officialId: string, unitId: string): Promise<void> {
+async function cameFrom({db}: Deps, officialId: string, unitId: string): Promise<void> {
   await db.updateTable('officialPosting').set({validFrom: cameOn}).where('officialId', '=', officialId).execute()
   const row = await db
     .selectFrom('officialPosting')
@@ -65,25 +65,25 @@ async function cameFrom({db}: Parts, officialId: string, unitId: string): Promis
 }
 
 /** Opens everybody's account except those of the `absent`, which are closed. */
-export async function staffed({parts, people}: Office, absent: readonly Who[]): Promise<void> {
-  await parts.db.updateTable('account').set({closedAt: null}).execute()
+export async function staffed({deps, people}: Office, absent: readonly Who[]): Promise<void> {
+  await deps.db.updateTable('account').set({closedAt: null}).execute()
   for (const who of absent)
-    await parts.db
+    await deps.db
       .updateTable('account')
-      .set({closedAt: parts.clock.now()})
+      .set({closedAt: deps.clock.now()})
       .where('id', '=', people[who].accountId)
       .execute()
 }
 
 /** Does something as the page would, with the abilities somebody has on that day. @returns false if it was refused */
 export async function attempt(
-  {parts, people}: Office,
+  {deps, people}: Office,
   who: Who,
   day: string,
-  act: (work: Work, then: Parts) => Promise<unknown>,
+  act: (work: Work, then: Deps) => Promise<unknown>,
 ): Promise<boolean> {
-  const then = {...parts, clock: clockOn(day)}
-  const {closedAt} = await parts.db
+  const then = {...deps, clock: clockOn(day)}
+  const {closedAt} = await deps.db
     .selectFrom('account')
     .select('closedAt')
     .where('id', '=', people[who].accountId)
@@ -100,14 +100,14 @@ export async function attempt(
 }
 
 /** Opens an engagement outside the plan at an agency. @returns its id */
-export async function openAt({parts, people, unit}: Office, agencyId: string): Promise<string> {
-  const caller = await callerNow(parts, {...people.chief, client: undefined as never})
+export async function openAt({deps, people, unit}: Office, agencyId: string): Promise<string> {
+  const caller = await callerNow(deps, {...people.chief, client: undefined as never})
   const given = {title: 'ตรวจสอบการเบิกจ่าย', agencyId, kind: 'compliance', specialReason: 'สั่งตรวจ'} as const
-  return inWork(parts, caller, (work) => openSpecial(work, unit, {...given, specialLetter: null, personDays: 20}))
+  return inWork(deps, caller, (work) => openSpecial(work, unit, {...given, specialLetter: null, personDays: 20}))
 }
 
 /** Everything about an engagement on a certain day, whoever may see it. */
-export async function sceneOf({parts: {db}, officials, people}: Office, id: string, today: string) {
+export async function sceneOf({deps: {db}, officials, people}: Office, id: string, today: string) {
   const engagement = await engagementById(db, id)
   if (!engagement) throw new Error('it was opened')
   const [report] = await db

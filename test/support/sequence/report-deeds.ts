@@ -10,8 +10,8 @@ import {type Deed, one, words} from './deed.ts'
 export const reportDeeds = {
   'draft issued':
     ({id, today, engagement}) =>
-    (work, parts) =>
-      steps.issueDraft(work, parts, id, {
+    (work, deps) =>
+      steps.issueDraft(work, deps, id, {
         ...{onDay: today, letter: words, responseDueOn: addDays(today, 5)},
         version: engagement.version,
       }),
@@ -21,14 +21,14 @@ export const reportDeeds = {
       reports.writeReport(work, id, {summary: words, rating: null, version: report?.version ?? 0}),
   'report sent up':
     ({id}) =>
-    (work, parts) =>
-      reports.proposeReport(work, parts, id, {route: 'governor', note: null}),
+    (work, deps) =>
+      reports.proposeReport(work, deps, id, {route: 'governor', note: null}),
   'report decided':
     ({decisions}, {pick, much}) =>
-    (work, parts) => {
+    (work, deps) => {
       const row = decisions.at(-1) ?? one(decisions, pick)
       const outcome = (['note', 'order', 'note', 'return', 'approve'] as const)[much % 5] ?? 'note'
-      return sign(work, parts, row.id, {
+      return sign(work, deps, row.id, {
         outcome,
         words,
         returnTo: outcome === 'return' ? 0 : null,
@@ -37,8 +37,8 @@ export const reportDeeds = {
     },
   'report recalled':
     ({decisions}, {pick}) =>
-    (work, parts) =>
-      recallPaper(work, parts, one(decisions, pick).id, {reason: words, version: one(decisions, pick).version}),
+    (work, deps) =>
+      recallPaper(work, deps, one(decisions, pick).id, {reason: words, version: one(decisions, pick).version}),
   distribute:
     ({id, today}) =>
     (work) =>

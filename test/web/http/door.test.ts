@@ -3,14 +3,14 @@ import {request} from 'node:http'
 import test from 'ava'
 import {senderOf} from '#web/http/request.ts'
 import {add} from '#web/http/sent.ts'
-import {serve, testParts} from '../../support/app.ts'
+import {serve, testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
 
 const policy =
   "default-src 'self'; img-src 'self' data:; object-src 'none'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'"
 
 test('every answer bears the same policy, also a refusal; no https is promised where there is none', async (t) => {
-  const client = await serve(t, await testParts(t))
+  const client = await serve(t, await testDeps(t))
   for (const path of ['/sign-in', '/no-such-page', '/assets/none.css']) {
     const {headers} = await client.get(path)
     t.is(headers.get('content-security-policy'), policy, path)
@@ -21,8 +21,8 @@ test('every answer bears the same policy, also a refusal; no https is promised w
 })
 
 test('a change from another site, or from nowhere, is refused before anything is read', async (t) => {
-  const parts = await testParts(t)
-  const client = (await serve(t, parts)).as((await person(parts)).cookie)
+  const deps = await testDeps(t)
+  const client = (await serve(t, deps)).as((await person(deps)).cookie)
   for (const headers of [
     {origin: 'https://evil.example'},
     {'sec-fetch-site': 'cross-site'},
@@ -36,7 +36,7 @@ test('a change from another site, or from nowhere, is refused before anything is
 })
 
 test('only GET and POST are understood', async (t) => {
-  const client = await serve(t, await testParts(t))
+  const client = await serve(t, await testDeps(t))
   const response = await fetch(`${client.url}/sign-in`, {
     method: 'DELETE',
     headers: {origin: client.url, accept: 'application/json'},
@@ -45,9 +45,9 @@ test('only GET and POST are understood', async (t) => {
 })
 
 test('a form that announces more than all its files may have is refused before it arrives', async (t) => {
-  const parts = await testParts(t)
-  const {url} = await serve(t, parts)
-  const {cookie} = await person(parts)
+  const deps = await testDeps(t)
+  const {url} = await serve(t, deps)
+  const {cookie} = await person(deps)
   const headers = {origin: url, cookie, 'content-type': 'multipart/form-data; boundary=x', 'content-length': 2e9}
   const sending = request(`${url}/personnel/imports`, {method: 'POST', headers})
   sending.write('--x')
@@ -58,11 +58,11 @@ test('a form that announces more than all its files may have is refused before i
 })
 
 test('files are read only from somebody signed in, and a body only up to its limit', async (t) => {
-  const parts = await testParts(t)
-  const nobody = await serve(t, parts)
+  const deps = await testDeps(t)
+  const nobody = await serve(t, deps)
   const file = {field: 'file', name: 'a.csv', bytes: Buffer.from('a')}
   t.is((await nobody.upload('/personnel/imports', {}, file)).location?.startsWith('/sign-in'), true)
-  const {cookie} = await person(parts)
+  const {cookie} = await person(deps)
   t.is((await nobody.as(cookie).post('/account', {lang: 'x'.repeat(2_000_000)})).status, 413)
   t.is((await nobody.as(cookie).post('/account', {a: 'b'}, {'content-type': 'application/json'})).status, 400)
 })
@@ -77,9 +77,9 @@ test('a field that comes again and again is never copied: one small body would h
 })
 
 test('as many fields as fit into a body are read at once', async (t) => {
-  const parts = await testParts(t)
-  const client = await serve(t, parts)
-  await person(parts)
+  const deps = await testDeps(t)
+  const client = await serve(t, deps)
+  await person(deps)
   const headers = {origin: client.url, 'content-type': 'application/x-www-form-urlencoded'}
   const before = process.threadCpuUsage()
   const body = `${'a&'.repeat(500_000)}accountName=%E0%B8%81+%zz`
@@ -90,9 +90,9 @@ test('as many fields as fit into a body are read at once', async (t) => {
 })
 
 test('the demo answers only to its own name, and to nothing forwarded', async (t) => {
-  const parts = await testParts(t, {demo: true})
-  await person(parts)
-  const client = await serve(t, parts)
+  const deps = await testDeps(t, {demo: true})
+  await person(deps)
+  const client = await serve(t, deps)
   t.is((await client.get('/sign-in')).status, 200)
   t.is((await client.get('/sign-in', {'x-forwarded-for': '10.0.0.1'})).status, 403)
 })

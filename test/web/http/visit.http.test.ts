@@ -4,15 +4,15 @@ import {tmpdir} from 'node:os'
 import {join, resolve} from 'node:path'
 import test from 'ava'
 import {newId} from '#lib'
-import {serve, testParts} from '../../support/app.ts'
+import {serve, testDeps} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
 import {person} from '../../support/people.ts'
 import {province} from '../../support/province.ts'
 
 test('a language chosen in the head of a page holds for the visit, until another is chosen for the account', async (t) => {
-  const parts = await testParts(t)
-  const {cookie} = await person(parts)
-  const nobody = await serve(t, parts)
+  const deps = await testDeps(t)
+  const {cookie} = await person(deps)
+  const nobody = await serve(t, deps)
   const chosen = await nobody.as(cookie).get('/account?lang=en')
   const kept = /mukda_lang=en/.exec(chosen.headers.get('set-cookie') ?? '')?.[0]
   const visitor = nobody.as(`${cookie}; ${kept}`)
@@ -24,8 +24,8 @@ test('a language chosen in the head of a page holds for the visit, until another
 })
 
 test('more files than a form takes are named, not dropped', async (t) => {
-  const parts = await testParts(t)
-  const client = (await serve(t, parts)).as((await person(parts)).cookie)
+  const deps = await testDeps(t)
+  const client = (await serve(t, deps)).as((await person(deps)).cookie)
   const body = new FormData()
   for (let at = 1; at <= 23; at++) body.append('files', new Blob(['x']), `ภาพ${at}.jpg`)
   const headers = {origin: client.url, cookie: client.cookie ?? '', accept: 'text/html'}
@@ -35,11 +35,11 @@ test('more files than a form takes are named, not dropped', async (t) => {
 })
 
 test('units of one name are told apart where a role is given over them', async (t) => {
-  const parts = await testParts(t)
-  await province(parts)
-  const admin = await person(parts, {roles: ['administrator']})
-  const {accountId} = await person(parts)
-  const page = await (await serve(t, parts)).as(admin.cookie).getJson(`/accounts/${accountId}/grants/new`)
+  const deps = await testDeps(t)
+  await province(deps)
+  const admin = await person(deps, {roles: ['administrator']})
+  const {accountId} = await person(deps)
+  const page = await (await serve(t, deps)).as(admin.cookie).getJson(`/accounts/${accountId}/grants/new`)
   const labels = page.json().form.fields.unitId.options.map(({label}: {label: string}) => label)
   const shared = labels.filter((label: string) => label.startsWith('ฝ่ายบริหารทั่วไป'))
   t.true(shared.length > 1)

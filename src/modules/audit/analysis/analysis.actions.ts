@@ -1,4 +1,4 @@
-import {type Caller, inWork, type Parts, translator, type Work} from '#core'
+import {type Caller, type Deps, inWork, translator, type Work} from '#core'
 import {conflict, newId, notFound} from '#lib'
 import {type JobRunner, planJob} from '#services/jobs'
 import type {EngagementTable} from '../engagement/tables.ts'
@@ -73,18 +73,18 @@ export async function askAllTests(work: Work, ledger: LedgerTable): Promise<stri
 }
 
 /** Runs the tests that were asked for together. Their results are stored at once, or not at all. */
-export const testLedger: JobRunner = async (parts, {payload, caller, progress, conclude, signal}) => {
-  const ledger = await ledgers.one(parts.db, caller.ability, String(payload.ledgerId))
+export const testLedger: JobRunner = async (deps, {payload, caller, progress, conclude, signal}) => {
+  const ledger = await ledgers.one(deps.db, caller.ability, String(payload.ledgerId))
   if (!ledger) throw notFound()
-  const rows = await resultsById(parts.db, payload.ids as string[])
-  const outcomes = await outcomesOf(parts.db, ledger, rows.map(askedOf), (share) => {
+  const rows = await resultsById(deps.db, payload.ids as string[])
+  const outcomes = await outcomesOf(deps.db, ledger, rows.map(askedOf), (share) => {
     signal.throwIfAborted()
     progress(share)
   }).catch((error) => {
     if (!signal.aborted) throw error
   })
   if (!outcomes) return null
-  return inWork(parts, caller, async (work) => {
+  return inWork(deps, caller, async (work) => {
     const done = rows.map((row, at) => ({row, outcome: outcomes[at] as Outcome}))
     for (const {row, outcome} of done) await results.update(work, row, storedOutcome(outcome))
     const notable = done.filter(({outcome}) => outcome.hitCount > 0 || outcome.coverage.untested.length > 0)
@@ -104,13 +104,13 @@ export const testLedger: JobRunner = async (parts, {payload, caller, progress, c
  * @returns its address @throws Refusal as `testedEngagement`; invalid: the ledger allows no such sample
  */
 export async function sampleLedger(
-  parts: Parts,
+  deps: Deps,
   caller: Caller,
   ledger: LedgerTable,
   asked: Asked<SampleKind>,
 ): Promise<string> {
-  const [outcome] = (await outcomesOf(parts.db, ledger, [asked])) as [Outcome]
-  return inWork(parts, caller, async (work) => resultAddress(ledger, await keepResult(work, ledger, asked, outcome)))
+  const [outcome] = (await outcomesOf(deps.db, ledger, [asked])) as [Outcome]
+  return inWork(deps, caller, async (work) => resultAddress(ledger, await keepResult(work, ledger, asked, outcome)))
 }
 
 /** Keeps a result that took no job. @returns its id @throws Refusal as `testedEngagement` */

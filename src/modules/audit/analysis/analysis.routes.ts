@@ -1,4 +1,4 @@
-import {inWork, type Parts} from '#core'
+import {type Deps, inWork} from '#core'
 import {notFound} from '#lib'
 import {
   actionRoute,
@@ -27,36 +27,36 @@ import {testForm, testsPage} from './tests.page.ts'
 import {usualFor} from './usual.store.ts'
 
 /** The tests and samples of a ledger. */
-export function analysisRoutes(router: Routes, parts: Parts): void {
-  router.get(`${ledgerRoute}/tests`, (ctx) => showTests(ctx as Ctx, parts))
-  actionRoute(router, `${ledgerRoute}/tests`, (ctx) => submitAll(ctx, parts))
+export function analysisRoutes(router: Routes, deps: Deps): void {
+  router.get(`${ledgerRoute}/tests`, (ctx) => showTests(ctx as Ctx, deps))
+  actionRoute(router, `${ledgerRoute}/tests`, (ctx) => submitAll(ctx, deps))
   formRoute(router, {
     path: `${ledgerRoute}/tests/:kind`,
-    show: (ctx, given) => showTestForm(ctx, parts, given),
-    submit: (ctx) => submitTest(ctx, parts),
+    show: (ctx, given) => showTestForm(ctx, deps, given),
+    submit: (ctx) => submitTest(ctx, deps),
   })
-  router.get(`${ledgerRoute}/samples`, (ctx) => showSamples(ctx as Ctx, parts))
+  router.get(`${ledgerRoute}/samples`, (ctx) => showSamples(ctx as Ctx, deps))
   formRoute(router, {
     path: `${ledgerRoute}/samples/new`,
     action: `${ledgerRoute}/samples`,
-    show: (ctx, given) => showSampleForm(ctx, parts, given),
-    submit: (ctx) => submitSample(ctx, parts),
+    show: (ctx, given) => showSampleForm(ctx, deps, given),
+    submit: (ctx) => submitSample(ctx, deps),
   })
-  resultRoutes(router, parts)
+  resultRoutes(router, deps)
 }
 
-async function showTests(ctx: Ctx, parts: Parts): Promise<void> {
-  const read = await readLedger(ctx, parts)
-  const results = await resultsOf(parts.db, read.ledger.id)
+async function showTests(ctx: Ctx, deps: Deps): Promise<void> {
+  const read = await readLedger(ctx, deps)
+  const results = await resultsOf(deps.db, read.ledger.id)
   const latest = results.find(({kind}) => !isSample(kind))
-  const usual = await usualFor(parts.db, read.ledger, parts.clock.today())
-  const progress = await progressOf(parts.db, latest)
-  show(ctx, parts, 'audit/analysis/tests', testsPage(read, {results, usual, progress}, wordsFor(ctx)))
+  const usual = await usualFor(deps.db, read.ledger, deps.clock.today())
+  const progress = await progressOf(deps.db, latest)
+  show(ctx, deps, 'audit/analysis/tests', testsPage(read, {results, usual, progress}, wordsFor(ctx)))
 }
 
-async function submitAll(ctx: Ctx, parts: Parts): Promise<Done> {
-  const {ledger} = await testedLedger(ctx, parts)
-  const location = await inWork(parts, callerOf(ctx), async (work) => {
+async function submitAll(ctx: Ctx, deps: Deps): Promise<Done> {
+  const {ledger} = await testedLedger(ctx, deps)
+  const location = await inWork(deps, callerOf(ctx), async (work) => {
     await askAllTests(work, ledger)
     return testsAddress(ledger)
   })
@@ -64,60 +64,60 @@ async function submitAll(ctx: Ctx, parts: Parts): Promise<Done> {
 }
 
 /** The test named by the address, with its defaults. */
-async function testOf(ctx: Ctx, parts: Parts, {ledger}: LedgerRead) {
+async function testOf(ctx: Ctx, deps: Deps, {ledger}: LedgerRead) {
   const kind = offeredTests(shapeOf(ledger)).find((each) => each === ctx.params.kind)
   if (!kind) throw notFound()
-  const usual = await usualFor(parts.db, ledger, parts.clock.today())
+  const usual = await usualFor(deps.db, ledger, deps.clock.today())
   return {kind, usual, defaults: ledgerTests[kind].defaults?.(usual) ?? {}}
 }
 
 /** The earlier result whose parameters a form begins with. */
-async function likeOf(ctx: Ctx, parts: Parts, {ledger}: LedgerRead) {
+async function likeOf(ctx: Ctx, deps: Deps, {ledger}: LedgerRead) {
   const {like} = queryOf(ctx)
-  const found = like && (await resultsOf(parts.db, ledger.id)).find(({id}) => id === like)
+  const found = like && (await resultsOf(deps.db, ledger.id)).find(({id}) => id === like)
   return found ? askedOf(found) : null
 }
 
-async function showTestForm(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const read = await testedLedger(ctx, parts, given)
-  const {kind, usual, defaults} = await testOf(ctx, parts, read)
-  const like = await likeOf(ctx, parts, read)
+async function showTestForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const read = await testedLedger(ctx, deps, given)
+  const {kind, usual, defaults} = await testOf(ctx, deps, read)
+  const like = await likeOf(ctx, deps, read)
   const asked = like?.kind === kind ? like : {kind, parameters: defaults}
-  show(ctx, parts, 'form', testForm(read, asked, usual, given, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'form', testForm(read, asked, usual, given, wordsFor(ctx)), given.status)
 }
 
-async function submitTest(ctx: Ctx, parts: Parts): Promise<Done> {
-  const read = await testedLedger(ctx, parts)
-  const {kind, defaults} = await testOf(ctx, parts, read)
+async function submitTest(ctx: Ctx, deps: Deps): Promise<Done> {
+  const read = await testedLedger(ctx, deps)
+  const {kind, defaults} = await testOf(ctx, deps, read)
   const parameters = {...defaults, ...readForm(termsInput(defaults), ctx.state.body)}
-  const location = await inWork(parts, callerOf(ctx), async (work) => {
+  const location = await inWork(deps, callerOf(ctx), async (work) => {
     const [id = ''] = await askTests(work, read.ledger, [{kind, parameters}])
     return resultAddress(read.ledger, id)
   })
   return {location, created: true}
 }
 
-async function showSamples(ctx: Ctx, parts: Parts): Promise<void> {
-  const read = await readLedger(ctx, parts)
-  const results = await resultsOf(parts.db, read.ledger.id)
-  show(ctx, parts, 'audit/analysis/samples', samplesPage(read, results, wordsFor(ctx)))
+async function showSamples(ctx: Ctx, deps: Deps): Promise<void> {
+  const read = await readLedger(ctx, deps)
+  const results = await resultsOf(deps.db, read.ledger.id)
+  show(ctx, deps, 'audit/analysis/samples', samplesPage(read, results, wordsFor(ctx)))
 }
 
-async function showSampleForm(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const read = await testedLedger(ctx, parts, given)
-  const like = await likeOf(ctx, parts, read)
+async function showSampleForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const read = await testedLedger(ctx, deps, given)
+  const like = await likeOf(ctx, deps, read)
   show(
     ctx,
-    parts,
+    deps,
     'form',
     sampleForm(read, like && isSample(like.kind) ? like : null, given, wordsFor(ctx)),
     given.status,
   )
 }
 
-async function submitSample(ctx: Ctx, parts: Parts): Promise<Done> {
-  const {ledger} = await testedLedger(ctx, parts)
+async function submitSample(ctx: Ctx, deps: Deps): Promise<Done> {
+  const {ledger} = await testedLedger(ctx, deps)
   const asked = readForm(sampleInput(ledger.rowCount ?? 0), ctx.state.body)
-  const location = await sampleLedger(parts, callerOf(ctx), ledger, asked)
+  const location = await sampleLedger(deps, callerOf(ctx), ledger, asked)
   return {location, said: {key: 'paper.said.sampled'}, created: true}
 }

@@ -8,15 +8,15 @@ import {results, resultsById, uncountedResults} from './result.store.ts'
 import {askedOf} from './result.ts'
 
 /** Counts the rows that earlier versions' results cover. Neither rows nor parameters change, so the count is exact. */
-export const countCoverage: JobRunner = async (parts, {caller, signal}) => {
-  const uncounted = await uncountedResults(parts.db)
+export const countCoverage: JobRunner = async (deps, {caller, signal}) => {
+  const uncounted = await uncountedResults(deps.db)
   for (const [ledgerId, own] of Map.groupBy(uncounted, ({ledgerId}) => ledgerId)) {
     if (signal.aborted) return null
-    const ledger = await ledgers.one(parts.db, caller.ability, ledgerId)
+    const ledger = await ledgers.one(deps.db, caller.ability, ledgerId)
     if (!ledger) continue
-    const book = await bookFor(parts.db, ledger, own.map(askedOf))
+    const book = await bookFor(deps.db, ledger, own.map(askedOf))
     const counted = new Map(own.map((row) => [row.id, JSON.stringify(coverageIn(book, shapeOf(ledger), askedOf(row)))]))
-    await inWork(parts, caller, async (work) => {
+    await inWork(deps, caller, async (work) => {
       for (const row of await resultsById(work.db, [...counted.keys()]))
         await results.update(work, row, {coverage: counted.get(row.id) ?? null})
       results.tell(work, {ledgerId, unitId: ledger.unitId}, 'counted')

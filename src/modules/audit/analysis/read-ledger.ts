@@ -1,5 +1,5 @@
 // What every page about the tests and samples of a ledger reads from its address.
-import {can, type Parts, type Translate} from '#core'
+import {can, type Deps, type Translate} from '#core'
 import {idPattern, type Message, notFound, Refusal} from '#lib'
 import type {Ctx, Given} from '#web'
 import {engagementAddress, engagementsAddress} from '../engagement/engagement.ts'
@@ -15,16 +15,15 @@ export const ledgerRoute = `${engagementsAddress}/:id/ledgers/:ledgerId`
 export type LedgerRead = Awaited<ReturnType<typeof readLedger>>
 
 /** `writes`: this reader may test it now. `why`: what keeps an auditor from doing so. @throws Refusal not-found */
-export async function readLedger(ctx: Ctx, parts: Parts) {
+export async function readLedger(ctx: Ctx, deps: Deps) {
   const {ability, actor} = ctx.state.caller
-  const {engagement, writes} = await paperFileOf(ctx, parts)
+  const {engagement, writes} = await paperFileOf(ctx, deps)
   const id = String(ctx.params.ledgerId)
-  const ledger = idPattern.test(id) ? await ledgers.one(parts.db, ability, id) : undefined
+  const ledger = idPattern.test(id) ? await ledgers.one(deps.db, ability, id) : undefined
   if (ledger?.engagementId !== engagement.id) throw notFound()
   const whyNot = async (): Promise<Message | null> => {
     if (!writes) return whyNotWritten(engagement) ?? {key: 'team.problem.notMember'}
-    if (await isBarred(parts.db, engagement, actor.officialId, parts.clock.today()))
-      return {key: 'team.problem.impaired'}
+    if (await isBarred(deps.db, engagement, actor.officialId, deps.clock.today())) return {key: 'team.problem.impaired'}
     return ledger.state === 'confirmed' ? null : {key: 'analysis.problem.notConfirmed'}
   }
   const works = can(ability, 'work', 'Ledger', ledger)
@@ -33,17 +32,17 @@ export async function readLedger(ctx: Ctx, parts: Parts) {
 }
 
 /** The same for a form. One that was refused is shown again with what was typed. @throws Refusal */
-export async function testedLedger(ctx: Ctx, parts: Parts, given?: Given): Promise<LedgerRead> {
-  const read = await readLedger(ctx, parts)
+export async function testedLedger(ctx: Ctx, deps: Deps, given?: Given): Promise<LedgerRead> {
+  const read = await readLedger(ctx, deps)
   if (read.writes || given?.values) return read
   const isPersonal = read.why?.key.startsWith('team.') ?? true
   throw new Refusal(isPersonal ? 'forbidden' : 'conflict', read.why ?? {key: 'refusal.forbidden'})
 }
 
 /** The result named by the address. @throws Refusal not-found */
-export async function resultOf(ctx: Ctx, parts: Parts, {ledger}: LedgerRead) {
+export async function resultOf(ctx: Ctx, deps: Deps, {ledger}: LedgerRead) {
   const id = String(ctx.params.resultId)
-  const [result] = await resultsById(parts.db, idPattern.test(id) ? [id] : [])
+  const [result] = await resultsById(deps.db, idPattern.test(id) ? [id] : [])
   if (result?.ledgerId !== ledger.id) throw notFound()
   return result
 }

@@ -1,5 +1,5 @@
 import {z} from 'zod'
-import {inWork, type Parts} from '#core'
+import {type Deps, inWork} from '#core'
 import {conflict, notFound} from '#lib'
 import {takeSheet} from '#services/exports'
 import {planJob} from '#services/jobs'
@@ -35,29 +35,29 @@ import {hitsOf, isWhole} from './result.ts'
 const resultPath = `${ledgerRoute}/results/:resultId`
 
 /** A result, and the workbook, working paper and finding that are made of it. */
-export function resultRoutes(router: Routes, parts: Parts): void {
+export function resultRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${ledgerRoute}/results/paper`,
-    show: (ctx, given) => showPaperForm(ctx, parts, given),
-    submit: (ctx) => submitPaper(ctx, parts),
+    show: (ctx, given) => showPaperForm(ctx, deps, given),
+    submit: (ctx) => submitPaper(ctx, deps),
   })
-  router.get(resultPath, (ctx) => showResult(ctx as Ctx, parts))
-  router.get(`${resultPath}/hits.xlsx`, (ctx) => sendHits(ctx as Ctx, parts))
-  actionRoute(router, `${resultPath}/hits.xlsx`, (ctx) => planHits(ctx, parts))
-  actionRoute(router, `${resultPath}/findings`, (ctx) => submitFinding(ctx, parts))
+  router.get(resultPath, (ctx) => showResult(ctx as Ctx, deps))
+  router.get(`${resultPath}/hits.xlsx`, (ctx) => sendHits(ctx as Ctx, deps))
+  actionRoute(router, `${resultPath}/hits.xlsx`, (ctx) => planHits(ctx, deps))
+  actionRoute(router, `${resultPath}/findings`, (ctx) => submitFinding(ctx, deps))
   actionRoute(router, `${paperRoute}/results/:resultId/removal`, (ctx) =>
-    changePaper(ctx, parts, 'analysis.said.removed', (work, id, paperId) =>
+    changePaper(ctx, deps, 'analysis.said.removed', (work, id, paperId) =>
       takeFromPaper(work, id, paperId, String(ctx.params.resultId)),
     ),
   )
 }
 
-async function showResult(ctx: Ctx, parts: Parts): Promise<void> {
-  const {db} = parts
-  const reader = readerOf(ctx, parts)
-  const read = await readLedger(ctx, parts)
+async function showResult(ctx: Ctx, deps: Deps): Promise<void> {
+  const {db} = deps
+  const reader = readerOf(ctx, deps)
+  const read = await readLedger(ctx, deps)
   const {ledger} = read
-  const result = await resultOf(ctx, parts, read)
+  const result = await resultOf(ctx, deps, read)
   const all = isSample(result.kind) ? [] : await resultsOf(db, ledger.id)
   const more = {
     result,
@@ -67,50 +67,50 @@ async function showResult(ctx: Ctx, parts: Parts): Promise<void> {
     papers: await papersWith(db, ledger.engagementId, result.id),
     findings: await findingsFrom(db, result.id),
   }
-  show(ctx, parts, 'audit/analysis/result', resultPage({...read, ...more}, reader))
+  show(ctx, deps, 'audit/analysis/result', resultPage({...read, ...more}, reader))
 }
 
 /** @throws Refusal not-found, also while its job runs */
-async function endedResult(ctx: Ctx, parts: Parts) {
-  const read = await readLedger(ctx, parts)
-  const result = await resultOf(ctx, parts, read)
+async function endedResult(ctx: Ctx, deps: Deps) {
+  const read = await readLedger(ctx, deps)
+  const result = await resultOf(ctx, deps, read)
   if (result.hitCount === null) throw notFound()
   return {ledger: read.ledger, result}
 }
 
-async function sendHits(ctx: Ctx, parts: Parts): Promise<void> {
-  const read = await endedResult(ctx, parts)
+async function sendHits(ctx: Ctx, deps: Deps): Promise<void> {
+  const read = await endedResult(ctx, deps)
   if (!isWhole(read.result, hitsOf(read.result))) throw conflict('analysis.problem.tooLong')
-  const sheet = hitsSheet(parts.db, read, readerOf(ctx, parts))
-  const taken = await takeSheet(parts, ctx.state.caller, sheet, {form: 'xlsx'})
+  const sheet = hitsSheet(deps.db, read, readerOf(ctx, deps))
+  const taken = await takeSheet(deps, ctx.state.caller, sheet, {form: 'xlsx'})
   if (taken) sendWorkbook(ctx, sheet.name, taken.bytes)
 }
 
-async function planHits(ctx: Ctx, parts: Parts): Promise<Done> {
-  const {result} = await endedResult(ctx, parts)
+async function planHits(ctx: Ctx, deps: Deps): Promise<Done> {
+  const {result} = await endedResult(ctx, deps)
   const payload = {query: {resultId: result.id}, form: 'xlsx', lang: ctx.state.lang}
-  const location = await inWork(parts, callerOf(ctx), async ({db, actor}) => {
+  const location = await inWork(deps, callerOf(ctx), async ({db, actor}) => {
     return `/jobs/${await planJob(db, {kind: exportHitsJob, payload, accountId: actor.accountId})}`
   })
   return {location, said: {key: 'export.planned'}, created: true}
 }
 
-async function showPaperForm(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const read = await testedLedger(ctx, parts, given)
+async function showPaperForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const read = await testedLedger(ctx, deps, given)
   const choices = {
-    results: await resultsOf(parts.db, read.ledger.id),
-    papers: await paperChoices(parts.db, read.engagement.id),
+    results: await resultsOf(deps.db, read.ledger.id),
+    papers: await paperChoices(deps.db, read.engagement.id),
     one: String((given.values ?? queryOf(ctx)).result),
   }
-  show(ctx, parts, 'form', toPaperForm(read, choices, given, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'form', toPaperForm(read, choices, given, wordsFor(ctx)), given.status)
 }
 
 const toPaper = z.object({paperId: requiredText(26), results: ticked()})
 
-async function submitPaper(ctx: Ctx, parts: Parts): Promise<Done> {
-  const {ledger} = await testedLedger(ctx, parts)
+async function submitPaper(ctx: Ctx, deps: Deps): Promise<Done> {
+  const {ledger} = await testedLedger(ctx, deps)
   const {paperId, results} = readForm(toPaper, ctx.state.body)
-  const location = await inWork(parts, callerOf(ctx), async (work) => {
+  const location = await inWork(deps, callerOf(ctx), async (work) => {
     const id = await putInPaper(work, ledger, results, paperId === 'new' ? null : paperId)
     return paperAddress({engagementId: ledger.engagementId, id})
   })
@@ -119,10 +119,10 @@ async function submitPaper(ctx: Ctx, parts: Parts): Promise<Done> {
 
 const ofHit = z.object({hit: wholeNumber(1, mostKeptRows)})
 
-async function submitFinding(ctx: Ctx, parts: Parts): Promise<Done> {
-  const read = await endedResult(ctx, parts)
+async function submitFinding(ctx: Ctx, deps: Deps): Promise<Done> {
+  const read = await endedResult(ctx, deps)
   const hit = ctx.state.body.hit === 'all' ? null : readForm(ofHit, ctx.state.body).hit
-  const location = await inWork(parts, callerOf(ctx), async (work) =>
+  const location = await inWork(deps, callerOf(ctx), async (work) =>
     findingAddress(await findingFromHit(work, read, hit)),
   )
   return {location, said: {key: 'analysis.said.finding'}, created: true}

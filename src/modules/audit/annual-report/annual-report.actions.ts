@@ -1,4 +1,4 @@
-import {assertUnchanged, type Parts, unlessThere, type Work} from '#core'
+import {assertUnchanged, type Deps, unlessThere, type Work} from '#core'
 import {conflict, invalidField} from '#lib'
 import {type Ended, propose} from '#services/approvals'
 import {fiscalYearOf} from '#thai'
@@ -35,7 +35,7 @@ export async function writeAnnualReport(work: Work, id: string, {version, ...giv
  */
 export async function proposeAnnualReport(
   work: Work,
-  parts: Parts,
+  deps: Deps,
   id: string,
   given: {route: string | null; note: string | null},
 ): Promise<string> {
@@ -47,7 +47,7 @@ export async function proposeAnnualReport(
     figures: JSON.stringify(figures),
     document: JSON.stringify(annualReportDocument(row, figures)),
   })
-  const decisionId = await propose(work, parts, {matter: annualReportMatter, subjectId: id, ...given})
+  const decisionId = await propose(work, deps, {matter: annualReportMatter, subjectId: id, ...given})
   annualReports.tell(work, row, 'proposed', {after: {decisionId}})
   return decisionId
 }

@@ -1,4 +1,4 @@
-import {can, canSome, inWork, type Parts} from '#core'
+import {can, canSome, type Deps, inWork} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
 import {decisionAddress, proposal} from '#services/approvals'
 import {showIssued} from '#services/documents'
@@ -31,111 +31,111 @@ import {figuresOf} from './annual-report-figures.store.ts'
 
 const one = `${annualReportsAddress}/:id`
 
-export function annualReportRoutes(router: Routes, parts: Parts): void {
-  router.get(annualReportsAddress, (ctx) => showReports(ctx as Ctx, parts))
+export function annualReportRoutes(router: Routes, deps: Deps): void {
+  router.get(annualReportsAddress, (ctx) => showReports(ctx as Ctx, deps))
   formRoute(router, {
     path: `${annualReportsAddress}/new`,
     action: annualReportsAddress,
-    show: (ctx, given) => showNew(ctx, parts, given),
-    submit: (ctx) => submitNew(ctx, parts),
+    show: (ctx, given) => showNew(ctx, deps, given),
+    submit: (ctx) => submitNew(ctx, deps),
   })
-  router.get(one, (ctx) => showReport(ctx as Ctx, parts))
-  router.get(`${one}/print`, (ctx) => showPrint(ctx as Ctx, parts))
+  router.get(one, (ctx) => showReport(ctx as Ctx, deps))
+  router.get(`${one}/print`, (ctx) => showPrint(ctx as Ctx, deps))
   formRoute(router, {
     path: `${one}/edit`,
-    show: (ctx, given) => showForm(ctx, parts, given),
-    submit: (ctx) => submitText(ctx, parts),
+    show: (ctx, given) => showForm(ctx, deps, given),
+    submit: (ctx) => submitText(ctx, deps),
   })
   formRoute(router, {
     path: `${one}/proposal`,
-    show: (ctx, given) => showProposal(ctx, parts, given),
-    submit: (ctx) => submitProposal(ctx, parts),
+    show: (ctx, given) => showProposal(ctx, deps, given),
+    submit: (ctx) => submitProposal(ctx, deps),
   })
 }
 
-async function showReports(ctx: Ctx, parts: Parts): Promise<void> {
+async function showReports(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'AnnualAuditReport')) throw notFound()
-  const rows = await visibleAnnualReports(parts.db, ability)
-  show(ctx, parts, 'list', annualReportsPage(rows, readerOf(ctx, parts)))
+  const rows = await visibleAnnualReports(deps.db, ability)
+  show(ctx, deps, 'list', annualReportsPage(rows, readerOf(ctx, deps)))
 }
 
-async function reportOf(ctx: Ctx, parts: Parts): Promise<AnnualAuditReportTable> {
+async function reportOf(ctx: Ctx, deps: Deps): Promise<AnnualAuditReportTable> {
   const {id = ''} = ctx.params
-  const row = idPattern.test(id) ? await annualReports.one(parts.db, ctx.state.caller.ability, id) : undefined
+  const row = idPattern.test(id) ? await annualReports.one(deps.db, ctx.state.caller.ability, id) : undefined
   if (!row) throw notFound()
   return row
 }
 
-async function showNew(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+async function showNew(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'draft', 'AnnualAuditReport')) throw forbidden()
-  const now = fiscalYearOf(parts.clock.today())
-  const there = new Set((await visibleAnnualReports(parts.db, ability)).map(({fiscalYear}) => fiscalYear))
+  const now = fiscalYearOf(deps.clock.today())
+  const there = new Set((await visibleAnnualReports(deps.db, ability)).map(({fiscalYear}) => fiscalYear))
   const years = [now, now - 1, now - 2, now - 3].filter((year) => !there.has(year))
-  show(ctx, parts, 'form', newReportForm(years, given, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'form', newReportForm(years, given, wordsFor(ctx)), given.status)
 }
 
-async function submitNew(ctx: Ctx, parts: Parts): Promise<Done> {
-  const unit = await ownAuditUnit(parts.db, ctx.state.caller.ability, 'draft', 'AnnualAuditReport')
-  const location = await inWork(parts, callerOf(ctx), async (work) =>
+async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
+  const unit = await ownAuditUnit(deps.db, ctx.state.caller.ability, 'draft', 'AnnualAuditReport')
+  const location = await inWork(deps, callerOf(ctx), async (work) =>
     annualReportAddress(await beginAnnualReport(work, unit.id, readForm(newAnnualReport, ctx.state.body).year)),
   )
   return {location, said: {key: 'annualReport.said.begun'}, created: true}
 }
 
-async function showReport(ctx: Ctx, parts: Parts): Promise<void> {
+async function showReport(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller, lang} = ctx.state
-  const row = await reportOf(ctx, parts)
+  const row = await reportOf(ctx, deps)
   const {id, unitId, fiscalYear} = row
   const read = {
     row,
     figures: row.figures
       ? (JSON.parse(row.figures) as Figures)
-      : await figuresOf(parts.db, unitId, fiscalYear, parts.clock.today()),
-    papers: await paperRefs(parts.db, 'AnnualAuditReport', id),
-    panels: await panelsOf(parts, caller, {subject: 'AnnualAuditReport', id}, lang),
-    history: await timelineFor(parts, caller, 'AnnualAuditReport', id, lang),
+      : await figuresOf(deps.db, unitId, fiscalYear, deps.clock.today()),
+    papers: await paperRefs(deps.db, 'AnnualAuditReport', id),
+    panels: await panelsOf(deps, caller, {subject: 'AnnualAuditReport', id}, lang),
+    history: await timelineFor(deps, caller, 'AnnualAuditReport', id, lang),
   }
-  show(ctx, parts, 'audit/annual-report/show', annualReportPage(read, readerOf(ctx, parts)))
+  show(ctx, deps, 'audit/annual-report/show', annualReportPage(read, readerOf(ctx, deps)))
 }
 
-async function showPrint(ctx: Ctx, parts: Parts): Promise<void> {
-  const {id} = await reportOf(ctx, parts)
-  await showIssued(ctx, parts, annualReportSheet, id)
+async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
+  const {id} = await reportOf(ctx, deps)
+  await showIssued(ctx, deps, annualReportSheet, id)
 }
 
 /** Opens only while the report can be changed, but a refused form is always shown again with what was typed. */
-async function showForm(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const row = await reportOf(ctx, parts)
+async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const row = await reportOf(ctx, deps)
   if (!can(ctx.state.caller.ability, 'draft', 'AnnualAuditReport', row)) throw forbidden()
   if (given.values === null && row.state !== 'draft') throw conflict('annualReport.problem.notADraft')
-  show(ctx, parts, 'audit/finding/form', annualReportForm(row, given, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'audit/finding/form', annualReportForm(row, given, wordsFor(ctx)), given.status)
 }
 
-async function submitText(ctx: Ctx, parts: Parts): Promise<Done> {
-  const {id} = await reportOf(ctx, parts)
-  const location = await inWork(parts, callerOf(ctx), async (work) => {
+async function submitText(ctx: Ctx, deps: Deps): Promise<Done> {
+  const {id} = await reportOf(ctx, deps)
+  const location = await inWork(deps, callerOf(ctx), async (work) => {
     await writeAnnualReport(work, id, readForm(annualReportText, ctx.state.body))
     return annualReportAddress(id)
   })
   return {location, said: {key: 'audit.said.edited'}}
 }
 
-async function showProposal(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const row = await reportOf(ctx, parts)
+async function showProposal(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const row = await reportOf(ctx, deps)
   if (!can(ctx.state.caller.ability, 'propose', 'AnnualAuditReport', row)) throw forbidden()
   const t = wordsFor(ctx)
   const back = annualReportAddress(row.id)
   const name = t('annualReport.ofYear', {year: row.fiscalYear})
   const above = [...aboveReports(t), {label: name, href: back}]
-  show(ctx, parts, 'form', proposalForm({name, back, above, routes: annualReportPaper.routes}, given, t), given.status)
+  show(ctx, deps, 'form', proposalForm({name, back, above, routes: annualReportPaper.routes}, given, t), given.status)
 }
 
-async function submitProposal(ctx: Ctx, parts: Parts): Promise<Done> {
-  const {id} = await reportOf(ctx, parts)
-  const location = await inWork(parts, callerOf(ctx), async (work) =>
-    decisionAddress(await proposeAnnualReport(work, parts, id, readForm(proposal, ctx.state.body))),
+async function submitProposal(ctx: Ctx, deps: Deps): Promise<Done> {
+  const {id} = await reportOf(ctx, deps)
+  const location = await inWork(deps, callerOf(ctx), async (work) =>
+    decisionAddress(await proposeAnnualReport(work, deps, id, readForm(proposal, ctx.state.body))),
   )
   return {location, said: {key: 'audit.said.proposed'}}
 }

@@ -1,4 +1,4 @@
-import {can, inWork, type Parts} from '#core'
+import {can, type Deps, inWork} from '#core'
 import {idPattern, newId, notFound} from '#lib'
 import {acceptedFiles} from '#lib/file-kinds'
 import {successorOf} from '#modules/personnel'
@@ -15,26 +15,26 @@ import {mergedWords} from './notice.page.ts'
 import {agencyRequestAddress, noticeAddress, noticesAddress} from './notice.ts'
 
 /** A document request on the agency's side: shown and answered on one page. */
-export function agencyRequestRoutes(router: Routes, parts: Parts): void {
+export function agencyRequestRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: agencyRequestAddress(':id'),
     action: `${agencyRequestAddress(':id')}/delivery`,
-    show: (ctx, given) => showRequest(ctx, parts, given),
-    submit: (ctx) => submitDelivery(ctx, parts),
+    show: (ctx, given) => showRequest(ctx, deps, given),
+    submit: (ctx) => submitDelivery(ctx, deps),
   })
 }
 
-async function requestOf(ctx: Ctx, parts: Parts): Promise<RequestRow> {
+async function requestOf(ctx: Ctx, deps: Deps): Promise<RequestRow> {
   const id = String(ctx.params.id)
   const {ability} = ctx.state.caller
-  const row = idPattern.test(id) ? await visibleRequest(parts.db, ability, id, 'deliver') : undefined
+  const row = idPattern.test(id) ? await visibleRequest(deps.db, ability, id, 'deliver') : undefined
   if (!row) throw notFound()
   return row
 }
 
-async function showRequest(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const row = await requestOf(ctx, parts)
-  const reader = readerOf(ctx, parts)
+async function showRequest(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const row = await requestOf(ctx, deps)
+  const reader = readerOf(ctx, deps)
   const {t, lang, today} = reader
   const over = row.engagementState === 'closed' || row.engagementState === 'cancelled'
   const open = row.withdrawnReason === null && !over && can(reader.ability, 'deliver', requestSubject, row)
@@ -53,7 +53,7 @@ async function showRequest(ctx: Ctx, parts: Parts, given: Given): Promise<void> 
   const title = row.what.length > 90 ? `${row.what.slice(0, 90)}…` : row.what
   show(
     ctx,
-    parts,
+    deps,
     'audit/auditee/request',
     {
       title,
@@ -63,7 +63,7 @@ async function showRequest(ctx: Ctx, parts: Parts, given: Given): Promise<void> 
         {label: t('auditee.request.one'), href: null},
       ],
       badge: requestBadge(row, today, t),
-      merged: mergedWords(row, row.agencyClosedOn === null ? null : await successorOf(parts.db, row.agencyId), reader),
+      merged: mergedWords(row, row.agencyClosedOn === null ? null : await successorOf(deps.db, row.agencyId), reader),
       what: row.what,
       facts: [
         {label: t('auditee.request.letter'), value: row.letter, href: null, note: null},
@@ -79,7 +79,7 @@ async function showRequest(ctx: Ctx, parts: Parts, given: Given): Promise<void> 
       note: row.deliveryNote,
       withdrawn:
         row.withdrawnReason === null ? null : t('auditee.request.withdrawnBecause', {reason: row.withdrawnReason}),
-      files: await filesFor(parts, requestSubject, row.id, t),
+      files: await filesFor(deps, requestSubject, row.id, t),
       delivered: row.deliveredOn !== null,
       refused: given.refused && {
         tone: 'attention',
@@ -96,10 +96,10 @@ async function showRequest(ctx: Ctx, parts: Parts, given: Given): Promise<void> 
   )
 }
 
-async function submitDelivery(ctx: Ctx, parts: Parts): Promise<Done> {
-  const {id} = await requestOf(ctx, parts)
+async function submitDelivery(ctx: Ctx, deps: Deps): Promise<Done> {
+  const {id} = await requestOf(ctx, deps)
   let attached: Attached = {kept: 0, repeated: []}
-  const location = await inWork(parts, callerOf(ctx), async (work) => {
+  const location = await inWork(deps, callerOf(ctx), async (work) => {
     const {note} = readForm(delivery, ctx.state.body)
     attached = await deliver(work, id, {note}, uploadsOf(ctx.state.uploads))
     return agencyRequestAddress(id)

@@ -1,4 +1,4 @@
-import {canSome, type Parts} from '#core'
+import {canSome, type Deps} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {successorOf} from '#modules/personnel'
 import {type Ctx, queryOf, type Routes, show} from '#web'
@@ -13,16 +13,16 @@ import {findingsOfNotice, listNotices, openFindingsOf, ordersGiven, visibleNotic
 import {noticeAddress, noticesAddress} from './notice.ts'
 
 /** The agency's side: the audits it was notified of, the documents it is asked for, and the findings. */
-export function auditeeRoutes(router: Routes, parts: Parts): void {
-  router.get(noticesAddress, (ctx) => showAll(ctx as Ctx, parts))
-  agencyRequestRoutes(router, parts)
-  agencyFindingRoutes(router, parts)
-  router.get(noticeAddress(':id'), (ctx) => showOne(ctx as Ctx, parts))
+export function auditeeRoutes(router: Routes, deps: Deps): void {
+  router.get(noticesAddress, (ctx) => showAll(ctx as Ctx, deps))
+  agencyRequestRoutes(router, deps)
+  agencyFindingRoutes(router, deps)
+  router.get(noticeAddress(':id'), (ctx) => showOne(ctx as Ctx, deps))
 }
 
-async function showAll(ctx: Ctx, parts: Parts): Promise<void> {
-  const {db} = parts
-  const reader = readerOf(ctx, parts)
+async function showAll(ctx: Ctx, deps: Deps): Promise<void> {
+  const {db} = deps
+  const reader = readerOf(ctx, deps)
   if (!canSome(reader.ability, 'read', 'AuditNotice')) throw forbidden()
   const {before} = queryOf(ctx)
   const from = before !== undefined && idPattern.test(before) ? before : null
@@ -32,18 +32,18 @@ async function showAll(ctx: Ctx, parts: Parts): Promise<void> {
     findings: await openFindingsOf(db, reader.ability, mostWaiting + 1),
     onFirst: from === null,
   }
-  show(ctx, parts, 'audit/auditee/index', noticesPage(read, reader))
+  show(ctx, deps, 'audit/auditee/index', noticesPage(read, reader))
 }
 
-async function showOne(ctx: Ctx, parts: Parts): Promise<void> {
-  const {db} = parts
-  const reader = readerOf(ctx, parts)
+async function showOne(ctx: Ctx, deps: Deps): Promise<void> {
+  const {db} = deps
+  const reader = readerOf(ctx, deps)
   const id = String(ctx.params.id)
   const notice = idPattern.test(id) ? await visibleNotice(db, reader.ability, id) : undefined
   if (!notice) throw notFound()
   if (notice.destroyedOn) {
     const above = {label: reader.t('auditee.title'), href: noticesAddress}
-    return showDestroyedEngagement(ctx, parts, notice, notice.destroyedOn, above)
+    return showDestroyedEngagement(ctx, deps, notice, notice.destroyedOn, above)
   }
   const read = {
     notice,
@@ -53,5 +53,5 @@ async function showOne(ctx: Ctx, parts: Parts): Promise<void> {
     since: await editionsSince(db, id, reader.t),
     successor: notice.agencyClosedOn === null ? null : await successorOf(db, notice.agencyId),
   }
-  show(ctx, parts, 'audit/auditee/notice', noticePage(read, reader))
+  show(ctx, deps, 'audit/auditee/notice', noticePage(read, reader))
 }

@@ -1,5 +1,5 @@
 // What the auditors ask of an agency, each with its day.
-import {type Caller, canSome, type Parts} from '#core'
+import {type Caller, canSome, type Deps} from '#core'
 import type {Task} from '#services/tasks'
 import {owedRequests} from '../request/document-request.store.ts'
 import {openFindingsOf} from './notice.store.ts'
@@ -7,7 +7,7 @@ import {agencyFindingAddress, agencyFindingState, agencyRequestAddress} from './
 
 const most = 200
 
-export async function agencyTasks({db}: Parts, {actor, ability}: Caller): Promise<Task[]> {
+export async function agencyTasks({db}: Deps, {actor, ability}: Caller): Promise<Task[]> {
   if (actor.kind !== 'account' || !canSome(ability, 'read', 'AuditNotice')) return []
   const [requests, findings] = await Promise.all([owedRequests(db, ability, most), openFindingsOf(db, ability, most)])
   const task = (what: string, title: string, href: string, dueOn: string | null): Task => ({

@@ -1,4 +1,4 @@
-import {type Action, can, canSome, inWork, type Parts} from '#core'
+import {type Action, can, canSome, type Deps, inWork} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {timelineFor} from '#services/history'
 import {fullName} from '#thai'
@@ -45,126 +45,126 @@ const change = changing(auditorOf, auditorAddress)
 const one = `${auditorsAddress}/:id`
 
 /** The independence of the audit unit and of each of its auditors. */
-export function auditorRoutes(router: Routes, parts: Parts): void {
-  router.get(auditorsAddress, (ctx) => showAuditors(ctx as Ctx, parts))
-  router.get(one, (ctx) => showAuditor(ctx as Ctx, parts))
+export function auditorRoutes(router: Routes, deps: Deps): void {
+  router.get(auditorsAddress, (ctx) => showAuditors(ctx as Ctx, deps))
+  router.get(one, (ctx) => showAuditor(ctx as Ctx, deps))
   formRoute(router, {
     path: `${one}/duties/new`,
     action: `${one}/duties`,
     show: async (ctx, given) => {
-      const form = dutyForm(agencyOptions(await agencies(parts.db, ctx.state.caller.ability)))
-      await showForm(ctx, parts, {action: 'record', resource: 'duties', form}, given)
+      const form = dutyForm(agencyOptions(await agencies(deps.db, ctx.state.caller.ability)))
+      await showForm(ctx, deps, {action: 'record', resource: 'duties', form}, given)
     },
     submit: (ctx) =>
-      change(ctx, parts, 'audit.said.dutyRecorded', (work, id) =>
+      change(ctx, deps, 'audit.said.dutyRecorded', (work, id) =>
         recordDuty(work, id, readForm(newDuty, ctx.state.body)),
       ),
   })
   formRoute(router, {
     path: `${one}/duties/:duty/end`,
-    show: (ctx, given) => showDutyEnd(ctx, parts, given),
+    show: (ctx, given) => showDutyEnd(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, parts, 'audit.said.dutyEnded', (work, id) =>
+      change(ctx, deps, 'audit.said.dutyEnded', (work, id) =>
         finishDuty(work, id, String(ctx.params.duty), readForm(dutyEnd, ctx.state.body)),
       ),
   })
   formRoute(router, {
     path: `${one}/trainings/new`,
     action: `${one}/trainings`,
-    show: (ctx, given) => showForm(ctx, parts, {action: 'train', resource: 'trainings', form: trainingForm}, given),
+    show: (ctx, given) => showForm(ctx, deps, {action: 'train', resource: 'trainings', form: trainingForm}, given),
     submit: (ctx) =>
-      change(ctx, parts, 'audit.said.trainingRecorded', (work, id) =>
+      change(ctx, deps, 'audit.said.trainingRecorded', (work, id) =>
         recordTraining(work, id, readForm(newTraining, ctx.state.body)),
       ),
   })
   actionRoute(router, `${one}/trainings/:training/removal`, (ctx) =>
-    change(ctx, parts, 'audit.said.trainingRemoved', (work, id) =>
+    change(ctx, deps, 'audit.said.trainingRemoved', (work, id) =>
       removeTraining(work, id, String(ctx.params.training)),
     ),
   )
   actionRoute(router, `${one}/acknowledgement`, (ctx) =>
-    change(ctx, parts, 'audit.said.acknowledged', (work, id) => acknowledgeEthics(work, id)),
+    change(ctx, deps, 'audit.said.acknowledged', (work, id) => acknowledgeEthics(work, id)),
   )
   formRoute(router, {
     path: '/audit/units/:id/confirmation',
-    show: (ctx, given) => showConfirmation(ctx, parts, given),
-    submit: (ctx) => submitConfirmation(ctx, parts),
+    show: (ctx, given) => showConfirmation(ctx, deps, given),
+    submit: (ctx) => submitConfirmation(ctx, deps),
   })
 }
 
-async function showAuditors(ctx: Ctx, parts: Parts): Promise<void> {
+async function showAuditors(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller, lang} = ctx.state
   if (!canSome(caller.ability, 'read', 'AuditUnit')) throw notFound()
-  const rows = await visibleAuditors(parts.db, caller.ability)
+  const rows = await visibleAuditors(deps.db, caller.ability)
   const ids = rows.map(({id}) => id)
-  const reached = (await auditUnits(parts.db)).filter((unit) => can(caller.ability, 'read', 'AuditUnit', unit))
+  const reached = (await auditUnits(deps.db)).filter((unit) => can(caller.ability, 'read', 'AuditUnit', unit))
   const units = []
   for (const unit of reached)
     units.push({
       unit,
-      confirmations: await confirmationsOf(parts.db, unit.id),
-      panels: await panelsOf(parts, caller, {subject: 'AuditUnit', id: unit.id}, lang),
+      confirmations: await confirmationsOf(deps.db, unit.id),
+      panels: await panelsOf(deps, caller, {subject: 'AuditUnit', id: unit.id}, lang),
     })
-  const found = standings(ids, await recordsOf(parts.db, ids), parts.clock.today())
-  show(ctx, parts, 'audit/auditor/index', auditorsPage({rows, standings: found, units}, readerOf(ctx, parts)))
+  const found = standings(ids, await recordsOf(deps.db, ids), deps.clock.today())
+  show(ctx, deps, 'audit/auditor/index', auditorsPage({rows, standings: found, units}, readerOf(ctx, deps)))
 }
 
 /** The auditor named by the address, if this reader may see it. */
-async function auditorOf(ctx: Ctx, parts: Parts): Promise<AuditorRow> {
+async function auditorOf(ctx: Ctx, deps: Deps): Promise<AuditorRow> {
   const {id = ''} = ctx.params
-  const row = idPattern.test(id) ? await visibleAuditor(parts.db, ctx.state.caller.ability, id) : undefined
+  const row = idPattern.test(id) ? await visibleAuditor(deps.db, ctx.state.caller.ability, id) : undefined
   if (!row) throw notFound()
   return row
 }
 
-async function showAuditor(ctx: Ctx, parts: Parts): Promise<void> {
+async function showAuditor(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller, lang} = ctx.state
-  const row = await auditorOf(ctx, parts)
-  const records = await recordsOf(parts.db, [row.id])
+  const row = await auditorOf(ctx, deps)
+  const records = await recordsOf(deps.db, [row.id])
   const read = {
     row,
     records,
-    standing: standings([row.id], records, parts.clock.today()).get(row.id),
-    panels: await panelsOf(parts, caller, {subject: 'Auditor', id: row.id}, lang),
-    history: await timelineFor(parts, caller, 'Auditor', row.id, lang),
+    standing: standings([row.id], records, deps.clock.today()).get(row.id),
+    panels: await panelsOf(deps, caller, {subject: 'Auditor', id: row.id}, lang),
+    history: await timelineFor(deps, caller, 'Auditor', row.id, lang),
   }
-  show(ctx, parts, 'audit/auditor/show', auditorPage(read, readerOf(ctx, parts)))
+  show(ctx, deps, 'audit/auditor/show', auditorPage(read, readerOf(ctx, deps)))
 }
 
 type NewForm = {action: Action<'Auditor'>; resource: string; form: typeof trainingForm}
 
 /** Forms are shown only to those who may submit them. */
-async function showForm(ctx: Ctx, parts: Parts, {action, resource, form}: NewForm, given: Given): Promise<void> {
-  const row = await auditorOf(ctx, parts)
+async function showForm(ctx: Ctx, deps: Deps, {action, resource, form}: NewForm, given: Given): Promise<void> {
+  const row = await auditorOf(ctx, deps)
   if (!can(ctx.state.caller.ability, action, 'Auditor', row)) throw forbidden()
   const back = auditorAddress(row.id)
   const place = {action: `${back}/${resource}`, back, whose: fullName(row)}
-  show(ctx, parts, 'form', form(place, given, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'form', form(place, given, wordsFor(ctx)), given.status)
 }
 
-async function showDutyEnd(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const row = await auditorOf(ctx, parts)
+async function showDutyEnd(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const row = await auditorOf(ctx, deps)
   if (!can(ctx.state.caller.ability, 'record', 'Auditor', row)) throw forbidden()
-  const {duties} = await recordsOf(parts.db, [row.id])
+  const {duties} = await recordsOf(deps.db, [row.id])
   const duty = duties.find(({id}) => id === ctx.params.duty)
   if (!duty) throw notFound()
   const back = auditorAddress(row.id)
   const place = {action: `${back}/duties/${duty.id}/end`, back, whose: fullName(row), version: duty.version}
   const page = dutyEndForm(place, given, wordsFor(ctx))
-  show(ctx, parts, 'form', {...page, lead: `${duty.what} · ${page.lead}`}, given.status)
+  show(ctx, deps, 'form', {...page, lead: `${duty.what} · ${page.lead}`}, given.status)
 }
 
-async function showConfirmation(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+async function showConfirmation(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   const {ability} = ctx.state.caller
-  const unit = (await auditUnits(parts.db)).find(({id}) => id === ctx.params.id)
+  const unit = (await auditUnits(deps.db)).find(({id}) => id === ctx.params.id)
   if (!unit || !can(ability, 'read', 'AuditUnit', unit)) throw notFound()
   if (!can(ability, 'confirm', 'AuditUnit', unit)) throw forbidden()
   const place = {action: `/audit/units/${unit.id}/confirmation`, back: auditorsAddress, whose: null}
-  show(ctx, parts, 'form', confirmationForm(place, given, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'form', confirmationForm(place, given, wordsFor(ctx)), given.status)
 }
 
-async function submitConfirmation(ctx: Ctx, parts: Parts): Promise<Done> {
-  const location = await inWork(parts, callerOf(ctx), async (work) => {
+async function submitConfirmation(ctx: Ctx, deps: Deps): Promise<Done> {
+  const location = await inWork(deps, callerOf(ctx), async (work) => {
     await confirmIndependence(work, String(ctx.params.id), readForm(newConfirmation, ctx.state.body))
     return auditorsAddress
   })

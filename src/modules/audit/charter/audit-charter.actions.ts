@@ -1,4 +1,4 @@
-import {can, type Parts, unlessThere, type Work} from '#core'
+import {can, type Deps, unlessThere, type Work} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
 import {type Ended, propose} from '#services/approvals'
 import {changesOf} from '../approval.ts'
@@ -36,14 +36,14 @@ export async function editCharter(work: Work, id: string, {text, version}: {text
 
 export async function proposeCharter(
   work: Work,
-  parts: Parts,
+  deps: Deps,
   id: string,
   given: {route: string | null; note: string | null},
 ): Promise<string> {
   const row = await charters.held(work, id, 'propose', null)
   if (row.state !== 'draft') throw conflict('audit.problem.notADraft')
   await charters.update(work, row, {state: 'proposed'})
-  const decisionId = await propose(work, parts, {matter: charterMatter, subjectId: id, ...given})
+  const decisionId = await propose(work, deps, {matter: charterMatter, subjectId: id, ...given})
   charters.tell(work, row, 'proposed', {after: {decisionId}})
   return decisionId
 }

@@ -1,4 +1,4 @@
-import {can, canSome, inWork, type Parts} from '#core'
+import {can, canSome, type Deps, inWork} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
 import {decisionAddress, proposal} from '#services/approvals'
 import {showIssued} from '#services/documents'
@@ -31,102 +31,102 @@ const change = changing(charterOf, charterAddress)
 
 const one = `${chartersAddress}/:id`
 
-export function charterRoutes(router: Routes, parts: Parts): void {
-  router.get(chartersAddress, (ctx) => showCharters(ctx as Ctx, parts))
+export function charterRoutes(router: Routes, deps: Deps): void {
+  router.get(chartersAddress, (ctx) => showCharters(ctx as Ctx, deps))
   formRoute(router, {
     path: `${chartersAddress}/new`,
     action: chartersAddress,
-    show: (ctx, given) => showNew(ctx, parts, given),
-    submit: (ctx) => submitNew(ctx, parts),
+    show: (ctx, given) => showNew(ctx, deps, given),
+    submit: (ctx) => submitNew(ctx, deps),
   })
-  router.get(one, (ctx) => showCharter(ctx as Ctx, parts))
-  router.get(`${one}/print`, (ctx) => showPrint(ctx as Ctx, parts))
+  router.get(one, (ctx) => showCharter(ctx as Ctx, deps))
+  router.get(`${one}/print`, (ctx) => showPrint(ctx as Ctx, deps))
   formRoute(router, {
     path: `${one}/edit`,
     action: one,
-    show: (ctx, given) => showForm(ctx, parts, 'edit', given),
+    show: (ctx, given) => showForm(ctx, deps, 'edit', given),
     submit: (ctx) =>
-      change(ctx, parts, 'audit.said.edited', (work, id) =>
+      change(ctx, deps, 'audit.said.edited', (work, id) =>
         editCharter(work, id, readForm(charterText, ctx.state.body)),
       ),
   })
   formRoute(router, {
     path: `${one}/publication`,
-    show: (ctx, given) => showForm(ctx, parts, 'publication', given),
+    show: (ctx, given) => showForm(ctx, deps, 'publication', given),
     submit: (ctx) =>
-      change(ctx, parts, 'audit.said.published', (work, id) =>
+      change(ctx, deps, 'audit.said.published', (work, id) =>
         publishCharter(work, id, readForm(publication, ctx.state.body)),
       ),
   })
   formRoute(router, {
     path: `${one}/review`,
-    show: (ctx, given) => showForm(ctx, parts, 'review', given),
+    show: (ctx, given) => showForm(ctx, deps, 'review', given),
     submit: (ctx) =>
-      change(ctx, parts, 'audit.said.reviewed', (work, id) =>
+      change(ctx, deps, 'audit.said.reviewed', (work, id) =>
         reviewCharter(work, id, readForm(charterReview, ctx.state.body)),
       ),
   })
   formRoute(router, {
     path: `${one}/proposal`,
-    show: (ctx, given) => showProposal(ctx, parts, given),
-    submit: (ctx) => submitProposal(ctx, parts),
+    show: (ctx, given) => showProposal(ctx, deps, given),
+    submit: (ctx) => submitProposal(ctx, deps),
   })
 }
 
-async function showCharters(ctx: Ctx, parts: Parts): Promise<void> {
+async function showCharters(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'AuditCharter')) throw notFound()
-  const rows = await visibleCharters(parts.db, ability)
-  show(ctx, parts, 'list', chartersPage(rows, readerOf(ctx, parts)))
+  const rows = await visibleCharters(deps.db, ability)
+  show(ctx, deps, 'list', chartersPage(rows, readerOf(ctx, deps)))
 }
 
 /** The charter named by the address, if this reader may see it. */
-export async function charterOf(ctx: Ctx, parts: Parts): Promise<AuditCharterTable> {
+export async function charterOf(ctx: Ctx, deps: Deps): Promise<AuditCharterTable> {
   const {id = ''} = ctx.params
-  const row = idPattern.test(id) ? await charters.one(parts.db, ctx.state.caller.ability, id) : undefined
+  const row = idPattern.test(id) ? await charters.one(deps.db, ctx.state.caller.ability, id) : undefined
   if (!row) throw notFound()
   return row
 }
 
-async function showCharter(ctx: Ctx, parts: Parts): Promise<void> {
+async function showCharter(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller, lang} = ctx.state
-  const row = await charterOf(ctx, parts)
+  const row = await charterOf(ctx, deps)
   const inspects = can(caller.ability, 'inspect', 'AuditCharter', row)
   const read = {
     row,
-    reviews: inspects ? await reviewsOf(parts.db, row.id) : [],
-    papers: inspects ? await paperRefs(parts.db, 'AuditCharter', row.id) : [],
-    panels: inspects ? await panelsOf(parts, caller, {subject: 'AuditCharter', id: row.id}, lang) : [],
-    history: await timelineFor(parts, caller, 'AuditCharter', row.id, lang),
+    reviews: inspects ? await reviewsOf(deps.db, row.id) : [],
+    papers: inspects ? await paperRefs(deps.db, 'AuditCharter', row.id) : [],
+    panels: inspects ? await panelsOf(deps, caller, {subject: 'AuditCharter', id: row.id}, lang) : [],
+    history: await timelineFor(deps, caller, 'AuditCharter', row.id, lang),
   }
-  show(ctx, parts, 'audit/charter/show', charterPage(read, readerOf(ctx, parts)))
+  show(ctx, deps, 'audit/charter/show', charterPage(read, readerOf(ctx, deps)))
 }
 
-async function showNew(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+async function showNew(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'draft', 'AuditCharter')) throw forbidden()
-  const [latest] = await visibleCharters(parts.db, ability)
-  show(ctx, parts, 'form', charterForm('new', null, latest?.text ?? '', given, wordsFor(ctx)), given.status)
+  const [latest] = await visibleCharters(deps.db, ability)
+  show(ctx, deps, 'form', charterForm('new', null, latest?.text ?? '', given, wordsFor(ctx)), given.status)
 }
 
-async function submitNew(ctx: Ctx, parts: Parts): Promise<Done> {
-  const unit = await ownAuditUnit(parts.db, ctx.state.caller.ability, 'draft', 'AuditCharter')
-  const location = await inWork(parts, callerOf(ctx), async (work) =>
+async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
+  const unit = await ownAuditUnit(deps.db, ctx.state.caller.ability, 'draft', 'AuditCharter')
+  const location = await inWork(deps, callerOf(ctx), async (work) =>
     charterAddress(await draftCharter(work, unit.id, readForm(charterText, ctx.state.body))),
   )
   return {location, said: {key: 'audit.said.drafted'}, created: true}
 }
 
 /** Forms are shown only to those who may submit them. */
-async function showForm(ctx: Ctx, parts: Parts, key: 'edit' | 'publication' | 'review', given: Given): Promise<void> {
-  const row = await charterOf(ctx, parts)
+async function showForm(ctx: Ctx, deps: Deps, key: 'edit' | 'publication' | 'review', given: Given): Promise<void> {
+  const row = await charterOf(ctx, deps)
   const action = key === 'edit' ? 'draft' : 'propose'
   if (!can(ctx.state.caller.ability, action, 'AuditCharter', row)) throw forbidden()
-  show(ctx, parts, 'form', charterForm(key, row, row.text, given, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'form', charterForm(key, row, row.text, given, wordsFor(ctx)), given.status)
 }
 
-async function showProposal(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const row = await charterOf(ctx, parts)
+async function showProposal(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const row = await charterOf(ctx, deps)
   if (!can(ctx.state.caller.ability, 'propose', 'AuditCharter', row)) throw forbidden()
   if (given.values === null && row.state !== 'draft') throw conflict('audit.problem.notADraft')
   const t = wordsFor(ctx)
@@ -138,22 +138,22 @@ async function showProposal(ctx: Ctx, parts: Parts, given: Given): Promise<void>
   ]
   const page = {
     ...proposalForm({name, back, above, routes: charterPaper.routes}, given, t),
-    returned: returnedNotice(await paperRefs(parts.db, 'AuditCharter', row.id), row.state === 'draft', t),
+    returned: returnedNotice(await paperRefs(deps.db, 'AuditCharter', row.id), row.state === 'draft', t),
     against: null,
-    panels: await panelsOf(parts, ctx.state.caller, {subject: 'AuditCharter', id: row.id}, ctx.state.lang),
+    panels: await panelsOf(deps, ctx.state.caller, {subject: 'AuditCharter', id: row.id}, ctx.state.lang),
   }
-  show(ctx, parts, 'audit/proposal', page, given.status)
+  show(ctx, deps, 'audit/proposal', page, given.status)
 }
 
-async function submitProposal(ctx: Ctx, parts: Parts): Promise<Done> {
-  const {id} = await charterOf(ctx, parts)
-  const location = await inWork(parts, callerOf(ctx), async (work) =>
-    decisionAddress(await proposeCharter(work, parts, id, readForm(proposal, ctx.state.body))),
+async function submitProposal(ctx: Ctx, deps: Deps): Promise<Done> {
+  const {id} = await charterOf(ctx, deps)
+  const location = await inWork(deps, callerOf(ctx), async (work) =>
+    decisionAddress(await proposeCharter(work, deps, id, readForm(proposal, ctx.state.body))),
   )
   return {location, said: {key: 'audit.said.proposed'}}
 }
 
-async function showPrint(ctx: Ctx, parts: Parts): Promise<void> {
-  const {id} = await charterOf(ctx, parts)
-  await showIssued(ctx, parts, charterSheet, id)
+async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
+  const {id} = await charterOf(ctx, deps)
+  await showIssued(ctx, deps, charterSheet, id)
 }

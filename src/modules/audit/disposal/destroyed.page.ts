@@ -1,4 +1,4 @@
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {showDestroyed} from '#services/disposal'
 import type {Day} from '#thai'
 import {type Crumb, type Ctx, wordsFor} from '#web'
@@ -6,8 +6,8 @@ import {type Crumb, type Ctx, wordsFor} from '#web'
 type Left = {id: string; number: number; fiscalYear: number; agencyName: string}
 
 /** For the audit unit and for the agency, which does not see its history. */
-export function showDestroyedEngagement(ctx: Ctx, parts: Parts, left: Left, destroyedOn: Day, above: Crumb) {
+export function showDestroyedEngagement(ctx: Ctx, deps: Deps, left: Left, destroyedOn: Day, above: Crumb) {
   const {id, number, fiscalYear: year, agencyName} = left
   const title = `${wordsFor(ctx)('engagement.numbered', {number, year})} ${agencyName}`
-  return showDestroyed(ctx, parts, {subject: 'Engagement', id, title, above: [above], destroyedOn})
+  return showDestroyed(ctx, deps, {subject: 'Engagement', id, title, above: [above], destroyedOn})
 }

@@ -1,6 +1,6 @@
 // The work programme, the engagement plan and its matrix as A4 papers, always in Thai.
 
-import {type Parts, translator} from '#core'
+import {type Deps, translator} from '#core'
 import {cell, figure, heading, officeNames, type PaperBlock, shownBlocks} from '#services/approvals'
 import {type Day, formatDay} from '#thai'
 import {matrixBlocks} from '../matrix/matrix.paper.ts'
@@ -34,11 +34,11 @@ export type Sheet = {
 }
 
 /** แนวการตรวจสอบ */
-export async function programmeSheet(parts: Parts, {engagement, file}: FileRead): Promise<Sheet> {
+export async function programmeSheet(deps: Deps, {engagement, file}: FileRead): Promise<Sheet> {
   return {
     title: 'แนวการตรวจสอบ',
     crumbs: [],
-    office: await officeOf(parts, engagement.unitId),
+    office: await officeOf(deps, engagement.unitId),
     under: engagement.title,
     back: programmeAddress(engagement.id),
     blocks: [factsOf(engagement.agencyName, file), ...programmeBlocks(file)],
@@ -48,12 +48,12 @@ export async function programmeSheet(parts: Parts, {engagement, file}: FileRead)
 }
 
 /** แผนการปฏิบัติงานตรวจสอบ */
-export async function planSheet(parts: Parts, {engagement, file}: FileRead): Promise<Sheet> {
+export async function planSheet(deps: Deps, {engagement, file}: FileRead): Promise<Sheet> {
   const {small} = file
   return {
     title: 'แผนการปฏิบัติงานตรวจสอบ',
     crumbs: [],
-    office: await officeOf(parts, engagement.unitId),
+    office: await officeOf(deps, engagement.unitId),
     under: engagement.title,
     back: engagementAddress(engagement.id),
     blocks: [
@@ -90,19 +90,19 @@ const annexOf = (paper: string, file: EngagementFile): Sheet['annex'] =>
     : {title: `${matrixName} แนบท้าย${paper}`, blocks: shownBlocks(matrixBlocks(file, null))}
 
 /** The matrix with its results. `withFindings`: the reader may see them. */
-export async function matrixSheet(parts: Parts, {engagement, file}: FileRead, withFindings: boolean) {
+export async function matrixSheet(deps: Deps, {engagement, file}: FileRead, withFindings: boolean) {
   return {
     title: matrixName,
     crumbs: [],
-    office: await officeOf(parts, engagement.unitId),
+    office: await officeOf(deps, engagement.unitId),
     under: `${engagement.title} หน่วยรับตรวจ ${engagement.agencyName} ปีงบประมาณ พ.ศ. ${engagement.fiscalYear}`,
     back: matrixAddress(engagement.id),
     blocks: shownBlocks(matrixBlocks(file, {findings: withFindings ? file.findings : []})),
   }
 }
 
-async function officeOf(parts: Parts, unitId: string): Promise<string> {
-  const {unit, office} = await officeNames(parts, parts.db, unitId)
+async function officeOf(deps: Deps, unitId: string): Promise<string> {
+  const {unit, office} = await officeNames(deps, deps.db, unitId)
   return [...new Set([unit, office])].filter(Boolean).join(' ')
 }
 

@@ -1,4 +1,4 @@
-import {type Action, can, canSome, gathered, inWork, type Parts, type Work} from '#core'
+import {type Action, can, canSome, type Deps, gathered, inWork, type Work} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {timelineFor} from '#services/history'
 import {
@@ -72,17 +72,17 @@ export const changeEngagement = changing(engagementOf, engagementAddress)
 
 const one = `${engagementsAddress}/:id`
 
-export function engagementRoutes(router: Routes, parts: Parts): void {
-  router.get(engagementsAddress, (ctx) => showEngagements(ctx as Ctx, parts))
-  router.get(filtersAddress, (ctx) => showFilters(ctx as Ctx, parts))
+export function engagementRoutes(router: Routes, deps: Deps): void {
+  router.get(engagementsAddress, (ctx) => showEngagements(ctx as Ctx, deps))
+  router.get(filtersAddress, (ctx) => showFilters(ctx as Ctx, deps))
   formRoute(router, {
     path: `${engagementsAddress}/new`,
     action: engagementsAddress,
-    show: (ctx, given) => showNew(ctx, parts, given),
-    submit: (ctx) => submitNew(ctx, parts),
+    show: (ctx, given) => showNew(ctx, deps, given),
+    submit: (ctx) => submitNew(ctx, deps),
   })
-  actionRoute(router, `${engagementsAddress}/planned/:item`, (ctx) => submitPlanned(ctx, parts))
-  router.get(one, (ctx) => showEngagement(ctx as Ctx, parts))
+  actionRoute(router, `${engagementsAddress}/planned/:item`, (ctx) => submitPlanned(ctx, deps))
+  router.get(one, (ctx) => showEngagement(ctx as Ctx, deps))
   const form = (
     place: string,
     action: Action<'Engagement'>,
@@ -94,8 +94,8 @@ export function engagementRoutes(router: Routes, parts: Parts): void {
     formRoute(router, {
       path: `${one}${place}`,
       action: `${one}${post}`,
-      show: (ctx, given) => showOwnForm(ctx, parts, action, of, given),
-      submit: (ctx) => changeEngagement(ctx, parts, said, (work, id) => act(work, id, ctx)),
+      show: (ctx, given) => showOwnForm(ctx, deps, action, of, given),
+      submit: (ctx) => changeEngagement(ctx, deps, said, (work, id) => act(work, id, ctx)),
     })
   form('/plan', 'work', planForm, (work, id, ctx) => planEngagement(work, id, readForm(engagementPlan, ctx.state.body)))
   form('/conclusion', 'work', conclusionForm, (work, id, ctx) =>
@@ -118,8 +118,8 @@ export function engagementRoutes(router: Routes, parts: Parts): void {
   const objective = (place: string, of: typeof objectiveConclusionForm, act: Act) =>
     formRoute(router, {
       path: `${one}/objectives/:objective/${place}`,
-      show: (ctx, given) => showObjectiveForm(ctx, parts, of, given),
-      submit: (ctx) => changeEngagement(ctx, parts, 'audit.said.edited', (work, id) => act(work, id, ctx)),
+      show: (ctx, given) => showObjectiveForm(ctx, deps, of, given),
+      submit: (ctx) => changeEngagement(ctx, deps, 'audit.said.edited', (work, id) => act(work, id, ctx)),
     })
   objective('edit', objectiveForm, (work, id, ctx) =>
     changeObjective(work, id, String(ctx.params.objective), readForm(engagementObjective, ctx.state.body)),
@@ -128,7 +128,7 @@ export function engagementRoutes(router: Routes, parts: Parts): void {
     changeObjective(work, id, String(ctx.params.objective), readForm(objectiveConclusion, ctx.state.body)),
   )
   actionRoute(router, `${one}/objectives/:objective/removal`, (ctx) =>
-    changeEngagement(ctx, parts, 'engagement.said.objectiveRemoved', (work, id) =>
+    changeEngagement(ctx, deps, 'engagement.said.objectiveRemoved', (work, id) =>
       removeObjective(work, id, String(ctx.params.objective)),
     ),
   )
@@ -138,30 +138,30 @@ type Act = (work: Work, id: string, ctx: Ctx) => Promise<unknown>
 type Form = (of: EngagementTable) => Parameters<typeof ownForm>[1]
 
 /** The engagement named by the address, if this reader may see it. */
-export async function engagementOf(ctx: Ctx, parts: Parts) {
+export async function engagementOf(ctx: Ctx, deps: Deps) {
   const {id = ''} = ctx.params
-  const row = idPattern.test(id) ? await visibleEngagement(parts.db, ctx.state.caller.ability, id) : undefined
+  const row = idPattern.test(id) ? await visibleEngagement(deps.db, ctx.state.caller.ability, id) : undefined
   if (!row) throw notFound()
   return row
 }
 
 /** The filter of the list. A peer from outside sees every engagement he was asked to review, whatever its year. */
-async function engagementsAsked(ctx: Ctx, parts: Parts) {
-  const {db} = parts
+async function engagementsAsked(ctx: Ctx, deps: Deps) {
+  const {db} = deps
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'Engagement')) throw notFound()
   const [unit] = await ownAuditUnits(db, ability, 'read', 'Engagement')
   const unitIds = (await auditUnitIds(db, ability)).filter((unitId) => can(ability, 'read', 'Engagement', {unitId}))
-  const {filter, before} = readEngagementFilter(queryOf(ctx), parts.clock.today())
+  const {filter, before} = readEngagementFilter(queryOf(ctx), deps.clock.today())
   if (!unit && ctx.query.year === undefined)
     filter.year = (await engagementYears(db, ability, unitIds))[0] ?? filter.year
   return {unit, unitIds, filter, before}
 }
 
-async function showEngagements(ctx: Ctx, parts: Parts): Promise<void> {
-  const {db} = parts
+async function showEngagements(ctx: Ctx, deps: Deps): Promise<void> {
+  const {db} = deps
   const {ability, actor} = ctx.state.caller
-  const {unit, unitIds, filter, before} = await engagementsAsked(ctx, parts)
+  const {unit, unitIds, filter, before} = await engagementsAsked(ctx, deps)
   const planning = unit?.id ?? null
   const rows = await listEngagements(db, ability, unitIds, filter, {before, limit: pageSize + 1, planning})
   const [first] = rows
@@ -177,77 +177,77 @@ async function showEngagements(ctx: Ctx, parts: Parts): Promise<void> {
     auditors: unit && filter.officialId !== undefined ? await visibleAuditors(db, ability) : [],
     ownId: actor.officialId,
   }
-  show(ctx, parts, 'audit/engagement/index', engagementsPage(read, readerOf(ctx, parts)))
+  show(ctx, deps, 'audit/engagement/index', engagementsPage(read, readerOf(ctx, deps)))
 }
 
-async function showFilters(ctx: Ctx, parts: Parts): Promise<void> {
+async function showFilters(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability, actor} = ctx.state.caller
-  const {unit, filter} = await engagementsAsked(ctx, parts)
-  const auditors = unit ? await visibleAuditors(parts.db, ability) : []
+  const {unit, filter} = await engagementsAsked(ctx, deps)
+  const auditors = unit ? await visibleAuditors(deps.db, ability) : []
   const read = {filter, auditors, ownId: actor.officialId, fetched: isFetched(ctx)}
-  show(ctx, parts, 'filters', engagementFiltersPage(read, wordsFor(ctx)))
+  show(ctx, deps, 'filters', engagementFiltersPage(read, wordsFor(ctx)))
 }
 
-async function showEngagement(ctx: Ctx, all: Parts): Promise<void> {
-  const parts = {...all, db: gathered(all.db)}
+async function showEngagement(ctx: Ctx, all: Deps): Promise<void> {
+  const deps = {...all, db: gathered(all.db)}
   const {caller, lang} = ctx.state
   const {id = ''} = ctx.params
-  const engagement = idPattern.test(id) ? await visibleOrDestroyed(parts.db, caller.ability, id) : undefined
+  const engagement = idPattern.test(id) ? await visibleOrDestroyed(deps.db, caller.ability, id) : undefined
   if (!engagement) throw notFound()
-  const reader = readerOf(ctx, parts)
+  const reader = readerOf(ctx, deps)
   if (engagement.destroyedOn) {
     const above = {label: reader.t('engagement.nav'), href: `${engagementsAddress}?year=${engagement.fiscalYear}`}
-    return showDestroyedEngagement(ctx, parts, engagement, engagement.destroyedOn, above)
+    return showDestroyedEngagement(ctx, deps, engagement, engagement.destroyedOn, above)
   }
   const [file, panels, history] = await Promise.all([
-    readEngagementFile(parts.db, engagement, reader.today),
-    panelsOf(parts, caller, {subject: 'Engagement', id: engagement.id}, lang),
+    readEngagementFile(deps.db, engagement, reader.today),
+    panelsOf(deps, caller, {subject: 'Engagement', id: engagement.id}, lang),
     // a whole audit leaves a long history: the page shows its latest part and links to the rest
-    timelineFor(parts, caller, 'Engagement', engagement.id, lang, 8),
+    timelineFor(deps, caller, 'Engagement', engagement.id, lang, 8),
   ])
   const inPlan = engagement.planItemId === null ? null : engagement.inPlan !== null
   const read = {engagement, inPlan, file, panels, papers: papersIn(file), history}
-  show(ctx, parts, 'audit/engagement/show', engagementPage(read, reader))
+  show(ctx, deps, 'audit/engagement/show', engagementPage(read, reader))
 }
 
-async function showNew(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+async function showNew(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'lead', 'Engagement')) throw forbidden()
-  show(ctx, parts, 'form', specialForm(await agencies(parts.db, ability), given, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'form', specialForm(await agencies(deps.db, ability), given, wordsFor(ctx)), given.status)
 }
 
-async function submitNew(ctx: Ctx, parts: Parts): Promise<Done> {
-  const unit = await ownAuditUnit(parts.db, ctx.state.caller.ability, 'lead', 'Engagement')
-  const location = await inWork(parts, callerOf(ctx), async (work) =>
+async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
+  const unit = await ownAuditUnit(deps.db, ctx.state.caller.ability, 'lead', 'Engagement')
+  const location = await inWork(deps, callerOf(ctx), async (work) =>
     engagementAddress(await openSpecial(work, unit.id, readForm(specialEngagement, ctx.state.body))),
   )
   return {location, said: {key: 'engagement.said.opened'}, created: true}
 }
 
-async function submitPlanned(ctx: Ctx, parts: Parts): Promise<Done> {
+async function submitPlanned(ctx: Ctx, deps: Deps): Promise<Done> {
   const item = String(ctx.params.item)
   if (!idPattern.test(item)) throw notFound()
-  const location = await inWork(parts, callerOf(ctx), async (work) => engagementAddress(await openPlanned(work, item)))
+  const location = await inWork(deps, callerOf(ctx), async (work) => engagementAddress(await openPlanned(work, item)))
   return {location, said: {key: 'engagement.said.opened'}, created: true}
 }
 
 /** Forms are shown only to those who may submit them. */
 export async function showOwnForm(
   ctx: Ctx,
-  parts: Parts,
+  deps: Deps,
   action: Action<'Engagement'>,
   of: Form,
   given: Given,
 ): Promise<void> {
-  const engagement = await engagementOf(ctx, parts)
+  const engagement = await engagementOf(ctx, deps)
   if (!can(ctx.state.caller.ability, action, 'Engagement', engagement)) throw forbidden()
-  show(ctx, parts, 'form', ownForm(engagement, of(engagement), given, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'form', ownForm(engagement, of(engagement), given, wordsFor(ctx)), given.status)
 }
 
-async function showObjectiveForm(ctx: Ctx, parts: Parts, of: typeof objectiveConclusionForm, given: Given) {
-  const engagement = await engagementOf(ctx, parts)
+async function showObjectiveForm(ctx: Ctx, deps: Deps, of: typeof objectiveConclusionForm, given: Given) {
+  const engagement = await engagementOf(ctx, deps)
   if (!can(ctx.state.caller.ability, 'work', 'Engagement', engagement)) throw forbidden()
-  const objective = (await objectivesOf(parts.db, engagement.id)).find(({id}) => id === ctx.params.objective)
+  const objective = (await objectivesOf(deps.db, engagement.id)).find(({id}) => id === ctx.params.objective)
   if (!objective) throw notFound()
-  show(ctx, parts, 'form', ownForm(engagement, of(objective), given, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'form', ownForm(engagement, of(objective), given, wordsFor(ctx)), given.status)
 }

@@ -1,6 +1,6 @@
 // The letter that notifies an agency of an audit.
 
-import {type Parts, type Reader, translator} from '#core'
+import {type Deps, type Reader, translator} from '#core'
 import {letterheadOf, officeNames, postOf} from '#services/approvals'
 import {type Named, type PaperForm, unkeptIn} from '#services/documents'
 import {formatDay} from '#thai'
@@ -41,25 +41,25 @@ function noticeSheet(engagement: EngagementRow, {small}: EngagementFile, names: 
 export const noticeLetter: PaperForm = {
   name: 'audit-notice',
   view: 'audit/engagement/letter',
-  async draw(parts, db, id) {
+  async draw(deps, db, id) {
     const engagement = await engagementById(db, id)
     if (!engagement?.notifiedOn) return null
-    const file = await readEngagementFile(db, engagement, parts.clock.today())
-    const names = await officeNames(parts, db, engagement.unitId)
-    const to = await addresseeOf(parts, db, engagement)
-    return {model: noticeSheet(engagement, file, names, to), named: await partiesOf(parts, db, engagement)}
+    const file = await readEngagementFile(db, engagement, deps.clock.today())
+    const names = await officeNames(deps, db, engagement.unitId)
+    const to = await addresseeOf(deps, db, engagement)
+    return {model: noticeSheet(engagement, file, names, to), named: await partiesOf(deps, db, engagement)}
   },
   unkept: unkeptIn('audit-notice', 'engagement', 'notifiedOn'),
 }
 
 /** The head of the audited agency, by his title. */
-export const addresseeOf = async (parts: Parts, db: Reader, {agencyId}: Pick<EngagementRow, 'agencyId'>) =>
-  postOf('unit-head', await officeNames(parts, db, agencyId))
+export const addresseeOf = async (deps: Deps, db: Reader, {agencyId}: Pick<EngagementRow, 'agencyId'>) =>
+  postOf('unit-head', await officeNames(deps, db, agencyId))
 
 /** The two units between which the audit's letters go. */
 export const partiesOf = (
-  parts: Pick<Parts, 'slices'>,
+  deps: Pick<Deps, 'slices'>,
   db: Reader,
   {unitId, agencyId}: Pick<EngagementRow, 'unitId' | 'agencyId'>,
 ): Promise<Named[]> =>
-  Promise.all([unitId, agencyId].map(async (id) => ({kind: 'Unit', id, name: await letterheadOf(parts, db, id)})))
+  Promise.all([unitId, agencyId].map(async (id) => ({kind: 'Unit', id, name: await letterheadOf(deps, db, id)})))

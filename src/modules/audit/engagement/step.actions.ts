@@ -1,7 +1,7 @@
 // Moves an engagement to its next state: never skipping one, never past a closed gate, and never on a day before the
 // previous step.
 
-import type {Parts, Work} from '#core'
+import type {Deps, Work} from '#core'
 import {conflict, invalidField, Refusal} from '#lib'
 import {keepIssued} from '#services/documents'
 import type {Day} from '#thai'
@@ -96,14 +96,14 @@ type Step = {onDay: Day; version: number}
 /** Records the letter that notifies the agency, and adds it to the distribution list. */
 export async function issueNotice(
   work: Work,
-  parts: Parts,
+  deps: Deps,
   id: string,
   {onDay, letter, version}: Step & {letter: string},
 ): Promise<void> {
   const row = await engagementFor(work, id, 'lead', version)
   await comeInto(work, row, 'notified', onDay, {notifiedOn: onDay, noticeLetter: letter})
   await keepSent(work, row, 'notice', letter, onDay)
-  await keepIssued(work, parts, noticeLetter, id, {on: onDay})
+  await keepIssued(work, deps, noticeLetter, id, {on: onDay})
 }
 
 export async function startFieldwork(work: Work, id: string, {onDay, version}: Step): Promise<void> {
@@ -123,7 +123,7 @@ export async function endFieldwork(work: Work, id: string, {onDay, version}: Ste
  */
 export async function issueDraft(
   work: Work,
-  parts: Parts,
+  deps: Deps,
   id: string,
   {onDay, letter, responseDueOn, version}: Step & {letter: string; responseDueOn: Day},
 ): Promise<void> {
@@ -132,7 +132,7 @@ export async function issueDraft(
   await comeInto(work, row, 'response', onDay, {draftIssuedOn: onDay, responseDueOn}, {letter})
   await issueFindings(work, row, onDay)
   await keepSent(work, row, 'draft-report', letter, onDay)
-  await keepIssued(work, parts, draftReportLetter, id, {on: onDay})
+  await keepIssued(work, deps, draftReportLetter, id, {on: onDay})
 }
 
 export async function closeEngagement(work: Work, id: string, {onDay, version}: Step): Promise<void> {

@@ -1,7 +1,7 @@
 // The steps that the head of the unit takes with a date: notice, start and end of fieldwork, draft report to the
 // agency, closure.
 
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {showIssued} from '#services/documents'
 import {addDays} from '#thai'
 import {type Ctx, formRoute, type Routes} from '#web'
@@ -32,20 +32,20 @@ const one = `${engagementsAddress}/:id`
 /** How many days an agency has to answer, unless the letter names another date. The setting that rule IA-18 checks. */
 const usualAnswerDays = 30
 
-export function stepRoutes(router: Routes, parts: Parts): void {
-  const today = () => parts.clock.today()
+export function stepRoutes(router: Routes, deps: Deps): void {
+  const today = () => deps.clock.today()
   const step = (place: string, form: Parameters<typeof showOwnForm>[3], said: string, act: Act) =>
     formRoute(router, {
       path: `${one}${place}`,
-      show: (ctx, given) => showOwnForm(ctx, parts, 'lead', form, given),
-      submit: (ctx) => changeEngagement(ctx, parts, said, (work, id) => act(work, id, ctx)),
+      show: (ctx, given) => showOwnForm(ctx, deps, 'lead', form, given),
+      submit: (ctx) => changeEngagement(ctx, deps, said, (work, id) => act(work, id, ctx)),
     })
   step(
     '/notice',
     () => noticeForm(today()),
     'engagement.said.notified',
     async (work, id, ctx) => {
-      await issueNotice(work, parts, id, readForm(noticeIssued, ctx.state.body))
+      await issueNotice(work, deps, id, readForm(noticeIssued, ctx.state.body))
       // a programme that was signed before the notice takes effect with it
       await approveWhereFree(work, {id})
     },
@@ -66,7 +66,7 @@ export function stepRoutes(router: Routes, parts: Parts): void {
     '/draft-report',
     () => draftReportForm(today(), addDays(today(), usualAnswerDays)),
     'engagement.said.draftIssued',
-    (work, id, ctx) => issueDraft(work, parts, id, readForm(draftIssued, ctx.state.body)),
+    (work, id, ctx) => issueDraft(work, deps, id, readForm(draftIssued, ctx.state.body)),
   )
   step(
     '/closure',
@@ -80,12 +80,12 @@ export function stepRoutes(router: Routes, parts: Parts): void {
     'engagement.said.cancelled',
     (work, id, ctx) => cancelEngagement(work, id, readForm(cancellation, ctx.state.body)),
   )
-  router.get(`${one}/notice/print`, (ctx) => showNotice(ctx as Ctx, parts))
+  router.get(`${one}/notice/print`, (ctx) => showNotice(ctx as Ctx, deps))
 }
 
 type Act = (work: Parameters<Parameters<typeof changeEngagement>[3]>[0], id: string, ctx: Ctx) => Promise<unknown>
 
-async function showNotice(ctx: Ctx, parts: Parts): Promise<void> {
-  const {id} = await engagementOf(ctx, parts)
-  await showIssued(ctx, parts, noticeLetter, id)
+async function showNotice(ctx: Ctx, deps: Deps): Promise<void> {
+  const {id} = await engagementOf(ctx, deps)
+  await showIssued(ctx, deps, noticeLetter, id)
 }

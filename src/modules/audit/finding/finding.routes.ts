@@ -1,4 +1,4 @@
-import {type Parts, translator} from '#core'
+import {type Deps, translator} from '#core'
 import {idPattern, notFound} from '#lib'
 import {shownDocument} from '#services/approvals'
 import {showDocument} from '#services/documents'
@@ -21,31 +21,31 @@ import {urgentClock, urgentStanding} from './urgent/urgent.ts'
 const one = `${findingsAddress}/:id`
 
 /** The page of a finding, and its sheet. */
-export function findingRoutes(router: Routes, parts: Parts): void {
-  router.get(one, (ctx) => showFinding(ctx as Ctx, parts))
-  router.get(`${one}/print`, (ctx) => showSheet(ctx as Ctx, parts))
+export function findingRoutes(router: Routes, deps: Deps): void {
+  router.get(one, (ctx) => showFinding(ctx as Ctx, deps))
+  router.get(`${one}/print`, (ctx) => showSheet(ctx as Ctx, deps))
 }
 
 /** The finding named by the address, for those who may see all of it. */
-export async function findingOf(ctx: Ctx, parts: Parts): Promise<FindingRow> {
+export async function findingOf(ctx: Ctx, deps: Deps): Promise<FindingRow> {
   const {id = ''} = ctx.params
-  const row = idPattern.test(id) ? await inspectedFinding(parts.db, ctx.state.caller.ability, id) : undefined
+  const row = idPattern.test(id) ? await inspectedFinding(deps.db, ctx.state.caller.ability, id) : undefined
   if (!row) throw notFound()
   return row
 }
 
-async function showFinding(ctx: Ctx, parts: Parts): Promise<void> {
+async function showFinding(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller, lang} = ctx.state
-  const {db} = parts
-  const row = await findingOf(ctx, parts)
+  const {db} = deps
+  const row = await findingOf(ctx, deps)
   const {id, engagementId} = row
-  const today = parts.clock.today()
-  const clock = row.seriousNotedOn === null ? null : await urgentClock(parts, db, today)
-  const files = await filesFor(parts, 'Finding', id, wordsFor(ctx))
+  const today = deps.clock.today()
+  const clock = row.seriousNotedOn === null ? null : await urgentClock(deps, db, today)
+  const files = await filesFor(deps, 'Finding', id, wordsFor(ctx))
   // the scan of a letter is sent once, with one of its findings
   const siblings = engagementId === null && files.length === 0 ? await ofSameLetter(db, row) : []
   const ofSiblings = await filesForMany(
-    parts,
+    deps,
     'Finding',
     siblings.map((each) => each.id),
     wordsFor(ctx),
@@ -58,20 +58,20 @@ async function showFinding(ctx: Ctx, parts: Parts): Promise<void> {
     files: [...files, ...[...ofSiblings.values()].flat()],
     filesOfLetter: ofSiblings.size > 0,
     editions: row.issuedOn === null ? [] : await editionsOf(db, id),
-    panels: await panelsOf(parts, caller, {subject: 'Finding', id}, lang),
-    history: await timelineFor(parts, caller, 'Finding', id, lang),
+    panels: await panelsOf(deps, caller, {subject: 'Finding', id}, lang),
+    history: await timelineFor(deps, caller, 'Finding', id, lang),
   }
-  show(ctx, parts, 'audit/finding/show', findingPage(read, readerOf(ctx, parts)))
+  show(ctx, deps, 'audit/finding/show', findingPage(read, readerOf(ctx, deps)))
 }
 
-async function showSheet(ctx: Ctx, parts: Parts): Promise<void> {
-  const row = await findingOf(ctx, parts)
+async function showSheet(ctx: Ctx, deps: Deps): Promise<void> {
+  const row = await findingOf(ctx, deps)
   const title = findingName(row, translator('th'))
-  const heard = await heardBlocks(parts.db, row, parts.clock.today())
+  const heard = await heardBlocks(deps.db, row, deps.clock.today())
   const document = shownDocument(
     row.engagementId === null
-      ? otherFindingSheet(row, await repliesTo(parts.db, [row.id]), heard)
-      : findingSheet(row, await papersOfFinding(parts.db, row.engagementId, row.id), heard),
+      ? otherFindingSheet(row, await repliesTo(deps.db, [row.id]), heard)
+      : findingSheet(row, await papersOfFinding(deps.db, row.engagementId, row.id), heard),
   )
-  await showDocument(ctx, parts, 'audit/finding/sheet', {title, crumbs: [], document, back: findingAddress(row.id)})
+  await showDocument(ctx, deps, 'audit/finding/sheet', {title, crumbs: [], document, back: findingAddress(row.id)})
 }

@@ -1,4 +1,4 @@
-import {type Caller, can, letOthersIn, type Parts, type Work} from '#core'
+import {type Caller, can, type Deps, letOthersIn, type Work} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
 import {type About, dropTable, type Intake} from '#services/imports'
 import {jobProgress, planJob} from '#services/jobs'
@@ -10,7 +10,7 @@ import {isUnderWay, type LedgerKind, ledgerAddress, ledgersAddress, readLedgerJo
 import type {LedgerTable} from './tables.ts'
 
 /** The file of a ledger is read by a job. @throws Refusal not-found, forbidden */
-export async function ledgerIntake({db}: Parts, {ability}: Caller, about: About): Promise<Intake> {
+export async function ledgerIntake({db}: Deps, {ability}: Caller, about: About): Promise<Intake> {
   const {engagementId = '', kind, title = ''} = about
   const engagement = await engagements.one(db, ability, engagementId)
   if (!engagement) throw notFound()

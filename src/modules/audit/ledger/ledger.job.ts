@@ -1,6 +1,6 @@
 // Reads the file of a ledger and stores its rows. If it runs again, it replaces what it had stored.
 import {hash} from 'node:crypto'
-import {inWork, type Parts} from '#core'
+import {type Deps, inWork} from '#core'
 import {notFound, Refusal} from '#lib'
 import {inWorker, unpack} from '#lib/sheets'
 import {type CellProblem, openQuestions} from '#lib/tables'
@@ -19,13 +19,13 @@ const piecesAtOnce = 10
 /** The share of the progress bar for reading the file. */
 const reading = 0.6
 
-export const readLedger: JobRunner = async (parts, run) => {
+export const readLedger: JobRunner = async (deps, run) => {
   const {caller, progress, signal} = run
-  const ledger = await ledgers.one(parts.db, caller.ability, String(run.payload.ledgerId))
+  const ledger = await ledgers.one(deps.db, caller.ability, String(run.payload.ledgerId))
   if (!ledger) throw notFound()
   progress(0.05, {key: 'ledger.doing.reading'})
-  while (await inWork(parts, caller, (work) => deleteSomeRows(work.db, ledger.id)));
-  const {fileHash, ...read} = await readFile(parts, ledger)
+  while (await inWork(deps, caller, (work) => deleteSomeRows(work.db, ledger.id)));
+  const {fileHash, ...read} = await readFile(deps, ledger)
   if (read.reading.questions.length === 0) throw new Refusal('invalid', {key: 'table.problem.empty'})
   const problems = problemsOf(read)
   const isWhole = problems.length === 0 && openQuestions(read.reading).length === 0
@@ -37,17 +37,17 @@ export const readLedger: JobRunner = async (parts, run) => {
       .slice(at, at + piecesAtOnce)
       .flatMap((piece) => unpack<RowRead>(piece))
       .map(tallied.add)
-    await inWork(parts, caller, (work) => insertRows(work.db, rows))
+    await inWork(deps, caller, (work) => insertRows(work.db, rows))
   }
   const remarks = [...read.reading.remarks, ...(isWhole ? tallied.remarks() : [])]
   const figures = {...tallied.figures(), fileHash, sheets: JSON.stringify(read.reading.sheets), state: 'read'} as const
-  return conclude(parts, run, ledger, isWhole ? figures : null, {...read.reading, problems, remarks})
+  return conclude(deps, run, ledger, isWhole ? figures : null, {...read.reading, problems, remarks})
 }
 
-async function readFile(parts: Parts, {id, kind}: LedgerTable) {
-  const {bytes, answers} = await keptTable(parts, id)
+async function readFile(deps: Deps, {id, kind}: LedgerTable) {
+  const {bytes, answers} = await keptTable(deps, id)
   const fileHash = hash('sha256', bytes)
-  const task = {bytes, kind, answers, today: parts.clock.today()}
+  const task = {bytes, kind, answers, today: deps.clock.today()}
   return {
     fileHash,
     ...(await inWorker<RowsAsked, never, RowsRead>(worker, task, undefined, {
@@ -66,16 +66,16 @@ function problemsOf({reading: {problems}, fields, pieces}: RowsRead): CellProble
 }
 
 async function conclude(
-  parts: Parts,
+  deps: Deps,
   run: JobRun,
   ledger: LedgerTable,
   figures: Partial<LedgerTable> | null,
   how: RowsRead['reading'],
 ) {
   const result = {location: ledgerAddress(ledger)}
-  await inWork(parts, run.caller, async (work) => {
+  await inWork(deps, run.caller, async (work) => {
     if (figures) await ledgers.change(work, await ledgers.locked(work, ledger.id, ledger.version), figures, 'read')
-    await keepReading(work, parts.keys, ledger.id, how)
+    await keepReading(work, deps.keys, ledger.id, how)
     await run.conclude(work, result)
   })
   return result

@@ -1,4 +1,4 @@
-import {inWork, type Parts} from '#core'
+import {type Deps, inWork} from '#core'
 import {conflict, idPattern, notFound} from '#lib'
 import {filesFor} from '#services/files'
 import {timelineFor} from '#services/history'
@@ -19,76 +19,70 @@ import type {LedgerTable} from './tables.ts'
 const ledgersRoute = `${engagementsAddress}/:id/ledgers`
 const ledgerRoute = `${ledgersRoute}/:ledgerId`
 
-export function ledgerRoutes(router: Routes, parts: Parts): void {
+export function ledgerRoutes(router: Routes, deps: Deps): void {
   router.get('/audit/ledgers/:ledgerId', async (ctx) => {
     ctx.status = 303
-    ctx.redirect(ledgerAddress(await ledgerAt(ctx as Ctx, parts)))
+    ctx.redirect(ledgerAddress(await ledgerAt(ctx as Ctx, deps)))
   })
-  router.get(ledgersRoute, (ctx) => showList(ctx as Ctx, parts))
+  router.get(ledgersRoute, (ctx) => showList(ctx as Ctx, deps))
   formRoute(router, {
     path: `${ledgersRoute}/new`,
     show: async (ctx, given) =>
-      show(
-        ctx,
-        parts,
-        'form',
-        newLedgerPage(await writtenFileOf(ctx, parts, given), given, wordsFor(ctx)),
-        given.status,
-      ),
-    submit: (ctx) => submitFile(ctx, parts),
+      show(ctx, deps, 'form', newLedgerPage(await writtenFileOf(ctx, deps, given), given, wordsFor(ctx)), given.status),
+    submit: (ctx) => submitFile(ctx, deps),
   })
-  router.get(ledgerRoute, (ctx) => showLedger(ctx as Ctx, parts))
+  router.get(ledgerRoute, (ctx) => showLedger(ctx as Ctx, deps))
   formRoute(router, {
     path: `${ledgerRoute}/confirmation`,
-    show: (ctx, given) => showTie(ctx, parts, given),
+    show: (ctx, given) => showTie(ctx, deps, given),
     submit: async (ctx) => {
-      const ledger = await ledgerToWrite(ctx, parts)
+      const ledger = await ledgerToWrite(ctx, deps)
       const tie = readForm(tieOf(ledger), ctx.state.body)
       // it cannot be undone, so a meaning that was chosen must have taken effect
-      if (((await sentOf(parts, ledger.id))?.draft ?? '{}') !== '{}') throw conflict('ledger.problem.chosenNotRead')
+      if (((await sentOf(deps, ledger.id))?.draft ?? '{}') !== '{}') throw conflict('ledger.problem.chosenNotRead')
       const location = ledgerAddress(ledger)
-      await inWork(parts, callerOf(ctx), (work) => confirmLedger(work, ledger, tie).then(() => location))
+      await inWork(deps, callerOf(ctx), (work) => confirmLedger(work, ledger, tie).then(() => location))
       return {location, said: {key: 'ledger.said.confirmed'}}
     },
   })
   actionRoute(router, `${ledgerRoute}/removal`, async (ctx) => {
-    const ledger = await ledgerToWrite(ctx, parts)
+    const ledger = await ledgerToWrite(ctx, deps)
     const location = ledgersAddress(ledger.engagementId)
-    await inWork(parts, callerOf(ctx), (work) => removeLedger(work, ledger).then(() => location))
+    await inWork(deps, callerOf(ctx), (work) => removeLedger(work, ledger).then(() => location))
     return {location, said: {key: 'ledger.said.removed'}}
   })
 }
 
 /** The ledger named by the address, within its engagement where the address names one. */
-async function ledgerAt(ctx: Ctx, {db}: Parts): Promise<LedgerTable> {
+async function ledgerAt(ctx: Ctx, {db}: Deps): Promise<LedgerTable> {
   const {id, ledgerId = ''} = ctx.params
   const ledger = idPattern.test(ledgerId) ? await ledgers.one(db, ctx.state.caller.ability, ledgerId) : undefined
   if (!ledger || (id ?? ledger.engagementId) !== ledger.engagementId) throw notFound()
   return ledger
 }
 
-async function ledgerToWrite(ctx: Ctx, parts: Parts): Promise<LedgerTable> {
-  await writtenFileOf(ctx, parts, {values: null})
-  return ledgerAt(ctx, parts)
+async function ledgerToWrite(ctx: Ctx, deps: Deps): Promise<LedgerTable> {
+  await writtenFileOf(ctx, deps, {values: null})
+  return ledgerAt(ctx, deps)
 }
 
-async function showList(ctx: Ctx, parts: Parts): Promise<void> {
-  const file = await paperFileHeadOf(ctx, parts)
-  const all = ledgers.all(parts.db, ctx.state.caller.ability).where('engagementId', '=', file.engagement.id)
-  show(ctx, parts, 'list', ledgersPage(file, await all.orderBy('id').execute(), wordsFor(ctx)))
+async function showList(ctx: Ctx, deps: Deps): Promise<void> {
+  const file = await paperFileHeadOf(ctx, deps)
+  const all = ledgers.all(deps.db, ctx.state.caller.ability).where('engagementId', '=', file.engagement.id)
+  show(ctx, deps, 'list', ledgersPage(file, await all.orderBy('id').execute(), wordsFor(ctx)))
 }
 
-async function submitFile(ctx: Ctx, parts: Parts): Promise<Done> {
-  const {id: engagementId} = await writtenFileOf(ctx, parts, {values: null})
+async function submitFile(ctx: Ctx, deps: Deps): Promise<Done> {
+  const {id: engagementId} = await writtenFileOf(ctx, deps, {values: null})
   const noFile = ctx.state.uploads.length === 0 ? [{field: 'file', message: {key: 'table.problem.noFile'}}] : []
-  return receiveTable(ctx, parts, 'ledger', {...readForm(newLedger, ctx.state.body, noFile), engagementId})
+  return receiveTable(ctx, deps, 'ledger', {...readForm(newLedger, ctx.state.body, noFile), engagementId})
 }
 
-async function showLedger(ctx: Ctx, parts: Parts): Promise<void> {
-  const {db} = parts
-  const {engagement, writes} = await paperFileHeadOf(ctx, parts)
-  const ledger = await ledgerAt(ctx, parts)
-  const reader = readerOf(ctx, parts)
+async function showLedger(ctx: Ctx, deps: Deps): Promise<void> {
+  const {db} = deps
+  const {engagement, writes} = await paperFileHeadOf(ctx, deps)
+  const ledger = await ledgerAt(ctx, deps)
+  const reader = readerOf(ctx, deps)
   const job = ledger.state === 'reading' ? await jobProgress(db, ledger.jobId ?? '') : null
   const after = /^\d{1,7}$/.test(String(ctx.query.after)) ? Number(ctx.query.after) : 0
   const asked = {after, unread: ctx.query.unread === 'yes'}
@@ -100,17 +94,17 @@ async function showLedger(ctx: Ctx, parts: Parts): Promise<void> {
     isOpen,
     asked,
     rows: ledger.state === 'reading' ? [] : await rowsAfter(db, ledger.id, asked, rowsShown + 1),
-    reading: isUnderWay(job) ? null : readingPanel(ctx, await sentOf(parts, ledger.id), isOpen),
-    files: await filesFor(parts, 'Ledger', ledger.id, reader.t),
-    history: await timelineFor(parts, ctx.state.caller, 'Ledger', ledger.id, reader.lang),
+    reading: isUnderWay(job) ? null : readingPanel(ctx, await sentOf(deps, ledger.id), isOpen),
+    files: await filesFor(deps, 'Ledger', ledger.id, reader.t),
+    history: await timelineFor(deps, ctx.state.caller, 'Ledger', ledger.id, reader.lang),
   }
-  show(ctx, parts, 'audit/ledger/show', ledgerPage(read, reader))
+  show(ctx, deps, 'audit/ledger/show', ledgerPage(read, reader))
 }
 
-async function showTie(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const engagement = await writtenFileOf(ctx, parts, given)
-  const ledger = await ledgerAt(ctx, parts)
+async function showTie(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const engagement = await writtenFileOf(ctx, deps, given)
+  const ledger = await ledgerAt(ctx, deps)
   if (given.values === null && ledger.state !== 'read')
     throw conflict(ledger.state === 'confirmed' ? 'ledger.problem.confirmed' : 'ledger.problem.notRead')
-  show(ctx, parts, 'form', tiePage(engagement, ledger, given, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'form', tiePage(engagement, ledger, given, wordsFor(ctx)), given.status)
 }

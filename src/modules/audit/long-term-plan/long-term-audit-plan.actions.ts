@@ -1,4 +1,4 @@
-import {assertUnchanged, can, type Parts, type Work} from '#core'
+import {assertUnchanged, can, type Deps, type Work} from '#core'
 import {conflict, invalidField, notFound, Refusal} from '#lib'
 import {type Ended, propose} from '#services/approvals'
 import {changesOf} from '../approval.ts'
@@ -135,7 +135,7 @@ export async function nextLongTermEdition(work: Work, id: string): Promise<strin
 /** Sends the plan to the governor. @throws Refusal conflict: no draft, empty, or items of closed agencies */
 export async function proposeLongTermPlan(
   work: Work,
-  parts: Parts,
+  deps: Deps,
   id: string,
   given: {route: string | null; note: string | null},
 ): Promise<string> {
@@ -143,7 +143,7 @@ export async function proposeLongTermPlan(
   const why = whyNotProposed(await itemsOf(work.db, id))
   if (why) throw new Refusal('conflict', why)
   await longTermPlans.update(work, row, {state: 'proposed'})
-  const decisionId = await propose(work, parts, {matter: longTermMatter, subjectId: id, ...given})
+  const decisionId = await propose(work, deps, {matter: longTermMatter, subjectId: id, ...given})
   longTermPlans.tell(work, row, 'proposed', {after: {edition: row.edition}})
   return decisionId
 }

@@ -1,4 +1,4 @@
-import {type Action, can, canSome, inWork, type Parts} from '#core'
+import {type Action, can, canSome, type Deps, inWork} from '#core'
 import {forbidden, notFound} from '#lib'
 import {decisionAddress, proposal} from '#services/approvals'
 import {showIssued} from '#services/documents'
@@ -26,98 +26,98 @@ import {subjectOf, subjectsFor} from './long-term-subjects.store.ts'
 
 const one = `${longTermPlansAddress}/:id`
 
-export function longTermPlanRoutes(router: Routes, parts: Parts): void {
-  router.get(longTermPlansAddress, (ctx) => showPlans(ctx as Ctx, parts))
+export function longTermPlanRoutes(router: Routes, deps: Deps): void {
+  router.get(longTermPlansAddress, (ctx) => showPlans(ctx as Ctx, deps))
   formRoute(router, {
     path: `${longTermPlansAddress}/new`,
     action: longTermPlansAddress,
-    show: (ctx, given) => showNew(ctx, parts, given),
-    submit: (ctx) => submitNew(ctx, parts),
+    show: (ctx, given) => showNew(ctx, deps, given),
+    submit: (ctx) => submitNew(ctx, deps),
   })
-  router.get(one, (ctx) => showPlan(ctx as Ctx, parts))
-  router.get(`${one}/print`, (ctx) => showPrint(ctx as Ctx, parts))
+  router.get(one, (ctx) => showPlan(ctx as Ctx, deps))
+  router.get(`${one}/print`, (ctx) => showPrint(ctx as Ctx, deps))
   formRoute(router, {
     path: `${one}/edit`,
     action: one,
-    show: (ctx, given) => showEdit(ctx, parts, given),
-    submit: (ctx) => submitEdit(ctx, parts),
+    show: (ctx, given) => showEdit(ctx, deps, given),
+    submit: (ctx) => submitEdit(ctx, deps),
   })
   formRoute(router, {
     path: `${one}/proposal`,
-    show: (ctx, given) => showProposal(ctx, parts, given),
-    submit: (ctx) => submitProposal(ctx, parts),
+    show: (ctx, given) => showProposal(ctx, deps, given),
+    submit: (ctx) => submitProposal(ctx, deps),
   })
-  actionRoute(router, `${one}/editions`, (ctx) => submitEdition(ctx, parts))
+  actionRoute(router, `${one}/editions`, (ctx) => submitEdition(ctx, deps))
 }
 
 const requireReader = (ctx: Ctx) => {
   if (!canSome(ctx.state.caller.ability, 'read', 'LongTermAuditPlan')) throw notFound()
 }
 
-async function showPlans(ctx: Ctx, parts: Parts): Promise<void> {
+async function showPlans(ctx: Ctx, deps: Deps): Promise<void> {
   requireReader(ctx)
-  const rows = await visibleLongTermPlans(parts.db, ctx.state.caller.ability)
-  show(ctx, parts, 'list', longTermPlansPage(rows, readerOf(ctx, parts)))
+  const rows = await visibleLongTermPlans(deps.db, ctx.state.caller.ability)
+  show(ctx, deps, 'list', longTermPlansPage(rows, readerOf(ctx, deps)))
 }
 
-async function showPlan(ctx: Ctx, parts: Parts): Promise<void> {
+async function showPlan(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller, lang} = ctx.state
-  const row = await longTermPlanOf(ctx, parts)
-  const items = await itemsOf(parts.db, row.id)
-  const things = await subjectsFor(parts.db, row, items)
-  const trackOf = await readTrackRecords(parts.db, row.unitId)
+  const row = await longTermPlanOf(ctx, deps)
+  const items = await itemsOf(deps.db, row.id)
+  const things = await subjectsFor(deps.db, row, items)
+  const trackOf = await readTrackRecords(deps.db, row.unitId)
   const read = {
     row,
     items: items.map((item) => {
       const thing = subjectOf(item, things)
       return {...item, track: thing ? trackOf(thing) : null}
     }),
-    editions: await editionsOf(parts.db, row),
-    papers: await paperRefs(parts.db, 'LongTermAuditPlan', row.id),
-    history: await timelineFor(parts, caller, 'LongTermAuditPlan', row.id, lang),
+    editions: await editionsOf(deps.db, row),
+    papers: await paperRefs(deps.db, 'LongTermAuditPlan', row.id),
+    history: await timelineFor(deps, caller, 'LongTermAuditPlan', row.id, lang),
   }
-  show(ctx, parts, 'audit/long-term-plan/show', longTermPlanPage(read, readerOf(ctx, parts)))
+  show(ctx, deps, 'audit/long-term-plan/show', longTermPlanPage(read, readerOf(ctx, deps)))
 }
 
-async function showNew(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+async function showNew(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   requireReader(ctx)
   if (!canSome(ctx.state.caller.ability, 'draft', 'LongTermAuditPlan')) throw forbidden()
-  show(ctx, parts, 'form', longTermPlanForm(null, parts.clock.today(), given, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'form', longTermPlanForm(null, deps.clock.today(), given, wordsFor(ctx)), given.status)
 }
 
-async function submitNew(ctx: Ctx, parts: Parts): Promise<Done> {
+async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
   requireReader(ctx)
-  const unit = await ownAuditUnit(parts.db, ctx.state.caller.ability, 'draft', 'LongTermAuditPlan')
+  const unit = await ownAuditUnit(deps.db, ctx.state.caller.ability, 'draft', 'LongTermAuditPlan')
   const {version: _, ...input} = readForm(longTermPlanInput, ctx.state.body)
-  const location = await inWork(parts, callerOf(ctx), async (work) =>
+  const location = await inWork(deps, callerOf(ctx), async (work) =>
     longTermPlanAddress(await draftLongTermPlan(work, unit.id, input)),
   )
   return {location, said: {key: 'audit.said.drafted'}, created: true}
 }
 
 /** The plan named by the address, for those who may do this to it. */
-async function planFor(ctx: Ctx, parts: Parts, action: Action<'LongTermAuditPlan'>) {
-  const row = await longTermPlanOf(ctx, parts)
+async function planFor(ctx: Ctx, deps: Deps, action: Action<'LongTermAuditPlan'>) {
+  const row = await longTermPlanOf(ctx, deps)
   if (!can(ctx.state.caller.ability, action, 'LongTermAuditPlan', row)) throw forbidden()
   return row
 }
 
-async function showEdit(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const row = await longTermDraftOf(ctx, parts, 'draft', given)
-  show(ctx, parts, 'form', longTermPlanForm(row, parts.clock.today(), given, wordsFor(ctx)), given.status)
+async function showEdit(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const row = await longTermDraftOf(ctx, deps, 'draft', given)
+  show(ctx, deps, 'form', longTermPlanForm(row, deps.clock.today(), given, wordsFor(ctx)), given.status)
 }
 
-async function submitEdit(ctx: Ctx, parts: Parts): Promise<Done> {
-  const {id} = await planFor(ctx, parts, 'draft')
-  const location = await inWork(parts, callerOf(ctx), async (work) => {
+async function submitEdit(ctx: Ctx, deps: Deps): Promise<Done> {
+  const {id} = await planFor(ctx, deps, 'draft')
+  const location = await inWork(deps, callerOf(ctx), async (work) => {
     await editLongTermPlan(work, id, readForm(longTermPlanInput, ctx.state.body))
     return longTermPlanAddress(id)
   })
   return {location, said: {key: 'audit.said.edited'}}
 }
 
-async function showProposal(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const row = await longTermDraftOf(ctx, parts, 'propose', given)
+async function showProposal(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const row = await longTermDraftOf(ctx, deps, 'propose', given)
   const t = wordsFor(ctx)
   const back = longTermPlanAddress(row.id)
   const name = longTermName(row, t)
@@ -125,29 +125,29 @@ async function showProposal(ctx: Ctx, parts: Parts, given: Given): Promise<void>
     {label: t('audit.longTerm.one'), href: longTermPlansAddress},
     {label: name, href: back},
   ]
-  const refused = given.refused ?? whyNotProposed(await itemsOf(parts.db, row.id))
+  const refused = given.refused ?? whyNotProposed(await itemsOf(deps.db, row.id))
   const form = proposalForm({name, back, above, routes: longTermPaper.routes}, {...given, refused}, t)
-  const returned = returnedNotice(await paperRefs(parts.db, 'LongTermAuditPlan', row.id), row.state === 'draft', t)
-  show(ctx, parts, 'audit/proposal', {...form, returned, against: null, panels: []}, given.status)
+  const returned = returnedNotice(await paperRefs(deps.db, 'LongTermAuditPlan', row.id), row.state === 'draft', t)
+  show(ctx, deps, 'audit/proposal', {...form, returned, against: null, panels: []}, given.status)
 }
 
-async function submitProposal(ctx: Ctx, parts: Parts): Promise<Done> {
-  const {id} = await planFor(ctx, parts, 'propose')
-  const location = await inWork(parts, callerOf(ctx), async (work) =>
-    decisionAddress(await proposeLongTermPlan(work, parts, id, readForm(proposal, ctx.state.body))),
+async function submitProposal(ctx: Ctx, deps: Deps): Promise<Done> {
+  const {id} = await planFor(ctx, deps, 'propose')
+  const location = await inWork(deps, callerOf(ctx), async (work) =>
+    decisionAddress(await proposeLongTermPlan(work, deps, id, readForm(proposal, ctx.state.body))),
   )
   return {location, said: {key: 'audit.said.proposed'}}
 }
 
-async function submitEdition(ctx: Ctx, parts: Parts): Promise<Done> {
-  const {id} = await longTermPlanOf(ctx, parts)
-  const location = await inWork(parts, callerOf(ctx), async (work) =>
+async function submitEdition(ctx: Ctx, deps: Deps): Promise<Done> {
+  const {id} = await longTermPlanOf(ctx, deps)
+  const location = await inWork(deps, callerOf(ctx), async (work) =>
     longTermPlanAddress(await nextLongTermEdition(work, id)),
   )
   return {location, said: {key: 'audit.said.drafted'}, created: true}
 }
 
-async function showPrint(ctx: Ctx, parts: Parts): Promise<void> {
-  const {id} = await longTermPlanOf(ctx, parts)
-  await showIssued(ctx, parts, longTermSheet, id)
+async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
+  const {id} = await longTermPlanOf(ctx, deps)
+  await showIssued(ctx, deps, longTermSheet, id)
 }

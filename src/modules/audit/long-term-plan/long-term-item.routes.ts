@@ -1,4 +1,4 @@
-import {can, inWork, type Parts, type Work} from '#core'
+import {can, type Deps, inWork, type Work} from '#core'
 import {forbidden, notFound} from '#lib'
 import {actionRoute, type Ctx, callerOf, type Done, formRoute, type Given, type Routes, show, wordsFor} from '#web'
 import {agencies} from '../agencies.ts'
@@ -15,13 +15,13 @@ import {subjectsFor} from './long-term-subjects.store.ts'
 const items = `${longTermPlansAddress}/:id/items`
 
 /** The items of a long-term plan, which can be changed while it is a draft. */
-export function longTermItemRoutes(router: Routes, parts: Parts): void {
+export function longTermItemRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${items}/new`,
     action: items,
-    show: (ctx, given) => showItem(ctx, parts, given, null),
+    show: (ctx, given) => showItem(ctx, deps, given, null),
     submit: (ctx) =>
-      change(ctx, parts, 'audit.longTerm.said.itemAdded', async (work, plan) => {
+      change(ctx, deps, 'audit.longTerm.said.itemAdded', async (work, plan) => {
         const {version: _, ...input} = await readWithSubject(work, longTermItemInput(yearsOf(plan)), ctx.state.body)
         await addLongTermItem(work, plan.id, input)
       }),
@@ -29,9 +29,9 @@ export function longTermItemRoutes(router: Routes, parts: Parts): void {
   formRoute(router, {
     path: `${items}/:item/edit`,
     action: `${items}/:item`,
-    show: (ctx, given) => showItem(ctx, parts, given, String(ctx.params.item)),
+    show: (ctx, given) => showItem(ctx, deps, given, String(ctx.params.item)),
     submit: (ctx) =>
-      change(ctx, parts, 'audit.said.edited', async (work, plan) =>
+      change(ctx, deps, 'audit.said.edited', async (work, plan) =>
         changeLongTermItem(
           work,
           plan.id,
@@ -41,33 +41,33 @@ export function longTermItemRoutes(router: Routes, parts: Parts): void {
       ),
   })
   actionRoute(router, `${items}/:item/removal`, (ctx) =>
-    change(ctx, parts, 'audit.longTerm.said.itemRemoved', (work, plan) =>
+    change(ctx, deps, 'audit.longTerm.said.itemRemoved', (work, plan) =>
       removeLongTermItem(work, plan.id, String(ctx.params.item)),
     ),
   )
 }
 
-async function showItem(ctx: Ctx, parts: Parts, given: Given, id: string | null): Promise<void> {
-  const plan = await longTermDraftOf(ctx, parts, 'draft', given)
-  const item = id === null ? null : (await itemsOf(parts.db, plan.id)).find((each) => each.id === id)
+async function showItem(ctx: Ctx, deps: Deps, given: Given, id: string | null): Promise<void> {
+  const plan = await longTermDraftOf(ctx, deps, 'draft', given)
+  const item = id === null ? null : (await itemsOf(deps.db, plan.id)).find((each) => each.id === id)
   if (item === undefined) throw notFound()
-  const offered = await agencies(parts.db, ctx.state.caller.ability)
-  const things = await subjectsFor(parts.db, plan, item ? [item] : [])
+  const offered = await agencies(deps.db, ctx.state.caller.ability)
+  const things = await subjectsFor(deps.db, plan, item ? [item] : [])
   const subject = subjectField(things, [item?.auditableId, given.values?.auditableId], offered)
   const page = longTermItemForm({plan, item, agencies: offered, subject}, given, wordsFor(ctx))
-  show(ctx, parts, 'audit/long-term-plan/item', page, given.status)
+  show(ctx, deps, 'audit/long-term-plan/item', page, given.status)
 }
 
 /** Changes the plan named by the address and returns to its page. */
 async function change(
   ctx: Ctx,
-  parts: Parts,
+  deps: Deps,
   said: string,
   act: (work: Work, plan: LongTermAuditPlanTable) => Promise<void>,
 ): Promise<Done> {
-  const plan = await longTermPlanOf(ctx, parts)
+  const plan = await longTermPlanOf(ctx, deps)
   if (!can(ctx.state.caller.ability, 'draft', 'LongTermAuditPlan', plan)) throw forbidden()
-  const location = await inWork(parts, callerOf(ctx), async (work) => {
+  const location = await inWork(deps, callerOf(ctx), async (work) => {
     await act(work, plan)
     return longTermPlanAddress(plan.id)
   })

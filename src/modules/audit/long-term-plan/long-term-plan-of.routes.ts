@@ -1,14 +1,14 @@
 // Reads the long-term plan named by an address.
-import {can, type Parts} from '#core'
+import {can, type Deps} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
 import type {Ctx, Given} from '#web'
 import type {LongTermAuditPlanTable} from '../tables.ts'
 import {longTermPlans} from './long-term-audit-plan.store.ts'
 
 /** The plan, if this reader may see it. @throws Refusal not-found */
-export async function longTermPlanOf(ctx: Ctx, parts: Parts): Promise<LongTermAuditPlanTable> {
+export async function longTermPlanOf(ctx: Ctx, deps: Deps): Promise<LongTermAuditPlanTable> {
   const {id = ''} = ctx.params
-  const row = idPattern.test(id) ? await longTermPlans.one(parts.db, ctx.state.caller.ability, id) : undefined
+  const row = idPattern.test(id) ? await longTermPlans.one(deps.db, ctx.state.caller.ability, id) : undefined
   if (!row) throw notFound()
   return row
 }
@@ -19,11 +19,11 @@ export async function longTermPlanOf(ctx: Ctx, parts: Parts): Promise<LongTermAu
  */
 export async function longTermDraftOf(
   ctx: Ctx,
-  parts: Parts,
+  deps: Deps,
   action: 'draft' | 'propose',
   given: Given,
 ): Promise<LongTermAuditPlanTable> {
-  const row = await longTermPlanOf(ctx, parts)
+  const row = await longTermPlanOf(ctx, deps)
   if (!can(ctx.state.caller.ability, action, 'LongTermAuditPlan', row)) throw forbidden()
   if (row.state !== 'draft' && given.values === null) throw conflict('audit.problem.notADraft')
   return row

@@ -1,5 +1,5 @@
 import {z} from 'zod'
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {type Ctx, changing, formRoute, type Given, queryOf, type Routes, show, wordsFor} from '#web'
 import {flag, readForm, ticked} from '#web/fields'
 import {engagementsAddress} from '../engagement/engagement.ts'
@@ -20,59 +20,59 @@ const plan = changing(engagementOf, programmeAddress, 'matrix.said.')
 const taking = z.object({ids: ticked(), withProcedures: flag()})
 
 /** Fills a matrix from the library and from last time, and the programme from the matrix. */
-export function matrixFillingRoutes(router: Routes, parts: Parts): void {
+export function matrixFillingRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${base}/library`,
-    show: (ctx, given) => showTaking(ctx, parts, given),
+    show: (ctx, given) => showTaking(ctx, deps, given),
     submit: (ctx) =>
-      fill(ctx, parts, 'taken', (work, id) => takeFromLibrary(work, id, readForm(taking, ctx.state.body).ids)),
+      fill(ctx, deps, 'taken', (work, id) => takeFromLibrary(work, id, readForm(taking, ctx.state.body).ids)),
   })
   formRoute(router, {
     path: `${base}/earlier`,
-    show: (ctx, given) => showCopying(ctx, parts, given),
+    show: (ctx, given) => showCopying(ctx, deps, given),
     submit: (ctx) =>
-      fill(ctx, parts, 'copied', (work, id) =>
+      fill(ctx, deps, 'copied', (work, id) =>
         copyEarlier(work, id, {...readForm(taking, ctx.state.body), from: queryOf(ctx).from}),
       ),
   })
   formRoute(router, {
     path: `${base}/tests`,
-    show: (ctx, given) => showTests(ctx, parts, given),
+    show: (ctx, given) => showTests(ctx, deps, given),
     submit: (ctx) =>
-      plan(ctx, parts, 'made', (work, id) => makeProcedures(work, id, readForm(testsForm, ctx.state.body))),
+      plan(ctx, deps, 'made', (work, id) => makeProcedures(work, id, readForm(testsForm, ctx.state.body))),
   })
 }
 
-async function showTaking(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const {engagement, file} = await workedOn(ctx, parts, given)
-  const {inUse} = await libraryOf(parts.db, ctx.state.caller.ability, engagement.unitId)
+async function showTaking(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const {engagement, file} = await workedOn(ctx, deps, given)
+  const {inUse} = await libraryOf(deps.db, ctx.state.caller.ability, engagement.unitId)
   const page = takingPage({file, library: inUse, subject: queryOf(ctx).subject}, given, wordsFor(ctx))
-  show(ctx, parts, 'audit/matrix/taking', page, given.status)
+  show(ctx, deps, 'audit/matrix/taking', page, given.status)
 }
 
-async function showCopying(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const {engagement, file} = await workedOn(ctx, parts, given)
-  const earlier = await matricesToCopy(parts.db, engagement, queryOf(ctx).from)
-  const others = await latestWithMatrix(parts.db, engagement)
-  const period = await periodLeft(parts.db, engagement, parts.clock.today())
+async function showCopying(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const {engagement, file} = await workedOn(ctx, deps, given)
+  const earlier = await matricesToCopy(deps.db, engagement, queryOf(ctx).from)
+  const others = await latestWithMatrix(deps.db, engagement)
+  const period = await periodLeft(deps.db, engagement, deps.clock.today())
   show(
     ctx,
-    parts,
+    deps,
     'audit/matrix/taking',
     copyingPage({file, earlier, others, period}, given, wordsFor(ctx)),
     given.status,
   )
 }
 
-async function showTests(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const {engagement, file} = await workedOn(ctx, parts, given)
-  const today = parts.clock.today()
+async function showTests(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const {engagement, file} = await workedOn(ctx, deps, given)
+  const today = deps.clock.today()
   const team = teamOf(file.small, today).map(({who, whoName}) => ({value: who ?? '', label: whoName ?? ''}))
   const asked = {
     file,
     team,
     self: ctx.state.caller.actor.officialId,
-    period: await periodLeft(parts.db, engagement, today),
+    period: await periodLeft(deps.db, engagement, today),
   }
-  show(ctx, parts, 'form', testsPage(asked, given, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'form', testsPage(asked, given, wordsFor(ctx)), given.status)
 }

@@ -1,6 +1,6 @@
 // What the pages of a matrix read of a request, and who may write there.
 
-import type {Parts, Translate} from '#core'
+import type {Deps, Translate} from '#core'
 import {conflict, notFound} from '#lib'
 import type {Crumb, Ctx} from '#web'
 import {hasReached, isConsulting} from '../engagement/engagement.ts'
@@ -9,16 +9,16 @@ import {above, assertWorks, type FileRead, fileOf, workReaderOf} from '../progra
 import {type MatrixRow, matrixAddress} from './matrix.ts'
 
 /** Consulting has no programme, and so no matrix. */
-export async function matrixFileOf(ctx: Ctx, parts: Parts): Promise<FileRead> {
-  const read = await fileOf(ctx, parts)
+export async function matrixFileOf(ctx: Ctx, deps: Deps): Promise<FileRead> {
+  const read = await fileOf(ctx, deps)
   if (isConsulting(read.engagement)) throw notFound()
   return read
 }
 
 /** For a form. It opens only while the matrix can change, but a refused one comes back with what was typed. */
-export async function workedOn(ctx: Ctx, parts: Parts, {values}: {values: object | null}): Promise<FileRead> {
-  const read = await matrixFileOf(ctx, parts)
-  assertWorks(read, workReaderOf(ctx, parts))
+export async function workedOn(ctx: Ctx, deps: Deps, {values}: {values: object | null}): Promise<FileRead> {
+  const read = await matrixFileOf(ctx, deps)
+  assertWorks(read, workReaderOf(ctx, deps))
   if (values === null && hasReached(read.engagement, 'final-report')) throw conflict('matrix.problem.reported')
   return read
 }

@@ -1,4 +1,4 @@
-import {can, inWork, type Parts, type Translate, type Work} from '#core'
+import {can, type Deps, inWork, type Translate, type Work} from '#core'
 import {conflict} from '#lib'
 import {showDocument} from '#services/documents'
 import {
@@ -39,18 +39,18 @@ type Form = Parameters<typeof forms.matrixForm>[1]
 type Ids = {engagementId: string; id: string}
 
 /** The matrix of an engagement: its rows, their results and their findings. */
-export function matrixRoutes(router: Routes, parts: Parts): void {
+export function matrixRoutes(router: Routes, deps: Deps): void {
   const form = (make: (read: FileRead, ctx: Ctx, t: Translate, fresh: boolean) => Form | Promise<Form>) =>
     async function showForm(ctx: Ctx, given: Given) {
-      const [read, t] = [await workedOn(ctx, parts, given), wordsFor(ctx)]
+      const [read, t] = [await workedOn(ctx, deps, given), wordsFor(ctx)]
       const made = await make(read, ctx, t, given.values === null)
-      show(ctx, parts, 'form', forms.matrixForm(read.file, made, given, t), given.status)
+      show(ctx, deps, 'form', forms.matrixForm(read.file, made, given, t), given.status)
     }
   const change = (act: (work: Work, ids: Ids, ctx: Ctx) => Promise<[location: string, said: string]>) =>
     async function submit(ctx: Ctx): Promise<Done> {
-      const ids = {engagementId: (await engagementOf(ctx, parts)).id, id: String(ctx.params.row)}
+      const ids = {engagementId: (await engagementOf(ctx, deps)).id, id: String(ctx.params.row)}
       let said = ''
-      const location = await inWork(parts, callerOf(ctx), async (work) => {
+      const location = await inWork(deps, callerOf(ctx), async (work) => {
         const [to, key] = await act(work, ids, ctx)
         said = key
         return to
@@ -58,10 +58,10 @@ export function matrixRoutes(router: Routes, parts: Parts): void {
       return {location, said: {key: `matrix.said.${said}`}}
     }
   const subjectsFor = async ({engagement}: FileRead, ctx: Ctx) =>
-    (await libraryOf(parts.db, ctx.state.caller.ability, engagement.unitId)).inUse.map(({subject}) => subject)
+    (await libraryOf(deps.db, ctx.state.caller.ability, engagement.unitId)).inUse.map(({subject}) => subject)
 
-  router.get(base, (ctx) => showMatrix(ctx as Ctx, parts))
-  router.get(`${base}/print`, (ctx) => showPrint(ctx as Ctx, parts))
+  router.get(base, (ctx) => showMatrix(ctx as Ctx, deps))
+  router.get(`${base}/print`, (ctx) => showPrint(ctx as Ctx, deps))
   formRoute(router, {
     path: `${base}/rows/new`,
     action: `${base}/rows`,
@@ -74,7 +74,7 @@ export function matrixRoutes(router: Routes, parts: Parts): void {
       return [matrixAddress(engagementId), 'added']
     }),
   })
-  router.get(row, (ctx) => showRow(ctx as Ctx, parts))
+  router.get(row, (ctx) => showRow(ctx as Ctx, deps))
   formRoute(router, {
     path: `${row}/edit`,
     show: form(async (read, ctx, t) => forms.editRowForm(read.file, await subjectsFor(read, ctx), rowIn(ctx, read), t)),
@@ -116,7 +116,7 @@ export function matrixRoutes(router: Routes, parts: Parts): void {
     action: `${row}/findings`,
     show: form(async (read, ctx, _, fresh) => {
       if (fresh && !takesDrafts(read.engagement)) throw conflict('finding.problem.notNow')
-      return forms.draftForm(rowIn(ctx, read), await severitiesOn(parts.db, parts.clock.today()))
+      return forms.draftForm(rowIn(ctx, read), await severitiesOn(deps.db, deps.clock.today()))
     }),
     submit: change(async (work, {engagementId, id}, ctx) => {
       const findingId = await draftFromRow(work, engagementId, id, readForm(draftForm, ctx.state.body))
@@ -142,32 +142,32 @@ export function matrixRoutes(router: Routes, parts: Parts): void {
   )
 }
 
-async function readMatrix(ctx: Ctx, parts: Parts): Promise<MatrixRead> {
-  const read = await matrixFileOf(ctx, parts)
+async function readMatrix(ctx: Ctx, deps: Deps): Promise<MatrixRead> {
+  const read = await matrixFileOf(ctx, deps)
   const {engagement} = read
   const {ability, actor} = ctx.state.caller
   // a peer and an assessor read this engagement, and none that came before
   const readsAll = can(ability, 'read', 'MatrixTemplate', engagement)
   return {
     ...read,
-    earlier: readsAll ? await earlierMatrices(parts.db, engagement) : [],
-    barred: await isBarred(parts.db, engagement, actor.officialId, parts.clock.today()),
+    earlier: readsAll ? await earlierMatrices(deps.db, engagement) : [],
+    barred: await isBarred(deps.db, engagement, actor.officialId, deps.clock.today()),
   }
 }
 
-async function showMatrix(ctx: Ctx, parts: Parts): Promise<void> {
-  const read = await readMatrix(ctx, parts)
-  const copies = (await latestWithMatrix(parts.db, read.engagement)).length > 0
-  show(ctx, parts, 'audit/matrix/show', matrixPage({...read, copies}, workReaderOf(ctx, parts)))
+async function showMatrix(ctx: Ctx, deps: Deps): Promise<void> {
+  const read = await readMatrix(ctx, deps)
+  const copies = (await latestWithMatrix(deps.db, read.engagement)).length > 0
+  show(ctx, deps, 'audit/matrix/show', matrixPage({...read, copies}, workReaderOf(ctx, deps)))
 }
 
-async function showRow(ctx: Ctx, parts: Parts): Promise<void> {
-  const read = await readMatrix(ctx, parts)
-  show(ctx, parts, 'audit/matrix/row', rowPage(rowIn(ctx, read), read, workReaderOf(ctx, parts)))
+async function showRow(ctx: Ctx, deps: Deps): Promise<void> {
+  const read = await readMatrix(ctx, deps)
+  show(ctx, deps, 'audit/matrix/row', rowPage(rowIn(ctx, read), read, workReaderOf(ctx, deps)))
 }
 
-async function showPrint(ctx: Ctx, parts: Parts): Promise<void> {
-  const read = await matrixFileOf(ctx, parts)
-  const sheet = await matrixSheet(parts, read, inspects(ctx.state.caller.ability, read.engagement))
-  await showDocument(ctx, parts, 'audit/matrix/print', sheet)
+async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
+  const read = await matrixFileOf(ctx, deps)
+  const sheet = await matrixSheet(deps, read, inspects(ctx.state.caller.ability, read.engagement))
+  await showDocument(ctx, deps, 'audit/matrix/print', sheet)
 }

@@ -1,7 +1,7 @@
 // The minutes of an opening or closing meeting as an A4 paper, with the headings of the Regulation on Correspondence
 // (SB-02).
 
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {heading, officeNames, text} from '#services/approvals'
 import {formatDay} from '#thai'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
@@ -11,8 +11,8 @@ import {meetingsAddress} from './audit-meeting.ts'
 
 const titles = {opening: 'รายงานการประชุมเปิดการตรวจสอบ', closing: 'รายงานการประชุมปิดการตรวจสอบ'}
 
-export async function meetingSheet(parts: Parts, engagement: EngagementRow, row: AuditMeetingTable): Promise<Sheet> {
-  const {unit, office} = await officeNames(parts, parts.db, engagement.unitId)
+export async function meetingSheet(deps: Deps, engagement: EngagementRow, row: AuditMeetingTable): Promise<Sheet> {
+  const {unit, office} = await officeNames(deps, deps.db, engagement.unitId)
   const place = row.place === null ? '' : ` ณ ${row.place}`
   return {
     title: titles[row.kind],

@@ -1,4 +1,4 @@
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {notFound} from '#lib'
 import {showDocument} from '#services/documents'
 import {actionRoute, type Ctx, changing, formRoute, type Given, type Routes, show, wordsFor} from '#web'
@@ -18,50 +18,50 @@ const base = `${engagementsAddress}/:id/meetings`
 const one = `${base}/:meeting`
 
 /** Opening and closing meetings of an engagement, with their minutes. */
-export function meetingRoutes(router: Routes, parts: Parts): void {
-  router.get(base, (ctx) => showMeetings(ctx as Ctx, parts))
+export function meetingRoutes(router: Routes, deps: Deps): void {
+  router.get(base, (ctx) => showMeetings(ctx as Ctx, deps))
   formRoute(router, {
     path: `${base}/new`,
     action: base,
-    show: (ctx, given) => showForm(ctx, parts, given),
+    show: (ctx, given) => showForm(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, parts, 'recorded', (work, id) => recordMeeting(work, id, readForm(meetingForm, ctx.state.body))),
+      change(ctx, deps, 'recorded', (work, id) => recordMeeting(work, id, readForm(meetingForm, ctx.state.body))),
   })
   formRoute(router, {
     path: `${one}/edit`,
-    show: (ctx, given) => showForm(ctx, parts, given),
+    show: (ctx, given) => showForm(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, parts, 'changed', (work, id) =>
+      change(ctx, deps, 'changed', (work, id) =>
         changeMeeting(work, id, String(ctx.params.meeting), readForm(meetingForm, ctx.state.body)),
       ),
   })
-  router.get(`${one}/print`, (ctx) => showPrint(ctx as Ctx, parts))
+  router.get(`${one}/print`, (ctx) => showPrint(ctx as Ctx, deps))
   actionRoute(router, `${one}/removal`, (ctx) =>
-    change(ctx, parts, 'removed', (work, id) => removeMeeting(work, id, String(ctx.params.meeting))),
+    change(ctx, deps, 'removed', (work, id) => removeMeeting(work, id, String(ctx.params.meeting))),
   )
 }
 
-async function showMeetings(ctx: Ctx, parts: Parts): Promise<void> {
-  const read = await fileOf(ctx, parts)
-  const rows = await meetingsOf(parts.db, read.engagement.id)
-  show(ctx, parts, 'audit/meeting/index', meetingsPage(read, rows, workReaderOf(ctx, parts)))
+async function showMeetings(ctx: Ctx, deps: Deps): Promise<void> {
+  const read = await fileOf(ctx, deps)
+  const rows = await meetingsOf(deps.db, read.engagement.id)
+  show(ctx, deps, 'audit/meeting/index', meetingsPage(read, rows, workReaderOf(ctx, deps)))
 }
 
-async function showForm(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const read = await fileOf(ctx, parts)
-  assertWorks(read, workReaderOf(ctx, parts))
+async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const read = await fileOf(ctx, deps)
+  assertWorks(read, workReaderOf(ctx, deps))
   const {engagement, file} = read
   const {meeting} = ctx.params
-  const row = meeting ? await meetingOf(parts.db, engagement.id, meeting) : null
+  const row = meeting ? await meetingOf(deps.db, engagement.id, meeting) : null
   if (row === undefined) throw notFound()
   // an audit has one opening meeting, so the next one is most likely the closing meeting
   const kind = file.small.meeting.some(({more}) => more === 'opening') ? 'closing' : 'opening'
-  show(ctx, parts, 'form', meetingPage({engagement, row, kind}, given, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'form', meetingPage({engagement, row, kind}, given, wordsFor(ctx)), given.status)
 }
 
-async function showPrint(ctx: Ctx, parts: Parts): Promise<void> {
-  const engagement = await engagementOf(ctx, parts)
-  const row = await meetingOf(parts.db, engagement.id, String(ctx.params.meeting))
+async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
+  const engagement = await engagementOf(ctx, deps)
+  const row = await meetingOf(deps.db, engagement.id, String(ctx.params.meeting))
   if (!row) throw notFound()
-  await showDocument(ctx, parts, 'audit/programme/print', await meetingSheet(parts, engagement, row))
+  await showDocument(ctx, deps, 'audit/programme/print', await meetingSheet(deps, engagement, row))
 }

@@ -1,5 +1,5 @@
 // An auditor's tasks on the first page.
-import {type Caller, can, canSome, type Parts} from '#core'
+import {type Caller, can, canSome, type Deps} from '#core'
 import type {Task} from '#services/tasks'
 import {bangkokDay} from '#thai'
 import {engagementAddress} from '../engagement/engagement.ts'
@@ -20,7 +20,7 @@ import {
   teamsOf,
 } from './my-work.store.ts'
 
-export async function tasks({db, clock}: Parts, {actor, ability}: Caller): Promise<Task[]> {
+export async function tasks({db, clock}: Deps, {actor, ability}: Caller): Promise<Task[]> {
   const {accountId, officialId} = actor
   if (accountId === null || !canSome(ability, 'work', 'Engagement')) return []
   const me = {db, ability, accountId, officialId: officialId ?? '', today: clock.today()}

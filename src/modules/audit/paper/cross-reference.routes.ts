@@ -1,4 +1,4 @@
-import {inWork, type Parts, type Work} from '#core'
+import {type Deps, inWork, type Work} from '#core'
 import {idPattern, notFound} from '#lib'
 import {
   actionRoute,
@@ -22,36 +22,36 @@ import {paperFileOf, writtenFileOf} from './read-paper.ts'
 const all = `${engagementsAddress}/:id/references/:fromId`
 
 /** Cross references between papers, findings and evidence. */
-export function crossReferenceRoutes(router: Routes, parts: Parts): void {
+export function crossReferenceRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${all}/new`,
     action: all,
-    show: (ctx, given) => showForm(ctx, parts, given),
+    show: (ctx, given) => showForm(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, parts, 'paper.said.linked', (work, id, fromId) =>
+      change(ctx, deps, 'paper.said.linked', (work, id, fromId) =>
         addReference(work, id, fromId, String(ctx.state.body.toId ?? '')),
       ),
   })
   actionRoute(router, `${all}/:toId/removal`, (ctx) =>
-    change(ctx, parts, 'paper.said.unlinked', (work, id, fromId) =>
+    change(ctx, deps, 'paper.said.unlinked', (work, id, fromId) =>
       removeReference(work, id, fromId, String(ctx.params.toId)),
     ),
   )
 }
 
 /** The paper or finding named by the address. */
-async function endOf(ctx: Ctx, parts: Parts, engagementId: string): Promise<ReferenceEnd> {
+async function endOf(ctx: Ctx, deps: Deps, engagementId: string): Promise<ReferenceEnd> {
   const id = String(ctx.params.fromId)
-  const found = idPattern.test(id) ? await referenceEnds(parts.db, ctx.state.caller.ability, engagementId, [id]) : []
+  const found = idPattern.test(id) ? await referenceEnds(deps.db, ctx.state.caller.ability, engagementId, [id]) : []
   const [end] = found
   if (!end || end.kind === 'evidence') throw notFound()
   return end
 }
 
-async function showForm(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const engagement = await writtenFileOf(ctx, parts, given)
-  const end = await endOf(ctx, parts, engagement.id)
-  const ends = await referenceEnds(parts.db, ctx.state.caller.ability, engagement.id)
+async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const engagement = await writtenFileOf(ctx, deps, given)
+  const end = await endOf(ctx, deps, engagement.id)
+  const ends = await referenceEnds(deps.db, ctx.state.caller.ability, engagement.id)
   const t = wordsFor(ctx)
   const back = hrefOf(end, engagement.id)
   const options = ends
@@ -70,18 +70,18 @@ async function showForm(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
     given,
     t,
   )
-  show(ctx, parts, 'form', page, given.status)
+  show(ctx, deps, 'form', page, given.status)
 }
 
 async function change(
   ctx: Ctx,
-  parts: Parts,
+  deps: Deps,
   said: string,
   act: (work: Work, engagementId: string, fromId: string) => Promise<void>,
 ): Promise<Done> {
-  const {engagement} = await paperFileOf(ctx, parts)
-  const end = await endOf(ctx, parts, engagement.id)
-  const location = await inWork(parts, callerOf(ctx), async (work) => {
+  const {engagement} = await paperFileOf(ctx, deps)
+  const end = await endOf(ctx, deps, engagement.id)
+  const location = await inWork(deps, callerOf(ctx), async (work) => {
     await act(work, engagement.id, end.id)
     return hrefOf(end, engagement.id)
   })

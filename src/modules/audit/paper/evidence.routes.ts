@@ -1,4 +1,4 @@
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {invalidField, notFound} from '#lib'
 import {fileById, sendFile} from '#services/files'
 import {actionRoute, type Ctx, formRoute, type Given, type Routes, show, wordsFor} from '#web'
@@ -14,60 +14,60 @@ import {evidenceOf} from './working-paper.store.ts'
 const one = `${paperRoute}/evidence/:evidenceId`
 
 /** The files of a working paper. */
-export function evidenceRoutes(router: Routes, parts: Parts): void {
+export function evidenceRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${paperRoute}/evidence/new`,
     action: `${paperRoute}/evidence`,
-    show: (ctx, given) => showForm(ctx, parts, given),
+    show: (ctx, given) => showForm(ctx, deps, given),
     submit: (ctx) =>
-      changePaper(ctx, parts, 'paper.said.attached', (work, id, paperId) =>
+      changePaper(ctx, deps, 'paper.said.attached', (work, id, paperId) =>
         addEvidence(work, id, paperId, uploadOf(ctx)),
       ),
   })
   formRoute(router, {
     path: `${paperRoute}/evidence/sent`,
-    show: (ctx, given) => showSent(ctx, parts, given),
+    show: (ctx, given) => showSent(ctx, deps, given),
     submit: (ctx) =>
-      changePaper(ctx, parts, 'paper.said.attached', (work, id, paperId) =>
+      changePaper(ctx, deps, 'paper.said.attached', (work, id, paperId) =>
         useAsEvidence(work, id, paperId, readForm(sentChosen, ctx.state.body).sent),
       ),
   })
-  router.get(`${one}/file`, (ctx) => download(ctx as Ctx, parts))
+  router.get(`${one}/file`, (ctx) => download(ctx as Ctx, deps))
   formRoute(router, {
     path: `${one}/replacement`,
-    show: (ctx, given) => showForm(ctx, parts, given),
+    show: (ctx, given) => showForm(ctx, deps, given),
     submit: (ctx) =>
-      changePaper(ctx, parts, 'paper.said.replaced', (work, id, paperId) =>
+      changePaper(ctx, deps, 'paper.said.replaced', (work, id, paperId) =>
         replaceEvidence(work, id, paperId, String(ctx.params.evidenceId), uploadOf(ctx)),
       ),
   })
   actionRoute(router, `${one}/removal`, (ctx) =>
-    changePaper(ctx, parts, 'paper.said.evidenceRemoved', (work, id, paperId) =>
+    changePaper(ctx, deps, 'paper.said.evidenceRemoved', (work, id, paperId) =>
       removeEvidence(work, id, paperId, String(ctx.params.evidenceId)),
     ),
   )
 }
 
 /** Whoever reads a paper reads its evidence, a peer from outside too, wherever the file is kept. */
-async function download(ctx: Ctx, parts: Parts): Promise<void> {
-  const paper = await paperOf(ctx, parts, (await paperFileHeadOf(ctx, parts)).engagement.id)
-  const row = (await evidenceOf(parts.db, paper.id)).find(({id}) => id === ctx.params.evidenceId)
-  const file = row && (await fileById(parts.db, row.fileId))
+async function download(ctx: Ctx, deps: Deps): Promise<void> {
+  const paper = await paperOf(ctx, deps, (await paperFileHeadOf(ctx, deps)).engagement.id)
+  const row = (await evidenceOf(deps.db, paper.id)).find(({id}) => id === ctx.params.evidenceId)
+  const file = row && (await fileById(deps.db, row.fileId))
   if (!file) throw notFound()
-  await sendFile(ctx, parts, file, true)
+  await sendFile(ctx, deps, file, true)
 }
 
-async function showSent(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const engagement = await writtenFileOf(ctx, parts, given)
-  const paper = await paperOf(ctx, parts, engagement.id)
-  const options = (await sentFiles(parts.db, engagement, {most: mostSent})).map((file) => ({
+async function showSent(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const engagement = await writtenFileOf(ctx, deps, given)
+  const paper = await paperOf(ctx, deps, engagement.id)
+  const options = (await sentFiles(deps.db, engagement, {most: mostSent})).map((file) => ({
     value: file.id,
     label: file.name,
     help: originOf(file, engagement.id, ctx.state.lang),
   }))
   show(
     ctx,
-    parts,
+    deps,
     'audit/paper/sent',
     sentEvidenceForm({engagement, paper}, options, given, wordsFor(ctx)),
     given.status,
@@ -80,11 +80,11 @@ function uploadOf(ctx: Ctx) {
   return upload
 }
 
-async function showForm(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const engagement = await writtenFileOf(ctx, parts, given)
-  const paper = await paperOf(ctx, parts, engagement.id)
+async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const engagement = await writtenFileOf(ctx, deps, given)
+  const paper = await paperOf(ctx, deps, engagement.id)
   const {evidenceId} = ctx.params
-  const replaced = evidenceId ? (await evidenceOf(parts.db, paper.id)).find(({id}) => id === evidenceId) : null
+  const replaced = evidenceId ? (await evidenceOf(deps.db, paper.id)).find(({id}) => id === evidenceId) : null
   if (replaced === undefined) throw notFound()
-  show(ctx, parts, 'form', evidenceForm({engagement, paper}, replaced, given, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'form', evidenceForm({engagement, paper}, replaced, given, wordsFor(ctx)), given.status)
 }

@@ -1,6 +1,6 @@
 // What the routes below a working paper share.
 
-import {inWork, type Parts, type Work} from '#core'
+import {type Deps, inWork, type Work} from '#core'
 import {type Ctx, callerOf, type Done} from '#web'
 import {auditUnitNames} from '../auditor/auditor.store.ts'
 import {engagementsAddress} from '../engagement/engagement.ts'
@@ -10,20 +10,20 @@ import {paperAddress} from './working-paper.ts'
 export const papersRoute = `${engagementsAddress}/:id/papers`
 export const paperRoute = `${papersRoute}/:paperId`
 
-export async function unitNameOf(parts: Parts, unitId: string): Promise<string> {
-  return (await auditUnitNames(parts.db, [unitId])).get(unitId) ?? ''
+export async function unitNameOf(deps: Deps, unitId: string): Promise<string> {
+  return (await auditUnitNames(deps.db, [unitId])).get(unitId) ?? ''
 }
 
 /** Changes the paper named by the address and returns to its page. */
 export async function changePaper(
   ctx: Ctx,
-  parts: Parts,
+  deps: Deps,
   said: string,
   act: (work: Work, engagementId: string, paperId: string) => Promise<void>,
 ): Promise<Done> {
-  const {engagement} = await paperFileOf(ctx, parts)
-  const paper = await paperOf(ctx, parts, engagement.id)
-  const location = await inWork(parts, callerOf(ctx), async (work) => {
+  const {engagement} = await paperFileOf(ctx, deps)
+  const paper = await paperOf(ctx, deps, engagement.id)
+  const location = await inWork(deps, callerOf(ctx), async (work) => {
     await act(work, engagement.id, paper.id)
     return paperAddress(paper)
   })

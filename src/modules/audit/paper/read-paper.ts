@@ -1,5 +1,5 @@
 // Reads everything that the page and the print of one working paper need.
-import {type Ability, type Actor, can, type Parts, type Reader} from '#core'
+import {type Ability, type Actor, can, type Deps, type Reader} from '#core'
 import {forbidden, idPattern, type Message, notFound, Refusal} from '#lib'
 import type {Ctx, Given} from '#web'
 import {
@@ -23,24 +23,24 @@ import {
 import {handsOf, missingParts, whyNotWritten} from './working-paper.ts'
 
 /** The engagement named by the address, and whether this reader may write its papers now. */
-export const paperFileOf = (ctx: Ctx, parts: Parts) => fileOf(ctx, parts, visibleEngagement)
+export const paperFileOf = (ctx: Ctx, deps: Deps) => fileOf(ctx, deps, visibleEngagement)
 
 /** The same, but only with the main facts of the engagement. */
-export const paperFileHeadOf = (ctx: Ctx, parts: Parts) => fileOf(ctx, parts, visibleEngagementHead)
+export const paperFileHeadOf = (ctx: Ctx, deps: Deps) => fileOf(ctx, deps, visibleEngagementHead)
 
 async function fileOf<E extends EngagementHead>(
   ctx: Ctx,
-  parts: Parts,
+  deps: Deps,
   find: (db: Reader, ability: Ability, id: string) => Promise<E | undefined>,
 ): Promise<{engagement: E; writes: boolean}> {
   const {ability, actor} = ctx.state.caller
   const id = String(ctx.params.id)
-  const engagement = idPattern.test(id) ? await find(parts.db, ability, id) : undefined
+  const engagement = idPattern.test(id) ? await find(deps.db, ability, id) : undefined
   if (!engagement || !can(ability, 'read', 'WorkingPaper', {...engagement, engagementId: id})) throw notFound()
   const works = can(ability, 'work', 'Engagement', engagement)
   const ofTeam =
     can(ability, 'lead', 'Engagement', engagement) ||
-    (works && (await isMember(parts.db, id, actor.officialId, parts.clock.today())))
+    (works && (await isMember(deps.db, id, actor.officialId, deps.clock.today())))
   return {engagement, writes: works && ofTeam && whyNotWritten(engagement) === null}
 }
 
@@ -49,8 +49,8 @@ async function fileOf<E extends EngagementHead>(
  * with everything that was typed.
  * @throws Refusal
  */
-export async function writtenFileOf(ctx: Ctx, parts: Parts, given: Pick<Given, 'values'>): Promise<EngagementRow> {
-  const {engagement, writes} = await paperFileOf(ctx, parts)
+export async function writtenFileOf(ctx: Ctx, deps: Deps, given: Pick<Given, 'values'>): Promise<EngagementRow> {
+  const {engagement, writes} = await paperFileOf(ctx, deps)
   if (writes || given.values !== null) return engagement
   if (!can(ctx.state.caller.ability, 'work', 'Engagement', engagement)) throw forbidden()
   const why = whyNotWritten(engagement)
@@ -58,9 +58,9 @@ export async function writtenFileOf(ctx: Ctx, parts: Parts, given: Pick<Given, '
 }
 
 /** The paper named by the address, within its engagement. */
-export async function paperOf(ctx: Ctx, parts: Parts, engagementId: string): Promise<PaperRow> {
+export async function paperOf(ctx: Ctx, deps: Deps, engagementId: string): Promise<PaperRow> {
   const id = String(ctx.params.paperId)
-  const row = idPattern.test(id) ? await visiblePaper(parts.db, ctx.state.caller.ability, engagementId, id) : undefined
+  const row = idPattern.test(id) ? await visiblePaper(deps.db, ctx.state.caller.ability, engagementId, id) : undefined
   if (!row) throw notFound()
   return row
 }
@@ -68,10 +68,10 @@ export async function paperOf(ctx: Ctx, parts: Parts, engagementId: string): Pro
 export type PaperRead = Awaited<ReturnType<typeof readPaper>>
 
 /** Takes a constant number of queries, however much belongs to the paper. */
-export async function readPaper(ctx: Ctx, parts: Parts) {
-  const {db, clock} = parts
-  const {engagement, writes} = await paperFileOf(ctx, parts)
-  const paper = await paperOf(ctx, parts, engagement.id)
+export async function readPaper(ctx: Ctx, deps: Deps) {
+  const {db, clock} = deps
+  const {engagement, writes} = await paperFileOf(ctx, deps)
+  const paper = await paperOf(ctx, deps, engagement.id)
   const evidence = await evidenceOf(db, paper.id)
   const references = await referencesAt(db, engagement.id, [paper.id, ...evidence.map(({id}) => id)])
   const ends = [...new Set(references.flatMap(({fromId, toId}) => [fromId, toId]))]
@@ -87,7 +87,7 @@ export async function readPaper(ctx: Ctx, parts: Parts) {
     signatures: await signaturesOf(db, paper.id),
     asked: await paperReviewAsked(db, engagement, paper, clock.today()),
     procedure: procedures.find(({id}) => id === paper.procedureId) ?? null,
-    unsigned: writes ? await whyNotSigned(parts, ctx.state.caller.actor, {engagement, paper}) : null,
+    unsigned: writes ? await whyNotSigned(deps, ctx.state.caller.actor, {engagement, paper}) : null,
   }
 }
 
@@ -96,7 +96,7 @@ export async function readPaper(ctx: Ctx, parts: Parts) {
  * still incomplete.
  */
 async function whyNotSigned(
-  {db, clock}: Parts,
+  {db, clock}: Deps,
   {accountId, officialId}: Actor,
   {engagement, paper}: {engagement: EngagementRow; paper: PaperRow},
 ): Promise<Message | null> {

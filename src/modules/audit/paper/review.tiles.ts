@@ -1,13 +1,13 @@
 // Tiles for reviewers: the programmes and working papers that wait for their review, by engagement; and a
 // returned programme, for whoever submitted it.
-import {type Caller, canSome, type Parts} from '#core'
+import {type Caller, canSome, type Deps} from '#core'
 import type {Tile} from '#services/tasks'
 import {programmeAddress} from '../programme/procedure.ts'
 import {preparersOf, programmeState} from '../programme/programme-review.ts'
 import {papersToReview, programmesSigned} from './to-review.store.ts'
 import {handsOf, papersAddress} from './working-paper.ts'
 
-export async function reviewTiles({db}: Parts, {actor, ability}: Caller): Promise<Tile[]> {
+export async function reviewTiles({db}: Deps, {actor, ability}: Caller): Promise<Tile[]> {
   const {accountId} = actor
   if (accountId === null || !canSome(ability, 'review', 'Engagement')) return []
   const [signed, prepared] = await Promise.all([programmesSigned(db, ability), papersToReview(db, ability)])

@@ -1,4 +1,4 @@
-import {type Caller, can, type Parts, type Work} from '#core'
+import {type Caller, can, type Deps, type Work} from '#core'
 import {forbidden, invalidField, notFound} from '#lib'
 import type {About, Intake} from '#services/imports'
 import {drawSample, hashOfLines, type Sample} from './sample.ts'
@@ -11,7 +11,7 @@ type Drawing = Pick<Sample, 'size' | 'method' | 'seed'> & {version: number}
 type SampleAsked = Population & Drawing
 
 /** A population from a file. `drawing` is the rest of the form, as JSON. @throws Refusal not-found, forbidden */
-export async function populationIntake({db}: Parts, {ability}: Caller, about: About): Promise<Intake> {
+export async function populationIntake({db}: Deps, {ability}: Caller, about: About): Promise<Intake> {
   const {id = '', paperId = '', column = '', drawing = ''} = about
   const paper = await visiblePaper(db, ability, id, paperId)
   if (!paper) throw notFound()

@@ -1,4 +1,4 @@
-import {type Parts, recordSeen} from '#core'
+import {type Deps, recordSeen} from '#core'
 import {invalidField, notFound} from '#lib'
 import {writeWorkbook} from '#lib/sheets'
 import {showDocument} from '#services/documents'
@@ -14,51 +14,51 @@ import {readSampleAsked, typedPopulation} from './sample-asked.ts'
 import {papers} from './working-paper.store.ts'
 
 /** The sample of a working paper: drawing, printing and exporting it. */
-export function sampleRoutes(router: Routes, parts: Parts): void {
+export function sampleRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${paperRoute}/sample`,
-    show: (ctx, given) => showForm(ctx, parts, given),
-    submit: (ctx) => submitForm(ctx, parts),
+    show: (ctx, given) => showForm(ctx, deps, given),
+    submit: (ctx) => submitForm(ctx, deps),
   })
-  router.get(`${paperRoute}/sample/print`, (ctx) => printSample(ctx as Ctx, parts))
-  router.get(`${paperRoute}/sample.xlsx`, (ctx) => sendSample(ctx as Ctx, parts))
+  router.get(`${paperRoute}/sample/print`, (ctx) => printSample(ctx as Ctx, deps))
+  router.get(`${paperRoute}/sample.xlsx`, (ctx) => sendSample(ctx as Ctx, deps))
 }
 
-async function showForm(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const engagement = await writtenFileOf(ctx, parts, given)
-  const paper = await paperOf(ctx, parts, engagement.id)
-  show(ctx, parts, 'audit/paper/sample', sampleForm({engagement, paper}, given, wordsFor(ctx)), given.status)
+async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const engagement = await writtenFileOf(ctx, deps, given)
+  const paper = await paperOf(ctx, deps, engagement.id)
+  show(ctx, deps, 'audit/paper/sample', sampleForm({engagement, paper}, given, wordsFor(ctx)), given.status)
 }
 
-async function submitForm(ctx: Ctx, parts: Parts): Promise<Done> {
-  const {id} = await writtenFileOf(ctx, parts, {values: null})
+async function submitForm(ctx: Ctx, deps: Deps): Promise<Done> {
+  const {id} = await writtenFileOf(ctx, deps, {values: null})
   const given = readSampleAsked(ctx.state)
   const {size, method, seed, version, column} = given
   const drawing = {size, method, seed, version}
   if (given.population !== 'workbook') {
     const asked = {...typedPopulation(given), ...drawing}
-    return changePaper(ctx, parts, 'paper.said.sampled', (work, _, paperId) => samplePaper(work, id, paperId, asked))
+    return changePaper(ctx, deps, 'paper.said.sampled', (work, _, paperId) => samplePaper(work, id, paperId, asked))
   }
-  const {id: paperId} = await paperOf(ctx, parts, id)
+  const {id: paperId} = await paperOf(ctx, deps, id)
   const about = {id, paperId, column: column ?? '', drawing: JSON.stringify(drawing)}
-  return receiveTable(ctx, parts, 'population', about).catch((error) => {
+  return receiveTable(ctx, deps, 'population', about).catch((error) => {
     // where nobody is asked, a heading that the file lacks is told at the field in which it was typed
     const {key, values} = error.problems?.[0]?.message ?? {}
     throw column && key === 'table.problem.headings' ? invalidField('column', key, values) : error
   })
 }
 
-async function printSample(ctx: Ctx, parts: Parts): Promise<void> {
-  const read = await readPaper(ctx, parts)
+async function printSample(ctx: Ctx, deps: Deps): Promise<void> {
+  const read = await readPaper(ctx, deps)
   const sample = sampleOf(read.paper.sample)
   if (!sample) throw notFound()
-  const unitName = await unitNameOf(parts, read.engagement.unitId)
-  await showDocument(ctx, parts, 'audit/paper/print', samplePrint(read, sample, unitName))
+  const unitName = await unitNameOf(deps, read.engagement.unitId)
+  await showDocument(ctx, deps, 'audit/paper/print', samplePrint(read, sample, unitName))
 }
 
-async function sendSample(ctx: Ctx, parts: Parts): Promise<void> {
-  const {engagement} = await paperFileOf(ctx, parts)
-  const paper = await paperOf(ctx, parts, engagement.id)
+async function sendSample(ctx: Ctx, deps: Deps): Promise<void> {
+  const {engagement} = await paperFileOf(ctx, deps)
+  const paper = await paperOf(ctx, deps, engagement.id)
   const sample = sampleOf(paper.sample)
   if (!sample) throw notFound()
   const t = wordsFor(ctx)
@@ -69,7 +69,7 @@ async function sendSample(ctx: Ctx, parts: Parts): Promise<void> {
     rows: sample.drawn.map(({number, text}, at) => [at + 1, number, text, null, at === 0 ? seed : null]),
   })
   const after = {population: count, sampleSize: size, sampleMethod: method}
-  await recordSeen(parts, ctx.state.caller, async (work) => papers.tell(work, paper, 'exported', {after}))
+  await recordSeen(deps, ctx.state.caller, async (work) => papers.tell(work, paper, 'exported', {after}))
   ctx.attachment(`${paper.reference} ${t('paper.sample.one')}.xlsx`)
   ctx.body = Buffer.from(bytes)
 }

@@ -1,4 +1,4 @@
-import {can, inWork, type Parts} from '#core'
+import {can, type Deps, inWork} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
 import {showDocument} from '#services/documents'
 import {timelineFor} from '#services/history'
@@ -33,50 +33,50 @@ import {
 } from './working-paper.ts'
 
 /** The working papers of an engagement. Fixed addresses are registered before those with a paper's id. */
-export function workingPaperRoutes(router: Routes, parts: Parts): void {
-  router.get('/audit/papers/:paperId', (ctx) => leadToPaper(ctx as Ctx, parts))
-  router.get(papersRoute, (ctx) => showIndex(ctx as Ctx, parts))
-  router.get(`${papersRoute}/print`, (ctx) => printIndex(ctx as Ctx, parts))
+export function workingPaperRoutes(router: Routes, deps: Deps): void {
+  router.get('/audit/papers/:paperId', (ctx) => leadToPaper(ctx as Ctx, deps))
+  router.get(papersRoute, (ctx) => showIndex(ctx as Ctx, deps))
+  router.get(`${papersRoute}/print`, (ctx) => printIndex(ctx as Ctx, deps))
   formRoute(router, {
     path: `${papersRoute}/new`,
     action: papersRoute,
-    show: (ctx, given) => showNew(ctx, parts, given),
-    submit: (ctx) => submitNew(ctx, parts),
+    show: (ctx, given) => showNew(ctx, deps, given),
+    submit: (ctx) => submitNew(ctx, deps),
   })
-  router.get(paperRoute, (ctx) => showPaper(ctx as Ctx, parts))
-  router.get(`${paperRoute}/print`, (ctx) => printPaper(ctx as Ctx, parts))
+  router.get(paperRoute, (ctx) => showPaper(ctx as Ctx, deps))
+  router.get(`${paperRoute}/print`, (ctx) => printPaper(ctx as Ctx, deps))
   formRoute(router, {
     path: `${paperRoute}/edit`,
-    show: (ctx, given) => showEdit(ctx, parts, given),
+    show: (ctx, given) => showEdit(ctx, deps, given),
     submit: (ctx) =>
-      changePaper(ctx, parts, 'paper.said.saved', (work, id, paperId) =>
+      changePaper(ctx, deps, 'paper.said.saved', (work, id, paperId) =>
         editPaper(work, id, paperId, readForm(workingPaper, ctx.state.body)),
       ),
   })
   actionRoute(router, `${paperRoute}/signature`, (ctx) =>
-    changePaper(ctx, parts, 'paper.said.signed', (work, id, paperId) =>
+    changePaper(ctx, deps, 'paper.said.signed', (work, id, paperId) =>
       signPaper(work, id, paperId, readForm(paperSigned, ctx.state.body)),
     ),
   )
   formRoute(router, {
     path: `${paperRoute}/review`,
-    show: (ctx, given) => showReview(ctx, parts, given),
+    show: (ctx, given) => showReview(ctx, deps, given),
     submit: (ctx) =>
-      changePaper(ctx, parts, 'paper.said.reviewed', (work, id, paperId) =>
+      changePaper(ctx, deps, 'paper.said.reviewed', (work, id, paperId) =>
         reviewPaper(work, id, paperId, readForm(paperReviewed, ctx.state.body)),
       ),
   })
-  actionRoute(router, `${paperRoute}/removal`, (ctx) => submitRemoval(ctx, parts))
-  evidenceRoutes(router, parts)
-  sampleRoutes(router, parts)
-  reviewNoteRoutes(router, parts)
-  crossReferenceRoutes(router, parts)
+  actionRoute(router, `${paperRoute}/removal`, (ctx) => submitRemoval(ctx, deps))
+  evidenceRoutes(router, deps)
+  sampleRoutes(router, deps)
+  reviewNoteRoutes(router, deps)
+  crossReferenceRoutes(router, deps)
 }
 
 /** Leads to a paper from the trail, which knows only its id. */
-async function leadToPaper(ctx: Ctx, parts: Parts): Promise<void> {
+async function leadToPaper(ctx: Ctx, deps: Deps): Promise<void> {
   const id = String(ctx.params.paperId)
-  const row = idPattern.test(id) ? await visiblePaperById(parts.db, ctx.state.caller.ability, id) : undefined
+  const row = idPattern.test(id) ? await visiblePaperById(deps.db, ctx.state.caller.ability, id) : undefined
   if (!row) throw notFound()
   ctx.status = 303
   ctx.redirect(paperAddress(row))
@@ -94,92 +94,92 @@ function filterOf({state, notes, mine, procedure}: Ctx['query']): AskedFilter {
 
 const cursor = /^[A-Z]{1,4}-\d{4}\.\d{3}$/
 
-async function showIndex(ctx: Ctx, parts: Parts): Promise<void> {
+async function showIndex(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability, actor} = ctx.state.caller
-  const {engagement, writes} = await paperFileHeadOf(ctx, parts)
+  const {engagement, writes} = await paperFileHeadOf(ctx, deps)
   const filter = filterOf(ctx.query)
   const asked = String(ctx.query.after ?? '')
   const after = cursor.test(asked) ? asked : undefined
   const mine = filter.mine ? (actor.accountId ?? '') : undefined
   const of = {engagementId: engagement.id, unitId: engagement.unitId}
-  const rows = await listPapers(parts.db, ability, {...filter, ...of, mine, after})
+  const rows = await listPapers(deps.db, ability, {...filter, ...of, mine, after})
   const hasAll = after === undefined && rows.length <= papersPageSize && Object.keys(filter).length === 0
-  const counts = hasAll ? countByState(rows) : await papersByState(parts.db, engagement.id)
+  const counts = hasAll ? countByState(rows) : await papersByState(deps.db, engagement.id)
   const read = {engagement, writes, rows, counts, filter, onFirst: after === undefined}
-  show(ctx, parts, 'audit/paper/index', papersPage(read, readerOf(ctx, parts)))
+  show(ctx, deps, 'audit/paper/index', papersPage(read, readerOf(ctx, deps)))
 }
 
-async function printIndex(ctx: Ctx, parts: Parts): Promise<void> {
-  const {engagement} = await paperFileOf(ctx, parts)
+async function printIndex(ctx: Ctx, deps: Deps): Promise<void> {
+  const {engagement} = await paperFileOf(ctx, deps)
   const {ability} = ctx.state.caller
-  const rows = await allPapers(parts.db, ability, {engagementId: engagement.id, unitId: engagement.unitId})
+  const rows = await allPapers(deps.db, ability, {engagementId: engagement.id, unitId: engagement.unitId})
   await showDocument(
     ctx,
-    parts,
+    deps,
     'audit/paper/print',
-    indexPrint(engagement, rows, await unitNameOf(parts, engagement.unitId)),
+    indexPrint(engagement, rows, await unitNameOf(deps, engagement.unitId)),
   )
 }
 
-async function showNew(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const engagement = await writtenFileOf(ctx, parts, given)
-  const procedures = await procedureChoices(parts.db, engagement.id)
+async function showNew(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const engagement = await writtenFileOf(ctx, deps, given)
+  const procedures = await procedureChoices(deps.db, engagement.id)
   const asked = String(ctx.query.procedure ?? '')
   const procedureId = procedures.find(({id}) => id === asked)?.id ?? null
-  const reference = nextReference(await lastReference(parts.db, engagement.id))
+  const reference = nextReference(await lastReference(deps.db, engagement.id))
   const page = newPaperForm({engagement, procedures, reference, procedureId}, given, wordsFor(ctx))
-  show(ctx, parts, 'audit/paper/edit', page, given.status)
+  show(ctx, deps, 'audit/paper/edit', page, given.status)
 }
 
-async function submitNew(ctx: Ctx, parts: Parts): Promise<Done> {
-  const {engagement} = await paperFileOf(ctx, parts)
-  const location = await inWork(parts, callerOf(ctx), async (work) => {
+async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
+  const {engagement} = await paperFileOf(ctx, deps)
+  const location = await inWork(deps, callerOf(ctx), async (work) => {
     const id = await openPaper(work, engagement.id, readForm(workingPaper, ctx.state.body))
     return paperAddress({engagementId: engagement.id, id})
   })
   return {location, said: {key: 'paper.said.opened'}, created: true}
 }
 
-async function showPaper(ctx: Ctx, parts: Parts): Promise<void> {
+async function showPaper(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller, lang} = ctx.state
-  const read = await readPaper(ctx, parts)
-  const history = await timelineFor(parts, caller, 'WorkingPaper', read.paper.id, lang)
-  const reader = {...readerOf(ctx, parts), accountId: caller.actor.accountId}
-  const results = await resultsOfPage(parts.db, read, reader)
-  show(ctx, parts, 'audit/paper/show', {...paperPage(read, history, reader), results})
+  const read = await readPaper(ctx, deps)
+  const history = await timelineFor(deps, caller, 'WorkingPaper', read.paper.id, lang)
+  const reader = {...readerOf(ctx, deps), accountId: caller.actor.accountId}
+  const results = await resultsOfPage(deps.db, read, reader)
+  show(ctx, deps, 'audit/paper/show', {...paperPage(read, history, reader), results})
 }
 
-async function printPaper(ctx: Ctx, parts: Parts): Promise<void> {
-  const read = await readPaper(ctx, parts)
-  const unitName = await unitNameOf(parts, read.engagement.unitId)
-  const annex = await resultsInPrint(parts.db, ctx.state.caller.ability, read.paper)
-  await showDocument(ctx, parts, 'audit/paper/print', paperPrint(read, unitName, annex))
+async function printPaper(ctx: Ctx, deps: Deps): Promise<void> {
+  const read = await readPaper(ctx, deps)
+  const unitName = await unitNameOf(deps, read.engagement.unitId)
+  const annex = await resultsInPrint(deps.db, ctx.state.caller.ability, read.paper)
+  await showDocument(ctx, deps, 'audit/paper/print', paperPrint(read, unitName, annex))
 }
 
-async function showEdit(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const engagement = await writtenFileOf(ctx, parts, given)
-  const paper = await paperOf(ctx, parts, engagement.id)
-  const procedures = await procedureChoices(parts.db, engagement.id)
+async function showEdit(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const engagement = await writtenFileOf(ctx, deps, given)
+  const paper = await paperOf(ctx, deps, engagement.id)
+  const procedures = await procedureChoices(deps.db, engagement.id)
   const {accountId} = ctx.state.caller.actor
   const page = editPaperForm({engagement, paper, procedures, accountId}, given, wordsFor(ctx))
-  show(ctx, parts, 'audit/paper/edit', page, given.status)
+  show(ctx, deps, 'audit/paper/edit', page, given.status)
 }
 
-async function showReview(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+async function showReview(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   const {ability, actor} = ctx.state.caller
-  const {engagement} = await paperFileOf(ctx, parts)
-  const paper = await paperOf(ctx, parts, engagement.id)
+  const {engagement} = await paperFileOf(ctx, deps)
+  const paper = await paperOf(ctx, deps, engagement.id)
   if (!can(ability, 'review', 'Engagement', engagement)) throw forbidden()
-  const asked = await paperReviewAsked(parts.db, engagement, paper, parts.clock.today())
+  const asked = await paperReviewAsked(deps.db, engagement, paper, deps.clock.today())
   const way = wayOf(asked, actor.accountId)
   if (paper.state === 'draft') throw conflict('paper.problem.notSigned')
   if (way === null) throw forbidden('paper.problem.noWay')
-  show(ctx, parts, 'form', reviewForm({engagement, paper}, way, given, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'form', reviewForm({engagement, paper}, way, given, wordsFor(ctx)), given.status)
 }
 
-async function submitRemoval(ctx: Ctx, parts: Parts): Promise<Done> {
-  const {engagement} = await paperFileOf(ctx, parts)
-  const location = await inWork(parts, callerOf(ctx), async (work) => {
+async function submitRemoval(ctx: Ctx, deps: Deps): Promise<Done> {
+  const {engagement} = await paperFileOf(ctx, deps)
+  const location = await inWork(deps, callerOf(ctx), async (work) => {
     await removePaper(work, engagement.id, String(ctx.params.paperId))
     return papersAddress(engagement.id)
   })

@@ -1,4 +1,4 @@
-import {assertUnchanged, can, type Parts, unlessThere, type Work} from '#core'
+import {assertUnchanged, can, type Deps, unlessThere, type Work} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
 import {type Ended, propose} from '#services/approvals'
 import {changesOf} from '../approval.ts'
@@ -71,7 +71,7 @@ export async function settleFoundation(work: Work, planId: string, {version, ...
  */
 export async function proposePlan(
   work: Work,
-  parts: Parts,
+  deps: Deps,
   planId: string,
   given: {route: string | null; note: string | null},
 ): Promise<string> {
@@ -81,7 +81,7 @@ export async function proposePlan(
   if (planned.some(({agencyClosedOn}) => agencyClosedOn !== null)) throw conflict('audit.problem.closedAgencies')
   await freezeAssessment(work, plan)
   await editions.update(work, edition, {state: 'proposed'})
-  const decisionId = await propose(work, parts, {matter: planMatter, subjectId: plan.id, ...given})
+  const decisionId = await propose(work, deps, {matter: planMatter, subjectId: plan.id, ...given})
   plans.tell(work, plan, 'proposed', {after: {edition: edition.number, decisionId}})
   return decisionId
 }

@@ -1,4 +1,4 @@
-import {type Action, can, canSome, inWork, type Parts} from '#core'
+import {type Action, can, canSome, type Deps, inWork} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
 import {decisionAddress, proposal} from '#services/approvals'
 import {showIssued} from '#services/documents'
@@ -40,110 +40,110 @@ const change = changing(planOf, planAddress)
 
 const one = `${plansAddress}/:id`
 
-export function planRoutes(router: Routes, parts: Parts): void {
-  router.get(plansAddress, (ctx) => showPlans(ctx as Ctx, parts))
+export function planRoutes(router: Routes, deps: Deps): void {
+  router.get(plansAddress, (ctx) => showPlans(ctx as Ctx, deps))
   formRoute(router, {
     path: `${plansAddress}/new`,
     action: plansAddress,
-    show: (ctx, given) => showNew(ctx, parts, given),
-    submit: (ctx) => submitNew(ctx, parts),
+    show: (ctx, given) => showNew(ctx, deps, given),
+    submit: (ctx) => submitNew(ctx, deps),
   })
-  router.get(one, (ctx) => showPlan(ctx as Ctx, parts))
-  router.get(`${one}/print`, (ctx) => showPrint(ctx as Ctx, parts))
-  router.get(`${one}/comparison`, (ctx) => showComparison(ctx as Ctx, parts))
+  router.get(one, (ctx) => showPlan(ctx as Ctx, deps))
+  router.get(`${one}/print`, (ctx) => showPrint(ctx as Ctx, deps))
+  router.get(`${one}/comparison`, (ctx) => showComparison(ctx as Ctx, deps))
   formRoute(router, {
     path: `${one}/foundation`,
-    show: (ctx, given) => showFoundation(ctx, parts, given),
+    show: (ctx, given) => showFoundation(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, parts, 'audit.said.edited', (work, id) =>
+      change(ctx, deps, 'audit.said.edited', (work, id) =>
         settleFoundation(work, id, readForm(planFoundation, ctx.state.body)),
       ),
   })
   formRoute(router, {
     path: `${one}/editions/new`,
     action: `${one}/editions`,
-    show: (ctx, given) => showOwnForm(ctx, parts, 'draft', given, editionForm),
+    show: (ctx, given) => showOwnForm(ctx, deps, 'draft', given, editionForm),
     submit: (ctx) =>
-      change(ctx, parts, 'audit.said.editionBegun', (work, id) =>
+      change(ctx, deps, 'audit.said.editionBegun', (work, id) =>
         beginEdition(work, id, readForm(newEdition, ctx.state.body)),
       ),
   })
   formRoute(router, {
     path: `${one}/publication`,
-    show: (ctx, given) => showOwnForm(ctx, parts, 'propose', given, publicationForm),
+    show: (ctx, given) => showOwnForm(ctx, deps, 'propose', given, publicationForm),
     submit: (ctx) =>
-      change(ctx, parts, 'audit.said.published', (work, id) =>
+      change(ctx, deps, 'audit.said.published', (work, id) =>
         publishPlan(work, id, readForm(planPublication, ctx.state.body)),
       ),
   })
   formRoute(router, {
     path: `${one}/proposal`,
-    show: (ctx, given) => showProposal(ctx, parts, given),
-    submit: (ctx) => submitProposal(ctx, parts),
+    show: (ctx, given) => showProposal(ctx, deps, given),
+    submit: (ctx) => submitProposal(ctx, deps),
   })
-  planItemRoutes(router, parts)
+  planItemRoutes(router, deps)
 }
 
-async function showPlans(ctx: Ctx, parts: Parts): Promise<void> {
+async function showPlans(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'AnnualAuditPlan')) throw notFound()
-  const plans = await visiblePlans(parts.db, ability)
+  const plans = await visiblePlans(deps.db, ability)
   const editions = await editionsOfPlans(
-    parts.db,
+    deps.db,
     plans.map(({id}) => id),
   )
-  show(ctx, parts, 'list', plansPage(plans, editions, readerOf(ctx, parts)))
+  show(ctx, deps, 'list', plansPage(plans, editions, readerOf(ctx, deps)))
 }
 
-async function showPlan(ctx: Ctx, parts: Parts): Promise<void> {
-  const plan = await planOf(ctx, parts)
+async function showPlan(ctx: Ctx, deps: Deps): Promise<void> {
+  const plan = await planOf(ctx, deps)
   const number = Number(ctx.query.edition)
-  const read = await readPlan(parts, ctx.state.caller, plan, {
+  const read = await readPlan(deps, ctx.state.caller, plan, {
     lang: ctx.state.lang,
     number: Number.isInteger(number) ? number : null,
   })
-  show(ctx, parts, 'audit/plan/show', planPage(read, readerOf(ctx, parts)))
+  show(ctx, deps, 'audit/plan/show', planPage(read, readerOf(ctx, deps)))
 }
 
-async function showComparison(ctx: Ctx, parts: Parts): Promise<void> {
-  const plan = await planOf(ctx, parts)
+async function showComparison(ctx: Ctx, deps: Deps): Promise<void> {
+  const plan = await planOf(ctx, deps)
   if (!can(ctx.state.caller.ability, 'inspect', 'AnnualAuditPlan', plan)) throw notFound()
-  show(ctx, parts, 'audit/plan/comparison', comparisonPage(await readComparison(parts, plan), readerOf(ctx, parts)))
+  show(ctx, deps, 'audit/plan/comparison', comparisonPage(await readComparison(deps, plan), readerOf(ctx, deps)))
 }
 
-async function showPrint(ctx: Ctx, parts: Parts): Promise<void> {
-  const plan = await planOf(ctx, parts)
+async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
+  const plan = await planOf(ctx, deps)
   if (!can(ctx.state.caller.ability, 'inspect', 'AnnualAuditPlan', plan)) throw notFound()
-  const [latest] = await editionsOfPlans(parts.db, [plan.id])
-  await showIssued(ctx, parts, planSheet, plan.id, {drafting: latest?.state !== 'approved'})
+  const [latest] = await editionsOfPlans(deps.db, [plan.id])
+  await showIssued(ctx, deps, planSheet, plan.id, {drafting: latest?.state !== 'approved'})
 }
 
-async function showNew(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+async function showNew(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   if (!canSome(ctx.state.caller.ability, 'draft', 'AnnualAuditPlan')) throw forbidden()
-  const now = fiscalYearOf(parts.clock.today())
-  const there = new Set((await visiblePlans(parts.db, ctx.state.caller.ability)).map(({fiscalYear}) => fiscalYear))
+  const now = fiscalYearOf(deps.clock.today())
+  const there = new Set((await visiblePlans(deps.db, ctx.state.caller.ability)).map(({fiscalYear}) => fiscalYear))
   const years = [now + 1, now, now - 1, now - 2, now - 3].filter((year) => !there.has(year))
-  show(ctx, parts, 'form', planYearForm(years, given, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'form', planYearForm(years, given, wordsFor(ctx)), given.status)
 }
 
-async function submitNew(ctx: Ctx, parts: Parts): Promise<Done> {
-  const unit = await ownAuditUnit(parts.db, ctx.state.caller.ability, 'draft', 'AnnualAuditPlan')
-  const location = await inWork(parts, callerOf(ctx), async (work) =>
+async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
+  const unit = await ownAuditUnit(deps.db, ctx.state.caller.ability, 'draft', 'AnnualAuditPlan')
+  const location = await inWork(deps, callerOf(ctx), async (work) =>
     planAddress(await makePlan(work, unit.id, readForm(newPlan, ctx.state.body).year)),
   )
   return {location, said: {key: 'audit.said.drafted'}, created: true}
 }
 
-async function showFoundation(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const plan = await draftedPlan(ctx, parts, given)
-  const [edition] = await editionsOfPlans(parts.db, [plan.id])
+async function showFoundation(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const plan = await draftedPlan(ctx, deps, given)
+  const [edition] = await editionsOfPlans(deps.db, [plan.id])
   if (!edition) throw notFound()
   const t = wordsFor(ctx)
-  const longTerm = (await longTermPlansFor(parts.db, plan.unitId, plan.fiscalYear)).map(({id, fromYear, toYear}) => ({
+  const longTerm = (await longTermPlansFor(deps.db, plan.unitId, plan.fiscalYear)).map(({id, fromYear, toYear}) => ({
     value: id,
     label: t('audit.plan.longTermOf', {from: fromYear, to: toYear}),
   }))
-  show(ctx, parts, 'form', foundationForm({plan, edition, longTerm}, given, t), given.status)
+  show(ctx, deps, 'form', foundationForm({plan, edition, longTerm}, given, t), given.status)
 }
 
 type OwnForm = (plan: AnnualAuditPlanTable, given: Given, t: ReturnType<typeof wordsFor>) => ReturnType<typeof formPage>
@@ -151,14 +151,14 @@ type OwnForm = (plan: AnnualAuditPlanTable, given: Given, t: ReturnType<typeof w
 /** Forms are shown only to those who may submit them. */
 async function showOwnForm(
   ctx: Ctx,
-  parts: Parts,
+  deps: Deps,
   action: Action<'AnnualAuditPlan'>,
   given: Given,
   form: OwnForm,
 ): Promise<void> {
-  const plan = await planOf(ctx, parts)
+  const plan = await planOf(ctx, deps)
   if (!can(ctx.state.caller.ability, action, 'AnnualAuditPlan', plan)) throw forbidden()
-  show(ctx, parts, 'form', form(plan, given, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'form', form(plan, given, wordsFor(ctx)), given.status)
 }
 
 const above = (plan: AnnualAuditPlanTable, t: ReturnType<typeof wordsFor>) => [
@@ -166,11 +166,11 @@ const above = (plan: AnnualAuditPlanTable, t: ReturnType<typeof wordsFor>) => [
   {label: t('audit.plan.ofYear', {year: plan.fiscalYear}), href: planAddress(plan.id)},
 ]
 
-async function showProposal(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+async function showProposal(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   const {caller, lang} = ctx.state
-  const plan = await planOf(ctx, parts)
+  const plan = await planOf(ctx, deps)
   if (!can(caller.ability, 'propose', 'AnnualAuditPlan', plan)) throw forbidden()
-  const read = await readPlan(parts, caller, plan, {lang, number: null})
+  const read = await readPlan(deps, caller, plan, {lang, number: null})
   const isDraft = read.edition.state === 'draft'
   if (given.values === null && !isDraft) throw conflict('audit.problem.notADraft')
   const t = wordsFor(ctx)
@@ -178,10 +178,10 @@ async function showProposal(ctx: Ctx, parts: Parts, given: Given): Promise<void>
   const page = {
     ...proposalForm({name, back: planAddress(plan.id), above: above(plan, t), routes: planPaper.routes}, given, t),
     returned: returnedNotice(read.inner?.papers ?? [], isDraft, t),
-    against: objectionsTo(read, await thingsOfItems(parts.db, read.edition.id), t),
+    against: objectionsTo(read, await thingsOfItems(deps.db, read.edition.id), t),
     panels: read.inner?.panels ?? [],
   }
-  show(ctx, parts, 'audit/proposal', page, given.status)
+  show(ctx, deps, 'audit/proposal', page, given.status)
 }
 
 const publicationForm: OwnForm = (plan, given, t) => {
@@ -194,10 +194,10 @@ const publicationForm: OwnForm = (plan, given, t) => {
   return formPage({...words, above: above(plan, t), action: `${back}/publication`, back}, publicationFields, given, t)
 }
 
-async function submitProposal(ctx: Ctx, parts: Parts): Promise<Done> {
-  const {id} = await planOf(ctx, parts)
-  const location = await inWork(parts, callerOf(ctx), async (work) =>
-    decisionAddress(await proposePlan(work, parts, id, readForm(proposal, ctx.state.body))),
+async function submitProposal(ctx: Ctx, deps: Deps): Promise<Done> {
+  const {id} = await planOf(ctx, deps)
+  const location = await inWork(deps, callerOf(ctx), async (work) =>
+    decisionAddress(await proposePlan(work, deps, id, readForm(proposal, ctx.state.body))),
   )
   return {location, said: {key: 'audit.said.proposed'}}
 }

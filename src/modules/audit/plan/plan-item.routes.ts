@@ -1,4 +1,4 @@
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {idPattern, notFound} from '#lib'
 import {fullName} from '#thai'
 import {actionRoute, type Ctx, changing, formRoute, type Given, type Routes, show, wordsFor} from '#web'
@@ -21,41 +21,41 @@ const change = changing(planOf, planAddress)
 const one = `${plansAddress}/:id`
 
 /** The items of the draft edition, and the reasons for leaving out high risks. */
-export function planItemRoutes(router: Routes, parts: Parts): void {
+export function planItemRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${one}/items/new`,
     action: `${one}/items`,
-    show: (ctx, given) => showItem(ctx, parts, given),
+    show: (ctx, given) => showItem(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, parts, 'audit.said.itemAdded', async (work, id) =>
+      change(ctx, deps, 'audit.said.itemAdded', async (work, id) =>
         addItem(work, id, await readWithSubject(work, planItem, ctx.state.body)),
       ),
   })
   formRoute(router, {
     path: `${one}/items/:item/edit`,
-    show: (ctx, given) => showItem(ctx, parts, given),
+    show: (ctx, given) => showItem(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, parts, 'audit.said.edited', async (work, id) =>
+      change(ctx, deps, 'audit.said.edited', async (work, id) =>
         changeItem(work, id, String(ctx.params.item), await readWithSubject(work, planItem, ctx.state.body)),
       ),
   })
   actionRoute(router, `${one}/items/:item/removal`, (ctx) =>
-    change(ctx, parts, 'audit.said.itemRemoved', (work, id) => removeItem(work, id, String(ctx.params.item))),
+    change(ctx, deps, 'audit.said.itemRemoved', (work, id) => removeItem(work, id, String(ctx.params.item))),
   )
   formRoute(router, {
     path: `${one}/omissions/:thing`,
-    show: (ctx, given) => showOmission(ctx, parts, given),
+    show: (ctx, given) => showOmission(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, parts, 'audit.said.explained', (work, id) =>
+      change(ctx, deps, 'audit.said.explained', (work, id) =>
         leaveOut(work, id, String(ctx.params.thing), readForm(omission, ctx.state.body)),
       ),
   })
 }
 
-async function showItem(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const {db} = parts
+async function showItem(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const {db} = deps
   const {ability} = ctx.state.caller
-  const plan = await draftedPlan(ctx, parts, given)
+  const plan = await draftedPlan(ctx, deps, given)
   const [edition] = await editionsOfPlans(db, [plan.id])
   const items = edition ? await itemsOf(db, edition.id) : []
   const item = ctx.params.item ? items.find(({id}) => id === ctx.params.item) : null
@@ -69,15 +69,15 @@ async function showItem(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
     auditors: (await visibleAuditors(db, ability)).map((row) => ({value: row.id, label: fullName(row)})),
   }
   const thing = all.find(({id}) => id === asked) ?? null
-  show(ctx, parts, 'form', itemForm({plan, item, thing, choices}, given, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'form', itemForm({plan, item, thing, choices}, given, wordsFor(ctx)), given.status)
 }
 
-async function showOmission(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const plan = await draftedPlan(ctx, parts, given)
+async function showOmission(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const plan = await draftedPlan(ctx, deps, given)
   const id = String(ctx.params.thing)
-  const thing = idPattern.test(id) ? await visibleAuditable(parts.db, ctx.state.caller.ability, id) : undefined
-  const [edition] = await editionsOfPlans(parts.db, [plan.id])
+  const thing = idPattern.test(id) ? await visibleAuditable(deps.db, ctx.state.caller.ability, id) : undefined
+  const [edition] = await editionsOfPlans(deps.db, [plan.id])
   if (!thing || !edition) throw notFound()
-  const before = (await omissionsOf(parts.db, edition.id)).find(({auditableId}) => auditableId === id)
-  show(ctx, parts, 'form', omissionForm(plan, thing, before?.reason ?? '', given, wordsFor(ctx)), given.status)
+  const before = (await omissionsOf(deps.db, edition.id)).find(({auditableId}) => auditableId === id)
+  show(ctx, deps, 'form', omissionForm(plan, thing, before?.reason ?? '', given, wordsFor(ctx)), given.status)
 }

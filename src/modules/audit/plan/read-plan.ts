@@ -1,5 +1,5 @@
 // Reads what the pages of an annual plan need, with the same few queries however large the plan is.
-import {type Caller, can, type Parts, translator} from '#core'
+import {type Caller, can, type Deps, translator} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
 import {timelineFor} from '#services/history'
 import {holidayCalendar} from '#services/settings'
@@ -20,9 +20,9 @@ import type {PlanningBasis} from './planning-basis.ts'
 import {workingDaysOf} from './working-days.ts'
 
 /** The plan named by the address, if this reader may see it. */
-export async function planOf(ctx: Ctx, parts: Parts): Promise<AnnualAuditPlanTable> {
+export async function planOf(ctx: Ctx, deps: Deps): Promise<AnnualAuditPlanTable> {
   const {id = ''} = ctx.params
-  const plan = idPattern.test(id) ? await plans.one(parts.db, ctx.state.caller.ability, id) : undefined
+  const plan = idPattern.test(id) ? await plans.one(deps.db, ctx.state.caller.ability, id) : undefined
   if (!plan) throw notFound()
   return plan
 }
@@ -31,21 +31,21 @@ export async function planOf(ctx: Ctx, parts: Parts): Promise<AnnualAuditPlanTab
  * The plan, for a form that edits its draft. Opens only for a draft, but a refused form is always shown again with what
  * was typed.
  */
-export async function draftedPlan(ctx: Ctx, parts: Parts, {values}: Given): Promise<AnnualAuditPlanTable> {
-  const plan = await planOf(ctx, parts)
+export async function draftedPlan(ctx: Ctx, deps: Deps, {values}: Given): Promise<AnnualAuditPlanTable> {
+  const plan = await planOf(ctx, deps)
   if (!can(ctx.state.caller.ability, 'draft', 'AnnualAuditPlan', plan)) throw forbidden()
-  const [latest] = await editionsOfPlans(parts.db, [plan.id])
+  const [latest] = await editionsOfPlans(deps.db, [plan.id])
   if (values === null && latest?.state !== 'draft') throw conflict('audit.problem.notADraft')
   return plan
 }
 
 export async function readPlan(
-  parts: Parts,
+  deps: Deps,
   caller: Caller,
   plan: AnnualAuditPlanTable,
   {lang, number}: {lang: Lang; number: number | null},
 ): Promise<PlanRead> {
-  const {db} = parts
+  const {db} = deps
   const inspects = can(caller.ability, 'inspect', 'AnnualAuditPlan', plan)
   const all = await editionsOfPlans(db, [plan.id])
   const editions = inspects ? all : all.filter(({state}) => state === 'approved')
@@ -62,19 +62,19 @@ export async function readPlan(
     names: people.length > 0 ? await auditorNames(db, people) : new Map(),
     workingDays: workingDaysOf(plan.fiscalYear, await holidayCalendar(db)),
     basis,
-    inner: inspects ? await innerOf(parts, caller, plan, edition, {basis, lang}) : null,
-    history: await timelineFor(parts, caller, 'AnnualAuditPlan', plan.id, lang),
+    inner: inspects ? await innerOf(deps, caller, plan, edition, {basis, lang}) : null,
+    history: await timelineFor(deps, caller, 'AnnualAuditPlan', plan.id, lang),
   }
 }
 
 async function innerOf(
-  parts: Parts,
+  deps: Deps,
   caller: Caller,
   plan: AnnualAuditPlanTable,
   edition: PlanEditionTable,
   {basis, lang}: {basis: PlanningBasis; lang: Lang},
 ): Promise<PlanRead['inner']> {
-  const {db} = parts
+  const {db} = deps
   const {unitId, fiscalYear: year} = plan
   const longTerm = await longTermPlansFor(db, unitId, year)
   const cited = edition.longTermPlanId ? await longTermPlanById(db, edition.longTermPlanId) : undefined
@@ -89,7 +89,7 @@ async function innerOf(
     longTermThere: longTerm.length > 0,
     leftOut: await leftOutOf(db, edition.id, {unitId, year, highFrom: basis.highFrom}),
     papers: await paperRefs(db, 'AnnualAuditPlan', plan.id),
-    panels: await panelsOf(parts, caller, {subject: 'AnnualAuditPlan', id: plan.id}, lang),
+    panels: await panelsOf(deps, caller, {subject: 'AnnualAuditPlan', id: plan.id}, lang),
   }
 }
 
@@ -98,7 +98,7 @@ export type Compared = {plan: AnnualAuditPlanTable; items: ComparedItem[]} | nul
 
 /** The items of this year beside those of the previous one. */
 export async function readComparison(
-  {db}: Parts,
+  {db}: Deps,
   plan: AnnualAuditPlanTable,
 ): Promise<{now: NonNullable<Compared>; before: Compared}> {
   const itemsFor = async (of: AnnualAuditPlanTable) => {

@@ -1,4 +1,4 @@
-import {can, canSome, inWork, type Parts} from '#core'
+import {can, canSome, type Deps, inWork} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {
   actionRoute,
@@ -28,32 +28,32 @@ const change = changing(templateOf, () => libraryAddress, 'programme.said.')
 const one = `${libraryAddress}/:id`
 
 /** The library of procedures, ordered by subject. */
-export function libraryRoutes(router: Routes, parts: Parts): void {
-  router.get(libraryAddress, (ctx) => showLibrary(ctx as Ctx, parts))
+export function libraryRoutes(router: Routes, deps: Deps): void {
+  router.get(libraryAddress, (ctx) => showLibrary(ctx as Ctx, deps))
   formRoute(router, {
     path: `${libraryAddress}/new`,
     action: libraryAddress,
-    show: (ctx, given) => showNew(ctx, parts, given),
-    submit: (ctx) => submitNew(ctx, parts),
+    show: (ctx, given) => showNew(ctx, deps, given),
+    submit: (ctx) => submitNew(ctx, deps),
   })
   formRoute(router, {
     path: `${one}/edit`,
     action: one,
-    show: (ctx, given) => showEdit(ctx, parts, given),
+    show: (ctx, given) => showEdit(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, parts, 'templateChanged', (work, id) =>
+      change(ctx, deps, 'templateChanged', (work, id) =>
         changeTemplate(work, id, readForm(templateForm, ctx.state.body)),
       ),
   })
   actionRoute(router, `${one}/withdrawal`, (ctx) =>
-    change(ctx, parts, 'withdrawn', (work, id) => withdrawTemplate(work, id, true)),
+    change(ctx, deps, 'withdrawn', (work, id) => withdrawTemplate(work, id, true)),
   )
   actionRoute(router, `${one}/restoration`, (ctx) =>
-    change(ctx, parts, 'restored', (work, id) => withdrawTemplate(work, id, false)),
+    change(ctx, deps, 'restored', (work, id) => withdrawTemplate(work, id, false)),
   )
 }
 
-async function showLibrary(ctx: Ctx, parts: Parts): Promise<void> {
+async function showLibrary(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'ProcedureTemplate')) throw notFound()
   const filter = readLibraryFilter(ctx.query)
@@ -62,23 +62,23 @@ async function showLibrary(ctx: Ctx, parts: Parts): Promise<void> {
     {
       filter,
       onFirst: after === null,
-      rows: await listTemplates(parts.db, ability, filter, {after, limit: pageSize + 1}),
-      subjects: await templateSubjects(parts.db, ability, filter.withdrawn),
-      total: await countTemplates(parts.db, ability, filter),
+      rows: await listTemplates(deps.db, ability, filter, {after, limit: pageSize + 1}),
+      subjects: await templateSubjects(deps.db, ability, filter.withdrawn),
+      total: await countTemplates(deps.db, ability, filter),
     },
-    readerOf(ctx, parts),
+    readerOf(ctx, deps),
   )
-  show(ctx, parts, 'audit/procedure/index', page)
+  show(ctx, deps, 'audit/procedure/index', page)
 }
 
-async function showNew(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+async function showNew(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   if (!canSome(ctx.state.caller.ability, 'keep', 'ProcedureTemplate')) throw forbidden()
-  show(ctx, parts, 'form', templatePage(null, given, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'form', templatePage(null, given, wordsFor(ctx)), given.status)
 }
 
-async function submitNew(ctx: Ctx, parts: Parts): Promise<Done> {
-  const unit = await ownAuditUnit(parts.db, ctx.state.caller.ability, 'keep', 'ProcedureTemplate')
-  const location = await inWork(parts, callerOf(ctx), async (work) => {
+async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
+  const unit = await ownAuditUnit(deps.db, ctx.state.caller.ability, 'keep', 'ProcedureTemplate')
+  const location = await inWork(deps, callerOf(ctx), async (work) => {
     await addTemplate(work, unit.id, readForm(templateForm, ctx.state.body))
     return libraryAddress
   })
@@ -86,15 +86,15 @@ async function submitNew(ctx: Ctx, parts: Parts): Promise<Done> {
 }
 
 /** The template named by the address, if this reader may see it. */
-async function templateOf(ctx: Ctx, parts: Parts) {
+async function templateOf(ctx: Ctx, deps: Deps) {
   const {id = ''} = ctx.params
-  const row = idPattern.test(id) ? await library.one(parts.db, ctx.state.caller.ability, id) : undefined
+  const row = idPattern.test(id) ? await library.one(deps.db, ctx.state.caller.ability, id) : undefined
   if (!row) throw notFound()
   return row
 }
 
-async function showEdit(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const row = await templateOf(ctx, parts)
+async function showEdit(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const row = await templateOf(ctx, deps)
   if (!can(ctx.state.caller.ability, 'keep', 'ProcedureTemplate', row)) throw forbidden()
-  show(ctx, parts, 'form', templatePage(row, given, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'form', templatePage(row, given, wordsFor(ctx)), given.status)
 }

@@ -1,5 +1,5 @@
 // What the pages of programmes, meetings and hours read of a request, and who may write there.
-import {type Actor, can, type Parts, type Translate} from '#core'
+import {type Actor, can, type Deps, type Translate} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import type {Crumb, Ctx} from '#web'
 import {type EngagementRow, visibleEngagement} from '../engagement/engagement.store.ts'
@@ -9,24 +9,24 @@ import {type PageReader, readerOf} from '../reader.ts'
 
 export type WorkReader = PageReader & {actor: Actor}
 
-export const workReaderOf = (ctx: Ctx, parts: Parts): WorkReader => ({
-  ...readerOf(ctx, parts),
+export const workReaderOf = (ctx: Ctx, deps: Deps): WorkReader => ({
+  ...readerOf(ctx, deps),
   actor: ctx.state.caller.actor,
 })
 
 /** The engagement named by the address, if this reader may see it. */
-export async function engagementOf(ctx: Ctx, parts: Parts): Promise<EngagementRow> {
+export async function engagementOf(ctx: Ctx, deps: Deps): Promise<EngagementRow> {
   const {id = ''} = ctx.params
-  const row = idPattern.test(id) ? await visibleEngagement(parts.db, ctx.state.caller.ability, id) : undefined
+  const row = idPattern.test(id) ? await visibleEngagement(deps.db, ctx.state.caller.ability, id) : undefined
   if (!row) throw notFound()
   return row
 }
 
 export type FileRead = {engagement: EngagementRow; file: EngagementFile}
 
-export async function fileOf(ctx: Ctx, parts: Parts): Promise<FileRead> {
-  const engagement = await engagementOf(ctx, parts)
-  return {engagement, file: await readEngagementFile(parts.db, engagement, parts.clock.today())}
+export async function fileOf(ctx: Ctx, deps: Deps): Promise<FileRead> {
+  const engagement = await engagementOf(ctx, deps)
+  return {engagement, file: await readEngagementFile(deps.db, engagement, deps.clock.today())}
 }
 
 /**

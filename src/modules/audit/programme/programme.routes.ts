@@ -1,4 +1,4 @@
-import {can, canSome, type Parts} from '#core'
+import {can, canSome, type Deps} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
 import {shownBlocks} from '#services/approvals'
 import {showDocument} from '#services/documents'
@@ -42,77 +42,75 @@ const row = `${base}/procedures/:procedure`
  * The work programme of an engagement: its procedures, taken from the library or an earlier programme, its signatures
  * and its prints.
  */
-export function programmeRoutes(router: Routes, parts: Parts): void {
-  router.get(base, (ctx) => showProgramme(ctx as Ctx, parts))
-  router.get(`${base}/print`, (ctx) => showPrint(ctx as Ctx, parts, programmeSheet))
-  router.get(`${one}/plan/print`, (ctx) => showPrint(ctx as Ctx, parts, planSheet))
+export function programmeRoutes(router: Routes, deps: Deps): void {
+  router.get(base, (ctx) => showProgramme(ctx as Ctx, deps))
+  router.get(`${base}/print`, (ctx) => showPrint(ctx as Ctx, deps, programmeSheet))
+  router.get(`${one}/plan/print`, (ctx) => showPrint(ctx as Ctx, deps, planSheet))
   formRoute(router, {
     path: `${base}/procedures/new`,
     action: `${base}/procedures`,
-    show: (ctx, given) => showProcedure(ctx, parts, given),
+    show: (ctx, given) => showProcedure(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, parts, 'added', (work, id) => addProcedure(work, id, readForm(procedureForm, ctx.state.body))),
+      change(ctx, deps, 'added', (work, id) => addProcedure(work, id, readForm(procedureForm, ctx.state.body))),
   })
   formRoute(router, {
     path: `${row}/edit`,
-    show: (ctx, given) => showProcedure(ctx, parts, given),
+    show: (ctx, given) => showProcedure(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, parts, 'changed', (work, id) =>
+      change(ctx, deps, 'changed', (work, id) =>
         changeProcedure(work, id, procedureIn(ctx), readForm(procedureForm, ctx.state.body)),
       ),
   })
   formRoute(router, {
     path: `${row}/not-done`,
-    show: (ctx, given) => showNotDone(ctx, parts, given),
+    show: (ctx, given) => showNotDone(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, parts, 'leftUndone', (work, id) =>
+      change(ctx, deps, 'leftUndone', (work, id) =>
         leaveUndone(work, id, procedureIn(ctx), readForm(notDone, ctx.state.body)),
       ),
   })
   actionRoute(router, `${row}/not-done/removal`, (ctx) =>
-    change(ctx, parts, 'resumed', (work, id) =>
+    change(ctx, deps, 'resumed', (work, id) =>
       leaveUndone(work, id, procedureIn(ctx), {reason: null, version: Number(ctx.state.body.version)}),
     ),
   )
   actionRoute(router, `${row}/position`, (ctx) =>
-    change(ctx, parts, 'moved', (work, id) =>
-      moveProcedure(work, id, procedureIn(ctx), readForm(move, ctx.state.body)),
-    ),
+    change(ctx, deps, 'moved', (work, id) => moveProcedure(work, id, procedureIn(ctx), readForm(move, ctx.state.body))),
   )
   actionRoute(router, `${row}/removal`, (ctx) =>
-    change(ctx, parts, 'removed', (work, id) => removeProcedure(work, id, procedureIn(ctx))),
+    change(ctx, deps, 'removed', (work, id) => removeProcedure(work, id, procedureIn(ctx))),
   )
   actionRoute(router, `${row}/library`, (ctx) =>
-    change(ctx, parts, 'kept', (work, id) => keepInLibrary(work, id, procedureIn(ctx))),
+    change(ctx, deps, 'kept', (work, id) => keepInLibrary(work, id, procedureIn(ctx))),
   )
   formRoute(router, {
     path: `${base}/library`,
-    show: (ctx, given) => showTaking(ctx, parts, given),
+    show: (ctx, given) => showTaking(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, parts, 'taken', (work, id) => takeFromLibrary(work, id, readForm(taking, ctx.state.body).ids)),
+      change(ctx, deps, 'taken', (work, id) => takeFromLibrary(work, id, readForm(taking, ctx.state.body).ids)),
   })
-  actionRoute(router, `${base}/copy`, (ctx) => change(ctx, parts, 'copied', copyEarlierProgramme))
-  actionRoute(router, `${base}/submission`, (ctx) => change(ctx, parts, 'submitted', submitProgramme))
-  actionRoute(router, `${base}/effect`, (ctx) => change(ctx, parts, 'effected', effectProgramme))
+  actionRoute(router, `${base}/copy`, (ctx) => change(ctx, deps, 'copied', copyEarlierProgramme))
+  actionRoute(router, `${base}/submission`, (ctx) => change(ctx, deps, 'submitted', submitProgramme))
+  actionRoute(router, `${base}/effect`, (ctx) => change(ctx, deps, 'effected', effectProgramme))
   formRoute(router, {
     path: `${base}/review`,
-    show: (ctx, given) => showReview(ctx, parts, given),
+    show: (ctx, given) => showReview(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, parts, 'approved', (work, id) => reviewProgramme(work, id, readForm(reviewForm, ctx.state.body))),
+      change(ctx, deps, 'approved', (work, id) => reviewProgramme(work, id, readForm(reviewForm, ctx.state.body))),
   })
   formRoute(router, {
     path: `${base}/return`,
-    show: (ctx, given) => showReturn(ctx, parts, given),
+    show: (ctx, given) => showReturn(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, parts, 'returned', (work, id) => returnProgramme(work, id, readForm(returnForm, ctx.state.body))),
+      change(ctx, deps, 'returned', (work, id) => returnProgramme(work, id, readForm(returnForm, ctx.state.body))),
   })
 }
 
 const procedureIn = (ctx: Ctx): string => String(ctx.params.procedure)
 
-async function showProgramme(ctx: Ctx, parts: Parts): Promise<void> {
-  const {db, clock} = parts
-  const read = await fileOf(ctx, parts)
+async function showProgramme(ctx: Ctx, deps: Deps): Promise<void> {
+  const {db, clock} = deps
+  const read = await fileOf(ctx, deps)
   const earlier = await earlierProgramme(db, read.engagement)
   const page = programmePage(
     {
@@ -126,21 +124,21 @@ async function showProgramme(ctx: Ctx, parts: Parts): Promise<void> {
           }
         : null,
     },
-    workReaderOf(ctx, parts),
+    workReaderOf(ctx, deps),
   )
-  show(ctx, parts, 'audit/programme/show', page)
+  show(ctx, deps, 'audit/programme/show', page)
 }
 
-async function showPrint(ctx: Ctx, parts: Parts, draw: typeof planSheet): Promise<void> {
-  const read = await fileOf(ctx, parts)
-  const sheet = await draw(parts, read)
-  await showDocument(ctx, parts, 'audit/programme/print', {...sheet, blocks: shownBlocks(sheet.blocks)})
+async function showPrint(ctx: Ctx, deps: Deps, draw: typeof planSheet): Promise<void> {
+  const read = await fileOf(ctx, deps)
+  const sheet = await draw(deps, read)
+  await showDocument(ctx, deps, 'audit/programme/print', {...sheet, blocks: shownBlocks(sheet.blocks)})
 }
 
 /** What a form needs that only the team may see. */
-async function workedOn(ctx: Ctx, parts: Parts): Promise<FileRead> {
-  const read = await fileOf(ctx, parts)
-  assertWorks(read, workReaderOf(ctx, parts))
+async function workedOn(ctx: Ctx, deps: Deps): Promise<FileRead> {
+  const read = await fileOf(ctx, deps)
+  assertWorks(read, workReaderOf(ctx, deps))
   if (hasReached(read.engagement, 'final-report')) throw conflict('programme.problem.reported')
   return read
 }
@@ -151,56 +149,56 @@ function rowIn(ctx: Ctx, {file}: FileRead) {
   return found
 }
 
-async function showProcedure(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const read = await workedOn(ctx, parts)
+async function showProcedure(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const read = await workedOn(ctx, deps)
   const found = ctx.params.procedure ? rowIn(ctx, read) : null
   const {small} = read.file
-  const on = teamOf(small, parts.clock.today())
+  const on = teamOf(small, deps.clock.today())
   const before = small.member.find(({who}) => who === found?.officialId)
   const people = before && !on.some(({who}) => who === before.who) ? [...on, before] : on
   const team = people.map(({who, whoName}) => ({value: who ?? '', label: whoName ?? ''}))
   const page = procedurePage({engagement: read.engagement, row: found, team}, given, wordsFor(ctx))
-  show(ctx, parts, 'form', page, given.status)
+  show(ctx, deps, 'form', page, given.status)
 }
 
-async function showNotDone(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const read = await workedOn(ctx, parts)
+async function showNotDone(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const read = await workedOn(ctx, deps)
   const page = notDonePage(read.engagement, rowIn(ctx, read), given, wordsFor(ctx))
-  show(ctx, parts, 'form', page, given.status)
+  show(ctx, deps, 'form', page, given.status)
 }
 
-async function showTaking(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const {engagement, file} = await workedOn(ctx, parts)
+async function showTaking(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const {engagement, file} = await workedOn(ctx, deps)
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'ProcedureTemplate')) throw forbidden()
   const filter = {...readLibraryFilter(ctx.query), withdrawn: false}
   const found = {
     filter,
-    rows: await listTemplates(parts.db, ability, filter, {after: null, limit: mostOffered}),
-    subjects: await templateSubjects(parts.db, ability, false),
-    total: await countTemplates(parts.db, ability, filter),
+    rows: await listTemplates(deps.db, ability, filter, {after: null, limit: mostOffered}),
+    subjects: await templateSubjects(deps.db, ability, false),
+    total: await countTemplates(deps.db, ability, filter),
   }
-  const period = await periodLeft(parts.db, engagement, parts.clock.today())
+  const period = await periodLeft(deps.db, engagement, deps.clock.today())
   const page = takingPage({...found, engagement, period, held: file.procedures}, given, wordsFor(ctx))
-  show(ctx, parts, 'audit/programme/library', page, given.status)
+  show(ctx, deps, 'audit/programme/library', page, given.status)
 }
 
-async function showReview(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const {file, ...reviewed} = await reviewedBy(ctx, parts)
+async function showReview(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const {file, ...reviewed} = await reviewedBy(ctx, deps)
   const page = reviewPage({...reviewed, count: file.procedures.length, risks: file.matrix.length}, given, wordsFor(ctx))
-  show(ctx, parts, 'form', page, given.status)
+  show(ctx, deps, 'form', page, given.status)
 }
 
-async function showReturn(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  show(ctx, parts, 'form', returnPage(await reviewedBy(ctx, parts), given, wordsFor(ctx)), given.status)
+async function showReturn(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  show(ctx, deps, 'form', returnPage(await reviewedBy(ctx, deps), given, wordsFor(ctx)), given.status)
 }
 
 /** For readers to whom a way of review is open. The programme's page tells the others why none is. */
-async function reviewedBy(ctx: Ctx, parts: Parts) {
-  const {engagement, file} = await fileOf(ctx, parts)
+async function reviewedBy(ctx: Ctx, deps: Deps) {
+  const {engagement, file} = await fileOf(ctx, deps)
   const {ability, actor} = ctx.state.caller
   if (!can(ability, 'review', 'Engagement', engagement)) throw forbidden('programme.problem.notReviewer')
-  const asked = await programmeReviewAsked(parts.db, file, parts.clock.today())
+  const asked = await programmeReviewAsked(deps.db, file, deps.clock.today())
   const way = openWay(file, asked, actor.accountId)
   return {engagement, file, way, content: fingerprint(file), edition: editionOf(file)}
 }

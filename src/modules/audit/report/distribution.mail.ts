@@ -20,8 +20,8 @@ const kept = [
 ] as const
 
 export const auditMail: Dispatching = {
-  async papers(parts, {ability, actor}, id) {
-    const {db, clock} = parts
+  async papers(deps, {ability, actor}, id) {
+    const {db, clock} = deps
     const row = canSome(ability, 'work', 'Engagement') ? await visibleEngagement(db, ability, id) : undefined
     if (!row || row.state === 'cancelled' || !can(ability, 'work', 'Engagement', row)) return []
     if (!can(ability, 'lead', 'Engagement', row) && !(await isMember(db, id, actor.officialId, clock.today())))
@@ -35,7 +35,7 @@ export const auditMail: Dispatching = {
         edition: await lastEdition(db, kind, id),
         unitId: row.unitId,
         back: engagementAddress(id),
-        recipients: () => holdersOver(parts, ['unit-head', 'head-of-office', 'auditee-contact'], row.agencyId),
+        recipients: () => holdersOver(deps, ['unit-head', 'head-of-office', 'auditee-contact'], row.agencyId),
         contentFor: async () => ({
           subject: `${label} ${row.agencyName}`,
           enclosures: [await issuedEnclosure(db, kind, id)],

@@ -1,4 +1,4 @@
-import {can, inWork, type Parts} from '#core'
+import {can, type Deps, inWork} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
 import {shownDocument} from '#services/approvals'
 import {showDocument} from '#services/documents'
@@ -23,14 +23,14 @@ import {
 
 const one = `${engagementsAddress}/:id/distribution`
 
-export function distributionRoutes(router: Routes, parts: Parts): void {
-  router.get(one, (ctx) => showList(ctx as Ctx, parts))
-  router.get(`${one}/print`, (ctx) => showPrint(ctx as Ctx, parts))
+export function distributionRoutes(router: Routes, deps: Deps): void {
+  router.get(one, (ctx) => showList(ctx as Ctx, deps))
+  router.get(`${one}/print`, (ctx) => showPrint(ctx as Ctx, deps))
   formRoute(router, {
     path: `${one}/:paper/new`,
     action: `${one}/:paper`,
-    show: (ctx, given) => showForm(ctx, parts, given),
-    submit: (ctx) => submit(ctx, parts),
+    show: (ctx, given) => showForm(ctx, deps, given),
+    submit: (ctx) => submit(ctx, deps),
   })
 }
 
@@ -40,42 +40,42 @@ function paperOf(ctx: Ctx): IssuedPaper {
   return paper
 }
 
-async function showList(ctx: Ctx, parts: Parts): Promise<void> {
-  const engagement = await inspectedEngagement(ctx, parts)
-  const today = parts.clock.today()
+async function showList(ctx: Ctx, deps: Deps): Promise<void> {
+  const engagement = await inspectedEngagement(ctx, deps)
+  const today = deps.clock.today()
   const usual = new Map<IssuedPaper, string[]>()
-  for (const paper of issuedPapers) usual.set(paper, await readSetting(parts.db, usualRecipients(paper), today))
-  const rows = await distributionsOf(parts.db, engagement.id)
-  show(ctx, parts, 'audit/distribution/index', distributionPage({engagement, rows, usual}, readerOf(ctx, parts)))
+  for (const paper of issuedPapers) usual.set(paper, await readSetting(deps.db, usualRecipients(paper), today))
+  const rows = await distributionsOf(deps.db, engagement.id)
+  show(ctx, deps, 'audit/distribution/index', distributionPage({engagement, rows, usual}, readerOf(ctx, deps)))
 }
 
-async function showPrint(ctx: Ctx, parts: Parts): Promise<void> {
-  const engagement = await inspectedEngagement(ctx, parts)
-  const rows = await distributionsOf(parts.db, engagement.id)
+async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
+  const engagement = await inspectedEngagement(ctx, deps)
+  const rows = await distributionsOf(deps.db, engagement.id)
   const document = shownDocument(distributionSheet({engagement, rows}))
   const back = distributionAddress(engagement.id)
-  await showDocument(ctx, parts, 'audit/finding/sheet', {title: 'บัญชีการแจกจ่ายเอกสาร', crumbs: [], document, back})
+  await showDocument(ctx, deps, 'audit/finding/sheet', {title: 'บัญชีการแจกจ่ายเอกสาร', crumbs: [], document, back})
 }
 
-async function showForm(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const engagement = await inspectedEngagement(ctx, parts)
+async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const engagement = await inspectedEngagement(ctx, deps)
   const paper = paperOf(ctx)
   if (!can(ctx.state.caller.ability, 'work', 'Engagement', engagement)) throw forbidden()
   if (given.values === null && issuedSince(engagement, paper) === null) throw conflict('distribution.problem.notIssued')
-  const rows = await distributionsOf(parts.db, engagement.id)
+  const rows = await distributionsOf(deps.db, engagement.id)
   const asked = {
     engagement,
     paper,
-    usual: await readSetting(parts.db, usualRecipients(paper), parts.clock.today()),
+    usual: await readSetting(deps.db, usualRecipients(paper), deps.clock.today()),
     given: rows.filter((row) => row.paper === paper).map(({recipient}) => recipient),
   }
-  show(ctx, parts, 'form', distributionForm(asked, given, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'form', distributionForm(asked, given, wordsFor(ctx)), given.status)
 }
 
-async function submit(ctx: Ctx, parts: Parts): Promise<Done> {
-  const {id} = await inspectedEngagement(ctx, parts)
+async function submit(ctx: Ctx, deps: Deps): Promise<Done> {
+  const {id} = await inspectedEngagement(ctx, deps)
   const paper = paperOf(ctx)
-  const location = await inWork(parts, callerOf(ctx), async (work) => {
+  const location = await inWork(deps, callerOf(ctx), async (work) => {
     await distribute(work, id, paper, readForm(newDistribution, ctx.state.body))
     return distributionAddress(id)
   })

@@ -15,14 +15,14 @@ import {reportAddress} from './report.ts'
 export const draftReportLetter: PaperForm = {
   name: 'draft-report',
   view: 'audit/letter',
-  async draw(parts, db, id) {
+  async draw(deps, db, id) {
     const engagement = await engagementById(db, id)
     if (!engagement?.draftIssuedOn) return null
     const findings = (await findingsOf(db, id)).filter(({issuedOn}) => issuedOn !== null)
-    const names = await officeNames(parts, db, engagement.unitId)
-    const from = await letterheadOf(parts, db, engagement.unitId)
+    const names = await officeNames(deps, db, engagement.unitId)
+    const from = await letterheadOf(deps, db, engagement.unitId)
     const letter = (await distributionsOf(db, id)).find(({paper}) => paper === 'draft-report')?.letter ?? null
-    const to = await addresseeOf(parts, db, engagement)
+    const to = await addresseeOf(deps, db, engagement)
     const sheet = memo({
       ...draftLetter(engagement, findings, names.unit, gapBlocks({matrix: await matrixOf(db, id), findings})),
       to,
@@ -31,7 +31,7 @@ export const draftReportLetter: PaperForm = {
       from,
     })
     const model = {...sheet, signer: postOf('unit-head', names), back: reportAddress(id)}
-    return {model, named: await partiesOf(parts, db, engagement)}
+    return {model, named: await partiesOf(deps, db, engagement)}
   },
   unkept: unkeptIn('draft-report', 'engagement', 'draftIssuedOn'),
 }

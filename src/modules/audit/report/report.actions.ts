@@ -1,4 +1,4 @@
-import {assertUnchanged, type Parts, type Work} from '#core'
+import {assertUnchanged, type Deps, type Work} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
 import {type Ended, propose} from '#services/approvals'
 import {readSetting} from '#services/settings'
@@ -81,7 +81,7 @@ export async function removeOrder(work: Work, engagementId: string, orderId: str
  */
 export async function proposeReport(
   work: Work,
-  parts: Parts,
+  deps: Deps,
   engagementId: string,
   given: {route: string | null; note: string | null},
 ): Promise<string> {
@@ -100,7 +100,7 @@ export async function proposeReport(
       atReportOf({...file, objectives: file.small.objective.length, disclosed: disclosure !== null}),
     ),
   })
-  const decisionId = await propose(work, parts, {matter: reportMatter, subjectId: engagementId, ...given})
+  const decisionId = await propose(work, deps, {matter: reportMatter, subjectId: engagementId, ...given})
   engagements.tell(work, engagement, 'report-proposed', {after: {edition: report.edition, decisionId}})
   return decisionId
 }

@@ -1,4 +1,4 @@
-import {can, inWork, type Parts, type Work} from '#core'
+import {can, type Deps, inWork, type Work} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
 import {filesForMany} from '#services/files'
 import {formatDay} from '#thai'
@@ -16,42 +16,42 @@ const all = requestsAddress(':id')
 const one = `${all}/:request`
 
 /** The document requests of an engagement, on the audit unit's side. */
-export function requestRoutes(router: Routes, parts: Parts): void {
+export function requestRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${all}/new`,
     action: all,
-    show: (ctx, given) => showNew(ctx, parts, given),
-    submit: (ctx) => submitNew(ctx, parts),
+    show: (ctx, given) => showNew(ctx, deps, given),
+    submit: (ctx) => submitNew(ctx, deps),
   })
-  router.get(all, (ctx) => showAll(ctx as Ctx, parts))
+  router.get(all, (ctx) => showAll(ctx as Ctx, deps))
   formRoute(router, {
     path: `${one}/withdrawal`,
     show: async (ctx, given) => {
-      const place = await placeOf(ctx, parts, given)
-      show(ctx, parts, 'form', withdrawalForm(place, given, wordsFor(ctx)), given.status)
+      const place = await placeOf(ctx, deps, given)
+      show(ctx, deps, 'form', withdrawalForm(place, given, wordsFor(ctx)), given.status)
     },
     submit: (ctx) =>
-      change(ctx, parts, 'auditee.said.withdrawn', (work, id, request) =>
+      change(ctx, deps, 'auditee.said.withdrawn', (work, id, request) =>
         withdrawRequest(work, id, request, readForm(requestWithdrawal, ctx.state.body)),
       ),
   })
   formRoute(router, {
     path: `${one}/delivery`,
     show: async (ctx, given) => {
-      const place = await placeOf(ctx, parts, given)
-      const today = formatDay(parts.clock.today(), ctx.state.lang, 'numeric')
-      show(ctx, parts, 'form', handForm(place, given, wordsFor(ctx), today), given.status)
+      const place = await placeOf(ctx, deps, given)
+      const today = formatDay(deps.clock.today(), ctx.state.lang, 'numeric')
+      show(ctx, deps, 'form', handForm(place, given, wordsFor(ctx), today), given.status)
     },
     submit: (ctx) =>
-      change(ctx, parts, 'auditee.said.deliveryRecorded', (work, id, request) =>
+      change(ctx, deps, 'auditee.said.deliveryRecorded', (work, id, request) =>
         recordDelivery(work, id, request, readForm(handDelivery, ctx.state.body)),
       ),
   })
 }
 
-async function engagementOf(ctx: Ctx, parts: Parts): Promise<EngagementRow> {
+async function engagementOf(ctx: Ctx, deps: Deps): Promise<EngagementRow> {
   const id = String(ctx.params.id)
-  const row = idPattern.test(id) ? await visibleEngagement(parts.db, ctx.state.caller.ability, id) : undefined
+  const row = idPattern.test(id) ? await visibleEngagement(deps.db, ctx.state.caller.ability, id) : undefined
   if (!row) throw notFound()
   return row
 }
@@ -59,14 +59,14 @@ async function engagementOf(ctx: Ctx, parts: Parts): Promise<EngagementRow> {
 const mayAsk = (ctx: Ctx, engagement: EngagementRow): boolean =>
   can(ctx.state.caller.ability, 'ask', requestSubject, {unitId: engagement.unitId}) && !isOver(engagement)
 
-async function showAll(ctx: Ctx, parts: Parts): Promise<void> {
-  const engagement = await engagementOf(ctx, parts)
-  const reader = readerOf(ctx, parts)
+async function showAll(ctx: Ctx, deps: Deps): Promise<void> {
+  const engagement = await engagementOf(ctx, deps)
+  const reader = readerOf(ctx, deps)
   // a peer from outside reviews the papers and sees nothing else
   if (!can(reader.ability, 'read', 'DocumentRequest', engagement)) throw notFound()
-  const rows = await requestsOf(parts.db, reader.ability, engagement.id)
+  const rows = await requestsOf(deps.db, reader.ability, engagement.id)
   const files = await filesForMany(
-    parts,
+    deps,
     requestSubject,
     rows.map(({id}) => id),
     reader.t,
@@ -74,32 +74,32 @@ async function showAll(ctx: Ctx, parts: Parts): Promise<void> {
   const ask = mayAsk(ctx, engagement)
   const notNotified = engagement.notifiedOn === null
   const may = {ask: ask && !notNotified, notNotified}
-  show(ctx, parts, 'audit/request/index', requestsPage({engagement, rows, files, may}, reader))
+  show(ctx, deps, 'audit/request/index', requestsPage({engagement, rows, files, may}, reader))
 }
 
 /** The engagement, for a form that could succeed. A refused form is always shown again with what was typed. */
-async function showNew(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const engagement = await engagementOf(ctx, parts)
+async function showNew(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const engagement = await engagementOf(ctx, deps)
   if (!mayAsk(ctx, engagement)) throw forbidden()
   if (given.values === null && engagement.notifiedOn === null) throw conflict('auditee.problem.notNotified')
-  const today = formatDay(parts.clock.today(), ctx.state.lang, 'numeric')
-  show(ctx, parts, 'form', askForm(engagement, given, wordsFor(ctx), today), given.status)
+  const today = formatDay(deps.clock.today(), ctx.state.lang, 'numeric')
+  show(ctx, deps, 'form', askForm(engagement, given, wordsFor(ctx), today), given.status)
 }
 
-async function submitNew(ctx: Ctx, parts: Parts): Promise<Done> {
-  const {id} = await engagementOf(ctx, parts)
+async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
+  const {id} = await engagementOf(ctx, deps)
   let count = 0
-  const location = await inWork(parts, callerOf(ctx), async (work) => {
+  const location = await inWork(deps, callerOf(ctx), async (work) => {
     count = await askForDocuments(work, id, readForm(requestsAsked, ctx.state.body))
     return requestsAddress(id)
   })
   return {location, said: {key: 'auditee.said.asked', values: {count}}, created: true}
 }
 
-async function placeOf(ctx: Ctx, parts: Parts, given: Given) {
-  const engagement = await engagementOf(ctx, parts)
+async function placeOf(ctx: Ctx, deps: Deps, given: Given) {
+  const engagement = await engagementOf(ctx, deps)
   if (!mayAsk(ctx, engagement)) throw forbidden()
-  const rows = await requestsOf(parts.db, ctx.state.caller.ability, engagement.id)
+  const rows = await requestsOf(deps.db, ctx.state.caller.ability, engagement.id)
   const row = rows.find(({id}) => id === ctx.params.request)
   if (!row) throw notFound()
   if (given.values === null && row.withdrawnReason !== null) throw conflict('auditee.problem.withdrawn')
@@ -109,12 +109,12 @@ async function placeOf(ctx: Ctx, parts: Parts, given: Given) {
 
 async function change(
   ctx: Ctx,
-  parts: Parts,
+  deps: Deps,
   said: string,
   act: (work: Work, id: string, request: string) => Promise<unknown>,
 ): Promise<Done> {
-  const {id} = await engagementOf(ctx, parts)
-  const location = await inWork(parts, callerOf(ctx), async (work) => {
+  const {id} = await engagementOf(ctx, deps)
+  const location = await inWork(deps, callerOf(ctx), async (work) => {
     await act(work, id, String(ctx.params.request))
     return requestsAddress(id)
   })

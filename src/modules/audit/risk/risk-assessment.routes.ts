@@ -1,4 +1,4 @@
-import {can, canSome, inWork, type Parts} from '#core'
+import {can, canSome, type Deps, inWork} from '#core'
 import {forbidden, notFound} from '#lib'
 import {letterheadOf, memo, officeNames, postOf} from '#services/approvals'
 import {showDocument} from '#services/documents'
@@ -34,41 +34,41 @@ import {conclusion, newOpinion, reopening, riskAddress} from './risk-assessment.
 import {basisForm, conclusionForm, opinionForm} from './risk-form.page.ts'
 import {groundsOf} from './risk-grounds.store.ts'
 
-export function riskRoutes(router: Routes, parts: Parts): void {
-  router.get(riskAddress, (ctx) => showRisk(ctx as Ctx, parts))
-  router.get(`${riskAddress}/print`, (ctx) => showPrint(ctx as Ctx, parts))
+export function riskRoutes(router: Routes, deps: Deps): void {
+  router.get(riskAddress, (ctx) => showRisk(ctx as Ctx, deps))
+  router.get(`${riskAddress}/print`, (ctx) => showPrint(ctx as Ctx, deps))
   formRoute(router, {
     path: `${riskAddress}/conclusion`,
-    show: (ctx, given) => showConclusion(ctx, parts, given),
-    submit: (ctx) => submitConclusion(ctx, parts),
+    show: (ctx, given) => showConclusion(ctx, deps, given),
+    submit: (ctx) => submitConclusion(ctx, deps),
   })
-  actionRoute(router, `${riskAddress}/reopening/:year`, (ctx) => submitReopening(ctx, parts))
+  actionRoute(router, `${riskAddress}/reopening/:year`, (ctx) => submitReopening(ctx, deps))
   formRoute(router, {
     path: `${riskAddress}/basis`,
-    show: (ctx, given) => showBasis(ctx, parts, given),
-    submit: (ctx) => submitBasis(ctx, parts),
+    show: (ctx, given) => showBasis(ctx, deps, given),
+    submit: (ctx) => submitBasis(ctx, deps),
   })
   formRoute(router, {
     path: `${universeAddress}/:id/risk`,
-    show: (ctx, given) => showOpinion(ctx, parts, given),
-    submit: (ctx) => submitOpinion(ctx, parts),
+    show: (ctx, given) => showOpinion(ctx, deps, given),
+    submit: (ctx) => submitOpinion(ctx, deps),
   })
 }
 
-export async function yearAsked(ctx: Ctx, parts: Parts) {
+export async function yearAsked(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'RiskAssessment')) throw notFound()
-  const unit = await ownAuditUnit(parts.db, ability, 'read', 'RiskAssessment')
+  const unit = await ownAuditUnit(deps.db, ability, 'read', 'RiskAssessment')
   const {year} = readUniverseFilter(
     {...(ctx.query as Record<string, string>), ...(ctx.state.body as Record<string, string>)},
-    fiscalYearOf(parts.clock.today()),
+    fiscalYearOf(deps.clock.today()),
   )
-  return {unit, year, basis: await basisOfYear(parts.db, unit.id, year)}
+  return {unit, year, basis: await basisOfYear(deps.db, unit.id, year)}
 }
 
 /** What other slices know of the risks of all agencies, or of one. */
-export const riskPanels = (ctx: Ctx, parts: Parts, subject: 'RiskAssessment' | 'AuditedAgency', id: string) =>
-  panelsOf(parts, ctx.state.caller, {subject, id}, ctx.state.lang)
+export const riskPanels = (ctx: Ctx, deps: Deps, subject: 'RiskAssessment' | 'AuditedAgency', id: string) =>
+  panelsOf(deps, ctx.state.caller, {subject, id}, ctx.state.lang)
 
 /** A place in the ranking: the risk, the id, and how many items come before it. */
 function readRank(after: unknown) {
@@ -76,12 +76,12 @@ function readRank(after: unknown) {
   return risk && id ? {risk: Number(risk), id, before: Number(before)} : null
 }
 
-async function showRisk(ctx: Ctx, parts: Parts): Promise<void> {
+async function showRisk(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability} = ctx.state.caller
-  const {unit, year, basis} = await yearAsked(ctx, parts)
+  const {unit, year, basis} = await yearAsked(ctx, deps)
   const from = readRank(ctx.query.after)
   const where = asked({year}, unit.id, boundsOf(basis))
-  const years = await auditYears(parts.db, unit.id)
+  const years = await auditYears(deps.db, unit.id)
   const current = auditYearOf(years, unit.id, year)
   const model = riskPage(
     {
@@ -90,41 +90,41 @@ async function showRisk(ctx: Ctx, parts: Parts): Promise<void> {
       basis,
       years: years.map(({fiscalYear}) => fiscalYear),
       assessment: current,
-      heat: await heatOf(parts.db, current),
-      agencies: await agenciesById(parts.db, ability),
-      rows: await rankAuditables(parts.db, ability, where, {from, limit: pageSize + 1}),
+      heat: await heatOf(deps.db, current),
+      agencies: await agenciesById(deps.db, ability),
+      rows: await rankAuditables(deps.db, ability, where, {from, limit: pageSize + 1}),
       before: from?.before ?? 0,
     },
-    readerOf(ctx, parts),
+    readerOf(ctx, deps),
   )
-  show(ctx, parts, 'audit/risk/index', {...model, panels: await riskPanels(ctx, parts, 'RiskAssessment', unit.id)})
+  show(ctx, deps, 'audit/risk/index', {...model, panels: await riskPanels(ctx, deps, 'RiskAssessment', unit.id)})
 }
 
-async function showPrint(ctx: Ctx, parts: Parts): Promise<void> {
-  const {unit, year} = await yearAsked(ctx, parts)
-  const names = await officeNames(parts, parts.db, unit.id)
+async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
+  const {unit, year} = await yearAsked(ctx, deps)
+  const names = await officeNames(deps, deps.db, unit.id)
   const to = postOf('governor', names)
-  const from = await letterheadOf(parts, parts.db, unit.id)
-  const document = await riskDocument(parts.db, unit, year)
+  const from = await letterheadOf(deps, deps.db, unit.id)
+  const document = await riskDocument(deps.db, unit, year)
   const title = `รายงานผลการประเมินความเสี่ยงเพื่อวางแผนการตรวจสอบ ปีงบประมาณ พ.ศ. ${year}`
-  const sheet = memo({title, day: parts.clock.today(), to, from, document})
-  await showDocument(ctx, parts, 'audit/print', {
+  const sheet = memo({title, day: deps.clock.today(), to, from, document})
+  await showDocument(ctx, deps, 'audit/print', {
     ...sheet,
     signer: postOf('unit-head', names),
     back: `${riskAddress}?year=${year}`,
   })
 }
 
-async function showConclusion(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const {unit, year} = await yearAsked(ctx, parts)
+async function showConclusion(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const {unit, year} = await yearAsked(ctx, deps)
   if (!can(ctx.state.caller.ability, 'conclude', 'RiskAssessment', {unitId: unit.id})) throw forbidden()
-  const assessment = auditYearOf(await auditYears(parts.db, unit.id), unit.id, year)
-  show(ctx, parts, 'form', conclusionForm(assessment, given, wordsFor(ctx)), given.status)
+  const assessment = auditYearOf(await auditYears(deps.db, unit.id), unit.id, year)
+  show(ctx, deps, 'form', conclusionForm(assessment, given, wordsFor(ctx)), given.status)
 }
 
-async function submitConclusion(ctx: Ctx, parts: Parts): Promise<Done> {
-  const unit = await ownAuditUnit(parts.db, ctx.state.caller.ability, 'conclude', 'RiskAssessment')
-  const location = await inWork(parts, callerOf(ctx), async (work) => {
+async function submitConclusion(ctx: Ctx, deps: Deps): Promise<Done> {
+  const unit = await ownAuditUnit(deps.db, ctx.state.caller.ability, 'conclude', 'RiskAssessment')
+  const location = await inWork(deps, callerOf(ctx), async (work) => {
     const given = readForm(conclusion, ctx.state.body)
     await concludeAssessment(work, unit.id, given)
     return `${riskAddress}?year=${given.year}`
@@ -132,9 +132,9 @@ async function submitConclusion(ctx: Ctx, parts: Parts): Promise<Done> {
   return {location, said: {key: 'audit.said.concluded'}}
 }
 
-async function submitReopening(ctx: Ctx, parts: Parts): Promise<Done> {
-  const unit = await ownAuditUnit(parts.db, ctx.state.caller.ability, 'conclude', 'RiskAssessment')
-  const location = await inWork(parts, callerOf(ctx), async (work) => {
+async function submitReopening(ctx: Ctx, deps: Deps): Promise<Done> {
+  const unit = await ownAuditUnit(deps.db, ctx.state.caller.ability, 'conclude', 'RiskAssessment')
+  const location = await inWork(deps, callerOf(ctx), async (work) => {
     const given = readForm(reopening, {year: String(ctx.params.year)})
     await reopenAssessment(work, unit.id, given)
     return `${riskAddress}?year=${given.year}`
@@ -142,16 +142,16 @@ async function submitReopening(ctx: Ctx, parts: Parts): Promise<Done> {
   return {location, said: {key: 'audit.said.reopened'}}
 }
 
-async function showBasis(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const {unit, year, basis} = await yearAsked(ctx, parts)
+async function showBasis(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const {unit, year, basis} = await yearAsked(ctx, deps)
   if (!can(ctx.state.caller.ability, 'settle', 'PlanningBasis', {unitId: unit.id})) throw forbidden()
-  const rows = await basesOf(parts.db, unit.id)
-  show(ctx, parts, 'form', basisForm({basis, year, rows}, given, wordsFor(ctx)), given.status)
+  const rows = await basesOf(deps.db, unit.id)
+  show(ctx, deps, 'form', basisForm({basis, year, rows}, given, wordsFor(ctx)), given.status)
 }
 
-async function submitBasis(ctx: Ctx, parts: Parts): Promise<Done> {
-  const unit = await ownAuditUnit(parts.db, ctx.state.caller.ability, 'settle', 'PlanningBasis')
-  const location = await inWork(parts, callerOf(ctx), async (work) => {
+async function submitBasis(ctx: Ctx, deps: Deps): Promise<Done> {
+  const unit = await ownAuditUnit(deps.db, ctx.state.caller.ability, 'settle', 'PlanningBasis')
+  const location = await inWork(deps, callerOf(ctx), async (work) => {
     const given = readForm(newBasis, ctx.state.body)
     await settleBasis(work, unit.id, given)
     return `${riskAddress}?year=${given.fromYear}`
@@ -159,25 +159,25 @@ async function submitBasis(ctx: Ctx, parts: Parts): Promise<Done> {
   return {location, said: {key: 'audit.said.settled'}}
 }
 
-async function showOpinion(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+async function showOpinion(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   const {caller} = ctx.state
-  const row = await auditableOf(ctx, parts)
+  const row = await auditableOf(ctx, deps)
   if (!can(caller.ability, 'draft', 'Auditable', row)) throw forbidden()
-  await assertYearOpen(parts, row, given)
-  const own = (await opinionsOf(parts.db, row.id)).find(({accountId}) => accountId === caller.actor.accountId)
-  const basis = await basisOfYear(parts.db, row.unitId, row.fiscalYear)
-  const things = await auditablesOfYear(parts.db, row.unitId, row.fiscalYear)
-  const [grounds] = await groundsOf(parts.db, {...row, scale: basis.scale, things}, [row])
+  await assertYearOpen(deps, row, given)
+  const own = (await opinionsOf(deps.db, row.id)).find(({accountId}) => accountId === caller.actor.accountId)
+  const basis = await basisOfYear(deps.db, row.unitId, row.fiscalYear)
+  const things = await auditablesOfYear(deps.db, row.unitId, row.fiscalYear)
+  const [grounds] = await groundsOf(deps.db, {...row, scale: basis.scale, things}, [row])
   if (!grounds) throw notFound()
-  const officeId = (await agenciesById(parts.db, caller.ability)).get(row.agencyId)?.officeId ?? row.agencyId
-  const panels = await riskPanels(ctx, parts, 'AuditedAgency', officeId)
+  const officeId = (await agenciesById(deps.db, caller.ability)).get(row.agencyId)?.officeId ?? row.agencyId
+  const panels = await riskPanels(ctx, deps, 'AuditedAgency', officeId)
   const page = opinionForm({row, basis, own, grounds}, given, wordsFor(ctx))
-  show(ctx, parts, 'audit/risk/opinion', {...page, panels}, given.status)
+  show(ctx, deps, 'audit/risk/opinion', {...page, panels}, given.status)
 }
 
-async function submitOpinion(ctx: Ctx, parts: Parts): Promise<Done> {
-  const row = await auditableOf(ctx, parts)
-  const location = await inWork(parts, callerOf(ctx), async (work) => {
+async function submitOpinion(ctx: Ctx, deps: Deps): Promise<Done> {
+  const row = await auditableOf(ctx, deps)
+  const location = await inWork(deps, callerOf(ctx), async (work) => {
     const basis = await basisOfYear(work.db, row.unitId, row.fiscalYear)
     await giveOpinion(work, row.id, readForm(newOpinion(basis), ctx.state.body))
     return auditableAddress(row.id)

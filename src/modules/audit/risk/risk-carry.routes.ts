@@ -1,4 +1,4 @@
-import {can, inWork, type Parts} from '#core'
+import {can, type Deps, inWork} from '#core'
 import {conflict, forbidden} from '#lib'
 import {
   type Ctx,
@@ -25,23 +25,23 @@ import {assessmentOf} from './risk-assessment.store.ts'
 import {carryAddress, carrying, riskAddress, sayRisk} from './risk-assessment.ts'
 import {carryScores} from './risk-carry.actions.ts'
 
-export function riskCarryRoutes(router: Routes, parts: Parts): void {
+export function riskCarryRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: carryAddress,
-    show: (ctx, given) => showCarry(ctx, parts, given),
-    submit: (ctx) => submitCarry(ctx, parts),
+    show: (ctx, given) => showCarry(ctx, deps, given),
+    submit: (ctx) => submitCarry(ctx, deps),
   })
 }
 
 /** The rest are offered once these are done. */
 const mostOffered = 500
 
-async function showCarry(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const {db} = parts
+async function showCarry(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const {db} = deps
   const {ability} = ctx.state.caller
-  const {unit, year} = await yearAsked(ctx, parts)
+  const {unit, year} = await yearAsked(ctx, deps)
   if (!can(ability, 'conclude', 'RiskAssessment', {unitId: unit.id})) throw forbidden()
-  await assertYearOpen(parts, {unitId: unit.id, fiscalYear: year}, given)
+  await assertYearOpen(deps, {unitId: unit.id, fiscalYear: year}, given)
   if (!given.values && (await assessmentOf(db, unit.id, year))?.completedOn) throw conflict('audit.problem.concluded')
   const t = wordsFor(ctx)
   const unscored = (await auditablesOfYear(db, unit.id, year)).filter(({risk}) => risk === null)
@@ -71,13 +71,13 @@ async function showCarry(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
     {name: 'things', kind: 'checkboxes', label: 'risk.carry.things', options},
     {name: 'reason', kind: 'textarea', label: 'audit.risk.reason', help: 'risk.carry.reasonHelp', max: 2000},
   ]
-  show(ctx, parts, 'form', formPage(place, fields, given, t, {things: options.map(({value}) => value)}), given.status)
+  show(ctx, deps, 'form', formPage(place, fields, given, t, {things: options.map(({value}) => value)}), given.status)
 }
 
-async function submitCarry(ctx: Ctx, parts: Parts): Promise<Done> {
-  const unit = await ownAuditUnit(parts.db, ctx.state.caller.ability, 'conclude', 'RiskAssessment')
+async function submitCarry(ctx: Ctx, deps: Deps): Promise<Done> {
+  const unit = await ownAuditUnit(deps.db, ctx.state.caller.ability, 'conclude', 'RiskAssessment')
   const given = readForm(carrying, ctx.state.body)
-  const location = await inWork(parts, callerOf(ctx), async (work) => {
+  const location = await inWork(deps, callerOf(ctx), async (work) => {
     await carryScores(work, unit.id, given)
     return `${riskAddress}?year=${given.year}`
   })

@@ -1,4 +1,4 @@
-import {can, inWork, type Parts} from '#core'
+import {can, type Deps, inWork} from '#core'
 import {searchText} from '#thai'
 import {type Ctx, callerOf, type Done, formRoute, type Given, queryOf, type Routes, show} from '#web'
 import {readForm} from '#web/fields'
@@ -17,18 +17,18 @@ import {gridPage} from './risk-grid.page.ts'
 import {differing, type GridFilter, gridAddressOf, gridPageSize, readGridFilter, thingsSent} from './risk-grid.ts'
 import {groundsOf} from './risk-grounds.store.ts'
 
-export function riskGridRoutes(router: Routes, parts: Parts): void {
+export function riskGridRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: gridAddress,
-    show: (ctx, given) => showGrid(ctx, parts, given),
-    submit: (ctx) => submitGrid(ctx, parts),
+    show: (ctx, given) => showGrid(ctx, deps, given),
+    submit: (ctx) => submitGrid(ctx, deps),
   })
 }
 
-async function showGrid(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const {db} = parts
+async function showGrid(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const {db} = deps
   const {ability, actor} = ctx.state.caller
-  const {unit, year, basis} = await yearAsked(ctx, parts)
+  const {unit, year, basis} = await yearAsked(ctx, deps)
   const filter = readGridFilter(queryOf(ctx))
   const years = await auditYears(db, unit.id)
   const things = await auditablesOfYear(db, unit.id, year)
@@ -61,15 +61,15 @@ async function showGrid(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
     agencies,
     scorer: can(ability, 'draft', 'Auditable', {unitId: unit.id}) ? actor.accountId : null,
   }
-  const panels = await riskPanels(ctx, parts, 'RiskAssessment', unit.id)
-  show(ctx, parts, 'audit/risk/grid', {...gridPage(read, given, readerOf(ctx, parts)), panels}, given.status)
+  const panels = await riskPanels(ctx, deps, 'RiskAssessment', unit.id)
+  show(ctx, deps, 'audit/risk/grid', {...gridPage(read, given, readerOf(ctx, deps)), panels}, given.status)
 }
 
-async function submitGrid(ctx: Ctx, parts: Parts): Promise<Done> {
+async function submitGrid(ctx: Ctx, deps: Deps): Promise<Done> {
   const {body} = ctx.state
-  const unit = await ownAuditUnit(parts.db, ctx.state.caller.ability, 'draft', 'Auditable')
+  const unit = await ownAuditUnit(deps.db, ctx.state.caller.ability, 'draft', 'Auditable')
   const {year} = readForm(yearForm, body)
   const filter = readGridFilter({...queryOf(ctx), ...(typeof body.after === 'string' && {after: body.after})})
-  await inWork(parts, callerOf(ctx), (work) => scoreGrid(work, unit.id, year, body))
+  await inWork(deps, callerOf(ctx), (work) => scoreGrid(work, unit.id, year, body))
   return {location: gridAddressOf(year, filter), ...(filter.thing === '' && {said: {key: 'audit.said.scored'}})}
 }

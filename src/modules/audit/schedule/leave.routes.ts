@@ -1,4 +1,4 @@
-import {can, canSome, inWork, type Parts} from '#core'
+import {can, canSome, type Deps, inWork} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {fiscalYearOf} from '#thai'
 import {actionRoute, type Ctx, callerOf, type Done, formRoute, type Given, type Routes, show, wordsFor} from '#web'
@@ -13,27 +13,27 @@ import {leaveForm, newLeaveForm} from './slot-form.page.ts'
 
 const one = `${leavesAddress}/:leave`
 
-export function leaveRoutes(router: Routes, parts: Parts): void {
+export function leaveRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${leavesAddress}/new`,
     action: leavesAddress,
-    show: (ctx, given) => showNew(ctx, parts, given),
-    submit: (ctx) => submitNew(ctx, parts),
+    show: (ctx, given) => showNew(ctx, deps, given),
+    submit: (ctx) => submitNew(ctx, deps),
   })
   formRoute(router, {
     path: `${one}/edit`,
     action: one,
     show: async (ctx, given) => {
-      const leave = await leaveOf(ctx, parts)
-      show(ctx, parts, 'form', leaveForm(leave, given, wordsFor(ctx)), given.status)
+      const leave = await leaveOf(ctx, deps)
+      show(ctx, deps, 'form', leaveForm(leave, given, wordsFor(ctx)), given.status)
     },
-    submit: (ctx) => submitChange(ctx, parts),
+    submit: (ctx) => submitChange(ctx, deps),
   })
-  actionRoute(router, `${one}/removal`, (ctx) => submitRemoval(ctx, parts))
+  actionRoute(router, `${one}/removal`, (ctx) => submitRemoval(ctx, deps))
 }
 
 /** @throws Refusal not-found; forbidden: another auditor's, and the reader does not head the unit */
-async function leaveOf(ctx: Ctx, {db}: Parts): Promise<AuditorLeaveTable> {
+async function leaveOf(ctx: Ctx, {db}: Deps): Promise<AuditorLeaveTable> {
   const {leave: id = ''} = ctx.params
   const {ability} = ctx.state.caller
   const leave = idPattern.test(id) ? await leaveById(db, id) : undefined
@@ -43,17 +43,17 @@ async function leaveOf(ctx: Ctx, {db}: Parts): Promise<AuditorLeaveTable> {
   return leave
 }
 
-async function showNew(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+async function showNew(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'leave', 'Auditor')) throw forbidden()
-  const all = await visibleAuditors(parts.db, ability)
+  const all = await visibleAuditors(deps.db, ability)
   const own = all.filter((row) => can(ability, 'leave', 'Auditor', row))
-  show(ctx, parts, 'form', newLeaveForm(own, given, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'form', newLeaveForm(own, given, wordsFor(ctx)), given.status)
 }
 
-async function submitNew(ctx: Ctx, parts: Parts): Promise<Done> {
+async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
   if (!canSome(ctx.state.caller.ability, 'leave', 'Auditor')) throw forbidden()
-  const location = await inWork(parts, callerOf(ctx), async (work) => {
+  const location = await inWork(deps, callerOf(ctx), async (work) => {
     const given = readForm(newLeave, ctx.state.body)
     await recordLeave(work, given)
     return scheduleOf(fiscalYearOf(given.fromDay))
@@ -61,9 +61,9 @@ async function submitNew(ctx: Ctx, parts: Parts): Promise<Done> {
   return {location, said: {key: 'schedule.said.leaveRecorded'}, created: true}
 }
 
-async function submitChange(ctx: Ctx, parts: Parts): Promise<Done> {
-  const {id} = await leaveOf(ctx, parts)
-  const location = await inWork(parts, callerOf(ctx), async (work) => {
+async function submitChange(ctx: Ctx, deps: Deps): Promise<Done> {
+  const {id} = await leaveOf(ctx, deps)
+  const location = await inWork(deps, callerOf(ctx), async (work) => {
     const given = readForm(leaveChange, ctx.state.body)
     await changeLeave(work, id, given)
     return scheduleOf(fiscalYearOf(given.fromDay))
@@ -71,9 +71,9 @@ async function submitChange(ctx: Ctx, parts: Parts): Promise<Done> {
   return {location, said: {key: 'schedule.said.leaveChanged'}}
 }
 
-async function submitRemoval(ctx: Ctx, parts: Parts): Promise<Done> {
-  const {id, fromDay} = await leaveOf(ctx, parts)
-  const location = await inWork(parts, callerOf(ctx), async (work) => {
+async function submitRemoval(ctx: Ctx, deps: Deps): Promise<Done> {
+  const {id, fromDay} = await leaveOf(ctx, deps)
+  const location = await inWork(deps, callerOf(ctx), async (work) => {
     await removeLeave(work, id, Number(ctx.state.body.version))
     return scheduleOf(fiscalYearOf(fromDay))
   })

@@ -1,4 +1,4 @@
-import {canSome, type Parts} from '#core'
+import {canSome, type Deps} from '#core'
 import {notFound} from '#lib'
 import {officeNames, postOf} from '#services/approvals'
 import {showDocument} from '#services/documents'
@@ -21,27 +21,27 @@ import {slotRoutes} from './slot.routes.ts'
 import {slotsOfYear} from './slot.store.ts'
 import {scheduleAddress} from './slot.ts'
 
-export function scheduleRoutes(router: Routes, parts: Parts): void {
+export function scheduleRoutes(router: Routes, deps: Deps): void {
   router.get(scheduleAddress, async (anyCtx) => {
     const ctx = anyCtx as Ctx
-    const [read, reader] = [await readSchedule(ctx, parts), readerOf(ctx, parts)]
+    const [read, reader] = [await readSchedule(ctx, deps), readerOf(ctx, deps)]
     const since = {unitId: read.unitId, from: fiscalYearStart(read.year)}
-    show(ctx, parts, 'audit/schedule/index', await sayingGap(schedulePage(read, reader), parts.db, since, reader.t))
+    show(ctx, deps, 'audit/schedule/index', await sayingGap(schedulePage(read, reader), deps.db, since, reader.t))
   })
   router.get(`${scheduleAddress}/print`, async (anyCtx) => {
     const ctx = anyCtx as Ctx
-    const read = await readSchedule(ctx, parts)
-    const signer = postOf('unit-head', await officeNames(parts, parts.db, read.unitId))
-    const gap = await hasGap(parts.db, {unitId: read.unitId, from: fiscalYearStart(read.year)})
-    await showDocument(ctx, parts, 'audit/schedule/print', {...scheduleSheet(read, gap), signer})
+    const read = await readSchedule(ctx, deps)
+    const signer = postOf('unit-head', await officeNames(deps, deps.db, read.unitId))
+    const gap = await hasGap(deps.db, {unitId: read.unitId, from: fiscalYearStart(read.year)})
+    await showDocument(ctx, deps, 'audit/schedule/print', {...scheduleSheet(read, gap), signer})
   })
-  router.get(`${scheduleAddress}/comparison`, (ctx) => showComparison(ctx as Ctx, parts))
-  slotRoutes(router, parts)
-  leaveRoutes(router, parts)
+  router.get(`${scheduleAddress}/comparison`, (ctx) => showComparison(ctx as Ctx, deps))
+  slotRoutes(router, deps)
+  leaveRoutes(router, deps)
 }
 
 /** The audit unit and year asked for. @throws Refusal not-found: the reader may not see any audit unit */
-async function asked(ctx: Ctx, {db, clock}: Parts) {
+async function asked(ctx: Ctx, {db, clock}: Deps) {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'AuditUnit')) throw notFound()
   const unit = await ownAuditUnit(db, ability, 'read', 'AuditUnit')
@@ -50,9 +50,9 @@ async function asked(ctx: Ctx, {db, clock}: Parts) {
   return {ability, unit, year, span: {fromDay: fiscalYearStart(year), toDay: fiscalYearEnd(year)}}
 }
 
-async function readSchedule(ctx: Ctx, parts: Parts): Promise<ScheduleRead & {unitName: string}> {
-  const {db} = parts
-  const {ability, unit, year, span} = await asked(ctx, parts)
+async function readSchedule(ctx: Ctx, deps: Deps): Promise<ScheduleRead & {unitName: string}> {
+  const {db} = deps
+  const {ability, unit, year, span} = await asked(ctx, deps)
   const auditors = await visibleAuditors(db, ability)
   return {
     unitId: unit.id,
@@ -72,9 +72,9 @@ async function readSchedule(ctx: Ctx, parts: Parts): Promise<ScheduleRead & {uni
   }
 }
 
-async function showComparison(ctx: Ctx, parts: Parts): Promise<void> {
-  const {db} = parts
-  const {ability, unit, year, span} = await asked(ctx, parts)
+async function showComparison(ctx: Ctx, deps: Deps): Promise<void> {
+  const {db} = deps
+  const {ability, unit, year, span} = await asked(ctx, deps)
   const items = await plannedItems(db, unit.id, year)
   const read = {
     year,
@@ -87,7 +87,7 @@ async function showComparison(ctx: Ctx, parts: Parts): Promise<void> {
       ...span,
     }),
   }
-  const reader = readerOf(ctx, parts)
+  const reader = readerOf(ctx, deps)
   const page = await sayingGap(quartersPage(read, reader), db, {unitId: unit.id, from: span.fromDay}, reader.t)
-  show(ctx, parts, 'audit/schedule/comparison', page)
+  show(ctx, deps, 'audit/schedule/comparison', page)
 }

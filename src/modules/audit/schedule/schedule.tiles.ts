@@ -1,4 +1,4 @@
-import {type Caller, canSome, type Parts} from '#core'
+import {type Caller, canSome, type Deps} from '#core'
 import type {Tile} from '#services/tasks'
 import {addDays, fiscalYearOf} from '#thai'
 import {engagementAddress} from '../engagement/engagement.ts'
@@ -9,7 +9,7 @@ import {scheduleOf} from './slot.ts'
 const daysAhead = 14
 
 /** An auditor's own slots that begin soon, and those that have begun although the engagement has not. */
-export async function scheduleTiles({db, clock}: Parts, {actor, ability}: Caller): Promise<Tile[]> {
+export async function scheduleTiles({db, clock}: Deps, {actor, ability}: Caller): Promise<Tile[]> {
   if (actor.officialId === null || !canSome(ability, 'work', 'Engagement')) return []
   const today = clock.today()
   const slots = await ownSlots(db, ability, actor.officialId, addDays(today, daysAhead))

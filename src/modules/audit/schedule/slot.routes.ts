@@ -1,4 +1,4 @@
-import {can, canSome, inWork, type Parts, type Work} from '#core'
+import {can, canSome, type Deps, inWork, type Work} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {holidayCalendar} from '#services/settings'
 import {fiscalYearOf} from '#thai'
@@ -20,40 +20,40 @@ import {moveForm, newSlotForm, splitForm} from './slot-form.page.ts'
 const slots = `${scheduleAddress}/slots`
 const one = `${slots}/:slot`
 
-export function slotRoutes(router: Routes, parts: Parts): void {
+export function slotRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${slots}/new`,
     action: slots,
-    show: (ctx, given) => showNew(ctx, parts, given),
-    submit: (ctx) => submitNew(ctx, parts),
+    show: (ctx, given) => showNew(ctx, deps, given),
+    submit: (ctx) => submitNew(ctx, deps),
   })
-  router.get(one, (ctx) => showSlot(ctx as Ctx, parts))
+  router.get(one, (ctx) => showSlot(ctx as Ctx, deps))
   formRoute(router, {
     path: `${one}/edit`,
     action: one,
     show: async (ctx, given) => {
-      const slot = await slotToChange(ctx, parts, given)
-      const auditors = await auditorsOf(ctx, parts, slot.unitId)
-      show(ctx, parts, 'form', moveForm(slot, auditors, given, wordsFor(ctx)), given.status)
+      const slot = await slotToChange(ctx, deps, given)
+      const auditors = await auditorsOf(ctx, deps, slot.unitId)
+      show(ctx, deps, 'form', moveForm(slot, auditors, given, wordsFor(ctx)), given.status)
     },
     submit: (ctx) =>
-      change(ctx, parts, 'schedule.said.moved', (work, id) => moveSlot(work, id, readForm(slotChange, ctx.state.body))),
+      change(ctx, deps, 'schedule.said.moved', (work, id) => moveSlot(work, id, readForm(slotChange, ctx.state.body))),
   })
   formRoute(router, {
     path: `${one}/split`,
     show: async (ctx, given) => {
-      const slot = await slotToChange(ctx, parts, given)
-      show(ctx, parts, 'form', splitForm(slot, given, wordsFor(ctx)), given.status)
+      const slot = await slotToChange(ctx, deps, given)
+      show(ctx, deps, 'form', splitForm(slot, given, wordsFor(ctx)), given.status)
     },
     submit: (ctx) =>
-      change(ctx, parts, 'schedule.said.split', (work, id) => splitSlot(work, id, readForm(slotSplit, ctx.state.body))),
+      change(ctx, deps, 'schedule.said.split', (work, id) => splitSlot(work, id, readForm(slotSplit, ctx.state.body))),
   })
   actionRoute(router, `${one}/removal`, (ctx) =>
-    change(ctx, parts, 'schedule.said.removed', (work, id) => removeSlot(work, id, Number(ctx.state.body.version))),
+    change(ctx, deps, 'schedule.said.removed', (work, id) => removeSlot(work, id, Number(ctx.state.body.version))),
   )
 }
 
-async function slotOf(ctx: Ctx, {db}: Parts): Promise<SlotRow> {
+async function slotOf(ctx: Ctx, {db}: Deps): Promise<SlotRow> {
   const {slot = ''} = ctx.params
   const row = idPattern.test(slot) ? await visibleSlot(db, ctx.state.caller.ability, slot) : undefined
   if (!row) throw notFound()
@@ -61,25 +61,25 @@ async function slotOf(ctx: Ctx, {db}: Parts): Promise<SlotRow> {
 }
 
 /** The form, for those who may submit it. A refused form is always shown again with what was typed. */
-async function slotToChange(ctx: Ctx, parts: Parts, {values}: Given): Promise<SlotRow> {
-  const slot = await slotOf(ctx, parts)
+async function slotToChange(ctx: Ctx, deps: Deps, {values}: Given): Promise<SlotRow> {
+  const slot = await slotOf(ctx, deps)
   if (!can(ctx.state.caller.ability, 'lead', 'Engagement', slot)) throw forbidden()
   if (values === null && isOver(slot)) throw forbidden('engagement.problem.over')
   return slot
 }
 
-async function auditorsOf(ctx: Ctx, {db}: Parts, ofUnit: string) {
+async function auditorsOf(ctx: Ctx, {db}: Deps, ofUnit: string) {
   const all = await visibleAuditors(db, ctx.state.caller.ability)
   return all.filter(({unitId}) => unitId === ofUnit)
 }
 
-async function showSlot(ctx: Ctx, parts: Parts): Promise<void> {
-  const slot = await slotOf(ctx, parts)
-  show(ctx, parts, 'audit/schedule/slot', slotPage(slot, await holidayCalendar(parts.db), readerOf(ctx, parts)))
+async function showSlot(ctx: Ctx, deps: Deps): Promise<void> {
+  const slot = await slotOf(ctx, deps)
+  show(ctx, deps, 'audit/schedule/slot', slotPage(slot, await holidayCalendar(deps.db), readerOf(ctx, deps)))
 }
 
-async function showNew(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const {db, clock} = parts
+async function showNew(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const {db, clock} = deps
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'lead', 'Engagement')) throw forbidden()
   const unit = await ownAuditUnit(db, ability, 'lead', 'Engagement')
@@ -91,23 +91,23 @@ async function showNew(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
     unopened.push(...(await unopenedItems(db, unit.id, each)).map((row) => ({...row, year: each})))
   const placeables = placeablesOf(await engagementsToPlace(db, ability, unit.id, null), unopened, wordsFor(ctx))
   const chosen = placeables.find(({value}) => value === `engagement.${engagement}` || value === `item.${item}`) ?? null
-  const read = {placeables, chosen, auditors: await auditorsOf(ctx, parts, unit.id)}
-  show(ctx, parts, 'form', newSlotForm(read, given, wordsFor(ctx)), given.status)
+  const read = {placeables, chosen, auditors: await auditorsOf(ctx, deps, unit.id)}
+  show(ctx, deps, 'form', newSlotForm(read, given, wordsFor(ctx)), given.status)
 }
 
-async function submitNew(ctx: Ctx, parts: Parts): Promise<Done> {
+async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
   if (!canSome(ctx.state.caller.ability, 'lead', 'Engagement')) throw forbidden()
-  const location = await inWork(parts, callerOf(ctx), (work) => placeSlot(work, readForm(newSlot, ctx.state.body)))
+  const location = await inWork(deps, callerOf(ctx), (work) => placeSlot(work, readForm(newSlot, ctx.state.body)))
   return {location, said: {key: 'schedule.said.placed'}, created: true}
 }
 
 async function change(
   ctx: Ctx,
-  parts: Parts,
+  deps: Deps,
   said: string,
   act: (work: Work, id: string) => Promise<string>,
 ): Promise<Done> {
-  const {id} = await slotOf(ctx, parts)
-  const location = await inWork(parts, callerOf(ctx), (work) => act(work, id))
+  const {id} = await slotOf(ctx, deps)
+  const location = await inWork(deps, callerOf(ctx), (work) => act(work, id))
   return {location, said: {key: said}}
 }

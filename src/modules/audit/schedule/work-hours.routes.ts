@@ -1,4 +1,4 @@
-import {can, type Parts} from '#core'
+import {can, type Deps} from '#core'
 import {notFound} from '#lib'
 import {type Ctx, changing, formRoute, type Given, type Routes, show, wordsFor} from '#web'
 import {readForm} from '#web/fields'
@@ -14,49 +14,49 @@ const change = changing(engagementOf, hoursAddress, 'programme.hours.said.')
 const base = `${engagementsAddress}/:id/hours`
 
 /** The hours worked on an engagement by each person, beside the person-days planned. */
-export function hoursRoutes(router: Routes, parts: Parts): void {
-  router.get(base, (ctx) => showHours(ctx as Ctx, parts))
+export function hoursRoutes(router: Routes, deps: Deps): void {
+  router.get(base, (ctx) => showHours(ctx as Ctx, deps))
   formRoute(router, {
     path: `${base}/new`,
     action: base,
-    show: (ctx, given) => showNew(ctx, parts, given),
+    show: (ctx, given) => showNew(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, parts, 'recorded', (work, id) => recordHours(work, id, readForm(hoursForm, ctx.state.body))),
+      change(ctx, deps, 'recorded', (work, id) => recordHours(work, id, readForm(hoursForm, ctx.state.body))),
   })
   formRoute(router, {
     path: `${base}/:hours/removal`,
-    show: (ctx, given) => showRemoval(ctx, parts, given),
+    show: (ctx, given) => showRemoval(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, parts, 'removed', (work, id) =>
+      change(ctx, deps, 'removed', (work, id) =>
         removeHours(work, id, String(ctx.params.hours), readForm(hoursRemoval, ctx.state.body)),
       ),
   })
 }
 
-async function showHours(ctx: Ctx, parts: Parts): Promise<void> {
-  show(ctx, parts, 'audit/hours/index', hoursPage(await fileOf(ctx, parts), workReaderOf(ctx, parts)))
+async function showHours(ctx: Ctx, deps: Deps): Promise<void> {
+  show(ctx, deps, 'audit/hours/index', hoursPage(await fileOf(ctx, deps), workReaderOf(ctx, deps)))
 }
 
-async function workedOn(ctx: Ctx, parts: Parts): Promise<FileRead> {
-  const read = await fileOf(ctx, parts)
-  assertWorks(read, workReaderOf(ctx, parts))
+async function workedOn(ctx: Ctx, deps: Deps): Promise<FileRead> {
+  const read = await fileOf(ctx, deps)
+  assertWorks(read, workReaderOf(ctx, deps))
   return read
 }
 
-async function showNew(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const {engagement, file} = await workedOn(ctx, parts)
+async function showNew(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const {engagement, file} = await workedOn(ctx, deps)
   const {ability, actor} = ctx.state.caller
   const names = new Map(file.small.member.map(({who, whoName}) => [who ?? '', whoName ?? '']))
   const own = actor.officialId
   if (own !== null && !names.has(own)) names.set(own, actor.name)
   const leads = can(ability, 'lead', 'Engagement', engagement)
   const people = leads ? [...names].map(([value, label]) => ({value, label})) : []
-  const page = newHoursPage({engagement, people, own, today: parts.clock.today()}, given, wordsFor(ctx))
-  show(ctx, parts, 'form', page, given.status)
+  const page = newHoursPage({engagement, people, own, today: deps.clock.today()}, given, wordsFor(ctx))
+  show(ctx, deps, 'form', page, given.status)
 }
 
-async function showRemoval(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const {engagement, file} = await workedOn(ctx, parts)
+async function showRemoval(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const {engagement, file} = await workedOn(ctx, deps)
   const row = file.small.hours.find(({id}) => id === ctx.params.hours)
   if (!row) throw notFound()
   const taken = {
@@ -66,5 +66,5 @@ async function showRemoval(ctx: Ctx, parts: Parts, given: Given): Promise<void> 
     minutes: Number(row.amount ?? 0),
     name: row.whoName ?? '',
   }
-  show(ctx, parts, 'form', hoursRemovalPage(taken, given, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'form', hoursRemovalPage(taken, given, wordsFor(ctx)), given.status)
 }

@@ -1,4 +1,4 @@
-import {type Action, can, inWork, type Parts, recordSeen, type Work} from '#core'
+import {type Action, can, type Deps, inWork, recordSeen, type Work} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {type Ctx, callerOf, type Done, formRoute, type Given, type Routes, show, wordsFor} from '#web'
 import {readForm} from '#web/fields'
@@ -14,20 +14,20 @@ import {kinAddress, kinEnd, newKin} from './auditor-kin.ts'
 const kin = `${auditorsAddress}/:id/kin`
 
 /** The relatives of an auditor, shown to him and to the head of his unit. */
-export function auditorKinRoutes(router: Routes, parts: Parts): void {
-  router.get(kin, (ctx) => showKin(ctx as Ctx, parts))
+export function auditorKinRoutes(router: Routes, deps: Deps): void {
+  router.get(kin, (ctx) => showKin(ctx as Ctx, deps))
   formRoute(router, {
     path: `${kin}/new`,
     action: kin,
-    show: (ctx, given) => showNew(ctx, parts, given),
+    show: (ctx, given) => showNew(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, parts, 'team.said.kinRecorded', (work, id) => recordKin(work, id, readForm(newKin, ctx.state.body))),
+      change(ctx, deps, 'team.said.kinRecorded', (work, id) => recordKin(work, id, readForm(newKin, ctx.state.body))),
   })
   formRoute(router, {
     path: `${kin}/:kin/end`,
-    show: (ctx, given) => showEnd(ctx, parts, given),
+    show: (ctx, given) => showEnd(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, parts, 'team.said.kinEnded', (work, id) =>
+      change(ctx, deps, 'team.said.kinEnded', (work, id) =>
         endKin(work, id, String(ctx.params.kin), readForm(kinEnd, ctx.state.body)),
       ),
   })
@@ -37,43 +37,43 @@ export function auditorKinRoutes(router: Routes, parts: Parts): void {
  * The auditor named by the address, for those who may see or keep his relatives.
  * @throws Refusal not-found, forbidden
  */
-async function auditorOf(ctx: Ctx, parts: Parts, action: Action<'AuditorKin'>): Promise<AuditorRow> {
+async function auditorOf(ctx: Ctx, deps: Deps, action: Action<'AuditorKin'>): Promise<AuditorRow> {
   const {id = ''} = ctx.params
   const {ability} = ctx.state.caller
-  const row = idPattern.test(id) ? await visibleAuditor(parts.db, ability, id) : undefined
+  const row = idPattern.test(id) ? await visibleAuditor(deps.db, ability, id) : undefined
   if (!row) throw notFound()
   if (!can(ability, action, 'AuditorKin', {officialId: id, unitId: row.unitId})) throw forbidden()
   return row
 }
 
-async function showKin(ctx: Ctx, parts: Parts): Promise<void> {
-  const row = await auditorOf(ctx, parts, 'read')
+async function showKin(ctx: Ctx, deps: Deps): Promise<void> {
+  const row = await auditorOf(ctx, deps, 'read')
   const {caller} = ctx.state
-  if (caller.actor.officialId !== row.id) await recordSeen(parts, caller, (work) => noteKinViewed(work, row.id))
-  show(ctx, parts, 'audit/auditor/kin', kinPage(row, await kinOf(parts.db, row.id), readerOf(ctx, parts)))
+  if (caller.actor.officialId !== row.id) await recordSeen(deps, caller, (work) => noteKinViewed(work, row.id))
+  show(ctx, deps, 'audit/auditor/kin', kinPage(row, await kinOf(deps.db, row.id), readerOf(ctx, deps)))
 }
 
-async function showNew(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const row = await auditorOf(ctx, parts, 'keep')
-  const all = await agencies(parts.db, ctx.state.caller.ability)
-  show(ctx, parts, 'form', newKinForm(row, all, given, wordsFor(ctx)), given.status)
+async function showNew(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const row = await auditorOf(ctx, deps, 'keep')
+  const all = await agencies(deps.db, ctx.state.caller.ability)
+  show(ctx, deps, 'form', newKinForm(row, all, given, wordsFor(ctx)), given.status)
 }
 
-async function showEnd(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const row = await auditorOf(ctx, parts, 'keep')
-  const one = (await kinOf(parts.db, row.id)).find(({id}) => id === ctx.params.kin)
+async function showEnd(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const row = await auditorOf(ctx, deps, 'keep')
+  const one = (await kinOf(deps.db, row.id)).find(({id}) => id === ctx.params.kin)
   if (!one) throw notFound()
-  show(ctx, parts, 'form', kinEndForm(row, one, parts.clock.today(), given, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'form', kinEndForm(row, one, deps.clock.today(), given, wordsFor(ctx)), given.status)
 }
 
 async function change(
   ctx: Ctx,
-  parts: Parts,
+  deps: Deps,
   said: string,
   act: (work: Work, id: string) => Promise<void>,
 ): Promise<Done> {
-  const row = await auditorOf(ctx, parts, 'keep')
-  const location = await inWork(parts, callerOf(ctx), async (work) => {
+  const row = await auditorOf(ctx, deps, 'keep')
+  const location = await inWork(deps, callerOf(ctx), async (work) => {
     await act(work, row.id)
     return kinAddress(row.id)
   })

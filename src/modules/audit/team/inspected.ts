@@ -1,4 +1,4 @@
-import {type Ability, can, type Parts} from '#core'
+import {type Ability, can, type Deps} from '#core'
 import {idPattern, notFound} from '#lib'
 import type {Ctx} from '#web'
 import {type EngagementRow, visibleEngagement} from '../engagement/engagement.store.ts'
@@ -8,10 +8,10 @@ export const inspects = (ability: Ability, {id, unitId}: {id: string; unitId: st
   can(ability, 'inspect', 'Finding', {unitId, engagementId: id})
 
 /** The engagement named by the address, for those who may see its findings. */
-export async function inspectedEngagement(ctx: Ctx, parts: Parts): Promise<EngagementRow> {
+export async function inspectedEngagement(ctx: Ctx, deps: Deps): Promise<EngagementRow> {
   const {id = ''} = ctx.params
   const {ability} = ctx.state.caller
-  const row = idPattern.test(id) ? await visibleEngagement(parts.db, ability, id) : undefined
+  const row = idPattern.test(id) ? await visibleEngagement(deps.db, ability, id) : undefined
   if (!row || !inspects(ability, row)) throw notFound()
   return row
 }

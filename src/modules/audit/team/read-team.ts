@@ -1,5 +1,5 @@
 // Reads the team of an engagement for its page, with a constant number of queries.
-import {type Ability, can, type Parts, type Reader} from '#core'
+import {type Ability, can, type Deps, type Reader} from '#core'
 import {tiedTo} from '#services/interests'
 import type {Day} from '#thai'
 import {type AuditorRow, visibleAuditors} from '../auditor/auditor.store.ts'
@@ -36,11 +36,11 @@ export async function readTeam(db: Reader, ability: Ability, engagement: Engagem
 }
 
 /** The ids of those who have a private tie to the agency. It bars nobody until he declares an impairment. */
-export const tiedAuditors = async (parts: Parts, engagement: EngagementRow, auditors: readonly AuditorRow[]) =>
+export const tiedAuditors = async (deps: Deps, engagement: EngagementRow, auditors: readonly AuditorRow[]) =>
   isOver(engagement)
     ? new Set<string>()
     : tiedTo(
-        parts,
+        deps,
         auditors.map(({id}) => ({id, officialId: id})),
         {agencyId: engagement.agencyId},
       )

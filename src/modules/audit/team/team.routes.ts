@@ -1,4 +1,4 @@
-import {type Action, can, inWork, type Parts, type Subject, type Work} from '#core'
+import {type Action, can, type Deps, inWork, type Subject, type Work} from '#core'
 import {forbidden, notFound} from '#lib'
 import {letterheadOf, officeNames, postOf} from '#services/approvals'
 import {showDocument} from '#services/documents'
@@ -41,20 +41,20 @@ import {
 
 const team = `${engagementsAddress}/:id/team`
 
-export function teamRoutes(router: Routes, parts: Parts): void {
-  router.get(team, (ctx) => showTeam(ctx as Ctx, parts))
+export function teamRoutes(router: Routes, deps: Deps): void {
+  router.get(team, (ctx) => showTeam(ctx as Ctx, deps))
   const form = (place: string, post: string, said: string, of: Form, act: Act) =>
     formRoute(router, {
       path: `${team}${place}`,
       action: `${team}${post}`,
-      show: (ctx, given) => showForm(ctx, parts, of, given),
-      submit: (ctx) => changeTeam(ctx, parts, said, act),
+      show: (ctx, given) => showForm(ctx, deps, of, given),
+      submit: (ctx) => changeTeam(ctx, deps, said, act),
     })
   form('/members/new', '/members', 'team.said.assigned', newMemberForm, (work, id, ctx) =>
     assignMember(work, id, readForm(newMember, ctx.state.body)),
   )
   actionRoute(router, `${team}/members/:member/lead`, (ctx) =>
-    changeTeam(ctx, parts, 'team.said.leadChanged', (work, id) =>
+    changeTeam(ctx, deps, 'team.said.leadChanged', (work, id) =>
       changeLead(work, id, String(ctx.params.member), readForm(leadChange, ctx.state.body)),
     ),
   )
@@ -73,7 +73,7 @@ export function teamRoutes(router: Routes, parts: Parts): void {
   form(disclosure, disclosure, 'team.said.disclosed', ownDisclosureForm, (work, id, ctx) =>
     discloseImpairment(work, id, String(ctx.params.impairment), readForm(newDisclosure, ctx.state.body)),
   )
-  router.get(`${team}/impairments/:impairment/print`, (ctx) => showDisclosure(ctx as Ctx, parts))
+  router.get(`${team}/impairments/:impairment/print`, (ctx) => showDisclosure(ctx as Ctx, deps))
   form(
     '/peers/new',
     '/peers',
@@ -93,30 +93,30 @@ export function teamRoutes(router: Routes, parts: Parts): void {
 type Act = (work: Work, id: string, ctx: Ctx) => Promise<unknown>
 
 /** What a form needs: the engagement and the reader. */
-type Asked = ReturnType<typeof readerOf> & {ctx: Ctx; parts: Parts; engagement: EngagementRow; ownId: string | null}
+type Asked = ReturnType<typeof readerOf> & {ctx: Ctx; deps: Deps; engagement: EngagementRow; ownId: string | null}
 
 /** The form, for those who may submit it. @throws Refusal forbidden, not-found */
 type Form = (asked: Asked) => Promise<TeamForm>
 
-async function showTeam(ctx: Ctx, parts: Parts): Promise<void> {
-  const engagement = await engagementOf(ctx, parts)
-  const reader = readerOf(ctx, parts)
-  const read = await readTeam(parts.db, reader.ability, engagement, reader.today)
+async function showTeam(ctx: Ctx, deps: Deps): Promise<void> {
+  const engagement = await engagementOf(ctx, deps)
+  const reader = readerOf(ctx, deps)
+  const read = await readTeam(deps.db, reader.ability, engagement, reader.today)
   const ownId = ctx.state.caller.actor.officialId
   const leads = can(reader.ability, 'lead', 'Engagement', engagement)
   const tied = await tiedAuditors(
-    parts,
+    deps,
     engagement,
     read.auditors.filter(({id}) => leads || id === ownId),
   )
-  show(ctx, parts, 'audit/engagement/team', teamPage(read, tied, ownId, reader))
+  show(ctx, deps, 'audit/engagement/team', teamPage(read, tied, ownId, reader))
 }
 
-async function showForm(ctx: Ctx, parts: Parts, of: Form, given: Given): Promise<void> {
-  const engagement = await engagementOf(ctx, parts)
+async function showForm(ctx: Ctx, deps: Deps, of: Form, given: Given): Promise<void> {
+  const engagement = await engagementOf(ctx, deps)
   const {officialId} = ctx.state.caller.actor
-  const form = await of({ctx, parts, engagement, ownId: officialId, ...readerOf(ctx, parts)})
-  show(ctx, parts, 'form', teamForm(engagement, form, given, wordsFor(ctx)), given.status)
+  const form = await of({ctx, deps, engagement, ownId: officialId, ...readerOf(ctx, deps)})
+  show(ctx, deps, 'form', teamForm(engagement, form, given, wordsFor(ctx)), given.status)
 }
 
 function allowed<S extends Subject>(
@@ -129,17 +129,17 @@ function allowed<S extends Subject>(
 }
 
 async function newMemberForm(asked: Asked): Promise<TeamForm> {
-  const {parts, ability, engagement, today, t} = asked
+  const {deps, ability, engagement, today, t} = asked
   allowed(asked, 'lead', 'Engagement', engagement)
-  const auditors = (await visibleAuditors(parts.db, ability)).filter(({unitId}) => unitId === engagement.unitId)
-  const [ids, tied] = [auditors.map(({id}) => id), await tiedAuditors(parts, engagement, auditors)]
-  return memberForm(auditors, await impairmentsOf(parts.db, engagement, ids, today), tied, today, t)
+  const auditors = (await visibleAuditors(deps.db, ability)).filter(({unitId}) => unitId === engagement.unitId)
+  const [ids, tied] = [auditors.map(({id}) => id), await tiedAuditors(deps, engagement, auditors)]
+  return memberForm(auditors, await impairmentsOf(deps.db, engagement, ids, today), tied, today, t)
 }
 
 async function memberRemovalForm(asked: Asked): Promise<TeamForm> {
-  const {ctx, parts, ability, engagement, today, t} = asked
+  const {ctx, deps, ability, engagement, today, t} = asked
   allowed(asked, 'lead', 'Engagement', engagement)
-  const read = await readTeam(parts.db, ability, engagement, today)
+  const read = await readTeam(deps.db, ability, engagement, today)
   const member = read.file.small.member.find(({id}) => id === ctx.params.member)
   if (!member) throw notFound()
   const open = sayLeftOpen(leftOpenBy(read, member.who ?? '', today), t)
@@ -157,18 +157,18 @@ async function ownDeclarationForm(asked: Asked): Promise<TeamForm> {
 }
 
 async function ownEndForm(asked: Asked): Promise<TeamForm> {
-  const {ctx, parts, engagement, today} = asked
-  const row = await impairmentById(parts.db, engagement.id, String(ctx.params.impairment))
+  const {ctx, deps, engagement, today} = asked
+  const row = await impairmentById(deps.db, engagement.id, String(ctx.params.impairment))
   if (row?.kind !== 'declared') throw notFound()
   allowed(asked, 'declare', 'Impairment', {officialId: row.officialId, unitId: engagement.unitId})
   return declarationEndForm(row, today)
 }
 
 async function ownDisclosureForm(asked: Asked): Promise<TeamForm> {
-  const {ctx, parts, engagement, ownId, today, t} = asked
+  const {ctx, deps, engagement, ownId, today, t} = asked
   allowed(asked, 'disclose', 'Impairment', {officialId: ownId, unitId: engagement.unitId})
   const key = String(ctx.params.impairment)
-  const impairment = (await impairmentsOf(parts.db, engagement, [ownId ?? ''], today)).find(
+  const impairment = (await impairmentsOf(deps.db, engagement, [ownId ?? ''], today)).find(
     (each) => keyOf(each) === key,
   )
   if (!impairment) throw notFound()
@@ -177,35 +177,35 @@ async function ownDisclosureForm(asked: Asked): Promise<TeamForm> {
 }
 
 async function endOfPeerForm(asked: Asked): Promise<TeamForm> {
-  const {ctx, parts, engagement, today} = asked
+  const {ctx, deps, engagement, today} = asked
   allowed(asked, 'lead', 'Engagement', engagement)
-  const {file} = await readTeam(parts.db, asked.ability, engagement, today)
+  const {file} = await readTeam(deps.db, asked.ability, engagement, today)
   const peer = file.small.peer.find(({id}) => id === ctx.params.peer)
   if (!peer) throw notFound()
   return peerEndForm(peer)
 }
 
-async function showDisclosure(ctx: Ctx, parts: Parts): Promise<void> {
-  const engagement = await engagementOf(ctx, parts)
-  const row = await impairmentById(parts.db, engagement.id, String(ctx.params.impairment))
+async function showDisclosure(ctx: Ctx, deps: Deps): Promise<void> {
+  const engagement = await engagementOf(ctx, deps)
+  const row = await impairmentById(deps.db, engagement.id, String(ctx.params.impairment))
   const {ability} = ctx.state.caller
   if (!row?.disclosedOn) throw notFound()
   if (!can(ability, 'read', 'Impairment', {officialId: row.officialId, unitId: engagement.unitId})) throw notFound()
-  const name = (await auditorNames(parts.db, [row.officialId])).get(row.officialId) ?? ''
-  const names = await officeNames(parts, parts.db, engagement.unitId)
+  const name = (await auditorNames(deps.db, [row.officialId])).get(row.officialId) ?? ''
+  const names = await officeNames(deps, deps.db, engagement.unitId)
   const to = postOf('governor', names)
-  const from = await letterheadOf(parts, parts.db, engagement.unitId)
+  const from = await letterheadOf(deps, deps.db, engagement.unitId)
   await showDocument(
     ctx,
-    parts,
+    deps,
     'audit/print',
     disclosureSheet(engagement, row, {name, post: postOf('unit-head', names), from, to}),
   )
 }
 
-async function changeTeam(ctx: Ctx, parts: Parts, said: string, act: Act): Promise<Done> {
-  const {id} = await engagementOf(ctx, parts)
-  const location = await inWork(parts, callerOf(ctx), async (work) => {
+async function changeTeam(ctx: Ctx, deps: Deps, said: string, act: Act): Promise<Done> {
+  const {id} = await engagementOf(ctx, deps)
+  const location = await inWork(deps, callerOf(ctx), async (work) => {
     await act(work, id, ctx)
     return teamAddress(id)
   })

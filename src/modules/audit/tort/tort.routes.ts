@@ -1,4 +1,4 @@
-import {can, canSome, type Parts, recordSeen} from '#core'
+import {can, canSome, type Deps, recordSeen} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
 import {filesForMany, uploadsOf} from '#services/files'
 import {timelineFor} from '#services/history'
@@ -25,43 +25,43 @@ const one = tortAddress(':id')
 const change = changing(findingOf, tortAddress, 'tort.said.')
 
 /** The cases of tort liability. Each stands under the address of its finding. */
-export function tortRoutes(router: Routes, parts: Parts): void {
-  router.get(tortsAddress, (ctx) => showList(ctx as Ctx, parts))
-  router.get(`${tortsAddress}/:id`, (ctx) => leadToCase(ctx as Ctx, parts))
-  router.get(one, (ctx) => showCase(ctx as Ctx, parts))
+export function tortRoutes(router: Routes, deps: Deps): void {
+  router.get(tortsAddress, (ctx) => showList(ctx as Ctx, deps))
+  router.get(`${tortsAddress}/:id`, (ctx) => leadToCase(ctx as Ctx, deps))
+  router.get(one, (ctx) => showCase(ctx as Ctx, deps))
   formRoute(router, {
     path: `${one}/steps/new/:kind`,
-    show: (ctx, given) => showNewStep(ctx, parts, given),
+    show: (ctx, given) => showNewStep(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, parts, 'recorded', (work, id) =>
-        recordStep(work, id, kindOf(ctx), ctx.state.body, {uploads: uploadsOf(ctx.state.uploads), keys: parts.keys}),
+      change(ctx, deps, 'recorded', (work, id) =>
+        recordStep(work, id, kindOf(ctx), ctx.state.body, {uploads: uploadsOf(ctx.state.uploads), keys: deps.keys}),
       ),
   })
   formRoute(router, {
     path: `${one}/steps/:step`,
-    show: (ctx, given) => showCorrection(ctx, parts, given),
+    show: (ctx, given) => showCorrection(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, parts, 'corrected', (work, id) =>
+      change(ctx, deps, 'corrected', (work, id) =>
         correctStep(work, id, String(ctx.params.step), ctx.state.body, {
           uploads: uploadsOf(ctx.state.uploads),
-          keys: parts.keys,
+          keys: deps.keys,
         }),
       ),
   })
   formRoute(router, {
     path: `${one}/withdrawal`,
     show: async (ctx, given) => {
-      const page = stepWithdrawalPage(await toChange(ctx, parts, 'keep'), given, wordsFor(ctx))
-      show(ctx, parts, 'form', page, given.status)
+      const page = stepWithdrawalPage(await toChange(ctx, deps, 'keep'), given, wordsFor(ctx))
+      show(ctx, deps, 'form', page, given.status)
     },
     submit: (ctx) =>
-      change(ctx, parts, 'withdrawn', (work, id) => withdrawStep(work, id, readForm(withReason, ctx.state.body))),
+      change(ctx, deps, 'withdrawn', (work, id) => withdrawStep(work, id, readForm(withReason, ctx.state.body))),
   })
   formRoute(router, {
     path: `${one}/handover`,
-    show: (ctx, given) => showHandover(ctx, parts, given),
+    show: (ctx, given) => showHandover(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, parts, 'handedOver', (work, id) => handOver(work, id, readForm(handover, ctx.state.body))),
+      change(ctx, deps, 'handedOver', (work, id) => handOver(work, id, readForm(handover, ctx.state.body))),
   })
 }
 
@@ -71,99 +71,99 @@ function kindOf(ctx: Ctx): StepKind {
   return kind
 }
 
-async function readTort(ctx: Ctx, parts: Parts): Promise<TortRead> {
+async function readTort(ctx: Ctx, deps: Deps): Promise<TortRead> {
   const {ability, actor} = ctx.state.caller
-  const finding = await findingOf(ctx, parts)
-  const today = parts.clock.today()
-  await requireUnbarred({db: parts.db, actor, ability, today}, finding)
-  const row = await caseOf(parts.db, ability, finding.id)
+  const finding = await findingOf(ctx, deps)
+  const today = deps.clock.today()
+  await requireUnbarred({db: deps.db, actor, ability, today}, finding)
+  const row = await caseOf(deps.db, ability, finding.id)
   if (!row && !hasDamage(finding)) throw notFound()
   const of = row ?? {unitId: finding.unitId, auditorId: actor.officialId}
-  const [bar] = row?.auditorId ? await barsOf(parts.db, finding, row.auditorId, today) : []
-  return {finding, row, of, bar: bar?.what ?? null, steps: row ? await stepsOf(parts.db, row.id) : []}
+  const [bar] = row?.auditorId ? await barsOf(deps.db, finding, row.auditorId, today) : []
+  return {finding, row, of, bar: bar?.what ?? null, steps: row ? await stepsOf(deps.db, row.id) : []}
 }
 
-async function toChange(ctx: Ctx, parts: Parts, action: 'keep' | 'settle'): Promise<TortRead> {
-  const read = await readTort(ctx, parts)
+async function toChange(ctx: Ctx, deps: Deps, action: 'keep' | 'settle'): Promise<TortRead> {
+  const read = await readTort(ctx, deps)
   if (!can(ctx.state.caller.ability, action, 'TortCase', read.of)) throw forbidden('tort.problem.notInCharge')
   return read
 }
 
 /** Whoever is shown a name is on record. */
-async function noteViewed(ctx: Ctx, parts: Parts, {row, steps}: TortRead): Promise<void> {
+async function noteViewed(ctx: Ctx, deps: Deps, {row, steps}: TortRead): Promise<void> {
   const {caller} = ctx.state
   if (row && can(caller.ability, 'confide', 'TortCase', row) && steps.some(({persons}) => persons !== null))
-    await recordSeen(parts, caller, async (work) => cases.tell(work, row, 'viewed'))
+    await recordSeen(deps, caller, async (work) => cases.tell(work, row, 'viewed'))
 }
 
-async function showList(ctx: Ctx, parts: Parts): Promise<void> {
-  const reader = readerOf(ctx, parts)
+async function showList(ctx: Ctx, deps: Deps): Promise<void> {
+  const reader = readerOf(ctx, deps)
   const {ability, today} = reader
   if (!canSome(ability, 'read', 'TortCase')) throw forbidden()
   const closed = queryOf(ctx).state === 'closed'
-  const torts = await tortsOf(parts.db, ability, closed ? 'closed' : 'open', today)
-  const page = tortsPage({torts, closed, agencies: await agenciesById(parts.db, ability)}, reader)
-  const [unit] = closed ? await ownAuditUnits(parts.db, ability, 'read', 'TortCase') : []
-  show(ctx, parts, 'list', unit ? await sayingGap(page, parts.db, {unitId: unit.id}, reader.t) : page)
+  const torts = await tortsOf(deps.db, ability, closed ? 'closed' : 'open', today)
+  const page = tortsPage({torts, closed, agencies: await agenciesById(deps.db, ability)}, reader)
+  const [unit] = closed ? await ownAuditUnits(deps.db, ability, 'read', 'TortCase') : []
+  show(ctx, deps, 'list', unit ? await sayingGap(page, deps.db, {unitId: unit.id}, reader.t) : page)
 }
 
 /** The trail knows a case by its own id. */
-async function leadToCase(ctx: Ctx, parts: Parts): Promise<void> {
-  const row = await cases.one(parts.db, ctx.state.caller.ability, String(ctx.params.id))
+async function leadToCase(ctx: Ctx, deps: Deps): Promise<void> {
+  const row = await cases.one(deps.db, ctx.state.caller.ability, String(ctx.params.id))
   if (!row) throw notFound()
   ctx.status = 303
   ctx.redirect(tortAddress(row.findingId))
 }
 
-async function showCase(ctx: Ctx, parts: Parts): Promise<void> {
-  const read = await readTort(ctx, parts)
-  const reader = readerOf(ctx, parts)
+async function showCase(ctx: Ctx, deps: Deps): Promise<void> {
+  const read = await readTort(ctx, deps)
+  const reader = readerOf(ctx, deps)
   const {row, steps} = read
   const auditorId = row?.auditorId ?? ''
-  await noteViewed(ctx, parts, read)
+  await noteViewed(ctx, deps, read)
   const beside = {
-    limits: await limitsOn(parts.db, reader.today),
-    auditorName: (await auditorNames(parts.db, [auditorId])).get(auditorId) ?? null,
+    limits: await limitsOn(deps.db, reader.today),
+    auditorName: (await auditorNames(deps.db, [auditorId])).get(auditorId) ?? null,
     files: await filesForMany(
-      parts,
+      deps,
       stepFiles,
       steps.map(({id}) => id),
       reader.t,
     ),
     history: row
-      ? await timelineFor(parts, ctx.state.caller, 'TortCase', row.id, reader.lang, 5)
+      ? await timelineFor(deps, ctx.state.caller, 'TortCase', row.id, reader.lang, 5)
       : {events: [], all: null},
   }
-  show(ctx, parts, 'audit/tort/show', tortPage(read, beside, reader))
+  show(ctx, deps, 'audit/tort/show', tortPage(read, beside, reader))
 }
 
-async function showNewStep(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+async function showNewStep(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   const kind = kindOf(ctx)
   // who was second to begin a case is not in charge of it, and still gets back what he typed
-  const read = given.values === null ? await toChange(ctx, parts, 'keep') : await readTort(ctx, parts)
+  const read = given.values === null ? await toChange(ctx, deps, 'keep') : await readTort(ctx, deps)
   const taken = counting(read.steps)
   if (given.values === null) {
     if (!possibleSteps(read.finding, taken).includes(kind)) throw conflict('tort.problem.notNow')
     const early = kind === 'closed' && nextStage(read.finding, taken) !== 'closing'
     if (early && !can(ctx.state.caller.ability, 'settle', 'TortCase', read.of))
       throw forbidden('tort.problem.endsEarly')
-    if (kind === 'order') await noteViewed(ctx, parts, read)
+    if (kind === 'order') await noteViewed(ctx, deps, read)
   }
-  show(ctx, parts, 'form', newStepPage(read, kind, given, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'form', newStepPage(read, kind, given, wordsFor(ctx)), given.status)
 }
 
-async function showCorrection(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const read = await toChange(ctx, parts, 'keep')
+async function showCorrection(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const read = await toChange(ctx, deps, 'keep')
   const step = (given.values === null ? counting(read.steps) : read.steps).find(({id}) => id === ctx.params.step)
   if (!step) throw notFound()
-  await noteViewed(ctx, parts, {...read, steps: [step]})
-  show(ctx, parts, 'form', stepCorrectionPage(read, step, given, wordsFor(ctx)), given.status)
+  await noteViewed(ctx, deps, {...read, steps: [step]})
+  show(ctx, deps, 'form', stepCorrectionPage(read, step, given, wordsFor(ctx)), given.status)
 }
 
-async function showHandover(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const read = await toChange(ctx, parts, 'settle')
-  const auditors = (await visibleAuditors(parts.db, ctx.state.caller.ability))
+async function showHandover(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const read = await toChange(ctx, deps, 'settle')
+  const auditors = (await visibleAuditors(deps.db, ctx.state.caller.ability))
     .filter(({unitId}) => unitId === read.of.unitId)
     .map((auditor) => ({value: auditor.id, label: fullName(auditor)}))
-  show(ctx, parts, 'form', handoverPage(read, auditors, given, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'form', handoverPage(read, auditors, given, wordsFor(ctx)), given.status)
 }

@@ -1,4 +1,4 @@
-import {inWork, type Parts, type Translate} from '#core'
+import {type Deps, inWork, type Translate} from '#core'
 import {fiscalYearOf} from '#thai'
 import {
   type Ctx,
@@ -27,22 +27,22 @@ export const dutiesAddress = `${universeAddress}/duties`
  * Adds several duties of the Provincial Office in one step. Register before the routes of a single item, whose `:id`
  * would match this address too.
  */
-export function officeDutyRoutes(router: Routes, parts: Parts): void {
+export function officeDutyRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: dutiesAddress,
-    show: (ctx, given) => showForm(ctx, parts, given),
-    submit: (ctx) => submit(ctx, parts),
+    show: (ctx, given) => showForm(ctx, deps, given),
+    submit: (ctx) => submit(ctx, deps),
   })
 }
 
-async function showForm(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const {db} = parts
+async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const {db} = deps
   const {ability} = ctx.state.caller
   const t = wordsFor(ctx)
   const asks = {...(ctx.query as Record<string, string>), ...ctx.state.body} as Record<string, string>
-  const {year} = readUniverseFilter(asks, fiscalYearOf(parts.clock.today()))
+  const {year} = readUniverseFilter(asks, fiscalYearOf(deps.clock.today()))
   const unit = await ownAuditUnit(db, ability, 'draft', 'Auditable')
-  await assertYearOpen(parts, {unitId: unit.id, fiscalYear: year}, given)
+  await assertYearOpen(deps, {unitId: unit.id, fiscalYear: year}, given)
   const groups = officeDuties(await agencies(db, ability), await auditablesOfYear(db, unit.id, year))
   const back = `${universeAddress}?year=${year}`
   const place = {
@@ -55,7 +55,7 @@ async function showForm(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
     hidden: [{name: 'year', value: String(year)}],
   }
   const fields = groups.map((group) => fieldOf(group, t))
-  show(ctx, parts, 'form', formPage(place, fields, given, t), given.status)
+  show(ctx, deps, 'form', formPage(place, fields, given, t), given.status)
 }
 
 /** The duties of one group, to be ticked. Those that are in the universe already are ticked and fixed. */
@@ -72,11 +72,11 @@ const fieldOf = ({key, agency, duties}: DutyGroup, t: Translate): FieldDefinitio
   })),
 })
 
-async function submit(ctx: Ctx, parts: Parts): Promise<Done> {
-  const unit = await ownAuditUnit(parts.db, ctx.state.caller.ability, 'draft', 'Auditable')
+async function submit(ctx: Ctx, deps: Deps): Promise<Done> {
+  const unit = await ownAuditUnit(deps.db, ctx.state.caller.ability, 'draft', 'Auditable')
   const {body} = ctx.state
   let count = 0
-  const location = await inWork(parts, callerOf(ctx), async (work) => {
+  const location = await inWork(deps, callerOf(ctx), async (work) => {
     const {year} = readForm(yearForm, body)
     count = await addOfficeDuties(work, unit.id, year, new Set(Object.values(body).flat()))
     return addressWith(universeAddress, [

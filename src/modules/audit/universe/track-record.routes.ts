@@ -1,4 +1,4 @@
-import {can, type Parts} from '#core'
+import {can, type Deps} from '#core'
 import {forbidden} from '#lib'
 import {type Ctx, changing, formRoute, type Given, type Routes, show, wordsFor} from '#web'
 import {auditableOf} from './auditable.routes.ts'
@@ -9,24 +9,24 @@ import {auditsAt, readTrackRecords, tiesOf} from './track-record.store.ts'
 
 const change = changing(auditableOf, auditableAddress)
 
-export function trackRecordRoutes(router: Routes, parts: Parts): void {
+export function trackRecordRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${universeAddress}/:id/audits`,
-    show: (ctx, given) => showTies(ctx, parts, given),
+    show: (ctx, given) => showTies(ctx, deps, given),
     submit: (ctx) => {
       const {engagements = [], was = []} = ctx.state.body
       const given = {engagements: [engagements].flat(), was: [was].flat()}
-      return change(ctx, parts, 'audit.said.edited', (work, id) => tieAudits(work, id, given))
+      return change(ctx, deps, 'audit.said.edited', (work, id) => tieAudits(work, id, given))
     },
   })
 }
 
-async function showTies(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const {db} = parts
-  const thing = await auditableOf(ctx, parts)
+async function showTies(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const {db} = deps
+  const thing = await auditableOf(ctx, deps)
   if (!can(ctx.state.caller.ability, 'draft', 'Auditable', thing)) throw forbidden()
   const tied = (await tiesOf(db, thing)).map(({engagementId}) => engagementId)
   const counted = (await readTrackRecords(db, thing.unitId))(thing).audits.map(({id}) => id)
   const offered = (await auditsAt(db, thing, tied)).filter(({id}) => tied.includes(id) || !counted.includes(id))
-  show(ctx, parts, 'form', tieForm({thing, offered, tied}, given, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'form', tieForm({thing, offered, tied}, given, wordsFor(ctx)), given.status)
 }

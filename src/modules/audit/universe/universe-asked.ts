@@ -1,4 +1,4 @@
-import {canSome, type Parts} from '#core'
+import {canSome, type Deps} from '#core'
 import {notFound} from '#lib'
 import {fiscalYearOf} from '#thai'
 import {type Ctx, queryOf} from '#web'
@@ -9,12 +9,12 @@ import {readUniverseFilter} from './auditable.ts'
 import {asked} from './auditable-list.store.ts'
 
 /** What a request for a list of the universe asks for, and the unit's planning basis for the year. */
-export async function universeAsked(ctx: Ctx, parts: Parts) {
+export async function universeAsked(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'Auditable')) throw notFound()
-  const unit = await ownAuditUnit(parts.db, ability, 'read', 'Auditable')
+  const unit = await ownAuditUnit(deps.db, ability, 'read', 'Auditable')
   const query = queryOf(ctx)
-  const filter = readUniverseFilter(query, fiscalYearOf(parts.clock.today()))
-  const {years, basis} = await planningYears(parts.db, unit.id, filter.year)
+  const filter = readUniverseFilter(query, fiscalYearOf(deps.clock.today()))
+  const {years, basis} = await planningYears(deps.db, unit.id, filter.year)
   return {unit, query, filter, years, basis, asks: asked(filter, unit.id, boundsOf(basis))}
 }

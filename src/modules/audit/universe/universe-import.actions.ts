@@ -1,4 +1,4 @@
-import type {Caller, Parts, Work} from '#core'
+import type {Caller, Deps, Work} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
 import type {Table} from '#lib/tables'
 import {directoryFor, unitsFor, unitWords} from '#modules/personnel'
@@ -41,7 +41,7 @@ export const countRows = (rows: readonly UniverseRow[]) => ({
 const mostBytes = 12 * 1024 * 1024
 
 /** @throws Refusal forbidden */
-export async function universeIntake({db}: Parts, {ability}: Caller, {year}: About): Promise<Intake> {
+export async function universeIntake({db}: Deps, {ability}: Caller, {year}: About): Promise<Intake> {
   const {id: unitId} = await ownAuditUnit(db, ability, 'draft', 'Auditable')
   const units = unitsFor((await directoryFor(db, ability)).values(), () => true)
   return {

@@ -1,4 +1,4 @@
-import {can, canSome, inWork, type Parts} from '#core'
+import {can, canSome, type Deps, inWork} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {writeWorkbook} from '#lib/sheets'
 import {readingPanel, receiveTable, saidAt, sentOf, tableField, versionSeen} from '#services/imports'
@@ -31,23 +31,23 @@ const one = `${universeAddress}/imports/:import`
  * Imports a workbook into the universe: upload, preview, apply. Register before the routes of a single item, whose
  * `:id` would match these addresses too.
  */
-export function universeImportRoutes(router: Routes, parts: Parts): void {
+export function universeImportRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: address,
-    show: (ctx, given) => showUpload(ctx, parts, given),
-    submit: (ctx) => submitUpload(ctx, parts),
+    show: (ctx, given) => showUpload(ctx, deps, given),
+    submit: (ctx) => submitUpload(ctx, deps),
   })
   router.get(`${universeAddress}/import/example.xlsx`, (ctx) => sendExample(ctx as Ctx))
-  router.get(one, (ctx) => showPreview(ctx as Ctx, parts))
-  actionRoute(router, `${one}/application`, (ctx) => submitApplication(ctx, parts))
-  actionRoute(router, `${one}/removal`, (ctx) => submitRemoval(ctx, parts))
+  router.get(one, (ctx) => showPreview(ctx as Ctx, deps))
+  actionRoute(router, `${one}/application`, (ctx) => submitApplication(ctx, deps))
+  actionRoute(router, `${one}/removal`, (ctx) => submitRemoval(ctx, deps))
 }
 
-async function showUpload(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+async function showUpload(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'draft', 'Auditable')) throw forbidden()
   const asks = {...(ctx.query as Record<string, string>), ...ctx.state.body} as Record<string, string>
-  const {year} = readUniverseFilter(asks, fiscalYearOf(parts.clock.today()))
+  const {year} = readUniverseFilter(asks, fiscalYearOf(deps.clock.today()))
   const t = wordsFor(ctx)
   const back = `${universeAddress}?year=${year}`
   const page = formPage(
@@ -64,12 +64,12 @@ async function showUpload(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
     given,
     t,
   )
-  show(ctx, parts, 'audit/universe/upload', {...page, example: `${address}/example.xlsx`}, given.status)
+  show(ctx, deps, 'audit/universe/upload', {...page, example: `${address}/example.xlsx`}, given.status)
 }
 
-async function submitUpload(ctx: Ctx, parts: Parts): Promise<Done> {
-  await ownAuditUnit(parts.db, ctx.state.caller.ability, 'draft', 'Auditable')
-  return receiveTable(ctx, parts, 'universe', {year: String(readForm(yearForm, ctx.state.body).year)})
+async function submitUpload(ctx: Ctx, deps: Deps): Promise<Done> {
+  await ownAuditUnit(deps.db, ctx.state.caller.ability, 'draft', 'Auditable')
+  return receiveTable(ctx, deps, 'universe', {year: String(readForm(yearForm, ctx.state.body).year)})
 }
 
 async function sendExample(ctx: Ctx): Promise<void> {
@@ -83,17 +83,17 @@ async function sendExample(ctx: Ctx): Promise<void> {
   ctx.body = Buffer.from(bytes)
 }
 
-async function importOf(ctx: Ctx, parts: Parts): Promise<UniverseImportTable> {
+async function importOf(ctx: Ctx, deps: Deps): Promise<UniverseImportTable> {
   const id = String(ctx.params.import)
-  const row = idPattern.test(id) ? await visibleUniverseImport(parts.db, ctx.state.caller.ability, id) : undefined
+  const row = idPattern.test(id) ? await visibleUniverseImport(deps.db, ctx.state.caller.ability, id) : undefined
   if (!row) throw notFound()
   return row
 }
 
 const shownRows = 500
 
-async function showPreview(ctx: Ctx, parts: Parts): Promise<void> {
-  const row = await importOf(ctx, parts)
+async function showPreview(ctx: Ctx, deps: Deps): Promise<void> {
+  const row = await importOf(ctx, deps)
   const t = wordsFor(ctx)
   const rows = rowsOf(row)
   const counts = countRows(rows)
@@ -102,7 +102,7 @@ async function showPreview(ctx: Ctx, parts: Parts): Promise<void> {
   const open = row.state === 'read' && can(ctx.state.caller.ability, 'draft', 'Auditable', row)
   const here = `${universeAddress}/imports/${row.id}`
   const back = `${universeAddress}?year=${row.fiscalYear}`
-  show(ctx, parts, 'audit/universe/preview', {
+  show(ctx, deps, 'audit/universe/preview', {
     title: t('audit.import.previewTitle', {file: row.fileName}),
     crumbs: [
       {label: t('audit.universe.title'), href: back},
@@ -112,7 +112,7 @@ async function showPreview(ctx: Ctx, parts: Parts): Promise<void> {
       ...counts,
       year: row.fiscalYear,
     }),
-    reading: readingPanel(ctx, await sentOf(parts, row.id), open),
+    reading: readingPanel(ctx, await sentOf(deps, row.id), open),
     apply:
       open && counts.new > 0
         ? confirmButton(
@@ -154,10 +154,10 @@ async function showPreview(ctx: Ctx, parts: Parts): Promise<void> {
   })
 }
 
-async function submitApplication(ctx: Ctx, parts: Parts): Promise<Done> {
-  const {id} = await importOf(ctx, parts)
+async function submitApplication(ctx: Ctx, deps: Deps): Promise<Done> {
+  const {id} = await importOf(ctx, deps)
   let count = 0
-  const location = await inWork(parts, callerOf(ctx), async (work) => {
+  const location = await inWork(deps, callerOf(ctx), async (work) => {
     const done = await applyImport(work, id, versionSeen(ctx.state.body))
     count = done.count
     return `${universeAddress}?year=${done.year}`
@@ -165,10 +165,10 @@ async function submitApplication(ctx: Ctx, parts: Parts): Promise<Done> {
   return {location, said: {key: 'audit.said.imported', values: {count}}}
 }
 
-async function submitRemoval(ctx: Ctx, parts: Parts): Promise<Done> {
-  const {id} = await importOf(ctx, parts)
+async function submitRemoval(ctx: Ctx, deps: Deps): Promise<Done> {
+  const {id} = await importOf(ctx, deps)
   const location = await inWork(
-    parts,
+    deps,
     callerOf(ctx),
     async (work) => `${universeAddress}?year=${await discardImport(work, id)}`,
   )

@@ -1,4 +1,4 @@
-import {inWork, type Parts, type Work} from '#core'
+import {type Deps, inWork, type Work} from '#core'
 import {conflict, idPattern, notFound} from '#lib'
 import {filesFor} from '#services/files'
 import {timelineFor} from '#services/history'
@@ -25,32 +25,32 @@ import {tiedMembers} from './tied-members.ts'
 const items = `${meetingAddress(':id')}/items`
 const one = `${items}/:item`
 
-export function agendaRoutes(router: Routes, parts: Parts): void {
+export function agendaRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${items}/new`,
     action: items,
-    show: (ctx, given) => showNew(ctx, parts, given),
-    submit: (ctx) => submitNew(ctx, parts),
+    show: (ctx, given) => showNew(ctx, deps, given),
+    submit: (ctx) => submitNew(ctx, deps),
   })
-  router.get(one, (ctx) => showItem(ctx as Ctx, parts))
+  router.get(one, (ctx) => showItem(ctx as Ctx, deps))
   formRoute(router, {
     path: `${one}/edit`,
     show: async (ctx, given) => {
-      const {row, item} = await keptItemOf(ctx, parts, given)
-      const parties = await partiesOf(parts.db, [item.id])
-      const page = itemFormPage({row, item, parties, part: ''}, given, meetingReader(ctx, parts))
-      show(ctx, parts, 'form', page, given.status)
+      const {row, item} = await keptItemOf(ctx, deps, given)
+      const parties = await partiesOf(deps.db, [item.id])
+      const page = itemFormPage({row, item, parties, part: ''}, given, meetingReader(ctx, deps))
+      show(ctx, deps, 'form', page, given.status)
     },
     submit: async (ctx) => {
-      const done = await changeOfItem(ctx, parts, 'agenda.said.changed', (work, id, item) =>
+      const done = await changeOfItem(ctx, deps, 'agenda.said.changed', (work, id, item) =>
         changeItem(work, id, item, readForm(itemForm, ctx.state.body)),
       )
-      return unlessConcerned(ctx, parts, done)
+      return unlessConcerned(ctx, deps, done)
     },
   })
   actionRoute(router, `${one}/place`, async (ctx) => {
-    const {id} = await meetingOf(ctx, parts)
-    const location = await inWork(parts, callerOf(ctx), async (work) => {
+    const {id} = await meetingOf(ctx, deps)
+    const location = await inWork(deps, callerOf(ctx), async (work) => {
       await moveItem(work, id, String(ctx.params.item), readForm(moveForm, ctx.state.body).to)
       return meetingAddress(id)
     })
@@ -59,11 +59,11 @@ export function agendaRoutes(router: Routes, parts: Parts): void {
   formRoute(router, {
     path: `${one}/withdrawal`,
     show: async (ctx, given) => {
-      const place = await keptItemOf(ctx, parts, given)
-      show(ctx, parts, 'form', withdrawalFormPage(place, given, meetingReader(ctx, parts)), given.status)
+      const place = await keptItemOf(ctx, deps, given)
+      show(ctx, deps, 'form', withdrawalFormPage(place, given, meetingReader(ctx, deps)), given.status)
     },
     submit: async (ctx) => {
-      const done = await changeOfItem(ctx, parts, 'agenda.said.withdrawn', (work, id, item) =>
+      const done = await changeOfItem(ctx, deps, 'agenda.said.withdrawn', (work, id, item) =>
         withdrawItem(work, id, item, readForm(reasonForm, ctx.state.body)),
       )
       return {...done, location: meetingAddress(String(ctx.params.id))}
@@ -72,14 +72,14 @@ export function agendaRoutes(router: Routes, parts: Parts): void {
   formRoute(router, {
     path: `${one}/papers`,
     show: async (ctx, given) => {
-      const place = await keptItemOf(ctx, parts, null)
-      show(ctx, parts, 'form', papersFormPage(place, given, meetingReader(ctx, parts)), given.status)
+      const place = await keptItemOf(ctx, deps, null)
+      show(ctx, deps, 'form', papersFormPage(place, given, meetingReader(ctx, deps)), given.status)
     },
     submit: (ctx) =>
-      changeOfItem(ctx, parts, 'agenda.said.papers', (work, id, item) =>
+      changeOfItem(ctx, deps, 'agenda.said.papers', (work, id, item) =>
         addPapers(
           work,
-          parts.keys,
+          deps.keys,
           id,
           item,
           ctx.state.uploads.filter((upload) => upload.field === 'files'),
@@ -87,9 +87,9 @@ export function agendaRoutes(router: Routes, parts: Parts): void {
       ),
   })
   actionRoute(router, `${one}/papers/:file/removal`, async (ctx) => {
-    const {item} = await keptItemOf(ctx, parts, null)
-    const files = await filesFor(parts, itemSubject, item.id, meetingReader(ctx, parts).t)
-    return changeOfItem(ctx, parts, 'agenda.said.paperRemoved', (work, meetingId, id) =>
+    const {item} = await keptItemOf(ctx, deps, null)
+    const files = await filesFor(deps, itemSubject, item.id, meetingReader(ctx, deps).t)
+    return changeOfItem(ctx, deps, 'agenda.said.paperRemoved', (work, meetingId, id) =>
       removePaper(work, {meetingId, id, file: String(ctx.params.file)}, files),
     )
   })
@@ -98,13 +98,13 @@ export function agendaRoutes(router: Routes, parts: Parts): void {
 /** Changes the item of the address and leads back to its page. */
 export async function changeOfItem(
   ctx: Ctx,
-  parts: Parts,
+  deps: Deps,
   said: string,
   act: (work: Work, id: string, item: string) => Promise<unknown>,
 ): Promise<Done> {
-  const {id} = await meetingOf(ctx, parts)
+  const {id} = await meetingOf(ctx, deps)
   const item = String(ctx.params.item)
-  const location = await inWork(parts, callerOf(ctx), async (work) => {
+  const location = await inWork(deps, callerOf(ctx), async (work) => {
     await act(work, id, item)
     return itemAddress({id: item, meetingId: id})
   })
@@ -112,18 +112,18 @@ export async function changeOfItem(
 }
 
 /** A secretary who enters himself as concerned loses the item at once. He is told so and led to the meeting instead. */
-export async function unlessConcerned(ctx: Ctx, parts: Parts, done: Done): Promise<Done> {
+export async function unlessConcerned(ctx: Ctx, deps: Deps, done: Done): Promise<Done> {
   const [meetingId = '', id = ''] = done.location.slice(meetingAddress('').length).split('/items/')
-  const ability = await parts.abilityOf(ctx.state.caller.actor)
-  if (await visibleItem(parts.db, ability, meetingId, id)) return done
+  const ability = await deps.abilityOf(ctx.state.caller.actor)
+  if (await visibleItem(deps.db, ability, meetingId, id)) return done
   return {...done, location: meetingAddress(meetingId), said: {key: 'agenda.said.concernsYou'}}
 }
 
 /** The item of the address, if the reader may see it. */
-export async function itemOf(ctx: Ctx, parts: Parts) {
-  const row = await meetingOf(ctx, parts)
+export async function itemOf(ctx: Ctx, deps: Deps) {
+  const row = await meetingOf(ctx, deps)
   const {item: id = ''} = ctx.params
-  const item = idPattern.test(id) ? await visibleItem(parts.db, ctx.state.caller.ability, row.id, id) : undefined
+  const item = idPattern.test(id) ? await visibleItem(deps.db, ctx.state.caller.ability, row.id, id) : undefined
   if (!item) throw notFound()
   return {row, item}
 }
@@ -131,59 +131,59 @@ export async function itemOf(ctx: Ctx, parts: Parts) {
 /**
  * The same for whoever keeps it. @throws Refusal conflict when the form is first shown for an item already dealt with
  */
-async function keptItemOf(ctx: Ctx, parts: Parts, given: Given | null) {
-  await keptMeetingOf(ctx, parts)
-  const {row, item} = await itemOf(ctx, parts)
+async function keptItemOf(ctx: Ctx, deps: Deps, given: Given | null) {
+  await keptMeetingOf(ctx, deps)
+  const {row, item} = await itemOf(ctx, deps)
   if (given && isFirstShown(given) && item.state !== 'waiting') throw conflict('agenda.problem.dealtWith')
-  return {row, item, number: itemNumbers(await itemPlaces(parts.db, row.id)).get(item.id) ?? ''}
+  return {row, item, number: itemNumbers(await itemPlaces(deps.db, row.id)).get(item.id) ?? ''}
 }
 
-async function showNew(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const row = await keptMeetingOf(ctx, parts)
+async function showNew(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const row = await keptMeetingOf(ctx, deps)
   const part = agendaParts.find((each) => each === ctx.query.part) ?? '4'
   const fromRoom = (given.values?.from ?? ctx.query.from) === 'room'
-  const page = itemFormPage({row, item: null, parties: [], part, fromRoom}, given, meetingReader(ctx, parts))
-  show(ctx, parts, 'form', page, given.status)
+  const page = itemFormPage({row, item: null, parties: [], part, fromRoom}, given, meetingReader(ctx, deps))
+  show(ctx, deps, 'form', page, given.status)
 }
 
-async function submitNew(ctx: Ctx, parts: Parts): Promise<Done> {
-  const {id} = await keptMeetingOf(ctx, parts)
-  const location = await inWork(parts, callerOf(ctx), async (work) =>
+async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
+  const {id} = await keptMeetingOf(ctx, deps)
+  const location = await inWork(deps, callerOf(ctx), async (work) =>
     itemAddress({id: await addItem(work, id, readForm(itemForm, ctx.state.body)), meetingId: id}),
   )
-  const done = await unlessConcerned(ctx, parts, {location, said: {key: 'agenda.said.added'}, created: true})
+  const done = await unlessConcerned(ctx, deps, {location, said: {key: 'agenda.said.added'}, created: true})
   return ctx.state.body.from === 'room' ? {...done, location: roomAddress(id)} : done
 }
 
-async function showItem(ctx: Ctx, parts: Parts): Promise<void> {
+async function showItem(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller, lang} = ctx.state
-  const {row, item} = await itemOf(ctx, parts)
-  const reader = meetingReader(ctx, parts)
-  const sitting = await readSitting(parts, row, reader)
+  const {row, item} = await itemOf(ctx, deps)
+  const reader = meetingReader(ctx, deps)
+  const sitting = await readSitting(deps, row, reader)
   const resolution = sitting.resolutions.find(({itemId}) => itemId === item.id)
-  const parties = await partiesOf(parts.db, [item.id])
-  const keepers = await keeperRecusalsOf(parts.db, [item.id])
+  const parties = await partiesOf(deps.db, [item.id])
+  const keepers = await keeperRecusalsOf(deps.db, [item.id])
   const officials = (rows: readonly {officialId: string | null}[]) => rows.flatMap(({officialId}) => officialId ?? [])
-  const [before] = item.carriedFrom ? await carriedFrom(parts.db, caller.ability, [item.carriedFrom]) : []
+  const [before] = item.carriedFrom ? await carriedFrom(deps.db, caller.ability, [item.carriedFrom]) : []
   const note =
-    reader.accountId === null || caller.actor.token ? undefined : await ownNote(parts.db, item.id, reader.accountId)
+    reader.accountId === null || caller.actor.token ? undefined : await ownNote(deps.db, item.id, reader.accountId)
   const read = {
     sitting,
     item,
     keepers,
-    note: note ? (readableNote(parts.keys, note) ?? reader.t('agenda.note.lost')) : null,
-    papers: await filesFor(parts, itemSubject, item.id, reader.t),
+    note: note ? (readableNote(deps.keys, note) ?? reader.t('agenda.note.lost')) : null,
+    papers: await filesFor(deps, itemSubject, item.id, reader.t),
     parties,
-    copies: await copiesOf(parts.db, item.id),
-    leaders: await leadersOf(parts.db, officials(sitting.seats), officials(parties)),
+    copies: await copiesOf(deps.db, item.id),
+    leaders: await leadersOf(deps.db, officials(sitting.seats), officials(parties)),
     from: before ? {...before, href: itemAddress(before)} : null,
-    ballots: resolution ? await ballotsOf(parts.db, resolution.id) : [],
-    confirmed: (await visibleMinutes(parts.db, caller.ability, row.id))?.state === 'confirmed',
-    tasks: resolution ? await tasksOf(parts.db, resolution.id) : [],
-    brought: await panelsOf(parts, caller, {subject: itemSubject, id: item.id}, lang),
-    panels: resolution ? await panelsOf(parts, caller, {subject: resolutionSubject, id: resolution.id}, lang) : [],
-    history: await timelineFor(parts, caller, itemSubject, item.id, lang),
+    ballots: resolution ? await ballotsOf(deps.db, resolution.id) : [],
+    confirmed: (await visibleMinutes(deps.db, caller.ability, row.id))?.state === 'confirmed',
+    tasks: resolution ? await tasksOf(deps.db, resolution.id) : [],
+    brought: await panelsOf(deps, caller, {subject: itemSubject, id: item.id}, lang),
+    panels: resolution ? await panelsOf(deps, caller, {subject: resolutionSubject, id: resolution.id}, lang) : [],
+    history: await timelineFor(deps, caller, itemSubject, item.id, lang),
   }
-  const tied = await tiedMembers(parts, sitting, item, reader)
-  show(ctx, parts, 'committee/agenda/show', {...itemPage(read, reader), tied})
+  const tied = await tiedMembers(deps, sitting, item, reader)
+  show(ctx, deps, 'committee/agenda/show', {...itemPage(read, reader), tied})
 }

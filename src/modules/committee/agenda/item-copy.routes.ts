@@ -1,4 +1,4 @@
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {conflict} from '#lib'
 import {showDocument} from '#services/documents'
 import {type Ctx, formRoute, type Routes, show} from '#web'
@@ -18,47 +18,47 @@ import {recusalsOf} from './recusal.store.ts'
 
 const path = copiesAddress({meetingId: ':id', id: ':item'})
 
-export function copyRoutes(router: Routes, parts: Parts): void {
+export function copyRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path,
     show: async (ctx, given) => {
-      const {row, item, copies} = await copiesFor(ctx, parts)
+      const {row, item, copies} = await copiesFor(ctx, deps)
       if (isFirstShown(given) && isOver(row)) throw conflict('meeting.problem.over')
       if (isFirstShown(given) && item.secrecy === 'open') throw conflict('agenda.copy.notSecret')
-      const seats = await seatsOn(parts.db, row.committeeId, row.heldOn)
-      const may = withoutCopy(seats, copies, await recusalsOf(parts.db, [item.id]))
-      show(ctx, parts, 'form', givingPage({row, item}, may, given, meetingReader(ctx, parts)), given.status)
+      const seats = await seatsOn(deps.db, row.committeeId, row.heldOn)
+      const may = withoutCopy(seats, copies, await recusalsOf(deps.db, [item.id]))
+      show(ctx, deps, 'form', givingPage({row, item}, may, given, meetingReader(ctx, deps)), given.status)
     },
     submit: (ctx) =>
-      changeOfItem(ctx, parts, 'agenda.copy.saidGiven', (work, id, item) =>
+      changeOfItem(ctx, deps, 'agenda.copy.saidGiven', (work, id, item) =>
         giveCopies(work, id, item, readForm(givingForm, ctx.state.body)),
       ),
   })
   router.get(`${path}/print`, async (ctx) => {
-    const {row, item, copies} = await copiesFor(ctx as Ctx, parts)
+    const {row, item, copies} = await copiesFor(ctx as Ctx, deps)
     const out = copies.filter(({returnedOn}) => returnedOn === null)
     if (out.length === 0) throw conflict('agenda.copy.notGiven')
-    const number = itemNumbers(await itemPlaces(parts.db, row.id)).get(item.id) ?? ''
+    const number = itemNumbers(await itemPlaces(deps.db, row.id)).get(item.id) ?? ''
     const page = enclosureSheet({row, item, number, copies: out})
-    await showDocument(ctx as Ctx, parts, 'committee/agenda/enclosure', page)
+    await showDocument(ctx as Ctx, deps, 'committee/agenda/enclosure', page)
   })
   formRoute(router, {
     path: `${path}/returns`,
     show: async (ctx, given) => {
-      const {row, item, copies} = await copiesFor(ctx, parts)
+      const {row, item, copies} = await copiesFor(ctx, deps)
       const out = copies.filter(({returnedOn}) => returnedOn === null)
       if (isFirstShown(given) && out.length === 0) throw conflict('agenda.copy.notOut')
-      show(ctx, parts, 'form', returnPage({row, item}, out, given, meetingReader(ctx, parts)), given.status)
+      show(ctx, deps, 'form', returnPage({row, item}, out, given, meetingReader(ctx, deps)), given.status)
     },
     submit: (ctx) =>
-      changeOfItem(ctx, parts, 'agenda.copy.saidReturned', (work, id, item) =>
+      changeOfItem(ctx, deps, 'agenda.copy.saidReturned', (work, id, item) =>
         takeBackCopies(work, id, item, readForm(returnForm, ctx.state.body)),
       ),
   })
 }
 
-async function copiesFor(ctx: Ctx, parts: Parts) {
-  await keptMeetingOf(ctx, parts)
-  const {row, item} = await itemOf(ctx, parts)
-  return {row, item, copies: await copiesOf(parts.db, item.id)}
+async function copiesFor(ctx: Ctx, deps: Deps) {
+  await keptMeetingOf(ctx, deps)
+  const {row, item} = await itemOf(ctx, deps)
+  return {row, item, copies: await copiesOf(deps.db, item.id)}
 }

@@ -1,4 +1,4 @@
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {type Ctx, formPage, formRoute, type Given, type Routes, show} from '#web'
 import {readForm} from '#web/fields'
 import {meetingAddress} from '../meeting/meeting.ts'
@@ -9,21 +9,21 @@ import {writeNote} from './item-note.actions.ts'
 import {ownNote} from './item-note.store.ts'
 import {noteForm, readableNote} from './item-note.ts'
 
-export function noteRoutes(router: Routes, parts: Parts): void {
+export function noteRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${meetingAddress(':id')}/items/:item/note`,
-    show: (ctx, given) => showNote(ctx, parts, given),
+    show: (ctx, given) => showNote(ctx, deps, given),
     submit: (ctx) =>
-      changeOfItem(ctx, parts, 'agenda.note.said', (work, meetingId, itemId) =>
-        writeNote(work, parts.keys, {meetingId, itemId}, readForm(noteForm, ctx.state.body)),
+      changeOfItem(ctx, deps, 'agenda.note.said', (work, meetingId, itemId) =>
+        writeNote(work, deps.keys, {meetingId, itemId}, readForm(noteForm, ctx.state.body)),
       ),
   })
 }
 
-async function showNote(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const {row, item} = await itemOf(ctx, parts)
-  const {accountId, t} = meetingReader(ctx, parts)
-  const note = accountId === null ? undefined : await ownNote(parts.db, item.id, accountId)
+async function showNote(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const {row, item} = await itemOf(ctx, deps)
+  const {accountId, t} = meetingReader(ctx, deps)
+  const note = accountId === null ? undefined : await ownNote(deps.db, item.id, accountId)
   const address = itemAddress(item)
   const page = formPage(
     {
@@ -38,7 +38,7 @@ async function showNote(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
     [{name: 'text', kind: 'textarea', label: 'agenda.note.text', optional: true, max: 20_000, rows: 10}],
     given,
     t,
-    {text: (note && readableNote(parts.keys, note)) ?? ''},
+    {text: (note && readableNote(deps.keys, note)) ?? ''},
   )
-  show(ctx, parts, 'form', page, given.status)
+  show(ctx, deps, 'form', page, given.status)
 }

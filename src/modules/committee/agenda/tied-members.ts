@@ -1,5 +1,5 @@
 // Warns whoever keeps an item of members who have a private tie to it. Whether they must leave is for people to judge.
-import {type Ability, can, type Parts, type Translate} from '#core'
+import {type Ability, can, type Deps, type Translate} from '#core'
 import {tiedTo} from '#services/interests'
 import type {Sitting} from '../meeting/meeting-file.ts'
 import type {AgendaItemTable} from '../tables.ts'
@@ -9,12 +9,7 @@ import {itemSubject} from './agenda-item.ts'
 type Asker = {ability: Ability; accountId: string | null; t: Translate}
 
 /** A callout, or null. A member is told of himself alone; one whose recusal was dealt with is not named again. */
-export async function tiedMembers(
-  parts: Parts,
-  sitting: Sitting,
-  item: AgendaItemTable,
-  {ability, accountId, t}: Asker,
-) {
+export async function tiedMembers(deps: Deps, sitting: Sitting, item: AgendaItemTable, {ability, accountId, t}: Asker) {
   if (item.state !== 'waiting' && item.state !== 'open') return null
   const keeps = can(ability, 'keep', itemSubject, item)
   const seats = sitting.seats
@@ -23,8 +18,8 @@ export async function tiedMembers(
       ({id}) => !sitting.recusals.some((each) => each.itemId === item.id && each.memberId === id && !each.liftedAt),
     )
   if (seats.length === 0) return null
-  const names = (await partiesOf(parts.db, [item.id])).map(({name}) => name)
-  const tied = await tiedTo(parts, seats, {names, words: [item.title, item.background, item.proposal].join(' ')})
+  const names = (await partiesOf(deps.db, [item.id])).map(({name}) => name)
+  const tied = await tiedTo(deps, seats, {names, words: [item.title, item.background, item.proposal].join(' ')})
   const items = seats.filter(({id}) => tied.has(id)).map(({name}) => ({text: name, href: null}))
   return items.length > 0
     ? {tone: 'attention', title: t('interest.tied.members'), text: t('interest.tied.recuse'), items}

@@ -8,17 +8,17 @@ import {items} from './agenda-item.store.ts'
 import {carryPapers, sealPapers} from './follow-papers.ts'
 import {carriedAhead, secretItemIds} from './papers.store.ts'
 
-export const upgradePapers: JobRunner = async (parts, {caller, signal}) => {
-  await inWork(parts, caller, (work) => followSecretOrders(work, null))
-  for (const {id} of await secretItemIds(parts.db)) {
+export const upgradePapers: JobRunner = async (deps, {caller, signal}) => {
+  await inWork(deps, caller, (work) => followSecretOrders(work, null))
+  for (const {id} of await secretItemIds(deps.db)) {
     if (signal.aborted) return null
-    await inWork(parts, caller, async (work) => sealPapers(work, parts.keys, await items.locked(work, id, null)))
+    await inWork(deps, caller, async (work) => sealPapers(work, deps.keys, await items.locked(work, id, null)))
   }
-  for (const {id} of await carriedAhead(parts.db)) {
+  for (const {id} of await carriedAhead(deps.db)) {
     if (signal.aborted) return null
-    await inWork(parts, caller, async (work) => {
+    await inWork(deps, caller, async (work) => {
       const item = await items.locked(work, id, null)
-      if ((await carryPapers(work, parts.keys, item)) && item.toldOn !== null)
+      if ((await carryPapers(work, deps.keys, item)) && item.toldOn !== null)
         await tellChange(work, item, {kind: 'papers', titleBefore: item.title, titleAfter: item.title})
     })
   }

@@ -1,4 +1,4 @@
-import {can, canSome, inWork, type Parts} from '#core'
+import {can, canSome, type Deps, inWork} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {directoryFor, isGroup} from '#modules/personnel'
 import {timelineFor} from '#services/history'
@@ -26,42 +26,42 @@ import {committeeKinds} from './committee-kind.ts'
 import {committeesPage, type PageReader} from './committees.page.ts'
 import {readCommittees} from './read-committee.ts'
 
-export const readerOf = (ctx: Ctx, parts: Parts): PageReader => ({
+export const readerOf = (ctx: Ctx, deps: Deps): PageReader => ({
   ability: ctx.state.caller.ability,
   lang: ctx.state.lang,
-  today: parts.clock.today(),
+  today: deps.clock.today(),
   t: wordsFor(ctx),
 })
 
 const one = `${committeesAddress}/:id`
 const change = changing(committeeOf, committeeAddress, 'committee.said.')
 
-export function committeeRoutes(router: Routes, parts: Parts): void {
-  router.get(committeesAddress, (ctx) => showCommittees(ctx as Ctx, parts))
+export function committeeRoutes(router: Routes, deps: Deps): void {
+  router.get(committeesAddress, (ctx) => showCommittees(ctx as Ctx, deps))
   formRoute(router, {
     path: `${committeesAddress}/new`,
     action: committeesAddress,
-    show: (ctx, given) => showEstablishment(ctx, parts, given),
-    submit: (ctx) => submitEstablishment(ctx, parts),
+    show: (ctx, given) => showEstablishment(ctx, deps, given),
+    submit: (ctx) => submitEstablishment(ctx, deps),
   })
-  router.get(one, (ctx) => showCommittee(ctx as Ctx, parts))
+  router.get(one, (ctx) => showCommittee(ctx as Ctx, deps))
   formRoute(router, {
     path: `${one}/change`,
     show: async (ctx, given) => {
-      const page = changeForm(await committeeToKeep(ctx, parts), given, readerOf(ctx, parts))
-      show(ctx, parts, 'form', page, given.status)
+      const page = changeForm(await committeeToKeep(ctx, deps), given, readerOf(ctx, deps))
+      show(ctx, deps, 'form', page, given.status)
     },
     submit: (ctx) =>
-      change(ctx, parts, 'changed', (work, id) => changeCommittee(work, id, readForm(committeeChange, ctx.state.body))),
+      change(ctx, deps, 'changed', (work, id) => changeCommittee(work, id, readForm(committeeChange, ctx.state.body))),
   })
   formRoute(router, {
     path: `${one}/closure`,
     show: async (ctx, given) => {
-      const page = closureForm(await committeeToKeep(ctx, parts), given, readerOf(ctx, parts))
-      show(ctx, parts, 'form', page, given.status)
+      const page = closureForm(await committeeToKeep(ctx, deps), given, readerOf(ctx, deps))
+      show(ctx, deps, 'form', page, given.status)
     },
     submit: (ctx) =>
-      change(ctx, parts, 'closed', (work, id) => closeCommittee(work, id, readForm(committeeClosure, ctx.state.body))),
+      change(ctx, deps, 'closed', (work, id) => closeCommittee(work, id, readForm(committeeClosure, ctx.state.body))),
   })
 }
 
@@ -70,8 +70,8 @@ const told = 6
 
 const text = (value: unknown): string => (typeof value === 'string' ? value.trim().slice(0, 100) : '')
 
-async function showCommittees(ctx: Ctx, parts: Parts): Promise<void> {
-  const reader = readerOf(ctx, parts)
+async function showCommittees(ctx: Ctx, deps: Deps): Promise<void> {
+  const reader = readerOf(ctx, deps)
   if (!canSome(reader.ability, 'read', 'Committee')) throw forbidden()
   const {query} = ctx
   const filter = {
@@ -79,22 +79,22 @@ async function showCommittees(ctx: Ctx, parts: Parts): Promise<void> {
     closed: query.closed === 'yes',
     text: text(query.q),
   }
-  const rows = await visibleCommittees(parts.db, reader.ability, filter)
-  const read = await readCommittees(parts.db, rows, reader.today)
-  show(ctx, parts, 'committee/committee/index', committeesPage(read, filter, reader))
+  const rows = await visibleCommittees(deps.db, reader.ability, filter)
+  const read = await readCommittees(deps.db, rows, reader.today)
+  show(ctx, deps, 'committee/committee/index', committeesPage(read, filter, reader))
 }
 
 /** The committee of the address, if the reader may see it. */
-export async function committeeOf(ctx: Ctx, parts: Parts): Promise<CommitteeTable> {
+export async function committeeOf(ctx: Ctx, deps: Deps): Promise<CommitteeTable> {
   const {id = ''} = ctx.params
-  const row = idPattern.test(id) ? await committees.one(parts.db, ctx.state.caller.ability, id) : undefined
+  const row = idPattern.test(id) ? await committees.one(deps.db, ctx.state.caller.ability, id) : undefined
   if (!row) throw notFound()
   return row
 }
 
 /** The same, but only for readers who may change it. */
-export async function committeeToKeep(ctx: Ctx, parts: Parts): Promise<CommitteeTable> {
-  const row = await committeeOf(ctx, parts)
+export async function committeeToKeep(ctx: Ctx, deps: Deps): Promise<CommitteeTable> {
+  const row = await committeeOf(ctx, deps)
   if (!can(ctx.state.caller.ability, 'keep', 'Committee', row)) throw forbidden()
   return row
 }
@@ -107,35 +107,35 @@ function dayAsked(value: unknown, today: Day): DayAsked {
   return read.ok ? {day: read.day, typed, problem: null} : {day: today, typed, problem: read.problem}
 }
 
-async function showCommittee(ctx: Ctx, parts: Parts): Promise<void> {
-  const row = await committeeOf(ctx, parts)
+async function showCommittee(ctx: Ctx, deps: Deps): Promise<void> {
+  const row = await committeeOf(ctx, deps)
   const {caller, lang} = ctx.state
-  const reader = readerOf(ctx, parts)
+  const reader = readerOf(ctx, deps)
   const asked = dayAsked(ctx.query.on, reader.today)
-  const [read] = await readCommittees(parts.db, [row], asked.day)
+  const [read] = await readCommittees(deps.db, [row], asked.day)
   if (!read) throw notFound()
   const around = {
     asked,
-    office: (await directoryFor(parts.db, caller.ability)).get(row.unitId)?.label ?? null,
-    panels: await panelsOf(parts, caller, {subject: 'Committee', id: row.id}, lang),
-    history: await timelineFor(parts, caller, 'Committee', row.id, lang, told),
+    office: (await directoryFor(deps.db, caller.ability)).get(row.unitId)?.label ?? null,
+    panels: await panelsOf(deps, caller, {subject: 'Committee', id: row.id}, lang),
+    history: await timelineFor(deps, caller, 'Committee', row.id, lang, told),
   }
-  show(ctx, parts, 'committee/committee/show', committeePage(read, around, reader))
+  show(ctx, deps, 'committee/committee/show', committeePage(read, around, reader))
 }
 
-async function showEstablishment(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const reader = readerOf(ctx, parts)
+async function showEstablishment(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const reader = readerOf(ctx, deps)
   if (!canSome(reader.ability, 'keep', 'Committee')) throw forbidden()
-  const offices = [...(await directoryFor(parts.db, reader.ability)).values()]
+  const offices = [...(await directoryFor(deps.db, reader.ability)).values()]
     .filter((unit) => unit.closedOn === null && !isGroup(unit))
     .filter(({id}) => can(reader.ability, 'keep', 'Committee', {unitId: id}))
     .map(({id, label}) => ({value: id, label}))
-  show(ctx, parts, 'form', establishmentForm(offices, given, reader), given.status)
+  show(ctx, deps, 'form', establishmentForm(offices, given, reader), given.status)
 }
 
-async function submitEstablishment(ctx: Ctx, parts: Parts): Promise<Done> {
+async function submitEstablishment(ctx: Ctx, deps: Deps): Promise<Done> {
   if (!canSome(ctx.state.caller.ability, 'keep', 'Committee')) throw forbidden()
-  const location = await inWork(parts, callerOf(ctx), async (work) =>
+  const location = await inWork(deps, callerOf(ctx), async (work) =>
     committeeAddress(await establishCommittee(work, readForm(newCommittee, ctx.state.body))),
   )
   return {location, said: {key: 'committee.said.established'}, created: true}

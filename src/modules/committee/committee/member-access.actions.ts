@@ -60,12 +60,12 @@ async function readersOf(work: Work, committee: CommitteeTable): Promise<Map<str
   )
 }
 
-export const followSeats: JobRunner = async (parts, {caller, signal}) => {
-  const committees = await openCommittees(parts.db)
+export const followSeats: JobRunner = async (deps, {caller, signal}) => {
+  const committees = await openCommittees(deps.db)
   let changed = 0
   for (const committee of committees) {
     if (signal.aborted) return null
-    changed += await inWork(parts, caller, async (work) => {
+    changed += await inWork(deps, caller, async (work) => {
       const moved = await settleAccess(work, committee)
       const {id: committeeId, unitId} = committee
       if (moved.length > 0)

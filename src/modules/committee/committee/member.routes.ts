@@ -1,4 +1,4 @@
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {invalidField, notFound} from '#lib'
 import {postsFound} from '#modules/personnel'
 import {fullName} from '#thai'
@@ -19,54 +19,54 @@ const members = `${committeesAddress}/:id/members`
 const change = changing(committeeOf, committeeAddress, 'committee.said.')
 const offered = 20
 
-export function memberRoutes(router: Routes, parts: Parts): void {
+export function memberRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${members}/new`,
     action: members,
-    show: (ctx, given) => showNew(ctx, parts, given),
-    submit: (ctx) => submitNew(ctx, parts),
+    show: (ctx, given) => showNew(ctx, deps, given),
+    submit: (ctx) => submitNew(ctx, deps),
   })
   formRoute(router, {
     path: `${members}/:member/change`,
-    show: (ctx, given) => showChange(ctx, parts, given),
-    submit: (ctx) => submitChange(ctx, parts),
+    show: (ctx, given) => showChange(ctx, deps, given),
+    submit: (ctx) => submitChange(ctx, deps),
   })
   formRoute(router, {
     path: `${members}/:member/renewal`,
     show: async (ctx, given) => {
-      const {committee, seat} = await seatToKeep(ctx, parts)
-      show(ctx, parts, 'form', renewalForm(committee, seat, given, readerOf(ctx, parts)), given.status)
+      const {committee, seat} = await seatToKeep(ctx, deps)
+      show(ctx, deps, 'form', renewalForm(committee, seat, given, readerOf(ctx, deps)), given.status)
     },
     submit: (ctx) =>
-      change(ctx, parts, 'renewed', (work, id) =>
+      change(ctx, deps, 'renewed', (work, id) =>
         renewMember(work, id, String(ctx.params.member), readForm(termRenewal, ctx.state.body)),
       ),
   })
   formRoute(router, {
     path: `${members}/:member/end`,
     show: async (ctx, given) => {
-      const {committee, seat} = await seatToKeep(ctx, parts)
-      show(ctx, parts, 'form', endForm(committee, seat, given, readerOf(ctx, parts)), given.status)
+      const {committee, seat} = await seatToKeep(ctx, deps)
+      show(ctx, deps, 'form', endForm(committee, seat, given, readerOf(ctx, deps)), given.status)
     },
     submit: (ctx) =>
-      change(ctx, parts, 'ended', (work, id) =>
+      change(ctx, deps, 'ended', (work, id) =>
         endMember(work, id, String(ctx.params.member), readForm(memberEnd, ctx.state.body)),
       ),
   })
 }
 
-async function seatToKeep(ctx: Ctx, parts: Parts): Promise<{committee: CommitteeTable; seat: CommitteeMemberTable}> {
-  const committee = await committeeToKeep(ctx, parts)
-  const seat = (await seatsOf(parts.db, [committee.id])).find(({id}) => id === ctx.params.member)
+async function seatToKeep(ctx: Ctx, deps: Deps): Promise<{committee: CommitteeTable; seat: CommitteeMemberTable}> {
+  const committee = await committeeToKeep(ctx, deps)
+  const seat = (await seatsOf(deps.db, [committee.id])).find(({id}) => id === ctx.params.member)
   if (!seat) throw notFound()
   return {committee, seat}
 }
 
 const text = (value: unknown): string => (typeof value === 'string' ? value.trim().slice(0, 100) : '')
 
-async function showNew(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const committee = await committeeToKeep(ctx, parts)
-  const reader = readerOf(ctx, parts)
+async function showNew(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const committee = await committeeToKeep(ctx, deps)
+  const reader = readerOf(ctx, deps)
   const kind = kindOn(committee.kind, reader.today)
   const from = {...ctx.query, ...ctx.state.body}
   const asked = askedOf(from, kind)
@@ -75,44 +75,44 @@ async function showNew(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
     const capacity = kind.seats.find((seat) => seat.capacity === from.capacity)?.capacity ?? null
     return show(
       ctx,
-      parts,
+      deps,
       'committee/member/choose',
       chooseForm({committee, kind, capacity, replacesId}, reader),
       given.status,
     )
   }
-  const seats = await seatsOf(parts.db, [committee.id])
+  const seats = await seatsOf(deps.db, [committee.id])
   const followed = new Set(seats.flatMap(({replacesId}) => replacesId ?? []))
   const before = seats.filter(({id, capacity}) => capacity === asked.capacity && !followed.has(id))
   const q = text(from.q)
-  const form = {committee, kind, asked, q, found: await foundFor(ctx, parts, asked, q), before, replacesId}
-  show(ctx, parts, 'committee/member/form', memberForm(form, given, reader), given.status)
+  const form = {committee, kind, asked, q, found: await foundFor(ctx, deps, asked, q), before, replacesId}
+  show(ctx, deps, 'committee/member/form', memberForm(form, given, reader), given.status)
 }
 
 /** Officials or posts found by part of their name. The governor's post is always offered. */
-async function foundFor(ctx: Ctx, parts: Parts, {way}: Asked, q: string) {
+async function foundFor(ctx: Ctx, deps: Deps, {way}: Asked, q: string) {
   const {ability} = ctx.state.caller
   if (way === 'person') return []
   if (way === 'official') {
-    const rows = q === '' ? [] : await officialsToSeat(parts.db, ability, q, offered)
+    const rows = q === '' ? [] : await officialsToSeat(deps.db, ability, q, offered)
     return rows.map((row) => ({
       value: row.id,
       label: [fullName(row), row.positionTitle, row.unitName].filter(Boolean).join(' · '),
     }))
   }
-  const posts = q === '' ? [] : await postsFound(parts.db, ability, 'seat', q, offered)
+  const posts = q === '' ? [] : await postsFound(deps.db, ability, 'seat', q, offered)
   return [
-    {value: governorPost, label: readerOf(ctx, parts).t('committee.governor')},
+    {value: governorPost, label: readerOf(ctx, deps).t('committee.governor')},
     ...posts.map(({id, number, title, unitName}) => ({value: id, label: `${title} (${number}) · ${unitName}`})),
   ]
 }
 
-async function submitNew(ctx: Ctx, parts: Parts): Promise<Done> {
-  const committee = await committeeToKeep(ctx, parts)
-  const kind = kindOn(committee.kind, parts.clock.today())
+async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
+  const committee = await committeeToKeep(ctx, deps)
+  const kind = kindOn(committee.kind, deps.clock.today())
   const asked = askedOf(ctx.state.body, kind)
   if (!asked) throw invalidField('capacity', 'form.required')
-  return change(ctx, parts, 'named', (work, id) =>
+  return change(ctx, deps, 'named', (work, id) =>
     nameMember(work, id, asked, readForm(newMember(asked, kind), ctx.state.body)),
   )
 }
@@ -123,20 +123,20 @@ const askedBefore = ({capacity, officialId, positionId, office}: CommitteeMember
   way: officialId !== null ? 'official' : positionId !== null || office === 'governor' ? 'post' : 'person',
 })
 
-async function showChange(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const {committee, seat} = await seatToKeep(ctx, parts)
-  const reader = readerOf(ctx, parts)
+async function showChange(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const {committee, seat} = await seatToKeep(ctx, deps)
+  const reader = readerOf(ctx, deps)
   const asked = askedBefore(seat)
-  const account = asked.way === 'person' ? await accountNameOf(parts.db, seat.accountId) : null
+  const account = asked.way === 'person' ? await accountNameOf(deps.db, seat.accountId) : null
   const form = {committee, kind: kindOn(committee.kind, reader.today), asked, seat, account}
-  show(ctx, parts, 'form', memberChangeForm(form, given, reader), given.status)
+  show(ctx, deps, 'form', memberChangeForm(form, given, reader), given.status)
 }
 
-async function submitChange(ctx: Ctx, parts: Parts): Promise<Done> {
-  const {committee, seat} = await seatToKeep(ctx, parts)
+async function submitChange(ctx: Ctx, deps: Deps): Promise<Done> {
+  const {committee, seat} = await seatToKeep(ctx, deps)
   const asked = askedBefore(seat)
-  const schema = memberChange(asked, kindOn(committee.kind, parts.clock.today()))
-  return change(ctx, parts, 'memberChanged', (work, id) =>
+  const schema = memberChange(asked, kindOn(committee.kind, deps.clock.today()))
+  return change(ctx, deps, 'memberChanged', (work, id) =>
     changeMember(work, id, seat.id, {asked, given: readForm(schema, ctx.state.body)}),
   )
 }

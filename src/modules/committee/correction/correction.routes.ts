@@ -1,4 +1,4 @@
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {conflict} from '#lib'
 import {type Ctx, formRoute, type Routes, show} from '#web'
 import {readForm} from '#web/fields'
@@ -12,39 +12,39 @@ import {correctRecord, correctVote} from './correction.actions.ts'
 import {recordPage, voteCorrectionPage} from './correction.page.ts'
 import {recordAddress, recordForm, voteAddress, voteCorrection} from './correction.ts'
 
-export function correctionRoutes(router: Routes, parts: Parts): void {
+export function correctionRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: recordAddress(':id'),
     show: async (ctx, given) => {
-      const row = await keptMeetingOf(ctx, parts)
-      const reader = meetingReader(ctx, parts)
-      if (isFirstShown(given)) await assertOpen(ctx, parts, row)
-      show(ctx, parts, 'form', recordPage(await readSitting(parts, row, reader), given, reader), given.status)
+      const row = await keptMeetingOf(ctx, deps)
+      const reader = meetingReader(ctx, deps)
+      if (isFirstShown(given)) await assertOpen(ctx, deps, row)
+      show(ctx, deps, 'form', recordPage(await readSitting(deps, row, reader), given, reader), given.status)
     },
     submit: (ctx) =>
-      changeOfMeeting(ctx, parts, 'corrected', (work, id) =>
+      changeOfMeeting(ctx, deps, 'corrected', (work, id) =>
         correctRecord(work, id, readForm(recordForm, ctx.state.body)),
       ),
   })
   formRoute(router, {
     path: voteAddress({meetingId: ':id', id: ':item'}),
     show: async (ctx, given) => {
-      const read = await decidedItem(ctx, parts)
-      if (isFirstShown(given)) await assertOpen(ctx, parts, read.sitting.row)
-      const ballots = await ballotsOf(parts.db, read.resolution.id)
-      const page = voteCorrectionPage({...read, ballots}, given, meetingReader(ctx, parts))
-      show(ctx, parts, 'form', page, given.status)
+      const read = await decidedItem(ctx, deps)
+      if (isFirstShown(given)) await assertOpen(ctx, deps, read.sitting.row)
+      const ballots = await ballotsOf(deps.db, read.resolution.id)
+      const page = voteCorrectionPage({...read, ballots}, given, meetingReader(ctx, deps))
+      show(ctx, deps, 'form', page, given.status)
     },
     submit: (ctx) =>
-      changeOfItem(ctx, parts, 'correction.vote.said', (work, id, item) =>
+      changeOfItem(ctx, deps, 'correction.vote.said', (work, id, item) =>
         correctVote(work, id, item, readForm(voteCorrection, ctx.state.body)),
       ),
   })
 }
 
 /** @throws Refusal conflict: the meeting is not over, or its minutes are confirmed */
-async function assertOpen(ctx: Ctx, parts: Parts, {id, state}: {id: string; state: string}): Promise<void> {
+async function assertOpen(ctx: Ctx, deps: Deps, {id, state}: {id: string; state: string}): Promise<void> {
   if (state !== 'ended') throw conflict('minutes.problem.notEnded')
-  const minutes = await visibleMinutes(parts.db, ctx.state.caller.ability, id)
+  const minutes = await visibleMinutes(deps.db, ctx.state.caller.ability, id)
   if (minutes?.state === 'confirmed') throw conflict('minutes.problem.confirmed')
 }

@@ -12,10 +12,10 @@ import {meetingAddress} from './meeting.ts'
 export const invitation: PaperForm = {
   name: 'invitation',
   view: 'committee/resolution/letter',
-  async draw(parts, db, id) {
+  async draw(deps, db, id) {
     const row = await meetingById(db, id)
     if (!row) return null
-    const {office} = await officeNames(parts, db, row.unitId)
+    const {office} = await officeNames(deps, db, row.unitId)
     return {model: invitationSheet(row, office, secrecyMark(await allItems(db, id))), named: [committeeOf(row)]}
   },
   unkept: unkeptIn('invitation', 'meeting', 'noticeSentOn'),

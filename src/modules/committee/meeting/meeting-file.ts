@@ -1,6 +1,6 @@
 // What the pages of a meeting show, as far as this reader may see it, in a fixed number of queries.
 
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {filesForMany} from '#services/files'
 import {itemPlaces, visibleChanges, visibleItems} from '../agenda/agenda-item.store.ts'
 import {itemNumbers, itemSubject} from '../agenda/agenda-item.ts'
@@ -16,7 +16,7 @@ import {seatsOn} from './seat.store.ts'
 export type MeetingFile = Awaited<ReturnType<typeof readMeeting>>
 
 /** What is going on in the room. Every page that follows a meeting asks for it again every few seconds. */
-export async function readSitting({db}: Pick<Parts, 'db'>, row: MeetingRow, {ability}: Pick<MeetingReader, 'ability'>) {
+export async function readSitting({db}: Pick<Deps, 'db'>, row: MeetingRow, {ability}: Pick<MeetingReader, 'ability'>) {
   const items = await visibleItems(db, ability, row.id)
   const ids = items.map(({id}) => id)
   const places = await itemPlaces(db, row.id)
@@ -37,13 +37,13 @@ export async function readSitting({db}: Pick<Parts, 'db'>, row: MeetingRow, {abi
 
 export type Sitting = Awaited<ReturnType<typeof readSitting>>
 
-export async function readMeeting(parts: Pick<Parts, 'db' | 'keys'>, row: MeetingRow, reader: MeetingReader) {
-  const sitting = await readSitting(parts, row, reader)
+export async function readMeeting(deps: Pick<Deps, 'db' | 'keys'>, row: MeetingRow, reader: MeetingReader) {
+  const sitting = await readSitting(deps, row, reader)
   const ids = sitting.items.map(({id}) => id)
   return {
     ...sitting,
-    replies: await repliesOf(parts.db, row.id),
-    changes: await visibleChanges(parts.db, reader.ability, row.id),
-    files: await filesForMany(parts, itemSubject, ids, reader.t),
+    replies: await repliesOf(deps.db, row.id),
+    changes: await visibleChanges(deps.db, reader.ability, row.id),
+    files: await filesForMany(deps, itemSubject, ids, reader.t),
   }
 }

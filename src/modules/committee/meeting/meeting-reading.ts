@@ -1,5 +1,5 @@
 // Helpers shared by all pages of a meeting.
-import {type Ability, can, type Parts, type Translate} from '#core'
+import {type Ability, can, type Deps, type Translate} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import type {Day, Lang} from '#thai'
 import {type Ctx, changing, type Given, wordsFor} from '#web'
@@ -8,18 +8,18 @@ import {meetingAddress, meetingSubject, meetingsAddress} from './meeting.ts'
 
 export type MeetingReader = {ability: Ability; accountId: string | null; lang: Lang; today: Day; t: Translate}
 
-export const meetingReader = (ctx: Ctx, parts: Parts): MeetingReader => ({
+export const meetingReader = (ctx: Ctx, deps: Deps): MeetingReader => ({
   ability: ctx.state.caller.ability,
   accountId: ctx.state.caller.actor.accountId,
   lang: ctx.state.lang,
-  today: parts.clock.today(),
+  today: deps.clock.today(),
   t: wordsFor(ctx),
 })
 
 /** The meeting of the address, if the reader may see it. */
-export async function meetingOf(ctx: Ctx, parts: Parts): Promise<MeetingRow> {
+export async function meetingOf(ctx: Ctx, deps: Deps): Promise<MeetingRow> {
   const {id = ''} = ctx.params
-  const row = idPattern.test(id) ? await visibleMeeting(parts.db, ctx.state.caller.ability, id) : undefined
+  const row = idPattern.test(id) ? await visibleMeeting(deps.db, ctx.state.caller.ability, id) : undefined
   if (!row) throw notFound()
   return row
 }
@@ -28,8 +28,8 @@ export const mayKeep = (row: MeetingRow, {ability}: Pick<MeetingReader, 'ability
   can(ability, 'keep', meetingSubject, row)
 
 /** The same, but only for whoever keeps the meeting. */
-export async function keptMeetingOf(ctx: Ctx, parts: Parts): Promise<MeetingRow> {
-  const row = await meetingOf(ctx, parts)
+export async function keptMeetingOf(ctx: Ctx, deps: Deps): Promise<MeetingRow> {
+  const row = await meetingOf(ctx, deps)
   if (!mayKeep(row, ctx.state.caller)) throw forbidden()
   return row
 }

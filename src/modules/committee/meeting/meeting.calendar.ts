@@ -1,5 +1,5 @@
 // Meetings as calendars show them: never with their agenda, and those of an inquiry with nothing but their time.
-import {type Caller, canSome, type Parts, type Reader} from '#core'
+import {type Caller, canSome, type Deps, type Reader} from '#core'
 import type {CalendarEntry, Days} from '#services/calendar'
 import {type MeetingRow, meetingById, meetingsBetween} from './meeting.store.ts'
 import {isInquiry, meetingAddress, meetingSubject} from './meeting.ts'
@@ -26,7 +26,7 @@ function entryOf(row: MeetingRow): CalendarEntry {
   return entry
 }
 
-export async function meetingEntries({db}: Parts, {ability}: Caller, days: Days): Promise<CalendarEntry[]> {
+export async function meetingEntries({db}: Deps, {ability}: Caller, days: Days): Promise<CalendarEntry[]> {
   if (!canSome(ability, 'read', meetingSubject)) return []
   const rows = await meetingsBetween(db, ability, days)
   return rows.filter(({state, noticeSentOn}) => state !== 'cancelled' || noticeSentOn !== null).map(entryOf)

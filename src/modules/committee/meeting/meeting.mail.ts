@@ -1,6 +1,6 @@
 // The invitation, its postponement or cancellation, and the minutes by mail: without the items that are secret, and
 // without those in which a recipient takes no part.
-import {type Ability, can, type Parts, type Reader, translator} from '#core'
+import {type Ability, can, type Deps, type Reader, translator} from '#core'
 import type {Content, Dispatching, Outgoing} from '#services/dispatch'
 import {drawnEnclosure, issuedEnclosure, lastEdition} from '#services/documents'
 import {allItems, visibleItems} from '../agenda/agenda-item.store.ts'
@@ -20,11 +20,11 @@ import {seatsOn} from './seat.store.ts'
 const thai = translator('th')
 
 export const meetingMail: Dispatching = {
-  async papers(parts, {ability}, id) {
-    const row = await visibleMeeting(parts.db, ability, id)
+  async papers(deps, {ability}, id) {
+    const row = await visibleMeeting(deps.db, ability, id)
     if (!row?.noticeSentOn || !can(ability, 'keep', meetingSubject, row)) return []
-    const papers = [await invitationOf(parts, row, ability), await minutesOf(parts, row, ability)]
-    const recipients = () => seatsOn(parts.db, row.committeeId, row.heldOn)
+    const papers = [await invitationOf(deps, row, ability), await minutesOf(deps, row, ability)]
+    const recipients = () => seatsOn(deps.db, row.committeeId, row.heldOn)
     return papers.flatMap((paper) =>
       paper ? {...paper, unitId: row.unitId, back: meetingAddress(id), recipients} : [],
     )
@@ -41,7 +41,7 @@ async function openItems(db: Reader, id: string, sender: Ability, reader: Abilit
   return open
 }
 
-async function invitationOf({db}: Parts, row: MeetingRow, sender: Ability): Promise<Paper | null> {
+async function invitationOf({db}: Deps, row: MeetingRow, sender: Ability): Promise<Paper | null> {
   const {id, state} = row
   const edition = await lastEdition(db, 'invitation', id)
   if (edition === 0) return null
@@ -69,8 +69,8 @@ async function invitationOf({db}: Parts, row: MeetingRow, sender: Ability): Prom
 }
 
 /** They go out twice: for the members' remarks, and as they were confirmed. */
-async function minutesOf(parts: Parts, row: MeetingRow, sender: Ability): Promise<Paper | null> {
-  const {db} = parts
+async function minutesOf(deps: Deps, row: MeetingRow, sender: Ability): Promise<Paper | null> {
+  const {db} = deps
   const minutes = await visibleMinutes(db, sender, row.id)
   if (!minutes?.document || minutes.state === 'draft' || !can(sender, 'keep', minutesSubject, minutes)) return null
   const {document, state} = minutes
@@ -90,7 +90,7 @@ async function minutesOf(parts: Parts, row: MeetingRow, sender: Ability): Promis
     const sheet = {...kept, parts: agenda, heading: kept.title, title: subject, secrecy: null, crumbs: [], back: ''}
     return {
       subject,
-      enclosures: [drawnEnclosure(parts, 'committee/minutes/print', sheet)],
+      enclosures: [drawnEnclosure(deps, 'committee/minutes/print', sheet)],
       href: minutesAddress(row.id),
     }
   }

@@ -3,8 +3,8 @@ import {meetingEntries} from './meeting.calendar.ts'
 import {meetingsAddress} from './meeting.ts'
 
 /** The meetings to which the reader was called, told as his calendar tells them. */
-export const mondayNews: NonNullable<Slice['monday']> = async (parts, caller, week) => {
-  const lines = (await meetingEntries(parts, caller, week))
+export const mondayNews: NonNullable<Slice['monday']> = async (deps, caller, week) => {
+  const lines = (await meetingEntries(deps, caller, week))
     .filter(({status}) => status === undefined)
     .sort((one, other) => `${one.day} ${one.startsAt}`.localeCompare(`${other.day} ${other.startsAt}`))
     .map(({label, day, startsAt = '', href}) => ({

@@ -1,5 +1,5 @@
 // Calling the members to a meeting, moving it to another day, and their answers.
-import {can, type Parts, type Work} from '#core'
+import {can, type Deps, type Work} from '#core'
 import {conflict, forbidden, invalid, invalidField, notFound, type Problem} from '#lib'
 import {keepIssued} from '#services/documents'
 import {allItems, tellItems} from '../agenda/agenda-item.store.ts'
@@ -25,7 +25,7 @@ import {seatsOn} from './seat.store.ts'
  * Records that the written notice went to every member, which also shows them the agenda.
  * @throws Refusal invalid: dated in the future, or later than the law allows without a reason why it is urgent
  */
-export async function sendNotice(work: Work, parts: Parts, id: string, given: NoticeInput): Promise<void> {
+export async function sendNotice(work: Work, deps: Deps, id: string, given: NoticeInput): Promise<void> {
   const row = await meetings.held(work, id, 'keep', given.version)
   if (row.state !== 'draft') throw conflict('meeting.problem.calledAlready')
   const problems = await noticeProblems(work, row, given)
@@ -41,8 +41,8 @@ export async function sendNotice(work: Work, parts: Parts, id: string, given: No
   } as const
   await meetings.change(work, row, sent, 'called', {after: {day: row.heldOn}})
   await tellItems(work.db, id, work.today)
-  await keepIssued(work, parts, invitation, id, {on: given.sentOn})
-  await keepIssued(work, parts, agenda, id, {on: given.sentOn})
+  await keepIssued(work, deps, invitation, id, {on: given.sentOn})
+  await keepIssued(work, deps, agenda, id, {on: given.sentOn})
 }
 
 type Notice = Pick<NoticeInput, 'sentOn' | 'announcedBefore' | 'urgentReason'>
@@ -74,7 +74,7 @@ async function noticeProblems(
  * @throws Refusal conflict: not called yet, under way or over; invalid: the notice comes later than the law allows
  *   without a reason why it is urgent
  */
-export async function postponeMeeting(work: Work, parts: Parts, id: string, given: PostponementInput): Promise<void> {
+export async function postponeMeeting(work: Work, deps: Deps, id: string, given: PostponementInput): Promise<void> {
   const row = await meetings.held(work, id, 'keep', given.version)
   if (row.state === 'draft') throw conflict('meeting.problem.notCalled')
   if (row.state !== 'called') throw conflict(isOver(row) ? 'meeting.problem.over' : 'meeting.problem.goingOn')
@@ -100,8 +100,8 @@ export async function postponeMeeting(work: Work, parts: Parts, id: string, give
   // somebody else may be a member on the new day
   const seats = await seatsOn(work.db, row.committeeId, heldOn)
   for (const item of await allItems(work.db, id)) if (item.state === 'waiting') await findRecusals(work, item, seats)
-  await keepIssued(work, parts, invitation, id, {on: sentOn, reason})
-  await keepIssued(work, parts, agenda, id, {on: sentOn, reason})
+  await keepIssued(work, deps, invitation, id, {on: sentOn, reason})
+  await keepIssued(work, deps, agenda, id, {on: sentOn, reason})
 }
 
 /** Records whether a member will come. Members answer for themselves; the secretary enters what a member told him. */

@@ -5,16 +5,16 @@ import type {JobRunner} from '#services/jobs'
 import {wholeMinutes} from './minutes.actions.ts'
 import {allMinutes} from './minutes.store.ts'
 
-export const keepSentMinutes: JobRunner = async (parts, {caller}) => {
-  const sent = await parts.db
+export const keepSentMinutes: JobRunner = async (deps, {caller}) => {
+  const sent = await deps.db
     .selectFrom('minutes')
     .selectAll()
     .where('state', '=', 'sent')
     .where('document', 'is', null)
     .execute()
   for (const row of sent)
-    await inWork(parts, caller, async (work) => {
-      await allMinutes.change(work, row, {document: JSON.stringify(await wholeMinutes(work, parts, row))}, 'kept')
+    await inWork(deps, caller, async (work) => {
+      await allMinutes.change(work, row, {document: JSON.stringify(await wholeMinutes(work, deps, row))}, 'kept')
     })
   return {kept: sent.length}
 }

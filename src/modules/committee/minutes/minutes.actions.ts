@@ -1,4 +1,4 @@
-import {assertUnchanged, type Parts, system, translator, unlessThere, type Work} from '#core'
+import {assertUnchanged, type Deps, system, translator, unlessThere, type Work} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
 import {renewAbilities} from '#services/accounts'
 import {items, visibleItem} from '../agenda/agenda-item.store.ts'
@@ -82,10 +82,10 @@ export async function editDiscussion(
 }
 
 /** Opens the minutes to the members for reading and remarks, and keeps their text as it is sent. */
-export async function sendMinutes(work: Work, parts: Parts, meetingId: string): Promise<void> {
+export async function sendMinutes(work: Work, deps: Deps, meetingId: string): Promise<void> {
   const {row} = await minutesKept(work, meetingId, null)
   if (row.state !== 'draft') throw conflict('minutes.problem.sent')
-  const document = JSON.stringify(await wholeMinutes(work, parts, row))
+  const document = JSON.stringify(await wholeMinutes(work, deps, row))
   await allMinutes.change(work, row, {state: 'sent', sentOn: work.today, document}, 'sent')
 }
 
@@ -125,7 +125,7 @@ export async function answerRemark(
  */
 export async function confirmMinutes(
   work: Work,
-  parts: Parts,
+  deps: Deps,
   meetingId: string,
   {version, corrections, ...given}: ConfirmationInput,
 ): Promise<void> {
@@ -134,7 +134,7 @@ export async function confirmMinutes(
   if ((await unansweredRemarks(work.db, row.id)).length > 0) throw conflict('minutes.problem.unanswered')
   const at = (await laterMeetings(work.db, meeting)).find(({id}) => id === given.meetingId)
   if (!at) throw invalidField('meetingId', 'form.choiceUnknown')
-  const document = row.document ?? JSON.stringify(await wholeMinutes(work, parts, row))
+  const document = row.document ?? JSON.stringify(await wholeMinutes(work, deps, row))
   const documentHash = hashOfMinutes(document)
   const confirmed = {state: 'confirmed', confirmedOn: at.heldOn, corrections, document, documentHash} as const
   await allMinutes.change(work, row, confirmed, 'confirmed')
@@ -153,7 +153,7 @@ type Resolved = {meetingId: string; itemId: string; corrected: boolean; answers:
  */
 export async function confirmAsResolved(
   work: Work,
-  parts: Parts,
+  deps: Deps,
   {meetingId, itemId, corrected, answers}: Resolved,
 ): Promise<'confirmed' | 'open' | null> {
   const item = await visibleItem(work.db, work.ability, meetingId, itemId)
@@ -164,17 +164,17 @@ export async function confirmAsResolved(
   }
   if (!minutes || (await resolutionOfItem(work.db, work.ability, itemId))?.carried !== 1) return null
   if (corrected || minutes.state !== 'sent' || (await unansweredRemarks(work.db, minutes.id)).length > 0) return 'open'
-  await confirmMinutes(work, parts, minutes.meetingId, {meetingId, corrections: null, version: minutes.version})
+  await confirmMinutes(work, deps, minutes.meetingId, {meetingId, corrections: null, version: minutes.version})
   return 'confirmed'
 }
 
 /** Draws the minutes with all items, including those hidden from whoever records the confirmation. */
-export async function wholeMinutes({db, today}: Pick<Work, 'db' | 'today'>, parts: Parts, minutes: MinutesTable) {
-  const ability = await parts.abilityOf(system, db)
+export async function wholeMinutes({db, today}: Pick<Work, 'db' | 'today'>, deps: Deps, minutes: MinutesTable) {
+  const ability = await deps.abilityOf(system, db)
   const meeting = await visibleMeeting(db, ability, minutes.meetingId)
   if (!meeting) throw notFound()
   const reader = {ability, accountId: null, lang: 'th' as const, today, t: translator('th')}
-  const file = await readMeeting({db, keys: parts.keys}, meeting, reader)
+  const file = await readMeeting({db, keys: deps.keys}, meeting, reader)
   const ids = file.resolutions.map(({id}) => id)
   return drawMinutes({file, minutes, dissents: await dissentsOf(db, ids), tasks: await tasksOfMany(db, ids)})
 }

@@ -1,4 +1,4 @@
-import {type Ability, type Parts, translator} from '#core'
+import {type Ability, type Deps, translator} from '#core'
 import type {Panel, PanelsFor} from '#web'
 import {meetingSubject} from '../meeting/meeting.ts'
 import {resolutions} from '../resolution/resolution.store.ts'
@@ -26,7 +26,7 @@ export const minutesPanels: PanelsFor = async ({db}, {ability}, {subject, id}, l
 }
 
 /** Only for readers to whom the minutes are open. */
-async function extractPanel(db: Parts['db'], ability: Ability, id: string): Promise<Panel[]> {
+async function extractPanel(db: Deps['db'], ability: Ability, id: string): Promise<Panel[]> {
   const resolution = await resolutions.one(db, ability, id)
   if (!resolution || !(await visibleMinutes(db, ability, resolution.meetingId))) return []
   const href = extractAddress({id: resolution.itemId, meetingId: resolution.meetingId})

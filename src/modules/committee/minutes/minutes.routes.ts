@@ -1,4 +1,4 @@
-import {can, type Parts} from '#core'
+import {can, type Deps} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
 import {showDocument} from '#services/documents'
 import {timelineFor} from '#services/history'
@@ -37,62 +37,60 @@ const base = minutesAddress(':id')
 /** Changes the minutes of the meeting in the address and leads back to them. */
 const change = changing(meetingOf, minutesAddress, 'minutes.said.')
 
-export function minutesRoutes(router: Routes, parts: Parts): void {
-  router.get(base, (ctx) => showMinutes(ctx as Ctx, parts))
-  router.get(`${base}/print`, (ctx) => showPrint(ctx as Ctx, parts))
-  router.get(`${base}/items/:item/extract`, (ctx) => showExtract(ctx as Ctx, parts))
-  actionRoute(router, base, (ctx) => change(ctx, parts, 'begun', beginMinutes))
-  actionRoute(router, `${base}/sending`, (ctx) =>
-    change(ctx, parts, 'sent', (work, id) => sendMinutes(work, parts, id)),
-  )
+export function minutesRoutes(router: Routes, deps: Deps): void {
+  router.get(base, (ctx) => showMinutes(ctx as Ctx, deps))
+  router.get(`${base}/print`, (ctx) => showPrint(ctx as Ctx, deps))
+  router.get(`${base}/items/:item/extract`, (ctx) => showExtract(ctx as Ctx, deps))
+  actionRoute(router, base, (ctx) => change(ctx, deps, 'begun', beginMinutes))
+  actionRoute(router, `${base}/sending`, (ctx) => change(ctx, deps, 'sent', (work, id) => sendMinutes(work, deps, id)))
   formRoute(router, {
     path: `${base}/edit`,
     show: async (ctx, given) => {
-      const {meeting, minutes} = await keptOf(ctx, parts)
-      show(ctx, parts, 'form', minutesFormPage(meeting, minutes, given, meetingReader(ctx, parts)), given.status)
+      const {meeting, minutes} = await keptOf(ctx, deps)
+      show(ctx, deps, 'form', minutesFormPage(meeting, minutes, given, meetingReader(ctx, deps)), given.status)
     },
     submit: (ctx) =>
-      change(ctx, parts, 'edited', (work, id) => editMinutes(work, id, readForm(minutesForm, ctx.state.body))),
+      change(ctx, deps, 'edited', (work, id) => editMinutes(work, id, readForm(minutesForm, ctx.state.body))),
   })
   formRoute(router, {
     path: `${base}/items/:item`,
-    show: (ctx, given) => showDiscussion(ctx, parts, given),
+    show: (ctx, given) => showDiscussion(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, parts, 'edited', (work, id) =>
+      change(ctx, deps, 'edited', (work, id) =>
         editDiscussion(work, id, String(ctx.params.item), readForm(discussionForm, ctx.state.body)),
       ),
   })
   formRoute(router, {
     path: `${base}/remarks`,
-    show: (ctx, given) => showRemark(ctx, parts, given),
+    show: (ctx, given) => showRemark(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, parts, 'remarked', (work, id) => commentOnMinutes(work, id, readForm(commentForm, ctx.state.body))),
+      change(ctx, deps, 'remarked', (work, id) => commentOnMinutes(work, id, readForm(commentForm, ctx.state.body))),
   })
   formRoute(router, {
     path: `${base}/remarks/:remark/answer`,
-    show: (ctx, given) => showAnswer(ctx, parts, given),
+    show: (ctx, given) => showAnswer(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, parts, 'answered', (work, id) =>
+      change(ctx, deps, 'answered', (work, id) =>
         answerRemark(work, id, String(ctx.params.remark), readForm(answerForm, ctx.state.body)),
       ),
   })
   formRoute(router, {
     path: `${base}/confirmation`,
-    show: (ctx, given) => showConfirmation(ctx, parts, given),
+    show: (ctx, given) => showConfirmation(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, parts, 'confirmed', (work, id) =>
-        confirmMinutes(work, parts, id, readForm(confirmationForm, ctx.state.body)),
+      change(ctx, deps, 'confirmed', (work, id) =>
+        confirmMinutes(work, deps, id, readForm(confirmationForm, ctx.state.body)),
       ),
   })
 }
 
 /** The minutes as this reader may see them: the stored text once they were sent, before that drawn from the records. */
-async function readMinutes(ctx: Ctx, parts: Parts) {
-  const meeting = await meetingOf(ctx, parts)
-  const reader = meetingReader(ctx, parts)
-  const minutes = await visibleMinutes(parts.db, reader.ability, meeting.id)
+async function readMinutes(ctx: Ctx, deps: Deps) {
+  const meeting = await meetingOf(ctx, deps)
+  const reader = meetingReader(ctx, deps)
+  const minutes = await visibleMinutes(deps.db, reader.ability, meeting.id)
   if (!minutes) throw notFound()
-  const file = await readMeeting(parts, meeting, reader)
+  const file = await readMeeting(deps, meeting, reader)
   const readable = new Set(file.items.map(({id}) => id))
   const ids = file.resolutions.map(({id}) => id)
   const document =
@@ -100,8 +98,8 @@ async function readMinutes(ctx: Ctx, parts: Parts) {
       ? drawMinutes({
           file,
           minutes,
-          dissents: await dissentsOf(parts.db, ids),
-          tasks: await tasksOfMany(parts.db, ids),
+          dissents: await dissentsOf(deps.db, ids),
+          tasks: await tasksOfMany(deps.db, ids),
         })
       : keptMinutes(minutes.document, readable)
   return {
@@ -109,71 +107,71 @@ async function readMinutes(ctx: Ctx, parts: Parts) {
     minutes,
     document: copyFor(document, file),
     items: file.items,
-    comments: await visibleComments(parts.db, minutes.id, [...readable]),
+    comments: await visibleComments(deps.db, minutes.id, [...readable]),
   }
 }
 
-async function showMinutes(ctx: Ctx, parts: Parts): Promise<void> {
-  const read = await readMinutes(ctx, parts)
+async function showMinutes(ctx: Ctx, deps: Deps): Promise<void> {
+  const read = await readMinutes(ctx, deps)
   const {caller, lang} = ctx.state
-  const history = await timelineFor(parts, caller, minutesSubject, read.minutes.id, lang)
-  const confirmable = (await laterMeetings(parts.db, read.meeting)).length > 0
-  const next = (await meetingAfter(parts.db, read.meeting)) ?? null
-  const page = minutesPage({...read, confirmable, next, history}, meetingReader(ctx, parts))
-  show(ctx, parts, 'committee/minutes/show', page)
+  const history = await timelineFor(deps, caller, minutesSubject, read.minutes.id, lang)
+  const confirmable = (await laterMeetings(deps.db, read.meeting)).length > 0
+  const next = (await meetingAfter(deps.db, read.meeting)) ?? null
+  const page = minutesPage({...read, confirmable, next, history}, meetingReader(ctx, deps))
+  show(ctx, deps, 'committee/minutes/show', page)
 }
 
-async function showPrint(ctx: Ctx, parts: Parts): Promise<void> {
-  const {meeting, document, items} = await readMinutes(ctx, parts)
+async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
+  const {meeting, document, items} = await readMinutes(ctx, deps)
   // the title names the file; the number comes first, because long names are cut
   const title = document.title.replace(/^รายงานการประชุม\s*/, `รายงานการประชุม ${document.number} `)
   const shown = {...document, heading: document.title, title}
   const page = {...shown, secrecy: secrecyMark(items), crumbs: [], back: minutesAddress(meeting.id)}
-  await showDocument(ctx, parts, 'committee/minutes/print', page)
+  await showDocument(ctx, deps, 'committee/minutes/print', page)
 }
 
-async function showExtract(ctx: Ctx, parts: Parts): Promise<void> {
-  const {minutes, document, items} = await readMinutes(ctx, parts)
+async function showExtract(ctx: Ctx, deps: Deps): Promise<void> {
+  const {minutes, document, items} = await readMinutes(ctx, deps)
   const item = items.find(({id}) => id === ctx.params.item)
   const page = item && extractSheet({item, minutes, document})
   if (!page) throw notFound()
-  await showDocument(ctx, parts, 'committee/minutes/extract', page)
+  await showDocument(ctx, deps, 'committee/minutes/extract', page)
 }
 
 /** For the forms of whoever keeps the minutes. */
-async function keptOf(ctx: Ctx, parts: Parts) {
-  const meeting = await keptMeetingOf(ctx, parts)
-  const minutes = await visibleMinutes(parts.db, ctx.state.caller.ability, meeting.id)
+async function keptOf(ctx: Ctx, deps: Deps) {
+  const meeting = await keptMeetingOf(ctx, deps)
+  const minutes = await visibleMinutes(deps.db, ctx.state.caller.ability, meeting.id)
   if (!minutes) throw notFound()
   if (minutes.state === 'confirmed') throw conflict('minutes.problem.confirmed')
   return {meeting, minutes}
 }
 
-async function showDiscussion(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const {meeting} = await keptOf(ctx, parts)
-  const item = await visibleItem(parts.db, ctx.state.caller.ability, meeting.id, String(ctx.params.item))
+async function showDiscussion(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const {meeting} = await keptOf(ctx, deps)
+  const item = await visibleItem(deps.db, ctx.state.caller.ability, meeting.id, String(ctx.params.item))
   if (!item) throw notFound()
-  show(ctx, parts, 'form', discussionPage(meeting, item, given, meetingReader(ctx, parts)), given.status)
+  show(ctx, deps, 'form', discussionPage(meeting, item, given, meetingReader(ctx, deps)), given.status)
 }
 
-async function showRemark(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const {meeting, minutes, document} = await readMinutes(ctx, parts)
+async function showRemark(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const {meeting, minutes, document} = await readMinutes(ctx, deps)
   if (!can(ctx.state.caller.ability, 'comment', minutesSubject, minutes)) throw forbidden()
-  show(ctx, parts, 'form', remarkPage(meeting, document, given, meetingReader(ctx, parts)), given.status)
+  show(ctx, deps, 'form', remarkPage(meeting, document, given, meetingReader(ctx, deps)), given.status)
 }
 
-async function showAnswer(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  await keptOf(ctx, parts)
-  const {meeting, comments} = await readMinutes(ctx, parts)
+async function showAnswer(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  await keptOf(ctx, deps)
+  const {meeting, comments} = await readMinutes(ctx, deps)
   const remark = comments.find(({id}) => id === ctx.params.remark)
   if (!remark) throw notFound()
-  show(ctx, parts, 'form', answerPage(meeting, remark, given, meetingReader(ctx, parts)), given.status)
+  show(ctx, deps, 'form', answerPage(meeting, remark, given, meetingReader(ctx, deps)), given.status)
 }
 
-async function showConfirmation(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const {meeting, minutes} = await keptOf(ctx, parts)
-  const later = await laterMeetings(parts.db, meeting)
+async function showConfirmation(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const {meeting, minutes} = await keptOf(ctx, deps)
+  const later = await laterMeetings(deps.db, meeting)
   if (later.length === 0) throw conflict('minutes.problem.noLaterMeeting')
-  const page = confirmationPage({meeting, minutes, later}, given, meetingReader(ctx, parts))
-  show(ctx, parts, 'form', page, given.status)
+  const page = confirmationPage({meeting, minutes, later}, given, meetingReader(ctx, deps))
+  show(ctx, deps, 'form', page, given.status)
 }

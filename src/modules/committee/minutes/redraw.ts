@@ -1,5 +1,5 @@
 // Minutes that were sent stay as they were sent, except for items whose own records change until they are confirmed.
-import type {Parts, Recorded, Work, Writer} from '#core'
+import type {Deps, Recorded, Work, Writer} from '#core'
 import {itemSubject} from '../agenda/agenda-item.ts'
 import {resolutionSubject} from '../resolution/resolution.ts'
 import type {MinutesTable} from '../tables.ts'
@@ -7,14 +7,14 @@ import {wholeMinutes} from './minutes.actions.ts'
 import type {MinutesDocument} from './minutes-document.ts'
 
 export const redrawChanged =
-  (parts: Parts) =>
+  (deps: Deps) =>
   async (work: Work, events: readonly Recorded[]): Promise<void> => {
     const itemIds = await itemsIn(work.db, events)
     const corrected = events.filter(({type}) => type === 'committee.meeting.record-corrected')
     const meetingIds = corrected.map(({subjectId}) => subjectId)
     if (itemIds.length + meetingIds.length === 0) return
     for (const minutes of await sentMinutes(work.db, itemIds, meetingIds)) {
-      const now = await wholeMinutes(work, parts, minutes)
+      const now = await wholeMinutes(work, deps, minutes)
       const drawn = new Map(now.parts.flatMap(({items}) => items.map((item) => [item.itemId, item])))
       const sent = JSON.parse(minutes.document ?? '') as MinutesDocument
       const changed = (itemId: string) => (itemIds.includes(itemId) ? drawn.get(itemId) : undefined)

@@ -1,4 +1,4 @@
-import {type Caller, can, type Parts, type Reader, type Work} from '#core'
+import {type Caller, can, type Deps, type Reader, type Work} from '#core'
 import {conflict, invalid, invalidField, notFound, type Problem} from '#lib'
 import type {OfferKind} from '#services/agenda-offers'
 import type {Day} from '#thai'
@@ -26,7 +26,7 @@ export async function offersFor(of: {db: Reader; today: Day}, {ability, actor}: 
 
 /** The kind of record, if this person may put it before a committee. @throws Refusal not-found */
 export function kindFor(
-  {slices}: Pick<Parts, 'slices'>,
+  {slices}: Pick<Deps, 'slices'>,
   {ability}: Pick<Caller, 'ability'>,
   subject: string,
 ): OfferKind {
@@ -40,10 +40,10 @@ export function kindFor(
  * @throws Refusal not-found; invalid at `ids`: he may not offer the record, or the committee has it already; at
  * `committeeId`
  */
-export async function offerRecords(work: Work, parts: Parts, given: OfferInput): Promise<void> {
+export async function offerRecords(work: Work, deps: Deps, given: OfferInput): Promise<void> {
   const {subject, ids, note} = given
-  const kind = kindFor(parts, work, subject)
-  const offers = await kind.offers({db: work.db, clock: parts.clock}, work.ability, {ids})
+  const kind = kindFor(deps, work, subject)
+  const offers = await kind.offers({db: work.db, clock: deps.clock}, work.ability, {ids})
   const [first] = offers
   if (!first || offers.length < ids.length) throw invalidField('ids', 'offer.problem.gone')
   const committee = (await committeesOfProvince(work.db, first.unitId)).find(({id}) => id === given.committeeId)
@@ -63,7 +63,7 @@ export async function offerRecords(work: Work, parts: Parts, given: OfferInput):
     message: {key: 'offer.problem.thereAlready', values: {title}},
   }))
   for (const id of ids) {
-    const key = note && (await kind.note?.problem({db: work.db, keys: parts.keys}, id, note))
+    const key = note && (await kind.note?.problem({db: work.db, keys: deps.keys}, id, note))
     if (key && !problems.some(({field}) => field === 'note')) problems.push({field: 'note', message: {key}})
   }
   if (problems.length > 0) throw invalid(problems)
@@ -130,11 +130,11 @@ export async function refuseOffer(work: Work, id: string, {reason, version}: {re
 }
 
 /** Takes an offer back before the secretary has dealt with it. @throws Refusal not-found, conflict */
-export async function withdrawOffer(work: Work, parts: Parts, id: string, version: number): Promise<OfferTable> {
+export async function withdrawOffer(work: Work, deps: Deps, id: string, version: number): Promise<OfferTable> {
   const offer = await allOffers.locked(work, id, null)
-  const kind = kindFor(parts, work, offer.subject)
+  const kind = kindFor(deps, work, offer.subject)
   const which = {ids: [offer.subjectId]}
-  const [own] = await kind.offers({db: work.db, clock: parts.clock}, work.ability, which)
+  const [own] = await kind.offers({db: work.db, clock: deps.clock}, work.ability, which)
   if (!own) throw notFound()
   if (offer.state !== 'waiting' || offer.version !== version) throw conflict('offer.problem.dealtWith')
   await allOffers.change(work, offer, {state: 'withdrawn'}, 'withdrawn', {subject: offer.subject, unitId: own.unitId})

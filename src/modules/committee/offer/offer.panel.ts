@@ -1,6 +1,6 @@
 // Shows on a record's page what committees decided about it, and on a meeting's page the offers waiting for an agenda.
 
-import {type Ability, type Caller, can, type Parts, type Slice, type Translate, translator} from '#core'
+import {type Ability, type Caller, can, type Deps, type Slice, type Translate, translator} from '#core'
 import {draftToCite} from '#modules/personnel'
 import {confirmButton, type Panel, type PanelsFor} from '#web'
 import {itemAddress, itemTones} from '../agenda/agenda-item.ts'
@@ -12,15 +12,15 @@ import {offersFor} from './offer.actions.ts'
 import {itemsFrom, type OfferRow, offersOf, type SourcedItem} from './offer.store.ts'
 import {offerAddress, offerKinds, offersAddress, offerTones} from './offer.ts'
 
-export const offerPanels: PanelsFor = async (parts, caller, {subject, id}, lang) => {
-  const {db} = parts
+export const offerPanels: PanelsFor = async (deps, caller, {subject, id}, lang) => {
+  const {db} = deps
   const {ability} = caller
   const t = translator(lang)
-  if (subject === meetingSubject) return waitingPanel(parts, caller, id, t)
-  const kind = offerKinds(parts.slices).get(subject)
+  if (subject === meetingSubject) return waitingPanel(deps, caller, id, t)
+  const kind = offerKinds(deps.slices).get(subject)
   if (!kind) return []
   const items = await itemsFrom(db, ability, subject, id)
-  const mayOffer = kind.may(ability) && (await kind.offers(parts, ability, {ids: [id]})).length > 0
+  const mayOffer = kind.may(ability) && (await kind.offers(deps, ability, {ids: [id]})).length > 0
   // an offer that is on an agenda is told by its item, which may be hidden from the reader
   const offers = (await offersOf(db, subject, [id])).filter(({state}) => state !== 'placed')
   if (items.length + offers.length === 0 && !mayOffer) return []
@@ -83,7 +83,7 @@ function offerSaid(
 }
 
 /** Shown to the secretary of a meeting that is not over. */
-async function waitingPanel({db, clock}: Parts, caller: Caller, meetingId: string, t: Translate): Promise<Panel[]> {
+async function waitingPanel({db, clock}: Deps, caller: Caller, meetingId: string, t: Translate): Promise<Panel[]> {
   const meeting = await visibleMeeting(db, caller.ability, meetingId)
   if (!meeting || isOver(meeting) || !can(caller.ability, 'keep', meetingSubject, meeting)) return []
   const rows = await offersFor({db, today: clock.today()}, caller)

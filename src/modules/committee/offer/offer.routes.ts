@@ -1,4 +1,4 @@
-import {canSome, inWork, type Parts} from '#core'
+import {canSome, type Deps, inWork} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
 import {actionRoute, type Ctx, callerOf, type Done, formRoute, type Given, queryOf, type Routes, show} from '#web'
 import {readForm} from '#web/fields'
@@ -16,23 +16,23 @@ const one = offerAddress(':offer')
 const mostOffered = 50
 const mostMeetings = 50
 
-export function offerRoutes(router: Routes, parts: Parts): void {
-  router.get(offersAddress, (ctx) => showOffers(ctx as Ctx, parts))
+export function offerRoutes(router: Routes, deps: Deps): void {
+  router.get(offersAddress, (ctx) => showOffers(ctx as Ctx, deps))
   formRoute(router, {
     path: `${offersAddress}/new`,
     action: offersAddress,
-    show: (ctx, given) => showOffering(ctx, parts, given),
-    submit: (ctx) => submitOffering(ctx, parts),
+    show: (ctx, given) => showOffering(ctx, deps, given),
+    submit: (ctx) => submitOffering(ctx, deps),
   })
   formRoute(router, {
     path: `${one}/placing`,
-    show: (ctx, given) => showPlacing(ctx, parts, given),
+    show: (ctx, given) => showPlacing(ctx, deps, given),
     submit: async (ctx) => {
       assertKeeper(ctx)
-      const location = await inWork(parts, callerOf(ctx), async (work) =>
+      const location = await inWork(deps, callerOf(ctx), async (work) =>
         itemAddress(await placeOffer(work, String(ctx.params.offer), readForm(placingForm, ctx.state.body))),
       )
-      return unlessConcerned(ctx, parts, {location, said: {key: 'offer.said.placed'}, created: true})
+      return unlessConcerned(ctx, deps, {location, said: {key: 'offer.said.placed'}, created: true})
     },
   })
   formRoute(router, {
@@ -40,14 +40,14 @@ export function offerRoutes(router: Routes, parts: Parts): void {
     show: async (ctx, given) =>
       show(
         ctx,
-        parts,
+        deps,
         'form',
-        refusalPage(await offerOf(ctx, parts, given), given, meetingReader(ctx, parts)),
+        refusalPage(await offerOf(ctx, deps, given), given, meetingReader(ctx, deps)),
         given.status,
       ),
     submit: async (ctx) => {
       assertKeeper(ctx)
-      const location = await inWork(parts, callerOf(ctx), async (work) => {
+      const location = await inWork(deps, callerOf(ctx), async (work) => {
         await refuseOffer(work, String(ctx.params.offer), readForm(reasonForm, ctx.state.body))
         return offersAddress
       })
@@ -55,15 +55,15 @@ export function offerRoutes(router: Routes, parts: Parts): void {
     },
   })
   actionRoute(router, `${one}/withdrawal`, async (ctx) => {
-    const location = await inWork(parts, callerOf(ctx), async (work) => {
+    const location = await inWork(deps, callerOf(ctx), async (work) => {
       const {version} = readForm(withdrawalForm, ctx.state.body)
-      return recordAddress(parts, await withdrawOffer(work, parts, String(ctx.params.offer), version))
+      return recordAddress(deps, await withdrawOffer(work, deps, String(ctx.params.offer), version))
     })
     return {location, said: {key: 'offer.said.withdrawn'}}
   })
 }
 
-const recordAddress = ({slices}: Parts, {subject, subjectId}: {subject: string; subjectId: string}): string =>
+const recordAddress = ({slices}: Deps, {subject, subjectId}: {subject: string; subjectId: string}): string =>
   slices.find(({records}) => records?.[subject])?.records?.[subject]?.href?.(subjectId) ?? '/'
 
 /** Only secretaries of committees may go on. @throws Refusal not-found */
@@ -71,44 +71,44 @@ function assertKeeper(ctx: Ctx): void {
   if (!canSome(ctx.state.caller.ability, 'keep', 'Committee')) throw notFound()
 }
 
-const offersOfCaller = (ctx: Ctx, {db, clock}: Parts) => offersFor({db, today: clock.today()}, ctx.state.caller)
+const offersOfCaller = (ctx: Ctx, {db, clock}: Deps) => offersFor({db, today: clock.today()}, ctx.state.caller)
 
-async function showOffers(ctx: Ctx, parts: Parts): Promise<void> {
+async function showOffers(ctx: Ctx, deps: Deps): Promise<void> {
   assertKeeper(ctx)
-  const page = offersPage(await offersOfCaller(ctx, parts), offerKinds(parts.slices), meetingReader(ctx, parts))
-  show(ctx, parts, 'committee/offer/index', page)
+  const page = offersPage(await offersOfCaller(ctx, deps), offerKinds(deps.slices), meetingReader(ctx, deps))
+  show(ctx, deps, 'committee/offer/index', page)
 }
 
 /** @throws Refusal not-found; conflict when a refused form is shown again and somebody has dealt with the offer */
-async function offerOf(ctx: Ctx, parts: Parts, given: Given): Promise<OfferRow> {
-  const row = (await offersOfCaller(ctx, parts)).find(({id}) => id === ctx.params.offer)
+async function offerOf(ctx: Ctx, deps: Deps, given: Given): Promise<OfferRow> {
+  const row = (await offersOfCaller(ctx, deps)).find(({id}) => id === ctx.params.offer)
   if (!row) throw isFirstShown(given) ? notFound() : conflict('offer.problem.dealtWith')
   return row
 }
 
-async function showPlacing(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const offer = await offerOf(ctx, parts, given)
-  const reader = meetingReader(ctx, parts)
-  const next = await nextMeetings(parts.db, reader.ability, reader.today, mostMeetings)
+async function showPlacing(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const offer = await offerOf(ctx, deps, given)
+  const reader = meetingReader(ctx, deps)
+  const next = await nextMeetings(deps.db, reader.ability, reader.today, mostMeetings)
   const meetings = next.filter(({committeeId}) => committeeId === offer.committeeId)
   if (isFirstShown(given) && meetings.length === 0) throw conflict('offer.problem.noMeeting')
-  show(ctx, parts, 'form', placingPage(offer, meetings, given, reader), given.status)
+  show(ctx, deps, 'form', placingPage(offer, meetings, given, reader), given.status)
 }
 
-async function showOffering(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+async function showOffering(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   const {ability} = ctx.state.caller
-  const kinds = [...offerKinds(parts.slices)].filter(([, each]) => each.may(ability))
+  const kinds = [...offerKinds(deps.slices)].filter(([, each]) => each.may(ability))
   const asked = queryOf(ctx)
   const subject = String(given.values?.subject ?? asked.subject ?? kinds[0]?.[0] ?? '')
   if (kinds.length === 0) throw forbidden()
-  const kind = kindFor(parts, ctx.state.caller, subject)
+  const kind = kindFor(deps, ctx.state.caller, subject)
   const id = asked.id && idPattern.test(asked.id) ? asked.id : null
-  const named = id === null ? [] : await kind.offers(parts, ability, {ids: [id]})
+  const named = id === null ? [] : await kind.offers(deps, ability, {ids: [id]})
   if (id !== null && named.length === 0) throw notFound()
   // what was ticked stays in a refused form, also if it is not among those offered unasked
   const ids = [given.values?.ids ?? []].flat().map(String).slice(0, mostOffered)
-  const ticked = ids.length === 0 ? [] : await kind.offers(parts, ability, {ids})
-  const all = [...named, ...ticked, ...(await kind.offers(parts, ability, {most: mostOffered}))]
+  const ticked = ids.length === 0 ? [] : await kind.offers(deps, ability, {ids})
+  const all = [...named, ...ticked, ...(await kind.offers(deps, ability, {most: mostOffered}))]
   const offers = [...new Map(all.map((each) => [each.id, each])).values()]
   const [first] = offers
   const read = {
@@ -117,22 +117,22 @@ async function showOffering(ctx: Ctx, parts: Parts, given: Given): Promise<void>
     kinds,
     offers,
     id,
-    committees: first ? await committeesOfProvince(parts.db, first.unitId) : [],
-    back: id === null ? '/' : recordAddress(parts, {subject, subjectId: id}),
+    committees: first ? await committeesOfProvince(deps.db, first.unitId) : [],
+    back: id === null ? '/' : recordAddress(deps, {subject, subjectId: id}),
   }
-  const page = offeringPage(read, given, meetingReader(ctx, parts))
-  show(ctx, parts, 'committee/offer/new', page, given.status)
+  const page = offeringPage(read, given, meetingReader(ctx, deps))
+  show(ctx, deps, 'committee/offer/new', page, given.status)
 }
 
-async function submitOffering(ctx: Ctx, parts: Parts): Promise<Done> {
+async function submitOffering(ctx: Ctx, deps: Deps): Promise<Done> {
   const {ability} = ctx.state.caller
-  if (![...offerKinds(parts.slices).values()].some((kind) => kind.may(ability))) throw forbidden()
+  if (![...offerKinds(deps.slices).values()].some((kind) => kind.may(ability))) throw forbidden()
   const given = readForm(offerForm, ctx.state.body)
-  const location = await inWork(parts, callerOf(ctx), async (work) => {
-    await offerRecords(work, parts, given)
+  const location = await inWork(deps, callerOf(ctx), async (work) => {
+    await offerRecords(work, deps, given)
     const [only] = given.ids.length === 1 ? given.ids : []
     return only
-      ? recordAddress(parts, {subject: given.subject, subjectId: only})
+      ? recordAddress(deps, {subject: given.subject, subjectId: only})
       : `${offersAddress}/new?subject=${given.subject}`
   })
   return {location, said: {key: 'offer.said.made', values: {count: given.ids.length}}, created: true}

@@ -1,4 +1,4 @@
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {notFound} from '#lib'
 import {type Ctx, formRoute, type Given, type Routes, show} from '#web'
 import {readForm} from '#web/fields'
@@ -13,26 +13,26 @@ import {projectAddress} from './oversight.ts'
 
 const one = projectAddress(':id')
 
-export function letterRoutes(router: Routes, parts: Parts): void {
+export function letterRoutes(router: Routes, deps: Deps): void {
   for (const path of [`${one}/advice`, `${one}/visits/:visit/notice`])
     formRoute(router, {
       path,
-      show: (ctx, given) => showLetter(ctx, parts, given),
+      show: (ctx, given) => showLetter(ctx, deps, given),
       submit: async (ctx) => {
-        const {visit} = await placeOfLetter(ctx, parts)
-        const given = readForm(letterForm(daysOf(parts, visit?.visitedOn)), ctx.state.body)
-        return changeOfProject(ctx, parts, visit ? 'notified' : 'advised', (work, id) =>
+        const {visit} = await placeOfLetter(ctx, deps)
+        const given = readForm(letterForm(daysOf(deps, visit?.visitedOn)), ctx.state.body)
+        return changeOfProject(ctx, deps, visit ? 'notified' : 'advised', (work, id) =>
           recordLetter(work, id, visit?.id ?? null, given),
         )
       },
     })
   formRoute(router, {
     path: `${one}/letters/:letter`,
-    show: (ctx, given) => showLetter(ctx, parts, given),
+    show: (ctx, given) => showLetter(ctx, deps, given),
     submit: async (ctx) => {
-      const {letter, visit} = await writtenLetter(ctx, parts)
-      const given = readForm(letterForm(daysOf(parts, visit?.visitedOn)), ctx.state.body)
-      return changeOfProject(ctx, parts, 'letterChanged', (work, projectId) =>
+      const {letter, visit} = await writtenLetter(ctx, deps)
+      const given = readForm(letterForm(daysOf(deps, visit?.visitedOn)), ctx.state.body)
+      return changeOfProject(ctx, deps, 'letterChanged', (work, projectId) =>
         changeLetter(work, {projectId, id: letter.id}, given),
       )
     },
@@ -40,43 +40,43 @@ export function letterRoutes(router: Routes, parts: Parts): void {
   formRoute(router, {
     path: `${one}/letters/:letter/answer`,
     show: async (ctx, given) => {
-      const page = answerFormPage(await writtenLetter(ctx, parts), given, readerOf(ctx, parts))
-      show(ctx, parts, 'form', page, given.status)
+      const page = answerFormPage(await writtenLetter(ctx, deps), given, readerOf(ctx, deps))
+      show(ctx, deps, 'form', page, given.status)
     },
     submit: async (ctx) => {
-      const {letter} = await writtenLetter(ctx, parts)
-      const days = {today: parts.clock.today(), notBefore: letter.sentOn}
+      const {letter} = await writtenLetter(ctx, deps)
+      const days = {today: deps.clock.today(), notBefore: letter.sentOn}
       const given = readForm(answerForm(days), ctx.state.body)
-      return changeOfProject(ctx, parts, 'answered', (work, projectId) =>
+      return changeOfProject(ctx, deps, 'answered', (work, projectId) =>
         recordAnswer(work, {projectId, id: letter.id}, given),
       )
     },
   })
 }
 
-const daysOf = ({clock}: Parts, visitedOn: string | undefined) => ({today: clock.today(), notBefore: visitedOn ?? null})
+const daysOf = ({clock}: Deps, visitedOn: string | undefined) => ({today: clock.today(), notBefore: visitedOn ?? null})
 
 /** The project of the address, with the letter and the visit it is about, for whoever keeps them. */
-async function placeOfLetter(ctx: Ctx, parts: Parts) {
-  const of = await keptProjectOf(ctx, parts)
-  const letters = ctx.params.letter ? await lettersOf(parts.db, [of.project.id]) : []
+async function placeOfLetter(ctx: Ctx, deps: Deps) {
+  const of = await keptProjectOf(ctx, deps)
+  const letters = ctx.params.letter ? await lettersOf(deps.db, [of.project.id]) : []
   const letter = letters.find(({id}) => id === ctx.params.letter) ?? null
   if (ctx.params.letter && !letter) throw notFound()
   const visitId = letter ? letter.visitId : (ctx.params.visit ?? null)
-  const visits = visitId ? await visitsOf(parts.db, ctx.state.caller.ability, [of.project.id]) : []
+  const visits = visitId ? await visitsOf(deps.db, ctx.state.caller.ability, [of.project.id]) : []
   const visit = visits.find(({id, found}) => id === visitId && (letter !== null || found !== 'nothing')) ?? null
   if (visitId && !visit) throw notFound()
   return {...of, letter, visit}
 }
 
-async function writtenLetter(ctx: Ctx, parts: Parts) {
-  const {letter, ...of} = await placeOfLetter(ctx, parts)
+async function writtenLetter(ctx: Ctx, deps: Deps) {
+  const {letter, ...of} = await placeOfLetter(ctx, deps)
   if (!letter) throw notFound()
   return {...of, letter}
 }
 
-async function showLetter(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const {visit, ...of} = await placeOfLetter(ctx, parts)
-  const page = letterFormPage({...of, visitId: visit?.id ?? null}, given, readerOf(ctx, parts))
-  show(ctx, parts, 'form', page, given.status)
+async function showLetter(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const {visit, ...of} = await placeOfLetter(ctx, deps)
+  const page = letterFormPage({...of, visitId: visit?.id ?? null}, given, readerOf(ctx, deps))
+  show(ctx, deps, 'form', page, given.status)
 }

@@ -1,4 +1,4 @@
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {actionRoute, formPage, formRoute, type Routes, show} from '#web'
 import {readForm} from '#web/fields'
 import {readerOf} from '../committee/committee.routes.ts'
@@ -11,26 +11,26 @@ import {removePicture, removeProject} from './removal.actions.ts'
 const one = projectAddress(':id')
 
 /** Removes projects, pictures and papers that were added by mistake. */
-export function removalRoutes(router: Routes, parts: Parts): void {
+export function removalRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${one}/removal`,
     show: async (ctx, given) => {
-      const of = await keptProjectOf(ctx, parts)
-      const reader = readerOf(ctx, parts)
+      const of = await keptProjectOf(ctx, deps)
+      const reader = readerOf(ctx, deps)
       const place = {...placeOf(of, 'removal', 'removal', reader), version: of.project.version}
       const fields = [{name: 'reason', kind: 'textarea', label: 'oversight.removal.reason', max: 2000}] as const
-      show(ctx, parts, 'form', formPage(place, fields, given, reader.t), given.status)
+      show(ctx, deps, 'form', formPage(place, fields, given, reader.t), given.status)
     },
     submit: async (ctx) => {
-      const {committee} = await keptProjectOf(ctx, parts)
-      const done = await changeOfProject(ctx, parts, 'removed', (work, id) =>
+      const {committee} = await keptProjectOf(ctx, deps)
+      const done = await changeOfProject(ctx, deps, 'removed', (work, id) =>
         removeProject(work, id, readForm(reasonForm, ctx.state.body)),
       )
       return {...done, location: planAddress(committee.id)}
     },
   })
   actionRoute(router, `${one}/visits/:visit/pictures/:file/removal`, (ctx) =>
-    changeOfProject(ctx, parts, 'pictureRemoved', (work, id) =>
+    changeOfProject(ctx, deps, 'pictureRemoved', (work, id) =>
       removePicture(work, id, String(ctx.params.visit), String(ctx.params.file)),
     ),
   )

@@ -1,6 +1,6 @@
 // Lets the draft of an order cite the resolution that decided it. The citation is printed in the order.
 
-import {canSome, inWork, type Parts} from '#core'
+import {canSome, type Deps, inWork} from '#core'
 import {idPattern, invalidField, notFound} from '#lib'
 import {citeResolution, draftToCite} from '#modules/personnel'
 import {type Ctx, callerOf, type Done, formRoute, type Given, queryOf, type Routes, show} from '#web'
@@ -13,34 +13,34 @@ import {citationAddress} from './register.ts'
 
 const atOnce = 20
 
-export function citationRoutes(router: Routes, parts: Parts): void {
+export function citationRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: citationAddress(':order'),
-    show: (ctx, given) => showCitation(ctx, parts, given),
-    submit: (ctx) => submitCitation(ctx, parts),
+    show: (ctx, given) => showCitation(ctx, deps, given),
+    submit: (ctx) => submitCitation(ctx, deps),
   })
 }
 
-async function draftAsked(ctx: Ctx, parts: Parts) {
+async function draftAsked(ctx: Ctx, deps: Deps) {
   const {order: id = ''} = ctx.params
-  const order = idPattern.test(id) ? await draftToCite(parts.db, ctx.state.caller.ability, id) : undefined
+  const order = idPattern.test(id) ? await draftToCite(deps.db, ctx.state.caller.ability, id) : undefined
   if (!order) throw notFound()
   return order
 }
 
-async function showCitation(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const order = await draftAsked(ctx, parts)
-  const reader = meetingReader(ctx, parts)
+async function showCitation(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const order = await draftAsked(ctx, deps)
+  const reader = meetingReader(ctx, deps)
   const text = (queryOf(ctx).q ?? '').trim().slice(0, 200)
-  const found = await citableResolutions(parts.db, reader.ability, {orderId: order.id, text, most: atOnce})
+  const found = await citableResolutions(deps.db, reader.ability, {orderId: order.id, text, most: atOnce})
   const searches = canSome(reader.ability, 'read', 'Resolution')
-  show(ctx, parts, 'committee/register/cite', citationPage({order, found, text, searches}, given, reader), given.status)
+  show(ctx, deps, 'committee/register/cite', citationPage({order, found, text, searches}, given, reader), given.status)
 }
 
-async function submitCitation(ctx: Ctx, parts: Parts): Promise<Done> {
-  const {id} = await draftAsked(ctx, parts)
+async function submitCitation(ctx: Ctx, deps: Deps): Promise<Done> {
+  const {id} = await draftAsked(ctx, deps)
   const {resolutionId, version} = readForm(citationForm, ctx.state.body)
-  const location = await inWork(parts, callerOf(ctx), async (work) => {
+  const location = await inWork(deps, callerOf(ctx), async (work) => {
     const wanted = {orderId: id, id: resolutionId ?? '', most: 1}
     const [row] = resolutionId === null ? [] : await citableResolutions(work.db, work.ability, wanted)
     if (resolutionId !== null && !row) throw invalidField('resolutionId', 'form.choiceUnknown')

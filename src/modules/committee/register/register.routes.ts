@@ -1,4 +1,4 @@
-import {can, canSome, inWork, type Parts} from '#core'
+import {can, canSome, type Deps, inWork} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {type Ctx, callerOf, formRoute, type Given, queryOf, type Routes, show} from '#web'
 import {readForm} from '#web/fields'
@@ -13,28 +13,28 @@ import {doneForm, resolutionsAddress, taskAddress, tasksAddress} from './registe
 
 const mostTasks = 200
 
-export function registerRoutes(router: Routes, parts: Parts): void {
-  router.get(resolutionsAddress, (ctx) => showResolutions(ctx as Ctx, parts))
-  router.get(tasksAddress, (ctx) => showTasks(ctx as Ctx, parts))
+export function registerRoutes(router: Routes, deps: Deps): void {
+  router.get(resolutionsAddress, (ctx) => showResolutions(ctx as Ctx, deps))
+  router.get(tasksAddress, (ctx) => showTasks(ctx as Ctx, deps))
   formRoute(router, {
     path: taskAddress(':id'),
-    show: (ctx, given) => showDone(ctx, parts, given),
+    show: (ctx, given) => showDone(ctx, deps, given),
     submit: async (ctx) => {
-      const {id} = await taskOf(ctx, parts)
-      await inWork(parts, callerOf(ctx), (work) => recordDone(work, id, readForm(doneForm, ctx.state.body)))
+      const {id} = await taskOf(ctx, deps)
+      await inWork(deps, callerOf(ctx), (work) => recordDone(work, id, readForm(doneForm, ctx.state.body)))
       return {location: tasksAddress, said: {key: 'resolutions.said.done'}}
     },
   })
 }
 
-function readerOf(ctx: Ctx, parts: Parts) {
-  const reader = meetingReader(ctx, parts)
+function readerOf(ctx: Ctx, deps: Deps) {
+  const reader = meetingReader(ctx, deps)
   if (!canSome(reader.ability, 'read', resolutionSubject)) throw notFound()
   return reader
 }
 
-async function showResolutions(ctx: Ctx, parts: Parts): Promise<void> {
-  const reader = readerOf(ctx, parts)
+async function showResolutions(ctx: Ctx, deps: Deps): Promise<void> {
+  const reader = readerOf(ctx, deps)
   const {q = '', committee = '', kind = '', after = ''} = queryOf(ctx)
   const asked = {
     q: q.trim().slice(0, 200),
@@ -43,31 +43,31 @@ async function showResolutions(ctx: Ctx, parts: Parts): Promise<void> {
     after: /^\d{4}-\d\d-\d\d [0-9A-Z]{26}$/.test(after) ? after : '',
   }
   const [day, id] = asked.after.split(' ')
-  const rows = await visibleResolutions(parts.db, reader.ability, {
+  const rows = await visibleResolutions(deps.db, reader.ability, {
     text: asked.q,
     ...(asked.committee ? {committeeId: asked.committee} : {}),
     ...(asked.kind ? {kind: asked.kind} : {}),
     ...(day && id ? {day, id} : {}),
   })
-  const committees = await committeesFor(parts.db, reader.ability, 'read')
+  const committees = await committeesFor(deps.db, reader.ability, 'read')
   const found = {rows: rows.slice(0, resolutionsAtOnce), more: rows.length > resolutionsAtOnce, asked, committees}
-  show(ctx, parts, 'committee/register/index', resolutionsPage(found, reader))
+  show(ctx, deps, 'committee/register/index', resolutionsPage(found, reader))
 }
 
-async function showTasks(ctx: Ctx, parts: Parts): Promise<void> {
-  const reader = readerOf(ctx, parts)
-  show(ctx, parts, 'committee/register/tasks', tasksPage(await openTasks(parts.db, reader.ability, mostTasks), reader))
+async function showTasks(ctx: Ctx, deps: Deps): Promise<void> {
+  const reader = readerOf(ctx, deps)
+  show(ctx, deps, 'committee/register/tasks', tasksPage(await openTasks(deps.db, reader.ability, mostTasks), reader))
 }
 
-async function taskOf(ctx: Ctx, parts: Parts) {
+async function taskOf(ctx: Ctx, deps: Deps) {
   const {id = ''} = ctx.params
-  const row = idPattern.test(id) ? await visibleTask(parts.db, ctx.state.caller.ability, id) : undefined
+  const row = idPattern.test(id) ? await visibleTask(deps.db, ctx.state.caller.ability, id) : undefined
   if (!row) throw notFound()
   return row
 }
 
-async function showDone(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const row = await taskOf(ctx, parts)
+async function showDone(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const row = await taskOf(ctx, deps)
   if (!can(ctx.state.caller.ability, 'keep', resolutionSubject, row)) throw forbidden()
-  show(ctx, parts, 'form', donePage(row, given, meetingReader(ctx, parts)), given.status)
+  show(ctx, deps, 'form', donePage(row, given, meetingReader(ctx, deps)), given.status)
 }

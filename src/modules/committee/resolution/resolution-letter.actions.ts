@@ -1,4 +1,4 @@
-import {assertUnchanged, type Parts, type Work} from '#core'
+import {assertUnchanged, type Deps, type Work} from '#core'
 import {notFound} from '#lib'
 import {keepIssued} from '#services/documents'
 import {meetings} from '../meeting/meeting.store.ts'
@@ -19,13 +19,13 @@ async function resolutionKept(work: Work, id: string): Promise<ToldResolution> {
 /** Drafts a letter, or records one that was already sent. */
 export async function writeLetter(
   work: Work,
-  parts: Parts,
+  deps: Deps,
   resolutionId: string,
   {reason: _, version: _version, ...given}: LetterInput,
 ): Promise<void> {
   const {unitId} = await resolutionKept(work, resolutionId)
   const id = await letters.add(work, {...given, resolutionId}, 'letter-written', {unitId})
-  await keepSent(work, parts, id, given)
+  await keepSent(work, deps, id, given)
 }
 
 /**
@@ -34,7 +34,7 @@ export async function writeLetter(
  */
 export async function changeLetter(
   work: Work,
-  parts: Parts,
+  deps: Deps,
   resolutionId: string,
   id: string,
   {version, reason, ...given}: LetterInput,
@@ -44,12 +44,12 @@ export async function changeLetter(
   if (!row) throw notFound()
   assertUnchanged(row, version)
   await letters.change(work, row, given, 'letter-changed', {unitId, ...(reason && {reason})})
-  await keepSent(work, parts, id, {...given, reason})
+  await keepSent(work, deps, id, {...given, reason})
 }
 
 type Sent = Pick<LetterInput, 'sentOn'> & {reason?: string | null}
 
 /** A letter with a date was sent. Changed afterwards, it is a further edition of it, with the reason. */
-async function keepSent(work: Work, parts: Parts, id: string, {sentOn, reason}: Sent): Promise<void> {
-  if (sentOn !== null) await keepIssued(work, parts, resolutionLetter, id, {on: sentOn, reason})
+async function keepSent(work: Work, deps: Deps, id: string, {sentOn, reason}: Sent): Promise<void> {
+  if (sentOn !== null) await keepIssued(work, deps, resolutionLetter, id, {on: sentOn, reason})
 }

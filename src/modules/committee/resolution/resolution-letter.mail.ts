@@ -14,8 +14,8 @@ const thai = translator('th')
 const kind = 'resolution-letter'
 
 export const resolutionMail: Dispatching = {
-  async papers(parts, {ability}, id) {
-    const {db} = parts
+  async papers(deps, {ability}, id) {
+    const {db} = deps
     const resolution = await resolutionToTell(db, ability, id)
     if (!resolution || !can(ability, 'keep', resolutionSubject, resolution)) return []
     const {kind: committeeKind} = await committeeOf(db, resolution.committeeId)
@@ -31,7 +31,7 @@ export const resolutionMail: Dispatching = {
         async recipients() {
           const unit = await unitNamed(db, row.concerned ?? row.addressee)
           if (!unit) return [{name: row.addressee, accountId: null}]
-          return holdersOver(parts, unit.kind === 'province' ? ['governor'] : ['unit-head', 'head-of-office'], unit.id)
+          return holdersOver(deps, unit.kind === 'province' ? ['governor'] : ['unit-head', 'head-of-office'], unit.id)
         },
         contentFor: async () => ({subject: label, enclosures: [await issuedEnclosure(db, kind, row.id)]}),
       }

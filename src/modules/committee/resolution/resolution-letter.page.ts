@@ -89,11 +89,11 @@ function draftText(tasks: readonly ResolutionTaskTable[], concerned: string): st
 export const resolutionLetter: PaperForm = {
   name: 'resolution-letter',
   view: 'committee/resolution/letter',
-  async draw(parts, db, id) {
+  async draw(deps, db, id) {
     const found = await letterWithResolution(db, id)
     if (!found) return null
     const {letter, resolution} = found
-    const {office} = await officeNames(parts, db, resolution.unitId)
+    const {office} = await officeNames(deps, db, resolution.unitId)
     const {committeeId, committeeName} = resolution
     const named = [{kind: 'Committee', id: committeeId, name: committeeName}]
     return {model: letterSheet(resolution, letter, office), named}

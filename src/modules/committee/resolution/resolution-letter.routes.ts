@@ -1,4 +1,4 @@
-import {can, inWork, type Parts, type Work} from '#core'
+import {can, type Deps, inWork, type Work} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {unitNamed} from '#modules/personnel'
 import {officeNames, postOf} from '#services/approvals'
@@ -17,62 +17,60 @@ import {type LetterInput, letterForm, lettersAddress} from './resolution-letter.
 const base = lettersAddress(':id')
 const one = `${base}/:letter`
 
-export function resolutionLetterRoutes(router: Routes, parts: Parts): void {
+export function resolutionLetterRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${base}/new`,
     action: base,
-    show: (ctx, given) => showForm(ctx, parts, given),
-    submit: (ctx) => submit(ctx, parts, 'written', (work, id, given) => writeLetter(work, parts, id, given)),
+    show: (ctx, given) => showForm(ctx, deps, given),
+    submit: (ctx) => submit(ctx, deps, 'written', (work, id, given) => writeLetter(work, deps, id, given)),
   })
   formRoute(router, {
     path: one,
-    show: (ctx, given) => showForm(ctx, parts, given),
+    show: (ctx, given) => showForm(ctx, deps, given),
     submit: (ctx) =>
-      submit(ctx, parts, 'changed', (work, id, given) =>
-        changeLetter(work, parts, id, String(ctx.params.letter), given),
-      ),
+      submit(ctx, deps, 'changed', (work, id, given) => changeLetter(work, deps, id, String(ctx.params.letter), given)),
   })
   router.get(`${one}/print`, async (ctx) => {
-    const {letter} = await letterOf(ctx as Ctx, parts)
+    const {letter} = await letterOf(ctx as Ctx, deps)
     if (!letter) throw notFound()
-    await showIssued(ctx as Ctx, parts, resolutionLetter, letter.id)
+    await showIssued(ctx as Ctx, deps, resolutionLetter, letter.id)
   })
 }
 
 /** The resolution of the address and, if one is named, its letter, for whoever keeps them. */
-async function letterOf(ctx: Ctx, parts: Parts) {
+async function letterOf(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   const {id = '', letter: letterId} = ctx.params
-  const resolution = idPattern.test(id) ? await resolutionToTell(parts.db, ability, id) : undefined
+  const resolution = idPattern.test(id) ? await resolutionToTell(deps.db, ability, id) : undefined
   if (!resolution) throw notFound()
   if (!can(ability, 'keep', resolutionSubject, resolution)) throw forbidden()
   if (letterId === undefined) return {resolution, letter: null}
-  const letter = (await lettersOf(parts.db, id)).find((row) => row.id === letterId)
+  const letter = (await lettersOf(deps.db, id)).find((row) => row.id === letterId)
   if (!letter) throw notFound()
   return {resolution, letter}
 }
 
-async function showForm(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const {resolution, letter} = await letterOf(ctx, parts)
-  const tasks = await tasksOf(parts.db, resolution.id)
+async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const {resolution, letter} = await letterOf(ctx, deps)
+  const tasks = await tasksOf(deps.db, resolution.id)
   const concerned = (queryOf(ctx).to ?? '').slice(0, 255)
-  const unit = concerned === '' ? null : await unitNamed(parts.db, concerned)
+  const unit = concerned === '' ? null : await unitNamed(deps.db, concerned)
   const office = unit?.kind === 'province' ? 'governor' : 'unit-head'
-  const head = unit && postOf(office, await officeNames(parts, parts.db, unit.id))
-  const page = letterFormPage({resolution, tasks, letter, concerned, head}, given, meetingReader(ctx, parts))
-  show(ctx, parts, 'form', page, given.status)
+  const head = unit && postOf(office, await officeNames(deps, deps.db, unit.id))
+  const page = letterFormPage({resolution, tasks, letter, concerned, head}, given, meetingReader(ctx, deps))
+  show(ctx, deps, 'form', page, given.status)
 }
 
 async function submit(
   ctx: Ctx,
-  parts: Parts,
+  deps: Deps,
   said: string,
   act: (work: Work, id: string, given: LetterInput) => Promise<void>,
 ): Promise<Done> {
-  const {resolution} = await letterOf(ctx, parts)
+  const {resolution} = await letterOf(ctx, deps)
   const {id, itemId, meetingId, resolvedOn} = resolution
-  const given = readForm(letterForm({today: parts.clock.today(), resolvedOn}), ctx.state.body)
-  const location = await inWork(parts, callerOf(ctx), async (work) => {
+  const given = readForm(letterForm({today: deps.clock.today(), resolvedOn}), ctx.state.body)
+  const location = await inWork(deps, callerOf(ctx), async (work) => {
     await act(work, id, given)
     return itemAddress({id: itemId, meetingId})
   })

@@ -1,4 +1,4 @@
-import {inWork, type Parts} from '#core'
+import {type Deps, inWork} from '#core'
 import {conflict, notFound} from '#lib'
 import {actionRoute, type Ctx, callerOf, done, formRoute, type Given, type Routes, show} from '#web'
 import {readForm} from '#web/fields'
@@ -26,21 +26,21 @@ import {voteWays} from './vote.ts'
 
 const item = `${meetingAddress(':id')}/items/:item`
 
-export function resolutionRoutes(router: Routes, parts: Parts): void {
-  router.get(resolutionAddress(':id'), (ctx) => leadToItem(ctx as Ctx, parts))
+export function resolutionRoutes(router: Routes, deps: Deps): void {
+  router.get(resolutionAddress(':id'), (ctx) => leadToItem(ctx as Ctx, deps))
   formRoute(router, {
     path: `${item}/resolution`,
-    show: (ctx, given) => showVote(ctx, parts, given),
+    show: (ctx, given) => showVote(ctx, deps, given),
     submit: async (ctx) => {
-      const {id} = await keptMeetingOf(ctx, parts)
+      const {id} = await keptMeetingOf(ctx, deps)
       const itemId = String(ctx.params.item)
-      const {remarks} = await confirmedBy(parts, ctx, await itemInRoom(ctx, parts))
+      const {remarks} = await confirmedBy(deps, ctx, await itemInRoom(ctx, deps))
       let said = 'resolution.said.taken'
-      const location = await inWork(parts, callerOf(ctx), async (work) => {
+      const location = await inWork(deps, callerOf(ctx), async (work) => {
         await resolve(work, id, itemId, readForm(voteForm, ctx.state.body))
         const {corrected} = readForm(correctedForm, ctx.state.body)
         const answers = answersIn(readForm(answersForm(remarks), ctx.state.body))
-        const minutes = await confirmAsResolved(work, parts, {meetingId: id, itemId, corrected, answers})
+        const minutes = await confirmAsResolved(work, deps, {meetingId: id, itemId, corrected, answers})
         if (minutes) said = `resolution.said.minutes.${minutes}`
         return roomAddress(id)
       })
@@ -50,62 +50,62 @@ export function resolutionRoutes(router: Routes, parts: Parts): void {
   formRoute(router, {
     path: `${item}/dissents`,
     show: async (ctx, given) => {
-      const read = await decidedItem(ctx, parts)
-      const ballots = await ballotsOf(parts.db, read.resolution.id)
-      const page = dissentFormPage({...read, ballots}, given, meetingReader(ctx, parts))
-      show(ctx, parts, 'form', page, given.status)
+      const read = await decidedItem(ctx, deps)
+      const ballots = await ballotsOf(deps.db, read.resolution.id)
+      const page = dissentFormPage({...read, ballots}, given, meetingReader(ctx, deps))
+      show(ctx, deps, 'form', page, given.status)
     },
     submit: (ctx) =>
-      changeOfItem(ctx, parts, 'resolution.said.dissented', (work, id, itemId) =>
+      changeOfItem(ctx, deps, 'resolution.said.dissented', (work, id, itemId) =>
         recordDissent(work, id, itemId, readForm(dissentForm, ctx.state.body)),
       ),
   })
   actionRoute(router, `${item}/dissents/:ballot/removal`, (ctx) =>
-    changeOfItem(ctx, parts, 'resolution.said.dissentRemoved', (work, id, itemId) =>
+    changeOfItem(ctx, deps, 'resolution.said.dissentRemoved', (work, id, itemId) =>
       removeDissent(work, id, itemId, String(ctx.params.ballot)),
     ),
   )
   formRoute(router, {
     path: `${item}/tasks`,
     show: async (ctx, given) => {
-      const page = taskFormPage(await decidedItem(ctx, parts), given, meetingReader(ctx, parts))
-      show(ctx, parts, 'form', page, given.status)
+      const page = taskFormPage(await decidedItem(ctx, deps), given, meetingReader(ctx, deps))
+      show(ctx, deps, 'form', page, given.status)
     },
     submit: (ctx) =>
-      changeOfItem(ctx, parts, 'resolution.said.tasked', (work, id, itemId) =>
+      changeOfItem(ctx, deps, 'resolution.said.tasked', (work, id, itemId) =>
         addTask(work, id, itemId, readForm(taskForm, ctx.state.body)),
       ),
   })
 }
 
 /** A resolution has no page of its own; it is shown with the item it decided. */
-async function leadToItem(ctx: Ctx, parts: Parts): Promise<void> {
-  const row = await resolutions.one(parts.db, ctx.state.caller.ability, String(ctx.params.id))
+async function leadToItem(ctx: Ctx, deps: Deps): Promise<void> {
+  const row = await resolutions.one(deps.db, ctx.state.caller.ability, String(ctx.params.id))
   if (!row) throw notFound()
   await done(ctx, itemAddress({id: row.itemId, meetingId: row.meetingId}))
 }
 
-export async function decidedItem(ctx: Ctx, parts: Parts) {
-  const read = await itemInRoom(ctx, parts)
+export async function decidedItem(ctx: Ctx, deps: Deps) {
+  const read = await itemInRoom(ctx, deps)
   const resolution = read.sitting.resolutions.find(({itemId}) => itemId === read.item.id)
   if (!resolution) throw notFound()
   return {...read, resolution}
 }
 
-async function showVote(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const read = await itemInRoom(ctx, parts)
+async function showVote(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const read = await itemInRoom(ctx, deps)
   if (isFirstShown(given) && read.item.state !== 'open')
     throw conflict(read.item.state === 'waiting' ? 'room.problem.itemNotOpen' : 'agenda.problem.dealtWith')
   const asked = given.values?.way ?? ctx.query.way
   const way = voteWays.find((each) => each === asked) ?? 'assent'
-  const reader = meetingReader(ctx, parts)
-  const confirmed = await confirmedBy(parts, ctx, read)
-  show(ctx, parts, 'committee/resolution/vote', votePage({...read, ...confirmed, way}, given, reader), given.status)
+  const reader = meetingReader(ctx, deps)
+  const confirmed = await confirmedBy(deps, ctx, read)
+  show(ctx, deps, 'committee/resolution/vote', votePage({...read, ...confirmed, way}, given, reader), given.status)
 }
 
 /** Whether a resolution on this item confirms minutes that were sent to the members, and their remarks without an answer. */
-async function confirmedBy(parts: Parts, ctx: Ctx, {item}: {item: AgendaItemTable}) {
+async function confirmedBy(deps: Deps, ctx: Ctx, {item}: {item: AgendaItemTable}) {
   const {ability} = ctx.state.caller
-  const minutes = (await minutesToConfirm(parts.db, ability, [item])).find(({state}) => state === 'sent')
-  return {confirms: minutes !== undefined, remarks: minutes ? await remarksToAnswer(parts.db, ability, minutes.id) : []}
+  const minutes = (await minutesToConfirm(deps.db, ability, [item])).find(({state}) => state === 'sent')
+  return {confirms: minutes !== undefined, remarks: minutes ? await remarksToAnswer(deps.db, ability, minutes.id) : []}
 }

@@ -1,5 +1,5 @@
 import {z} from 'zod'
-import {inWork, type Parts, type Work} from '#core'
+import {type Deps, inWork, type Work} from '#core'
 import type {Message} from '#lib'
 import {actionRoute, type Ctx, callerOf, type Done, type FormRoute, formRoute, type Routes, show} from '#web'
 import {readForm, requiredText} from '#web/fields'
@@ -31,15 +31,15 @@ const item = `${one}/items/:item`
 const substitution = z.object({memberId: requiredText(26), substitute: requiredText(240)})
 const member = z.object({memberId: requiredText(26)})
 
-export function roomRoutes(router: Routes, parts: Parts): void {
-  router.get(`${one}/room`, (ctx) => showRoom(ctx as Ctx, parts))
+export function roomRoutes(router: Routes, deps: Deps): void {
+  router.get(`${one}/room`, (ctx) => showRoom(ctx as Ctx, deps))
   const pressed = (path: string, act: (ctx: Ctx, work: Work, id: string) => Promise<Message | undefined>) =>
-    actionRoute(router, path, (ctx) => inRoom(ctx, parts, act))
+    actionRoute(router, path, (ctx) => inRoom(ctx, deps, act))
   pressed(`${one}/arrivals`, async (ctx, work, id) => {
     await arrive(work, id, readForm(member, ctx.state.body).memberId, null)
     return undefined
   })
-  formRoute(router, substituteRoute(parts))
+  formRoute(router, substituteRoute(deps))
   pressed(`${one}/departures`, async (ctx, work, id) => {
     await depart(work, id, readForm(member, ctx.state.body).memberId)
     return undefined
@@ -69,8 +69,8 @@ export function roomRoutes(router: Routes, parts: Parts): void {
     await closeItem(work, id, String(ctx.params.item), as)
     return {key: `room.said.${as}`}
   })
-  formRoute(router, notesRoute(parts))
-  formRoute(router, recusalRoute(parts))
+  formRoute(router, notesRoute(deps))
+  formRoute(router, recusalRoute(deps))
   pressed(`${item}/recusals/:recusal/lifting`, async (ctx, work, id) => {
     await liftRecusal(work, id, String(ctx.params.item), String(ctx.params.recusal))
     return {key: 'room.said.lifted'}
@@ -80,92 +80,86 @@ export function roomRoutes(router: Routes, parts: Parts): void {
 /** Records something that happened and leads back to the room, or to the meeting's page once it is over. */
 async function inRoom(
   ctx: Ctx,
-  parts: Parts,
+  deps: Deps,
   act: (ctx: Ctx, work: Work, id: string) => Promise<Message | undefined>,
 ): Promise<Done> {
-  const {id} = await keptMeetingOf(ctx, parts)
+  const {id} = await keptMeetingOf(ctx, deps)
   let said: Message | undefined
-  await inWork(parts, callerOf(ctx), async (work) => {
+  await inWork(deps, callerOf(ctx), async (work) => {
     said = await act(ctx, work, id)
     return roomAddress(id)
   })
-  const over = isOver(await keptMeetingOf(ctx, parts))
+  const over = isOver(await keptMeetingOf(ctx, deps))
   return {location: over ? meetingAddress(id) : roomAddress(id), ...(said ? {said} : {})}
 }
 
-async function showRoom(ctx: Ctx, parts: Parts): Promise<void> {
-  const row = await keptMeetingOf(ctx, parts)
-  const reader = meetingReader(ctx, parts)
-  const sitting = await readSitting(parts, row, reader)
+async function showRoom(ctx: Ctx, deps: Deps): Promise<void> {
+  const row = await keptMeetingOf(ctx, deps)
+  const reader = meetingReader(ctx, deps)
+  const sitting = await readSitting(deps, row, reader)
   const read = {
     sitting,
-    replies: await repliesOf(parts.db, row.id),
-    unconfirmed: await minutesToConfirm(parts.db, reader.ability, sitting.items),
+    replies: await repliesOf(deps.db, row.id),
+    unconfirmed: await minutesToConfirm(deps.db, reader.ability, sitting.items),
   }
   const open = sitting.items.find(({state}) => state === 'open')
-  const tied = open ? await tiedMembers(parts, sitting, open, reader) : null
-  show(ctx, parts, 'committee/room/show', {...roomPage(read, reader), tied})
+  const tied = open ? await tiedMembers(deps, sitting, open, reader) : null
+  show(ctx, deps, 'committee/room/show', {...roomPage(read, reader), tied})
 }
 
-export async function itemInRoom(ctx: Ctx, parts: Parts) {
-  await keptMeetingOf(ctx, parts)
-  const {row, item} = await itemOf(ctx, parts)
-  return {sitting: await readSitting(parts, row, meetingReader(ctx, parts)), item}
+export async function itemInRoom(ctx: Ctx, deps: Deps) {
+  await keptMeetingOf(ctx, deps)
+  const {row, item} = await itemOf(ctx, deps)
+  return {sitting: await readSitting(deps, row, meetingReader(ctx, deps)), item}
 }
 
-const substituteRoute = (parts: Parts): FormRoute => ({
+const substituteRoute = (deps: Deps): FormRoute => ({
   path: `${one}/substitutes`,
   show: async (ctx, given) => {
-    const reader = meetingReader(ctx, parts)
-    const sitting = await readSitting(parts, await keptMeetingOf(ctx, parts), reader)
+    const reader = meetingReader(ctx, deps)
+    const sitting = await readSitting(deps, await keptMeetingOf(ctx, deps), reader)
     const page = substituteFormPage(sitting, String(ctx.query.member ?? ''), given, reader)
-    show(ctx, parts, 'form', page, given.status)
+    show(ctx, deps, 'form', page, given.status)
   },
   submit: (ctx) =>
-    inRoom(ctx, parts, async (_ctx, work, id) => {
+    inRoom(ctx, deps, async (_ctx, work, id) => {
       const {memberId, substitute} = readForm(substitution, ctx.state.body)
       await arrive(work, id, memberId, substitute)
       return undefined
     }),
 })
 
-const notesRoute = (parts: Parts): FormRoute => ({
+const notesRoute = (deps: Deps): FormRoute => ({
   path: `${item}/discussion`,
   show: async (ctx, given) =>
-    show(
-      ctx,
-      parts,
-      'form',
-      notesFormPage(await itemInRoom(ctx, parts), given, meetingReader(ctx, parts)),
-      given.status,
-    ),
+    show(ctx, deps, 'form', notesFormPage(await itemInRoom(ctx, deps), given, meetingReader(ctx, deps)), given.status),
   submit: (ctx) =>
-    inRoom(ctx, parts, async (_ctx, work, id) => {
+    inRoom(ctx, deps, async (_ctx, work, id) => {
       await noteDiscussion(work, id, String(ctx.params.item), readForm(discussionForm, ctx.state.body))
       return undefined
     }),
 })
 
-const recusalRoute = (parts: Parts): FormRoute => ({
+const recusalRoute = (deps: Deps): FormRoute => ({
   path: `${item}/recusals`,
   show: async (ctx, given) =>
     show(
       ctx,
-      parts,
+      deps,
       'form',
-      recusalFormPage(await itemInRoom(ctx, parts), given, meetingReader(ctx, parts)),
+      recusalFormPage(await itemInRoom(ctx, deps), given, meetingReader(ctx, deps)),
       given.status,
     ),
   submit: async (ctx) => {
-    const {id} = await keptMeetingOf(ctx, parts)
+    const {id} = await keptMeetingOf(ctx, deps)
     const itemId = String(ctx.params.item)
     let kept = false
     let open = false
-    await inWork(parts, callerOf(ctx), async (work) => {
+    await inWork(deps, callerOf(ctx), async (work) => {
       kept = await recuse(work, id, itemId, readForm(recusalForm, ctx.state.body))
       return itemAddress({id: itemId, meetingId: id})
     })
-    open = (await itemOf(ctx, parts)).item.state === 'open'
+    open = (await itemOf(ctx, deps)).item.state === 'open'
     const location = open ? roomAddress(id) : itemAddress({id: itemId, meetingId: id})
     return {location, said: {key: kept ? 'room.said.kept' : 'room.said.out'}}
   },

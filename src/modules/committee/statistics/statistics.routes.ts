@@ -1,4 +1,4 @@
-import {can, type Parts, translator} from '#core'
+import {can, type Deps, translator} from '#core'
 import {notFound} from '#lib'
 import {showDocument} from '#services/documents'
 import {takeSheet} from '#services/exports'
@@ -16,19 +16,19 @@ import {attendanceOf, statisticsAddress} from './statistics.ts'
 
 const base = statisticsAddress(':id')
 
-export function statisticsRoutes(router: Routes, parts: Parts): void {
+export function statisticsRoutes(router: Routes, deps: Deps): void {
   router.get(base, async (ctx) => {
-    const read = await readStatistics(ctx as Ctx, parts)
-    show(ctx as Ctx, parts, 'committee/statistics/show', statisticsPage(read, readerOf(ctx as Ctx, parts)))
+    const read = await readStatistics(ctx as Ctx, deps)
+    show(ctx as Ctx, deps, 'committee/statistics/show', statisticsPage(read, readerOf(ctx as Ctx, deps)))
   })
   router.get(`${base}/print`, async (ctx) => {
-    const reader = {...readerOf(ctx as Ctx, parts), lang: 'th' as const, t: translator('th')}
-    const read = await readStatistics(ctx as Ctx, parts, reader.t)
-    await showDocument(ctx as Ctx, parts, 'committee/statistics/print', statisticsPaper(read, reader))
+    const reader = {...readerOf(ctx as Ctx, deps), lang: 'th' as const, t: translator('th')}
+    const read = await readStatistics(ctx as Ctx, deps, reader.t)
+    await showDocument(ctx as Ctx, deps, 'committee/statistics/print', statisticsPaper(read, reader))
   })
   router.get(`${base}/export.xlsx`, async (ctx) => {
-    const sheet = statisticsSheet(await readStatistics(ctx as Ctx, parts), readerOf(ctx as Ctx, parts))
-    const taken = await takeSheet(parts, ctx.state.caller, sheet, {form: 'xlsx'})
+    const sheet = statisticsSheet(await readStatistics(ctx as Ctx, deps), readerOf(ctx as Ctx, deps))
+    const taken = await takeSheet(deps, ctx.state.caller, sheet, {form: 'xlsx'})
     sendWorkbook(ctx as Ctx, sheet.name, taken?.bytes ?? new Uint8Array())
   })
 }
@@ -39,22 +39,22 @@ export const follows = (
   {ability}: Pick<Ctx['state']['caller'], 'ability'>,
 ) => can(ability, 'read', meetingSubject, {committeeId, unitId, state: 'ended'})
 
-async function readStatistics(ctx: Ctx, parts: Parts, t = wordsFor(ctx)): Promise<StatisticsRead> {
-  const committee = await committeeOf(ctx, parts)
+async function readStatistics(ctx: Ctx, deps: Deps, t = wordsFor(ctx)): Promise<StatisticsRead> {
+  const committee = await committeeOf(ctx, deps)
   const {ability} = ctx.state.caller
   if (!follows(committee, ctx.state.caller)) throw notFound()
-  const known = await yearsOfMeetings(parts.db, ability, committee.id)
+  const known = await yearsOfMeetings(deps.db, ability, committee.id)
   const years = known.map(({year}) => year)
-  const today = parts.clock.today()
+  const today = deps.clock.today()
   const asked = Number(ctx.query.year)
   const year = years.includes(asked) ? asked : (known.find(({held}) => held)?.year ?? meetingYearOf(today))
-  const read = await readYear(parts.db, ability, {committeeId: committee.id, year})
-  const seats = await seatsOf(parts.db, [committee.id])
+  const read = await readYear(deps.db, ability, {committeeId: committee.id, year})
+  const seats = await seatsOf(deps.db, [committee.id])
   const attendance = attendanceOf(seats, read)
   const last = read.meetings.findLast(({state}) => state === 'ended')?.heldOn ?? today
   const shown = new Set(attendance.map(({seatId}) => seatId))
   const people = await seatedOn(
-    parts.db,
+    deps.db,
     seats.filter(({id}) => shown.has(id)),
     last,
   )
@@ -63,7 +63,7 @@ async function readStatistics(ctx: Ctx, parts: Parts, t = wordsFor(ctx)): Promis
     return seat?.name ?? seat?.post ?? ''
   }
   const period = {from: dayFrom(year - buddhistOffset, 1, 1), until: dayFrom(year - buddhistOffset, 12, 31), today}
-  const unrecorded = (await unrecordedOf(parts.db, meetingRecords, period, t))?.text ?? null
+  const unrecorded = (await unrecordedOf(deps.db, meetingRecords, period, t))?.text ?? null
   return {
     committee,
     year,

@@ -1,4 +1,4 @@
-import {type Action, assertUnchanged, differs, type Parts, type Work} from '#core'
+import {type Action, assertUnchanged, type Deps, differs, type Work} from '#core'
 import {conflict, notFound} from '#lib'
 import {officeNames, signatureLines} from '#services/approvals'
 import {keepIssued} from '#services/documents'
@@ -80,16 +80,16 @@ export async function copyEarlier(work: Work, id: string): Promise<void> {
   if (rows.length > 0) await controlRows.addAll(work, rows, 'row-added')
 }
 
-export async function submitAssessment(work: Work, parts: Parts, id: string, version: number): Promise<void> {
+export async function submitAssessment(work: Work, deps: Deps, id: string, version: number): Promise<void> {
   const {report, assessment} = await held(work, id, 'submit')
   if (assessment.state === 'submitted') throw conflict('control.problem.submitted')
   assertUnchanged(assessment, version)
   if (gapsOf(await wholeOf(work.db, assessment)).length > 0) throw conflict('control.problem.incomplete')
-  const names = await officeNames(parts, work.db, assessment.unitId)
+  const names = await officeNames(deps, work.db, assessment.unitId)
   const mandate = work.actor.mandates.find((each) => standsForHead(each) && each.agencyIds.includes(assessment.unitId))
   const signature = JSON.stringify(signatureLines(work.actor.name, 'unit-head', mandate ?? null, names))
   await assessments.change(work, assessment, {state: 'submitted', submittedOn: work.today, signature}, 'submitted')
-  await keepIssued(work, parts, assessmentSheet, id, {on: work.today, reason: assessment.returnedWords})
+  await keepIssued(work, deps, assessmentSheet, id, {on: work.today, reason: assessment.returnedWords})
   await collectAnew(work, report)
 }
 

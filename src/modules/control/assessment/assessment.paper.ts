@@ -8,11 +8,11 @@ import {assessmentById, rowsOf} from './assessment.store.ts'
 export const assessmentSheet: PaperForm = {
   name: 'control-assessment',
   view: sheetView,
-  async draw(parts, db, id) {
+  async draw(deps, db, id) {
     const it = await assessmentById(db, id)
     if (!it) return null
     const {agency, fiscalYear, signature, submittedOn: on} = it
-    const post = postOf('unit-head', await officeNames(parts, db, it.unitId))
+    const post = postOf('unit-head', await officeNames(deps, db, it.unitId))
     const leaves = [formFour(agency, it), formFive(agency, fiscalYear, await rowsOf(db, id))]
     const title = `ปค.4 และ ปค.5 ปีงบประมาณ ${fiscalYear} ${agency}`
     const sheet = sheetOf(title, assessmentAddress(id), leaves, {signature, on, post})

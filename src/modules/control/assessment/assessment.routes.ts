@@ -36,19 +36,19 @@ const rowFields = [
   field('dueOn', 'date', {optional}),
 ]
 
-export const assessmentRoutes: DefinePages = (router, parts) => {
-  const found = (action: Action<'ControlAssessment'>) => finder(parts, assessments, assessmentSubject, action)
+export const assessmentRoutes: DefinePages = (router, deps) => {
+  const found = (action: Action<'ControlAssessment'>) => finder(deps, assessments, assessmentSubject, action)
   router.get(one, async (given) => {
     const ctx = given as Ctx
     const it = await found('read')(ctx)
-    await showRecord(ctx, parts, assessmentSubject, it, await assessmentPage(parts.db, it, readerOf(ctx, parts)))
+    await showRecord(ctx, deps, assessmentSubject, it, await assessmentPage(deps.db, it, readerOf(ctx, deps)))
   })
   router.get(`${one}/print`, async (ctx) => {
     const {id, state} = await found('read')(ctx as Ctx)
     const since = [recalled(wordsFor(ctx as Ctx))]
-    await showIssued(ctx as Ctx, parts, assessmentSheet, id, {drafting: state !== 'submitted', since})
+    await showIssued(ctx as Ctx, deps, assessmentSheet, id, {drafting: state !== 'submitted', since})
   })
-  stepRoute(router, parts, {
+  stepRoute(router, deps, {
     path: `${one}/components`,
     name: 'components',
     find: found('write'),
@@ -63,7 +63,7 @@ export const assessmentRoutes: DefinePages = (router, parts) => {
       return assessmentAddress(id)
     },
   })
-  stepRoute(router, parts, {
+  stepRoute(router, deps, {
     path: `${one}/copy`,
     name: 'copy',
     find: found('write'),
@@ -74,19 +74,19 @@ export const assessmentRoutes: DefinePages = (router, parts) => {
     },
   })
   const warning = async ({reportId}: AssessmentTable, t: Translate) => ({
-    warning: (await reportById(parts.db, reportId))?.state === 'collecting' ? '' : t('control.undoesMerge'),
+    warning: (await reportById(deps.db, reportId))?.state === 'collecting' ? '' : t('control.undoesMerge'),
   })
-  stepRoute(router, parts, {
+  stepRoute(router, deps, {
     path: `${one}/submission`,
     name: 'submit',
     find: found('submit'),
     form: async (it, t) => ({record: recordOf(it, t), version: it.version, words: await warning(it, t)}),
     async act(work, {id}, _body, version) {
-      await act.submitAssessment(work, parts, id, version)
+      await act.submitAssessment(work, deps, id, version)
       return assessmentAddress(id)
     },
   })
-  stepRoute(router, parts, {
+  stepRoute(router, deps, {
     path: `${one}/return`,
     name: 'return',
     find: found('return'),
@@ -102,19 +102,19 @@ export const assessmentRoutes: DefinePages = (router, parts) => {
       return assessmentAddress(id)
     },
   })
-  rowRoutes(router, parts)
+  rowRoutes(router, deps)
 }
 
-const rowRoutes: DefinePages = (router, parts) => {
-  const written = finder(parts, assessments, assessmentSubject, 'write')
+const rowRoutes: DefinePages = (router, deps) => {
+  const written = finder(deps, assessments, assessmentSubject, 'write')
   const rows = (id: string) => `${assessmentAddress(id)}#rows`
   async function withRow(ctx: Ctx) {
     const it = await written(ctx)
-    const row = (await rowsOf(parts.db, it.id)).find(({id}) => id === ctx.params.row)
+    const row = (await rowsOf(deps.db, it.id)).find(({id}) => id === ctx.params.row)
     if (!row) throw notFound()
     return {it, row}
   }
-  stepRoute(router, parts, {
+  stepRoute(router, deps, {
     path: `${one}/rows/new`,
     name: 'addRow',
     find: written,
@@ -124,12 +124,12 @@ const rowRoutes: DefinePages = (router, parts) => {
       return rows(id)
     },
   })
-  stepRoute(router, parts, {
+  stepRoute(router, deps, {
     path: `${one}/findings/:finding`,
     name: 'fromFinding',
     async find(ctx) {
       const it = await written(ctx)
-      const offered = await findingsOffered(parts.db, ctx.state.caller.ability, it)
+      const offered = await findingsOffered(deps.db, ctx.state.caller.ability, it)
       const [findingId, finding] = [String(ctx.params.finding), offered.find(({id}) => id === ctx.params.finding)]
       // a form that was filled in comes back when its finding was closed or taken up meanwhile
       if (!finding && ctx.method !== 'POST') throw notFound()
@@ -152,7 +152,7 @@ const rowRoutes: DefinePages = (router, parts) => {
       return rows(it.id)
     },
   })
-  stepRoute(router, parts, {
+  stepRoute(router, deps, {
     path: `${one}/rows/:row`,
     name: 'changeRow',
     find: withRow,
@@ -171,7 +171,7 @@ const rowRoutes: DefinePages = (router, parts) => {
       return rows(it.id)
     },
   })
-  stepRoute(router, parts, {
+  stepRoute(router, deps, {
     path: `${one}/rows/:row/removal`,
     name: 'removeRow',
     find: withRow,

@@ -1,5 +1,5 @@
 import type {z} from 'zod'
-import {assertUnchanged, type Parts, unlessThere, type Work} from '#core'
+import {assertUnchanged, type Deps, unlessThere, type Work} from '#core'
 import {conflict, invalidField} from '#lib'
 import {propose} from '#services/approvals'
 import {addMonths} from '#thai'
@@ -77,19 +77,19 @@ export async function revisePlan(work: Work, id: string, reason: string, version
 }
 
 /** @returns the id of the paper */
-export async function proposePlan(work: Work, parts: Parts, id: string, given: Proposal, version: number) {
+export async function proposePlan(work: Work, deps: Deps, id: string, given: Proposal, version: number) {
   const plan = await planIn(work, id, 'draft')
   assertUnchanged(plan, version)
   if ((await risksOf(work.db, id)).length === 0) throw conflict('control.problem.noRisks')
   await plans.change(work, plan, {state: 'proposed'}, 'proposed')
-  return propose(work, parts, {matter: matters.plan, subjectId: id, ...given})
+  return propose(work, deps, {matter: matters.plan, subjectId: id, ...given})
 }
 
 /** As often as the office likes. @returns the id of the paper */
-export async function proposeResults(work: Work, parts: Parts, id: string, given: Proposal, version: number) {
+export async function proposeResults(work: Work, deps: Deps, id: string, given: Proposal, version: number) {
   const plan = await planIn(work, id, 'approved')
   assertUnchanged(plan, version)
   if ((await risksOf(work.db, id)).some(({progress}) => progress === null)) throw conflict('control.problem.noResults')
   await plans.change(work, plan, {state: 'reporting'}, 'results-proposed')
-  return propose(work, parts, {matter: matters.results, subjectId: id, ...given})
+  return propose(work, deps, {matter: matters.results, subjectId: id, ...given})
 }

@@ -36,17 +36,17 @@ const riskFields = (t: Translate) => [
   field('dueOn', 'date', {optional: true}),
 ]
 
-export const planRoutes: DefinePages = (router, parts) => {
-  const seen = finder(parts, plans, planSubject, 'read')
-  const kept = finder(parts, plans, planSubject, 'keep')
-  stepRoute(router, parts, {
+export const planRoutes: DefinePages = (router, deps) => {
+  const seen = finder(deps, plans, planSubject, 'read')
+  const kept = finder(deps, plans, planSubject, 'keep')
+  stepRoute(router, deps, {
     path: planAddress('new'),
     name: 'begin',
     created: true,
-    find: keptProvince(parts, planSubject),
+    find: keptProvince(deps, planSubject),
     form: (_unitId, _t, ctx) => ({
       fields: [field('fiscalYear', 'number', {width: 'short'}), field('copy', 'checkbox')],
-      values: {fiscalYear: queryOf(ctx).year ?? String(fiscalYearOf(addMonths(parts.clock.today(), 3))), copy: 'yes'},
+      values: {fiscalYear: queryOf(ctx).year ?? String(fiscalYearOf(addMonths(deps.clock.today(), 3))), copy: 'yes'},
     }),
     async act(work, unitId, body) {
       const now = fiscalYearOf(work.today)
@@ -57,13 +57,7 @@ export const planRoutes: DefinePages = (router, parts) => {
   router.get(one, async (given) => {
     const ctx = given as Ctx
     const plan = await seen(ctx)
-    await showRecord(
-      ctx,
-      parts,
-      planSubject,
-      plan,
-      planPage(plan, await risksOf(parts.db, plan.id), readerOf(ctx, parts)),
-    )
+    await showRecord(ctx, deps, planSubject, plan, planPage(plan, await risksOf(deps.db, plan.id), readerOf(ctx, deps)))
   })
   for (const [which, print, path, name, propose] of [
     ['plan', 'print', 'proposal', 'proposePlan', act.proposePlan],
@@ -71,19 +65,19 @@ export const planRoutes: DefinePages = (router, parts) => {
   ] as const) {
     router.get(`${one}/${print}`, async (ctx) => {
       const plan = await seen(ctx as Ctx)
-      const drafting = isAhead(which, plan, await risksOf(parts.db, plan.id))
-      await showIssued(ctx as Ctx, parts, planSheets[which], plan.id, {drafting})
+      const drafting = isAhead(which, plan, await risksOf(deps.db, plan.id))
+      await showIssued(ctx as Ctx, deps, planSheets[which], plan.id, {drafting})
     })
-    stepRoute(router, parts, {
+    stepRoute(router, deps, {
       path: `${one}/${path}`,
       name,
       find: kept,
       form: (plan, t) => ({record: recordOf(plan, t), version: plan.version, ...proposalFields(t)}),
       act: async (work, {id}, body, version) =>
-        decisionAddress(await propose(work, parts, id, readForm(proposal, body), version)),
+        decisionAddress(await propose(work, deps, id, readForm(proposal, body), version)),
     })
   }
-  stepRoute(router, parts, {
+  stepRoute(router, deps, {
     path: `${one}/revision`,
     name: 'revise',
     find: kept,
@@ -93,14 +87,14 @@ export const planRoutes: DefinePages = (router, parts) => {
       return planAddress(id)
     },
   })
-  riskRoutes(router, parts)
+  riskRoutes(router, deps)
 }
 
-const riskRoutes: DefinePages = (router, parts) => {
-  const kept = finder(parts, plans, planSubject, 'keep')
+const riskRoutes: DefinePages = (router, deps) => {
+  const kept = finder(deps, plans, planSubject, 'keep')
   async function withRisk(ctx: Ctx) {
     const plan = await kept(ctx)
-    const risk = (await risksOf(parts.db, plan.id)).find(({id}) => id === ctx.params.risk)
+    const risk = (await risksOf(deps.db, plan.id)).find(({id}) => id === ctx.params.risk)
     if (!risk) throw notFound()
     return {plan, risk}
   }
@@ -110,7 +104,7 @@ const riskRoutes: DefinePages = (router, parts) => {
     version: risk.version,
     words: {risk: risk.risk},
   })
-  stepRoute(router, parts, {
+  stepRoute(router, deps, {
     path: `${one}/risks/new`,
     name: 'addRisk',
     find: kept,
@@ -120,7 +114,7 @@ const riskRoutes: DefinePages = (router, parts) => {
       return planAddress(id)
     },
   })
-  stepRoute(router, parts, {
+  stepRoute(router, deps, {
     path: `${one}/risks/:risk`,
     name: 'changeRisk',
     find: withRisk,
@@ -130,7 +124,7 @@ const riskRoutes: DefinePages = (router, parts) => {
       return planAddress(plan.id)
     },
   })
-  stepRoute(router, parts, {
+  stepRoute(router, deps, {
     path: `${one}/risks/:risk/removal`,
     name: 'removeRisk',
     find: withRisk,
@@ -140,7 +134,7 @@ const riskRoutes: DefinePages = (router, parts) => {
       return planAddress(plan.id)
     },
   })
-  stepRoute(router, parts, {
+  stepRoute(router, deps, {
     path: `${one}/risks/:risk/result`,
     name: 'result',
     find: withRisk,

@@ -1,5 +1,5 @@
 import type {z} from 'zod'
-import {assertUnchanged, differs, type Parts, type Reader, unlessThere, type Work} from '#core'
+import {assertUnchanged, type Deps, differs, type Reader, unlessThere, type Work} from '#core'
 import {conflict, invalidField} from '#lib'
 import {type DirectoryUnit, directoryOn, isGroup} from '#modules/personnel'
 import {propose} from '#services/approvals'
@@ -115,12 +115,12 @@ export async function mergeReport(work: Work, id: string, given: z.output<typeof
 type Proposal = {route: string | null; note: string | null}
 
 /** @returns the id of the paper. @throws Refusal conflict: no review holds for it, or its year is not over */
-export async function proposeReport(work: Work, parts: Parts, id: string, given: Proposal, version: number) {
+export async function proposeReport(work: Work, deps: Deps, id: string, given: Proposal, version: number) {
   const report = await openReport(work, id, version)
   if (report.state !== 'reviewed') throw conflict('control.problem.notReviewed')
   if (work.today < fiscalYearEnd(report.fiscalYear)) throw conflict('control.problem.yearNotOver')
   await reports.change(work, report, {state: 'proposed'}, 'proposed')
-  return propose(work, parts, {matter: matters.certificate, subjectId: id, ...given})
+  return propose(work, deps, {matter: matters.certificate, subjectId: id, ...given})
 }
 
 /** Also puts right a letter or a day that was mistyped. */

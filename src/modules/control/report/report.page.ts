@@ -1,4 +1,4 @@
-import {can, type Parts} from '#core'
+import {can, type Deps} from '#core'
 import type {PageReader} from '#modules/audit'
 import {daysBetween, fiscalYearEnd, formatDay} from '#thai'
 import {assessmentsOf} from '../assessment/assessment.store.ts'
@@ -39,13 +39,13 @@ function reviewSection(review: ReviewTable | undefined, isAuditor: boolean, {lan
   return {...section, facts: factsOf({...said, signedOn: signedOn && formatDay(signedOn, lang, 'short')}, t)}
 }
 
-export async function reportPage(parts: Parts, report: ReportTable, reader: PageReader): Promise<View> {
+export async function reportPage(deps: Deps, report: ReportTable, reader: PageReader): Promise<View> {
   const {ability, lang, t} = reader
   const {id, state, fiscalYear, signedOn, sentOn, letter, addressee} = report
   const [called, review, lastDay] = await Promise.all([
-    assessmentsOf(parts.db, id),
-    reviewOf(parts.db, id),
-    lastDays(parts),
+    assessmentsOf(deps.db, id),
+    reviewOf(deps.db, id),
+    lastDays(deps),
   ])
   const [keeps, isAuditor] = [can(ability, 'keep', reportSubject, report), can(ability, 'write', reviewSubject, report)]
   const link = (name: string, path: string) => stepLink(name, `${reportAddress(id)}/${path}`, t)

@@ -74,15 +74,15 @@ async function mergeForm(db: Reader, report: ReportTable, t: Translate) {
   }
 }
 
-export const reportRoutes: DefinePages = (router, parts) => {
-  const {db, clock} = parts
-  const seen = finder(parts, reports, reportSubject, 'read')
-  const kept = finder(parts, reports, reportSubject, 'keep')
-  stepRoute(router, parts, {
+export const reportRoutes: DefinePages = (router, deps) => {
+  const {db, clock} = deps
+  const seen = finder(deps, reports, reportSubject, 'read')
+  const kept = finder(deps, reports, reportSubject, 'keep')
+  stepRoute(router, deps, {
     path: reportAddress('new'),
     name: 'call',
     created: true,
-    find: keptProvince(parts, reportSubject),
+    find: keptProvince(deps, reportSubject),
     async form(unitId, _t, ctx) {
       const asked = queryOf(ctx).year ?? ''
       const fiscalYear = /^25[5-9]\d$/.test(asked) ? Number(asked) : fiscalYearOf(addMonths(clock.today(), -6))
@@ -101,7 +101,7 @@ export const reportRoutes: DefinePages = (router, parts) => {
   router.get(one, async (given) => {
     const ctx = given as Ctx
     const report = await seen(ctx)
-    await showRecord(ctx, parts, reportSubject, report, await reportPage(parts, report, readerOf(ctx, parts)))
+    await showRecord(ctx, deps, reportSubject, report, await reportPage(deps, report, readerOf(ctx, deps)))
   })
   router.get(`${one}/print/:form`, async (given) => {
     const ctx = given as Ctx
@@ -112,9 +112,9 @@ export const reportRoutes: DefinePages = (router, parts) => {
     if (state === 'draft' && !can(ctx.state.caller.ability, 'read', reviewSubject, report)) throw notFound()
     const t = wordsFor(ctx)
     const since = [...(state === 'void' ? [{text: t('control.voided'), href: null}] : []), recalled(t)]
-    await showIssued(ctx, parts, sheet, report.id, {drafting: state === 'draft', since})
+    await showIssued(ctx, deps, sheet, report.id, {drafting: state === 'draft', since})
   })
-  stepRoute(router, parts, {
+  stepRoute(router, deps, {
     path: `${one}/call`,
     name: 'changeCall',
     find: kept,
@@ -133,7 +133,7 @@ export const reportRoutes: DefinePages = (router, parts) => {
       return reportAddress(id)
     },
   })
-  stepRoute(router, parts, {
+  stepRoute(router, deps, {
     path: `${one}/withdrawal`,
     name: 'withdraw',
     find: kept,
@@ -143,7 +143,7 @@ export const reportRoutes: DefinePages = (router, parts) => {
       return controlAddress
     },
   })
-  stepRoute(router, parts, {
+  stepRoute(router, deps, {
     path: `${one}/merge`,
     name: 'merge',
     find: kept,
@@ -157,15 +157,15 @@ export const reportRoutes: DefinePages = (router, parts) => {
       return reportAddress(id)
     },
   })
-  stepRoute(router, parts, {
+  stepRoute(router, deps, {
     path: `${one}/proposal`,
     name: 'propose',
     find: kept,
     form: (report, t) => ({record: recordOf(report, t), version: report.version, ...proposalFields(t)}),
     act: async (work, {id}, body, version) =>
-      decisionAddress(await act.proposeReport(work, parts, id, readForm(proposal, body), version)),
+      decisionAddress(await act.proposeReport(work, deps, id, readForm(proposal, body), version)),
   })
-  stepRoute(router, parts, {
+  stepRoute(router, deps, {
     path: `${one}/sending`,
     name: 'send',
     find: kept,

@@ -1,6 +1,6 @@
 // ปค.6: the auditors write it and their chief signs it, for the report as it stands then.
 import type {z} from 'zod'
-import {type Action, differs, type Parts, type Work} from '#core'
+import {type Action, type Deps, differs, type Work} from '#core'
 import {conflict} from '#lib'
 import {keepIssued} from '#services/documents'
 import {reviewSubject} from '../control.ts'
@@ -30,12 +30,12 @@ export async function writeReview(work: Work, id: string, given: z.output<typeof
   if (report.state === 'reviewed') await reports.change(work, report, {state: 'merged'}, 'review-withdrawn')
 }
 
-export async function signReview(work: Work, parts: Parts, id: string, version: number): Promise<void> {
+export async function signReview(work: Work, deps: Deps, id: string, version: number): Promise<void> {
   const {report, review} = await held(work, id, 'sign')
   if (versionOfBoth(report, review) !== version) throw conflict('control.problem.changedUnseen')
   if (report.state !== 'merged' || !review) throw conflict('control.problem.nothingToSign')
   const signature = JSON.stringify([`(${work.actor.name})`, chiefAuditor])
   await reviews.change(work, review, {state: 'signed', signedOn: work.today, signature}, 'signed')
   await reports.change(work, report, {state: 'reviewed'}, 'reviewed')
-  await keepIssued(work, parts, reportSheets[6], id, {on: work.today})
+  await keepIssued(work, deps, reportSheets[6], id, {on: work.today})
 }

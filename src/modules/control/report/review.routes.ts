@@ -8,14 +8,14 @@ import {reports, reviewOf} from './report.store.ts'
 import {opinions, reviewInput} from './report.ts'
 import {signReview, versionOfBoth, writeReview} from './review.actions.ts'
 
-export const reviewRoutes: DefinePages = (router, parts) => {
-  const found = (action: Action<'ControlReview'>) => finder(parts, reports, reviewSubject, action)
-  stepRoute(router, parts, {
+export const reviewRoutes: DefinePages = (router, deps) => {
+  const found = (action: Action<'ControlReview'>) => finder(deps, reports, reviewSubject, action)
+  stepRoute(router, deps, {
     path: `${reportAddress(':id')}/review`,
     name: 'review',
     find: found('write'),
     async form(report, t) {
-      const review = await reviewOf(parts.db, report.id)
+      const review = await reviewOf(deps.db, report.id)
       const texts = ['risksSeen', 'observations'].map((name) => passage(name, {max: 8000, rows: 6, optional: true}))
       return {
         record: recordOf(report, t),
@@ -29,17 +29,17 @@ export const reviewRoutes: DefinePages = (router, parts) => {
       return reportAddress(id)
     },
   })
-  stepRoute(router, parts, {
+  stepRoute(router, deps, {
     path: `${reportAddress(':id')}/review/signature`,
     name: 'sign',
     find: found('sign'),
     async form(report, t) {
-      const review = await reviewOf(parts.db, report.id)
+      const review = await reviewOf(deps.db, report.id)
       const opinion = t(review ? `control.opinion.${review.opinion}` : 'layout.none')
       return {record: recordOf(report, t), version: versionOfBoth(report, review), words: {opinion}}
     },
     async act(work, {id}, _body, version) {
-      await signReview(work, parts, id, version)
+      await signReview(work, deps, id, version)
       return reportAddress(id)
     },
   })

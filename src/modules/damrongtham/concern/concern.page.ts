@@ -14,8 +14,8 @@ export const barLines = (bars: readonly BarTable[], t: Translate) =>
       note: t(`concern.why.${why}`),
     }))
 
-export const concernSection: Section = async ({parts, matter, may, t}) => {
-  const bars = await barsOf(parts.db, matter.id)
+export const concernSection: Section = async ({deps, matter, may, t}) => {
+  const bars = await barsOf(deps.db, matter.id)
   const isUnasked = matter.concernAskedOn === null && !bars.some(({why}) => why === 'named')
   const notes = [
     ...(isUnasked ? ['unasked'] : bars.length === 0 ? ['none'] : []),

@@ -1,4 +1,4 @@
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {type Ctx, type Done, fieldsIn, formPage, formRoute, type Given, type Routes, show, wordsFor} from '#web'
 import {matters} from '../matter/matter.store.ts'
 import {mattersAddress} from '../matter/matter.ts'
@@ -10,32 +10,30 @@ import {barLines} from './concern.page.ts'
 import {barsOf} from './concern.store.ts'
 import {concernAddress} from './concern.ts'
 
-export function concernRoutes(router: Routes, parts: Parts): void {
+export function concernRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: concernAddress(':id'),
-    show: (ctx, given) => showForm(ctx, parts, given),
+    show: (ctx, given) => showForm(ctx, deps, given),
     async submit(ctx) {
-      const done = await changeMatter(ctx, parts, 'concern.said', (work, id) =>
-        correctConcern(work, id, ctx.state.body),
-      )
-      return unlessShutOut(ctx, parts, done)
+      const done = await changeMatter(ctx, deps, 'concern.said', (work, id) => correctConcern(work, id, ctx.state.body))
+      return unlessShutOut(ctx, deps, done)
     },
   })
 }
 
 /** Whoever has just shut himself out of the matter of the address is led to the list. */
-export async function unlessShutOut(ctx: Ctx, parts: Parts, done: Done): Promise<Done> {
-  const ability = await parts.abilityOf(ctx.state.caller.actor)
-  const isOpenToHim = await matters.one(parts.db, ability, String(ctx.params.id))
+export async function unlessShutOut(ctx: Ctx, deps: Deps, done: Done): Promise<Done> {
+  const ability = await deps.abilityOf(ctx.state.caller.actor)
+  const isOpenToHim = await matters.one(deps.db, ability, String(ctx.params.id))
   return isOpenToHim ? done : {location: mattersAddress, said: {key: 'concern.shutOut'}}
 }
 
-async function showForm(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const matter = await openMatter(ctx, parts, 'keep')
+async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const matter = await openMatter(ctx, deps, 'keep')
   const t = wordsFor(ctx)
   const field = fieldsIn('concern')
-  const bars = await barsOf(parts.db, matter.id)
-  const {named, ...others} = await concernFields({db: parts.db, provinceId: matter.unitId, day: parts.clock.today()}, t)
+  const bars = await barsOf(deps.db, matter.id)
+  const {named, ...others} = await concernFields({db: deps.db, provinceId: matter.unitId, day: deps.clock.today()}, t)
   const options = barLines(bars.filter(isSettled), t).map(({id, label}) => ({value: id, label}))
   const lifting = [
     field('lifted', 'checkboxes', {help: true, optional: true, options}),
@@ -47,5 +45,5 @@ async function showForm(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
     ...(options.length > 0 ? lifting : []),
   ]
   const place = placeAt(matter, 'concern', concernAddress(matter.id), t)
-  show(ctx, parts, 'form', formPage(place, fields, given, t, concernValues(bars)), given.status)
+  show(ctx, deps, 'form', formPage(place, fields, given, t, concernValues(bars)), given.status)
 }

@@ -51,19 +51,19 @@ async function returnOutdated(work: Work, matterId: string): Promise<void> {
 }
 
 /** Runs once after the upgrade: nobody was asked whom the earlier matters concern. */
-export const barStored: JobRunner = async (parts, {caller, signal}) => {
-  const holders = await holdersOn(parts.db, parts.clock.today())
-  for (let rows = await unaskedAfter(parts.db, ''); rows.length > 0; ) {
+export const barStored: JobRunner = async (deps, {caller, signal}) => {
+  const holders = await holdersOn(deps.db, deps.clock.today())
+  for (let rows = await unaskedAfter(deps.db, ''); rows.length > 0; ) {
     const ids = rows.map(({id}) => id)
-    const added = Map.groupBy(await additionsTo(parts.db, ids), ({matterId}) => matterId)
+    const added = Map.groupBy(await additionsTo(deps.db, ids), ({matterId}) => matterId)
     for (const {id, title, what} of rows) {
       if (signal.aborted) return null
       const text = [title, what, ...(added.get(id) ?? []).map(({words}) => words)].join('\n')
       if (mentionedIn(text, holders).length > 0)
-        await inWork(parts, caller, async (work) => barMentioned(work, await matters.locked(work, id, null), text))
+        await inWork(deps, caller, async (work) => barMentioned(work, await matters.locked(work, id, null), text))
     }
     await letOthersIn()
-    rows = await unaskedAfter(parts.db, ids.at(-1) ?? '')
+    rows = await unaskedAfter(deps.db, ids.at(-1) ?? '')
   }
   return {}
 }

@@ -1,4 +1,4 @@
-import type {Parts, Reader, Work} from '#core'
+import type {Deps, Reader, Work} from '#core'
 import {lawOf} from '../counter/law.ts'
 import {type Body, named, type Steps, takeStep} from '../counter/step.ts'
 import {matters} from '../matter/matter.store.ts'
@@ -21,17 +21,17 @@ export const disputeSteps: Steps<Case> = {
   outcome,
 }
 
-export async function caseOf(parts: Parts, db: Reader, matter: MatterTable): Promise<Case> {
+export async function caseOf(deps: Deps, db: Reader, matter: MatterTable): Promise<Case> {
   const [dispute, meetings, law] = await Promise.all([
     disputeOf(db, matter.id),
     meetingsOf(db, [matter.id]),
-    lawOf(parts, db),
+    lawOf(deps, db),
   ])
-  return {matter, dispute, meetings, law, today: parts.clock.today()}
+  return {matter, dispute, meetings, law, today: deps.clock.today()}
 }
 
 /** The matter's lock guards its dispute. @throws Refusal not-found, forbidden, conflict, invalid */
-export async function takeDisputeStep(work: Work, parts: Parts, matterId: string, name: string, body: Body) {
-  const it = await caseOf(parts, work.db, await matters.held(work, matterId, 'keep', null))
-  await takeStep(work, parts, named(disputeSteps, name), {...it, today: work.today}, it.dispute?.version ?? 0, body)
+export async function takeDisputeStep(work: Work, deps: Deps, matterId: string, name: string, body: Body) {
+  const it = await caseOf(deps, work.db, await matters.held(work, matterId, 'keep', null))
+  await takeStep(work, deps, named(disputeSteps, name), {...it, today: work.today}, it.dispute?.version ?? 0, body)
 }

@@ -12,17 +12,17 @@ import {disputeAddress, disputeSubject, duesOfDispute, noticesMissing, paperAddr
 import type {DisputeTable, MediationTable} from './tables.ts'
 
 export const consumerSection: Section = async (reading) => {
-  const {parts, caller, matter, may, lang, t} = reading
+  const {deps, caller, matter, may, lang, t} = reading
   const {id} = matter
-  if (matter.nature !== 'consumer' && !(await disputeOf(parts.db, id))) return {}
-  const it = await caseOf(parts, parts.db, matter)
+  if (matter.nature !== 'consumer' && !(await disputeOf(deps.db, id))) return {}
+  const it = await caseOf(deps, deps.db, matter)
   const ways = may.keep ? waysOf(disputeSteps, it, 'consumer', disputeAddress(id), t) : []
   const due = matter.state === 'ours' && dueCallout(duesOfDispute(it), it.today, t)
   const top = due ? {top: {view: 'partials/callout', model: due}} : {}
   if (!it.dispute) return {...top, ways}
   const [panels, history] = await Promise.all([
-    panelsOf(parts, caller, {subject: disputeSubject, id}, lang),
-    timelineFor(parts, caller, disputeSubject, id, lang, 20),
+    panelsOf(deps, caller, {subject: disputeSubject, id}, lang),
+    timelineFor(deps, caller, disputeSubject, id, lang, 20),
   ])
   const model = {
     facts: factsOf(it.dispute, reading),

@@ -1,5 +1,5 @@
 // The papers of a dispute. They are kept with a blank for the buyer's name, which is filled in when one is shown.
-import {type Parts, type Reader, translator} from '#core'
+import {type Deps, type Reader, translator} from '#core'
 import {heading, lines, text} from '#services/approvals'
 import {type PaperForm, unkeptIn, withheld} from '#services/documents'
 import {type Day, formatBaht} from '#thai'
@@ -15,9 +15,9 @@ const subCommittee = 'คณะอนุกรรมการคุ้มคร�
 
 type Leaves = [Leaf, ...Leaf[]]
 
-const draw = (parts: Parts, db: Reader, row: NumberedDispute, leaves: Leaves, secret = false) =>
+const draw = (deps: Deps, db: Reader, row: NumberedDispute, leaves: Leaves, secret = false) =>
   paperOf(
-    parts,
+    deps,
     db,
     {unitId: row.unitId, reference: `เรื่องที่ ${matterNumber(row)}`, back: matterAddress(row.id), ...(secret && {secret})},
     leaves,
@@ -48,8 +48,8 @@ const sheet = (row: NumberedDispute) =>
 const bothSides: NonNullable<Leaf['signers']> = [['ผู้บริโภค', buyer], ['ผู้ประกอบธุรกิจหรือผู้รับมอบอำนาจ'], ['ผู้ไกล่เกลี่ย']]
 
 /** The sheet with the four notices, to be handed over. It follows the sheet, and is not kept. */
-export const noticesPaper = (parts: Parts, row: NumberedDispute) =>
-  draw(parts, parts.db, row, [
+export const noticesPaper = (deps: Deps, row: NumberedDispute) =>
+  draw(deps, deps.db, row, [
     {
       title: 'ใบรับเรื่องร้องทุกข์และแจ้งสิทธิของผู้บริโภค',
       on: row.receivedOn,
@@ -70,10 +70,10 @@ function ofDispute(
   return {
     name,
     view: paperView,
-    async draw(parts, db, id) {
+    async draw(deps, db, id) {
       const row = await numberedDispute(db, id)
       const on = row?.[day]
-      return row && on ? draw(parts, db, row, leaves(row, on, await meetingsOf(db, [id]))) : null
+      return row && on ? draw(deps, db, row, leaves(row, on, await meetingsOf(db, [id]))) : null
     },
     unkept: unkeptIn(name, 'consumerDispute', day),
   }
@@ -87,10 +87,10 @@ function ofMeeting(
   return {
     name,
     view: paperView,
-    async draw(parts, db, id) {
+    async draw(deps, db, id) {
       const meeting = await meetingOf(db, id)
       const [row, on] = [meeting && (await numberedDispute(db, meeting.disputeId)), meeting?.[day]]
-      return meeting && row && on ? draw(parts, db, row, leaves(row, on, meeting), day === 'heldOn') : null
+      return meeting && row && on ? draw(deps, db, row, leaves(row, on, meeting), day === 'heldOn') : null
     },
     unkept: unkeptIn(name, 'mediation', day),
   }

@@ -1,4 +1,4 @@
-import {type Parts, recordSeen} from '#core'
+import {type Deps, recordSeen} from '#core'
 import {notFound} from '#lib'
 import {filledIn, showDocument, showIssued} from '#services/documents'
 import {type Ctx, formRoute, queryOf, type Routes, show, wordsFor} from '#web'
@@ -13,13 +13,13 @@ import {disputePapers, noticesPaper} from './consumer.papers.ts'
 import {disputes, meetingsOf, numberedDispute} from './consumer.store.ts'
 import {disputeAddress, paperAddress} from './consumer.ts'
 
-export function consumerRoutes(router: Routes, parts: Parts): void {
-  router.get(paperAddress(':id', ':paper'), (ctx) => showPaper(ctx as Ctx, parts))
+export function consumerRoutes(router: Routes, deps: Deps): void {
+  router.get(paperAddress(':id', ':paper'), (ctx) => showPaper(ctx as Ctx, deps))
   formRoute(router, {
     path: `${disputeAddress(':id')}/:step`,
     async show(ctx, given) {
-      const matter = await openMatter(ctx, parts, 'keep')
-      const [name, t, it] = [String(ctx.params.step), wordsFor(ctx), await caseOf(parts, parts.db, matter)]
+      const matter = await openMatter(ctx, deps, 'keep')
+      const [name, t, it] = [String(ctx.params.step), wordsFor(ctx), await caseOf(deps, deps.db, matter)]
       const place = {
         words: 'consumer',
         name,
@@ -28,21 +28,21 @@ export function consumerRoutes(router: Routes, parts: Parts): void {
         back: matterAddress(matter.id),
         version: it.dispute?.version ?? 0,
       }
-      show(ctx, parts, 'form', stepPage(named(disputeSteps, name), it, place, given, t), given.status)
+      show(ctx, deps, 'form', stepPage(named(disputeSteps, name), it, place, given, t), given.status)
     },
     submit(ctx) {
       const name = String(ctx.params.step)
-      return changeMatter(ctx, parts, `consumer.step.${name}.said`, (work, id) =>
-        takeDisputeStep(work, parts, id, name, ctx.state.body),
+      return changeMatter(ctx, deps, `consumer.step.${name}.said`, (work, id) =>
+        takeDisputeStep(work, deps, id, name, ctx.state.body),
       )
     },
   })
 }
 
 /** Papers are for the centre alone. One that names the buyer is on record. */
-async function showPaper(ctx: Ctx, parts: Parts): Promise<void> {
-  const {id, petitionerKind} = await openMatter(ctx, parts, 'keep')
-  const [{db, keys}, paper] = [parts, String(ctx.params.paper)]
+async function showPaper(ctx: Ctx, deps: Deps): Promise<void> {
+  const {id, petitionerKind} = await openMatter(ctx, deps, 'keep')
+  const [{db, keys}, paper] = [deps, String(ctx.params.paper)]
   const dispute = await numberedDispute(db, id)
   if (!dispute) throw notFound()
   const form = paper === 'notices' ? null : named(disputePapers, paper)
@@ -53,7 +53,7 @@ async function showPaper(ctx: Ctx, parts: Parts): Promise<void> {
   const mayName = dispute.mayName === 1 && petitionerKind !== 'secret' && !ctx.state.caller.actor.token
   const name = mayName ? identityOf(keys, await petitionerOf(db, id))?.name : null
   const fill = {buyer: name ?? blank}
-  if (form) await showIssued(ctx, parts, form, subjectId, {fill})
-  else await showDocument(ctx, parts, paperView, filledIn((await noticesPaper(parts, dispute)).model, fill))
-  if (name) await recordSeen(parts, ctx.state.caller, async (work) => disputes.tell(work, dispute, 'printed'))
+  if (form) await showIssued(ctx, deps, form, subjectId, {fill})
+  else await showDocument(ctx, deps, paperView, filledIn((await noticesPaper(deps, dispute)).model, fill))
+  if (name) await recordSeen(deps, ctx.state.caller, async (work) => disputes.tell(work, dispute, 'printed'))
 }

@@ -1,7 +1,7 @@
 // How a dispute ends: by an agreement, or before the provincial sub-committee.
 
 import {z} from 'zod'
-import type {Parts, Work} from '#core'
+import type {Deps, Work} from '#core'
 import {keepIssued} from '#services/documents'
 import type {Day} from '#thai'
 import {optionsOf} from '#web'
@@ -17,9 +17,9 @@ import {lastDay, mayMeet} from './mediation.steps.ts'
 import {field, inHand, long, sheetOf} from './sheet.steps.ts'
 
 /** The matter now waits to be told and closed. */
-async function finish(work: Work, parts: Parts, {matter}: Case, words: string, onDay: Day): Promise<void> {
+async function finish(work: Work, deps: Deps, {matter}: Case, words: string, onDay: Day): Promise<void> {
   if (matter.state !== 'ours') return
-  await addNote(work, parts, matter, {kind: 'note', words, onDay})
+  await addNote(work, deps, matter, {kind: 'note', words, onDay})
   await matters.change(work, matter, {state: 'checked'})
 }
 
@@ -42,11 +42,11 @@ export const agreement: Step<Case> = {
     settledOn: typedDay(dispute?.settledOn ?? meetings.findLast(({result}) => result === 'agreed')?.heldOn ?? today),
     terms: dispute?.terms,
   }),
-  async take(work, parts, it, body) {
+  async take(work, deps, it, body) {
     const given = readForm(z.object({settledOn: dayWithin(lastDay(it), work.today), terms: requiredText(8000)}), body)
     await disputes.change(work, sheetOf(it), given, 'settled')
-    await keepIssued(work, parts, disputePapers.agreement, it.matter.id, {on: given.settledOn})
-    await finish(work, parts, it, 'คู่กรณีตกลงกันได้ และได้จัดทำบันทึกข้อตกลงแล้ว', given.settledOn)
+    await keepIssued(work, deps, disputePapers.agreement, it.matter.id, {on: given.settledOn})
+    await finish(work, deps, it, 'คู่กรณีตกลงกันได้ และได้จัดทำบันทึกข้อตกลงแล้ว', given.settledOn)
   },
 }
 
@@ -86,12 +86,12 @@ export const referral: Step<Case> = {
     referredOn: typedDay(dispute?.referredOn ?? today),
     letter: dispute?.letter,
   }),
-  async take(work, parts, it, body) {
+  async take(work, deps, it, body) {
     const dispute = sheetOf(it)
     const referredOn = dayWithin(dispute.unsettledKnownOn, work.today)
     const given = readForm(z.object({opinion: requiredText(long.max), referredOn, letter: optionalText(120)}), body)
     await disputes.change(work, dispute, given, 'referred')
-    await keepIssued(work, parts, disputePapers.referral, dispute.id, {on: given.referredOn})
+    await keepIssued(work, deps, disputePapers.referral, dispute.id, {on: given.referredOn})
   },
 }
 
@@ -99,12 +99,12 @@ export const outcome: Step<Case> = {
   offered: (it) => stillOwed(it) === 'outcome' && (it.matter.state === 'ours' ? 'next' : 'also'),
   fields: () => [field('decidedOn', 'date'), field('decision', 'textarea', long)],
   values: ({today}) => ({decidedOn: typedDay(today)}),
-  async take(work, parts, it, body) {
+  async take(work, deps, it, body) {
     const dispute = sheetOf(it)
     const decidedOn = dayWithin(dispute.referredOn, work.today)
     const given = readForm(z.object({decidedOn, decision: requiredText(long.max)}), body)
     await disputes.change(work, dispute, given, 'decided')
     await takeFromCommittees(work, dispute.id, [disputeSubject])
-    await finish(work, parts, it, 'คณะอนุกรรมการคุ้มครองผู้บริโภคประจำจังหวัดพิจารณาแล้ว', given.decidedOn)
+    await finish(work, deps, it, 'คณะอนุกรรมการคุ้มครองผู้บริโภคประจำจังหวัดพิจารณาแล้ว', given.decidedOn)
   },
 }

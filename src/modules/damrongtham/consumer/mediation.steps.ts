@@ -42,7 +42,7 @@ export const invitation: Step<Case> = {
     const {beginsAt, venue} = it.meetings.at(-1) ?? {}
     return {plannedOn: typedDay(planned(it)?.plannedOn), beginsAt, venue, letter: planned(it)?.letter}
   },
-  async take(work, parts, it, body) {
+  async take(work, deps, it, body) {
     const form = z.object({
       plannedOn: dayWithin(lastDay(it), mediationEndsOn(it)),
       beginsAt: clockTime,
@@ -56,7 +56,7 @@ export const invitation: Step<Case> = {
     const row = {...given, invitedOn, disputeId: dispute.id, round: held(it).length + 1}
     const id = await mediations.put(work, there, row, 'invited', {unitId: dispute.unitId})
     await disputes.update(work, dispute, {})
-    await keepIssued(work, parts, disputePapers.invitation, id, {on: invitedOn})
+    await keepIssued(work, deps, disputePapers.invitation, id, {on: invitedOn})
   },
 }
 
@@ -73,7 +73,7 @@ export const record: Step<Case> = {
     field('result', 'radios', {options: optionsOf(resultsOf(it), 'consumer.result', t)}),
   ],
   values: (it) => ({heldOn: typedDay(planned(it)?.plannedOn)}),
-  async take(work, parts, it, body) {
+  async take(work, deps, it, body) {
     const form = z.object({
       heldOn: dayWithin(lastDay(it), work.today),
       present: requiredText(long.max),
@@ -88,6 +88,6 @@ export const record: Step<Case> = {
     if (given.result === 'failed')
       await disputes.change(work, dispute, {unsettledKnownOn: given.heldOn, unsettledWhy: 'failed'}, 'unsettled')
     else await disputes.update(work, dispute, {})
-    await keepIssued(work, parts, disputePapers.record, meeting.id, {on: given.heldOn})
+    await keepIssued(work, deps, disputePapers.record, meeting.id, {on: given.heldOn})
   },
 }

@@ -79,10 +79,10 @@ export const sheet: Step<Case> = {
       mayName: dispute.mayName ? 'yes' : '',
     }
   },
-  async take(work, parts, it, body) {
+  async take(work, deps, it, body) {
     // the firm and the sub-committee read these
     const texts = Object.fromEntries(['goods', 'damage', 'wish'].map((name) => [name, String(body[name] ?? '')]))
-    const unknown = (await petitionersWith(work.db, parts.keys, it.matter)).filter(isUnknown)
+    const unknown = (await petitionersWith(work.db, deps.keys, it.matter)).filter(isUnknown)
     const given = readForm(
       z.object({
         firmName: requiredText(240),
@@ -120,7 +120,7 @@ export const evidence: Step<Case> = {
     letterField,
   ],
   values: ({dispute, today}) => ({evidenceWanted: dispute?.evidenceWanted, evidenceAskedOn: typedDay(today)}),
-  async take(work, parts, it, body) {
+  async take(work, deps, it, body) {
     const {letter, ...given} = readForm(
       z.object({
         evidenceWanted: requiredText(long.max),
@@ -130,7 +130,7 @@ export const evidence: Step<Case> = {
       body,
     )
     await disputes.change(work, sheetOf(it), {...given, evidenceLetter: letter, evidenceComplete: 0}, 'evidence-asked')
-    await keepIssued(work, parts, disputePapers.evidence, it.matter.id, {on: given.evidenceAskedOn})
+    await keepIssued(work, deps, disputePapers.evidence, it.matter.id, {on: given.evidenceAskedOn})
   },
 }
 

@@ -1,6 +1,6 @@
 // The numbers of the law on consumers and permissions, by plain names, and what falls due by them.
 
-import type {Parts, Reader, Translate} from '#core'
+import type {Deps, Reader, Translate} from '#core'
 import {namedNumbers} from '#modules/compliance'
 import type {Task} from '#services/tasks'
 import {type Day, endOfTime} from '#thai'
@@ -16,7 +16,7 @@ const numbers = {
 
 export type Law = (name: keyof typeof numbers, day: Day) => number
 
-export const lawOf = (parts: Pick<Parts, 'slices'>, db: Reader): Promise<Law> => namedNumbers(parts, db, numbers)
+export const lawOf = (deps: Pick<Deps, 'slices'>, db: Reader): Promise<Law> => namedNumbers(deps, db, numbers)
 
 /** Something to do; `what` is a message key. */
 export type Due = {what: string; dueOn: Day | null}

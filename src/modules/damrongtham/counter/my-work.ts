@@ -1,5 +1,5 @@
 // What 'my work' shows of disputes and requests: numbers and steps, never names.
-import {type Caller, canSome, type Parts} from '#core'
+import {type Caller, canSome, type Deps} from '#core'
 import type {Task} from '#services/tasks'
 import {disputesUnderWay} from '../consumer/consumer.store.ts'
 import {duesOfDispute} from '../consumer/consumer.ts'
@@ -8,13 +8,13 @@ import {requestsUnderWay} from '../permission/permission.store.ts'
 import {duesOfRequest, requestAddress} from '../permission/permission.ts'
 import {type Due, firstTasks, lawOf} from './law.ts'
 
-export async function counterTasks(parts: Parts, {ability}: Caller): Promise<Task[]> {
+export async function counterTasks(deps: Deps, {ability}: Caller): Promise<Task[]> {
   if (!canSome(ability, 'keep', matterSubject)) return []
-  const [{db}, today] = [parts, parts.clock.today()]
+  const [{db}, today] = [deps, deps.clock.today()]
   const [disputes, requests, law] = await Promise.all([
     disputesUnderWay(db, ability),
     requestsUnderWay(db, ability),
-    lawOf(parts, db),
+    lawOf(deps, db),
   ])
   const tasks = (dues: Due[], key: string, number: string, href: string) =>
     dues.map(({what, dueOn}) => ({label: {key: what}, about: {key, values: {number}}, href, dueOn}))

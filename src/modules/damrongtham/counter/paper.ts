@@ -1,5 +1,5 @@
 // The letters and records of disputes and requests share one template. Official papers are in Thai for every reader.
-import type {Parts, Reader} from '#core'
+import type {Deps, Reader} from '#core'
 import {officeNames, type PaperBlock, text} from '#services/approvals'
 import {type Day, formatDay} from '#thai'
 
@@ -32,8 +32,8 @@ export type Leaf = {
 type About = {unitId: string; reference: string; back: string; secret?: true}
 
 /** Each leaf begins a page. */
-export async function paperOf(parts: Parts, db: Reader, about: About, leaves: [Leaf, ...Leaf[]]) {
-  const {unit: province} = await officeNames(parts, db, about.unitId)
+export async function paperOf(deps: Deps, db: Reader, about: About, leaves: [Leaf, ...Leaf[]]) {
+  const {unit: province} = await officeNames(deps, db, about.unitId)
   const model = {
     title: leaves[0].title,
     crumbs: [],

@@ -1,5 +1,5 @@
 // The desk: what waits in the centre, by state.
-import {canSome, type Parts} from '#core'
+import {canSome, type Deps} from '#core'
 import {notFound} from '#lib'
 import {formatNumber} from '#thai'
 import {type Ctx, type Routes, show, wordsFor} from '#web'
@@ -11,23 +11,23 @@ import {deskAddress, matterSubject, openStates} from '../matter/matter.ts'
 import {waiting} from './desk.store.ts'
 import {centreTabs} from './tabs.ts'
 
-export function deskRoutes(router: Routes, parts: Parts): void {
-  router.get(deskAddress, (ctx) => showDesk(ctx as Ctx, parts))
+export function deskRoutes(router: Routes, deps: Deps): void {
+  router.get(deskAddress, (ctx) => showDesk(ctx as Ctx, deps))
 }
 
-async function showDesk(ctx: Ctx, parts: Parts): Promise<void> {
+async function showDesk(ctx: Ctx, deps: Deps): Promise<void> {
   const [{ability}, t] = [ctx.state.caller, wordsFor(ctx)]
   if (!canSome(ability, 'know', matterSubject)) throw notFound()
-  const {counts, first} = await waiting(parts.db, ability)
+  const {counts, first} = await waiting(deps.db, ability)
   const countOf = (state: string) => Number(counts.find((each) => each.state === state)?.count ?? 0)
   const sum = (name: 'count' | 'unplaced' | 'unasked') => counts.reduce((all, each) => all + Number(each[name]), 0)
   const keeps = canSome(ability, 'keep', matterSubject)
-  show(ctx, parts, 'damrongtham/desk/index', {
+  show(ctx, deps, 'damrongtham/desk/index', {
     title: t('desk.title'),
     crumbs: [{label: t('desk.title'), href: null}],
     lead: t('desk.lead', {count: sum('count')}),
     add: keeps ? entryAddress : null,
-    outbox: keeps ? {entry: entryAddress, follow: await followAt(ctx, parts)} : null,
+    outbox: keeps ? {entry: entryAddress, follow: await followAt(ctx, deps)} : null,
     tabs: centreTabs(ability, deskAddress, t),
     tiles: openStates.map((state) => ({
       state,

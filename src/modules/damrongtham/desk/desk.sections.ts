@@ -15,9 +15,9 @@ const waysIf = (when: boolean, {matter, t}: Reading, ...names: string[]) =>
   when ? names.map((name) => ({name, label: t(`desk.${name}.title`), href: below(matter.id, name), next: false})) : []
 
 export const petitionerSection: Section = async (reading) => {
-  const {parts, matter, may, t} = reading
-  const isKnown = (await petitionerOf(parts.db, matter.id)).identitySealed !== null
-  const {length: count} = await filesOfRecord(parts.db, petitionerSubject, matter.id)
+  const {deps, matter, may, t} = reading
+  const isKnown = (await petitionerOf(deps.db, matter.id)).identitySealed !== null
+  const {length: count} = await filesOfRecord(deps.db, petitionerSubject, matter.id)
   const sealed = {
     label: t('desk.sealed.label'),
     value: t('desk.sealed.count', {count}),
@@ -46,12 +46,12 @@ export const petitionerSection: Section = async (reading) => {
 }
 
 export const relatedSection: Section = async (reading) => {
-  const {parts, caller, matter, may, lang, t} = reading
+  const {deps, caller, matter, may, lang, t} = reading
   const {id, joinedToId, aboutId, state} = matter
   const [named, joined, later] = await Promise.all([
-    knownAs(parts.db, caller.ability, [joinedToId ?? [], aboutId ?? []].flat()),
-    joinedTo(parts.db, caller.ability, id),
-    mattersAbout(parts.db, caller.ability, id),
+    knownAs(deps.db, caller.ability, [joinedToId ?? [], aboutId ?? []].flat()),
+    joinedTo(deps.db, caller.ability, id),
+    mattersAbout(deps.db, caller.ability, id),
   ])
   const groupsOf = (rows: Record<string, Listed[]>) => {
     const groups = Object.entries(rows)
@@ -71,7 +71,7 @@ export const relatedSection: Section = async (reading) => {
     ...(main && {main}),
     ways: [
       ...waysIf(may.keep && state === 'joined', reading, 'parting'),
-      ...waysIf(may.keep && (await takesOthers(parts.db, matter)), reading, 'joining'),
+      ...waysIf(may.keep && (await takesOthers(deps.db, matter)), reading, 'joining'),
       ...(may.keep && state !== 'new' ? [{name: 'about', label: t('desk.related.take'), href, next: false}] : []),
     ],
   }

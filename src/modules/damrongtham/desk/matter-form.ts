@@ -1,6 +1,6 @@
 // A form about one matter, at an address below its page.
 
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {type Ctx, type FieldDefinition, type FormValues, formPage, type Given, show, wordsFor} from '#web'
 import {matterAddress, matterCrumbs} from '../matter/matter.ts'
 import type {MatterTable} from '../matter/tables.ts'
@@ -18,7 +18,7 @@ export const reasonField: FieldDefinition = {
 type Form = {name: string; fields: FieldDefinition[]; values?: FormValues; version?: number; grave?: true}
 
 /** Its words are `desk.<name>.title` and `.lead`. */
-export function showMatterForm(ctx: Ctx, parts: Parts, matter: MatterTable, given: Given, form: Form): void {
+export function showMatterForm(ctx: Ctx, deps: Deps, matter: MatterTable, given: Given, form: Form): void {
   const [t, {name, fields, values = {}, ...more}] = [wordsFor(ctx), form]
   const place = {
     title: t(`desk.${name}.title`),
@@ -29,5 +29,5 @@ export function showMatterForm(ctx: Ctx, parts: Parts, matter: MatterTable, give
     back: matterAddress(matter.id),
     ...more,
   }
-  show(ctx, parts, 'form', formPage(place, fields, given, t, values as Given['values']), given.status)
+  show(ctx, deps, 'form', formPage(place, fields, given, t, values as Given['values']), given.status)
 }

@@ -1,4 +1,4 @@
-import {type Ability, differs, type Parts, type Reader, type Work} from '#core'
+import {type Ability, type Deps, differs, type Reader, type Work} from '#core'
 import {conflict, idPattern, type Problem} from '#lib'
 import {lockProvince} from '#modules/personnel'
 import {fileProblems} from '#services/files'
@@ -30,7 +30,7 @@ import {
 } from './entry.ts'
 
 type Body = State['body']
-type Keys = Pick<Parts, 'keys'>
+type Keys = Pick<Deps, 'keys'>
 
 const yearsBack = 10
 const waited = optionalWholeNumber(0, 366 * 86_400).catch(null)

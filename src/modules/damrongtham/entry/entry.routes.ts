@@ -1,4 +1,4 @@
-import {can, inWork, type Parts} from '#core'
+import {can, type Deps, inWork} from '#core'
 import {idPattern, notFound} from '#lib'
 import {acceptedFiles} from '#lib/file-kinds'
 import {provinceUnit} from '#modules/compliance'
@@ -30,37 +30,37 @@ import {openedBy} from './entry.store.ts'
 import {alikeAddress, choicesOf, entryAddress, matterFields, petitionerFields, placeIn, placeKey} from './entry.ts'
 import {followAt, showReceipt} from './receipt.page.ts'
 
-export function entryRoutes(router: Routes, parts: Parts): void {
+export function entryRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: entryAddress,
-    show: (ctx, given) => showEntry(ctx, parts, given),
+    show: (ctx, given) => showEntry(ctx, deps, given),
     async submit(ctx) {
-      const [unitId, {caller, body, uploads}] = [await ownProvince(ctx, parts), ctx.state]
-      const {matter, code} = await inWork(parts, caller, (work) =>
-        enterMatter(work, parts, unitId, body, uploadsOf(uploads)),
+      const [unitId, {caller, body, uploads}] = [await ownProvince(ctx, deps), ctx.state]
+      const {matter, code} = await inWork(deps, caller, (work) =>
+        enterMatter(work, deps, unitId, body, uploadsOf(uploads)),
       )
-      await showReceipt(ctx, parts, matter, code)
+      await showReceipt(ctx, deps, matter, code)
       return null
     },
   })
-  router.post(alikeAddress, (ctx) => sendAlike(ctx as Ctx, parts))
+  router.post(alikeAddress, (ctx) => sendAlike(ctx as Ctx, deps))
   // prints the slip for whoever has the code at hand
   actionRoute(router, below(':id', 'receipt'), async (ctx) => {
-    const [matter, code] = [await openMatter(ctx, parts, 'keep'), String(ctx.state.body.code)]
-    if ((await openedBy(parts.db, receiptHash(parts.keys, code))) !== matter.id) throw notFound()
-    await showReceipt(ctx, parts, matter, code)
+    const [matter, code] = [await openMatter(ctx, deps, 'keep'), String(ctx.state.body.code)]
+    if ((await openedBy(deps.db, receiptHash(deps.keys, code))) !== matter.id) throw notFound()
+    await showReceipt(ctx, deps, matter, code)
     return null
   })
   formRoute(router, {
     path: below(':id', 'correction'),
-    show: (ctx, given) => showCorrection(ctx, parts, given),
+    show: (ctx, given) => showCorrection(ctx, deps, given),
     submit: (ctx) =>
-      changeMatter(ctx, parts, 'desk.said.corrected', (work, id) => correctMatter(work, parts, id, ctx.state.body)),
+      changeMatter(ctx, deps, 'desk.said.corrected', (work, id) => correctMatter(work, deps, id, ctx.state.body)),
   })
 }
 
 /** @throws Refusal not-found */
-async function ownProvince(ctx: Ctx, {db}: Parts): Promise<string> {
+async function ownProvince(ctx: Ctx, {db}: Deps): Promise<string> {
   const unitId = await provinceUnit(db)
   if (unitId === null || !can(ctx.state.caller.ability, 'keep', matterSubject, {unitId, state: 'new'})) throw notFound()
   return unitId
@@ -75,15 +75,15 @@ const files: FieldDefinition = {
   accept: acceptedFiles(),
 }
 
-async function showEntry(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const provinceId = await ownProvince(ctx, parts)
-  const [t, choices] = [wordsFor(ctx), choicesOf(await listsOn(parts.db, parts.clock.today()))]
+async function showEntry(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const provinceId = await ownProvince(ctx, deps)
+  const [t, choices] = [wordsFor(ctx), choicesOf(await listsOn(deps.db, deps.clock.today()))]
   const asked = given.values ?? queryOf(ctx)
   const mobile = typeof asked.mobile === 'string' && idPattern.test(asked.mobile) ? asked.mobile : ''
   const mobileChannel = choices.channel.find((name) => name.includes('เคลื่อนที่')) ?? choices.channel[0]
   const {name, phone, petitionerKind, mayShare, ...contact} = petitionerFields(t)
   const {what, place, topic, channel, urgent, ...rest} = matterFields(choices, t)
-  const {named, ...concerned} = await concernFields({db: parts.db, provinceId, day: parts.clock.today()}, t)
+  const {named, ...concerned} = await concernFields({db: deps.db, provinceId, day: deps.clock.today()}, t)
   const usual = [name, phone, what, place, topic, petitionerKind, mayShare, channel, urgent, {...named, optional: true}]
   const seldom = [...Object.values(concerned), ...Object.values(contact), ...Object.values(rest), files]
   const at = {
@@ -109,34 +109,34 @@ async function showEntry(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
     unfolded: given.values !== null || first.about !== '',
     alikeAddress,
     mobileChannel: mobileChannel ?? '',
-    outbox: {entry: entryAddress, follow: await followAt(ctx, parts)},
+    outbox: {entry: entryAddress, follow: await followAt(ctx, deps)},
   }
-  show(ctx, parts, 'damrongtham/entry/form', model, given.status)
+  show(ctx, deps, 'damrongtham/entry/form', model, given.status)
 }
 
 /** Earlier matters of the person, or like the text, that is being typed. */
-async function sendAlike(ctx: Ctx, parts: Parts): Promise<void> {
-  await ownProvince(ctx, parts)
+async function sendAlike(ctx: Ctx, deps: Deps): Promise<void> {
+  await ownProvince(ctx, deps)
   const {caller, body, lang} = ctx.state
   const typed = (name: string) => (typeof body[name] === 'string' ? body[name].slice(0, 500) : '')
   const text = {title: typed('title'), what: typed('what'), topic: typed('topic'), ...placeIn(typed('place'))}
-  const same = await foundByPerson(parts, caller, {name: typed('name'), phone: typed('phone')}, 10)
-  const similar = await similarTo(parts.db, caller.ability, text, 5)
+  const same = await foundByPerson(deps, caller, {name: typed('name'), phone: typed('phone')}, 10)
+  const similar = await similarTo(deps.db, caller.ability, text, 5)
   const shown = briefly(lang)
   ctx.body = {same: same.map(shown), similar: similar.map(shown)}
 }
 
-async function showCorrection(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const [matter, t] = [await openMatter(ctx, parts, 'keep'), wordsFor(ctx)]
-  const fields = matterFields(choicesOf(await listsOn(parts.db, parts.clock.today()), matter), t)
+async function showCorrection(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const [matter, t] = [await openMatter(ctx, deps, 'keep'), wordsFor(ctx)]
+  const fields = matterFields(choicesOf(await listsOn(deps.db, deps.clock.today()), matter), t)
   const {version, what, title, spot, topic, channel, nature, importance, aboutId} = matter
   const values = {
     ...{what, title, channel, nature, spot: spot ?? '', topic: topic ?? '', importance: importance ?? ''},
     place: placeKey(matter),
     urgent: matter.urgent ? 'yes' : '',
     receivedOn: formatDay(matter.receivedOn, 'th', 'numeric'),
-    about: aboutId ? ((await matters.names(parts.db, [aboutId], 'th')).get(aboutId) ?? '') : '',
+    about: aboutId ? ((await matters.names(deps.db, [aboutId], 'th')).get(aboutId) ?? '') : '',
   }
   const all = {...fields, receivedOn: {...fields.receivedOn, optional: false, help: 'form.dateHelp'}}
-  showMatterForm(ctx, parts, matter, given, {name: 'correction', fields: Object.values(all), values, version})
+  showMatterForm(ctx, deps, matter, given, {name: 'correction', fields: Object.values(all), values, version})
 }

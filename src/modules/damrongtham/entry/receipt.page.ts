@@ -1,6 +1,6 @@
 // The slip that a petitioner takes home. Its code is not stored, so no address shows it again.
 
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {showDocument} from '#services/documents'
 import {readSetting} from '#services/settings'
 import {formatDay} from '#thai'
@@ -10,13 +10,13 @@ import type {MatterTable} from '../matter/tables.ts'
 import {entryAddress} from './entry.ts'
 
 /** Where the code is typed in; null while the office keeps its public page closed. */
-export async function followAt(ctx: Ctx, parts: Parts): Promise<string | null> {
-  const door = doorsOf(parts).find(({under}) => under === 'tell')
-  return (await door?.isOpen(parts)) ? `${parts.config.publicUrl ?? `${ctx.protocol}://${ctx.host}`}/tell/follow` : null
+export async function followAt(ctx: Ctx, deps: Deps): Promise<string | null> {
+  const door = doorsOf(deps).find(({under}) => under === 'tell')
+  return (await door?.isOpen(deps)) ? `${deps.config.publicUrl ?? `${ctx.protocol}://${ctx.host}`}/tell/follow` : null
 }
 
 /** It names neither him nor his matter: a slip is easily lost. */
-export async function showReceipt(ctx: Ctx, parts: Parts, matter: MatterTable, code: string | null): Promise<void> {
+export async function showReceipt(ctx: Ctx, deps: Deps, matter: MatterTable, code: string | null): Promise<void> {
   const {mobile} = ctx.state.body
   const page = {
     title: 'ใบรับเรื่องของศูนย์ดำรงธรรมจังหวัด',
@@ -24,12 +24,12 @@ export async function showReceipt(ctx: Ctx, parts: Parts, matter: MatterTable, c
     id: matter.id,
     back: matterAddress(matter.id),
     another: typeof mobile === 'string' && mobile ? `${entryAddress}?${new URLSearchParams({mobile})}` : entryAddress,
-    office: await readSetting(parts.db, 'office.name', parts.clock.today()),
+    office: await readSetting(deps.db, 'office.name', deps.clock.today()),
     number: matterNumber(matter),
     received: formatDay(matter.receivedOn, 'th', 'long'),
     code,
-    follow: await followAt(ctx, parts),
+    follow: await followAt(ctx, deps),
   }
   const note = {text: wordsFor(ctx)(code ? 'desk.receipt.once' : 'desk.receipt.again'), href: null}
-  await showDocument(ctx, parts, 'damrongtham/entry/receipt', page, [note])
+  await showDocument(ctx, deps, 'damrongtham/entry/receipt', page, [note])
 }

@@ -1,4 +1,4 @@
-import type {Parts, Work} from '#core'
+import type {Deps, Work} from '#core'
 import {conflict} from '#lib'
 import type {State, Upload} from '#web'
 import {readForm} from '#web/fields'
@@ -9,7 +9,7 @@ import {keepPictures, pictureProblems} from './pictures.ts'
 import {visits} from './visit.store.ts'
 import {visitInput, visitSubject} from './visit.ts'
 
-type Keys = Pick<Parts, 'keys'>
+type Keys = Pick<Deps, 'keys'>
 type Sent = {body: State['body']; uploads: readonly Upload[]}
 
 /** @throws Refusal not-found; forbidden; conflict: the matter has ended; invalid */

@@ -64,13 +64,13 @@ export const minutesSheet = (matter: MatterTable, {visit, nth, files}: There) =>
   by: visit.recordedByName,
 })
 
-export const visitSection: Section = async ({parts, matter, may, t}) => {
-  const rows = await visitsOf(parts.db, matter.id)
+export const visitSection: Section = async ({deps, matter, may, t}) => {
+  const rows = await visitsOf(deps.db, matter.id)
   const add = {name: 'visit', label: t('siteVisit.add'), href: visitAddress(matter.id, 'new'), next: false}
   const ways = may.keep && isOpen(matter) ? [add] : []
   if (rows.length === 0) return {ways}
   const ids = rows.map(({id}) => id)
-  const files = await filesForMany(parts, visitSubject, ids, t)
+  const files = await filesForMany(deps, visitSubject, ids, t)
   const visits = rows.map(({id, visitedOn, place, coordinates, visitors, found}, at) => ({
     nth: at + 1,
     visitedOn,

@@ -1,4 +1,4 @@
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {conflict, notFound} from '#lib'
 import {showDocument} from '#services/documents'
 import {filesFor} from '#services/files'
@@ -10,39 +10,39 @@ import {minutesSheet, visitForm} from './visit.page.ts'
 import {visitsOf} from './visit.store.ts'
 import {visitAddress, visitSubject} from './visit.ts'
 
-export function visitRoutes(router: Routes, parts: Parts): void {
+export function visitRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: visitAddress(':id', 'new'),
-    show: (ctx, given) => showForm(ctx, parts, given),
+    show: (ctx, given) => showForm(ctx, deps, given),
     submit: (ctx) =>
-      changeMatter(ctx, parts, 'siteVisit.said.recorded', (work, id) => recordVisit(work, parts, id, ctx.state)),
+      changeMatter(ctx, deps, 'siteVisit.said.recorded', (work, id) => recordVisit(work, deps, id, ctx.state)),
   })
   formRoute(router, {
     path: `${visitAddress(':id', ':visit')}/edit`,
-    show: (ctx, given) => showForm(ctx, parts, given),
+    show: (ctx, given) => showForm(ctx, deps, given),
     submit: (ctx) =>
-      changeMatter(ctx, parts, 'siteVisit.said.corrected', (work, id) =>
-        correctVisit(work, parts, id, String(ctx.params.visit), ctx.state),
+      changeMatter(ctx, deps, 'siteVisit.said.corrected', (work, id) =>
+        correctVisit(work, deps, id, String(ctx.params.visit), ctx.state),
       ),
   })
   router.get(`${visitAddress(':id', ':visit')}/print`, async (ctx) => {
-    const matter = await openMatter(ctx as Ctx, parts)
-    const sheet = minutesSheet(matter, await visitOf(ctx as Ctx, parts, matter.id))
-    await showDocument(ctx as Ctx, parts, 'damrongtham/field/minutes', sheet)
+    const matter = await openMatter(ctx as Ctx, deps)
+    const sheet = minutesSheet(matter, await visitOf(ctx as Ctx, deps, matter.id))
+    await showDocument(ctx as Ctx, deps, 'damrongtham/field/minutes', sheet)
   })
 }
 
-async function visitOf(ctx: Ctx, parts: Parts, matterId: string) {
-  const all = await visitsOf(parts.db, matterId)
+async function visitOf(ctx: Ctx, deps: Deps, matterId: string) {
+  const all = await visitsOf(deps.db, matterId)
   const visit = all.find(({id}) => id === ctx.params.visit)
   if (!visit) throw notFound()
-  return {visit, nth: all.indexOf(visit) + 1, files: await filesFor(parts, visitSubject, visit.id, wordsFor(ctx))}
+  return {visit, nth: all.indexOf(visit) + 1, files: await filesFor(deps, visitSubject, visit.id, wordsFor(ctx))}
 }
 
-async function showForm(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const matter = await openMatter(ctx, parts, 'keep')
-  const there = ctx.params.visit === undefined ? null : await visitOf(ctx, parts, matter.id)
+async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const matter = await openMatter(ctx, deps, 'keep')
+  const there = ctx.params.visit === undefined ? null : await visitOf(ctx, deps, matter.id)
   if (!there && !isOpen(matter) && given.values === null) throw conflict('siteVisit.problem.ended')
-  const reader = {today: parts.clock.today(), name: ctx.state.caller.actor.name, t: wordsFor(ctx)}
-  show(ctx, parts, 'damrongtham/field/form', visitForm(matter, there, given, reader), given.status)
+  const reader = {today: deps.clock.today(), name: ctx.state.caller.actor.name, t: wordsFor(ctx)}
+  show(ctx, deps, 'damrongtham/field/form', visitForm(matter, there, given, reader), given.status)
 }

@@ -1,6 +1,6 @@
 // What the centre hears from a docket: that the complainant was told, or that it is the centre's matter after all.
 
-import {canSome, type Parts, type Work} from '#core'
+import {canSome, type Deps, type Work} from '#core'
 import {newsForCentre, partForCentre} from '#modules/integrity'
 import {actorOfAccount} from '#services/accounts'
 import {attachAll, uploadsFrom} from '#services/files'
@@ -16,12 +16,12 @@ import {thai} from '../telling/telling.ts'
 import {handovers, handoversOf} from './handover.store.ts'
 import type {HandoverTable} from './handover.ts'
 
-export async function hearFromDockets(work: Work, parts: Parts, docketIds: string[]): Promise<void> {
+export async function hearFromDockets(work: Work, deps: Deps, docketIds: string[]): Promise<void> {
   for (const {docketId, toldOn, isSent} of await newsForCentre(work, docketIds)) {
     const ties = await handoversOf(work.db, docketId)
     if (ties.some(({cameOn}) => cameOn !== null)) continue
     for (const tie of ties) await noteTold(work, tie, toldOn)
-    if (isSent) await takeFromDocket(work, parts, docketId, ties)
+    if (isSent) await takeFromDocket(work, deps, docketId, ties)
   }
   await work.flush()
 }
@@ -37,9 +37,9 @@ type Complainant = Part['complainants'][number]
 const nobody = {id: null, identity: null, wantsSecrecy: false, receiptHash: null}
 
 /** One matter for each complainant, the further ones joined to the first. One that was handed over keeps its number. */
-async function takeFromDocket(work: Work, parts: Parts, docketId: string, ties: HandoverTable[]): Promise<void> {
-  const part = await partForCentre(work, parts, docketId)
-  const readers = await readersAmong(work, parts, part.barred)
+async function takeFromDocket(work: Work, deps: Deps, docketId: string, ties: HandoverTable[]): Promise<void> {
+  const part = await partForCentre(work, deps, docketId)
+  const readers = await readersAmong(work, deps, part.barred)
   const isWithheld = readers.length > 0
   // the centre does not learn from a docket whom it accuses
   const bars = readers.map((accountId) =>
@@ -49,10 +49,10 @@ async function takeFromDocket(work: Work, parts: Parts, docketId: string, ties: 
   let first: MatterTable | undefined
   for (const complainant of part.complainants.length > 0 ? part.complainants : [nobody]) {
     const tie = ties.find(({complainantId}) => complainantId === complainant.id)
-    const matter = tie ? await matters.locked(work, tie.matterId, null) : await begin(work, parts, part, title)
+    const matter = tie ? await matters.locked(work, tie.matterId, null) : await begin(work, deps, part, title)
     // he who asked the HR group for secrecy has it from the centre too
     const identity = complainant.wantsSecrecy && !tie ? null : complainant.identity
-    const sender = await seatPetitioner(work, parts, matter, {identity, receiptHash: complainant.receiptHash})
+    const sender = await seatPetitioner(work, deps, matter, {identity, receiptHash: complainant.receiptHash})
     const state = first ? ({state: 'joined', joinedToId: first.id} as const) : ({state: 'new'} as const)
     const changes = {title, what, searchText: searchTextOf({title, what}), ...sender, ...state}
     await matters.change(work, matter, changes, 'came-from-hr')
@@ -64,24 +64,23 @@ async function takeFromDocket(work: Work, parts: Parts, docketId: string, ties: 
   }
   if (!first || isWithheld) return
   const words = [thai('handover.came.note'), part.memorandum].filter(Boolean).join('\n')
-  await addNote(work, parts, first, {kind: 'note', words})
-  const owner = {subject: matterSubject, subjectId: first.id, unitId: first.unitId, sealWith: parts.keys}
-  for await (const file of uploadsFrom({db: work.db, keys: parts.keys}, part.files))
-    await attachAll(work, [file], owner)
+  await addNote(work, deps, first, {kind: 'note', words})
+  const owner = {subject: matterSubject, subjectId: first.id, unitId: first.unitId, sealWith: deps.keys}
+  for await (const file of uploadsFrom({db: work.db, keys: deps.keys}, part.files)) await attachAll(work, [file], owner)
 }
 
-async function begin(work: Work, parts: Parts, part: Part, title: string): Promise<MatterTable> {
+async function begin(work: Work, deps: Deps, part: Part, title: string): Promise<MatterTable> {
   const {unitId} = part
   const earlier = {firstReceivedOn: part.receivedOn, firstToldOn: part.toldOn}
   const arrival = {unitId, receivedOn: work.today, channel: thai('handover.came.channel'), nature: 'complaint'} as const
   const unknown = {petitionerKind: 'unnamed', replyWay: 'none', mayShare: 0, urgent: 0} as const
-  return (await beginMatter(work, parts, {...arrival, ...earlier, ...unknown, title, what: title})).matter
+  return (await beginMatter(work, deps, {...arrival, ...earlier, ...unknown, title, what: title})).matter
 }
 
 /** His code goes on working. @returns what the matter says of him */
 async function seatPetitioner(
   work: Work,
-  {keys}: Parts,
+  {keys}: Deps,
   {id}: MatterTable,
   {identity, receiptHash}: Pick<Complainant, 'identity' | 'receiptHash'>,
 ) {
@@ -98,11 +97,11 @@ async function seatPetitioner(
 }
 
 /** Those of these accounts that read matters. */
-async function readersAmong({db, today}: Work, parts: Parts, accountIds: string[]): Promise<string[]> {
+async function readersAmong({db, today}: Work, deps: Deps, accountIds: string[]): Promise<string[]> {
   const readers: string[] = []
   for (const accountId of accountIds) {
     const actor = await actorOfAccount(db, accountId, today)
-    if (actor && canSome(await parts.abilityOf(actor, db), 'read', matterSubject)) readers.push(accountId)
+    if (actor && canSome(await deps.abilityOf(actor, db), 'read', matterSubject)) readers.push(accountId)
   }
   return readers
 }

@@ -1,4 +1,4 @@
-import type {Parts, Reader, Work} from '#core'
+import type {Deps, Reader, Work} from '#core'
 import {conflict} from '#lib'
 import {desks, type Handed, takeFromCentre} from '#modules/integrity'
 import {filesOfRecord, removeFile, uploadsFrom} from '#services/files'
@@ -42,15 +42,15 @@ const emptied = {
 } as const
 
 /** Moves a matter, with those joined to it, into a new docket. @throws Refusal not-found; forbidden; conflict */
-export async function handOver(work: Work, parts: Parts, id: string, {version, ...given}: Handover): Promise<void> {
+export async function handOver(work: Work, deps: Deps, id: string, {version, ...given}: Handover): Promise<void> {
   const matter = await matters.held(work, id, 'keep', version)
   if (!mayHandOver(matter)) throw conflict('handover.problem.notNow')
-  const all = [await contentOf(work, parts, matter)]
+  const all = [await contentOf(work, deps, matter)]
   for (const joined of await joinedTo(work.db, id))
-    all.push(await contentOf(work, parts, await matters.locked(work, joined.id, null)))
+    all.push(await contentOf(work, deps, await matters.locked(work, joined.id, null)))
   const bars = (await barsOf(work.db, id)).filter(isSettled)
   const people = bars.filter(({accountId, officialId}) => (accountId ?? officialId) !== null)
-  const {docketId, complainantIds} = await takeFromCentre(work, parts, {
+  const {docketId, complainantIds} = await takeFromCentre(work, deps, {
     ...given,
     named: desks.filter((desk) => given.named.includes(desk) || bars.some(({post}) => post === desk)),
     barred: [...new Map(people.map((bar) => [bar.accountId ?? bar.officialId, bar])).values()],
@@ -75,7 +75,7 @@ export async function handOver(work: Work, parts: Parts, id: string, {version, .
   }
 }
 
-async function contentOf({db}: Work, {keys}: Parts, row: MatterTable) {
+async function contentOf({db}: Work, {keys}: Deps, row: MatterTable) {
   const [petitioner, written] = [await petitionerOf(db, row.id), (await notesOf(db, row.id)).reverse()]
   const files = await filesIn(db, row.id)
   const sealed = await filesOfRecord(db, petitionerSubject, row.id)

@@ -1,4 +1,4 @@
-import {canSome, type Parts} from '#core'
+import {canSome, type Deps} from '#core'
 import {notFound} from '#lib'
 import {categories, desks} from '#modules/integrity'
 import {showDocument} from '#services/documents'
@@ -14,20 +14,20 @@ import {handOver} from './handover.actions.ts'
 import {handedOver} from './handover.store.ts'
 import {handoverAddress, handoverInput} from './handover.ts'
 
-export function handoverRoutes(router: Routes, parts: Parts): void {
+export function handoverRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: handoverAddress(':id'),
-    show: (ctx, given) => showForm(ctx, parts, given),
+    show: (ctx, given) => showForm(ctx, deps, given),
     submit: (ctx) =>
-      changeMatter(ctx, parts, 'handover.said', (work, id) =>
-        handOver(work, parts, id, readForm(handoverInput, ctx.state.body)),
+      changeMatter(ctx, deps, 'handover.said', (work, id) =>
+        handOver(work, deps, id, readForm(handoverInput, ctx.state.body)),
       ),
   })
-  router.get(`${handoverAddress(':id')}/print`, (ctx) => showRecord(ctx as Ctx, parts))
+  router.get(`${handoverAddress(':id')}/print`, (ctx) => showRecord(ctx as Ctx, deps))
 }
 
-async function showForm(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const [matter, t] = [await openMatter(ctx, parts, 'keep'), wordsFor(ctx)]
+async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const [matter, t] = [await openMatter(ctx, deps, 'keep'), wordsFor(ctx)]
   const fields: FieldDefinition[] = [
     {name: 'against', kind: 'textarea', label: 'handover.against', help: 'handover.againstHelp', max: 1000, rows: 2},
     {
@@ -46,22 +46,22 @@ async function showForm(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
     },
   ]
   const place = {...placeAt(matter, 'handover', handoverAddress(matter.id), t), grave: true} as const
-  const named = (await barsOf(parts.db, matter.id)).flatMap(({post}) => post ?? [])
-  show(ctx, parts, 'form', formPage(place, fields, given, t, {named}), given.status)
+  const named = (await barsOf(deps.db, matter.id)).flatMap(({post}) => post ?? [])
+  show(ctx, deps, 'form', formPage(place, fields, given, t, {named}), given.status)
 }
 
 /** For the centre's own people: one who only reads matters may be the one it is against. */
-async function known({state: {caller}, params}: Ctx, {db}: Parts) {
+async function known({state: {caller}, params}: Ctx, {db}: Deps) {
   return canSome(caller.ability, 'keep', matterSubject) ? handedOver(db, caller.ability, String(params.id)) : undefined
 }
 
 /** In place of the matter's page. @returns false unless it was handed over */
-export async function showHandedOver(ctx: Ctx, parts: Parts): Promise<boolean> {
-  const [matter, t] = [await known(ctx, parts), wordsFor(ctx)]
+export async function showHandedOver(ctx: Ctx, deps: Deps): Promise<boolean> {
+  const [matter, t] = [await known(ctx, deps), wordsFor(ctx)]
   if (!matter) return false
   const {id, receivedOn, toldOn} = matter
   const [number, state] = [matterNumber(matter), 'handed-over' as const]
-  show(ctx, parts, 'damrongtham/handover/show', {
+  show(ctx, deps, 'damrongtham/handover/show', {
     id,
     number,
     state,
@@ -75,10 +75,10 @@ export async function showHandedOver(ctx: Ctx, parts: Parts): Promise<boolean> {
   return true
 }
 
-async function showRecord(ctx: Ctx, parts: Parts): Promise<void> {
-  const matter = await known(ctx, parts)
+async function showRecord(ctx: Ctx, deps: Deps): Promise<void> {
+  const matter = await known(ctx, deps)
   if (!matter?.handedOn) throw notFound()
-  await showDocument(ctx, parts, 'damrongtham/handover/print', {
+  await showDocument(ctx, deps, 'damrongtham/handover/print', {
     title: thai('handover.record'),
     crumbs: [],
     back: matterAddress(matter.id),

@@ -1,14 +1,14 @@
-import type {Listener, Parts} from '#core'
+import type {Deps, Listener} from '#core'
 import {docketSubject} from '#modules/integrity'
 
-export const docketListener = (parts: Parts): Listener => ({
+export const docketListener = (deps: Deps): Listener => ({
   hears: [docketSubject],
   async listen(work, events) {
     const idsOf = (types: RegExp) => [
       ...new Set(events.flatMap(({type, subjectId}) => (types.test(type) ? subjectId : []))),
     ]
     const [ids, gone] = [idsOf(/\.step-(recorded|signed|withdrawn)$/), idsOf(/^trail\.record\.destroyed$/)]
-    if (ids.length > 0) await (await import('./from-docket.ts')).hearFromDockets(work, parts, ids)
+    if (ids.length > 0) await (await import('./from-docket.ts')).hearFromDockets(work, deps, ids)
     if (gone.length > 0) await (await import('../disposal/matters.store.ts')).destroyHandedOver(work, gone)
   },
 })

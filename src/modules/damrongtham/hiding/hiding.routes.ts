@@ -1,4 +1,4 @@
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {fileName} from '#services/files'
 import {longestPhrases} from '#thai'
 import {type Ctx, type FieldDefinition, formRoute, type Given, type Routes} from '#web'
@@ -6,11 +6,11 @@ import {below, reasonField, showMatterForm} from '../desk/matter-form.ts'
 import {changeMatter, openMatter} from '../matter/opened.ts'
 import {filesIn, hideInMatter} from './hiding.actions.ts'
 
-export function hidingRoutes(router: Routes, parts: Parts): void {
+export function hidingRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: below(':id', 'hiding'),
-    show: (ctx, given) => showHiding(ctx, parts, given),
-    submit: (ctx) => changeMatter(ctx, parts, 'desk.said.hidden', (work, id) => hideInMatter(work, id, ctx.state.body)),
+    show: (ctx, given) => showHiding(ctx, deps, given),
+    submit: (ctx) => changeMatter(ctx, deps, 'desk.said.hidden', (work, id) => hideInMatter(work, id, ctx.state.body)),
   })
 }
 
@@ -22,10 +22,10 @@ const phrases: FieldDefinition = {
   max: longestPhrases,
 }
 
-async function showHiding(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const matter = await openMatter(ctx, parts, 'settle')
-  const options = (await filesIn(parts.db, matter.id)).map((file) => ({value: file.id, label: fileName(parts, file)}))
+async function showHiding(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const matter = await openMatter(ctx, deps, 'settle')
+  const options = (await filesIn(deps.db, matter.id)).map((file) => ({value: file.id, label: fileName(deps, file)}))
   const files = {name: 'fileIds', kind: 'checkboxes', label: 'desk.field.fileIds', optional: true, options} as const
   const fields = options.length > 0 ? [{...phrases, optional: true}, files] : [phrases]
-  showMatterForm(ctx, parts, matter, given, {name: 'hiding', fields: [...fields, reasonField], grave: true})
+  showMatterForm(ctx, deps, matter, given, {name: 'hiding', fields: [...fields, reasonField], grave: true})
 }

@@ -1,4 +1,4 @@
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {type Ctx, type FieldDefinition, formRoute, type Given, type Routes, wordsFor} from '#web'
 import {below, reasonField, showMatterForm} from '../desk/matter-form.ts'
 import {similarTo} from '../list/alike.ts'
@@ -8,26 +8,26 @@ import {petitionerOf} from '../matter/matter.store.ts'
 import {changeMatter, openMatter} from '../matter/opened.ts'
 import {joinMatters, mayBeJoined, mostJoined, partMatter} from './joining.actions.ts'
 
-export function joiningRoutes(router: Routes, parts: Parts): void {
+export function joiningRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: below(':id', 'joining'),
-    show: (ctx, given) => showJoining(ctx, parts, given),
+    show: (ctx, given) => showJoining(ctx, deps, given),
     async submit(ctx) {
-      const matter = await openMatter(ctx, parts, 'keep')
-      return changeMatter(ctx, parts, 'desk.said.joined', (work) => joinMatters(work, matter, ctx.state.body))
+      const matter = await openMatter(ctx, deps, 'keep')
+      return changeMatter(ctx, deps, 'desk.said.joined', (work) => joinMatters(work, matter, ctx.state.body))
     },
   })
   formRoute(router, {
     path: below(':id', 'parting'),
     show: async (ctx, given) =>
-      showMatterForm(ctx, parts, await openMatter(ctx, parts, 'keep'), given, {name: 'parting', fields: [reasonField]}),
-    submit: (ctx) => changeMatter(ctx, parts, 'desk.said.parted', (work, id) => partMatter(work, id, ctx.state.body)),
+      showMatterForm(ctx, deps, await openMatter(ctx, deps, 'keep'), given, {name: 'parting', fields: [reasonField]}),
+    submit: (ctx) => changeMatter(ctx, deps, 'desk.said.parted', (work, id) => partMatter(work, id, ctx.state.body)),
   })
 }
 
 /** Offers the same person's matters and similar ones; those that are both are ticked. */
-async function showJoining(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const [matter, t, {db}, {caller, lang}] = [await openMatter(ctx, parts, 'keep'), wordsFor(ctx), parts, ctx.state]
+async function showJoining(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const [matter, t, {db}, {caller, lang}] = [await openMatter(ctx, deps, 'keep'), wordsFor(ctx), deps, ctx.state]
   const his =
     matter.petitionerKind === 'secret'
       ? []
@@ -53,7 +53,7 @@ async function showJoining(ctx: Ctx, parts: Parts, given: Given): Promise<void> 
     help: 'desk.help.numbers',
     optional: options.length > 0,
   }
-  showMatterForm(ctx, parts, matter, given, {
+  showMatterForm(ctx, deps, matter, given, {
     name: 'joining',
     fields: options.length > 0 ? [offered, numbers] : [numbers],
     values: {ids: options.map(({value}) => value).filter((id) => isHis.has(id) && isSimilar.has(id))},

@@ -1,12 +1,12 @@
 // The days of a link, by the numbers of its rules.
 
-import type {Parts, Reader} from '#core'
+import type {Deps, Reader} from '#core'
 import {numbersInForce} from '#modules/compliance'
 import {addDays, type Day} from '#thai'
 import {reminderDay} from './link-facts.ts'
 
-export async function linkClock(parts: Pick<Parts, 'slices'>, db: Reader) {
-  const inForce = await numbersInForce(parts, db)
+export async function linkClock(deps: Pick<Deps, 'slices'>, db: Reader) {
+  const inForce = await numbersInForce(deps, db)
   const of = (rule: string) => (name: string, day: Day) => {
     const number = inForce({rule: `interior/${rule}`, name}, day)
     if (number === null) throw new Error(`no number ${name} in ${rule}`)

@@ -1,4 +1,4 @@
-import type {Parts, Work} from '#core'
+import type {Deps, Work} from '#core'
 import {conflict, forbidden, invalid, invalidField} from '#lib'
 import {attachAll} from '#services/files'
 import type {Day} from '#thai'
@@ -51,7 +51,7 @@ function changesOf(name: ActName, link: LinkTable, told: Told, clock: LinkClock)
 /** Enters what the agency says of a link, or what the centre makes of it. @throws Refusal forbidden, conflict, invalid */
 export async function enterAct(
   work: Work,
-  parts: Parts,
+  deps: Deps,
   {id, name, version}: {id: string; name: ActName; version: number | null},
   given: Entered,
   uploads: readonly Upload[] = [],
@@ -64,7 +64,7 @@ export async function enterAct(
   const right = name === 'not-ours' ? bodyOf(await agenciesOf(work.db, link.unitId, work.today), given) : null
   // only the centre's words are checked: a refusal would let an agency try names
   const isForAgency = act.by === 'keep' && !act.inner
-  const unknown = isForAgency ? (await petitionersWith(work.db, parts.keys, matter)).filter(isUnknown) : []
+  const unknown = isForAgency ? (await petitionersWith(work.db, deps.keys, matter)).filter(isUnknown) : []
   const problems = [
     ...entryProblems(name, link, given, work.today),
     ...(right?.problems ?? []),
@@ -72,7 +72,7 @@ export async function enterAct(
   ]
   if (problems.length > 0) throw invalid(problems)
   if (right?.body && isSameBody(right.body, link)) throw invalidField('agencyId', 'link.problem.itself')
-  const clock = await linkClock(parts, work.db)
+  const clock = await linkClock(deps, work.db)
   const onPaper = isOnPaper(work.ability, act, link)
   const onDay = (onPaper || name === 'receipt' ? given.onDay : null) ?? work.today
   const dueOn = name === 'more' ? (given.dueOn ?? clock.dueAfter(work.today)) : null
@@ -80,7 +80,7 @@ export async function enterAct(
   const entry = {kind: name, onDay, dueOn, words: given.words, onPaper: Number(onPaper), accountId, ...right?.body}
   const subjectId = await enter(work, link, entry, changesOf(name, link, {onDay, dueOn, onPaper}, clock))
   if (act.by === 'answer')
-    await attachAll(work, uploads, {subject: entrySubject, subjectId, unitId: link.unitId, sealWith: parts.keys})
+    await attachAll(work, uploads, {subject: entrySubject, subjectId, unitId: link.unitId, sealWith: deps.keys})
   await restand(work, link.matterId)
   if (name === 'more') await followAgencies(work)
 }

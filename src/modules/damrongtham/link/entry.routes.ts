@@ -1,4 +1,4 @@
-import {inWork, type Parts} from '#core'
+import {type Deps, inWork} from '#core'
 import {forbidden} from '#lib'
 import {uploadsOf} from '#services/files'
 import {formatDay} from '#thai'
@@ -26,22 +26,22 @@ import {linkAddress} from './link.ts'
 import {linkCrumbs, openLink, versionOf} from './opened.ts'
 import type {ActName, LinkTable} from './tables.ts'
 
-export function entryRoutes(router: Routes, parts: Parts): void {
+export function entryRoutes(router: Routes, deps: Deps): void {
   for (const name of actNames)
     formRoute(router, {
       path: `${linkAddress(':id')}/${name}`,
-      show: (ctx, given) => showForm(ctx, parts, name, given),
-      submit: (ctx) => submit(ctx, parts, name),
+      show: (ctx, given) => showForm(ctx, deps, name, given),
+      submit: (ctx) => submit(ctx, deps, name),
     })
 }
 
-async function linkFor(ctx: Ctx, parts: Parts, name: ActName): Promise<LinkTable> {
-  const link = await openLink(ctx, parts)
+async function linkFor(ctx: Ctx, deps: Deps, name: ActName): Promise<LinkTable> {
+  const link = await openLink(ctx, deps)
   if (!mayEnter(ctx.state.caller.ability, acts[name], link)) throw forbidden()
   return link
 }
 
-async function fieldsOf({db, clock}: Parts, name: ActName, link: LinkTable, onPaper: boolean) {
+async function fieldsOf({db, clock}: Deps, name: ActName, link: LinkTable, onPaper: boolean) {
   const {by, words} = acts[name]
   const fields: FieldDefinition[] = []
   if (name === 'receipt') fields.push({name: 'onDay', kind: 'date', label: 'link.field.receivedOn'})
@@ -60,16 +60,16 @@ async function fieldsOf({db, clock}: Parts, name: ActName, link: LinkTable, onPa
   return fields
 }
 
-async function showForm(ctx: Ctx, parts: Parts, name: ActName, given: Given): Promise<void> {
-  const link = await linkFor(ctx, parts, name)
-  const [t, today, back] = [wordsFor(ctx), parts.clock.today(), linkAddress(link.id)]
-  if (given.values === null && !acts[name].when(link, await originOf(parts.db, link)))
+async function showForm(ctx: Ctx, deps: Deps, name: ActName, given: Given): Promise<void> {
+  const link = await linkFor(ctx, deps, name)
+  const [t, today, back] = [wordsFor(ctx), deps.clock.today(), linkAddress(link.id)]
+  if (given.values === null && !acts[name].when(link, await originOf(deps.db, link)))
     return done(ctx, back, {key: 'link.problem.notNow'})
   const onPaper = isOnPaper(ctx.state.caller.ability, acts[name], link)
   const label = t(`link.act.${name}.${onPaper ? 'paper' : 'label'}`)
   const lead = onPaper ? t('link.form.paperLead', {agency: link.agencyName}) : t(`link.act.${name}.lead`)
   const isCheck = name === 'accepted' || name === 'more'
-  const answer = isCheck ? (await entriesOf(parts.db, [link.id])).find(({kind}) => kind === 'answer') : undefined
+  const answer = isCheck ? (await entriesOf(deps.db, [link.id])).find(({kind}) => kind === 'answer') : undefined
   const checked = answer ? ` · ${t('link.form.answered', {agency: link.agencyName, words: answer.words ?? ''})}` : ''
   const place = {
     title: label,
@@ -80,24 +80,24 @@ async function showForm(ctx: Ctx, parts: Parts, name: ActName, given: Given): Pr
     back,
     version: link.version,
   }
-  const dueOn = (await linkClock(parts, parts.db)).dueAfter(today)
+  const dueOn = (await linkClock(deps, deps.db)).dueAfter(today)
   const days = {onDay: formatDay(today, 'th', 'numeric'), dueOn: formatDay(dueOn, 'th', 'numeric')}
-  const page = formPage(place, await fieldsOf(parts, name, link, onPaper), given, t, given.values ? {} : days)
-  show(ctx, parts, 'form', page, given.status)
+  const page = formPage(place, await fieldsOf(deps, name, link, onPaper), given, t, given.values ? {} : days)
+  show(ctx, deps, 'form', page, given.status)
 }
 
-async function submit(ctx: Ctx, parts: Parts, name: ActName): Promise<Done> {
-  const {id, matterId} = await linkFor(ctx, parts, name)
+async function submit(ctx: Ctx, deps: Deps, name: ActName): Promise<Done> {
+  const {id, matterId} = await linkFor(ctx, deps, name)
   const {body, uploads} = ctx.state
   const isEmpty = acts[name].words === 'required' && !body.words
   const after: Partial<Record<ActName, string>> = {
     accepted: matterAddress(matterId),
     revealed: `${linkAddress(id)}/print`,
   }
-  const location = await inWork(parts, callerOf(ctx), async (work) => {
+  const location = await inWork(deps, callerOf(ctx), async (work) => {
     const missing = isEmpty && !entryInput.safeParse({...body}).success
     const given = readForm(entryInput, body, missing ? [{field: 'words', message: {key: 'form.required'}}] : [])
-    await enterAct(work, parts, {id, name, version: versionOf(ctx)}, given, uploadsOf(uploads))
+    await enterAct(work, deps, {id, name, version: versionOf(ctx)}, given, uploadsOf(uploads))
     return after[name] ?? linkAddress(id)
   })
   return name === 'revealed' ? {location} : {location, said: {key: `link.act.${name}.said`}}

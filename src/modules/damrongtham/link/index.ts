@@ -28,5 +28,5 @@ export const linkLetter = async () => (await import('./letter.paper.ts')).letter
 
 export const linkReminder = async () => (await import('./letter.paper.ts')).reminderForm
 
-export const linkPanels: PanelsFor = async (parts, caller, of, lang) =>
-  of.subject === linkSubject ? (await import('./link.section.ts')).letterPanel(parts, caller, of, lang) : []
+export const linkPanels: PanelsFor = async (deps, caller, of, lang) =>
+  of.subject === linkSubject ? (await import('./link.section.ts')).letterPanel(deps, caller, of, lang) : []

@@ -1,4 +1,4 @@
-import {assertUnchanged, type Parts, type Work} from '#core'
+import {assertUnchanged, type Deps, type Work} from '#core'
 import {conflict, invalid, type Problem, Refusal} from '#lib'
 import {lockProvince} from '#modules/personnel'
 import {renewAbilities} from '#services/accounts'
@@ -23,7 +23,7 @@ type Place = {origin: MatterTable; others: LinkTable[]}
 /** What is wrong with a letter beside what its schema finds, and the body that it goes to. */
 export async function examine(
   {db, today}: Pick<Work, 'db' | 'today'>,
-  {keys}: Pick<Parts, 'keys'>,
+  {keys}: Pick<Deps, 'keys'>,
   {origin, others}: Place,
   given: Pick<Letter, 'agencyId' | 'outside' | 'title' | 'what' | 'spot' | 'needed' | 'namesake'>,
 ) {
@@ -47,14 +47,14 @@ export async function examine(
 }
 
 /** @throws Refusal invalid; forbidden: only the head of the centre may name an informant who did not agree */
-async function written(work: Work, parts: Parts, place: Place, given: Letter, was?: LinkTable) {
+async function written(work: Work, deps: Deps, place: Place, given: Letter, was?: LinkTable) {
   const {origin} = place
   if (given.needed !== null) work.require('settle', linkSubject, {unitId: origin.unitId, hidden: 0})
-  const {agency, body, problems} = await examine(work, parts, place, given)
+  const {agency, body, problems} = await examine(work, deps, place, given)
   if (!body || problems.length > 0) throw invalid(problems)
   const isSame = was !== undefined && isSameBody(was, body)
   const typed = was && !isSame && given.addressee === was.addressee ? null : given.addressee
-  const addressee = typed ?? (agency ? await headOf(parts, work.db, agency.id) : body.agencyName)
+  const addressee = typed ?? (agency ? await headOf(deps, work.db, agency.id) : body.agencyName)
   const exempt = isExempt(await readSetting(work.db, 'centre.askedOnly', work.today), `${body.agencyName} ${addressee}`)
   const isNeeded = given.needed !== null || (isSame && was.informant === 'needed')
   const informant = !mayBeNamed(origin) ? 'blank' : origin.mayShare === 1 ? 'agreed' : isNeeded ? 'needed' : 'blank'
@@ -65,14 +65,14 @@ async function written(work: Work, parts: Parts, place: Place, given: Letter, wa
   return {...body, addressee, ...wording, title, what, spot, soFar, informant, state: 'proposed'} as const
 }
 
-async function submit(work: Work, parts: Parts, id: string, needed: string | null): Promise<string> {
+async function submit(work: Work, deps: Deps, id: string, needed: string | null): Promise<string> {
   const link = await links.locked(work, id, null)
   if (needed !== null && link.informant === 'needed') await enter(work, link, {kind: 'disclosed', words: needed})
   const {office, isSecret} = await signingOf(work.db, link.matterId, work.today)
   if (office === null) throw conflict('concern.problem.noSigner')
   // the new paper has to be among those that are closed to whom the matter concerns
   if (isSecret) await renewAbilities(work)
-  await propose(work, parts, {matter: linkPaper, subjectId: id, route: office, note: null}).catch((error) => {
+  await propose(work, deps, {matter: linkPaper, subjectId: id, route: office, note: null}).catch((error) => {
     // the form has no field for the route
     throw error instanceof Refusal && error.problems[0] ? new Refusal('conflict', error.problems[0].message) : error
   })
@@ -83,14 +83,14 @@ async function submit(work: Work, parts: Parts, id: string, needed: string | nul
 const fresh = {past: 0, hidden: 0, reminders: 0}
 
 /** Writes a letter and submits it for signature. @returns the id of the link */
-export async function proposeLetter(work: Work, parts: Parts, matterId: string, given: Letter): Promise<string> {
+export async function proposeLetter(work: Work, deps: Deps, matterId: string, given: Letter): Promise<string> {
   const origin = await matters.held(work, matterId, 'keep', null)
   if (!isSendable(origin)) throw conflict('link.problem.notSendable')
   const others = await linksOf(work.db, matterId)
-  const letter = await written(work, parts, {origin, others}, given)
+  const letter = await written(work, deps, {origin, others}, given)
   const isFirst = others.every(({sentOn}) => sentOn === null)
   const place = {unitId: origin.unitId, matterId, originId: matterId, readyOn: isFirst ? origin.receivedOn : work.today}
-  return submit(work, parts, await links.add(work, 'keep', {...letter, ...place, ...fresh}, 'proposed'), given.needed)
+  return submit(work, deps, await links.add(work, 'keep', {...letter, ...place, ...fresh}, 'proposed'), given.needed)
 }
 
 async function heldFor(work: Work, id: string, version: number, when: (link: LinkTable) => boolean) {
@@ -103,22 +103,22 @@ async function heldFor(work: Work, id: string, version: number, when: (link: Lin
 }
 
 /** Corrects a letter that is not signed yet, and submits it anew. */
-export async function correctLetter(work: Work, parts: Parts, id: string, version: number, given: Letter) {
+export async function correctLetter(work: Work, deps: Deps, id: string, version: number, given: Letter) {
   const {link, ...place} = await heldFor(work, id, version, isDraft)
-  const letter = await written(work, parts, place, given, link)
+  const letter = await written(work, deps, place, given, link)
   if (link.state === 'proposed') await withdrawPaper(work, linkSubject, id)
   await links.change(work, link, letter, 'corrected')
-  return submit(work, parts, id, given.needed)
+  return submit(work, deps, id, given.needed)
 }
 
 /** Sends what an agency gave back to the right one. @returns the id of the new link */
-export async function passOn(work: Work, parts: Parts, id: string, version: number, given: Letter): Promise<string> {
+export async function passOn(work: Work, deps: Deps, id: string, version: number, given: Letter): Promise<string> {
   const {link, origin, others} = await heldFor(work, id, version, ({state}) => state === 'not-ours')
-  const letter = await written(work, parts, {origin, others: [...others, link]}, given)
+  const letter = await written(work, deps, {origin, others: [...others, link]}, given)
   await links.change(work, link, {state: 'passed-on'}, 'passed-on')
   const {unitId, matterId, originId, lastNewsOn} = link
   const place = {unitId, matterId, originId, readyOn: lastNewsOn ?? work.today}
-  return submit(work, parts, await links.add(work, 'keep', {...letter, ...place, ...fresh}, 'proposed'), given.needed)
+  return submit(work, deps, await links.add(work, 'keep', {...letter, ...place, ...fresh}, 'proposed'), given.needed)
 }
 
 /** A letter gets its number when it is signed, so that none is lost to a draft. */
@@ -130,11 +130,11 @@ async function numbered(work: Work, {unitId}: LinkTable, on: Day) {
 }
 
 /** What follows from the decision on a letter. */
-export async function letterEnded(work: Work, id: string, {state, on, signature}: Ended, parts: Parts): Promise<void> {
+export async function letterEnded(work: Work, id: string, {state, on, signature}: Ended, deps: Deps): Promise<void> {
   const {link} = await lockLink(work, id)
   if (link.state !== 'proposed') throw conflict('link.problem.overtaken')
   if (state !== 'approved') return links.change(work, link, {state: 'returned'}, 'returned')
-  const clock = await linkClock(parts, work.db)
+  const clock = await linkClock(deps, work.db)
   const countsFrom = clock.deemedOn(on)
   const days = {sentOn: on, lastNewsOn: on, countsFrom, dueOn: clock.dueAfter(countsFrom)}
   const signed = {...(await numbered(work, link, on)), signature: JSON.stringify(signature)}

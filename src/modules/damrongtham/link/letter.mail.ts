@@ -11,8 +11,8 @@ import {isWithAgency, linkAddress, linkPaper, linkSubject} from './link.ts'
 const thai = translator('th')
 
 export const linkMail: Dispatching = {
-  async papers(parts, {ability}, id) {
-    const {db, keys} = parts
+  async papers(deps, {ability}, id) {
+    const {db, keys} = deps
     const link = await links.one(db, ability, id)
     if (!link?.sentOn || !can(ability, 'keep', linkSubject, link)) return []
     const label = thai('dispatch.paper.link', {letter: link.letter ?? ''})
@@ -28,7 +28,7 @@ export const linkMail: Dispatching = {
       recipients: async () =>
         link.agencyId === null
           ? [{name: link.agencyName, accountId: null}]
-          : holdersOver(parts, ['centre-contact', 'unit-head'], link.agencyId),
+          : holdersOver(deps, ['centre-contact', 'unit-head'], link.agencyId),
       async contentFor(reader) {
         if (reader && !can(reader, 'open', linkSubject, link)) return null
         // the petitioner may have been entered or corrected after the letter was written

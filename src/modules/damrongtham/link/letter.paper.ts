@@ -1,7 +1,7 @@
 // The Service Link letter, the memorandum under which it goes up for signature, and the letter of a reminder.
 
 import {hash} from 'node:crypto'
-import {type Office, type Parts, type Reader, translator} from '#core'
+import {type Deps, type Office, type Reader, translator} from '#core'
 import {officeNames, type PaperKind, postOf, type RouteTemplate} from '#services/approvals'
 import {type PaperForm, unkeptIn, withheld} from '#services/documents'
 import {bangkokDay, bangkokMinute, type Day, formatDay} from '#thai'
@@ -20,9 +20,9 @@ const longDay = (day: Day) => formatDay(day, 'th', 'long')
 
 export const informantParts = ['name', 'address', 'phone', 'email'] as const
 
-async function frameOf(parts: Parts, db: Reader, link: LinkTable, signed: string | null) {
-  const names = await officeNames(parts, db, link.unitId)
-  const {office, isSecret, concernsGovernor} = await signingOf(db, link.matterId, parts.clock.today())
+async function frameOf(deps: Deps, db: Reader, link: LinkTable, signed: string | null) {
+  const names = await officeNames(deps, db, link.unitId)
+  const {office, isSecret, concernsGovernor} = await signingOf(db, link.matterId, deps.clock.today())
   const lines: string[] = signed
     ? JSON.parse(signed)
     : [`(${' '.repeat(46)})`, office ? postOf(office, names) : `ตำแหน่ง ${'.'.repeat(40)}`]
@@ -47,14 +47,14 @@ async function frameOf(parts: Parts, db: Reader, link: LinkTable, signed: string
 export const letterForm: PaperForm = {
   name: linkPaper,
   view: 'damrongtham/link/letter',
-  async draw(parts, db, id) {
+  async draw(deps, db, id) {
     const link = await linkById(db, id)
     if (!link) return null
     const origin = await originOf(db, link)
     const isSameDay = bangkokDay(origin.recordedAt) === origin.receivedOn
     const hour = isSameDay ? ` เวลา ${bangkokMinute(origin.recordedAt).slice(11).replace(':', '.')} น.` : ''
     const model = {
-      ...(await frameOf(parts, db, link, link.signature)),
+      ...(await frameOf(deps, db, link, link.signature)),
       title: withheld('title', ''),
       letter: link.letter,
       date: link.sentOn && longDay(link.sentOn),
@@ -66,7 +66,7 @@ export const letterForm: PaperForm = {
       informant: namesInformant(link, origin)
         ? informantParts.map((at) => ({label: thai(`link.of.${at}`), value: withheld(at, '')}))
         : null,
-      days: (await linkClock(parts, db)).days(link.sentOn ?? parts.clock.today()),
+      days: (await linkClock(deps, db)).days(link.sentOn ?? deps.clock.today()),
       draft: link.sentOn === null ? markOf(link) : null,
     }
     return {model, named: []}
@@ -78,15 +78,15 @@ export const letterForm: PaperForm = {
 export const reminderForm: PaperForm = {
   name: 'link-reminder',
   view: 'damrongtham/link/reminder',
-  async draw(parts, db, id) {
+  async draw(deps, db, id) {
     const entry = await entryById(db, id)
     const link = entry && (await linkById(db, entry.linkId))
     if (!link) return null
     const {nth, onDay, dueOn, letter} = entry
     const moved = (await entriesOf(db, [link.id])).find((each) => each.kind === 'moved' && each.id < id)
-    const addressee = moved?.agencyId ? await headOf(parts, db, moved.agencyId) : link.addressee
+    const addressee = moved?.agencyId ? await headOf(deps, db, moved.agencyId) : link.addressee
     const model = {
-      ...(await frameOf(parts, db, {...link, addressee}, null)),
+      ...(await frameOf(deps, db, {...link, addressee}, null)),
       title: `${link.asked ? 'ขอทราบผลการดำเนินการ' : 'เร่งรัดการรายงานผล'} (ครั้งที่ ${nth})`,
       letter,
       date: longDay(onDay),

@@ -1,6 +1,6 @@
 // One form for a new letter, for its correction, and for sending on what came back.
 
-import {can, inWork, type Parts, type Work} from '#core'
+import {can, type Deps, inWork, type Work} from '#core'
 import {
   type Crumb,
   type Ctx,
@@ -38,22 +38,22 @@ type Occasion = {
   write(work: Work, letter: Letter): Promise<string>
 }
 
-export function letterRoutes(router: Routes, parts: Parts): void {
-  const route = (path: string, of: (ctx: Ctx, parts: Parts) => Promise<Occasion>) =>
+export function letterRoutes(router: Routes, deps: Deps): void {
+  const route = (path: string, of: (ctx: Ctx, deps: Deps) => Promise<Occasion>) =>
     formRoute(router, {
       path,
-      show: async (ctx, given) => showForm(ctx, parts, await of(ctx, parts), given),
-      submit: async (ctx) => submit(ctx, parts, await of(ctx, parts)),
+      show: async (ctx, given) => showForm(ctx, deps, await of(ctx, deps), given),
+      submit: async (ctx) => submit(ctx, deps, await of(ctx, deps)),
     })
   route(newLinkAddress(':id'), first)
   route(`${linkAddress(':id')}/correct`, correction)
   route(`${linkAddress(':id')}/on`, onward)
 }
 
-async function first(ctx: Ctx, parts: Parts): Promise<Occasion> {
-  const origin = await openMatter(ctx, parts, 'keep')
+async function first(ctx: Ctx, deps: Deps): Promise<Occasion> {
+  const origin = await openMatter(ctx, deps, 'keep')
   // a further agency is told what the one before it was told
-  const last = (await linksOf(parts.db, origin.id)).at(-1)
+  const last = (await linksOf(deps.db, origin.id)).at(-1)
   return {
     name: 'new',
     origin,
@@ -61,7 +61,7 @@ async function first(ctx: Ctx, parts: Parts): Promise<Occasion> {
     above: matterCrumbs(origin, wordsFor(ctx)),
     back: matterAddress(origin.id),
     values: last ? textOf(last) : {title: origin.title, what: origin.what, spot: placeOf(origin), soFar: 'not-yet'},
-    write: (work, letter) => proposeLetter(work, parts, origin.id, letter),
+    write: (work, letter) => proposeLetter(work, deps, origin.id, letter),
   }
 }
 
@@ -70,18 +70,18 @@ const textOf = ({title, what, spot, soFar}: LinkTable) => ({title, what, spot, s
 const bodyValues = ({agencyId, agencyName}: Pick<EntryTable, 'agencyId' | 'agencyName'>) =>
   agencyId === null ? {outside: agencyName} : {agencyId}
 
-async function ofLink(ctx: Ctx, parts: Parts) {
-  const link = await openLink(ctx, parts, 'keep')
+async function ofLink(ctx: Ctx, deps: Deps) {
+  const link = await openLink(ctx, deps, 'keep')
   return {
     link,
-    origin: await originOf(parts.db, link),
+    origin: await originOf(deps.db, link),
     above: linkCrumbs(link, wordsFor(ctx)),
     back: linkAddress(link.id),
   }
 }
 
-async function correction(ctx: Ctx, parts: Parts): Promise<Occasion> {
-  const found = await ofLink(ctx, parts)
+async function correction(ctx: Ctx, deps: Deps): Promise<Occasion> {
+  const found = await ofLink(ctx, deps)
   const {link} = found
   const asked = link.asked > link.exempt ? 'yes' : null
   return {
@@ -89,24 +89,24 @@ async function correction(ctx: Ctx, parts: Parts): Promise<Occasion> {
     name: 'correct',
     isPossible: isDraft(link),
     values: {...textOf(link), ...bodyValues(link), addressee: link.addressee, asked},
-    write: (work, letter) => correctLetter(work, parts, link.id, versionOf(ctx), letter),
+    write: (work, letter) => correctLetter(work, deps, link.id, versionOf(ctx), letter),
   }
 }
 
-async function onward(ctx: Ctx, parts: Parts): Promise<Occasion> {
-  const found = await ofLink(ctx, parts)
+async function onward(ctx: Ctx, deps: Deps): Promise<Occasion> {
+  const found = await ofLink(ctx, deps)
   const {link} = found
-  const back = (await entriesOf(parts.db, [link.id])).find(({kind}) => kind === 'not-ours')
+  const back = (await entriesOf(deps.db, [link.id])).find(({kind}) => kind === 'not-ours')
   return {
     ...found,
     name: 'on',
     isPossible: link.state === 'not-ours',
     values: {...textOf(link), ...(back && bodyValues(back))},
-    write: (work, letter) => passOn(work, parts, link.id, versionOf(ctx), letter),
+    write: (work, letter) => passOn(work, deps, link.id, versionOf(ctx), letter),
   }
 }
 
-async function showForm(ctx: Ctx, parts: Parts, occasion: Occasion, given: Given): Promise<void> {
+async function showForm(ctx: Ctx, deps: Deps, occasion: Occasion, given: Given): Promise<void> {
   const {name, origin, link, above, back, values} = occasion
   if (!occasion.isPossible && given.values === null) return done(ctx, back, {key: 'link.problem.notNow'})
   const t = wordsFor(ctx)
@@ -119,7 +119,7 @@ async function showForm(ctx: Ctx, parts: Parts, occasion: Occasion, given: Given
     ...more,
   })
   const fields = [
-    ...bodyFields(await agenciesOf(parts.db, origin.unitId, parts.clock.today()), 'link.form'),
+    ...bodyFields(await agenciesOf(deps.db, origin.unitId, deps.clock.today()), 'link.form'),
     field('addressee', 'text', {help: 'link.form.addresseeHelp', max: 240, optional: true}),
     field('asked', 'checkbox', {help: 'link.form.askedHelp'}),
     field('title', 'text', {max: 240}),
@@ -134,7 +134,7 @@ async function showForm(ctx: Ctx, parts: Parts, occasion: Occasion, given: Given
       : []),
   ]
   const isDecided = name === 'correct' && informant === 'blank' && link?.informant === 'needed'
-  const {office, isSecret} = await signingOf(parts.db, origin.id, parts.clock.today())
+  const {office, isSecret} = await signingOf(deps.db, origin.id, deps.clock.today())
   const signer = !office
     ? t('concern.problem.noSigner')
     : isSecret
@@ -150,12 +150,12 @@ async function showForm(ctx: Ctx, parts: Parts, occasion: Occasion, given: Given
     ...(link && {version: link.version}),
   }
   const filled = Object.fromEntries(Object.entries(values).map(([name, value]) => [name, value ?? '']))
-  show(ctx, parts, 'form', formPage(place, fields, given, t, filled), given.status)
+  show(ctx, deps, 'form', formPage(place, fields, given, t, filled), given.status)
 }
 
-async function submit(ctx: Ctx, parts: Parts, {name, origin, link, write}: Occasion) {
+async function submit(ctx: Ctx, deps: Deps, {name, origin, link, write}: Occasion) {
   const {body} = ctx.state
-  const location = await inWork(parts, callerOf(ctx), async (work) => {
+  const location = await inWork(deps, callerOf(ctx), async (work) => {
     if (!letterInput.safeParse({...body}).success) {
       // all that is wrong is said at once
       const typed = (name: string) => (typeof body[name] === 'string' && body[name].trim()) || null
@@ -169,7 +169,7 @@ async function submit(ctx: Ctx, parts: Parts, {name, origin, link, write}: Occas
         ...texts,
         namesake: letterInput.shape.namesake.safeParse(body.namesake).data,
       }
-      readForm(letterInput, body, (await examine(work, parts, {origin, others}, given)).problems)
+      readForm(letterInput, body, (await examine(work, deps, {origin, others}, given)).problems)
     }
     return linkAddress(await write(work, readForm(letterInput, body)))
   })

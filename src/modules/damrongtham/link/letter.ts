@@ -1,6 +1,6 @@
 // What the officer writes in a letter, and to whom it can go.
 import {z} from 'zod'
-import type {Parts, Reader} from '#core'
+import type {Deps, Reader} from '#core'
 import type {Problem} from '#lib'
 import {directoryOn} from '#modules/personnel'
 import {officeNames, postOf} from '#services/approvals'
@@ -39,8 +39,8 @@ export const agenciesOf = async (db: Reader, provinceId: string, today: Day) =>
 type Agency = Awaited<ReturnType<typeof agenciesOf>>[number]
 
 /** To whom a letter to an agency is addressed. */
-export async function headOf(parts: Parts, db: Reader, agencyId: string): Promise<string> {
-  const names = await officeNames(parts, db, agencyId)
+export async function headOf(deps: Deps, db: Reader, agencyId: string): Promise<string> {
+  const names = await officeNames(deps, db, agencyId)
   const district = /^ที่(?:ทำการปกครอง|ว่าการ)(อำเภอ.+)$/.exec(names.unit)?.[1]
   return district ? `นาย${district}` : postOf('unit-head', names)
 }

@@ -1,4 +1,4 @@
-import {can, type Parts, recordSeen} from '#core'
+import {can, type Deps, recordSeen} from '#core'
 import {notFound} from '#lib'
 import {decisionAddress, decisionsOf, lastWords} from '#services/approvals'
 import {showIssued} from '#services/documents'
@@ -22,49 +22,49 @@ import {linkCrumbs, openLink} from './opened.ts'
 import {awaitedPaper} from './signer.ts'
 import type {LinkTable} from './tables.ts'
 
-export function linkRoutes(router: Routes, parts: Parts): void {
+export function linkRoutes(router: Routes, deps: Deps): void {
   const one = linkAddress(':id')
-  router.get(linksAddress, (ctx) => showList(ctx as Ctx, parts))
-  router.get(one, (ctx) => showLink(ctx as Ctx, parts))
-  router.get(`${one}/print`, (ctx) => showLetter(ctx as Ctx, parts))
-  router.get(`${one}/reminders/:nth`, (ctx) => showReminder(ctx as Ctx, parts))
-  letterRoutes(router, parts)
-  entryRoutes(router, parts)
+  router.get(linksAddress, (ctx) => showList(ctx as Ctx, deps))
+  router.get(one, (ctx) => showLink(ctx as Ctx, deps))
+  router.get(`${one}/print`, (ctx) => showLetter(ctx as Ctx, deps))
+  router.get(`${one}/reminders/:nth`, (ctx) => showReminder(ctx as Ctx, deps))
+  letterRoutes(router, deps)
+  entryRoutes(router, deps)
 }
 
 /** The agency learns who the informant is for as long as it has the matter, and each look is recorded. */
-async function tellsAgency(ctx: Ctx, parts: Parts, link: LinkTable, origin: MatterTable): Promise<boolean> {
+async function tellsAgency(ctx: Ctx, deps: Deps, link: LinkTable, origin: MatterTable): Promise<boolean> {
   const {caller} = ctx.state
   if (caller.actor.token) return false
   const tells = can(caller.ability, 'answer', linkSubject, link) && isWithAgency(link) && namesInformant(link, origin)
-  if (tells) await recordSeen(parts, caller, async (work) => links.tell(work, link, 'viewed'))
+  if (tells) await recordSeen(deps, caller, async (work) => links.tell(work, link, 'viewed'))
   return tells
 }
 
-async function showLink(ctx: Ctx, parts: Parts): Promise<void> {
-  const link = await openLink(ctx, parts)
-  const [{caller, lang}, t, {db}, {id}] = [ctx.state, wordsFor(ctx), parts, link]
-  const reader = {ability: caller.ability, accountId: caller.actor.accountId, today: parts.clock.today(), lang, t}
+async function showLink(ctx: Ctx, deps: Deps): Promise<void> {
+  const link = await openLink(ctx, deps)
+  const [{caller, lang}, t, {db}, {id}] = [ctx.state, wordsFor(ctx), deps, link]
+  const reader = {ability: caller.ability, accountId: caller.actor.accountId, today: deps.clock.today(), lang, t}
   const isInside = can(caller.ability, 'read', linkSubject, link)
   const [origin, matter, all, [paper], clock, panels, history] = await Promise.all([
     originOf(db, link),
     matters.one(db, caller.ability, link.matterId),
     entriesOf(db, [id]),
     isInside ? decisionsOf(db, linkSubject, id) : [],
-    linkClock(parts, db),
-    isInside ? panelsOf(parts, caller, {subject: linkSubject, id}, lang) : [],
-    isInside ? timelineFor(parts, caller, linkSubject, id, lang, 5) : null,
+    linkClock(deps, db),
+    isInside ? panelsOf(deps, caller, {subject: linkSubject, id}, lang) : [],
+    isInside ? timelineFor(deps, caller, linkSubject, id, lang, 5) : null,
   ])
   const entries = all.filter((entry) => isInside || !isInner(entry))
   const entryIds = entries.map((entry) => entry.id)
-  const files = await filesForMany(parts, entrySubject, entryIds, t)
-  const isTold = await tellsAgency(ctx, parts, link, origin)
-  const identity = isTold ? identityOf(parts.keys, await petitionerOf(db, origin.id)) : null
+  const files = await filesForMany(deps, entrySubject, entryIds, t)
+  const isTold = await tellsAgency(ctx, deps, link, origin)
+  const identity = isTold ? identityOf(deps.keys, await petitionerOf(db, origin.id)) : null
   const ways = waysOf(link, origin, paper?.state === 'open' ? await awaitedPaper(db, id) : undefined, reader)
   const returned = paper && link.state === 'returned' ? await lastWords(db, paper.id) : null
   const remindOn = link.state === 'sent' ? clock.nextReminder(link.lastNewsOn, link.reminders) : null
   const knowsPaper = paper && can(caller.ability, 'read', 'Decision', paper)
-  show(ctx, parts, 'damrongtham/link/show', {
+  show(ctx, deps, 'damrongtham/link/show', {
     id,
     state: link.state,
     letter: link.letter,
@@ -94,28 +94,28 @@ async function showLink(ctx: Ctx, parts: Parts): Promise<void> {
   })
 }
 
-async function showLetter(ctx: Ctx, parts: Parts): Promise<void> {
-  const link = await openLink(ctx, parts)
+async function showLetter(ctx: Ctx, deps: Deps): Promise<void> {
+  const link = await openLink(ctx, deps)
   const {ability, actor} = ctx.state.caller
-  const [origin, entries] = await Promise.all([originOf(parts.db, link), entriesOf(parts.db, [link.id])])
+  const [origin, entries] = await Promise.all([originOf(deps.db, link), entriesOf(deps.db, [link.id])])
   const isRevealed =
     !actor.token &&
     can(ability, 'keep', linkSubject, link) &&
     namesInformant(link, origin) &&
-    entries.some((it) => it.kind === 'revealed' && it.accountId === actor.accountId && it.onDay === parts.clock.today())
-  const may = isRevealed || (await tellsAgency(ctx, parts, link, origin))
+    entries.some((it) => it.kind === 'revealed' && it.accountId === actor.accountId && it.onDay === deps.clock.today())
+  const may = isRevealed || (await tellsAgency(ctx, deps, link, origin))
   const since = link.state === 'ended' ? [{text: wordsFor(ctx)('link.notice.ended'), href: null}] : []
-  const identity = may ? identityOf(parts.keys, await petitionerOf(parts.db, origin.id)) : null
+  const identity = may ? identityOf(deps.keys, await petitionerOf(deps.db, origin.id)) : null
   const informant = Object.fromEntries(identity ? informantParts.map((at) => [at, identity[at] ?? '-']) : [])
   const fill = {...informant, title: link.title, what: link.what, spot: link.spot ?? ''}
-  await showIssued(ctx, parts, letterForm, link.id, {may: () => false, fill, since})
+  await showIssued(ctx, deps, letterForm, link.id, {may: () => false, fill, since})
 }
 
-async function showReminder(ctx: Ctx, parts: Parts): Promise<void> {
-  const link = await openLink(ctx, parts)
-  const entries = await entriesOf(parts.db, [link.id])
+async function showReminder(ctx: Ctx, deps: Deps): Promise<void> {
+  const link = await openLink(ctx, deps)
+  const entries = await entriesOf(deps.db, [link.id])
   const reminder = entries.find(({kind, nth}) => kind === 'reminder' && String(nth) === ctx.params.nth)
   if (!reminder) throw notFound()
   const since = reminder.letter === null ? [{text: wordsFor(ctx)('link.unnumbered'), href: null}] : []
-  await showIssued(ctx, parts, reminderForm, reminder.id, {fill: {title: link.title}, since})
+  await showIssued(ctx, deps, reminderForm, reminder.id, {fill: {title: link.title}, since})
 }

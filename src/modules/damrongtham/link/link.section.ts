@@ -9,19 +9,19 @@ import {entriesOf, links, linksOf, originOf} from './link.store.ts'
 import {entrySubject, isLive, isSendable, linkAddress, linkBadge, newLinkAddress} from './link.ts'
 import {awaitedPaper} from './signer.ts'
 
-export const linkSection: Section = async ({parts, caller, matter, may, lang, t}) => {
-  const {db} = parts
+export const linkSection: Section = async ({deps, caller, matter, may, lang, t}) => {
+  const {db} = deps
   const all = await linksOf(db, matter.id)
   const label = t(all.length === 0 ? 'link.way.new' : 'link.way.another')
   const next = matter.state === 'ours' && matter.nature !== 'consumer' && !all.some(isLive)
   const first = may.keep && isSendable(matter) ? [{name: 'link', label, href: newLinkAddress(matter.id), next}] : []
   if (all.length === 0) return {ways: first}
-  const reader = {ability: caller.ability, accountId: caller.actor.accountId, today: parts.clock.today(), lang, t}
+  const reader = {ability: caller.ability, accountId: caller.actor.accountId, today: deps.clock.today(), lang, t}
   const linkIds = all.map(({id}) => id)
   const entries = (await entriesOf(db, linkIds)).filter((entry) => !isInner(entry))
   const answers = entries.filter(({kind}) => kind === 'answer')
   const answerIds = answers.map(({id}) => id)
-  const files = await filesForMany(parts, entrySubject, answerIds, t)
+  const files = await filesForMany(deps, entrySubject, answerIds, t)
   const rows = await Promise.all(
     all.map(async (link) => {
       const paper = link.state === 'proposed' ? await awaitedPaper(db, link.id) : undefined

@@ -1,6 +1,6 @@
 // The links that the reader may open, by agency and due day.
 
-import {canSome, type Parts} from '#core'
+import {canSome, type Deps} from '#core'
 import {notFound} from '#lib'
 import {directoryFor} from '#modules/personnel'
 import {type Ctx, formModel, queryOf, show, wordsFor} from '#web'
@@ -11,18 +11,18 @@ import {linkAddress, linkBadge, linkSubject, linksAddress} from './link.ts'
 const perPage = 50
 const forAgencies: readonly Shelf[] = ['sent', 'overdue', 'all']
 
-export async function showList(ctx: Ctx, parts: Parts): Promise<void> {
-  const [{ability}, t, today, query] = [ctx.state.caller, wordsFor(ctx), parts.clock.today(), queryOf(ctx)]
+export async function showList(ctx: Ctx, deps: Deps): Promise<void> {
+  const [{ability}, t, today, query] = [ctx.state.caller, wordsFor(ctx), deps.clock.today(), queryOf(ctx)]
   if (!canSome(ability, 'open', linkSubject)) throw notFound()
   const isInside = canSome(ability, 'read', linkSubject)
   const offered = isInside ? shelves : forAgencies
   const shelf = offered.find((each) => each === query.show) ?? 'sent'
-  const units = isInside ? [...(await directoryFor(parts.db, ability)).values()] : []
+  const units = isInside ? [...(await directoryFor(deps.db, ability)).values()] : []
   const agencies = units.filter(({kind}) => agencyKinds.includes(kind))
   const agency = agencies.find(({id}) => id === query.agency)
   const page = /^[1-9]\d{0,4}$/.test(query.page ?? '') ? Number(query.page) : 1
   const asked = {shelf, agencyId: agency?.id ?? null, skip: (page - 1) * perPage, most: perPage + 1}
-  const rows = await linksOn(parts.db, ability, asked, today)
+  const rows = await linksOn(deps.db, ability, asked, today)
   const address = (more: Record<string, string> = {}) =>
     `${linksAddress}?${new URLSearchParams({show: shelf, ...(agency && {agency: agency.id}), ...more})}`
   const options = agencies.map(({id, name}) => ({value: id, label: name}))
@@ -39,7 +39,7 @@ export async function showList(ctx: Ctx, parts: Parts): Promise<void> {
     first: page > 1 ? address() : null,
     next: rows.length > perPage ? address({page: `${page + 1}`}) : null,
   }
-  show(ctx, parts, 'damrongtham/link/index', {
+  show(ctx, deps, 'damrongtham/link/index', {
     title,
     crumbs: [{label: title, href: null}],
     lead: t(shelf === 'all' ? 'link.list.leadAll' : 'link.list.lead', {shelf: t(`link.shelf.${shelf}`)}),

@@ -1,4 +1,4 @@
-import {type Action, can, type Parts, type Translate} from '#core'
+import {type Action, can, type Deps, type Translate} from '#core'
 import {forbidden, notFound} from '#lib'
 import type {Ctx} from '#web'
 import {links} from './link.store.ts'
@@ -6,7 +6,7 @@ import {linkAddress, linkSubject, linksAddress} from './link.ts'
 import type {LinkTable} from './tables.ts'
 
 /** The link of the address. @throws Refusal not-found; forbidden */
-export async function openLink(ctx: Ctx, {db}: Parts, action: Action<'Link'> = 'open'): Promise<LinkTable> {
+export async function openLink(ctx: Ctx, {db}: Deps, action: Action<'Link'> = 'open'): Promise<LinkTable> {
   const {ability} = ctx.state.caller
   const link = await links.one(db, ability, String(ctx.params.id))
   if (!link) throw notFound()

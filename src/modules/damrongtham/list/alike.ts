@@ -1,5 +1,5 @@
 // Earlier matters of the same person, and matters like another.
-import {type Ability, type Caller, type Parts, type Reader, recordSeen} from '#core'
+import {type Ability, type Caller, type Deps, type Reader, recordSeen} from '#core'
 import {likeThese, searchText} from '#thai'
 import {matters} from '../matter/matter.store.ts'
 import {type Identity, indexesOf} from '../matter/petitioner.ts'
@@ -8,15 +8,15 @@ import {type Listed, latestIn, ofPerson} from './list.store.ts'
 
 /** To find a matter by a name is to learn who brought it, so the trail says who did. */
 export async function foundByPerson(
-  parts: Parts,
+  deps: Deps,
   caller: Caller,
   person: Pick<Identity, 'name' | 'phone'>,
   most: number,
 ): Promise<Listed[]> {
-  const indexes = indexesOf(parts.keys, person)
-  const found = indexes.nameIndex || indexes.phoneIndex ? await ofPerson(parts.db, caller.ability, indexes, most) : []
+  const indexes = indexesOf(deps.keys, person)
+  const found = indexes.nameIndex || indexes.phoneIndex ? await ofPerson(deps.db, caller.ability, indexes, most) : []
   if (found.length > 0)
-    await recordSeen(parts, caller, async (work) => {
+    await recordSeen(deps, caller, async (work) => {
       for (const matter of found) matters.tell(work, matter, 'found-by-person')
     })
   return found

@@ -1,4 +1,4 @@
-import {canSome, type Parts} from '#core'
+import {canSome, type Deps} from '#core'
 import {forbidden, notFound} from '#lib'
 import {cleanText, fiscalYearOf} from '#thai'
 import {type Ctx, queryOf, type Routes, show, wordsFor} from '#web'
@@ -11,29 +11,29 @@ import {mattersPage} from './list.page.ts'
 import {listed} from './list.store.ts'
 import {readAsked} from './list.ts'
 
-export function listRoutes(router: Routes, parts: Parts): void {
-  router.get(mattersAddress, (ctx) => showList(ctx as Ctx, parts, null))
+export function listRoutes(router: Routes, deps: Deps): void {
+  router.get(mattersAddress, (ctx) => showList(ctx as Ctx, deps, null))
   // by POST, so that no name stands in an address
   router.post(mattersAddress, (ctx) =>
-    showList(ctx as Ctx, parts, cleanText(String(ctx.state.body.person ?? '')).slice(0, 240)),
+    showList(ctx as Ctx, deps, cleanText(String(ctx.state.body.person ?? '')).slice(0, 240)),
   )
 }
 
 const mostOfPerson = 200
 
-async function showList(ctx: Ctx, parts: Parts, person: string | null): Promise<void> {
-  const [{caller}, t, today] = [ctx.state, wordsFor(ctx), parts.clock.today()]
+async function showList(ctx: Ctx, deps: Deps, person: string | null): Promise<void> {
+  const [{caller}, t, today] = [ctx.state, wordsFor(ctx), deps.clock.today()]
   const keeps = canSome(caller.ability, 'keep', matterSubject)
   if (!(person === null ? canSome(caller.ability, 'know', matterSubject) : keeps)) throw notFound()
   if (person !== null && caller.actor.token) throw forbidden('token.refused.closed')
   const asked = person === null ? readAsked(queryOf(ctx)) : {}
   const [rows, lists] = await Promise.all([
     person === null
-      ? listed(parts.db, caller.ability, asked)
-      : foundByPerson(parts, caller, {name: person, phone: person}, mostOfPerson),
-    listsOn(parts.db, today),
+      ? listed(deps.db, caller.ability, asked)
+      : foundByPerson(deps, caller, {name: person, phone: person}, mostOfPerson),
+    listsOn(deps.db, today),
   ])
   const page = mattersPage({asked, rows, person, lists, thisYear: fiscalYearOf(today)}, t)
   const tabs = centreTabs(caller.ability, mattersAddress, t)
-  show(ctx, parts, 'damrongtham/list/index', {...page, tabs, add: keeps ? entryAddress : null})
+  show(ctx, deps, 'damrongtham/list/index', {...page, tabs, add: keeps ? entryAddress : null})
 }

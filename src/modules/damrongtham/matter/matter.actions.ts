@@ -1,4 +1,4 @@
-import type {Given, Parts, Work} from '#core'
+import type {Deps, Given, Work} from '#core'
 import {lockProvince} from '#modules/personnel'
 import {attachAll, type CleanedUpload, cleanUploads, setUncleanAside} from '#services/files'
 import {newReceiptCode, receiptHash} from '#services/portal'
@@ -24,7 +24,7 @@ export const searchTextOf = ({title, what, spot}: Pick<Entry, 'title' | 'what' |
  */
 export async function beginMatter(
   work: Work,
-  {keys}: Pick<Parts, 'keys'>,
+  {keys}: Pick<Deps, 'keys'>,
   entry: Entry,
   {
     identity = null,
@@ -63,7 +63,7 @@ export async function beginMatter(
 }
 
 /** Puts on the sealed side what is not clean. @returns the rest, which may stand in the matter */
-export const sealUnclean = (work: Work, keys: Parts['keys'], matterId: string, files: readonly CleanedUpload[]) =>
+export const sealUnclean = (work: Work, keys: Deps['keys'], matterId: string, files: readonly CleanedUpload[]) =>
   setUncleanAside(work, files, {subject: petitionerSubject, subjectId: matterId, sealWith: keys})
 
 type Note = Pick<NoteTable, 'kind' | 'words'> & {onDay?: string; uploads?: readonly Upload[]}
@@ -71,7 +71,7 @@ type Note = Pick<NoteTable, 'kind' | 'words'> & {onDay?: string; uploads?: reado
 /** Adds a line to a locked matter. */
 export async function addNote(
   work: Work,
-  {keys}: Pick<Parts, 'keys'>,
+  {keys}: Pick<Deps, 'keys'>,
   {id, unitId}: MatterTable,
   note: Note,
 ): Promise<string> {

@@ -1,4 +1,4 @@
-import {type Action, can, type Parts} from '#core'
+import {type Action, can, type Deps} from '#core'
 import {showDestroyed} from '#services/disposal'
 import {filesFor, filesForMany} from '#services/files'
 import {timelineFor} from '#services/history'
@@ -11,34 +11,34 @@ import {notesOf} from './matter.store.ts'
 import {matterAddress, matterNumber, matterSubject, mattersAddress, noteSubject} from './matter.ts'
 import {openMatter} from './opened.ts'
 
-export function matterRoutes(router: Routes, parts: Parts): void {
+export function matterRoutes(router: Routes, deps: Deps): void {
   router.get(
     matterAddress(':id'),
-    async (ctx) => (await showHandedOver(ctx as Ctx, parts)) || showMatter(ctx as Ctx, parts),
+    async (ctx) => (await showHandedOver(ctx as Ctx, deps)) || showMatter(ctx as Ctx, deps),
   )
 }
 
-async function showMatter(ctx: Ctx, parts: Parts): Promise<void> {
-  const matter = await openMatter(ctx, parts)
+async function showMatter(ctx: Ctx, deps: Deps): Promise<void> {
+  const matter = await openMatter(ctx, deps)
   const [{caller, lang}, t, {id}] = [ctx.state, wordsFor(ctx), matter]
   if (matter.destroyedOn) {
     const [title, above] = [
       t('matter.title', {number: matterNumber(matter)}),
       [{label: t('matter.many'), href: mattersAddress}],
     ]
-    return showDestroyed(ctx, parts, {subject: matterSubject, id, title, above, destroyedOn: matter.destroyedOn})
+    return showDestroyed(ctx, deps, {subject: matterSubject, id, title, above, destroyedOn: matter.destroyedOn})
   }
   const allows = (action: Action<'Matter'>) => can(caller.ability, action, matterSubject, matter)
-  const reading = {parts, caller, matter, may: {keep: allows('keep'), settle: allows('settle')}, lang, t}
-  const notes = [...(await notesOf(parts.db, id)), ...(await additionsOfJoined(parts.db, caller.ability, id))]
+  const reading = {deps, caller, matter, may: {keep: allows('keep'), settle: allows('settle')}, lang, t}
+  const notes = [...(await notesOf(deps.db, id)), ...(await additionsOfJoined(deps.db, caller.ability, id))]
   const noteIds = notes.map((note) => note.id)
   const [added, files, noteFiles, panels, history] = await Promise.all([
     Promise.all(sections.map((section) => section(reading))),
-    filesFor(parts, matterSubject, id, t),
-    filesForMany(parts, noteSubject, noteIds, t),
-    panelsOf(parts, caller, {subject: matterSubject, id}, lang),
-    timelineFor(parts, caller, matterSubject, id, lang, 5),
+    filesFor(deps, matterSubject, id, t),
+    filesForMany(deps, noteSubject, noteIds, t),
+    panelsOf(deps, caller, {subject: matterSubject, id}, lang),
+    timelineFor(deps, caller, matterSubject, id, lang, 5),
   ])
   const page = matterPage(reading, {added, notes, files, noteFiles})
-  show(ctx, parts, 'damrongtham/matter/show', {...page, panels, history: history.events, allHistory: history.all})
+  show(ctx, deps, 'damrongtham/matter/show', {...page, panels, history: history.events, allHistory: history.all})
 }

@@ -1,10 +1,10 @@
-import type {Caller, Parts, Translate} from '#core'
+import type {Caller, Deps, Translate} from '#core'
 import type {Lang} from '#thai'
 import type {Panel} from '#web'
 import type {MatterTable} from './tables.ts'
 
 export type Reading = {
-  parts: Parts
+  deps: Deps
   caller: Caller
   matter: MatterTable
   may: {keep: boolean; settle: boolean}

@@ -1,4 +1,4 @@
-import {type Action, can, inWork, type Parts, type Work} from '#core'
+import {type Action, can, type Deps, inWork, type Work} from '#core'
 import {forbidden, notFound} from '#lib'
 import {provinceUnit} from '#modules/compliance'
 import {filesFor} from '#services/files'
@@ -35,7 +35,7 @@ import {
 } from './outing.ts'
 
 /** The outing of the address. @throws Refusal not-found; forbidden */
-export async function openOuting(ctx: Ctx, {db}: Parts, action: Action<'Outing'> = 'keep'): Promise<OutingTable> {
+export async function openOuting(ctx: Ctx, {db}: Deps, action: Action<'Outing'> = 'keep'): Promise<OutingTable> {
   const {ability} = ctx.state.caller
   const outing = await outings.one(db, ability, String(ctx.params.id))
   if (!outing) throw notFound()
@@ -43,7 +43,7 @@ export async function openOuting(ctx: Ctx, {db}: Parts, action: Action<'Outing'>
   return outing
 }
 
-async function ownProvince(ctx: Ctx, {db}: Parts): Promise<string> {
+async function ownProvince(ctx: Ctx, {db}: Deps): Promise<string> {
   const unitId = await provinceUnit(db)
   if (unitId === null || !can(ctx.state.caller.ability, 'keep', outingSubject, {unitId})) throw notFound()
   return unitId
@@ -51,7 +51,7 @@ async function ownProvince(ctx: Ctx, {db}: Parts): Promise<string> {
 
 type Shown = {fields: FieldDefinition[]; values: Record<string, string>}
 type Form = {
-  shown(outing: OutingTable, ctx: Ctx, parts: Parts): Promise<Shown>
+  shown(outing: OutingTable, ctx: Ctx, deps: Deps): Promise<Shown>
   act(work: Work, id: string, sent: Ctx['state']): Promise<void>
 }
 
@@ -59,7 +59,7 @@ const worded = (name: keyof typeof act.longest) => ({name, label: `outing.field.
 const onDay: FieldDefinition = {name: 'onDay', kind: 'date', label: 'outing.field.onDay'}
 const why: FieldDefinition = {...worded('why'), kind: 'textarea', rows: 3}
 
-async function planShown(outing: OutingTable | null, _: Ctx, {db, clock}: Parts): Promise<Shown> {
+async function planShown(outing: OutingTable | null, _: Ctx, {db, clock}: Deps): Promise<Shown> {
   const options = act.placesFor(await listsOn(db, clock.today()), outing).map((value) => {
     const [district = null, subdistrict = null] = value.split(' ')
     return {value, label: placeOf({district, subdistrict, spot: null})}
@@ -76,10 +76,10 @@ async function planShown(outing: OutingTable | null, _: Ctx, {db, clock}: Parts)
   return {fields, values: {onDay: day, place: `${district} ${subdistrict}`, villages, officers}}
 }
 
-async function reportShown(outing: OutingTable, ctx: Ctx, parts: Parts): Promise<Shown> {
-  const today = parts.clock.today()
+async function reportShown(outing: OutingTable, ctx: Ctx, deps: Deps): Promise<Shown> {
+  const today = deps.clock.today()
   if (ctx.method === 'GET') act.assertReportable(outing, today)
-  const services = servicesFor(await readSetting(parts.db, 'centre.services', today), outing)
+  const services = servicesFor(await readSetting(deps.db, 'centre.services', today), outing)
   const count = {kind: 'number', label: 'outing.count', optional: true} as const
   const counted = servedIn(outing).map(([service, people]) => [serviceField(service), String(people)])
   return {
@@ -87,7 +87,7 @@ async function reportShown(outing: OutingTable, ctx: Ctx, parts: Parts): Promise
       {name: 'people', kind: 'number', label: 'outing.field.people', help: 'outing.help.people'},
       ...services.map((service) => ({...count, name: serviceField(service), values: {service}})),
       {...worded('remarks'), kind: 'textarea', help: 'outing.help.remarks', optional: true},
-      ...pictureFields(await filesFor(parts, outingSubject, outing.id, wordsFor(ctx))),
+      ...pictureFields(await filesFor(deps, outingSubject, outing.id, wordsFor(ctx))),
     ],
     values: {...Object.fromEntries(counted), people: String(outing.people ?? ''), remarks: outing.remarks ?? ''},
   }
@@ -104,52 +104,52 @@ const forms: Record<string, Form> = {
 
 const changeOuting = changing(openOuting, outingAddress, 'outing.said.')
 
-export function outingFormRoutes(router: Routes, parts: Parts): void {
+export function outingFormRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: outingAddress('new'),
-    show: (ctx, given) => showPlanning(ctx, parts, given),
+    show: (ctx, given) => showPlanning(ctx, deps, given),
     submit: async (ctx) => {
-      const unitId = await ownProvince(ctx, parts)
+      const unitId = await ownProvince(ctx, deps)
       const plan = async (work: Work) => outingAddress(await act.planOuting(work, unitId, ctx.state.body))
-      return {location: await inWork(parts, callerOf(ctx), plan), said: {key: 'outing.said.new'}, created: true}
+      return {location: await inWork(deps, callerOf(ctx), plan), said: {key: 'outing.said.new'}, created: true}
     },
   })
   for (const [name, form] of Object.entries(forms))
     formRoute(router, {
       path: `${outingAddress(':id')}/${name}`,
       async show(ctx, given) {
-        const [outing, t] = [await openOuting(ctx, parts), wordsFor(ctx)]
-        const {fields, values} = await form.shown(outing, ctx, parts)
+        const [outing, t] = [await openOuting(ctx, deps), wordsFor(ctx)]
+        const {fields, values} = await form.shown(outing, ctx, deps)
         const [title, back, {version}] = [t(`outing.way.${name}`), outingAddress(outing.id), outing]
         const above = [...outingCrumbs(outing, t), {label: outing.villages, href: back}]
         const lead = outingName(outing, ctx.state.lang)
         const at = {title, above, lead, verb: title, action: `${back}/${name}`, back, version}
-        show(ctx, parts, 'form', formPage(at, fields, given, t, values), given.status)
+        show(ctx, deps, 'form', formPage(at, fields, given, t, values), given.status)
       },
-      submit: (ctx) => changeOuting(ctx, parts, name, (work, id) => form.act(work, id, ctx.state)),
+      submit: (ctx) => changeOuting(ctx, deps, name, (work, id) => form.act(work, id, ctx.state)),
     })
   formRoute(router, {
     path: `${matterAddress(':id')}/outing`,
-    show: (ctx, given) => showTie(ctx, parts, given),
-    submit: (ctx) => changeMatter(ctx, parts, 'outing.said.tie', (work, id) => act.retie(work, id, ctx.state.body)),
+    show: (ctx, given) => showTie(ctx, deps, given),
+    submit: (ctx) => changeMatter(ctx, deps, 'outing.said.tie', (work, id) => act.retie(work, id, ctx.state.body)),
   })
 }
 
-async function showPlanning(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  await ownProvince(ctx, parts)
+async function showPlanning(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  await ownProvince(ctx, deps)
   const t = wordsFor(ctx)
   const [title, above] = [t('outing.way.new'), [{label: t('outing.many'), href: mobileAddress}]]
   const at = {title, above, lead: t('outing.planLead'), verb: title, action: outingAddress('new'), back: mobileAddress}
-  show(ctx, parts, 'form', formPage(at, (await planShown(null, ctx, parts)).fields, given, t), given.status)
+  show(ctx, deps, 'form', formPage(at, (await planShown(null, ctx, deps)).fields, given, t), given.status)
 }
 
 const daysAround = 90
 
-async function showTie(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const [{id, receivedOn, ...matter}, t] = [await openMatter(ctx, parts, 'keep'), wordsFor(ctx)]
+async function showTie(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const [{id, receivedOn, ...matter}, t] = [await openMatter(ctx, deps, 'keep'), wordsFor(ctx)]
   const [from, to] = [addDays(receivedOn, -daysAround), addDays(receivedOn, daysAround)]
-  const there = await takenAt(parts.db, id)
-  const near = await outingsBetween(parts.db, ctx.state.caller.ability, from, to)
+  const there = await takenAt(deps.db, id)
+  const near = await outingsBetween(deps.db, ctx.state.caller.ability, from, to)
   const offered = [
     ...(there ? [{...there, id: there.outingId}] : []),
     ...near.filter((it) => it.id !== there?.outingId),
@@ -158,5 +158,5 @@ async function showTie(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
   const field = {name: 'mobile', kind: 'select', label: 'outing.takenAt', blank: 'outing.atNone', options} as const
   const [title, above, back] = [t('outing.way.tie'), matterCrumbs({...matter, id}, t), matterAddress(id)]
   const at = {title, above, lead: matter.title, verb: title, action: `${back}/outing`, back}
-  show(ctx, parts, 'form', formPage(at, [field], given, t, {mobile: there?.outingId ?? ''}), given.status)
+  show(ctx, deps, 'form', formPage(at, [field], given, t, {mobile: there?.outingId ?? ''}), given.status)
 }

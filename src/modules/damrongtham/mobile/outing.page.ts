@@ -113,8 +113,8 @@ export function yearPage(year: number, all: OutingTable[], taken: Taken, {today,
   }
 }
 
-export const outingSection: Section = async ({parts, matter, may, lang, t}) => {
-  const there = await takenAt(parts.db, matter.id)
+export const outingSection: Section = async ({deps, matter, may, lang, t}) => {
+  const there = await takenAt(deps.db, matter.id)
   const tie = {name: 'outing', label: t('outing.way.tie'), href: `${matterAddress(matter.id)}/outing`, next: false}
   const ways = may.keep && (there || matter.channel.includes('เคลื่อนที่')) ? [tie] : []
   if (!there) return {ways}

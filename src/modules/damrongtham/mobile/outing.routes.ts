@@ -1,4 +1,4 @@
-import {can, canSome, type Parts} from '#core'
+import {can, canSome, type Deps} from '#core'
 import {notFound} from '#lib'
 import {showDocument} from '#services/documents'
 import {filesFor} from '#services/files'
@@ -11,25 +11,25 @@ import {mattersTaken, outingsOfYear} from './outing.store.ts'
 import {mobileAddress, outingAddress, outingSubject} from './outing.ts'
 import {openOuting, outingFormRoutes} from './outing-form.routes.ts'
 
-export function outingRoutes(router: Routes, parts: Parts): void {
-  outingFormRoutes(router, parts)
-  router.get(mobileAddress, (ctx) => showYear(ctx as Ctx, parts))
+export function outingRoutes(router: Routes, deps: Deps): void {
+  outingFormRoutes(router, deps)
+  router.get(mobileAddress, (ctx) => showYear(ctx as Ctx, deps))
   router.get(`${mobileAddress}/print`, async (ctx) => {
-    const page = await readYear(ctx as Ctx, parts, 'th')
+    const page = await readYear(ctx as Ctx, deps, 'th')
     const sheet = {...page, crumbs: [], back: yearAddress(page.year)}
-    await showDocument(ctx as Ctx, parts, 'damrongtham/mobile/year-sheet', sheet)
+    await showDocument(ctx as Ctx, deps, 'damrongtham/mobile/year-sheet', sheet)
   })
-  router.get(outingAddress(':id'), (ctx) => showOuting(ctx as Ctx, parts))
+  router.get(outingAddress(':id'), (ctx) => showOuting(ctx as Ctx, deps))
   router.get(`${outingAddress(':id')}/print`, async (ctx) => {
-    const page = await readOuting(ctx as Ctx, parts, 'th')
+    const page = await readOuting(ctx as Ctx, deps, 'th')
     // the sheet goes to other offices, and the words of a matter may name people
     const matters = page.matters.map(({named, topic, badge}) => ({named, topic, badge}))
     const sheet = {...page, matters, crumbs: [], back: outingAddress(page.id)}
-    await showDocument(ctx as Ctx, parts, 'damrongtham/mobile/sheet', sheet)
+    await showDocument(ctx as Ctx, deps, 'damrongtham/mobile/sheet', sheet)
   })
 }
 
-async function readYear(ctx: Ctx, {db, clock}: Parts, lang: Lang) {
+async function readYear(ctx: Ctx, {db, clock}: Deps, lang: Lang) {
   const [{ability}, today, {year: asked = ''}] = [ctx.state.caller, clock.today(), queryOf(ctx)]
   if (!canSome(ability, 'read', outingSubject)) throw notFound()
   const year = /^2[56]\d\d$/.test(asked) ? Number(asked) : fiscalYearOf(today)
@@ -38,10 +38,10 @@ async function readYear(ctx: Ctx, {db, clock}: Parts, lang: Lang) {
   return yearPage(year, all, await mattersTaken(db, ability, ids), {today, lang, keeps: false})
 }
 
-async function showYear(ctx: Ctx, parts: Parts): Promise<void> {
+async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
   const [{caller, lang}, t] = [ctx.state, wordsFor(ctx)]
-  const page = await readYear(ctx, parts, lang)
-  show(ctx, parts, 'damrongtham/mobile/index', {
+  const page = await readYear(ctx, deps, lang)
+  show(ctx, deps, 'damrongtham/mobile/index', {
     ...page,
     crumbs: [{label: t('outing.many'), href: null}],
     tabs: centreTabs(caller.ability, mobileAddress, t),
@@ -52,17 +52,17 @@ async function showYear(ctx: Ctx, parts: Parts): Promise<void> {
   })
 }
 
-async function readOuting(ctx: Ctx, parts: Parts, lang: Lang) {
-  const [outing, {ability}] = [await openOuting(ctx, parts, 'read'), ctx.state.caller]
-  const taken = await mattersTaken(parts.db, ability, [outing.id])
-  const files = await filesFor(parts, outingSubject, outing.id, wordsFor(ctx))
+async function readOuting(ctx: Ctx, deps: Deps, lang: Lang) {
+  const [outing, {ability}] = [await openOuting(ctx, deps, 'read'), ctx.state.caller]
+  const taken = await mattersTaken(deps.db, ability, [outing.id])
+  const files = await filesFor(deps, outingSubject, outing.id, wordsFor(ctx))
   const keeps = can(ability, 'keep', outingSubject, outing)
-  return outingPage(outing, taken, files, {today: parts.clock.today(), lang, keeps})
+  return outingPage(outing, taken, files, {today: deps.clock.today(), lang, keeps})
 }
 
-async function showOuting(ctx: Ctx, parts: Parts): Promise<void> {
+async function showOuting(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller, lang} = ctx.state
-  const page = await readOuting(ctx, parts, lang)
-  const history = await timelineFor(parts, caller, outingSubject, page.id, lang, 5)
-  show(ctx, parts, 'damrongtham/mobile/show', {...page, history: history.events, allHistory: history.all})
+  const page = await readOuting(ctx, deps, lang)
+  const history = await timelineFor(deps, caller, outingSubject, page.id, lang, 5)
+  show(ctx, deps, 'damrongtham/mobile/show', {...page, history: history.events, allHistory: history.all})
 }

@@ -1,6 +1,6 @@
 // Takes a workbook of another system, whole or not at all. A row that is a matter here gives that matter its number.
 
-import {type Caller, type Parts, translator, type Work} from '#core'
+import {type Caller, type Deps, translator, type Work} from '#core'
 import {invalid, notFound, type Problem} from '#lib'
 import {rowsNamed, type Table} from '#lib/tables'
 import {lockProvince} from '#modules/personnel'
@@ -18,8 +18,8 @@ import {keyOf, type Outside, provinceKept, systemAddress} from './outside.ts'
 import {type Field, outsideForm, type RowInput, rowInput} from './outside-form.ts'
 
 /** @throws Refusal not-found */
-export async function outsideIntake(parts: Parts, {ability}: Caller, {system = ''}: About): Promise<Intake<Field>> {
-  const [{db}, today] = [parts, parts.clock.today()]
+export async function outsideIntake(deps: Deps, {ability}: Caller, {system = ''}: About): Promise<Intake<Field>> {
+  const [{db}, today] = [deps, deps.clock.today()]
   const outside = {unitId: provinceKept(ability), systemName: system}
   if (!(await readSetting(db, 'centre.outsideSystems', today)).includes(system)) throw notFound()
   const lists = await listsOn(db, today)
@@ -31,7 +31,7 @@ export async function outsideIntake(parts: Parts, {ability}: Caller, {system = '
     atOnce: true,
     async take(work, _taken, table) {
       await lockProvince(work.db, outside.unitId)
-      const rows = await judgeRows(work, parts, outside, table, lists)
+      const rows = await judgeRows(work, deps, outside, table, lists)
       const problems = table.rows.flatMap((row, at) =>
         atColumns(row, form.columns, rows[at]?.problems ?? []).map((problem) => {
           const values = {row: rowsNamed([row.place], table.reading.sheets), said: saidAt(problem, translator('th'))}
@@ -39,7 +39,7 @@ export async function outsideIntake(parts: Parts, {ability}: Caller, {system = '
         }),
       )
       if (problems.length > 0) throw invalid(problems)
-      const values = await takeRows(work, parts, outside, rows, lists)
+      const values = await takeRows(work, deps, outside, rows, lists)
       return {location: systemAddress(system), said: {key: 'outside.import.said', values}}
     },
   }
@@ -52,7 +52,7 @@ type Known = {keys: Set<string | null>; like: Like[]; today: Day; lists: Lists}
 
 const known = {is: 'known'} as const
 
-async function judgeRows(work: Work, parts: Parts, outside: Outside, {rows}: Table<Field>, lists: Lists) {
+async function judgeRows(work: Work, deps: Deps, outside: Outside, {rows}: Table<Field>, lists: Lists) {
   const read = rows.map(({values}) => {
     const problems = zodProblemsOf(values)
     const sound = Object.entries(values).filter(([name]) => !problems.some(({field}) => field === name))
@@ -81,7 +81,7 @@ async function judgeRows(work: Work, parts: Parts, outside: Outside, {rows}: Tab
     const key = keyOf(given.reference ?? '')
     const isTwice = key !== '' && seen.has(key)
     seen.add(key)
-    return {given, problems, verdict: isTwice ? wrong('reference', 'twice') : verdictOn(given, there, parts, wrong)}
+    return {given, problems, verdict: isTwice ? wrong('reference', 'twice') : verdictOn(given, there, deps, wrong)}
   })
 }
 
@@ -92,7 +92,7 @@ function zodProblemsOf(values: object): Problem[] {
 
 type Wrong = (field: Field, name: string) => Verdict
 
-function verdictOn(given: RowInput, there: Known, parts: Parts, wrong: Wrong): Verdict {
+function verdictOn(given: RowInput, there: Known, deps: Deps, wrong: Wrong): Verdict {
   const key = given.reference && keyOf(given.reference)
   const tie = (matter: Like): Verdict => {
     matter.referenceKey = key
@@ -107,14 +107,14 @@ function verdictOn(given: RowInput, there: Known, parts: Parts, wrong: Wrong): V
   }
   if (key && there.keys.has(key)) return known
   if (!key) wrong('reference', 'noReference')
-  const [same, other] = there.like.filter((matter) => !matter.referenceKey && isSame(given, matter, parts))
+  const [same, other] = there.like.filter((matter) => !matter.referenceKey && isSame(given, matter, deps))
   if (same) return other ? wrong('ours', 'several') : tie(same)
   checkNew(given, there, wrong)
   return {is: 'added'}
 }
 
 /** It came on the same day under the same title or from the same person, and nothing says that it is another. */
-function isSame(given: RowInput, matter: Like, {keys}: Parts): boolean {
+function isSame(given: RowInput, matter: Like, {keys}: Deps): boolean {
   if (given.receivedOn !== matter.receivedOn) return false
   const row = {...given, ...indexesOf(keys, given)}
   const told = (['district', 'subdistrict', 'nameIndex', 'phoneIndex'] as const).filter(
@@ -138,7 +138,7 @@ function checkNew(given: RowInput, {today, lists}: Known, wrong: Wrong): void {
 
 const longestTitle = 120
 
-async function takeRows(work: Work, parts: Parts, outside: Outside, rows: readonly Judged[], lists: Lists) {
+async function takeRows(work: Work, deps: Deps, outside: Outside, rows: readonly Judged[], lists: Lists) {
   const {unitId, systemName} = outside
   const counts = {added: 0, tied: 0, known: 0}
   const usual = lists.channels.find((channel) => channel.includes(systemName)) ?? systemName
@@ -165,7 +165,7 @@ async function takeRows(work: Work, parts: Parts, outside: Outside, rows: readon
       centreOnly: 1,
     } as const
     const identity = name || phone ? {name, phone, address: null, email: null} : null
-    const {matter} = await beginMatter(work, parts, entry, {identity})
+    const {matter} = await beginMatter(work, deps, entry, {identity})
     await putNumber(work, outside, matter.id, {reference, keyedOn: work.today, keyedVersion: matter.version})
   }
   return counts

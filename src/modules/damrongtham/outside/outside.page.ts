@@ -82,7 +82,7 @@ export const cellsOf = (row: Waiting, t: Translate): Record<SheetField, WrittenC
   closedOn: row.closedOn && {date: row.closedOn},
 })
 
-export const outsideSection: Section = async ({parts: {db, clock}, matter, may, t}) => {
+export const outsideSection: Section = async ({deps: {db, clock}, matter, may, t}) => {
   const [numbers, systems] = await Promise.all([
     numbersOf(db, matter.id),
     readSetting(db, 'centre.outsideSystems', clock.today()),

@@ -1,5 +1,5 @@
 import {z} from 'zod'
-import {inWork, type Parts, translator} from '#core'
+import {type Deps, inWork, translator} from '#core'
 import {conflict, idPattern, idsOf, invalidField, notFound} from '#lib'
 import type {WrittenCell} from '#lib/sheets'
 import {mostDirect, takeSheet} from '#services/exports'
@@ -43,20 +43,20 @@ import {
 } from './outside.ts'
 import {mostRows} from './outside-form.ts'
 
-export function outsideRoutes(router: Routes, parts: Parts): void {
+export function outsideRoutes(router: Routes, deps: Deps): void {
   const form = (path: string, showIt: typeof showList, submit: typeof submitTicks) =>
-    formRoute(router, {path, show: (ctx, given) => showIt(ctx, parts, given), submit: (ctx) => submit(ctx, parts)})
+    formRoute(router, {path, show: (ctx, given) => showIt(ctx, deps, given), submit: (ctx) => submit(ctx, deps)})
   form(outsideAddress, showList, submitTicks)
   form(`${outsideAddress}/columns`, showColumns, submitColumns)
   form(`${outsideAddress}/import`, showImport, async (ctx) =>
-    receiveTable(ctx, parts, 'outside', {system: (await asked(ctx, parts)).system}),
+    receiveTable(ctx, deps, 'outside', {system: (await asked(ctx, deps)).system}),
   )
   form(numberAddress(':id'), showNumber, submitNumber)
-  router.get(`${outsideAddress}/export.xlsx`, (ctx) => sendWaiting(ctx as Ctx, parts))
+  router.get(`${outsideAddress}/export.xlsx`, (ctx) => sendWaiting(ctx as Ctx, deps))
 }
 
 /** The system of the address, or the first. @throws Refusal not-found */
-async function asked(ctx: Ctx, {db, clock}: Parts) {
+async function asked(ctx: Ctx, {db, clock}: Deps) {
   const unitId = provinceKept(ctx.state.caller.ability)
   const systems = await readSetting(db, 'centre.outsideSystems', clock.today())
   const system = queryOf(ctx).system ?? systems[0] ?? ''
@@ -64,21 +64,21 @@ async function asked(ctx: Ctx, {db, clock}: Parts) {
   return {system, systems, outside: {unitId, systemName: system}}
 }
 
-async function showList(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const [{outside, ...names}, {ability}] = [await asked(ctx, parts), ctx.state.caller]
+async function showList(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const [{outside, ...names}, {ability}] = [await asked(ctx, deps), ctx.state.caller]
   const after = idPattern.exec(queryOf(ctx).after ?? '')?.[0] ?? null
   const [rows, total] = await Promise.all([
-    listWaiting(parts.db, ability, outside, after, pageSize + 1),
-    countWaiting(parts.db, ability, outside),
+    listWaiting(deps.db, ability, outside, after, pageSize + 1),
+    countWaiting(deps.db, ability, outside),
   ])
   const page = waitingPage({...names, rows, total, after}, given, wordsFor(ctx))
   const tabs = centreTabs(ability, outsideAddress, wordsFor(ctx))
-  show(ctx, parts, 'damrongtham/outside/list', {...page, tabs}, given.status)
+  show(ctx, deps, 'damrongtham/outside/list', {...page, tabs}, given.status)
 }
 
 /** A tick is the id of a matter with the version that was shown. Only numbers that he changed are written. */
-async function submitTicks(ctx: Ctx, parts: Parts): Promise<Done> {
-  const [{system, outside}, {body}] = [await asked(ctx, parts), ctx.state]
+async function submitTicks(ctx: Ctx, deps: Deps): Promise<Done> {
+  const [{system, outside}, {body}] = [await asked(ctx, deps), ctx.state]
   const ticks = [body.keyed ?? []].flat().flatMap((tick) => /^\w{26}\.\d{1,9}$/.exec(String(tick))?.[0] ?? [])
   const seen = new Map(ticks.map((tick) => [tick.slice(0, 26), Number(tick.slice(27))]))
   const typed = Object.keys(body)
@@ -93,7 +93,7 @@ async function submitTicks(ctx: Ctx, parts: Parts): Promise<Done> {
     field: numberField(id),
     reference: numbers[numberField(id)],
   }))
-  const location = await inWork(parts, callerOf(ctx), async (work) => {
+  const location = await inWork(deps, callerOf(ctx), async (work) => {
     await keepNumbers(work, outside, all)
     return systemAddress(system)
   })
@@ -103,9 +103,9 @@ async function submitTicks(ctx: Ctx, parts: Parts): Promise<Done> {
 const version = z.coerce.number().int().min(0).catch(0)
 const numberInput = z.object({reference: referenceField, keyed: flag(), seen: version, version})
 
-async function showNumber(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const [matter, {system}, t] = [await openMatter(ctx, parts, 'keep'), await asked(ctx, parts), wordsFor(ctx)]
-  const there = await numberIn(parts.db, matter.id, system)
+async function showNumber(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const [matter, {system}, t] = [await openMatter(ctx, deps, 'keep'), await asked(ctx, deps), wordsFor(ctx)]
+  const there = await numberIn(deps.db, matter.id, system)
   const place = {
     title: t('outside.one', {system}),
     above: matterCrumbs(matter, t),
@@ -120,21 +120,21 @@ async function showNumber(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
     {name: 'reference', kind: 'text', label: 'outside.column.reference', optional: true, max: longestReference},
     {name: 'keyed', kind: 'checkbox', label: 'outside.isKeyed', values: {system}},
   ]
-  show(ctx, parts, 'form', formPage(place, fields, given, t, {reference: there?.reference ?? ''}), given.status)
+  show(ctx, deps, 'form', formPage(place, fields, given, t, {reference: there?.reference ?? ''}), given.status)
 }
 
-async function submitNumber(ctx: Ctx, parts: Parts): Promise<Done> {
-  await openMatter(ctx, parts, 'keep')
-  const {outside} = await asked(ctx, parts)
+async function submitNumber(ctx: Ctx, deps: Deps): Promise<Done> {
+  await openMatter(ctx, deps, 'keep')
+  const {outside} = await asked(ctx, deps)
   const {reference, keyed, seen, version: was} = readForm(numberInput, ctx.state.body)
-  return changeMatter(ctx, parts, 'outside.saidOne', async (work, id) => {
+  return changeMatter(ctx, deps, 'outside.saidOne', async (work, id) => {
     await keepNumbers(work, outside, [{id, seen: keyed ? seen : null, reference, field: 'reference', was}])
   })
 }
 
-async function showColumns(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const [{system, outside}, t] = [await asked(ctx, parts), wordsFor(ctx)]
-  const layout = await layoutOf(parts.db, outside)
+async function showColumns(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const [{system, outside}, t] = [await asked(ctx, deps), wordsFor(ctx)]
+  const layout = await layoutOf(deps.db, outside)
   const place = {
     title: t('outside.layout.title'),
     above: outsideCrumbs(system, t),
@@ -149,21 +149,21 @@ async function showColumns(ctx: Ctx, parts: Parts, given: Given): Promise<void> 
   )
   const headings = headingsIn(layout) ?? usualHeadings(translator('th'))
   const values = Object.fromEntries(sheetFields.map((name) => [name, headings[name] ?? '']))
-  show(ctx, parts, 'form', formPage(place, fields, given, t, values), given.status)
+  show(ctx, deps, 'form', formPage(place, fields, given, t, values), given.status)
 }
 
-async function submitColumns(ctx: Ctx, parts: Parts): Promise<Done> {
-  const {system, outside} = await asked(ctx, parts)
+async function submitColumns(ctx: Ctx, deps: Deps): Promise<Done> {
+  const {system, outside} = await asked(ctx, deps)
   const {version: was, ...headings} = readForm(layoutInput, ctx.state.body)
-  const location = await inWork(parts, callerOf(ctx), async (work) => {
+  const location = await inWork(deps, callerOf(ctx), async (work) => {
     await chooseColumns(work, outside, headings, was)
     return systemAddress(system)
   })
   return {location, said: {key: 'outside.layout.said'}}
 }
 
-async function showImport(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const [{system}, t] = [await asked(ctx, parts), wordsFor(ctx)]
+async function showImport(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const [{system}, t] = [await asked(ctx, deps), wordsFor(ctx)]
   const place = {
     title: t('outside.import.title'),
     above: outsideCrumbs(system, t),
@@ -172,18 +172,18 @@ async function showImport(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
     action: systemAddress(system, '/import'),
     back: systemAddress(system),
   }
-  show(ctx, parts, 'form', formPage(place, [tableField('outside.import.file', mostRows)], given, t), given.status)
+  show(ctx, deps, 'form', formPage(place, [tableField('outside.import.file', mostRows)], given, t), given.status)
 }
 
-async function sendWaiting(ctx: Ctx, parts: Parts): Promise<void> {
-  const [{system, outside}, {caller}, t] = [await asked(ctx, parts), ctx.state, translator('th')]
-  const headings = headingsIn(await layoutOf(parts.db, outside)) ?? usualHeadings(t)
+async function sendWaiting(ctx: Ctx, deps: Deps): Promise<void> {
+  const [{system, outside}, {caller}, t] = [await asked(ctx, deps), ctx.state, translator('th')]
+  const headings = headingsIn(await layoutOf(deps.db, outside)) ?? usualHeadings(t)
   const columns = sheetFields.filter((field) => headings[field])
   async function* rows(after: string | null = null): AsyncGenerator<WrittenCell[]> {
-    const some = await listWaiting(parts.db, caller.ability, outside, after, mostRows)
-    const unknown = await petitionersOf(parts.db, parts.keys, idsOf(some.filter(isUnknown)))
+    const some = await listWaiting(deps.db, caller.ability, outside, after, mostRows)
+    const unknown = await petitionersOf(deps.db, deps.keys, idsOf(some.filter(isUnknown)))
     const byMatter = Map.groupBy(unknown, ({matterId}) => matterId)
-    const barred = new Set(idsOf(await barredAmong(parts.db, idsOf(some), [])))
+    const barred = new Set(idsOf(await barredAmong(deps.db, idsOf(some), [])))
     for (const row of some) {
       // whoever is shut out here may read the other system
       const isWithheld = barred.has(row.id) || row.centreOnly === 1
@@ -201,7 +201,7 @@ async function sendWaiting(ctx: Ctx, parts: Parts): Promise<void> {
     headings: columns.map((field) => headings[field] ?? ''),
     widths: columns.map((field) => (field === 'title' || field === 'what' ? 50 : 20)),
     rows: rows(),
-    count: await countWaiting(parts.db, caller.ability, outside),
+    count: await countWaiting(deps.db, caller.ability, outside),
     told: (count: number) => ({
       type: 'damrongtham.outside.exported',
       subject: 'Unit',
@@ -210,7 +210,7 @@ async function sendWaiting(ctx: Ctx, parts: Parts): Promise<void> {
       after: {systemName, rows: count},
     }),
   }
-  const taken = await takeSheet(parts, caller, sheet, {form: 'xlsx', most: mostDirect})
+  const taken = await takeSheet(deps, caller, sheet, {form: 'xlsx', most: mostDirect})
   if (!taken) throw conflict('outside.problem.tooMany')
   sendWorkbook(ctx, sheet.name, taken.bytes)
 }

@@ -1,4 +1,4 @@
-import {type Action, can, canSome, inWork, type Parts, type Translate} from '#core'
+import {type Action, can, canSome, type Deps, inWork, type Translate} from '#core'
 import {forbidden, notFound} from '#lib'
 import {directoryFor} from '#modules/personnel'
 import {formatBaht, inThaiOrder} from '#thai'
@@ -33,7 +33,7 @@ const badgeOf = ({state}: ManualTable, t: Translate) => ({
 
 export async function openManual(
   ctx: Ctx,
-  {db}: Parts,
+  {db}: Deps,
   action: Action<'PermissionManual'> = 'read',
 ): Promise<ManualTable> {
   const {ability} = ctx.state.caller
@@ -43,40 +43,40 @@ export async function openManual(
   return manual
 }
 
-export function manualRoutes(router: Routes, parts: Parts): void {
-  router.get(manualsAddress, (ctx) => showList(ctx as Ctx, parts))
+export function manualRoutes(router: Routes, deps: Deps): void {
+  router.get(manualsAddress, (ctx) => showList(ctx as Ctx, deps))
   for (const path of [`${manualsAddress}/new`, `${manualAddress(':id')}/edition`])
     formRoute(router, {
       path,
-      show: (ctx, given) => showForm(ctx, parts, given),
+      show: (ctx, given) => showForm(ctx, deps, given),
       async submit(ctx) {
         const [{id}, {body, caller}] = [ctx.params, ctx.state]
         if (!canSome(caller.ability, 'keep', manualSubject)) throw notFound()
-        const location = await inWork(parts, callerOf(ctx), async (work) =>
+        const location = await inWork(deps, callerOf(ctx), async (work) =>
           manualAddress(await (id === undefined ? publishManual(work, body) : reviseManual(work, id, body))),
         )
         return {location, said: {key: 'manual.said.published'}, created: true}
       },
     })
-  router.get(manualAddress(':id'), (ctx) => showManual(ctx as Ctx, parts))
+  router.get(manualAddress(':id'), (ctx) => showManual(ctx as Ctx, deps))
   actionRoute(router, `${manualAddress(':id')}/withdrawal`, (ctx) =>
-    changing(openManual, manualAddress)(ctx, parts, 'manual.said.withdrawn', withdrawManual),
+    changing(openManual, manualAddress)(ctx, deps, 'manual.said.withdrawn', withdrawManual),
   )
 }
 
 /** Behind the centre's door. */
-export function publicManualRoutes(router: Routes, parts: Parts): void {
+export function publicManualRoutes(router: Routes, deps: Deps): void {
   router.get(publicManualsAddress, async (ctx) => {
     const t = wordsFor(ctx as Ctx)
-    const all = (await currentManuals(parts.db)).sort(byTitle).map((manual) => manualModel(manual, t))
-    show(ctx as Ctx, parts, 'damrongtham/permission/public', {title: t('manual.many'), crumbs: [], manuals: all})
+    const all = (await currentManuals(deps.db)).sort(byTitle).map((manual) => manualModel(manual, t))
+    show(ctx as Ctx, deps, 'damrongtham/permission/public', {title: t('manual.many'), crumbs: [], manuals: all})
   })
 }
 
-async function showList(ctx: Ctx, parts: Parts): Promise<void> {
+async function showList(ctx: Ctx, deps: Deps): Promise<void> {
   const [{ability}, t] = [ctx.state.caller, wordsFor(ctx)]
   if (!canSome(ability, 'read', manualSubject)) throw notFound()
-  const rows = await manuals.all(parts.db, ability).where('state', '<>', 'replaced').execute()
+  const rows = await manuals.all(deps.db, ability).where('state', '<>', 'replaced').execute()
   const items = rows.sort(byTitle).map((row) => ({
     href: manualAddress(row.id),
     name: row.title,
@@ -104,14 +104,14 @@ async function showList(ctx: Ctx, parts: Parts): Promise<void> {
     ],
     t,
   )
-  show(ctx, parts, 'list', page)
+  show(ctx, deps, 'list', page)
 }
 
-async function showForm(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   const [{ability}, t] = [ctx.state.caller, wordsFor(ctx)]
   if (!canSome(ability, 'keep', manualSubject)) throw notFound()
-  const old = ctx.params.id === undefined ? null : await openManual(ctx, parts, 'keep')
-  const agencies = [...(await directoryFor(parts.db, ability)).values()].map(({label}) => label)
+  const old = ctx.params.id === undefined ? null : await openManual(ctx, deps, 'keep')
+  const agencies = [...(await directoryFor(deps.db, ability)).values()].map(({label}) => label)
   const fields = [
     field('title', 'text', {max: 240}),
     field('agency', 'text', {max: 240, suggestions: agencies}),
@@ -136,16 +136,16 @@ async function showForm(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
     days: String(old.days),
     fee: formatBaht(old.fee),
   }
-  show(ctx, parts, 'form', formPage(place, fields, given, t, values), given.status)
+  show(ctx, deps, 'form', formPage(place, fields, given, t, values), given.status)
 }
 
-async function showManual(ctx: Ctx, parts: Parts): Promise<void> {
-  const [manual, t] = [await openManual(ctx, parts), wordsFor(ctx)]
+async function showManual(ctx: Ctx, deps: Deps): Promise<void> {
+  const [manual, t] = [await openManual(ctx, deps), wordsFor(ctx)]
   const [address, keeps] = [manualAddress(manual.id), can(ctx.state.caller.ability, 'keep', manualSubject, manual)]
   const takes = keeps && manual.state === 'current'
   const withdrawal = {action: `${address}/withdrawal`, label: t('manual.withdraw'), what: t('manual.withdrawWhat')}
-  const editions = await editionsOf(parts.db, manual.firstId ?? manual.id)
-  show(ctx, parts, 'damrongtham/permission/manual', {
+  const editions = await editionsOf(deps.db, manual.firstId ?? manual.id)
+  show(ctx, deps, 'damrongtham/permission/manual', {
     ...manualModel(manual, t),
     title: manual.title,
     crumbs: [...above(t), {label: manual.title, href: null}],

@@ -1,5 +1,5 @@
 import {z} from 'zod'
-import type {Parts, Reader, Work} from '#core'
+import type {Deps, Reader, Work} from '#core'
 import {conflict, newId, seal} from '#lib'
 import {lockProvince} from '#modules/personnel'
 import {keepIssued} from '#services/documents'
@@ -14,7 +14,7 @@ import {type Case, contactPurpose, listIn} from './permission.ts'
 import type {RequestTable} from './tables.ts'
 
 /** Takes a request, and notes at once that it is complete or what it lacks. @returns its id */
-export async function receiveRequest(work: Work, parts: Parts, manualId: string, body: Body): Promise<string> {
+export async function receiveRequest(work: Work, deps: Deps, manualId: string, body: Body): Promise<string> {
   const manual = await manuals.held(work, manualId, 'keep', null)
   if (manual.state !== 'current') throw conflict('manual.notCurrent')
   const papers = listIn(manual.papers)
@@ -38,7 +38,7 @@ export async function receiveRequest(work: Work, parts: Parts, manualId: string,
   const row = {
     ...{unitId, fiscalYear, manualId, applicant, receivedOn},
     number: await nextRequestNumber(work.db, unitId, fiscalYear),
-    contactSealed: seal(parts.keys, contactPurpose(id), contact),
+    contactSealed: seal(deps.keys, contactPurpose(id), contact),
     gaps: JSON.stringify(gaps),
     lacking: JSON.stringify(gaps),
     ...(gaps.length > 0
@@ -46,21 +46,21 @@ export async function receiveRequest(work: Work, parts: Parts, manualId: string,
       : ({state: 'complete', completeOn: receivedOn, dueOn: addDays(receivedOn, manual.days)} as const)),
   }
   requests.tell(work, {id, unitId}, 'received', (await requests.insert(work, row, id)).said)
-  await keepIssued(work, parts, requestPapers.note, id, {on: receivedOn})
+  await keepIssued(work, deps, requestPapers.note, id, {on: receivedOn})
   return id
 }
 
-export async function caseOf(parts: Parts, db: Reader, request: RequestTable): Promise<Case> {
+export async function caseOf(deps: Deps, db: Reader, request: RequestTable): Promise<Case> {
   const [manual, delays, law] = await Promise.all([
     manualOf(db, request.manualId),
     delaysOf(db, [request.id]),
-    lawOf(parts, db),
+    lawOf(deps, db),
   ])
-  return {request, manual, delays, law, today: parts.clock.today()}
+  return {request, manual, delays, law, today: deps.clock.today()}
 }
 
 /** @throws Refusal not-found, forbidden, conflict, invalid */
-export async function takeRequestStep(work: Work, parts: Parts, id: string, name: string, body: Body): Promise<void> {
-  const it = await caseOf(parts, work.db, await requests.held(work, id, 'keep', null))
-  await takeStep(work, parts, named(requestSteps, name), {...it, today: work.today}, it.request.version, body)
+export async function takeRequestStep(work: Work, deps: Deps, id: string, name: string, body: Body): Promise<void> {
+  const it = await caseOf(deps, work.db, await requests.held(work, id, 'keep', null))
+  await takeStep(work, deps, named(requestSteps, name), {...it, today: work.today}, it.request.version, body)
 }

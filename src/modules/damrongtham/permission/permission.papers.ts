@@ -1,5 +1,5 @@
 // The note of the counter, the reasons for a delay, and the result.
-import type {Parts, Reader} from '#core'
+import type {Deps, Reader} from '#core'
 import {heading, text} from '#services/approvals'
 import {type PaperForm, unkeptIn} from '#services/documents'
 import {formatBaht} from '#thai'
@@ -10,7 +10,7 @@ import {listIn, requestAddress} from './permission.ts'
 import type {ManualTable, RequestTable} from './tables.ts'
 
 async function draw(
-  parts: Parts,
+  deps: Deps,
   db: Reader,
   id: string,
   leavesOf: (request: RequestTable, manual: ManualTable) => [Leaf, ...Leaf[]] | null,
@@ -19,7 +19,7 @@ async function draw(
   const leaves = request && leavesOf(request, await manualOf(db, request.manualId))
   if (!request || !leaves) return null
   const about = {unitId: request.unitId, reference: `คำขอที่ ${matterNumber(request)}`, back: requestAddress(id)}
-  return paperOf(parts, db, about, leaves)
+  return paperOf(deps, db, about, leaves)
 }
 
 const asked = (request: RequestTable, {title, agency}: ManualTable) =>
@@ -95,13 +95,13 @@ export const requestPapers = {
   note: {
     name: 'permission-note',
     view: paperView,
-    draw: (parts, db, id) => draw(parts, db, id, note),
+    draw: (deps, db, id) => draw(deps, db, id, note),
     unkept: unkeptIn('permission-note', 'permissionRequest', 'receivedOn'),
   },
   result: {
     name: 'permission-result',
     view: paperView,
-    draw: (parts, db, id) => draw(parts, db, id, result),
+    draw: (deps, db, id) => draw(deps, db, id, result),
     unkept: unkeptIn('permission-result', 'permissionRequest', 'toldOn', {
       decision: ['granted', 'refused', 'returned'],
     }),
@@ -109,11 +109,11 @@ export const requestPapers = {
   delay: {
     name: 'permission-delay',
     view: paperView,
-    async draw(parts, db, id) {
+    async draw(deps, db, id) {
       const delay = await delayOf(db, id)
       if (!delay) return null
       const {explainedOn: on, letter, why, expectedOn} = delay
-      return draw(parts, db, delay.requestId, (request, manual) => {
+      return draw(deps, db, delay.requestId, (request, manual) => {
         const late = text(
           `คำขอดังกล่าวครบกำหนดตามคู่มือสำหรับประชาชนเมื่อวันที่ ${longDay(request.dueOn ?? on)} แต่ยังพิจารณาไม่แล้วเสร็จ เนื่องจาก ${why}${expectedOn ? ` คาดว่าจะแล้วเสร็จภายในวันที่ ${longDay(expectedOn)}` : ''}`,
         )

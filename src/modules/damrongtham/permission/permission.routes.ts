@@ -1,4 +1,4 @@
-import {type Action, can, canSome, inWork, type Parts} from '#core'
+import {type Action, can, canSome, type Deps, inWork} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
 import {showDestroyed} from '#services/disposal'
 import {showIssued} from '#services/documents'
@@ -38,7 +38,7 @@ import {
 const one = requestAddress(':id')
 const pageSize = 50
 
-async function openRequest(ctx: Ctx, {db}: Parts, action: Action<'PermissionRequest'> = 'read') {
+async function openRequest(ctx: Ctx, {db}: Deps, action: Action<'PermissionRequest'> = 'read') {
   const {ability} = ctx.state.caller
   const request = await requests.one(db, ability, String(ctx.params.id))
   if (!request) throw notFound()
@@ -48,17 +48,17 @@ async function openRequest(ctx: Ctx, {db}: Parts, action: Action<'PermissionRequ
 
 const changeRequest = changing(openRequest, requestAddress)
 
-export function permissionRoutes(router: Routes, parts: Parts): void {
-  manualRoutes(router, parts)
-  router.get(requestsAddress, (ctx) => showList(ctx as Ctx, parts))
-  router.get(one, (ctx) => showRequest(ctx as Ctx, parts))
-  router.get(`${one}/papers/:paper`, (ctx) => showPaper(ctx as Ctx, parts))
+export function permissionRoutes(router: Routes, deps: Deps): void {
+  manualRoutes(router, deps)
+  router.get(requestsAddress, (ctx) => showList(ctx as Ctx, deps))
+  router.get(one, (ctx) => showRequest(ctx as Ctx, deps))
+  router.get(`${one}/papers/:paper`, (ctx) => showPaper(ctx as Ctx, deps))
   formRoute(router, {
     path: `${manualAddress(':id')}/request`,
-    show: (ctx, given) => showCounter(ctx, parts, given),
+    show: (ctx, given) => showCounter(ctx, deps, given),
     async submit(ctx) {
-      const location = await inWork(parts, callerOf(ctx), async (work) =>
-        requestAddress(await receiveRequest(work, parts, String(ctx.params.id), ctx.state.body)),
+      const location = await inWork(deps, callerOf(ctx), async (work) =>
+        requestAddress(await receiveRequest(work, deps, String(ctx.params.id), ctx.state.body)),
       )
       return {location, said: {key: 'permission.receive.said'}, created: true}
     },
@@ -66,28 +66,28 @@ export function permissionRoutes(router: Routes, parts: Parts): void {
   formRoute(router, {
     path: `${one}/:step`,
     async show(ctx, given) {
-      const request = await openRequest(ctx, parts, 'keep')
+      const request = await openRequest(ctx, deps, 'keep')
       const [name, t, back] = [String(ctx.params.step), wordsFor(ctx), requestAddress(request.id)]
       const above = [topCrumb(t), {label: matterNumber(request), href: back}]
       const place = {words: 'permission', name, above, action: `${back}/${name}`, back, version: request.version}
-      const it = await caseOf(parts, parts.db, request)
-      show(ctx, parts, 'form', stepPage(named(requestSteps, name), it, place, given, t), given.status)
+      const it = await caseOf(deps, deps.db, request)
+      show(ctx, deps, 'form', stepPage(named(requestSteps, name), it, place, given, t), given.status)
     },
     submit(ctx) {
       const name = String(ctx.params.step)
-      return changeRequest(ctx, parts, `permission.step.${name}.said`, (work, id) =>
-        takeRequestStep(work, parts, id, name, ctx.state.body),
+      return changeRequest(ctx, deps, `permission.step.${name}.said`, (work, id) =>
+        takeRequestStep(work, deps, id, name, ctx.state.body),
       )
     },
   })
 }
 
-async function showList(ctx: Ctx, parts: Parts): Promise<void> {
-  const [{caller, lang}, t, query, today] = [ctx.state, wordsFor(ctx), queryOf(ctx), parts.clock.today()]
+async function showList(ctx: Ctx, deps: Deps): Promise<void> {
+  const [{caller, lang}, t, query, today] = [ctx.state, wordsFor(ctx), queryOf(ctx), deps.clock.today()]
   if (!canSome(caller.ability, 'read', requestSubject)) throw notFound()
   const tab = query.ended === 'yes' ? 'ended' : 'open'
   const before = idPattern.test(query.before ?? '') ? String(query.before) : null
-  const rows = await requestsListed(parts.db, caller.ability, tab === 'ended', before, pageSize + 1)
+  const rows = await requestsListed(deps.db, caller.ability, tab === 'ended', before, pageSize + 1)
   const items = rows.slice(0, pageSize).map((row) => ({
     href: requestAddress(row.id),
     name: `${matterNumber(row)} ${row.applicant}`,
@@ -119,11 +119,11 @@ async function showList(ctx: Ctx, parts: Parts): Promise<void> {
     ],
     t,
   )
-  show(ctx, parts, 'list', page)
+  show(ctx, deps, 'list', page)
 }
 
-async function showCounter(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const [manual, t] = [await openManual(ctx, parts, 'keep'), wordsFor(ctx)]
+async function showCounter(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const [manual, t] = [await openManual(ctx, deps, 'keep'), wordsFor(ctx)]
   if (manual.state !== 'current' && given.values === null) throw conflict('manual.notCurrent')
   const back = manualAddress(manual.id)
   const place = {
@@ -141,32 +141,32 @@ async function showCounter(ctx: Ctx, parts: Parts, given: Given): Promise<void> 
     field('papers', 'checkboxes', {options: asOptions(manual.papers), help: true}),
     field('supplyBy', 'date', {optional: true, help: true}),
   ]
-  show(ctx, parts, 'form', formPage(place, fields, given, t, {receivedOn: typedDay(parts.clock.today())}), given.status)
+  show(ctx, deps, 'form', formPage(place, fields, given, t, {receivedOn: typedDay(deps.clock.today())}), given.status)
 }
 
-async function showRequest(ctx: Ctx, parts: Parts): Promise<void> {
-  const [request, {caller, lang}] = [await openRequest(ctx, parts), ctx.state]
+async function showRequest(ctx: Ctx, deps: Deps): Promise<void> {
+  const [request, {caller, lang}] = [await openRequest(ctx, deps), ctx.state]
   const {id, destroyedOn} = request
   if (destroyedOn) {
     const [title, above] = [matterNumber(request), [topCrumb(wordsFor(ctx))]]
-    return showDestroyed(ctx, parts, {subject: requestSubject, id, title, above, destroyedOn})
+    return showDestroyed(ctx, deps, {subject: requestSubject, id, title, above, destroyedOn})
   }
   const [it, panels, history] = await Promise.all([
-    caseOf(parts, parts.db, request),
-    panelsOf(parts, caller, {subject: requestSubject, id: request.id}, lang),
-    timelineFor(parts, caller, requestSubject, request.id, lang, 20),
+    caseOf(deps, deps.db, request),
+    panelsOf(deps, caller, {subject: requestSubject, id: request.id}, lang),
+    timelineFor(deps, caller, requestSubject, request.id, lang, 20),
   ])
   const keeps = can(caller.ability, 'keep', requestSubject, request)
-  const page = requestPage(it, {keys: caller.actor.token ? null : parts.keys, keeps, lang, t: wordsFor(ctx)})
-  show(ctx, parts, 'damrongtham/permission/show', {...page, panels, history: history.events})
+  const page = requestPage(it, {keys: caller.actor.token ? null : deps.keys, keeps, lang, t: wordsFor(ctx)})
+  show(ctx, deps, 'damrongtham/permission/show', {...page, panels, history: history.events})
 }
 
-async function showPaper(ctx: Ctx, parts: Parts): Promise<void> {
-  const {id, destroyedOn} = await openRequest(ctx, parts)
+async function showPaper(ctx: Ctx, deps: Deps): Promise<void> {
+  const {id, destroyedOn} = await openRequest(ctx, deps)
   if (destroyedOn) throw notFound()
   const form = named(requestPapers, ctx.params.paper)
   const subjectId =
-    form === requestPapers.delay ? (await delaysOf(parts.db, [id]))[Number(queryOf(ctx).round) - 1]?.id : id
+    form === requestPapers.delay ? (await delaysOf(deps.db, [id]))[Number(queryOf(ctx).round) - 1]?.id : id
   if (!subjectId) throw notFound()
-  await showIssued(ctx, parts, form, subjectId)
+  await showIssued(ctx, deps, form, subjectId)
 }

@@ -52,7 +52,7 @@ const delay: Step<Case> = {
     letterField,
   ],
   values: ({today}) => ({explainedOn: typedDay(today)}),
-  async take(work, parts, {request, delays: earlier}, body) {
+  async take(work, deps, {request, delays: earlier}, body) {
     const form = z.object({
       why: requiredText(long.max),
       expectedOn: optionalDayWithin(work.today, null),
@@ -62,7 +62,7 @@ const delay: Step<Case> = {
     const given = readForm(form, body)
     const id = await delays.add(work, {...given, requestId: request.id}, 'explained', {unitId: request.unitId})
     await requests.update(work, request, {})
-    await keepIssued(work, parts, requestPapers.delay, id, {on: given.explainedOn})
+    await keepIssued(work, deps, requestPapers.delay, id, {on: given.explainedOn})
   },
 }
 
@@ -101,13 +101,13 @@ const telling: Step<Case> = {
   offered: ({request}) => request.state === 'decided' && 'next',
   fields: () => [field('toldOn', 'date'), letterField],
   values: ({today}) => ({toldOn: typedDay(today)}),
-  async take(work, parts, {request}, body) {
+  async take(work, deps, {request}, body) {
     const given = readForm(
       z.object({toldOn: dayWithin(request.decidedOn, work.today), letter: optionalText(120)}),
       body,
     )
     await requests.change(work, request, {...given, state: 'ended'}, 'told')
-    await keepIssued(work, parts, requestPapers.result, request.id, {on: given.toldOn})
+    await keepIssued(work, deps, requestPapers.result, request.id, {on: given.toldOn})
   },
 }
 
@@ -116,11 +116,11 @@ const giveBack: Step<Case> = {
     state === 'incomplete' && supplyBy !== null && supplyBy < today && 'next',
   fields: () => [letterField],
   values: () => ({}),
-  async take(work, parts, {request}, body) {
+  async take(work, deps, {request}, body) {
     const given = readForm(z.object({letter: optionalText(120)}), body)
     const ended = {state: 'ended', decision: 'returned', decidedOn: work.today, toldOn: work.today} as const
     await requests.change(work, request, {...given, ...ended}, 'returned')
-    await keepIssued(work, parts, requestPapers.result, request.id, {on: work.today})
+    await keepIssued(work, deps, requestPapers.result, request.id, {on: work.today})
   },
 }
 

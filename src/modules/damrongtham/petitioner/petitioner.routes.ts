@@ -1,4 +1,4 @@
-import {inWork, type Parts} from '#core'
+import {type Deps, inWork} from '#core'
 import {forbidden, notFound} from '#lib'
 import {fileById, filesFor, sendFile} from '#services/files'
 import {type Ctx, callerOf, formRoute, type Given, type Routes, show, wordsFor} from '#web'
@@ -20,65 +20,60 @@ import {
   revealPetitioner,
 } from './petitioner.actions.ts'
 
-export function petitionerRoutes(router: Routes, parts: Parts): void {
+export function petitionerRoutes(router: Routes, deps: Deps): void {
   /** A form with a reason, whose answer is shown once: sent again, it leads to the matter. */
   function shownOnce<T>(
     name: string,
     act: (...given: Parameters<typeof replaceCode>) => Promise<T>,
-    answer: (ctx: Ctx, parts: Parts, matter: MatterTable, result: T) => unknown,
+    answer: (ctx: Ctx, deps: Deps, matter: MatterTable, result: T) => unknown,
   ) {
     formRoute(router, {
       path: below(':id', name),
       show: async (ctx, given) =>
-        showMatterForm(ctx, parts, await openMatter(ctx, parts, 'keep'), given, {name, fields: [reasonField]}),
+        showMatterForm(ctx, deps, await openMatter(ctx, deps, 'keep'), given, {name, fields: [reasonField]}),
       async submit(ctx) {
-        const matter = await openMatter(ctx, parts, 'keep')
+        const matter = await openMatter(ctx, deps, 'keep')
         let result!: T
-        await inWork(parts, callerOf(ctx), async (work) => {
-          result = await act(work, parts.keys, matter.id, ctx.state.body)
+        await inWork(deps, callerOf(ctx), async (work) => {
+          result = await act(work, deps.keys, matter.id, ctx.state.body)
           return matterAddress(matter.id)
         })
-        await answer(ctx, parts, matter, result)
+        await answer(ctx, deps, matter, result)
         return null
       },
     })
   }
   shownOnce('reveal', revealPetitioner, showIdentity)
-  router.get(below(':id', 'reveal/files/:file'), (ctx) => sendSealed(ctx as Ctx, parts))
+  router.get(below(':id', 'reveal/files/:file'), (ctx) => sendSealed(ctx as Ctx, deps))
   shownOnce('code', replaceCode, showReceipt)
   formRoute(router, {
     path: below(':id', 'contact'),
-    show: (ctx, given) => showContact(ctx, parts, given),
+    show: (ctx, given) => showContact(ctx, deps, given),
     submit: (ctx) =>
-      changeMatter(ctx, parts, 'desk.said.contact', (work, id) =>
-        correctPetitioner(work, parts.keys, id, ctx.state.body),
+      changeMatter(ctx, deps, 'desk.said.contact', (work, id) =>
+        correctPetitioner(work, deps.keys, id, ctx.state.body),
       ),
   })
 }
 
-async function sendSealed(ctx: Ctx, parts: Parts): Promise<void> {
-  const matter = await openMatter(ctx, parts, 'settle')
-  const file = await fileById(parts.db, String(ctx.params.file))
+async function sendSealed(ctx: Ctx, deps: Deps): Promise<void> {
+  const matter = await openMatter(ctx, deps, 'settle')
+  const file = await fileById(deps.db, String(ctx.params.file))
   if (file?.subject !== petitionerSubject || file.subjectId !== matter.id) throw notFound()
   const {caller} = ctx.state
-  if (!(await hasRevealed(parts.db, matter.id, caller.actor.accountId, revealedSince(parts.clock.now()))))
+  if (!(await hasRevealed(deps.db, matter.id, caller.actor.accountId, revealedSince(deps.clock.now()))))
     throw forbidden('desk.sealed.closed')
-  await inWork(parts, caller, async (work) => matters.tell(work, matter, 'sealed-file-read'))
-  await sendFile(ctx, parts, file, true)
+  await inWork(deps, caller, async (work) => matters.tell(work, matter, 'sealed-file-read'))
+  await sendFile(ctx, deps, file, true)
 }
 
 type Revealed = Awaited<ReturnType<typeof revealPetitioner>>
 
-async function showIdentity(
-  ctx: Ctx,
-  parts: Parts,
-  matter: MatterTable,
-  {identity, hasFiles}: Revealed,
-): Promise<void> {
+async function showIdentity(ctx: Ctx, deps: Deps, matter: MatterTable, {identity, hasFiles}: Revealed): Promise<void> {
   const t = wordsFor(ctx)
-  const files = hasFiles ? await filesFor(parts, petitionerSubject, matter.id, t) : []
+  const files = hasFiles ? await filesFor(deps, petitionerSubject, matter.id, t) : []
   const title = t('matter.field.petitionerKind')
-  show(ctx, parts, 'damrongtham/desk/identity', {
+  show(ctx, deps, 'damrongtham/desk/identity', {
     title,
     crumbs: [...matterCrumbs(matter, t), {label: title, href: null}],
     secret: matter.petitionerKind === 'secret',
@@ -96,13 +91,13 @@ async function showIdentity(
   })
 }
 
-async function showContact(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const [matter, t] = [await openMatter(ctx, parts, 'keep'), wordsFor(ctx)]
+async function showContact(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const [matter, t] = [await openMatter(ctx, deps, 'keep'), wordsFor(ctx)]
   const {name, phone, address, email, ...rest} = petitionerFields(t)
   const options = identityParts.map((value) => ({value, label: t(`desk.field.${value}`)}))
   const erase = {name: 'erase', kind: 'checkboxes', label: 'desk.field.erase', optional: true, options} as const
   const {petitionerKind, replyWay, mayShare, version} = matter
-  showMatterForm(ctx, parts, matter, given, {
+  showMatterForm(ctx, deps, matter, given, {
     name: 'contact',
     fields: [name, phone, address, email, erase, ...Object.values(rest), reasonField],
     values: {petitionerKind, replyWay, mayShare: mayShare ? 'yes' : ''},

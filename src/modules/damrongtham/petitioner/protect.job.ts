@@ -1,6 +1,6 @@
 // Runs once after the upgrade that made joined petitioners separate people and sealed the files of unknown ones.
 
-import {inWork, type Parts, type Work} from '#core'
+import {type Deps, inWork, type Work} from '#core'
 import type {JobRunner} from '#services/jobs'
 import {standAlone} from '../joining/joining.actions.ts'
 import {lastEventOf, mattersToProtect} from '../joining/joining.store.ts'
@@ -16,9 +16,9 @@ import {petitionersWith} from './petitioner.store.ts'
 import {hideFromAgencies, sealStoredFiles} from './secrecy.actions.ts'
 
 /** Each joined matter gets what was told since it was joined. One that was joined to a closed matter goes on alone. */
-async function separate(work: Work, parts: Parts, lead: MatterTable, lastTellingId: string): Promise<void> {
+async function separate(work: Work, deps: Deps, lead: MatterTable, lastTellingId: string): Promise<void> {
   const {db} = work
-  const petitioners = await petitionersWith(db, parts.keys, lead)
+  const petitioners = await petitionersWith(db, deps.keys, lead)
   const notes = new Map(
     (await notesOfKind(db, [lead.id], ['told'])).map(({id, words}) => [id, wordsForEach(words, petitioners)]),
   )
@@ -30,27 +30,27 @@ async function separate(work: Work, parts: Parts, lead: MatterTable, lastTelling
     if (joinedAt === null) continue
     if (closedAt !== null && closedAt < joinedAt) await standAlone(work, joined)
     for (const telling of tellings.filter((each) => each.id > joinedAt))
-      await passOn(work, parts, id, {...telling, words: notes.get(telling.noteId)?.(id) ?? ''})
+      await passOn(work, deps, id, {...telling, words: notes.get(telling.noteId)?.(id) ?? ''})
     if (joined.urgent > lead.urgent && isOpen(lead))
       await matters.change(work, await matters.locked(work, lead.id, null), {urgent: 1})
   }
-  if (lead.outcome === 'withdrawn') await passLeadOn(work, parts.keys, lead)
+  if (lead.outcome === 'withdrawn') await passLeadOn(work, deps.keys, lead)
 }
 
 /** `lastTellingId`: later tellings were written by this version, and have reached those whom they were meant for. */
-export const protectPetitioners: JobRunner = async (parts, {caller, signal, payload}) => {
-  const ids = await mattersToProtect(parts.db)
+export const protectPetitioners: JobRunner = async (deps, {caller, signal, payload}) => {
+  const ids = await mattersToProtect(deps.db)
   for (const id of ids) {
     if (signal.aborted) return null
-    await inWork(parts, caller, async (work) => {
+    await inWork(deps, caller, async (work) => {
       const matter = await matters.locked(work, id, null)
       const leads = (await joinedTo(work.db, id)).length > 0
       // what joined petitioners added was stored with the leading matter, and nothing says whose it is
-      if ((leads ? await petitionersWith(work.db, parts.keys, matter) : [matter]).some(isUnknown)) {
-        await sealStoredFiles(work, parts.keys, matter)
-        await hideFromAgencies(work, parts.keys, matter)
+      if ((leads ? await petitionersWith(work.db, deps.keys, matter) : [matter]).some(isUnknown)) {
+        await sealStoredFiles(work, deps.keys, matter)
+        await hideFromAgencies(work, deps.keys, matter)
       }
-      if (leads) await separate(work, parts, matter, String(payload.lastTellingId ?? ''))
+      if (leads) await separate(work, deps, matter, String(payload.lastTellingId ?? ''))
     })
   }
   return {matters: ids.length}

@@ -1,4 +1,4 @@
-import {canSome, type Parts, translator} from '#core'
+import {canSome, type Deps, translator} from '#core'
 import {notFound} from '#lib'
 import {writeWorkbook} from '#lib/sheets'
 import {showDocument, showIssued} from '#services/documents'
@@ -18,12 +18,12 @@ import {sendingRoutes} from './sent-report.routes.ts'
 import {sentReportOf} from './sent-report.store.ts'
 import {countsSent, hasEnded, sentReportSubject} from './sent-report.ts'
 
-export function reportRoutes(router: Routes, parts: Parts): void {
-  router.get(reportsAddress, (ctx) => showReport(ctx as Ctx, parts))
-  for (const kind of papers) router.get(`${reportsAddress}/${kind}`, (ctx) => showPaper(ctx as Ctx, parts, kind))
-  router.get(`${reportsAddress}/export.xlsx`, (ctx) => sendTable(ctx as Ctx, parts))
-  sendingRoutes(router, parts)
-  router.get(agenciesAddress, (ctx) => showAgencies(ctx as Ctx, parts))
+export function reportRoutes(router: Routes, deps: Deps): void {
+  router.get(reportsAddress, (ctx) => showReport(ctx as Ctx, deps))
+  for (const kind of papers) router.get(`${reportsAddress}/${kind}`, (ctx) => showPaper(ctx as Ctx, deps, kind))
+  router.get(`${reportsAddress}/export.xlsx`, (ctx) => sendTable(ctx as Ctx, deps))
+  sendingRoutes(router, deps)
+  router.get(agenciesAddress, (ctx) => showAgencies(ctx as Ctx, deps))
 }
 
 /**
@@ -31,7 +31,7 @@ export function reportRoutes(router: Routes, parts: Parts): void {
  * before it sends a correction.
  * @throws Refusal not-found
  */
-async function readReport(ctx: Ctx, {db, clock}: Parts, t = wordsFor(ctx)) {
+async function readReport(ctx: Ctx, {db, clock}: Deps, t = wordsFor(ctx)) {
   const [{ability}, today] = [ctx.state.caller, clock.today()]
   if (!canSome(ability, 'know', matterSubject)) throw notFound()
   const period = periodOf(queryOf(ctx), today)
@@ -45,17 +45,13 @@ async function readReport(ctx: Ctx, {db, clock}: Parts, t = wordsFor(ctx)) {
   return {period, today, lists, counts, report, sent, isEnded, isToday, sends, unrecorded}
 }
 
-async function showReport(ctx: Ctx, parts: Parts): Promise<void> {
-  const read = await readReport(ctx, parts)
-  const least = await readSetting(parts.db, 'centre.smallestShown', read.today)
-  const origins = originsOf(
-    await countPlaces(parts.db, ctx.state.caller.ability, read.period),
-    read.lists.places,
-    least,
-  )
+async function showReport(ctx: Ctx, deps: Deps): Promise<void> {
+  const read = await readReport(ctx, deps)
+  const least = await readSetting(deps.db, 'centre.smallestShown', read.today)
+  const origins = originsOf(await countPlaces(deps.db, ctx.state.caller.ability, read.period), read.lists.places, least)
   const [{caller, lang}, t] = [ctx.state, wordsFor(ctx)]
   const tabs = centreTabs(caller.ability, reportsAddress, t)
-  show(ctx, parts, 'damrongtham/report/show', {
+  show(ctx, deps, 'damrongtham/report/show', {
     ...reportPage({...read, origins, least}, lang, t),
     tabs,
     sent: read.sent,
@@ -64,25 +60,25 @@ async function showReport(ctx: Ctx, parts: Parts): Promise<void> {
   })
 }
 
-async function showPaper(ctx: Ctx, parts: Parts, kind: PaperName): Promise<void> {
-  const read = await readReport(ctx, parts, translator('th'))
+async function showPaper(ctx: Ctx, deps: Deps, kind: PaperName): Promise<void> {
+  const read = await readReport(ctx, deps, translator('th'))
   const since = sendingLines({...read, isToday: false}, wordsFor(ctx)).map((text) => ({text, href: null}))
   // the lines are about the latest edition
-  if (read.report) return showIssued(ctx, parts, reportForms[kind], read.report.id, queryOf(ctx).edition ? {} : {since})
-  const office = await readSetting(parts.db, 'office.name', read.today)
-  await showDocument(ctx, parts, 'damrongtham/report/print', reportPaper(kind, read, office, read.today), since)
+  if (read.report) return showIssued(ctx, deps, reportForms[kind], read.report.id, queryOf(ctx).edition ? {} : {since})
+  const office = await readSetting(deps.db, 'office.name', read.today)
+  await showDocument(ctx, deps, 'damrongtham/report/print', reportPaper(kind, read, office, read.today), since)
 }
 
-async function sendTable(ctx: Ctx, parts: Parts): Promise<void> {
-  const [read, t, {lang}] = [await readReport(ctx, parts), wordsFor(ctx), ctx.state]
+async function sendTable(ctx: Ctx, deps: Deps): Promise<void> {
+  const [read, t, {lang}] = [await readReport(ctx, deps), wordsFor(ctx), ctx.state]
   const bytes = await writeWorkbook({sheet: t('centreReport.centre'), ...sheetOf(read, sendingLines(read, t), lang, t)})
   sendWorkbook(ctx, titleOf(read.period, lang, t), bytes)
 }
 
-async function showAgencies(ctx: Ctx, parts: Parts): Promise<void> {
-  const [{ability}, today, t] = [ctx.state.caller, parts.clock.today(), wordsFor(ctx)]
+async function showAgencies(ctx: Ctx, deps: Deps): Promise<void> {
+  const [{ability}, today, t] = [ctx.state.caller, deps.clock.today(), wordsFor(ctx)]
   if (!canSome(ability, 'count', matterSubject)) throw notFound()
   const {year} = periodOf(queryOf(ctx), today)
-  const agencies = await readAgencies(parts.db, ability, yearPeriod(year, today), t)
-  show(ctx, parts, 'damrongtham/report/agencies', agenciesPage(agencies, year, today, t))
+  const agencies = await readAgencies(deps.db, ability, yearPeriod(year, today), t)
+  show(ctx, deps, 'damrongtham/report/agencies', agenciesPage(agencies, year, today, t))
 }

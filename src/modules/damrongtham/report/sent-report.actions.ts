@@ -1,4 +1,4 @@
-import {type Parts, type Reader, translator, type Work} from '#core'
+import {type Deps, type Reader, translator, type Work} from '#core'
 import {conflict, invalidField, newId} from '#lib'
 import {lockProvince} from '#modules/personnel'
 import {keepIssued} from '#services/documents'
@@ -20,7 +20,7 @@ export const countProvince = async (db: Reader, provinceId: string, period: Peri
 type Sending = {seen: string | null; version: number; reason: string | null}
 
 /** Numbers the memo and the letter, and keeps them with the table. @throws Refusal forbidden, conflict, invalid */
-export async function sendReport(work: Work, parts: Parts, unitId: string, period: Period, input: Sending) {
+export async function sendReport(work: Work, deps: Deps, unitId: string, period: Period, input: Sending) {
   work.require('keep', sentReportSubject, {unitId})
   if (!hasEnded(period, work.today)) throw conflict('centreReport.problem.notEnded')
   if ((await unrecordedIn(work.db, period, work.today))?.isWhole) throw conflict('centreReport.problem.unrecorded')
@@ -39,12 +39,12 @@ export async function sendReport(work: Work, parts: Parts, unitId: string, perio
     period: periodKey(period),
     counts: JSON.stringify(counts),
     sentOn: work.today,
-    memoNumber: await takeLetterNumber(work, parts, unitId, holder),
-    letterNumber: await takeLetterNumber(work, parts, unitId, holder),
+    memoNumber: await takeLetterNumber(work, deps, unitId, holder),
+    letterNumber: await takeLetterNumber(work, deps, unitId, holder),
     reason: earlier ? input.reason : null,
   }
   if (earlier) await sentReports.put(work, earlier, row, 'corrected')
   else sentReports.tell(work, {id, unitId}, 'sent', (await sentReports.insert(work, row, id)).said)
   for (const form of Object.values(reportForms))
-    await keepIssued(work, parts, form, id, {on: work.today, reason: row.reason})
+    await keepIssued(work, deps, form, id, {on: work.today, reason: row.reason})
 }

@@ -1,5 +1,5 @@
 import {z} from 'zod'
-import {branches, canSome, inWork, type Parts} from '#core'
+import {branches, canSome, type Deps, inWork} from '#core'
 import {forbidden, notFound} from '#lib'
 import {
   type Ctx,
@@ -37,22 +37,22 @@ const reasonField: FieldDefinition = {
 }
 
 /** @throws Refusal not-found; forbidden */
-function sendingOf(ctx: Ctx, {clock}: Parts) {
+function sendingOf(ctx: Ctx, {clock}: Deps) {
   const {ability} = ctx.state.caller
   const unitId = branches(ability, 'keep', sentReportSubject)?.flatMap(({values}) => values)[0]
   if (!unitId) throw canSome(ability, 'read', sentReportSubject) ? forbidden() : notFound()
   return {unitId, period: periodOf(queryOf(ctx), clock.today())}
 }
 
-export function sendingRoutes(router: Routes, parts: Parts): void {
+export function sendingRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${reportsAddress}/sending`,
-    show: (ctx, form) => showForm(ctx, parts, form),
+    show: (ctx, form) => showForm(ctx, deps, form),
     async submit(ctx) {
-      const {unitId, period} = sendingOf(ctx, parts)
+      const {unitId, period} = sendingOf(ctx, deps)
       const input = readForm(sendingInput, ctx.state.body)
-      const location = await inWork(parts, callerOf(ctx), async (work) => {
-        await sendReport(work, parts, unitId, period, input)
+      const location = await inWork(deps, callerOf(ctx), async (work) => {
+        await sendReport(work, deps, unitId, period, input)
         return reportAddress(period)
       })
       return {location, said: {key: 'centreReport.sending.done'}}
@@ -60,12 +60,12 @@ export function sendingRoutes(router: Routes, parts: Parts): void {
   })
 }
 
-async function showForm(ctx: Ctx, parts: Parts, form: Given): Promise<void> {
-  const {unitId, period} = sendingOf(ctx, parts)
+async function showForm(ctx: Ctx, deps: Deps, form: Given): Promise<void> {
+  const {unitId, period} = sendingOf(ctx, deps)
   const t = wordsFor(ctx)
-  const today = parts.clock.today()
-  const earlier = await sentReportOf(parts.db, ctx.state.caller.ability, period)
-  const counts = await countProvince(parts.db, unitId, period, today)
+  const today = deps.clock.today()
+  const earlier = await sentReportOf(deps.db, ctx.state.caller.ability, period)
+  const counts = await countProvince(deps.db, unitId, period, today)
   const numbers = t('centreReport.lead', {period: periodName(period, ctx.state.lang, t), ...counts.total})
   const title = t(earlier ? 'centreReport.sending.again' : 'centreReport.sending.first')
   const place = {
@@ -79,5 +79,5 @@ async function showForm(ctx: Ctx, parts: Parts, form: Given): Promise<void> {
     hidden: [{name: 'seen', value: fingerprint(counts)}],
   }
   const refused = hasEnded(period, today) ? form.refused : {key: 'centreReport.problem.notEnded'}
-  show(ctx, parts, 'form', formPage(place, earlier ? [reasonField] : [], {...form, refused}, t), form.status)
+  show(ctx, deps, 'form', formPage(place, earlier ? [reasonField] : [], {...form, refused}, t), form.status)
 }

@@ -1,4 +1,4 @@
-import type {Parts, Work} from '#core'
+import type {Deps, Work} from '#core'
 import {conflict, invalid} from '#lib'
 import {readSetting} from '#services/settings'
 import {answerConcern} from '../concern/concern.actions.ts'
@@ -13,7 +13,7 @@ import {maySort, type Sorting} from './sorting.ts'
 const unanswered: Concern = {bars: null, problems: []}
 
 /** One for the HR group stays as it is until it is handed over. @throws Refusal not-found; forbidden; conflict; invalid */
-export async function sortMatter(work: Work, parts: Parts, id: string, given: Sorting, concern = unanswered) {
+export async function sortMatter(work: Work, deps: Deps, id: string, given: Sorting, concern = unanswered) {
   const {end, nature, topic, importance, urgent, words, elsewhere, version} = given
   const matter = await matters.held(work, id, 'keep', version)
   const ending = end === 'advised' || end === 'referred' ? {outcome: end, words, elsewhere} : null
@@ -27,15 +27,15 @@ export async function sortMatter(work: Work, parts: Parts, id: string, given: So
     ...(ending ? endingProblems(ending, false) : []),
     ...problemIf('elsewhere', 'sorting.problem.notElsewhere', !ending && elsewhere !== null),
   ]
-  if (ending && way && !(await waysTo(parts, work.db, matter)).includes(way))
+  if (ending && way && !(await waysTo(deps, work.db, matter)).includes(way))
     problems.push({field: 'way', message: {key: 'telling.problem.way'}})
   if (problems.length > 0) throw invalid(problems)
-  if (end === 'ours') await addNote(work, parts, matter, {kind: 'sorted', words: words ?? thai('sorting.end.ours')})
-  if (end === 'hr' && words !== null) await addNote(work, parts, matter, {kind: 'note', words})
+  if (end === 'ours') await addNote(work, deps, matter, {kind: 'sorted', words: words ?? thai('sorting.end.ours')})
+  if (end === 'hr' && words !== null) await addNote(work, deps, matter, {kind: 'note', words})
   const kind = {nature, topic, importance, urgent: Number(urgent)}
   if (concern.bars) await answerConcern(work, matter, concern.bars)
   // one for the HR group waits for its hand-over out of sight
   const readers = {centreOnly: end === 'hr' ? 1 : null, ...(concern.bars && {concernAskedOn: work.today})}
   await matters.change(work, matter, {...kind, ...readers, ...(end === 'ours' && {state: 'ours'})}, 'sorted')
-  if (ending) await endMatter(work, parts, await matters.locked(work, id, null), ending, way)
+  if (ending) await endMatter(work, deps, await matters.locked(work, id, null), ending, way)
 }

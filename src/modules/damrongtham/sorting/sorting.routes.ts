@@ -1,4 +1,4 @@
-import {inWork, type Parts} from '#core'
+import {type Deps, inWork} from '#core'
 import {readSetting} from '#services/settings'
 import {
   type Ctx,
@@ -27,30 +27,30 @@ import {elsewhereField, placeAt, wayOptions, worded, wordsField} from '../tellin
 import {sortMatter} from './sorting.actions.ts'
 import {endsFor, maySort, sortingAddress, sortingInput, withOwn} from './sorting.ts'
 
-export function sortingRoutes(router: Routes, parts: Parts): void {
+export function sortingRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: sortingAddress(':id'),
-    show: (ctx, given) => showForm(ctx, parts, given),
+    show: (ctx, given) => showForm(ctx, deps, given),
     async submit(ctx) {
-      const matter = await openMatter(ctx, parts, 'keep')
-      const concern = await concernIn(ctx, parts, matter)
-      const input = sortingInput(await listsOn(parts.db, parts.clock.today()), matter)
+      const matter = await openMatter(ctx, deps, 'keep')
+      const concern = await concernIn(ctx, deps, matter)
+      const input = sortingInput(await listsOn(deps.db, deps.clock.today()), matter)
       const given = readForm(
         input,
         ctx.state.body,
         input.safeParse({...ctx.state.body}).success ? [] : concern.problems,
       )
-      const location = await inWork(parts, callerOf(ctx), async (work) => {
-        await sortMatter(work, parts, matter.id, given, concern)
+      const location = await inWork(deps, callerOf(ctx), async (work) => {
+        await sortMatter(work, deps, matter.id, given, concern)
         return (given.end === 'hr' ? handoverAddress : matterAddress)(matter.id)
       })
-      return unlessShutOut(ctx, parts, {location, said: {key: `sorting.said.${given.end}`}})
+      return unlessShutOut(ctx, deps, {location, said: {key: `sorting.said.${given.end}`}})
     },
   })
 }
 
 /** The page insists on an answer where there is none yet. A program that does not know the question may leave it open. */
-async function concernIn({state: {body}}: Ctx, {db, clock}: Parts, matter: MatterTable): Promise<Concern> {
+async function concernIn({state: {body}}: Ctx, {db, clock}: Deps, matter: MatterTable): Promise<Concern> {
   const standing = (await barsOf(db, matter.id)).filter(isSettled)
   const concern = await readConcern({db, provinceId: matter.unitId, day: clock.today()}, body, standing)
   if (concern.bars || concern.problems.length > 0 || !body.asksConcern || body.end === 'hr') return concern
@@ -62,13 +62,13 @@ async function concernIn({state: {body}}: Ctx, {db, clock}: Parts, matter: Matte
 
 const asTheyAre = (values: string[]) => values.map((value) => ({value, label: value}))
 
-async function showForm(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const [matter, t, {db}, today] = [await openMatter(ctx, parts, 'keep'), wordsFor(ctx), parts, parts.clock.today()]
+async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const [matter, t, {db}, today] = [await openMatter(ctx, deps, 'keep'), wordsFor(ctx), deps, deps.clock.today()]
   if (!maySort(matter) && !given.values) return ctx.redirect(matterAddress(matter.id))
   const [lists, forHr, ways] = await Promise.all([
     listsOn(db, today),
     readSetting(db, 'centre.hrTopics', today),
-    waysTo(parts, db, matter),
+    waysTo(deps, db, matter),
   ])
   const {nature, topic, importance, state} = matter
   const isAdvice = state === 'new' && (nature === 'advice' || nature === 'information')
@@ -114,5 +114,5 @@ async function showForm(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
     ...placeAt(matter, 'sorting', sortingAddress(matter.id), t),
     hidden: [{name: 'asksConcern', value: 'yes'}],
   }
-  show(ctx, parts, 'form', formPage(place, fields, given, t, values), given.status)
+  show(ctx, deps, 'form', formPage(place, fields, given, t, values), given.status)
 }

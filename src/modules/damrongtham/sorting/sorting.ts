@@ -36,7 +36,7 @@ export const sortingInput = (lists: Lists, matter: MatterTable) =>
 
 export type Sorting = z.output<ReturnType<typeof sortingInput>>
 
-export const sortingSection: Section = async ({parts: {db, clock}, matter, may, t}) => {
+export const sortingSection: Section = async ({deps: {db, clock}, matter, may, t}) => {
   if (!may.keep || !mayHandOver(matter)) return {}
   const {id, state, topic} = matter
   const isForHr = state === 'new' && (await readSetting(db, 'centre.hrTopics', clock.today())).includes(topic ?? '')

@@ -1,6 +1,6 @@
 // What strangers are shown. Nothing here comes from a matter but its number, days and agency, and what was written for them.
 
-import type {Parts, Translate} from '#core'
+import type {Deps, Translate} from '#core'
 import {numberInForce} from '#modules/compliance'
 import {refusedNotice} from '#services/accounts'
 import {officeNames} from '#services/approvals'
@@ -29,10 +29,10 @@ import {helpedAnswers, longest, tellingRule} from '../telling/telling.ts'
 import {mattersOnWay} from './tell.actions.ts'
 import {tellFields} from './tell.ts'
 
-const settingsOf = ({db, clock}: Parts) => readSettings(db, ['office.name', 'report.open'], clock.today())
+const settingsOf = ({db, clock}: Deps) => readSettings(db, ['office.name', 'report.open'], clock.today())
 
-export async function tellPage(parts: Parts, ticket: string, given: Given, t: Translate) {
-  const [lists, setting] = await Promise.all([listsOn(parts.db, parts.clock.today()), settingsOf(parts)])
+export async function tellPage(deps: Deps, ticket: string, given: Given, t: Translate) {
+  const [lists, setting] = await Promise.all([listsOn(deps.db, deps.clock.today()), settingsOf(deps)])
   return {
     title: t('tell.title'),
     crumbs: [],
@@ -45,17 +45,17 @@ export async function tellPage(parts: Parts, ticket: string, given: Given, t: Tr
 }
 
 /** State and agency are those of the matter that leads; what he was told and asked stands in his own. */
-async function standing(parts: Parts, own: MatterTable, now: MatterTable) {
-  const {db} = parts
+async function standing(deps: Deps, own: MatterTable, now: MatterTable) {
+  const {db} = deps
   const isUntold = isOpen(now) && answerClock(own).toldOn === null && own.replyWay !== 'none'
   const [told, closedWith, result, days, names] = await Promise.all([
     notesOfKind(db, [own.id], ['told']),
-    closingWords(parts, now),
+    closingWords(deps, now),
     resultOf(db, own.id),
-    isUntold ? numberInForce(parts, db, tellingRule, answerClock(own).from) : null,
-    now.agencyId && ['sent', 'answered', 'checked'].includes(now.state) ? officeNames(parts, db, now.agencyId) : null,
+    isUntold ? numberInForce(deps, db, tellingRule, answerClock(own).from) : null,
+    now.agencyId && ['sent', 'answered', 'checked'].includes(now.state) ? officeNames(deps, db, now.agencyId) : null,
   ])
-  const closing = closedWith && wordsForEach(closedWith, await petitionersWith(db, parts.keys, now))(own.id)
+  const closing = closedWith && wordsForEach(closedWith, await petitionersWith(db, deps.keys, now))(own.id)
   return {
     agency: names?.unit ?? null,
     dueOn: days === null ? null : addDays(answerClock(own).from, days),
@@ -68,12 +68,12 @@ async function standing(parts: Parts, own: MatterTable, now: MatterTable) {
 
 const nothing = {agency: null, dueOn: null, closedOn: null, told: [], closing: null, isAsked: false}
 
-export async function progressPage(parts: Parts, following: Following<MatterTable & Sender>, sent: Sent, t: Translate) {
+export async function progressPage(deps: Deps, following: Following<MatterTable & Sender>, sent: Sent, t: Translate) {
   const {sender, visit, megabytes} = following
-  const way = await mattersOnWay(parts.db, sender)
+  const way = await mattersOnWay(deps.db, sender)
   const now = way.at(-1) as MatterTable
   const isHandedOver = now.state === 'handed-over'
-  const {isAsked, ...stands} = isHandedOver ? nothing : await standing(parts, sender, now)
+  const {isAsked, ...stands} = isHandedOver ? nothing : await standing(deps, sender, now)
   const progress = now.state === 'closed' && now.outcome ? now.outcome : now.state
   const words: FieldDefinition[] = [{name: 'words', kind: 'textarea', label: 'tell.field.words', max: longest}]
   const helped: FieldDefinition[] = [
@@ -93,9 +93,7 @@ export async function progressPage(parts: Parts, following: Following<MatterTabl
     progressWords: t(`tell.progress.${progress}`),
     isJoined: way.length > 1,
     ...stands,
-    handedOver: isHandedOver
-      ? {toldOn: now.toldOn, hasReport: (await settingsOf(parts))('report.open') === 'on'}
-      : null,
+    handedOver: isHandedOver ? {toldOn: now.toldOn, hasReport: (await settingsOf(deps))('report.open') === 'on'} : null,
     refused: refusedNotice(sent.given, t),
     helped: form('helped', helped, isAsked),
     words: form('words', words, isOpen(now)),

@@ -1,4 +1,4 @@
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {doorRoutes, secretFiles} from '#services/portal'
 import {type Routes, show, wordsFor} from '#web'
 import {readForm} from '#web/fields'
@@ -12,32 +12,32 @@ import {progressPage, tellPage} from './tell.page.ts'
 import {matterByReceipt} from './tell.store.ts'
 import {answerInput, petitionerProblems, tellInput, wordsInput} from './tell.ts'
 
-export function tellRoutes(router: Routes, parts: Parts): void {
+export function tellRoutes(router: Routes, deps: Deps): void {
   // these are read also while the door is closed
-  publicManualRoutes(router, parts)
-  doorRoutes(router, parts, {
+  publicManualRoutes(router, deps)
+  doorRoutes(router, deps, {
     door: tellDoor,
     area: 'tell',
     async showForm(ctx, given, ticket) {
-      show(ctx, parts, 'damrongtham/tell/form', await tellPage(parts, ticket, given, wordsFor(ctx)), given.status)
+      show(ctx, deps, 'damrongtham/tell/form', await tellPage(deps, ticket, given, wordsFor(ctx)), given.status)
     },
     async readLetter({state: {body}}) {
-      const told = readForm(tellInput(await listsOn(parts.db, parts.clock.today())), body, petitionerProblems(body))
-      return (work) => sendMatter(work, parts, told)
+      const told = readForm(tellInput(await listsOn(deps.db, deps.clock.today())), body, petitionerProblems(body))
+      return (work) => sendMatter(work, deps, told)
     },
     senderOf: matterByReceipt,
     async showProgress(ctx, following, sent) {
-      const page = await progressPage(parts, following, sent, wordsFor(ctx))
-      show(ctx, parts, 'damrongtham/tell/progress', page, sent.given.status)
+      const page = await progressPage(deps, following, sent, wordsFor(ctx))
+      show(ctx, deps, 'damrongtham/tell/progress', page, sent.given.status)
     },
     forms: {
       words({state}, {id}) {
         const {words} = readForm(wordsInput, state.body)
-        return {keep: (work) => addToMatter(work, parts, id, words), said: {key: 'door.said.words'}}
+        return {keep: (work) => addToMatter(work, deps, id, words), said: {key: 'door.said.words'}}
       },
       helped({state}, {id}) {
         const given = readForm(answerInput, state.body)
-        return {keep: (work) => answer(work, parts, id, given), said: {key: 'tell.thanks'}}
+        return {keep: (work) => answer(work, deps, id, given), said: {key: 'tell.thanks'}}
       },
     },
     files({state}, sender, sent) {
@@ -45,7 +45,7 @@ export function tellRoutes(router: Routes, parts: Parts): void {
       const {files, said} = isUnknown(sender)
         ? secretFiles(state.body, sent)
         : {files: sent, said: {key: 'door.said.files', values}}
-      return {keep: (work) => addToMatter(work, parts, sender.id, thai('tell.sentFiles', values), files), said}
+      return {keep: (work) => addToMatter(work, deps, sender.id, thai('tell.sentFiles', values), files), said}
     },
   })
 }

@@ -1,5 +1,5 @@
 import type {z} from 'zod'
-import type {Parts, Work} from '#core'
+import type {Deps, Work} from '#core'
 import {conflict, invalid, type Problem} from '#lib'
 import {addBars} from '../concern/concern.actions.ts'
 import {barsOf} from '../concern/concern.store.ts'
@@ -30,7 +30,7 @@ export const endingProblems = ({outcome, words, elsewhere}: Ending, hasResult: b
 ]
 
 /** @throws Refusal not-found; forbidden; conflict; invalid */
-export async function closeMatter(work: Work, parts: Parts, id: string, given: z.output<typeof closingInput>) {
+export async function closeMatter(work: Work, deps: Deps, id: string, given: z.output<typeof closingInput>) {
   const matter = await matters.held(work, id, 'keep', given.version)
   work.require(closedBy(matter), matterSubject, matter)
   const ends = endsOf(matter)
@@ -46,17 +46,17 @@ export async function closeMatter(work: Work, parts: Parts, id: string, given: z
   ]
   if (problems.length > 0) throw invalid(problems)
   // the page shows these words from now on, so whoever looks there has been told
-  await end(work, parts, matter, given, (await waysTo(parts, work.db, matter)).includes('page') ? 'page' : null)
+  await end(work, deps, matter, given, (await waysTo(deps, work.db, matter)).includes('page') ? 'page' : null)
 }
 
 /** Closes a locked matter. `way`: he is told now. */
-export async function end(work: Work, parts: Parts, matter: MatterTable, ending: Ending, way: Way | null) {
+export async function end(work: Work, deps: Deps, matter: MatterTable, ending: Ending, way: Way | null) {
   const {outcome, elsewhere} = ending
   const words = [ending.words, elsewhere && `${thai('closing.goTo')} ${elsewhere}`].filter(Boolean).join('\n')
-  const own = await wordsTo(work, parts, matter, words)
+  const own = await wordsTo(work, deps, matter, words)
   // it leaves its group, but is still about the same people
   if (matter.state === 'joined') await addBars(work, matter, await barsOf(work.db, matter.id))
-  if (outcome === 'withdrawn' && matter.state !== 'joined') await passLeadOn(work, parts.keys, matter)
+  if (outcome === 'withdrawn' && matter.state !== 'joined') await passLeadOn(work, deps.keys, matter)
   await matters.change(work, matter, {state: 'closed', outcome, closedOn: work.today, joinedToId: null}, 'closed')
   if (drops.includes(outcome)) await takeFromCommittees(work, matter.id)
   if (words === '') return
@@ -64,15 +64,15 @@ export async function end(work: Work, parts: Parts, matter: MatterTable, ending:
   if (result && (await wasTold(work.db, matter.id, own))) return
   const isNews = !needsNoWords(outcome, result !== undefined)
   if (result && isNews) await lapseResultsOf(work, matter.id)
-  if (way && isNews) await writeTelling(work, parts, matter, {what: 'result', way, onDay: work.today, words})
-  else await addNote(work, parts, matter, {kind: 'closed', words: own})
+  if (way && isNews) await writeTelling(work, deps, matter, {what: 'result', way, onDay: work.today, words})
+  else await addNote(work, deps, matter, {kind: 'closed', words: own})
 }
 
 /** @throws Refusal not-found; forbidden; conflict */
-export async function reopenMatter(work: Work, parts: Parts, id: string, given: z.output<typeof reopeningInput>) {
+export async function reopenMatter(work: Work, deps: Deps, id: string, given: z.output<typeof reopeningInput>) {
   const matter = await matters.held(work, id, 'settle', given.version)
   if (matter.state !== 'closed') throw conflict('reopening.problem.open')
   await lapseResultsOf(work, id)
-  await addNote(work, parts, matter, {kind: 'reopened', words: given.words})
+  await addNote(work, deps, matter, {kind: 'reopened', words: given.words})
   await matters.change(work, matter, {state: 'ours', outcome: null, closedOn: null}, 'reopened')
 }

@@ -1,6 +1,6 @@
 // A letter as it is kept, and the copy for the post, which alone has his name and address.
 
-import {type Action, inWork, type Parts} from '#core'
+import {type Action, type Deps, inWork} from '#core'
 import {notFound} from '#lib'
 import {showDocument, showIssued} from '#services/documents'
 import {type Ctx, callerOf, formPage, formRoute, type Given, type Routes, show, wordsFor} from '#web'
@@ -14,18 +14,18 @@ import {placeAt} from './telling.form.ts'
 import {hasRevealed, tellingForLetter} from './telling.store.ts'
 import {copyAddress, letterAddress} from './telling.ts'
 
-export function letterRoutes(router: Routes, parts: Parts): void {
+export function letterRoutes(router: Routes, deps: Deps): void {
   router.get(letterAddress(':id', ':telling'), async (context) => {
     const ctx = context as Ctx
-    await showIssued(ctx, parts, tellingLetter, (await letterAt(ctx, parts, 'read')).id)
+    await showIssued(ctx, deps, tellingLetter, (await letterAt(ctx, deps, 'read')).id)
   })
   formRoute(router, {
     path: copyAddress(':id', ':telling'),
-    show: (ctx, given) => showCopy(ctx, parts, given),
+    show: (ctx, given) => showCopy(ctx, deps, given),
     async submit(ctx) {
-      const {matter, id} = await letterAt(ctx, parts, 'keep')
-      const location = await inWork(parts, callerOf(ctx), async (work) => {
-        await revealPetitioner(work, parts.keys, matter.id, ctx.state.body)
+      const {matter, id} = await letterAt(ctx, deps, 'keep')
+      const location = await inWork(deps, callerOf(ctx), async (work) => {
+        await revealPetitioner(work, deps.keys, matter.id, ctx.state.body)
         return copyAddress(matter.id, id)
       })
       return {location}
@@ -33,26 +33,26 @@ export function letterRoutes(router: Routes, parts: Parts): void {
   })
 }
 
-async function letterAt(ctx: Ctx, parts: Parts, action: Action<'Matter'>) {
-  const matter = await openMatter(ctx, parts, action)
-  const telling = await tellingForLetter(parts.db, String(ctx.params.telling))
+async function letterAt(ctx: Ctx, deps: Deps, action: Action<'Matter'>) {
+  const matter = await openMatter(ctx, deps, action)
+  const telling = await tellingForLetter(deps.db, String(ctx.params.telling))
   if (telling?.matterId !== matter.id) throw notFound()
   return {matter, id: telling.id}
 }
 
-async function showCopy(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const {db, keys, clock} = parts
-  const [{matter, id}, t] = [await letterAt(ctx, parts, 'keep'), wordsFor(ctx)]
+async function showCopy(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const {db, keys, clock} = deps
+  const [{matter, id}, t] = [await letterAt(ctx, deps, 'keep'), wordsFor(ctx)]
   const since = revealedSince(clock.now())
   const isRevealed = !given.values && (await hasRevealed(db, matter.id, ctx.state.caller.actor.accountId, since))
   const identity = isRevealed ? identityOf(keys, await petitionerOf(db, matter.id)) : null
-  const model = identity && (await letterModel(parts, db, id))
+  const model = identity && (await letterModel(deps, db, id))
   if (model)
-    return showDocument(ctx, parts, tellingLetter.view, {
+    return showDocument(ctx, deps, tellingLetter.view, {
       ...model,
       to: identity.name ?? model.to,
       address: identity.address,
     })
   const place = placeAt(matter, 'telling.copy', copyAddress(matter.id, id), t)
-  show(ctx, parts, 'form', formPage(place, [reasonField], given, t, {reason: t('telling.copy.reason')}), given.status)
+  show(ctx, deps, 'form', formPage(place, [reasonField], given, t, {reason: t('telling.copy.reason')}), given.status)
 }

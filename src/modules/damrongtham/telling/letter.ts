@@ -1,6 +1,6 @@
 // The letter to a petitioner. It is kept without his name and address.
 
-import type {Parts, Reader} from '#core'
+import type {Deps, Reader} from '#core'
 import {lines, officeNames, shownDocument} from '#services/approvals'
 import {type PaperForm, unkeptIn} from '#services/documents'
 import {formatDay} from '#thai'
@@ -11,11 +11,11 @@ const name = 'petitioner-letter'
 
 const said = {progress: 'ความคืบหน้า', result: 'ผลการดำเนินการ'}
 
-export async function letterModel(parts: Parts, db: Reader, id: string) {
+export async function letterModel(deps: Deps, db: Reader, id: string) {
   const telling = await tellingForLetter(db, id)
   if (!telling) return null
   const [{unit}, number, about] = [
-    await officeNames(parts, db, telling.unitId),
+    await officeNames(deps, db, telling.unitId),
     matterNumber(telling),
     said[telling.what],
   ]
@@ -40,8 +40,8 @@ export async function letterModel(parts: Parts, db: Reader, id: string) {
 export const tellingLetter: PaperForm = {
   name,
   view: 'damrongtham/telling/letter',
-  async draw(parts, db, id) {
-    const model = await letterModel(parts, db, id)
+  async draw(deps, db, id) {
+    const model = await letterModel(deps, db, id)
     return model && {model, named: []}
   },
   unkept: unkeptIn(name, 'telling', 'onDay', {way: 'letter'}),

@@ -1,6 +1,6 @@
 // What waits for the centre itself: to sort, to tell, to close, to read.
 
-import {type Caller, can, canSome, type Parts} from '#core'
+import {type Caller, can, canSome, type Deps} from '#core'
 import {numbersInForce} from '#modules/compliance'
 import type {Task} from '#services/tasks'
 import {addDays, type Day} from '#thai'
@@ -22,11 +22,11 @@ const taskOf = (matter: Waiting, name: string, days: {dueOn?: Day; cameOn?: Day}
   ...days,
 })
 
-export async function tellingTasks(parts: Parts, {ability}: Caller): Promise<Task[]> {
+export async function tellingTasks(deps: Deps, {ability}: Caller): Promise<Task[]> {
   if (!canSome(ability, 'keep', matterSubject)) return []
-  const {db, clock} = parts
+  const {db, clock} = deps
   const [inForce, waiting, joined, recent] = await Promise.all([
-    numbersInForce(parts, db),
+    numbersInForce(deps, db),
     waitingMatters(db, ability, most),
     untoldJoined(db, ability, most),
     unanswered(db, ability, addDays(clock.today(), -recentDays), most),

@@ -1,5 +1,5 @@
 import type {z} from 'zod'
-import type {Parts, Reader, Work} from '#core'
+import type {Deps, Reader, Work} from '#core'
 import {conflict, invalid, type Problem} from '#lib'
 import {keepIssued} from '#services/documents'
 import {searchText} from '#thai'
@@ -16,7 +16,7 @@ import {joinedTo, notesOfKind, overtakenResults, resultOf, resultsWith, tellings
 import {type Helped, type TellingTable, tellable, type tellingInput, thai, type Way, ways} from './telling.ts'
 
 /** The ways by which he can be reached. The page counts only for one who said that he would look there. */
-export async function waysTo({keys, clock}: Parts, db: Reader, matter: MatterTable): Promise<Way[]> {
+export async function waysTo({keys, clock}: Deps, db: Reader, matter: MatterTable): Promise<Way[]> {
   const identity = identityOf(keys, await petitionerOf(db, matter.id))
   const reaches = {
     phone: Boolean(identity?.phone),
@@ -32,14 +32,14 @@ export const wasTold = async (db: Reader, matterId: string, words: string): Prom
   (await notesOfKind(db, [matterId], ['told'])).some((note) => searchText(note.words) === searchText(words))
 
 /** Words as the petitioner of a matter may read them. */
-export const wordsTo = async ({db}: Work, {keys}: Parts, matter: MatterTable, words: string): Promise<string> =>
+export const wordsTo = async ({db}: Work, {keys}: Deps, matter: MatterTable, words: string): Promise<string> =>
   wordsForEach(words, await petitionersWith(db, keys, matter))(matter.id)
 
 export const problemIf = (field: string, key: string, isSo: boolean): Problem[] =>
   isSo ? [{field, message: {key}}] : []
 
 /** @throws Refusal not-found; forbidden; conflict; invalid */
-export async function tell(work: Work, parts: Parts, id: string, given: z.output<typeof tellingInput>): Promise<void> {
+export async function tell(work: Work, deps: Deps, id: string, given: z.output<typeof tellingInput>): Promise<void> {
   const {what, way, letter, alone = false, version} = given
   const matter = await matters.held(work, id, 'keep', version)
   const hasResult = (await resultOf(work.db, id)) !== undefined
@@ -49,7 +49,7 @@ export async function tell(work: Work, parts: Parts, id: string, given: z.output
   const words = matter.state === 'answered' ? thai('telling.usual.answered') : (given.words ?? '')
   const onDay = way === 'page' ? work.today : given.onDay
   const problems = [
-    ...problemIf('way', 'telling.problem.way', !(await waysTo(parts, work.db, matter)).includes(way)),
+    ...problemIf('way', 'telling.problem.way', !(await waysTo(deps, work.db, matter)).includes(way)),
     ...problemIf(
       'onDay',
       'telling.problem.day',
@@ -59,41 +59,35 @@ export async function tell(work: Work, parts: Parts, id: string, given: z.output
     ...problemIf('alone', 'telling.problem.alone', alone && what === 'result'),
   ]
   if (problems.length > 0) throw invalid(problems)
-  if (await wasTold(work.db, id, await wordsTo(work, parts, matter, words))) throw conflict('telling.problem.twice')
-  await writeTelling(work, parts, matter, {what, way, onDay, words, letter: way === 'letter' ? letter : null}, alone)
+  if (await wasTold(work.db, id, await wordsTo(work, deps, matter, words))) throw conflict('telling.problem.twice')
+  await writeTelling(work, deps, matter, {what, way, onDay, words, letter: way === 'letter' ? letter : null}, alone)
 }
 
 type Told = Pick<TellingTable, 'what' | 'way' | 'onDay'> & {words: string; letter?: string | null}
 
 /** Of a locked matter. Unless it is for him `alone`, all that are joined to it get it too. Nobody reads another's name. */
-export async function writeTelling(
-  work: Work,
-  parts: Parts,
-  matter: MatterTable,
-  {words, ...told}: Told,
-  alone = false,
-) {
+export async function writeTelling(work: Work, deps: Deps, matter: MatterTable, {words, ...told}: Told, alone = false) {
   const {id: matterId, unitId} = matter
-  const wordsOf = wordsForEach(words, await petitionersWith(work.db, parts.keys, matter))
-  const noteId = await addNote(work, parts, matter, {kind: 'told', words: wordsOf(matterId), onDay: told.onDay})
+  const wordsOf = wordsForEach(words, await petitionersWith(work.db, deps.keys, matter))
+  const noteId = await addNote(work, deps, matter, {kind: 'told', words: wordsOf(matterId), onDay: told.onDay})
   const stands = Number(told.what === 'result')
   const id = await tellings.add(work, {...told, matterId, noteId, stands}, 'told', {unitId})
-  if (told.way === 'letter') await keepIssued(work, parts, tellingLetter, id, {on: told.onDay})
+  if (told.way === 'letter') await keepIssued(work, deps, tellingLetter, id, {on: told.onDay})
   const first = (toldOn: string | null) => (toldOn !== null && toldOn < told.onDay ? toldOn : told.onDay)
   // its version moves on in any case, so that a second tab is told
   await matters.update(work, await matters.locked(work, matterId, null), {toldOn: first(matter.toldOn)})
   for (const joined of alone ? [] : await joinedTo(work.db, matterId))
-    await passOn(work, parts, joined.id, {what: told.what, onDay: told.onDay, stands, words: wordsOf(joined.id)})
+    await passOn(work, deps, joined.id, {what: told.what, onDay: told.onDay, stands, words: wordsOf(joined.id)})
 }
 
 type Passed = Pick<TellingTable, 'what' | 'onDay' | 'stands'> & {words: string}
 
 /** Puts a telling of the leading matter on the page of a joined one, where it stays when that is parted. */
-export async function passOn(work: Work, parts: Parts, matterId: string, {what, onDay, stands, words}: Passed) {
+export async function passOn(work: Work, deps: Deps, matterId: string, {what, onDay, stands, words}: Passed) {
   const matter = await matters.locked(work, matterId, null)
   const isOpenResult = stands === 1 && (await resultOf(work.db, matterId)) === undefined
   if (!isOpenResult && (await wasTold(work.db, matterId, words))) return
-  const noteId = await addNote(work, parts, matter, {kind: 'told', words, onDay})
+  const noteId = await addNote(work, deps, matter, {kind: 'told', words, onDay})
   const row = {matterId, noteId, what, way: 'page' as const, onDay, stands: Number(isOpenResult)}
   await tellings.add(work, row, 'told', {unitId: matter.unitId})
   if (matter.toldOn === null) await matters.change(work, matter, {toldOn: onDay}, 'told')
@@ -107,14 +101,14 @@ export async function writeHelped(work: Work, matter: MatterTable, helped: Helpe
   await tellings.change(work, result, {helped}, 'asked', {unitId: matter.unitId})
 }
 
-export async function noteHelped(work: Work, parts: Parts, id: string, given: {helped: Helped; words: string | null}) {
+export async function noteHelped(work: Work, deps: Deps, id: string, given: {helped: Helped; words: string | null}) {
   const matter = await matters.held(work, id, 'keep', null)
   await writeHelped(work, matter, given.helped)
-  if (given.words !== null) await addNote(work, parts, matter, {kind: 'note', words: given.words})
+  if (given.words !== null) await addNote(work, deps, matter, {kind: 'note', words: given.words})
 }
 
-export async function note(work: Work, parts: Parts, id: string, words: string, uploads: readonly Upload[]) {
-  await addNote(work, parts, await matters.held(work, id, 'keep', null), {kind: 'note', words, uploads})
+export async function note(work: Work, deps: Deps, id: string, words: string, uploads: readonly Upload[]) {
+  await addNote(work, deps, await matters.held(work, id, 'keep', null), {kind: 'note', words, uploads})
 }
 
 /** The result of a matter no longer stands, nor that of those joined to it. */

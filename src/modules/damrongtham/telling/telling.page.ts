@@ -1,4 +1,4 @@
-import type {Parts, Reader} from '#core'
+import type {Deps, Reader} from '#core'
 import {numberInForce} from '#modules/compliance'
 import {officeNames} from '#services/approvals'
 import {addDays} from '#thai'
@@ -22,7 +22,7 @@ import {
 } from './telling.ts'
 
 /** Why it was closed, where that has not been told yet. */
-export async function closingWords({db}: Pick<Parts, 'db'>, {id, state}: MatterTable): Promise<string | null> {
+export async function closingWords({db}: Pick<Deps, 'db'>, {id, state}: MatterTable): Promise<string | null> {
   const last = state === 'closed' ? (await notesOfKind(db, [id], ['closed', 'reopened'])).at(-1) : undefined
   return last?.kind === 'closed' ? last.words : null
 }
@@ -36,23 +36,23 @@ async function checkedAnswers(db: Reader, matterId: string): Promise<string> {
 }
 
 /** What there is to tell, for the officer to begin from. */
-export async function usualWords(parts: Parts, matter: MatterTable): Promise<string> {
+export async function usualWords(deps: Deps, matter: MatterTable): Promise<string> {
   const {state, agencyId} = matter
-  if (state === 'closed') return (await closingWords(parts, matter)) ?? ''
-  if (state === 'checked') return checkedAnswers(parts.db, matter.id)
-  const agency = state === 'sent' && agencyId ? (await officeNames(parts, parts.db, agencyId)).unit : ''
+  if (state === 'closed') return (await closingWords(deps, matter)) ?? ''
+  if (state === 'checked') return checkedAnswers(deps.db, matter.id)
+  const agency = state === 'sent' && agencyId ? (await officeNames(deps, deps.db, agencyId)).unit : ''
   return thai(`telling.usual.${state === 'new' || state === 'joined' ? 'ours' : state}`, {agency})
 }
 
-export const tellingSection: Section = async ({parts, matter, may, t}) => {
-  const {db} = parts
+export const tellingSection: Section = async ({deps, matter, may, t}) => {
+  const {db} = deps
   const {id} = matter
   const {from: receivedOn, toldOn} = answerClock(matter)
   const isOwed = isOpen(matter) && toldOn === null && matter.replyWay !== 'none'
   const [told, joined, days] = await Promise.all([
     tellingsOf(db, [id]),
     joinedTo(db, id),
-    isOwed ? numberInForce(parts, db, tellingRule, receivedOn) : null,
+    isOwed ? numberInForce(deps, db, tellingRule, receivedOn) : null,
   ])
   const model = {
     dueOn: days === null ? null : addDays(receivedOn, days),

@@ -1,4 +1,4 @@
-import {type Action, can, type Parts, type Translate, type Work} from '#core'
+import {type Action, can, type Deps, type Translate, type Work} from '#core'
 import {forbidden} from '#lib'
 import {acceptedFiles} from '#lib/file-kinds'
 import {uploadsOf} from '#services/files'
@@ -39,29 +39,29 @@ type Form = {
   act(work: Work, id: string, state: Ctx['state']): Promise<unknown>
 }
 
-function matterForm(router: Routes, parts: Parts, {area, by, asks, act}: Form): void {
+function matterForm(router: Routes, deps: Deps, {area, by, asks, act}: Form): void {
   formRoute(router, {
     path: below(':id', area),
     async show(ctx, given) {
-      const [matter, t] = [await openMatter(ctx, parts, 'keep'), wordsFor(ctx)]
+      const [matter, t] = [await openMatter(ctx, deps, 'keep'), wordsFor(ctx)]
       if (by && !can(ctx.state.caller.ability, by(matter), matterSubject, matter)) throw forbidden()
       const place = placeAt(matter, area, below(matter.id, area), t)
       const asked = await asks(matter, t)
       if (!asked && !given.values) return ctx.redirect(place.back)
       // what he typed comes back even when somebody else has done it meanwhile
       const {fields, values} = asked ?? {fields: [wordsField(area)]}
-      show(ctx, parts, 'form', formPage(place, fields, given, t, values), given.status)
+      show(ctx, deps, 'form', formPage(place, fields, given, t, values), given.status)
     },
-    submit: (ctx) => changeMatter(ctx, parts, `${area}.said`, (work, id) => act(work, id, ctx.state)),
+    submit: (ctx) => changeMatter(ctx, deps, `${area}.said`, (work, id) => act(work, id, ctx.state)),
   })
 }
 
-export function tellingRoutes(router: Routes, parts: Parts): void {
+export function tellingRoutes(router: Routes, deps: Deps): void {
   const forms: Form[] = [
     {
       area: 'telling',
-      asks: (matter, t) => tellingFields(parts, matter, t),
-      act: (work, id, {body}) => tell(work, parts, id, readForm(tellingInput, body)),
+      asks: (matter, t) => tellingFields(deps, matter, t),
+      act: (work, id, {body}) => tell(work, deps, id, readForm(tellingInput, body)),
     },
     {
       area: 'asking',
@@ -70,19 +70,19 @@ export function tellingRoutes(router: Routes, parts: Parts): void {
         const helped: FieldDefinition = {name: 'helped', kind: 'radios', label: 'matter.field.helped', options}
         return {fields: [helped, wordsField('asking', {optional: true})]}
       },
-      act: (work, id, {body}) => noteHelped(work, parts, id, readForm(helpedInput, body)),
+      act: (work, id, {body}) => noteHelped(work, deps, id, readForm(helpedInput, body)),
     },
     {
       area: 'closing',
       by: closedBy,
       asks: closingFields,
-      act: (work, id, {body}) => closeMatter(work, parts, id, readForm(closingInput, body)),
+      act: (work, id, {body}) => closeMatter(work, deps, id, readForm(closingInput, body)),
     },
     {
       area: 'reopening',
       by: () => 'settle',
       asks: ({state}) => (state === 'closed' ? {fields: [wordsField('reopening')]} : null),
-      act: (work, id, {body}) => reopenMatter(work, parts, id, readForm(reopeningInput, body)),
+      act: (work, id, {body}) => reopenMatter(work, deps, id, readForm(reopeningInput, body)),
     },
     {
       area: 'noting',
@@ -90,18 +90,18 @@ export function tellingRoutes(router: Routes, parts: Parts): void {
         const files = {multiple: true, optional: true, accept: acceptedFiles()}
         return {fields: [wordsField('noting'), {name: 'files', kind: 'file', label: 'door.files', ...files}]}
       },
-      act: (work, id, {body, uploads}) => note(work, parts, id, readForm(noteInput, body).words, uploadsOf(uploads)),
+      act: (work, id, {body, uploads}) => note(work, deps, id, readForm(noteInput, body).words, uploadsOf(uploads)),
     },
   ]
-  for (const form of forms) matterForm(router, parts, form)
-  letterRoutes(router, parts)
+  for (const form of forms) matterForm(router, deps, form)
+  letterRoutes(router, deps)
 }
 
-async function tellingFields(parts: Parts, matter: MatterTable, t: Translate): Promise<Asked | null> {
-  const whats = tellable(matter, (await resultOf(parts.db, matter.id)) !== undefined)
+async function tellingFields(deps: Deps, matter: MatterTable, t: Translate): Promise<Asked | null> {
+  const whats = tellable(matter, (await resultOf(deps.db, matter.id)) !== undefined)
   if (whats.length === 0) return null
-  const ways = await waysTo(parts, parts.db, matter)
-  const hasJoined = (await joinedTo(parts.db, matter.id)).length > 0
+  const ways = await waysTo(deps, deps.db, matter)
+  const hasJoined = (await joinedTo(deps.db, matter.id)).length > 0
   const alone = {
     name: 'alone',
     kind: 'checkbox',
@@ -110,7 +110,7 @@ async function tellingFields(parts: Parts, matter: MatterTable, t: Translate): P
     optional: true,
   } as const
   const isFixed = matter.state === 'answered'
-  const [words, what] = [await usualWords(parts, matter), matter.state === 'ours' ? whats[0] : whats.at(-1)]
+  const [words, what] = [await usualWords(deps, matter), matter.state === 'ours' ? whats[0] : whats.at(-1)]
   const told = worded('matter.told', whats, t).map((option) => (isFixed ? {...option, help: words} : option))
   const letter = {name: 'letter', kind: 'text', label: 'matter.field.toldLetter', help: 'telling.letterHelp'} as const
   return {
@@ -122,7 +122,7 @@ async function tellingFields(parts: Parts, matter: MatterTable, t: Translate): P
       {name: 'onDay', kind: 'date', label: 'telling.onDay'},
       ...(ways.includes('letter') ? [{...letter, max: 120, optional: true}] : []),
     ],
-    values: {what: what ?? '', words, way: matter.replyWay, onDay: formatDay(parts.clock.today(), 'th', 'numeric')},
+    values: {what: what ?? '', words, way: matter.replyWay, onDay: formatDay(deps.clock.today(), 'th', 'numeric')},
   }
 }
 

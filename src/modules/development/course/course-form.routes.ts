@@ -1,4 +1,4 @@
-import {can, canSome, inWork, type Parts, type Work} from '#core'
+import {can, canSome, type Deps, inWork, type Work} from '#core'
 import {forbidden, notFound} from '#lib'
 import {formatBaht, fullName} from '#thai'
 import {
@@ -26,7 +26,7 @@ import * as it from './course.ts'
 import {longestList, namePeople, withdrawName} from './participant.actions.ts'
 
 /** The course of the address. @throws Refusal not-found */
-export async function openCourse(ctx: Ctx, {db}: Parts): Promise<it.Course> {
+export async function openCourse(ctx: Ctx, {db}: Deps): Promise<it.Course> {
   const course = await it.courses.one(db, ctx.state.caller.ability, String(ctx.params.id))
   if (!course) throw notFound()
   return course
@@ -38,7 +38,7 @@ const of = fieldsIn('course')
 const line = (name: string, more = {}) => of(name, 'text', {max: 240, optional: true, ...more})
 const reason = (more = {}) => of('reason', 'textarea', {max: 2000, rows: 2, ...more})
 
-async function courseFields(year: Year, ctx: Ctx, {db, clock}: Parts): Promise<FieldDefinition[]> {
+async function courseFields(year: Year, ctx: Ctx, {db, clock}: Deps): Promise<FieldDefinition[]> {
   const t = wordsFor(ctx)
   const {all} = await needsOf(db, ctx.state.caller.ability, year, clock.today())
   return [
@@ -59,13 +59,13 @@ async function courseFields(year: Year, ctx: Ctx, {db, clock}: Parts): Promise<F
   ]
 }
 
-async function editShown(course: it.Course, ctx: Ctx, parts: Parts): Promise<Shown> {
+async function editShown(course: it.Course, ctx: Ctx, deps: Deps): Promise<Shown> {
   const texts = Object.entries(course).map(([name, value]) => [name, String(value ?? '')])
   const values = {...Object.fromEntries(texts), ...typedPeriod(course), budget: formatBaht(course.budget)}
-  return {fields: await courseFields(course, ctx, parts), values}
+  return {fields: await courseFields(course, ctx, deps), values}
 }
 
-async function namingShown(course: it.Course, ctx: Ctx, {db}: Parts): Promise<Shown> {
+async function namingShown(course: it.Course, ctx: Ctx, {db}: Deps): Promise<Shown> {
   const {ability} = ctx.state.caller
   const options = (await candidatesFor(db, ability, course))
     .filter((official) => can(ability, 'name', it.participantSubject, official))
@@ -75,7 +75,7 @@ async function namingShown(course: it.Course, ctx: Ctx, {db}: Parts): Promise<Sh
   return {fields: optional ? [of('planned', 'checkboxes', {options, optional}), names] : [names]}
 }
 
-async function resultsShown(course: it.Course, ctx: Ctx, {db}: Parts): Promise<Shown> {
+async function resultsShown(course: it.Course, ctx: Ctx, {db}: Deps): Promise<Shown> {
   const people = await participantsFor(db, ctx.state.caller.ability, 'judge', course.id)
   const options = optionsOf(it.results, 'course.result', wordsFor(ctx))
   const own = people.flatMap((person): FieldDefinition[] => {
@@ -98,7 +98,7 @@ async function resultsShown(course: it.Course, ctx: Ctx, {db}: Parts): Promise<S
 }
 
 type Form = {
-  shown(course: it.Course, ctx: Ctx, parts: Parts): Promise<Shown>
+  shown(course: it.Course, ctx: Ctx, deps: Deps): Promise<Shown>
   act(work: Work, id: string, body: Body): Promise<void>
 }
 
@@ -111,11 +111,11 @@ const forms: Record<string, Form> = {
 
 const change = changing(openCourse, it.courseAddress, 'course.said.')
 
-export function courseFormRoutes(router: Routes, parts: Parts): void {
+export function courseFormRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: it.courseAddress('new'),
     async show(ctx, given) {
-      const [year, t] = [await yearAsked(ctx, parts, 'keep'), wordsFor(ctx)]
+      const [year, t] = [await yearAsked(ctx, deps, 'keep'), wordsFor(ctx)]
       const place = {
         title: t('course.add'),
         above: yearCrumbs(year.fiscalYear, t),
@@ -125,32 +125,32 @@ export function courseFormRoutes(router: Routes, parts: Parts): void {
         back: yearAddress(year.fiscalYear),
       }
       const values = {need: queryOf(ctx).need, provider: 'own', trainingKind: 'course'}
-      show(ctx, parts, 'form', formPage(place, await courseFields(year, ctx, parts), given, t, values), given.status)
+      show(ctx, deps, 'form', formPage(place, await courseFields(year, ctx, deps), given, t, values), given.status)
     },
     async submit(ctx) {
-      const {unitId} = await yearAsked(ctx, parts, 'keep')
+      const {unitId} = await yearAsked(ctx, deps, 'keep')
       const plan = async (work: Work) => it.courseAddress(await act.planCourse(work, unitId, ctx.state.body))
-      return {location: await inWork(parts, callerOf(ctx), plan), said: {key: 'course.said.edit'}, created: true}
+      return {location: await inWork(deps, callerOf(ctx), plan), said: {key: 'course.said.edit'}, created: true}
     },
   })
   for (const [name, form] of Object.entries(forms))
     formRoute(router, {
       path: `${it.courseAddress(':id')}/${name}`,
       async show(ctx, given) {
-        const [course, t, {ability}] = [await openCourse(ctx, parts), wordsFor(ctx), ctx.state.caller]
+        const [course, t, {ability}] = [await openCourse(ctx, deps), wordsFor(ctx), ctx.state.caller]
         const names = name === 'participants'
         if (!(names ? canSome(ability, 'name', it.participantSubject) : can(ability, 'keep', it.courseSubject, course)))
           throw forbidden()
-        const {fields, values} = await form.shown(course, ctx, parts)
+        const {fields, values} = await form.shown(course, ctx, deps)
         const [title, back] = [t(`course.way.${name}`), it.courseAddress(course.id)]
         const above = [...yearCrumbs(course.fiscalYear, t), {label: course.title, href: back}]
         const place = {title, above, lead: t(`course.lead.${name}`), verb: title, action: `${back}/${name}`, back}
         const seen = names ? {} : {version: course.version}
-        show(ctx, parts, 'form', formPage({...place, ...seen}, fields, given, t, values), given.status)
+        show(ctx, deps, 'form', formPage({...place, ...seen}, fields, given, t, values), given.status)
       },
-      submit: (ctx) => change(ctx, parts, name, (work, id) => form.act(work, id, ctx.state.body)),
+      submit: (ctx) => change(ctx, deps, name, (work, id) => form.act(work, id, ctx.state.body)),
     })
   actionRoute(router, `${it.courseAddress(':id')}/participants/:participant/removal`, (ctx) =>
-    change(ctx, parts, 'withdrawn', (work, id) => withdrawName(work, id, String(ctx.params.participant))),
+    change(ctx, deps, 'withdrawn', (work, id) => withdrawName(work, id, String(ctx.params.participant))),
   )
 }

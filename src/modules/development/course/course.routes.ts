@@ -1,4 +1,4 @@
-import {can, canSome, type Parts, type Translate} from '#core'
+import {can, canSome, type Deps, type Translate} from '#core'
 import {timelineFor} from '#services/history'
 import {formatBaht, fullName, type Lang} from '#thai'
 import {type Ctx, confirmButton, type Routes, show, wordsFor} from '#web'
@@ -11,9 +11,9 @@ import {courseFormRoutes, openCourse} from './course-form.routes.ts'
 
 const tones = {named: 'info', passed: 'good', failed: 'attention', absent: 'neutral'}
 
-export function courseRoutes(router: Routes, parts: Parts): void {
-  courseFormRoutes(router, parts)
-  router.get(courseAddress(':id'), (ctx) => showCourse(ctx as Ctx, parts))
+export function courseRoutes(router: Routes, deps: Deps): void {
+  courseFormRoutes(router, deps)
+  router.get(courseAddress(':id'), (ctx) => showCourse(ctx as Ctx, deps))
 }
 
 function factsOf(course: Course, lang: Lang, t: Translate) {
@@ -37,16 +37,16 @@ function factsOf(course: Course, lang: Lang, t: Translate) {
   )
 }
 
-async function showCourse(ctx: Ctx, parts: Parts): Promise<void> {
-  const [course, t, today] = [await openCourse(ctx, parts), wordsFor(ctx), parts.clock.today()]
+async function showCourse(ctx: Ctx, deps: Deps): Promise<void> {
+  const [course, t, today] = [await openCourse(ctx, deps), wordsFor(ctx), deps.clock.today()]
   const {caller, lang} = ctx.state
   const {ability} = caller
   const keeps = can(ability, 'keep', courseSubject, course)
   const [all, people, closed, history] = await Promise.all([
-    participantsOf(parts.db, course.id),
-    participantsFor(parts.db, ability, 'read', course.id),
-    isClosed(parts.db, course.unitId, course.fiscalYear),
-    timelineFor(parts, caller, courseSubject, course.id, lang),
+    participantsOf(deps.db, course.id),
+    participantsFor(deps.db, ability, 'read', course.id),
+    isClosed(deps.db, course.unitId, course.fiscalYear),
+    timelineFor(deps, caller, courseSubject, course.id, lang),
   ])
   const [address, stands] = [courseAddress(course.id), course.state !== 'cancelled']
   const isOpen = stands && !closed
@@ -82,7 +82,7 @@ async function showCourse(ctx: Ctx, parts: Parts): Promise<void> {
         : null,
     }
   })
-  show(ctx, parts, 'development/course/show', {
+  show(ctx, deps, 'development/course/show', {
     title: course.title,
     crumbs: [...yearCrumbs(course.fiscalYear, t), {label: course.title, href: null}],
     status: courseBadge(course, today, t),

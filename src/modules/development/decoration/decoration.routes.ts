@@ -1,4 +1,4 @@
-import {canSome, inWork, type Parts} from '#core'
+import {canSome, type Deps, inWork} from '#core'
 import {notFound} from '#lib'
 import {directoryFor, unitFilter} from '#modules/personnel'
 import {takeSheet} from '#services/exports'
@@ -24,20 +24,20 @@ import {decorationsAddress} from './decoration.ts'
 import {isJudged, type Listed, listOf, thisYear, views} from './list.ts'
 import {termsOf} from './reach.ts'
 
-export function decorationRoutes(router: Routes, parts: Parts): void {
+export function decorationRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: decorationsAddress,
-    show: (ctx, given) => showList(ctx, parts, given),
+    show: (ctx, given) => showList(ctx, deps, given),
     async submit(ctx) {
-      const asked = await askedOf(ctx, parts)
-      const count = await inWork(parts, callerOf(ctx), (work) => advance(work, asked, ctx.state.body))
+      const asked = await askedOf(ctx, deps)
+      const count = await inWork(deps, callerOf(ctx), (work) => advance(work, asked, ctx.state.body))
       return {location: asked.address({}), said: {key: 'decoration.said', values: {count}}}
     },
   })
-  router.get(`${decorationsAddress}/export.xlsx`, (ctx) => sendList(ctx as Ctx, parts))
+  router.get(`${decorationsAddress}/export.xlsx`, (ctx) => sendList(ctx as Ctx, deps))
 }
 
-async function askedOf(ctx: Ctx, {db, clock}: Parts) {
+async function askedOf(ctx: Ctx, {db, clock}: Deps) {
   const [{ability}, query, today] = [ctx.state.caller, queryOf(ctx), clock.today()]
   if (!canSome(ability, 'read', 'DecorationProposal')) throw notFound()
   const directory = await directoryFor(db, ability)
@@ -55,13 +55,13 @@ async function askedOf(ctx: Ctx, {db, clock}: Parts) {
   }
 }
 
-async function showList(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const {year, view, unit, directory, today, within, unitOf, address} = await askedOf(ctx, parts)
+async function showList(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const {year, view, unit, directory, today, within, unitOf, address} = await askedOf(ctx, deps)
   const [{caller, lang}, t, before] = [ctx.state, wordsFor(ctx), rowsBefore(ctx)]
-  const listed = Map.groupBy((await listOf(parts.db, caller.ability, year, today)).filter(within), (row) => row.view)
+  const listed = Map.groupBy((await listOf(deps.db, caller.ability, year, today)).filter(within), (row) => row.view)
   const rows = listed.get(view) ?? []
   const terms = isJudged(year, today) ? termsOf(year) : null
-  const years = [...new Set([...(await yearsProposed(parts.db)), thisYear(today), thisYear(today) + 1, year])].sort()
+  const years = [...new Set([...(await yearsProposed(deps.db)), thisYear(today), thisYear(today) + 1, year])].sort()
   const ofYears = years.map((each) => ({
     label: String(each),
     href: `${decorationsAddress}?year=${each}${unit && `&unit=${unit}`}`,
@@ -97,15 +97,15 @@ async function showList(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
     .slice(before, before + ticksShown + 1)
     .map((row) => ({...listedRow(row, unitOf(row), t), ...(!mayActOn(caller, row) && {id: null})}))
   const shown = {...given, values: given.values ?? {step: view}}
-  show(ctx, parts, 'development/decorations', tickPage(place, items, before, shown, t), given.status)
+  show(ctx, deps, 'development/decorations', tickPage(place, items, before, shown, t), given.status)
 }
 
 const exported = {type: 'development.decoration.exported', subject: 'Unit'}
 
-async function sendList(ctx: Ctx, parts: Parts): Promise<void> {
-  const {year, view, unit, today, within, unitOf} = await askedOf(ctx, parts)
+async function sendList(ctx: Ctx, deps: Deps): Promise<void> {
+  const {year, view, unit, today, within, unitOf} = await askedOf(ctx, deps)
   const [{caller, lang}, t, isByTable] = [ctx.state, wordsFor(ctx), view === 'reach' || view === 'not']
-  const listed = (await listOf(parts.db, caller.ability, year, today)).filter((row) => row.view === view && within(row))
+  const listed = (await listOf(deps.db, caller.ability, year, today)).filter((row) => row.view === view && within(row))
   async function* rows() {
     for (const row of listed) {
       const {name, under, cells} = listedRow(row, unitOf(row), t)
@@ -125,5 +125,5 @@ async function sendList(ctx: Ctx, parts: Parts): Promise<void> {
     count: listed.length,
     told: (count: number) => ({...exported, subjectId: unitId, unitId, after: {rows: count}}),
   }
-  sendWorkbook(ctx, sheet.name, (await takeSheet(parts, caller, sheet, {form: 'xlsx'}))?.bytes ?? new Uint8Array())
+  sendWorkbook(ctx, sheet.name, (await takeSheet(deps, caller, sheet, {form: 'xlsx'}))?.bytes ?? new Uint8Array())
 }

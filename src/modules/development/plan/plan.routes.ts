@@ -1,4 +1,4 @@
-import {type Action, can, inWork, type Parts, type Work} from '#core'
+import {type Action, can, type Deps, inWork, type Work} from '#core'
 import {forbidden, notFound} from '#lib'
 import {deletedOfYear, showDeleted} from '#services/disposal'
 import {showDocument} from '#services/documents'
@@ -30,13 +30,13 @@ import {planBadge, planCrumbs, planPage, planPaper, type Reading} from './plan.p
 import {activitiesOf, planOfYear, plansOfYear} from './plan.store.ts'
 import * as it from './plan.ts'
 
-async function openPlan(ctx: Ctx, {db}: Parts): Promise<it.Plan> {
+async function openPlan(ctx: Ctx, {db}: Deps): Promise<it.Plan> {
   const plan = await it.plans.one(db, ctx.state.caller.ability, String(ctx.params.id))
   if (!plan) throw notFound()
   return plan
 }
 
-const readingOf = (ctx: Ctx, {clock}: Parts): Reading => ({
+const readingOf = (ctx: Ctx, {clock}: Deps): Reading => ({
   ability: ctx.state.caller.ability,
   lang: ctx.state.lang,
   t: wordsFor(ctx),
@@ -107,32 +107,32 @@ const forms: Record<string, Form> = {
   },
 }
 
-export function planRoutes(router: Routes, parts: Parts): void {
-  router.get(it.plansAddress, (ctx) => showList(ctx as Ctx, parts))
+export function planRoutes(router: Routes, deps: Deps): void {
+  router.get(it.plansAddress, (ctx) => showList(ctx as Ctx, deps))
   actionRoute(router, it.plansAddress, async (ctx) => {
     const begin = async (work: Work) => it.planAddress(await act.beginPlan(work, queryOf(ctx).appraisal ?? null))
-    return {location: await inWork(parts, callerOf(ctx), begin), said: {key: 'individualPlan.said.begun'}}
+    return {location: await inWork(deps, callerOf(ctx), begin), said: {key: 'individualPlan.said.begun'}}
   })
   router.get(one, async (ctx) => {
     const {caller, lang} = (ctx as Ctx).state
-    const plan = await it.plans.one(parts.db, caller.ability, String(ctx.params.id))
+    const plan = await it.plans.one(deps.db, caller.ability, String(ctx.params.id))
     const above = {label: wordsFor(ctx as Ctx)('individualPlan.one'), href: it.plansAddress}
-    if (!plan) return showDeleted(ctx as Ctx, parts, it.planSubject, above)
+    if (!plan) return showDeleted(ctx as Ctx, deps, it.planSubject, above)
     const [page, {events, all}] = await Promise.all([
-      planPage(parts.db, plan, readingOf(ctx as Ctx, parts)),
-      timelineFor(parts, caller, it.planSubject, plan.id, lang),
+      planPage(deps.db, plan, readingOf(ctx as Ctx, deps)),
+      timelineFor(deps, caller, it.planSubject, plan.id, lang),
     ])
-    show(ctx as Ctx, parts, 'development/plan/show', {...page, version: plan.version, history: events, allHistory: all})
+    show(ctx as Ctx, deps, 'development/plan/show', {...page, version: plan.version, history: events, allHistory: all})
   })
   router.get(`${one}/print`, async (ctx) => {
-    const paper = await planPaper(parts.db, await openPlan(ctx as Ctx, parts), parts.clock.today())
-    await showDocument(ctx as Ctx, parts, 'development/plan/print', paper)
+    const paper = await planPaper(deps.db, await openPlan(ctx as Ctx, deps), deps.clock.today())
+    await showDocument(ctx as Ctx, deps, 'development/plan/print', paper)
   })
   actionRoute(router, `${one}/agreement`, (ctx) =>
-    change(ctx, parts, 'agreed', (work, id) => act.agreePlan(work, id, ctx.state.body)),
+    change(ctx, deps, 'agreed', (work, id) => act.agreePlan(work, id, ctx.state.body)),
   )
   actionRoute(router, `${one}/activities/:activity/removal`, (ctx) =>
-    change(ctx, parts, 'removed', (work, id) =>
+    change(ctx, deps, 'removed', (work, id) =>
       act.removeActivity(work, id, String(ctx.params.activity), ctx.state.body),
     ),
   )
@@ -140,14 +140,14 @@ export function planRoutes(router: Routes, parts: Parts): void {
     formRoute(router, {
       path: one + form.path,
       async show(ctx, given) {
-        const [plan, reading] = [await openPlan(ctx, parts), readingOf(ctx, parts)]
+        const [plan, reading] = [await openPlan(ctx, deps), readingOf(ctx, deps)]
         const {ability, t} = reading
         if (!can(ability, form.may, it.planSubject, plan)) throw forbidden()
-        const activity = (await activitiesOf(parts.db, plan.id)).find(({id}) => id === ctx.params.activity) ?? null
+        const activity = (await activitiesOf(deps.db, plan.id)).find(({id}) => id === ctx.params.activity) ?? null
         if (ctx.params.activity && !activity) throw notFound()
         const {fields, values} = form.shown(plan, activity, reading)
         const back = it.planAddress(plan.id)
-        const official = (await officialsOf(parts.db, [plan.officialId])).get(plan.officialId)
+        const official = (await officialsOf(deps.db, [plan.officialId])).get(plan.officialId)
         const place = {
           title: t(`individualPlan.way.${name}`),
           above: [...planCrumbs(plan, t), {label: official?.name ?? '', href: back}],
@@ -157,23 +157,23 @@ export function planRoutes(router: Routes, parts: Parts): void {
           back,
           version: plan.version,
         }
-        show(ctx, parts, 'form', formPage(place, fields, given, t, values), given.status)
+        show(ctx, deps, 'form', formPage(place, fields, given, t, values), given.status)
       },
-      submit: (ctx) => change(ctx, parts, name, (work, id) => form.act(work, id, ctx)),
+      submit: (ctx) => change(ctx, deps, name, (work, id) => form.act(work, id, ctx)),
     })
 }
 
 const perPage = 100
 
-async function showList(ctx: Ctx, parts: Parts): Promise<void> {
-  const [{unitId, fiscalYear}, {ability, t, today}] = [await yearAsked(ctx, parts), readingOf(ctx, parts)]
+async function showList(ctx: Ctx, deps: Deps): Promise<void> {
+  const [{unitId, fiscalYear}, {ability, t, today}] = [await yearAsked(ctx, deps), readingOf(ctx, deps)]
   if (!it.mayListPlans(ability)) throw notFound()
   const {officialId} = ctx.state.caller.actor
   const from = Number(/^\d{1,6}$/.exec(queryOf(ctx).from ?? '')?.[0] ?? 0)
   const [rows, own, deleted] = await Promise.all([
-    plansOfYear(parts.db, ability, fiscalYear, from, perPage + 1),
-    officialId === null ? undefined : planOfYear(parts.db, officialId, fiscalYear),
-    deletedOfYear(parts.db, it.planSubject, unitId, fiscalYear),
+    plansOfYear(deps.db, ability, fiscalYear, from, perPage + 1),
+    officialId === null ? undefined : planOfYear(deps.db, officialId, fiscalYear),
+    deletedOfYear(deps.db, it.planSubject, unitId, fiscalYear),
   ])
   const address = yearAddress(fiscalYear, '/plans')
   const [first, next] = [from > 0 ? address : null, rows.length > perPage ? `${address}&from=${from + perPage}` : null]
@@ -204,5 +204,5 @@ async function showList(ctx: Ctx, parts: Parts): Promise<void> {
     {label: 'individualPlan.field.superiorName', of: ({superior}: Item) => superior},
     {label: 'individualPlan.field.state', of: ({badge}: Item) => badge},
   ]
-  show(ctx, parts, 'development/plan/list', listPage(place, 'individualPlan.field.official', items, columns, t))
+  show(ctx, deps, 'development/plan/list', listPage(place, 'individualPlan.field.official', items, columns, t))
 }

@@ -25,15 +25,15 @@ export async function placesOf(db: Reader, officials: Official[], today: Day) {
 }
 
 /** What was agreed stays agreed under a new superior. */
-export const followSuperiors: JobRunner = async (parts, {caller}) => {
-  const open = await runningPlans(parts.db, fiscalYearOf(parts.clock.today()))
+export const followSuperiors: JobRunner = async (deps, {caller}) => {
+  const open = await runningPlans(deps.db, fiscalYearOf(deps.clock.today()))
   const officials = open.map(({officialId, worksIn}) => ({id: officialId, unitId: worksIn}))
-  const places = await placesOf(parts.db, officials, parts.clock.today())
+  const places = await placesOf(deps.db, officials, deps.clock.today())
   let changed = 0
   for (const [at, plan] of open.entries()) {
     const place = places[at]
     if (!place || !differs(plan, place)) continue
-    await inWork(parts, caller, async (work) =>
+    await inWork(deps, caller, async (work) =>
       plans.change(work, await plans.locked(work, plan.id, null), place, 'handed'),
     )
     changed += 1

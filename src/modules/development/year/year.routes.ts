@@ -1,4 +1,4 @@
-import {can, inWork, type Parts, type Translate, translator} from '#core'
+import {can, type Deps, inWork, type Translate, translator} from '#core'
 import {dutyAddress, dutyOfYear} from '#modules/duties'
 import {showDocument} from '#services/documents'
 import {timelineFor} from '#services/history'
@@ -28,23 +28,23 @@ const papers = {plan: planPage, report: counting(courseRecords, reportPage)}
 /** Needs that people wrote themselves are many, and most stand on one form only. */
 const mostNeeds = 40
 
-export function yearRoutes(router: Routes, parts: Parts): void {
-  router.get(developmentAddress, (ctx) => showYear(ctx as Ctx, parts))
+export function yearRoutes(router: Routes, deps: Deps): void {
+  router.get(developmentAddress, (ctx) => showYear(ctx as Ctx, deps))
   formRoute(router, {
     path: `${developmentAddress}/edit`,
-    show: (ctx, given) => showForm(ctx, parts, given),
+    show: (ctx, given) => showForm(ctx, deps, given),
     submit: async (ctx) => {
-      const year = await yearAsked(ctx, parts, 'keep')
-      await inWork(parts, callerOf(ctx), (work) => planYear(work, year, ctx.state.body))
+      const year = await yearAsked(ctx, deps, 'keep')
+      await inWork(deps, callerOf(ctx), (work) => planYear(work, year, ctx.state.body))
       return {location: yearAddress(year.fiscalYear), said: {key: 'development.said'}}
     },
   })
   for (const [name, page] of Object.entries(papers))
     router.get(`${developmentAddress}/${name}/print`, async (ctx) => {
-      const {unitId: provinceId, fiscalYear} = await yearAsked(ctx as Ctx, parts)
-      const [t, on] = [translator('th'), parts.clock.today()]
-      const blocks = await page({parts, db: parts.db, provinceId, fiscalYear, on, t})
-      await showDocument(ctx as Ctx, parts, 'development/year/print', {
+      const {unitId: provinceId, fiscalYear} = await yearAsked(ctx as Ctx, deps)
+      const [t, on] = [translator('th'), deps.clock.today()]
+      const blocks = await page({deps, db: deps.db, provinceId, fiscalYear, on, t})
+      await showDocument(ctx as Ctx, deps, 'development/year/print', {
         title: t('duty.name', {kind: t(`live.development-${name}`), year: fiscalYear}),
         crumbs: [],
         back: yearAddress(fiscalYear),
@@ -78,10 +78,10 @@ function tilesOf(figures: Figures, t: Translate) {
   ]
 }
 
-async function showYear(ctx: Ctx, parts: Parts): Promise<void> {
-  const year = await yearAsked(ctx, parts)
+async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
+  const year = await yearAsked(ctx, deps)
   const {caller, lang} = ctx.state
-  const [{db}, {unitId, fiscalYear}, t, today] = [parts, year, wordsFor(ctx), parts.clock.today()]
+  const [{db}, {unitId, fiscalYear}, t, today] = [deps, year, wordsFor(ctx), deps.clock.today()]
   const keeps = can(caller.ability, 'keep', yearSubject, year)
   const [figures, duty, needs] = await Promise.all([
     figuresOf(db, year, today),
@@ -98,7 +98,7 @@ async function showYear(ctx: Ctx, parts: Parts): Promise<void> {
     icon: 'printer',
   })
   const readsDuty = duty && can(caller.ability, 'read', 'Duty', duty)
-  show(ctx, parts, 'development/year/show', {
+  show(ctx, deps, 'development/year/show', {
     title,
     crumbs: [{label: title, href: null}],
     status: duty?.closedOn ? {label: t('development.closed'), tone: 'neutral'} : null,
@@ -137,7 +137,7 @@ async function showYear(ctx: Ctx, parts: Parts): Promise<void> {
       budget: it.budget,
       badge: courseBadge(it, today, t),
     })),
-    history: plan && keeps ? (await timelineFor(parts, caller, yearSubject, plan.id, lang)).events : null,
+    history: plan && keeps ? (await timelineFor(deps, caller, yearSubject, plan.id, lang)).events : null,
   })
 }
 
@@ -153,11 +153,11 @@ const fields: FieldDefinition[] = [
   },
 ]
 
-async function showForm(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const [year, t] = [await yearAsked(ctx, parts, 'keep'), wordsFor(ctx)]
+async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const [year, t] = [await yearAsked(ctx, deps, 'keep'), wordsFor(ctx)]
   const {fiscalYear} = year
-  const plan = await yearPlanOf(parts.db, year)
-  const from = plan ?? (await yearPlanOf(parts.db, {...year, fiscalYear: fiscalYear - 1}))
+  const plan = await yearPlanOf(deps.db, year)
+  const from = plan ?? (await yearPlanOf(deps.db, {...year, fiscalYear: fiscalYear - 1}))
   const place = {
     title: t('development.edit'),
     above: yearCrumbs(fiscalYear, t),
@@ -171,5 +171,5 @@ async function showForm(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
     budget: formatBaht(plan.budget),
     staffBudget: plan.staffBudget ? formatBaht(plan.staffBudget) : '',
   }
-  show(ctx, parts, 'form', formPage(place, fields, given, t, {aims: from?.aims, ...amounts}), given.status)
+  show(ctx, deps, 'form', formPage(place, fields, given, t, {aims: from?.aims, ...amounts}), given.status)
 }

@@ -1,4 +1,4 @@
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {fiscalYearEnd, fiscalYearStart} from '#thai'
 import {type Ctx, type Routes, show, wordsFor} from '#web'
 import {dutyName} from '../duty.store.ts'
@@ -8,17 +8,17 @@ import {tally} from '../item/standing.ts'
 import {askedYear, calendarAddress, dutyTabs, yearsBeside} from '../tabs.ts'
 import {monthsOf} from './calendar.ts'
 
-export function calendarRoutes(router: Routes, parts: Parts): void {
-  router.get(calendarAddress, (ctx) => showCalendar(ctx as Ctx, parts))
+export function calendarRoutes(router: Routes, deps: Deps): void {
+  router.get(calendarAddress, (ctx) => showCalendar(ctx as Ctx, deps))
 }
 
 /** More items of one duty on one day stand as one line, for who may open their year. */
 const mostApart = 3
 
-async function showCalendar(ctx: Ctx, parts: Parts): Promise<void> {
-  const [{caller, lang}, t, today] = [ctx.state, wordsFor(ctx), parts.clock.today()]
+async function showCalendar(ctx: Ctx, deps: Deps): Promise<void> {
+  const [{caller, lang}, t, today] = [ctx.state, wordsFor(ctx), deps.clock.today()]
   const [year, tabs] = [askedYear(ctx, today), dutyTabs(caller.ability, calendarAddress, t)]
-  const due = await dueBetween(parts.db, caller.ability, fiscalYearStart(year), fiscalYearEnd(year))
+  const due = await dueBetween(deps.db, caller.ability, fiscalYearStart(year), fiscalYearEnd(year))
   const lines = [...Map.groupBy(due, ({dueOn, dutyId}) => dueOn + dutyId).values()]
     .flatMap((some) => (some.length > mostApart && tabs ? [some] : some.map((item) => [item])))
     .map((some) => {
@@ -34,7 +34,7 @@ async function showCalendar(ctx: Ctx, parts: Parts): Promise<void> {
         tone: late > 0 ? 'attention' : open > 0 ? 'info' : waived > 0 ? 'neutral' : 'good',
       }
     })
-  show(ctx, parts, 'duties/calendar', {
+  show(ctx, deps, 'duties/calendar', {
     title: t('duty.calendarOf', {year}),
     crumbs: [{label: t('duty.calendar'), href: null}],
     year,

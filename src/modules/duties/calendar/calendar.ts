@@ -1,6 +1,6 @@
 // The office's year: who does what in each month. The words are data, dated by the fiscal year from which they hold.
 
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import year from '#rules/parameters/office-year.json' with {type: 'json'}
 import {
   addMonths,
@@ -29,7 +29,7 @@ export function monthsOf(fiscalYear: number, today: Day, lang: Lang) {
   }))
 }
 
-export async function calendarPanel({clock}: Parts, _caller: unknown, lang: Lang): Promise<Panel[]> {
+export async function calendarPanel({clock}: Deps, _caller: unknown, lang: Lang): Promise<Panel[]> {
   const fiscalYear = fiscalYearOf(clock.today())
   const model = {year: fiscalYear, months: monthsOf(fiscalYear, clock.today(), lang), href: calendarAddress}
   return [{view: 'duties/first-page', model}]

@@ -1,6 +1,6 @@
 // The standards and the advice given, for everybody who works in the province; his own questions with their answers.
 import {z} from 'zod'
-import {can, inWork, type Parts} from '#core'
+import {can, type Deps, inWork} from '#core'
 import {forbidden, notFound} from '#lib'
 import {showDeleted} from '#services/disposal'
 import {
@@ -22,7 +22,7 @@ import {ethicsAddress, questionAddress, questionSubject, standardsOn} from './et
 
 const most = 4000
 
-async function provinceOf(ctx: Ctx, {db}: Parts): Promise<string> {
+async function provinceOf(ctx: Ctx, {db}: Deps): Promise<string> {
   const {actor, ability} = ctx.state.caller
   const [own] = (await officialsNamed(db, actor.officialId ? [actor.officialId] : [])).values()
   const unitId = own?.unitId ?? (await provinceFor(db, ability))
@@ -30,29 +30,29 @@ async function provinceOf(ctx: Ctx, {db}: Parts): Promise<string> {
   return unitId
 }
 
-export function adviceRoutes(router: Routes, parts: Parts): void {
-  router.get(ethicsAddress, (ctx) => showAdvice(ctx as Ctx, parts))
+export function adviceRoutes(router: Routes, deps: Deps): void {
+  router.get(ethicsAddress, (ctx) => showAdvice(ctx as Ctx, deps))
   formRoute(router, {
     path: questionAddress('new'),
     async show(ctx, given) {
-      await provinceOf(ctx, parts)
+      await provinceOf(ctx, deps)
       const fields: FieldDefinition[] = [
         {name: 'question', kind: 'textarea', label: 'advice.question', max: most, rows: 6},
       ]
-      showForm(ctx, parts, given, {name: 'ask', lead: wordsFor(ctx)('advice.askLead'), fields})
+      showForm(ctx, deps, given, {name: 'ask', lead: wordsFor(ctx)('advice.askLead'), fields})
     },
     async submit(ctx) {
-      const unitId = await provinceOf(ctx, parts)
+      const unitId = await provinceOf(ctx, deps)
       const {question} = readForm(z.object({question: requiredText(most)}), ctx.state.body)
-      await inWork(parts, callerOf(ctx), (work) => ask(work, unitId, question).then(() => ethicsAddress))
+      await inWork(deps, callerOf(ctx), (work) => ask(work, unitId, question).then(() => ethicsAddress))
       return {location: ethicsAddress, said: {key: 'advice.asked'}, created: true}
     },
   })
-  router.get(questionAddress(':id'), (ctx) => showQuestion(ctx as Ctx, parts))
+  router.get(questionAddress(':id'), (ctx) => showQuestion(ctx as Ctx, deps))
   formRoute(router, {
     path: `${questionAddress(':id')}/answer`,
     async show(ctx, given) {
-      const {question, answer, forAll, version, ...row} = await opened(ctx, parts)
+      const {question, answer, forAll, version, ...row} = await opened(ctx, deps)
       if (!can(ctx.state.caller.ability, 'answer', questionSubject, row)) throw forbidden()
       const fields: FieldDefinition[] = [
         {name: 'answer', kind: 'textarea', label: 'advice.answer', max: most, rows: 6},
@@ -65,56 +65,56 @@ export function adviceRoutes(router: Routes, parts: Parts): void {
           max: most,
         },
       ]
-      showForm(ctx, parts, given, {name: 'reply', lead: question, fields, version}, {answer, forAll})
+      showForm(ctx, deps, given, {name: 'reply', lead: question, fields, version}, {answer, forAll})
     },
     async submit(ctx) {
-      const {id} = await opened(ctx, parts)
+      const {id} = await opened(ctx, deps)
       const input = z.object({
         answer: requiredText(most),
         forAll: optionalText(most),
         version: z.coerce.number().catch(0),
       })
       const {version, ...given} = readForm(input, ctx.state.body)
-      await inWork(parts, callerOf(ctx), (work) => advise(work, id, version, given).then(() => ethicsAddress))
+      await inWork(deps, callerOf(ctx), (work) => advise(work, id, version, given).then(() => ethicsAddress))
       return {location: ethicsAddress, said: {key: 'dutyItem.said'}}
     },
   })
 }
 
-async function opened(ctx: Ctx, {db}: Parts) {
+async function opened(ctx: Ctx, {db}: Deps) {
   const row = await questions.one(db, ctx.state.caller.ability, String(ctx.params.id))
   if (!row) throw notFound()
   return row
 }
 
-async function showQuestion(ctx: Ctx, parts: Parts): Promise<void> {
-  const row = await questions.one(parts.db, ctx.state.caller.ability, String(ctx.params.id))
-  if (!row) return showDeleted(ctx, parts, questionSubject, {label: wordsFor(ctx)('advice.one'), href: ethicsAddress})
+async function showQuestion(ctx: Ctx, deps: Deps): Promise<void> {
+  const row = await questions.one(deps.db, ctx.state.caller.ability, String(ctx.params.id))
+  if (!row) return showDeleted(ctx, deps, questionSubject, {label: wordsFor(ctx)('advice.one'), href: ethicsAddress})
   ctx.status = 303
   ctx.redirect(`${ethicsAddress}#q-${row.id}`)
 }
 
 type Form = {name: string; lead: string; fields: FieldDefinition[]; version?: number}
 
-function showForm(ctx: Ctx, parts: Parts, given: Given, {name, fields, ...more}: Form, values = {}): void {
+function showForm(ctx: Ctx, deps: Deps, given: Given, {name, fields, ...more}: Form, values = {}): void {
   const t = wordsFor(ctx)
   const [title, above] = [t(`advice.${name}`), [{label: t('ethics.way.advice'), href: ethicsAddress}]]
   const place = {...more, title, above, verb: title, action: ctx.path, back: ethicsAddress}
-  show(ctx, parts, 'form', formPage(place, fields, given, t, values), given.status)
+  show(ctx, deps, 'form', formPage(place, fields, given, t, values), given.status)
 }
 
-async function showAdvice(ctx: Ctx, parts: Parts): Promise<void> {
-  const [{ability}, t, unitId] = [ctx.state.caller, wordsFor(ctx), await provinceOf(ctx, parts)]
-  const asked = await questions.all(parts.db, ability).orderBy('id', 'desc').execute()
-  const {citation, standards} = standardsOn(parts.clock.today())
+async function showAdvice(ctx: Ctx, deps: Deps): Promise<void> {
+  const [{ability}, t, unitId] = [ctx.state.caller, wordsFor(ctx), await provinceOf(ctx, deps)]
+  const asked = await questions.all(deps.db, ability).orderBy('id', 'desc').execute()
+  const {citation, standards} = standardsOn(deps.clock.today())
   const title = t('ethics.way.advice')
-  show(ctx, parts, 'duties/ethics/advice', {
+  show(ctx, deps, 'duties/ethics/advice', {
     title,
     crumbs: [{label: title, href: null}],
     ask: questionAddress('new'),
     source: t('ethics.standardsOf', citation),
     standards,
-    advice: (await adviceForAll(parts.db, unitId)).map(({forAll}) => forAll),
+    advice: (await adviceForAll(deps.db, unitId)).map(({forAll}) => forAll),
     questions: asked
       .toSorted((one, other) => Number(one.answer !== null) - Number(other.answer !== null))
       .map((row) => ({

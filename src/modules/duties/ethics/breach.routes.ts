@@ -1,7 +1,7 @@
 // Breaches of conduct that are no offence, each with one of the three measures.
 
 import {z} from 'zod'
-import {can, canSome, inWork, type Parts} from '#core'
+import {can, canSome, type Deps, inWork} from '#core'
 import {forbidden, notFound} from '#lib'
 import {officialAddress} from '#modules/personnel'
 import {formatDay} from '#thai'
@@ -24,7 +24,7 @@ import {type BreachTable, breachAddress, breachesAddress, breachSubject, measure
 const field = fieldsIn('misconduct')
 
 /** Whom the address is about, and the breach if it names one. @throws Refusal */
-async function opened(ctx: Ctx, {db, clock}: Parts) {
+async function opened(ctx: Ctx, {db, clock}: Deps) {
   const [{ability}, {id, official}] = [ctx.state.caller, ctx.params]
   const row = id ? await breaches.one(db, ability, id) : undefined
   const officialId = row?.officialId ?? official ?? ''
@@ -39,32 +39,32 @@ async function opened(ctx: Ctx, {db, clock}: Parts) {
   }
 }
 
-export function breachRoutes(router: Routes, parts: Parts): void {
-  router.get(breachesAddress, (ctx) => showList(ctx as Ctx, parts))
+export function breachRoutes(router: Routes, deps: Deps): void {
+  router.get(breachesAddress, (ctx) => showList(ctx as Ctx, deps))
   router.get(breachAddress(':id'), async (ctx) => {
-    const row = await breaches.one(parts.db, ctx.state.caller.ability, String(ctx.params.id))
+    const row = await breaches.one(deps.db, ctx.state.caller.ability, String(ctx.params.id))
     if (!row) throw notFound()
     ctx.status = 303
     ctx.redirect(`${officialAddress(row.officialId)}#misconduct`)
   })
   for (const path of [`${breachesAddress}/of/:official`, `${breachAddress(':id')}/edit`])
-    formRoute(router, {path, show: (ctx, given) => showForm(ctx, parts, given), submit: (ctx) => submit(ctx, parts)})
+    formRoute(router, {path, show: (ctx, given) => showForm(ctx, deps, given), submit: (ctx) => submit(ctx, deps)})
 }
 
-async function submit(ctx: Ctx, parts: Parts) {
-  const {row, of, standards} = await opened(ctx, parts)
+async function submit(ctx: Ctx, deps: Deps) {
+  const {row, of, standards} = await opened(ctx, deps)
   const input = z.object({
     standard: choice(standards),
     what: requiredText(4000),
     measure: choice(measures),
     orderedBy: requiredText(240),
-    orderedOn: thaiDate().refine((day) => day <= parts.clock.today(), 'ethics.dayAhead'),
+    orderedOn: thaiDate().refine((day) => day <= deps.clock.today(), 'ethics.dayAhead'),
     result: optionalText(2000),
     reason: optionalText(2000),
     version: z.coerce.number().catch(0),
   })
   const {version, reason, ...given} = readForm(input, ctx.state.body)
-  const location = await inWork(parts, callerOf(ctx), async (work) => {
+  const location = await inWork(deps, callerOf(ctx), async (work) => {
     if (row) {
       const held = await breaches.held(work, row.id, 'keep', version)
       await breaches.change(work, held, {...given, reason, retractedOn: reason && (held.retractedOn ?? work.today)})
@@ -74,8 +74,8 @@ async function submit(ctx: Ctx, parts: Parts) {
   return {location, said: {key: 'dutyItem.said'}}
 }
 
-async function showForm(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const [{row, of, name, standards}, t] = [await opened(ctx, parts), wordsFor(ctx)]
+async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const [{row, of, name, standards}, t] = [await opened(ctx, deps), wordsFor(ctx)]
   const options = measures.map((value) => ({value, label: t(`misconduct.measure.${value}`)}))
   const fields = [
     field('standard', 'radios', {options: standards.map((value) => ({value, label: value}))}),
@@ -96,15 +96,15 @@ async function showForm(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
     ...(row && {version: row.version}),
   }
   const {version: _, ...values} = {...row, orderedOn: row && formatDay(row.orderedOn, 'th', 'numeric')}
-  show(ctx, parts, 'form', formPage(place, fields, given, t, values), given.status)
+  show(ctx, deps, 'form', formPage(place, fields, given, t, values), given.status)
 }
 
-async function showList(ctx: Ctx, parts: Parts): Promise<void> {
+async function showList(ctx: Ctx, deps: Deps): Promise<void> {
   const [{caller, lang}, t] = [ctx.state, wordsFor(ctx)]
   if (!canSome(caller.ability, 'read', breachSubject)) throw notFound()
-  const rows = await breaches.all(parts.db, caller.ability).orderBy('orderedOn', 'desc').execute()
+  const rows = await breaches.all(deps.db, caller.ability).orderBy('orderedOn', 'desc').execute()
   const named = await officialsNamed(
-    parts.db,
+    deps.db,
     rows.map(({officialId}) => officialId),
   )
   const keeps = canSome(caller.ability, 'keep', breachSubject)
@@ -129,5 +129,5 @@ async function showList(ctx: Ctx, parts: Parts): Promise<void> {
     },
     {label: 'misconduct.field.orderedOn', of: (row: Row) => formatDay(row.orderedOn, lang, 'short')},
   ]
-  show(ctx, parts, 'list', listPage(place, 'misconduct.field.officialId', items, columns, t))
+  show(ctx, deps, 'list', listPage(place, 'misconduct.field.officialId', items, columns, t))
 }

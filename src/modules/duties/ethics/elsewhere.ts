@@ -1,5 +1,5 @@
 // Ethics on other pages: breaches in the file of an official, questions on the first page.
-import {type Caller, can, canSome, type Parts, translator} from '#core'
+import {type Caller, can, canSome, type Deps, translator} from '#core'
 import type {Task} from '#services/tasks'
 import type {PanelsFor} from '#web'
 import {breaches, unanswered} from './ethics.store.ts'
@@ -22,7 +22,7 @@ export const breachPanel: PanelsFor = async ({db}, {ability, actor}, {id}, lang)
   return [{view: 'duties/ethics/breaches', model}]
 }
 
-export async function adviceTasks({db}: Parts, {ability}: Caller): Promise<Task[]> {
+export async function adviceTasks({db}: Deps, {ability}: Caller): Promise<Task[]> {
   if (!canSome(ability, 'answer', questionSubject)) return []
   return (await unanswered(db, ability))
     .filter((row) => can(ability, 'answer', questionSubject, row))

@@ -1,4 +1,4 @@
-import {assertUnchanged, type Parts, type Work} from '#core'
+import {assertUnchanged, type Deps, type Work} from '#core'
 import {conflict} from '#lib'
 import {keepIssued} from '#services/documents'
 import type {Day} from '#thai'
@@ -33,13 +33,13 @@ export async function changeActivity(work: Work, dutyId: string, id: string, ver
 }
 
 /** Keeps the report as it is now. Sent again, it is a further edition, and the first letter and its day still count. */
-export async function sendReport(work: Work, parts: Parts, dutyId: string, given: {sentOn: Day; letter: string}) {
+export async function sendReport(work: Work, deps: Deps, dutyId: string, given: {sentOn: Day; letter: string}) {
   await heldYear(work, dutyId)
   const year = await ethicsYearOf(work.db, dutyId)
   if (!year) throw conflict('ethics.nameFirst')
   if (year.sentOn && year.sentOn < given.sentOn) ethicsYears.tell(work, year, 'reported', {after: given})
   else await ethicsYears.change(work, year, given, 'reported')
-  await keepIssued(work, parts, reportPaper, dutyId, {on: given.sentOn})
+  await keepIssued(work, deps, reportPaper, dutyId, {on: given.sentOn})
 }
 
 export const ask = (work: Work, unitId: string, question: string): Promise<string> =>

@@ -12,7 +12,7 @@ export const reportsItself = async (db: Reader, {fiscalYear}: Pick<DutyTable, 'f
   (await readSetting(db, 'ethics.ownReport', fiscalYearEnd(fiscalYear))) === 'on'
 
 export const ethicsWork: WorkOfKind = {
-  async year({parts: {db, clock}, caller, duty, may, t}) {
+  async year({deps: {db, clock}, caller, duty, may, t}) {
     const [year, held] = await Promise.all([ethicsYearOf(db, duty.id), activitiesOf(db, duty.id)])
     const at = ethicsYearAddress(duty.id)
     const over = clock.today() > fiscalYearEnd(duty.fiscalYear)

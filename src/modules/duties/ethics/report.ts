@@ -67,11 +67,11 @@ export const ethicsReport: LivePage = async (asked) => {
 export const reportPaper: PaperForm = {
   name: 'ethics-report',
   view: 'duties/sheet',
-  async draw(parts, db, id) {
+  async draw(deps, db, id) {
     const {unitId, fiscalYear} = await dutyById(db, id)
-    const blocks = await drawLive(parts, db, unitId, {page: 'ethics-report', fiscalYear})
+    const blocks = await drawLive(deps, db, unitId, {page: 'ethics-report', fiscalYear})
     const head = {unitId, fiscalYear, title: 'รายงานผลการดำเนินงานด้านจริยธรรม', back: dutyAddress(id)}
-    return blocks && {model: await sheetOf(parts, db, head, blocks), named: []}
+    return blocks && {model: await sheetOf(deps, db, head, blocks), named: []}
   },
   unkept: async () => [],
 }

@@ -1,5 +1,5 @@
 import {z} from 'zod'
-import {inWork, type Parts, type Work} from '#core'
+import {type Deps, inWork, type Work} from '#core'
 import {notFound} from '#lib'
 import {showIssued} from '#services/documents'
 import {type Day, fiscalYearOf, formatDay} from '#thai'
@@ -53,7 +53,7 @@ const activityIn = ({fiscalYear}: DutyTable, today: Day) =>
     words: optionalText(2000),
   })
 
-export function ethicsYearRoutes(router: Routes, parts: Parts): void {
+export function ethicsYearRoutes(router: Routes, deps: Deps): void {
   const route = (
     [path, name = path]: [path: string, name?: string],
     form: (opened: Opened, ctx: Ctx) => Promise<Form>,
@@ -62,16 +62,16 @@ export function ethicsYearRoutes(router: Routes, parts: Parts): void {
     formRoute(router, {
       path: `${ethicsYearAddress(':id')}/${path}`,
       async show(ctx, given) {
-        const opened = await openedYear(ctx, parts, 'keep', 'ethics')
+        const opened = await openedYear(ctx, deps, 'keep', 'ethics')
         const [{t, above, duty}, {fields, values, ...seen}] = [opened, await form(opened, ctx)]
         const said = {title: t(`ethics.way.${name}`), lead: t(`ethics.lead.${name}`), verb: t('dutyItem.save')}
         const place = {...said, ...seen, above, action: ctx.path, back: dutyAddress(duty.id)}
-        show(ctx, parts, 'form', formPage(place, fields, given, t, values), given.status)
+        show(ctx, deps, 'form', formPage(place, fields, given, t, values), given.status)
       },
       async submit(ctx) {
-        const {duty} = await openedYear(ctx, parts, 'keep', 'ethics')
+        const {duty} = await openedYear(ctx, deps, 'keep', 'ethics')
         const location = dutyAddress(duty.id)
-        await inWork(parts, callerOf(ctx), (work) => act(work, duty, ctx).then(() => location))
+        await inWork(deps, callerOf(ctx), (work) => act(work, duty, ctx).then(() => location))
         return {location, said: {key: 'dutyItem.said'}}
       },
     })
@@ -79,7 +79,7 @@ export function ethicsYearRoutes(router: Routes, parts: Parts): void {
   route(
     ['responsible'],
     async ({duty}) => {
-      const {responsible, namedBy, remarks, version = 0} = (await ethicsYearOf(parts.db, duty.id)) ?? {}
+      const {responsible, namedBy, remarks, version = 0} = (await ethicsYearOf(deps.db, duty.id)) ?? {}
       const fields = [
         field('responsible', 'text', {max: 240}),
         field('namedBy', 'text', {optional: true, max: 240}),
@@ -100,7 +100,7 @@ export function ethicsYearRoutes(router: Routes, parts: Parts): void {
   route(
     ['activities/:activity', 'correction'],
     async (opened, {params}) => {
-      const row = (await activitiesOf(parts.db, opened.duty.id)).find(({id}) => id === params.activity)
+      const row = (await activitiesOf(deps.db, opened.duty.id)).find(({id}) => id === params.activity)
       if (!row) throw notFound()
       const {kind, title, words, staff, citizens} = row
       return {
@@ -127,17 +127,17 @@ export function ethicsYearRoutes(router: Routes, parts: Parts): void {
     ['sending'],
     async () => ({
       fields: [field('sentOn', 'date'), field('letter', 'text', {max: 120})],
-      values: {sentOn: formatDay(parts.clock.today(), 'th', 'numeric')},
+      values: {sentOn: formatDay(deps.clock.today(), 'th', 'numeric')},
     }),
     (work, {id, fiscalYear}, {state}) => {
       const sentOn = thaiDate()
         .refine((day) => day >= dueIn(fiscalYear, '09-01'), 'ethics.tooEarly')
         .refine((day) => day <= work.today, 'ethics.dayAhead')
-      return sendReport(work, parts, id, readForm(z.object({sentOn, letter: requiredText(120)}), state.body))
+      return sendReport(work, deps, id, readForm(z.object({sentOn, letter: requiredText(120)}), state.body))
     },
   )
   router.get(`${ethicsYearAddress(':id')}/report`, async (ctx) => {
-    const {duty} = await openedYear(ctx as Ctx, parts, 'read', 'ethics')
-    await showIssued(ctx as Ctx, parts, reportPaper, duty.id)
+    const {duty} = await openedYear(ctx as Ctx, deps, 'read', 'ethics')
+    await showIssued(ctx as Ctx, deps, reportPaper, duty.id)
   })
 }

@@ -1,4 +1,4 @@
-import {type Parts, translator, type Work} from '#core'
+import {type Deps, translator, type Work} from '#core'
 import {conflict, invalidField} from '#lib'
 import {attachAll} from '#services/files'
 import type {Day} from '#thai'
@@ -17,13 +17,13 @@ export type NewEvidence =
   | {form: 'page'; page: string; fiscalYear: number}
 
 /** @returns its id; for a live page that the item has already, the id of that. @throws Refusal */
-export async function addEvidence(work: Work, parts: Parts, itemId: string, given: NewEvidence): Promise<string> {
+export async function addEvidence(work: Work, deps: Deps, itemId: string, given: NewEvidence): Promise<string> {
   const item = await heldItem(work, itemId, 'answer')
   const there = (await evidenceOf(work.db, 'itemId', itemId)).filter(({withdrawnOn}) => withdrawnOn === null)
   if (there.length >= mostEvidence) throw conflict('dutyItem.tooMuchEvidence')
   if (given.form === 'page') {
     const same = there.find(({page, fiscalYear}) => page === given.page && fiscalYear === given.fiscalYear)
-    return same?.id ?? addPage(work, parts, item, given)
+    return same?.id ?? addPage(work, deps, item, given)
   }
   const {uploads = [], onDay = work.today, ...row} = given
   const id = await evidence.add(work, {...row, onDay, itemId, dutyId: item.dutyId}, 'evidenced')
@@ -31,8 +31,8 @@ export async function addEvidence(work: Work, parts: Parts, itemId: string, give
   return id
 }
 
-async function addPage(work: Work, parts: Parts, item: ItemTable, given: NewEvidence & {form: 'page'}) {
-  if (!(await drawLive(parts, work.db, item.unitId, given)))
+async function addPage(work: Work, deps: Deps, item: ItemTable, given: NewEvidence & {form: 'page'}) {
+  if (!(await drawLive(deps, work.db, item.unitId, given)))
     throw invalidField('page', 'dutyItem.emptyPage', {year: given.fiscalYear})
   const title = translator('th')(`live.${given.page}`)
   return evidence.add(work, {...given, title, onDay: work.today, itemId: item.id, dutyId: item.dutyId}, 'evidenced')

@@ -1,5 +1,5 @@
 import {z} from 'zod'
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {notFound} from '#lib'
 import {acceptedFiles} from '#lib/file-kinds'
 import {showIssued} from '#services/documents'
@@ -21,14 +21,14 @@ const files = {name: 'files', kind: 'file', label: 'dutyItem.files', multiple: t
 export const webAddress = () =>
   requiredText(2000).refine((url) => /^https?:\/\/\S+$/i.test(url) && URL.canParse(url), 'dutyItem.noAddress')
 
-export function evidenceRoutes(router: Routes, parts: Parts): void {
-  const route = (form: Parameters<typeof itemForm>[1]) => formRoute(router, itemForm(parts, form))
-  const today = () => ({onDay: formatDay(parts.clock.today(), 'th', 'numeric')})
+export function evidenceRoutes(router: Routes, deps: Deps): void {
+  const route = (form: Parameters<typeof itemForm>[1]) => formRoute(router, itemForm(deps, form))
+  const today = () => ({onDay: formatDay(deps.clock.today(), 'th', 'numeric')})
   const named = z.object({
     title: requiredText(240),
-    onDay: thaiDate().refine((day) => day <= parts.clock.today(), 'dutyItem.dayAhead'),
+    onDay: thaiDate().refine((day) => day <= deps.clock.today(), 'dutyItem.dayAhead'),
   })
-  router.get(evidenceAddress(':id'), (ctx) => showLive(ctx as Ctx, parts))
+  router.get(evidenceAddress(':id'), (ctx) => showLive(ctx as Ctx, deps))
   route({
     name: 'file',
     by: 'answer',
@@ -36,7 +36,7 @@ export function evidenceRoutes(router: Routes, parts: Parts): void {
     act(work, {item}, {state}) {
       const uploads = uploadsOf(state.uploads)
       const none = uploads.length > 0 ? [] : [{field: 'files', message: {key: 'dutyItem.noFile'}}]
-      return addEvidence(work, parts, item.id, {form: 'file', ...readForm(named, state.body, none), uploads})
+      return addEvidence(work, deps, item.id, {form: 'file', ...readForm(named, state.body, none), uploads})
     },
   })
   route({
@@ -53,14 +53,14 @@ export function evidenceRoutes(router: Routes, parts: Parts): void {
     }),
     act(work, {item}, {state}) {
       const given = readForm(named.extend({url: webAddress()}), state.body)
-      return addEvidence(work, parts, item.id, {form: 'link', ...given, uploads: uploadsOf(state.uploads)})
+      return addEvidence(work, deps, item.id, {form: 'link', ...given, uploads: uploadsOf(state.uploads)})
     },
   })
   route({
     name: 'page',
     by: 'answer',
     async form({item, duty, t}) {
-      const options = [...livePagesOf(parts).keys()].map((value) => ({value, label: t(`live.${value}`)}))
+      const options = [...livePagesOf(deps).keys()].map((value) => ({value, label: t(`live.${value}`)}))
       return {
         fields: [
           {name: 'page', kind: 'select', label: 'dutyItem.form.page', help: 'dutyItem.pageHelp', options},
@@ -70,9 +70,9 @@ export function evidenceRoutes(router: Routes, parts: Parts): void {
       }
     },
     act(work, {item}, {state}) {
-      const page = choice([...livePagesOf(parts).keys()])
+      const page = choice([...livePagesOf(deps).keys()])
       const given = readForm(z.object({page, fiscalYear: wholeNumber(2550, fiscalYearOf(work.today) + 1)}), state.body)
-      return addEvidence(work, parts, item.id, {form: 'page', ...given})
+      return addEvidence(work, deps, item.id, {form: 'page', ...given})
     },
   })
   route({
@@ -80,7 +80,7 @@ export function evidenceRoutes(router: Routes, parts: Parts): void {
     below: '/:evidence',
     by: 'answer',
     async form({item}, {params}) {
-      const row = await evidenceById(parts.db, String(params.evidence))
+      const row = await evidenceById(deps.db, String(params.evidence))
       if (row?.itemId !== item.id) throw notFound()
       return {fields: [{...reasonField, help: 'dutyItem.withdrawalHelp', values: {title: row.title}}]}
     },
@@ -91,9 +91,9 @@ export function evidenceRoutes(router: Routes, parts: Parts): void {
   })
 }
 
-async function showLive(ctx: Ctx, parts: Parts): Promise<void> {
-  const row = await evidenceById(parts.db, String(ctx.params.id))
-  if (!row?.page || !(await items.one(parts.db, ctx.state.caller.ability, row.itemId))) throw notFound()
-  const {closedOn} = await dutyById(parts.db, row.dutyId)
-  await showIssued(ctx, parts, evidencePaper, row.id, {drafting: !closedOn})
+async function showLive(ctx: Ctx, deps: Deps): Promise<void> {
+  const row = await evidenceById(deps.db, String(ctx.params.id))
+  if (!row?.page || !(await items.one(deps.db, ctx.state.caller.ability, row.itemId))) throw notFound()
+  const {closedOn} = await dutyById(deps.db, row.dutyId)
+  await showIssued(ctx, deps, evidencePaper, row.id, {drafting: !closedOn})
 }

@@ -1,5 +1,5 @@
 // A live page as evidence: drawn anew while its year is open, and kept as a paper when that closes.
-import {type Parts, type Reader, translator} from '#core'
+import {type Deps, type Reader, translator} from '#core'
 import {officeNames} from '#services/approvals'
 import type {PaperForm} from '#services/documents'
 import {type Block, blocksModel, livePagesOf} from '#services/live-pages'
@@ -9,33 +9,33 @@ import {type EvidenceTable, itemAddress} from '../duty.ts'
 type Which = Pick<EvidenceTable, 'page' | 'fiscalYear'>
 
 /** Null where the page is gone, or has nothing to tell. */
-export async function drawLive(parts: Parts, db: Reader, provinceId: string, {page, fiscalYear}: Which) {
-  const live = livePagesOf(parts).get(page ?? '')
+export async function drawLive(deps: Deps, db: Reader, provinceId: string, {page, fiscalYear}: Which) {
+  const live = livePagesOf(deps).get(page ?? '')
   if (!live || fiscalYear === null) return null
-  return live({parts, db, provinceId, fiscalYear, on: parts.clock.today(), t: translator('th')})
+  return live({deps, db, provinceId, fiscalYear, on: deps.clock.today(), t: translator('th')})
 }
 
 /** For the view `duties/sheet`. */
 export async function sheetOf(
-  parts: Parts,
+  deps: Deps,
   db: Reader,
   {unitId, ...head}: {unitId: string; title: string; fiscalYear: number | null; back: string},
   blocks: readonly Block[],
 ) {
-  const {unit} = await officeNames(parts, db, unitId)
-  return {...head, crumbs: [], province: unit, on: parts.clock.today(), blocks: blocksModel(blocks)}
+  const {unit} = await officeNames(deps, db, unitId)
+  return {...head, crumbs: [], province: unit, on: deps.clock.today(), blocks: blocksModel(blocks)}
 }
 
 export const evidencePaper: PaperForm = {
   name: 'duty-evidence',
   view: 'duties/sheet',
-  async draw(parts, db, id) {
+  async draw(deps, db, id) {
     const row = await evidenceById(db, id)
     if (!row) return null
     const {unitId} = await dutyById(db, row.dutyId)
-    const blocks = await drawLive(parts, db, unitId, row)
+    const blocks = await drawLive(deps, db, unitId, row)
     const head = {unitId, title: row.title, fiscalYear: row.fiscalYear, back: itemAddress(row.itemId)}
-    return blocks && {model: await sheetOf(parts, db, head, blocks), named: []}
+    return blocks && {model: await sheetOf(deps, db, head, blocks), named: []}
   },
   unkept: async () => [],
 }

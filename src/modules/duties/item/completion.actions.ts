@@ -1,6 +1,6 @@
 // Keeps items in step with the records that finish them. The state is stored, so pages ask for nothing more.
 
-import {inWork, type Parts, type Recorded, type Work} from '#core'
+import {type Deps, inWork, type Recorded, type Work} from '#core'
 import type {JobRunner} from '#services/jobs'
 import {duties, items, itemsDoneBy} from '../duty.store.ts'
 import {dutySubject} from '../duty.ts'
@@ -22,15 +22,15 @@ async function follow(work: Work, completions: Map<string, Completion>): Promise
 
 /** A year that is opened, reopened or brought up to its list looks at all its records. */
 export const followEvents =
-  (parts: Parts) =>
+  (deps: Deps) =>
   (work: Work, events: readonly Recorded[]): Promise<void> => {
     const isHeard = ({hears}: Completion) =>
       events.some(({subject}) => subject === dutySubject || hears.includes(subject))
-    return follow(work, new Map(completionsOf(parts.slices).filter(([, completion]) => isHeard(completion))))
+    return follow(work, new Map(completionsOf(deps.slices).filter(([, completion]) => isHeard(completion))))
   }
 
 /** For the years that were open before items followed their records. */
-export const followRecords: JobRunner = async (parts, {caller}) => {
-  await inWork(parts, caller, (work) => follow(work, new Map(completionsOf(parts.slices))))
+export const followRecords: JobRunner = async (deps, {caller}) => {
+  await inWork(deps, caller, (work) => follow(work, new Map(completionsOf(deps.slices))))
   return {}
 }

@@ -1,5 +1,5 @@
 import {z} from 'zod'
-import {assertUnchanged, inWork, type Parts, type Reader} from '#core'
+import {assertUnchanged, type Deps, inWork, type Reader} from '#core'
 import {notFound} from '#lib'
 import {fiscalYearEnd, formatDay} from '#thai'
 import {type Ctx, callerOf, type FieldDefinition, formPage, formRoute, type Routes, show} from '#web'
@@ -18,8 +18,8 @@ const ownItem = handing.extend({
   demands: optionalText(4000).transform((text) => [...new Set(text?.split('\n'))].filter(Boolean)),
 })
 
-async function itemFields({parts, duty}: Pick<Opened, 'parts' | 'duty'>, own: boolean): Promise<FieldDefinition[]> {
-  const options = ownerOptions(await possibleOwners(parts.db, duty.unitId, parts.clock.today()))
+async function itemFields({deps, duty}: Pick<Opened, 'deps' | 'duty'>, own: boolean): Promise<FieldDefinition[]> {
+  const options = ownerOptions(await possibleOwners(deps.db, duty.unitId, deps.clock.today()))
   const asked: FieldDefinition[] = [
     {name: 'title', kind: 'text', label: 'dutyItem.field.title', max: 240},
     {
@@ -40,7 +40,7 @@ async function itemFields({parts, duty}: Pick<Opened, 'parts' | 'duty'>, own: bo
 
 const demandsOf = ({demands}: ItemTable): string[] => JSON.parse(demands)
 
-async function answerForm(opened: Opened, db: Reader = opened.parts.db) {
+async function answerForm(opened: Opened, db: Reader = opened.deps.db) {
   if (await hasOwnAnswer(db, opened)) throw notFound()
   const {item} = opened
   const [demands, met] = [demandsOf(item), JSON.parse(item.met) as string[]]
@@ -63,21 +63,21 @@ async function answerForm(opened: Opened, db: Reader = opened.parts.db) {
   return {fields, input, values: {met: ticks, answer: item.answer, done: item.state === 'done' ? 'yes' : null}}
 }
 
-export function itemFormRoutes(router: Routes, parts: Parts): void {
-  const route = (form: Parameters<typeof itemForm>[1]) => formRoute(router, itemForm(parts, form))
+export function itemFormRoutes(router: Routes, deps: Deps): void {
+  const route = (form: Parameters<typeof itemForm>[1]) => formRoute(router, itemForm(deps, form))
   formRoute(router, {
     path: `${dutyAddress(':id')}/item`,
     async show(ctx, given) {
-      const opened = await openedYear(ctx, parts, 'keep')
+      const opened = await openedYear(ctx, deps, 'keep')
       const {duty, t, above} = opened
       const [title, back] = [t('duty.way.item'), dutyAddress(duty.id)]
       const place = {title, above, lead: t('duty.lead.item'), verb: t('dutyItem.save'), action: ctx.path, back}
       const values = {dueOn: formatDay(fiscalYearEnd(duty.fiscalYear), 'th', 'numeric')}
-      show(ctx, parts, 'form', formPage(place, await itemFields(opened, true), given, t, values), given.status)
+      show(ctx, deps, 'form', formPage(place, await itemFields(opened, true), given, t, values), given.status)
     },
     async submit(ctx) {
-      const [{duty}, given] = [await openedYear(ctx, parts, 'keep'), readForm(ownItem, ctx.state.body)]
-      const location = await inWork(parts, callerOf(ctx), async (work) =>
+      const [{duty}, given] = [await openedYear(ctx, deps, 'keep'), readForm(ownItem, ctx.state.body)]
+      const location = await inWork(deps, callerOf(ctx), async (work) =>
         itemAddress(await addItem(work, duty.id, given)),
       )
       return {location, said: {key: 'dutyItem.said'}, created: true}

@@ -1,6 +1,6 @@
 // A form at the address of an item.
 
-import {inWork, type Parts, type Reader, type Work} from '#core'
+import {type Deps, inWork, type Reader, type Work} from '#core'
 import {type Ctx, callerOf, type FieldDefinition, type FormRoute, type FormValues, formPage, show} from '#web'
 import {itemAddress} from '../duty.ts'
 import {doubted} from '../list/doubt.ts'
@@ -18,10 +18,10 @@ type ItemForm = {
   act(work: Work, opened: Opened, ctx: Ctx): Promise<unknown>
 }
 
-export const itemForm = (parts: Parts, {name, below = '', by, form, act}: ItemForm): FormRoute => ({
+export const itemForm = (deps: Deps, {name, below = '', by, form, act}: ItemForm): FormRoute => ({
   path: `${itemAddress(':id')}/${name}${below}`,
   async show(ctx, given) {
-    const opened = await openedItem(ctx, parts, by)
+    const opened = await openedItem(ctx, deps, by)
     const [{item, duty, t, above}, {fields, values}] = [opened, await form(opened, ctx)]
     const place = {
       title: t(`dutyItem.way.${name}`),
@@ -33,11 +33,11 @@ export const itemForm = (parts: Parts, {name, below = '', by, form, act}: ItemFo
       version: item.version,
     }
     const page = formPage(place, fields, given, t, values)
-    show(ctx, parts, 'form', fields.some(({name}) => name === 'met') ? doubted(page, duty, t) : page, given.status)
+    show(ctx, deps, 'form', fields.some(({name}) => name === 'met') ? doubted(page, duty, t) : page, given.status)
   },
   async submit(ctx) {
-    const opened = await openedItem(ctx, parts, by)
-    const location = await inWork(parts, callerOf(ctx), async (work) => {
+    const opened = await openedItem(ctx, deps, by)
+    const location = await inWork(deps, callerOf(ctx), async (work) => {
       await act(work, opened, ctx)
       return itemAddress(opened.item.id)
     })

@@ -1,4 +1,4 @@
-import {can, type Parts} from '#core'
+import {can, type Deps} from '#core'
 import {filesForMany} from '#services/files'
 import {timelineFor} from '#services/history'
 import {livePagesOf} from '#services/live-pages'
@@ -16,14 +16,14 @@ import {itemRows} from './standing.ts'
 
 type Opened = Awaited<ReturnType<typeof openedItem>>
 
-export function itemRoutes(router: Routes, parts: Parts): void {
-  router.get(itemAddress(':id'), (ctx) => showItem(ctx as Ctx, parts))
+export function itemRoutes(router: Routes, deps: Deps): void {
+  router.get(itemAddress(':id'), (ctx) => showItem(ctx as Ctx, deps))
 }
 
-function waysOf({item, may, t, parts}: Opened, shown: readonly EvidenceTable[], own: boolean) {
+function waysOf({item, may, t, deps}: Opened, shown: readonly EvidenceTable[], own: boolean) {
   const {id, state} = item
   const [answers, keeps] = [may.answer && state !== 'dropped', may.keep && state !== 'dropped']
-  const offered = livePagesOf(parts).has(item.page ?? '') && !shown.some(({page}) => page === item.page)
+  const offered = livePagesOf(deps).has(item.page ?? '') && !shown.some(({page}) => page === item.page)
   const first = state === 'open' && shown.length === 0 && !own
   const way = (shows: boolean, name: string, next = false) =>
     shows ? [{name, label: t(`dutyItem.way.${name}`), href: `${itemAddress(id)}/${name}`, next}] : []
@@ -38,10 +38,10 @@ function waysOf({item, may, t, parts}: Opened, shown: readonly EvidenceTable[], 
   ]
 }
 
-async function evidenceShown({parts, caller, duty, may, t, item}: Opened, rows: readonly EvidenceTable[]) {
+async function evidenceShown({deps, caller, duty, may, t, item}: Opened, rows: readonly EvidenceTable[]) {
   const answers = can(caller.ability, 'answer', itemSubject, item)
   const ids = rows.flatMap(({id, withdrawnOn}) => (answers || !withdrawnOn ? id : []))
-  const [files, pages] = [await filesForMany(parts, evidenceSubject, ids, t), livePagesOf(parts)]
+  const [files, pages] = [await filesForMany(deps, evidenceSubject, ids, t), livePagesOf(deps)]
   return rows.map(({id, form, title, url, page, fiscalYear, onDay, withdrawnOn, reason, recordedByName}) => {
     const kept = duty.closedOn !== null && item.state !== 'dropped'
     const gone = form === 'page' && !kept && !pages.has(page ?? '')
@@ -63,29 +63,29 @@ async function evidenceShown({parts, caller, duty, may, t, item}: Opened, rows: 
 }
 
 /** Which record has finished the item, or will. A name that no slice knows finishes nothing. */
-function recordNotice({item: {doneBy, recordOn, state}, parts, t}: Opened) {
-  if (!completionsOf(parts.slices).some(([name]) => name === doneBy)) return null
+function recordNotice({item: {doneBy, recordOn, state}, deps, t}: Opened) {
+  if (!completionsOf(deps.slices).some(([name]) => name === doneBy)) return null
   if (!recordOn && state !== 'open') return null
   const text = t(recordOn ? 'dutyItem.byRecord' : 'dutyItem.awaitsRecord', {record: t(`dutyItem.record.${doneBy}`)})
   return {tone: recordOn ? 'good' : 'info', title: null, text, items: []}
 }
 
-async function showItem(ctx: Ctx, parts: Parts): Promise<void> {
-  const opened = await openedItem(ctx, parts)
+async function showItem(ctx: Ctx, deps: Deps): Promise<void> {
+  const opened = await openedItem(ctx, deps)
   const {item, duty, caller, lang, t, above} = opened
   const {id, code, state, answer, reason} = item
   const [standing, rows, section, history] = await Promise.all([
-    standingOfItem(parts.db, id),
-    evidenceOf(parts.db, 'itemId', id),
+    standingOfItem(deps.db, id),
+    evidenceOf(deps.db, 'itemId', id),
     works[item.kind]?.item?.(opened, item),
-    timelineFor(parts, caller, itemSubject, id, lang, 5),
+    timelineFor(deps, caller, itemSubject, id, lang, 5),
   ])
-  const [row] = itemRows([standing], parts.clock.today(), t)
+  const [row] = itemRows([standing], deps.clock.today(), t)
   const fact = (name: string, value: string | null, note: string | null = null) =>
     value ? [{label: t(`dutyItem.field.${name}`), value, href: null, note}] : []
   const met: string[] = JSON.parse(item.met)
   const shown = rows.filter(({withdrawnOn}) => !withdrawnOn)
-  show(ctx, parts, 'duties/item', {
+  show(ctx, deps, 'duties/item', {
     ...{id, code, state, answer, reason},
     version: item.version,
     title: `${code} ${item.title}`,
@@ -96,7 +96,7 @@ async function showItem(ctx: Ctx, parts: Parts): Promise<void> {
     doubt: doubtOf(duty, t),
     record: recordNotice(opened),
     evidence: await evidenceShown(opened, rows),
-    ...sectionsOf(section, waysOf(opened, shown, await hasOwnAnswer(parts.db, opened))),
+    ...sectionsOf(section, waysOf(opened, shown, await hasOwnAnswer(deps.db, opened))),
     facts: [
       ...fact('owner', standing.owner ?? t('dutyItem.nobody'), standing.owner && (row?.lacks ?? null)),
       ...fact('dueOn', formatDay(item.dueOn, lang, 'long')),

@@ -4,7 +4,7 @@ import {existsSync, readdirSync, readFileSync, statSync} from 'node:fs'
 import {join} from 'node:path'
 import {fileURLToPath} from 'node:url'
 import {z} from 'zod'
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {certainties} from '#core/rules'
 import {keptFor, Refusal} from '#lib'
 import {buddhistOffset, type Day, isDay} from '#thai'
@@ -48,7 +48,7 @@ export function dueIn(fiscalYear: number, due: string): Day {
 const shipped = fileURLToPath(new URL('../../../../rules/duties', import.meta.url))
 
 /** The latest file that is not after the year; the office's own before a shipped one of the same year. */
-function fileFor({config}: Pick<Parts, 'config'>, kind: DutyKind, fiscalYear: number) {
+function fileFor({config}: Pick<Deps, 'config'>, kind: DutyKind, fiscalYear: number) {
   return [join(config.dataDir, 'duties', kind), join(shipped, kind)]
     .flatMap((folder) => (existsSync(folder) ? readdirSync(folder).map((name) => ({folder, name})) : []))
     .filter(({name}) => /^\d{4}\.json$/.test(name))
@@ -67,15 +67,15 @@ function jsonIn(path: string): unknown {
 
 type ListFile = NonNullable<ReturnType<typeof fileFor>>
 
-const kept = keptFor<Parts['config'], List>(50)
+const kept = keptFor<Deps['config'], List>(50)
 
 /** The list for a year, in the columns that keep it. @throws Refusal conflict: there is none, or its file is wrong */
-export function listFor(parts: Pick<Parts, 'config'>, kind: DutyKind, fiscalYear: number) {
-  const file = fileFor(parts, kind, fiscalYear)
+export function listFor(deps: Pick<Deps, 'config'>, kind: DutyKind, fiscalYear: number) {
+  const file = fileFor(deps, kind, fiscalYear)
   if (!file) throw new Refusal('conflict', {key: 'duty.noList', values: {year: fiscalYear}})
   const path = join(file.folder, file.name)
   const {ctimeNs, size} = statSync(path, {bigint: true, throwIfNoEntry: false}) ?? {}
-  return kept(parts.config, `${path} ${ctimeNs} ${size} ${fiscalYear}`, () => readList(file, kind, fiscalYear))
+  return kept(deps.config, `${path} ${ctimeNs} ${size} ${fiscalYear}`, () => readList(file, kind, fiscalYear))
 }
 
 function readList(file: ListFile, kind: DutyKind, fiscalYear: number) {

@@ -1,5 +1,5 @@
 import {hash} from 'node:crypto'
-import {type Parts, type Reader, translator, type Work} from '#core'
+import {type Deps, type Reader, translator, type Work} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
 import {filesOfRecords} from '#services/files'
 import type {Upload} from '#web'
@@ -12,11 +12,11 @@ import {disclosures, latestOf, scores, scoresOf} from './disclosure.store.ts'
 import {type Part, pagesOf, type ScoreTable} from './disclosure.ts'
 
 /** What would be published of an item today; nothing while its own page has nothing to tell. */
-export async function produce(parts: Parts, db: Reader, item: ItemTable, year: number): Promise<Part[]> {
+export async function produce(deps: Deps, db: Reader, item: ItemTable, year: number): Promise<Part[]> {
   const made: Part[] = []
   for (const {page, yearsBack} of pagesOf(item)) {
     const fiscalYear = year - yearsBack
-    const blocks = await drawLive(parts, db, item.unitId, {page, fiscalYear})
+    const blocks = await drawLive(deps, db, item.unitId, {page, fiscalYear})
     if (blocks) made.push({name: page, title: translator('th')(`live.${page}`), fiscalYear, blocks})
     else if (made.length === 0) break
   }
@@ -54,26 +54,26 @@ async function putOut(work: Work, item: ItemTable, {url, pages, content}: Editio
 }
 
 /** Keeps a copy of the item's live pages for the public, and makes them its evidence. @throws Refusal */
-export async function publishPages(work: Work, parts: Parts, id: string, {version, met, seen}: Checked & Seen) {
+export async function publishPages(work: Work, deps: Deps, id: string, {version, met, seen}: Checked & Seen) {
   const item = await heldOwn(work, id, version)
-  const content = await produce(parts, work.db, item, (await dutyById(work.db, item.dutyId)).fiscalYear)
+  const content = await produce(deps, work.db, item, (await dutyById(work.db, item.dutyId)).fiscalYear)
   if (content.length === 0) throw conflict('openness.problem.empty')
   if (seen && !seen.split(' ').includes(markOf(content))) throw conflict('openness.problem.unseen')
-  for (const {name: page, fiscalYear} of content) await addEvidence(work, parts, id, {form: 'page', page, fiscalYear})
+  for (const {name: page, fiscalYear} of content) await addEvidence(work, deps, id, {form: 'page', page, fiscalYear})
   await putOut(work, item, {url: null, pages: content.map(({name}) => name), content}, met)
 }
 
 /** Several that are not public yet, all or none. `checked`: each was found to meet all its demands. */
 export async function publishAll(
   work: Work,
-  parts: Parts,
+  deps: Deps,
   ids: readonly string[],
   {checked, ...seen}: Seen & {checked: boolean},
 ) {
   for (const id of ids) {
     const item = await heldOwn(work, id, null)
     if ((await latestOf(work.db, id))?.state === 'standing') throw conflict('openness.problem.isPublic')
-    await publishPages(work, parts, id, {version: null, ...seen, met: JSON.parse(checked ? item.demands : item.met)})
+    await publishPages(work, deps, id, {version: null, ...seen, met: JSON.parse(checked ? item.demands : item.met)})
   }
 }
 
@@ -87,9 +87,9 @@ export async function isPictured(db: Reader, itemId: string, url: string): Promi
 type Linked = Checked & {url: string; uploads: readonly Upload[]}
 
 /** The link is never fetched. Its picture is evidence, and stays inside the office. @throws Refusal */
-export async function publishLink(work: Work, parts: Parts, id: string, {version, met, url, uploads}: Linked) {
+export async function publishLink(work: Work, deps: Deps, id: string, {version, met, url, uploads}: Linked) {
   const item = await heldOwn(work, id, version)
-  if (uploads.length > 0) await addEvidence(work, parts, id, {form: 'link', title: item.title, url, uploads})
+  if (uploads.length > 0) await addEvidence(work, deps, id, {form: 'link', title: item.title, url, uploads})
   else if (!(await isPictured(work.db, id, url))) throw invalidField('files', 'openness.problem.noPicture')
   await putOut(work, item, {url, pages: pagesOf(item).map(({page}) => page), content: []}, met)
 }

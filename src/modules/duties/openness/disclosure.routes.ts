@@ -1,6 +1,6 @@
 // Publishing one item, taking it back, and its score.
 import {z} from 'zod'
-import {inWork, type Parts, type Work} from '#core'
+import {type Deps, inWork, type Work} from '#core'
 import {notFound} from '#lib'
 import {acceptedFiles} from '#lib/file-kinds'
 import {uploadsOf} from '#services/files'
@@ -37,11 +37,11 @@ type Form = {
   act(work: Work, opened: Opened, ctx: Ctx, version: number): Promise<void>
 }
 
-function route(router: Routes, parts: Parts, {name, below = '', form, act}: Form): void {
+function route(router: Routes, deps: Deps, {name, below = '', form, act}: Form): void {
   formRoute(router, {
     path: disclosureAddress(':id', name + below),
     async show(ctx, given) {
-      const opened = await openedItem(ctx, parts, 'keep', 'openness')
+      const opened = await openedItem(ctx, deps, 'keep', 'openness')
       const {item, duty, above, t} = opened
       const {fields, values, version = item.version, preview} = await form(opened)
       const place = {
@@ -55,12 +55,12 @@ function route(router: Routes, parts: Parts, {name, below = '', form, act}: Form
       }
       const page = formPage(place, fields, given, t, values)
       if (preview)
-        show(ctx, parts, 'duties/openness/publish', {...page, ...preview, doubt: doubtOf(duty, t)}, given.status)
-      else show(ctx, parts, 'form', name === 'link' ? doubted(page, duty, t) : page, given.status)
+        show(ctx, deps, 'duties/openness/publish', {...page, ...preview, doubt: doubtOf(duty, t)}, given.status)
+      else show(ctx, deps, 'form', name === 'link' ? doubted(page, duty, t) : page, given.status)
     },
     async submit(ctx) {
-      const opened = await openedItem(ctx, parts, 'keep', 'openness')
-      const location = await inWork(parts, callerOf(ctx), async (work) => {
+      const opened = await openedItem(ctx, deps, 'keep', 'openness')
+      const location = await inWork(deps, callerOf(ctx), async (work) => {
         await act(work, opened, ctx, z.coerce.number().int().catch(0).parse(ctx.state.body.version))
         return itemAddress(opened.item.id)
       })
@@ -88,15 +88,15 @@ function checkOf(item: ItemTable) {
 
 const publishing: Form = {
   name: 'pages',
-  async form({parts, item, duty, t}) {
-    const made = await produce(parts, parts.db, item, duty.fiscalYear)
+  async form({deps, item, duty, t}) {
+    const made = await produce(deps, deps.db, item, duty.fiscalYear)
     const asked = pagesOf(item)
     if (asked.length === 0) throw notFound()
     const lacking = (made.length > 0 ? asked : asked.slice(0, 1))
       .filter(({page}) => !made.some(({name}) => name === page))
       .map(({page, yearsBack}) => ({
         text: t('openness.pageOfYear', {
-          title: livePagesOf(parts).has(page) ? t(`live.${page}`) : page,
+          title: livePagesOf(deps).has(page) ? t(`live.${page}`) : page,
           year: duty.fiscalYear - yearsBack,
         }),
         href: /^(anti-corruption|integrity-measures)/.test(page) ? measuresOfYear(duty.fiscalYear - yearsBack) : null,
@@ -105,8 +105,8 @@ const publishing: Form = {
     const lacks = lacking.length > 0 ? {tone: 'attention', title: null, text, items: lacking} : null
     return {...checkOf(item), preview: {parts: partsModel(made), lacks, hidden: [seenField([made])]}}
   },
-  act: (work, {parts, item}, {state}, version) =>
-    publishPages(work, parts, item.id, {
+  act: (work, {deps, item}, {state}, version) =>
+    publishPages(work, deps, item.id, {
       version,
       ...readForm(checkOf(item).input.extend({seen: optionalText(20)}), state.body),
     }),
@@ -114,10 +114,10 @@ const publishing: Form = {
 
 const linking: Form = {
   name: 'link',
-  async form({parts, item}) {
+  async form({deps, item}) {
     const {fields, values} = checkOf(item)
-    const known = (await evidenceOf(parts.db, 'itemId', item.id)).findLast((row) => row.url && !row.withdrawnOn)
-    const optional = Boolean(known?.url && (await isPictured(parts.db, item.id, known.url)))
+    const known = (await evidenceOf(deps.db, 'itemId', item.id)).findLast((row) => row.url && !row.withdrawnOn)
+    const optional = Boolean(known?.url && (await isPictured(deps.db, item.id, known.url)))
     const help = optional ? 'openness.help.pictured' : 'openness.help.picture'
     return {
       fields: [
@@ -136,12 +136,12 @@ const linking: Form = {
       values: {...values, url: known?.url},
     }
   },
-  async act(work, {parts, item}, {state}, version) {
+  async act(work, {deps, item}, {state}, version) {
     const uploads = uploadsOf(state.uploads)
     const pictured = uploads.length > 0 || (await isPictured(work.db, item.id, String(state.body.url).trim()))
     const none = pictured ? [] : [{field: 'files', message: {key: 'openness.problem.noPicture'}}]
     const given = readForm(checkOf(item).input.extend({url: webAddress()}), state.body, none)
-    await publishLink(work, parts, item.id, {...given, version, uploads})
+    await publishLink(work, deps, item.id, {...given, version, uploads})
   },
 }
 
@@ -164,8 +164,8 @@ const scoreInput = z.object({
 
 const scoring: Form = {
   name: 'score',
-  async form({parts, item}) {
-    const [row] = await scoresOf(parts.db, 'itemId', item.id)
+  async form({deps, item}) {
+    const [row] = await scoresOf(deps.db, 'itemId', item.id)
     const words = {kind: 'textarea', max: 4000, optional: true} as const
     return {
       fields: [
@@ -186,15 +186,15 @@ const scoring: Form = {
   act: (work, {item}, {state}, version) => recordScore(work, item.id, version, readForm(scoreInput, state.body)),
 }
 
-export function disclosureRoutes(router: Routes, parts: Parts): void {
-  for (const form of [publishing, linking, withdrawing, scoring]) route(router, parts, form)
+export function disclosureRoutes(router: Routes, deps: Deps): void {
+  for (const form of [publishing, linking, withdrawing, scoring]) route(router, deps, form)
   router.get(disclosureAddress(':id', 'editions/:edition'), async (context) => {
     const ctx = context as Ctx
-    const {item, above, t} = await openedItem(ctx, parts, 'read', 'openness')
-    const row = await editionOf(parts.db, item.id, String(ctx.params.edition))
+    const {item, above, t} = await openedItem(ctx, deps, 'read', 'openness')
+    const row = await editionOf(deps.db, item.id, String(ctx.params.edition))
     if (!row) throw notFound()
     const edition = t('openness.edition', {edition: row.edition, day: row.publishedOn})
-    show(ctx, parts, 'duties/openness/edition', {
+    show(ctx, deps, 'duties/openness/edition', {
       title: `${item.code} ${row.title ?? item.title}`,
       crumbs: [...above, {label: edition, href: null}],
       lead: `${edition} · ${t(`openness.state.${row.state}`)}`,

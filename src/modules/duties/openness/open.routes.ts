@@ -1,6 +1,6 @@
 // The office's public page. It reads kept copies, and of the records only the day on which they begin.
 
-import {type Parts, translator} from '#core'
+import {type Deps, translator} from '#core'
 import {notFound} from '#lib'
 import {provinceUnit} from '#modules/compliance'
 import {asFarAsRecorded, type Block, livePagesOf} from '#services/live-pages'
@@ -10,32 +10,32 @@ import {editionOf, publicItems, publicYears} from './disclosure.store.ts'
 import {openAddress, openWord, type Part} from './disclosure.ts'
 import {partsModel} from './parts.page.ts'
 
-export const openRoutes: DefinePages = (router, parts) => {
-  router.get(openAddress(), (ctx) => showYear(ctx as Ctx, parts))
-  router.get(`${openAddress()}/:year`, (ctx) => showYear(ctx as Ctx, parts))
-  router.get(`${openAddress()}/:year/:code`, (ctx) => showItem(ctx as Ctx, parts))
+export const openRoutes: DefinePages = (router, deps) => {
+  router.get(openAddress(), (ctx) => showYear(ctx as Ctx, deps))
+  router.get(`${openAddress()}/:year`, (ctx) => showYear(ctx as Ctx, deps))
+  router.get(`${openAddress()}/:year/:code`, (ctx) => showItem(ctx as Ctx, deps))
 }
 
-export const hasPublished = async ({db}: Parts): Promise<boolean> =>
+export const hasPublished = async ({db}: Deps): Promise<boolean> =>
   (await publicYears(db, (await provinceUnit(db)) ?? '')).length > 0
 
 /** The latest year where the address names none. @throws Refusal not-found */
-async function yearIn(ctx: Ctx, parts: Parts) {
-  const [{db, clock}, t, asked] = [parts, wordsFor(ctx), ctx.params.year]
+async function yearIn(ctx: Ctx, deps: Deps) {
+  const [{db, clock}, t, asked] = [deps, wordsFor(ctx), ctx.params.year]
   const provinceId = (await provinceUnit(db)) ?? ''
   const years = await publicYears(db, provinceId)
   const year = years.find((each) => asked === undefined || String(each) === asked) ?? null
   if (year === null && asked !== undefined) throw notFound()
   const doors = []
-  for (const {under, label, isOpen} of doorsOf(parts))
-    if (under !== openWord && (await isOpen(parts))) doors.push({label: t(label), href: `/${under}`})
+  for (const {under, label, isOpen} of doorsOf(deps))
+    if (under !== openWord && (await isOpen(deps))) doors.push({label: t(label), href: `/${under}`})
   const rows = year === null ? [] : await publicItems(db, provinceId, year)
   return {years, rows, page: {crumbs: [], year, doors, office: await readSetting(db, 'office.name', clock.today())}}
 }
 
-async function showYear(ctx: Ctx, parts: Parts): Promise<void> {
-  const {years, rows, page} = await yearIn(ctx, parts)
-  show(ctx, parts, 'duties/openness/open', {
+async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
+  const {years, rows, page} = await yearIn(ctx, deps)
+  show(ctx, deps, 'duties/openness/open', {
     ...page,
     title: wordsFor(ctx)('openness.public.title'),
     years: years.map((year) => ({label: String(year), href: openAddress(year), current: year === page.year})),
@@ -52,10 +52,10 @@ const doubted = ({table, ...block}: Block): Block =>
   table ? {...block, table: {...table, rows: table.rows.map((row) => row.map(unknownForNone))}} : block
 
 /** An edition may have been published with figures for a time that turns out not to be recorded. */
-async function withinRecords(parts: Parts, content: Part[]): Promise<Part[]> {
-  const today = {db: parts.db, on: parts.clock.today(), t: thai}
+async function withinRecords(deps: Deps, content: Part[]): Promise<Part[]> {
+  const today = {db: deps.db, on: deps.clock.today(), t: thai}
   for (const part of content) {
-    const counts = livePagesOf(parts).get(part.name)?.counts
+    const counts = livePagesOf(deps).get(part.name)?.counts
     if (!counts) continue
     const blocks = await asFarAsRecorded({...today, fiscalYear: part.fiscalYear}, counts, part.blocks)
     const wasWarned = blocks[0]?.text === part.blocks[0]?.text
@@ -64,18 +64,18 @@ async function withinRecords(parts: Parts, content: Part[]): Promise<Part[]> {
   return content
 }
 
-async function showItem(ctx: Ctx, parts: Parts): Promise<void> {
-  const {rows, page} = await yearIn(ctx, parts)
+async function showItem(ctx: Ctx, deps: Deps): Promise<void> {
+  const {rows, page} = await yearIn(ctx, deps)
   const item = rows.find(({code}) => code === ctx.params.code)
-  const row = item && (await editionOf(parts.db, item.itemId, item.id))
+  const row = item && (await editionOf(deps.db, item.itemId, item.id))
   if (!item || !row) throw notFound()
-  show(ctx, parts, 'duties/openness/open-item', {
+  show(ctx, deps, 'duties/openness/open-item', {
     ...page,
     title: `${item.code} ${item.title}`,
     back: openAddress(page.year ?? 0),
     edition: row.edition,
     publishedOn: row.publishedOn,
     url: row.url,
-    parts: partsModel(await withinRecords(parts, JSON.parse(row.content))),
+    parts: partsModel(await withinRecords(deps, JSON.parse(row.content))),
   })
 }

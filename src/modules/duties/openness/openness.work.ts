@@ -28,9 +28,9 @@ const waysIn =
 
 export const opennessWork: WorkOfKind = {
   async year(reading) {
-    const {parts, duty, may, lang, t} = reading
-    const [{id, unitId, fiscalYear: year}, today, way] = [duty, parts.clock.today(), waysIn(reading)]
-    const [all, result] = await Promise.all([standingOf(parts.db, id), resultOf(parts.db, unitId, year)])
+    const {deps, duty, may, lang, t} = reading
+    const [{id, unitId, fiscalYear: year}, today, way] = [duty, deps.clock.today(), waysIn(reading)]
+    const [all, result] = await Promise.all([standingOf(deps.db, id), resultOf(deps.db, unitId, year)])
     const owed = all.filter(({item}) => isOwed(item))
     const waiting = owed.filter(({latest}) => latest?.state !== 'standing')
     const given = all.flatMap(({score}) => (score ? [score.finalScore ?? score.score] : []))
@@ -63,11 +63,11 @@ export const opennessWork: WorkOfKind = {
   },
 
   async item(reading, item) {
-    const {parts, caller, duty, may, t} = reading
+    const {deps, caller, duty, may, t} = reading
     const [editions, [score], evidence] = await Promise.all([
-      editionsOf(parts.db, 'itemId', item.id),
-      scoresOf(parts.db, 'itemId', item.id),
-      evidenceOf(parts.db, 'itemId', item.id),
+      editionsOf(deps.db, 'itemId', item.id),
+      scoresOf(deps.db, 'itemId', item.id),
+      evidenceOf(deps.db, 'itemId', item.id),
     ])
     const standing = editions.find(({state}) => state === 'standing')
     const [way, at] = [waysIn(reading), (end: string) => disclosureAddress(item.id, end)]
@@ -78,7 +78,7 @@ export const opennessWork: WorkOfKind = {
     const href = openAddress(duty.fiscalYear, item.code)
     const published = [
       ...(standing
-        ? fact(t('openness.address'), (parts.config.publicUrl ?? '') + href, {
+        ? fact(t('openness.address'), (deps.config.publicUrl ?? '') + href, {
             href,
             note: isBacked && isOwed(item) ? null : t('openness.stillPublic'),
           })

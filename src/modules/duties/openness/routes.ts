@@ -3,8 +3,8 @@ import {disclosureRoutes} from './disclosure.routes.ts'
 import {measureRoutes} from './measure/measure.routes.ts'
 import {opennessYearRoutes} from './year.routes.ts'
 
-export const opennessRoutes: DefinePages = (router, parts) => {
-  opennessYearRoutes(router, parts)
-  disclosureRoutes(router, parts)
-  measureRoutes(router, parts)
+export const opennessRoutes: DefinePages = (router, deps) => {
+  opennessYearRoutes(router, deps)
+  disclosureRoutes(router, deps)
+  measureRoutes(router, deps)
 }

@@ -1,6 +1,6 @@
 // All items of a year at once: their addresses and scores, and publishing those that are ready.
 import {z} from 'zod'
-import {inWork, type Parts} from '#core'
+import {type Deps, inWork} from '#core'
 import {formatDay} from '#thai'
 import {
   type Ctx,
@@ -23,23 +23,23 @@ import {standingOf} from './disclosure.store.ts'
 import {disclosureAddress, disclosuresAddress, isOwed, openAddress, publicationAddress} from './disclosure.ts'
 import {partsModel} from './parts.page.ts'
 
-export function opennessYearRoutes(router: Routes, parts: Parts): void {
-  router.get(disclosuresAddress(':id'), (ctx) => showAll(ctx as Ctx, parts))
+export function opennessYearRoutes(router: Routes, deps: Deps): void {
+  router.get(disclosuresAddress(':id'), (ctx) => showAll(ctx as Ctx, deps))
   formRoute(router, {
     path: publicationAddress(':id'),
-    show: (ctx, given) => showReady(ctx, parts, given),
+    show: (ctx, given) => showReady(ctx, deps, given),
     async submit(ctx) {
-      const {duty} = await openedYear(ctx, parts, 'keep', 'openness')
-      const some = choices((await itemsOf(parts.db, duty.id)).map(({code}) => code))
+      const {duty} = await openedYear(ctx, deps, 'keep', 'openness')
+      const some = choices((await itemsOf(deps.db, duty.id)).map(({code}) => code))
       const input = z.object({
         items: some.refine((codes) => codes.length > 0, 'openness.problem.none'),
         checked: flag(),
         seen: optionalText(20_000),
       })
       const {items: codes, ...given} = readForm(input, ctx.state.body)
-      const location = await inWork(parts, callerOf(ctx), async (work) => {
+      const location = await inWork(deps, callerOf(ctx), async (work) => {
         const ids = (await itemsOf(work.db, duty.id)).flatMap(({id, code}) => (codes.includes(code) ? [id] : []))
-        await publishAll(work, parts, ids, given)
+        await publishAll(work, deps, ids, given)
         return dutyAddress(duty.id)
       })
       return {location, said: {key: 'openness.said.all', values: {count: codes.length}}}
@@ -49,13 +49,13 @@ export function opennessYearRoutes(router: Routes, parts: Parts): void {
 
 const nameOf = ({code, title}: ItemTable) => `${code} ${title}`
 
-async function showReady(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const {duty, above, t} = await openedYear(ctx, parts, 'keep', 'openness')
-  const waiting = (await standingOf(parts.db, duty.id)).filter(
+async function showReady(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const {duty, above, t} = await openedYear(ctx, deps, 'keep', 'openness')
+  const waiting = (await standingOf(deps.db, duty.id)).filter(
     ({item, latest}) => item.page !== null && isOwed(item) && latest?.state !== 'standing',
   )
   const made = []
-  for (const each of waiting) made.push({...each, parts: await produce(parts, parts.db, each.item, duty.fiscalYear)})
+  for (const each of waiting) made.push({...each, parts: await produce(deps, deps.db, each.item, duty.fiscalYear)})
   const [ready, empty] = [made.filter(({parts}) => parts.length > 0), made.filter(({parts}) => parts.length === 0)]
   const options = ready.map(({item}) => ({
     value: item.code,
@@ -84,13 +84,13 @@ async function showReady(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
     ready: ready.map(({item, parts}) => ({code: item.code, title: item.title, parts: partsModel(parts)})),
     lacks: items.length > 0 ? {tone: 'info', title: null, text: t('openness.notReady'), items} : null,
   }
-  show(ctx, parts, 'duties/openness/publish-all', page, given.status)
+  show(ctx, deps, 'duties/openness/publish-all', page, given.status)
 }
 
-async function showAll(ctx: Ctx, parts: Parts): Promise<void> {
-  const {duty, above, lang, t} = await openedYear(ctx, parts, 'read', 'openness')
-  const site = parts.config.publicUrl ?? `${ctx.protocol}://${ctx.host}`
-  const rows = (await standingOf(parts.db, duty.id))
+async function showAll(ctx: Ctx, deps: Deps): Promise<void> {
+  const {duty, above, lang, t} = await openedYear(ctx, deps, 'read', 'openness')
+  const site = deps.config.publicUrl ?? `${ctx.protocol}://${ctx.host}`
+  const rows = (await standingOf(deps.db, duty.id))
     .filter(({item, latest}) => item.state !== 'dropped' || latest?.state === 'standing')
     .map(({item, latest, score}) => ({
       href: itemAddress(item.id),
@@ -125,5 +125,5 @@ async function showAll(ctx: Ctx, parts: Parts): Promise<void> {
     ],
     t,
   )
-  show(ctx, parts, 'list', page)
+  show(ctx, deps, 'list', page)
 }

@@ -1,6 +1,6 @@
 // What is done at one item: its answer, an action for its gap, and both as a new year takes them over.
 
-import {type Parts, translator, type Work} from '#core'
+import {type Deps, translator, type Work} from '#core'
 import {conflict, invalid, invalidField, notFound, type Problem} from '#lib'
 import {copyFiles, filesOfRecord} from '#services/files'
 import type {Day} from '#thai'
@@ -43,16 +43,16 @@ export function textProblems(given: Partial<Texts>, done: boolean): Problem[] {
   })
 }
 
-async function evidenceFor(work: Work, parts: Parts, asked: Asked, fiscalYear: number, {field, by}: Claim) {
+async function evidenceFor(work: Work, deps: Deps, asked: Asked, fiscalYear: number, {field, by}: Claim) {
   if (by === bare) return ''
   if (asked.evidence.some(({id}) => id === by)) return by
   const live = {form: 'page', page: asked.pages.find((page) => pageChoice(page) === by) ?? '', fiscalYear} as const
-  if (!(await drawLive(parts, work.db, asked.item.unitId, live))) throw invalidField(field, 'pmqa.problem.evidenceGone')
-  return addEvidence(work, parts, asked.item.id, live)
+  if (!(await drawLive(deps, work.db, asked.item.unitId, live))) throw invalidField(field, 'pmqa.problem.evidenceGone')
+  return addEvidence(work, deps, asked.item.id, live)
 }
 
 /** An offered live page that is chosen for a check point becomes the item's evidence. @throws Refusal */
-export async function writeAnswer(work: Work, parts: Parts, itemId: string, given: NewAnswer): Promise<void> {
+export async function writeAnswer(work: Work, deps: Deps, itemId: string, given: NewAnswer): Promise<void> {
   const {dutyId, unitId, state} = await heldItem(work, itemId, 'answer')
   const standing = await standingById(work.db, dutyId)
   const asked = askedIn(standing, itemId)
@@ -62,7 +62,7 @@ export async function writeAnswer(work: Work, parts: Parts, itemId: string, give
   if (problems.length > 0) throw invalid(problems)
   const claims: Claims = {}
   for (const claim of given.claims)
-    claims[claim.point] = await evidenceFor(work, parts, asked, standing.duty.fiscalYear, claim)
+    claims[claim.point] = await evidenceFor(work, deps, asked, standing.duty.fiscalYear, claim)
   const {approach, deployment, outcome} = given
   const said = {approach, deployment, outcome, ties: JSON.stringify(given.ties), claims: JSON.stringify(claims)}
   await answers.put(work, asked.answer, {itemId, dutyId, unitId, ...said}, 'pmqa-answered')
@@ -83,7 +83,7 @@ export async function planGap(work: Work, itemId: string, {opportunity, action, 
 }
 
 /** An action that is not done moves on with its own day and its evidence so far; one that is settled stays behind. */
-async function carryOn(work: Work, {keys}: Parts, from: ItemTable, to: ItemTable, year: number): Promise<void> {
+async function carryOn(work: Work, {keys}: Deps, from: ItemTable, to: ItemTable, year: number): Promise<void> {
   if (from.state !== 'open') return items.remove(work, to, 'pmqa-settled')
   await items.change(work, to, {dueOn: from.dueOn})
   for (const {id, form, title, url, page, fiscalYear, onDay, withdrawnOn} of await evidenceOf(
@@ -100,7 +100,7 @@ async function carryOn(work: Work, {keys}: Parts, from: ItemTable, to: ItemTable
 }
 
 /** Last year's profile and answers are drafts: no check point counts before it has this year's evidence. */
-export const copyYear: NonNullable<WorkOfKind['copy']> = async (work, years, pairs, parts) => {
+export const copyYear: NonNullable<WorkOfKind['copy']> = async (work, years, pairs, deps) => {
   const [last] = await standingsOf(work.db, [years.from])
   const ofYear = {dutyId: years.to.id, unitId: years.to.unitId}
   const profile = Object.fromEntries(profileParts.map((part) => [part, last?.assessment?.[part] ?? null]))
@@ -116,5 +116,5 @@ export const copyYear: NonNullable<WorkOfKind['copy']> = async (work, years, pai
     return [{...ofYear, itemId: to.id, approach, deployment, outcome, ties, claims}]
   })
   await answers.addAll(work, copies, 'pmqa-copied')
-  for (const {from, to} of pairs) if (gapOf(from)) await carryOn(work, parts, from, to, years.to.fiscalYear)
+  for (const {from, to} of pairs) if (gapOf(from)) await carryOn(work, deps, from, to, years.to.fiscalYear)
 }

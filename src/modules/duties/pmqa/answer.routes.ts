@@ -1,6 +1,6 @@
 import {hash} from 'node:crypto'
 import {z} from 'zod'
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {showDocument} from '#services/documents'
 import {cleanLines} from '#thai'
 import {
@@ -40,21 +40,21 @@ const answerInput = z.object({
 /** By its words, so that a form sent after the list has changed ticks no other check point. */
 const fieldOf = (point: string): string => `point-${hash('sha256', point).slice(0, 8)}`
 
-async function opened(ctx: Ctx, parts: Parts, action: 'read' | 'answer' | 'keep') {
-  const reading = await openedItem(ctx, parts, action)
-  const standing = await standingNow(parts.db, reading.duty)
+async function opened(ctx: Ctx, deps: Deps, action: 'read' | 'answer' | 'keep') {
+  const reading = await openedItem(ctx, deps, action)
+  const standing = await standingNow(deps.db, reading.duty)
   return {...reading, standing, asked: askedIn(standing, reading.item.id)}
 }
 type Opened = Awaited<ReturnType<typeof opened>>
 
 const change = changing(async (ctx) => ({id: String(ctx.params.id)}), itemAddress, 'pmqa.said.')
 
-export function answerRoutes(router: Routes, parts: Parts): void {
+export function answerRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: itemWay(':id', 'answer'),
-    show: async (ctx, given) => showAnswer(ctx, await opened(ctx, parts, 'answer'), given),
+    show: async (ctx, given) => showAnswer(ctx, await opened(ctx, deps, 'answer'), given),
     async submit(ctx) {
-      const [{asked}, {body}] = [await opened(ctx, parts, 'answer'), ctx.state]
+      const [{asked}, {body}] = [await opened(ctx, deps, 'answer'), ctx.state]
       const texts = Object.fromEntries(answerParts.map((part) => [part, cleanLines(String(body[part] ?? ''))]))
       const given = readForm(answerInput, body, textProblems(texts, flag().safeParse(body.done).data === true))
       const claims = asked.checks
@@ -62,15 +62,15 @@ export function answerRoutes(router: Routes, parts: Parts): void {
         .map(({point}) => ({point, field: fieldOf(point), by: String(body[fieldOf(point)] ?? '')}))
         .filter(({by}) => by !== '')
       const answer = {...given, ties: [...new Set(given.ties)], claims}
-      return change(ctx, parts, 'answer', (work, id) => writeAnswer(work, parts, id, answer))
+      return change(ctx, deps, 'answer', (work, id) => writeAnswer(work, deps, id, answer))
     },
   })
   formRoute(router, {
     path: itemWay(':id', 'gap'),
-    show: async (ctx, given) => showGap(ctx, await opened(ctx, parts, 'keep'), given),
+    show: async (ctx, given) => showGap(ctx, await opened(ctx, deps, 'keep'), given),
     async submit(ctx) {
-      await opened(ctx, parts, 'keep')
-      const dueOn = thaiDate().refine((day) => day >= parts.clock.today(), 'pmqa.problem.dayPast')
+      await opened(ctx, deps, 'keep')
+      const dueOn = thaiDate().refine((day) => day >= deps.clock.today(), 'pmqa.problem.dayPast')
       const input = z.object({
         opportunity: requiredText(800),
         action: requiredText(240),
@@ -78,12 +78,12 @@ export function answerRoutes(router: Routes, parts: Parts): void {
         dueOn,
       })
       const given = readForm(input, ctx.state.body)
-      return change(ctx, parts, 'gap', (work, id) => planGap(work, id, given))
+      return change(ctx, deps, 'gap', (work, id) => planGap(work, id, given))
     },
   })
   router.get(itemWay(':id', 'print'), async (ctx) => {
-    const {standing, asked, duty, t} = await opened(ctx as Ctx, parts, 'read')
-    await showDocument(ctx as Ctx, parts, 'duties/pmqa/print', itemDocument(standing, asked), doubtNotes(duty, t))
+    const {standing, asked, duty, t} = await opened(ctx as Ctx, deps, 'read')
+    await showDocument(ctx as Ctx, deps, 'duties/pmqa/print', itemDocument(standing, asked), doubtNotes(duty, t))
   })
 }
 
@@ -97,11 +97,11 @@ const placeOf = ({item, above, t}: Opened, name: string) => ({
 })
 
 /** The item's evidence, and the offered live pages that have something to tell. */
-async function evidenceOptions({parts, duty: {unitId, fiscalYear}, asked, t}: Opened) {
+async function evidenceOptions({deps, duty: {unitId, fiscalYear}, asked, t}: Opened) {
   const others = asked.pages.filter(
     (page) => !asked.evidence.some((row) => row.page === page && row.fiscalYear === fiscalYear),
   )
-  const drawn = await Promise.all(others.map((page) => drawLive(parts, parts.db, unitId, {page, fiscalYear})))
+  const drawn = await Promise.all(others.map((page) => drawLive(deps, deps.db, unitId, {page, fiscalYear})))
   return [
     ...asked.evidence.map(({id, title}) => ({value: id, label: t('pmqa.metBy', {evidence: title})})),
     ...others
@@ -112,7 +112,7 @@ async function evidenceOptions({parts, duty: {unitId, fiscalYear}, asked, t}: Op
 }
 
 async function showAnswer(ctx: Ctx, reading: Opened, given: Given): Promise<void> {
-  const [{parts, standing, asked, item, t}, options] = [reading, await evidenceOptions(reading)]
+  const [{deps, standing, asked, item, t}, options] = [reading, await evidenceOptions(reading)]
   const fields: FieldDefinition[] = [
     ...answerParts.map(
       (name): FieldDefinition => ({
@@ -154,12 +154,12 @@ async function showAnswer(ctx: Ctx, reading: Opened, given: Given): Promise<void
     done: item.state === 'done' ? 'yes' : '',
   }
   const place = {...placeOf(reading, 'answer'), version: asked.answer?.version ?? 0}
-  show(ctx, parts, 'form', doubted(formPage(place, fields, given, t, values), reading.duty, t), given.status)
+  show(ctx, deps, 'form', doubted(formPage(place, fields, given, t, values), reading.duty, t), given.status)
 }
 
 async function showGap(ctx: Ctx, reading: Opened, given: Given): Promise<void> {
-  const {parts, item, asked, t} = reading
-  const options = ownerOptions(await possibleOwners(parts.db, item.unitId, parts.clock.today()))
+  const {deps, item, asked, t} = reading
+  const options = ownerOptions(await possibleOwners(deps.db, item.unitId, deps.clock.today()))
   const fields: FieldDefinition[] = [
     {name: 'opportunity', kind: 'textarea', label: 'pmqa.opportunity', max: 800},
     {name: 'action', kind: 'text', label: 'pmqa.action', max: 240},
@@ -169,7 +169,7 @@ async function showGap(ctx: Ctx, reading: Opened, given: Given): Promise<void> {
   const values = {opportunity: gapsOf(asked).join(' · '), ownerId: item.ownerId}
   show(
     ctx,
-    parts,
+    deps,
     'form',
     doubted(formPage(placeOf(reading, 'gap'), fields, given, t, values), reading.duty, t),
     given.status,

@@ -1,6 +1,6 @@
 // The way of a year's self-assessment, from its profile to the assessor's score and the province's agreement.
 
-import {type Parts, translator, type Work} from '#core'
+import {type Deps, translator, type Work} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
 import {reportYearlyResult} from '#modules/performance'
 import {type Ended, propose, withdrawPaper} from '#services/approvals'
@@ -67,13 +67,13 @@ function assertBetween(work: Work, field: string, day: Day, earliest: Day | null
 }
 
 /** Fixes the scores as the working group reviewed them, and sends them to the governor. @returns the paper's id */
-export async function review(work: Work, parts: Parts, dutyId: string, version: number | null, note: string | null) {
+export async function review(work: Work, deps: Deps, dutyId: string, version: number | null, note: string | null) {
   const {row, marks, own, asked, wrong} = await begun(work, dutyId, 'review', version)
   if (wrong.length > 0) throw invalidField('', 'pmqa.wrongList', {places: wrong.join(', ')})
   for (const {item, complete} of asked) if (complete && item.state === 'open') await finishItem(work, item.id)
   const reviewed = {state: 'reviewed', reviewedOn: work.today, marks: JSON.stringify(marks)} as const
   await assessments.change(work, row, reviewed, 'pmqa-reviewed', {after: {overall: formatScore(own.overall)}})
-  return propose(work, parts, {matter: pmqaMatter, subjectId: dutyId, route: null, note})
+  return propose(work, deps, {matter: pmqaMatter, subjectId: dutyId, route: null, note})
 }
 
 const draftAgain = {state: 'drafting', reviewedOn: null, marks: null, approvedOn: null, submittedOn: null} as const

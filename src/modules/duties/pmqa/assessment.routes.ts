@@ -1,5 +1,5 @@
 import {z} from 'zod'
-import type {Parts, Work} from '#core'
+import type {Deps, Work} from '#core'
 import {invalidField} from '#lib'
 import {optionalDecimal} from '#modules/performance'
 import {showIssued} from '#services/documents'
@@ -37,9 +37,9 @@ import {staffOf, standingNow} from './pmqa.store.ts'
 import {hasReached, type Profile, profileParts, yearWay} from './pmqa.ts'
 import {formatScore, highestScore} from './score.ts'
 
-async function opened(ctx: Ctx, parts: Parts, action: 'read' | 'keep') {
-  const reading = await openedYear(ctx, parts, action, 'pmqa')
-  return {...reading, ...(await standingNow(parts.db, reading.duty))}
+async function opened(ctx: Ctx, deps: Deps, action: 'read' | 'keep') {
+  const reading = await openedYear(ctx, deps, action, 'pmqa')
+  return {...reading, ...(await standingNow(deps.db, reading.duty))}
 }
 type Opened = Awaited<ReturnType<typeof opened>>
 
@@ -56,8 +56,8 @@ const typedDay = (day: string) => formatDay(day, 'th', 'numeric')
 const longest = 4000
 
 const forms: Record<Step, (opened: Opened) => StepForm | Promise<StepForm>> = {
-  async profile({parts, duty, assessment}) {
-    const staff = await staffOf(parts.db, duty.unitId)
+  async profile({deps, duty, assessment}) {
+    const staff = await staffOf(deps.db, duty.unitId)
     const optional = (name: string) => name !== 'mission'
     const shape = profileParts.map((name) => [name, (optional(name) ? optionalText : requiredText)(longest)])
     return {
@@ -75,8 +75,8 @@ const forms: Record<Step, (opened: Opened) => StepForm | Promise<StepForm>> = {
     }
   },
 
-  async owners({parts, duty, marks, asked}) {
-    const options = ownerOptions(await possibleOwners(parts.db, duty.unitId, parts.clock.today()))
+  async owners({deps, duty, marks, asked}) {
+    const options = ownerOptions(await possibleOwners(deps.db, duty.unitId, deps.clock.today()))
     const all = marks.categories.map((title, at) => {
       const owners = new Set(asked.flatMap(({item, category}) => (category === at + 1 ? [item.ownerId] : [])))
       return {number: at + 1, title, name: `category-${at + 1}`, owner: owners.size === 1 ? [...owners][0] : null}
@@ -102,7 +102,7 @@ const forms: Record<Step, (opened: Opened) => StepForm | Promise<StepForm>> = {
     }
   },
 
-  review({parts, duty, own, asked, incomplete, t}) {
+  review({deps, duty, own, asked, incomplete, t}) {
     const codes = (those: Opened['asked']) => those.map(({item}) => item.code).join(', ')
     const doubt = doubtOf(duty, t)
     const lacks = {
@@ -118,7 +118,7 @@ const forms: Record<Step, (opened: Opened) => StepForm | Promise<StepForm>> = {
         ...(doubt ? [doubt.text] : []),
       ],
       act: (work, body, version) =>
-        review(work, parts, duty.id, version, readForm(z.object({note: optionalText(2000)}), body).note),
+        review(work, deps, duty.id, version, readForm(z.object({note: optionalText(2000)}), body).note),
     }
   },
 
@@ -128,14 +128,14 @@ const forms: Record<Step, (opened: Opened) => StepForm | Promise<StepForm>> = {
       amend(work, duty.id, version, readForm(z.object({reason: requiredText(2000)}), body).reason),
   }),
 
-  submission: ({parts, duty, assessment}) => ({
+  submission: ({deps, duty, assessment}) => ({
     fields: [{name: 'submittedOn', kind: 'date', label: 'duty.field.submittedOn'}],
-    values: {submittedOn: typedDay(assessment?.submittedOn ?? parts.clock.today())},
+    values: {submittedOn: typedDay(assessment?.submittedOn ?? deps.clock.today())},
     act: (work, body, version) =>
       recordSubmission(work, duty.id, version, readForm(z.object({submittedOn: thaiDate()}), body).submittedOn),
   }),
 
-  assessor({parts, duty, assessment, marks, own}) {
+  assessor({deps, duty, assessment, marks, own}) {
     const there = new Map(Object.entries<number>(JSON.parse(assessment?.assessorScores ?? '{}')))
     const all = marks.items.map(({code, title}, at) => ({code, title, name: `score-${at + 1}`, score: there.get(code)}))
     const score = optionalDecimal({places: 2, min: 0, max: highestScore(marks.levels)})
@@ -151,7 +151,7 @@ const forms: Record<Step, (opened: Opened) => StepForm | Promise<StepForm>> = {
         }),
       ],
       values: {
-        assessedOn: typedDay(assessment?.assessedOn ?? parts.clock.today()),
+        assessedOn: typedDay(assessment?.assessedOn ?? deps.clock.today()),
         assessorNote: assessment?.assessorNote,
         ...Object.fromEntries(all.map(({name, score}) => [name, score === undefined ? '' : formatScore(score)])),
       },
@@ -167,8 +167,8 @@ const forms: Record<Step, (opened: Opened) => StepForm | Promise<StepForm>> = {
   },
 
   async indicator(year) {
-    const {parts, duty, final, t} = year
-    const {all, chosen, notYet} = await indicatorsFor(parts, year, t)
+    const {deps, duty, final, t} = year
+    const {all, chosen, notYet} = await indicatorsFor(deps, year, t)
     const options = all.map(({id, name, aims}) => ({
       value: id,
       label: name,
@@ -192,34 +192,28 @@ const forms: Record<Step, (opened: Opened) => StepForm | Promise<StepForm>> = {
 
 const change = changing(async (ctx) => ({id: String(ctx.params.id)}), dutyAddress, 'pmqa.said.')
 
-const stepRoute = (parts: Parts, step: Step): FormRoute => ({
+const stepRoute = (deps: Deps, step: Step): FormRoute => ({
   path: yearWay(':id', step),
   async show(ctx, given) {
-    const year = await opened(ctx, parts, 'keep')
+    const year = await opened(ctx, deps, 'keep')
     const [{duty, above, assessment, t}, {fields, values, lead, told = []}] = [year, await forms[step](year)]
     const title = t(`pmqa.way.${step}`)
     const place = {title, above, verb: title, action: yearWay(duty.id, step), back: dutyAddress(duty.id)}
     const version = assessment?.version ?? 0
     const page = formPage({...place, lead: t(`pmqa.lead.${step}`, lead), version}, fields, given, t, values)
-    show(
-      ctx,
-      parts,
-      'form',
-      {...page, refused: page.refused ?? notice([...told, ...warningsOf(year, t)])},
-      given.status,
-    )
+    show(ctx, deps, 'form', {...page, refused: page.refused ?? notice([...told, ...warningsOf(year, t)])}, given.status)
   },
   async submit(ctx) {
-    const [{act}, {body}] = [await forms[step](await opened(ctx, parts, 'keep')), ctx.state]
-    return change(ctx, parts, step, (work) => act(work, body, Number(body.version ?? 0)))
+    const [{act}, {body}] = [await forms[step](await opened(ctx, deps, 'keep')), ctx.state]
+    return change(ctx, deps, step, (work) => act(work, body, Number(body.version ?? 0)))
   },
 })
 
-export function assessmentRoutes(router: Routes, parts: Parts): void {
-  for (const step of Object.keys(forms) as Step[]) formRoute(router, stepRoute(parts, step))
+export function assessmentRoutes(router: Routes, deps: Deps): void {
+  for (const step of Object.keys(forms) as Step[]) formRoute(router, stepRoute(deps, step))
   router.get(yearWay(':id', 'print'), async (ctx) => {
-    const {duty, stage} = await opened(ctx as Ctx, parts, 'read')
+    const {duty, stage} = await opened(ctx as Ctx, deps, 'read')
     const asked = {drafting: !hasReached(stage, 'approved'), since: doubtNotes(duty, wordsFor(ctx as Ctx))}
-    await showIssued(ctx as Ctx, parts, pmqaDocument, duty.id, asked)
+    await showIssued(ctx as Ctx, deps, pmqaDocument, duty.id, asked)
   })
 }

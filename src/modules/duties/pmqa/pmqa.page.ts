@@ -1,6 +1,6 @@
 // What PMQA adds to the pages of its year and of its items.
 
-import {can, type Parts, type Translate} from '#core'
+import {can, type Deps, type Translate} from '#core'
 import {indicatorAddress, yearlyIndicators} from '#modules/performance'
 import {decisionAddress, decisionsOf, knownDecision} from '#services/approvals'
 import {blocksModel} from '#services/live-pages'
@@ -46,7 +46,7 @@ function pathOf({stage, assessment: row}: Standing, {t, lang}: Reading) {
 }
 
 /** Those that can take the score. `chosen`: the one it was reported to, else the one that is named after it. */
-export async function indicatorsFor({db, clock}: Parts, {duty, marks, assessment}: Standing, t: Translate) {
+export async function indicatorsFor({db, clock}: Deps, {duty, marks, assessment}: Standing, t: Translate) {
   const all = await yearlyIndicators(db, {...duty, ...scoreRange(marks.levels)})
   const chosen = all.find(({id}) => id === assessment?.indicatorId) ?? all.find(({name}) => /PMQA|4\.0/i.test(name))
   const after = (chosen ?? all[0])?.opensAfter
@@ -54,9 +54,9 @@ export async function indicatorsFor({db, clock}: Parts, {duty, marks, assessment
 }
 
 /** How the agreement's indicator stands to the score. */
-async function reportedOf(now: Standing, {parts, t}: Reading) {
+async function reportedOf(now: Standing, {deps, t}: Reading) {
   if (!canTake('indicator', now.stage)) return {fact: [], waits: false, possible: false}
-  const {all, chosen, notYet} = await indicatorsFor(parts, now, t)
+  const {all, chosen, notYet} = await indicatorsFor(deps, now, t)
   const result = chosen?.hundredths == null ? null : {...chosen, score: formatScore(chosen.hundredths)}
   const same = result?.hundredths === now.final.overall
   const note = result ? t(same ? 'pmqa.reported' : 'pmqa.reportedOther', {score: result.score}) : notYet
@@ -65,21 +65,21 @@ async function reportedOf(now: Standing, {parts, t}: Reading) {
   return {fact: [{label: t('duty.field.indicator'), value, id: result?.id, note}], waits: possible && !same, possible}
 }
 
-async function paperOf({parts: {db}, caller, duty, t}: Reading): Promise<Way[]> {
+async function paperOf({deps: {db}, caller, duty, t}: Reading): Promise<Way[]> {
   const [latest] = await decisionsOf(db, dutySubject, duty.id)
   if (!latest || !(await knownDecision(db, caller.ability, latest.id))) return []
   return [{name: 'decision', label: t('pmqa.way.decision'), href: decisionAddress(latest.id), next: false}]
 }
 
 async function year(reading: Reading): Promise<Section> {
-  const {parts, duty, may, t, caller} = reading
-  const [now, last] = await twoYears(parts.db, duty.unitId, duty.fiscalYear)
+  const {deps, duty, may, t, caller} = reading
+  const [now, last] = await twoYears(deps.db, duty.unitId, duty.fiscalYear)
   if (!now) return {}
   const {stage, asked, own, assessed, final, marks, plan} = now
   const [reported, paper, all] = await Promise.all([
     reportedOf(now, reading),
     paperOf(reading),
-    plan.length > 0 ? standingOfYear(parts.db, duty.id) : [],
+    plan.length > 0 ? standingOfYear(deps.db, duty.id) : [],
   ])
   const way = (name: string, next = false): Way => ({
     name,
@@ -124,7 +124,7 @@ async function year(reading: Reading): Promise<Section> {
     })),
     plan: itemRows(
       all.filter(({id}) => closes.has(id)),
-      parts.clock.today(),
+      deps.clock.today(),
       t,
     ).map((row) => ({...row, gap: closes.get(row.id), reason: plan.find(({id}) => id === row.id)?.reason ?? null})),
   }
@@ -158,8 +158,8 @@ function levelsShown({levels}: Standing, {checks, counts}: Asked, t: Translate) 
 }
 
 async function item(reading: Reading, row: ItemTable): Promise<Section> {
-  const {parts, duty, may, t, caller} = reading
-  const [now, last] = await twoYears(parts.db, duty.unitId, duty.fiscalYear)
+  const {deps, duty, may, t, caller} = reading
+  const [now, last] = await twoYears(deps.db, duty.unitId, duty.fiscalYear)
   const asked = now?.asked.find(({item}) => item.id === row.id)
   if (!now || !asked) return {}
   const score = (label: string, value: number | undefined) =>

@@ -1,6 +1,6 @@
 // The self-assessment on paper: its scores for the governor and as a live page, and the document of its answers.
 
-import {type Parts, type Reader, type Translate, translator} from '#core'
+import {type Deps, type Reader, type Translate, translator} from '#core'
 import {directoryOn} from '#modules/personnel'
 import {cell, figure, namesSaid, officeNames, type PaperKind, text} from '#services/approvals'
 import type {PaperForm} from '#services/documents'
@@ -94,10 +94,10 @@ export const itemDocument = (standing: Standing, asked: Asked) => ({
   items: [itemSheet(standing, asked)],
 })
 
-async function drawDocument(parts: Parts, db: Reader, id: string) {
+async function drawDocument(deps: Deps, db: Reader, id: string) {
   const now = await standingById(db, id)
   const {unitId} = now.duty
-  const {unit: province} = await officeNames(parts, db, unitId)
+  const {unit: province} = await officeNames(deps, db, unitId)
   const scores = {heading: thai('pmqa.scores'), table: scoreTable({...now, assessed: null}, undefined, thai)}
   const model = {
     title: titleOf(now),

@@ -1,5 +1,5 @@
 // The year or item of an address, as far as the reader may see it.
-import {type Ability, type Action, can, type Parts} from '#core'
+import {type Ability, type Action, can, type Deps} from '#core'
 import {forbidden, notFound} from '#lib'
 import {type Ctx, wordsFor} from '#web'
 import {duties, dutyById, dutyName, items} from '../duty.store.ts'
@@ -18,7 +18,7 @@ type DutySubject = 'Duty' | 'DutyItem'
 
 function reading(
   ctx: Ctx,
-  parts: Parts,
+  deps: Deps,
   duty: DutyTable,
   allows: (action: Action<DutySubject>) => boolean,
   action: Action<DutySubject>,
@@ -31,18 +31,18 @@ function reading(
     {label: t('duty.many'), href: `${dutiesAddress}?year=${duty.fiscalYear}`},
     {label: dutyName(duty, t), href: dutyAddress(duty.id)},
   ]
-  return {...({parts, caller, duty, may, lang, t} satisfies Reading), above: seesYear ? above : []}
+  return {...({deps, caller, duty, may, lang, t} satisfies Reading), above: seesYear ? above : []}
 }
 
 const allowing = (ability: Ability, subject: DutySubject, row: object) => (action: Action<DutySubject>) =>
   can(ability, action, subject, row)
 
 /** `above`: the crumbs of a page below it. `kind`: the only one that has this address. @throws Refusal not-found; forbidden */
-export async function anyYear(ctx: Ctx, parts: Parts, action: Action<DutySubject> = 'read', kind?: DutyKind) {
+export async function anyYear(ctx: Ctx, deps: Deps, action: Action<DutySubject> = 'read', kind?: DutyKind) {
   const {ability} = ctx.state.caller
-  const duty = await duties.one(parts.db, ability, String(ctx.params.id))
+  const duty = await duties.one(deps.db, ability, String(ctx.params.id))
   if (!duty || (kind && duty.kind !== kind)) throw notFound()
-  return reading(ctx, parts, duty, allowing(ability, dutySubject, duty), action)
+  return reading(ctx, deps, duty, allowing(ability, dutySubject, duty), action)
 }
 
 /** One that was destroyed has no page but its own. */
@@ -52,11 +52,11 @@ export async function openedYear(...asked: Parameters<typeof anyYear>) {
   return read
 }
 
-export async function openedItem(ctx: Ctx, parts: Parts, action: Action<DutySubject> = 'read', kind?: DutyKind) {
+export async function openedItem(ctx: Ctx, deps: Deps, action: Action<DutySubject> = 'read', kind?: DutyKind) {
   const {ability} = ctx.state.caller
-  const item = await items.one(parts.db, ability, String(ctx.params.id))
+  const item = await items.one(deps.db, ability, String(ctx.params.id))
   if (!item || (kind && item.kind !== kind)) throw notFound()
-  const read = reading(ctx, parts, await dutyById(parts.db, item.dutyId), allowing(ability, itemSubject, item), action)
+  const read = reading(ctx, deps, await dutyById(deps.db, item.dutyId), allowing(ability, itemSubject, item), action)
   return {...read, item, above: [...read.above, {label: item.code, href: itemAddress(item.id)}]}
 }
 

@@ -1,5 +1,5 @@
 import {z} from 'zod'
-import {can, inWork, type Parts} from '#core'
+import {can, type Deps, inWork} from '#core'
 import {notFound} from '#lib'
 import {fiscalYearOf} from '#thai'
 import {
@@ -29,76 +29,74 @@ import {openedYear} from './opened.ts'
 import {closeDuty, hindrancesOf, openDuty, reopenDuty, takeOverList} from './year.actions.ts'
 
 const version = z.coerce.number().int().catch(0)
-const change = changing(async (ctx, parts) => (await openedYear(ctx, parts, 'keep')).duty, dutyAddress, 'duty.said.')
+const change = changing(async (ctx, deps) => (await openedYear(ctx, deps, 'keep')).duty, dutyAddress, 'duty.said.')
 
 type Opened = Awaited<ReturnType<typeof openedYear>>
 type Form = {fields?: FieldDefinition[]; values?: FormValues; place?: Partial<FormPlace>; told?: string[]}
 
 /** A form at the year's address; `told` stands above it. */
-const shown = (parts: Parts, name: string, of: (opened: Opened) => Promise<Form>) => ({
+const shown = (deps: Deps, name: string, of: (opened: Opened) => Promise<Form>) => ({
   path: `${dutyAddress(':id')}/${name}`,
   async show(ctx: Ctx, given: Given) {
-    const opened = await openedYear(ctx, parts, 'keep')
+    const opened = await openedYear(ctx, deps, 'keep')
     const [{duty, t, above}, {fields = [], values, place, told = []}] = [opened, await of(opened)]
     const [title, back] = [t(`duty.way.${name}`), dutyAddress(duty.id)]
     const usual = {title, above, lead: t(`duty.lead.${name}`), verb: title, action: `${back}/${name}`, back}
     const page = formPage({...usual, ...place}, fields, given, t, values)
     const notice = {tone: 'attention', title: null, text: null, items: told.map((text) => ({text, href: null}))}
     const refused = page.refused ?? (told.length > 0 && given.problems.length === 0 ? notice : null)
-    show(ctx, parts, 'form', {...page, refused}, given.status)
+    show(ctx, deps, 'form', {...page, refused}, given.status)
   },
 })
 
-export function yearFormRoutes(router: Routes, parts: Parts): void {
+export function yearFormRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: dutyAddress('new'),
-    show: (ctx, given) => showOpening(ctx, parts, given),
+    show: (ctx, given) => showOpening(ctx, deps, given),
     async submit(ctx) {
-      const {unitId, kinds, latest} = await keptBy(ctx, parts)
+      const {unitId, kinds, latest} = await keptBy(ctx, deps)
       const input = z.object({kind: choice(kinds), fiscalYear: wholeNumber(2560, latest), copy: flag()})
       const given = {...readForm(input, ctx.state.body), unitId}
-      const location = await inWork(parts, callerOf(ctx), async (work) =>
-        dutyAddress(await openDuty(work, parts, given)),
-      )
+      const location = await inWork(deps, callerOf(ctx), async (work) => dutyAddress(await openDuty(work, deps, given)))
       return {location, said: {key: 'duty.said.opened'}, created: true}
     },
   })
   formRoute(router, {
-    ...shown(parts, 'owners', (opened) => ownersForm(opened)),
+    ...shown(deps, 'owners', (opened) => ownersForm(opened)),
     submit: (ctx) =>
-      change(ctx, parts, 'assigned', (work, id) => {
+      change(ctx, deps, 'assigned', (work, id) => {
         const input = z.object({items: ticked(), ownerId: requiredText(26), dueOn: optionalThaiDate()})
         const {items, ownerId, dueOn} = readForm(input, ctx.state.body)
         return assignItems(work, id, items, ownerId, dueOn)
       }),
   })
   formRoute(router, {
-    ...shown(parts, 'list', (opened) => listForm(opened)),
+    ...shown(deps, 'list', (opened) => listForm(opened)),
     submit: (ctx) =>
-      change(ctx, parts, 'relisted', (work, id) => takeOverList(work, parts, id, `${ctx.state.body.seen}`)),
+      change(ctx, deps, 'relisted', (work, id) => takeOverList(work, deps, id, `${ctx.state.body.seen}`)),
   })
   formRoute(router, {
-    ...shown(parts, 'closing', async ({duty, t}) => ({
-      told: (await hindrancesOf(parts, parts.db, duty)).map(({key, values}) => t(key, values)),
+    ...shown(deps, 'closing', async ({duty, t}) => ({
+      told: (await hindrancesOf(deps, deps.db, duty)).map(({key, values}) => t(key, values)),
       place: {version: duty.version},
     })),
     submit: (ctx) =>
-      change(ctx, parts, 'closed', (work, id) => closeDuty(work, parts, id, version.parse(ctx.state.body.version))),
+      change(ctx, deps, 'closed', (work, id) => closeDuty(work, deps, id, version.parse(ctx.state.body.version))),
   })
   formRoute(router, {
-    ...shown(parts, 'reopening', async ({duty}) => ({
+    ...shown(deps, 'reopening', async ({duty}) => ({
       fields: [{name: 'reason', kind: 'textarea', label: 'duty.field.reason', max: 2000}],
       place: {version: duty.version},
     })),
     submit: (ctx) =>
-      change(ctx, parts, 'reopened', (work, id) => {
+      change(ctx, deps, 'reopened', (work, id) => {
         const given = readForm(z.object({reason: requiredText(2000), version}), ctx.state.body)
         return reopenDuty(work, id, given.version, given.reason)
       }),
   })
 }
 
-async function keptBy(ctx: Ctx, {db, clock}: Parts) {
+async function keptBy(ctx: Ctx, {db, clock}: Deps) {
   const {ability} = ctx.state.caller
   const unitId = (await provinceFor(db, ability)) ?? ''
   const kinds = dutyKinds.filter((kind) => can(ability, 'keep', dutySubject, {unitId, kind}))
@@ -106,8 +104,8 @@ async function keptBy(ctx: Ctx, {db, clock}: Parts) {
   return {unitId, kinds, latest: fiscalYearOf(clock.today()) + 1}
 }
 
-async function showOpening(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const {kinds, latest} = await keptBy(ctx, parts)
+async function showOpening(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const {kinds, latest} = await keptBy(ctx, deps)
   const [t, {kind = kinds[0], year}] = [wordsFor(ctx), queryOf(ctx)]
   const options = kinds.map((value) => ({value, label: t(`duty.kind.${value}`)}))
   const fields: FieldDefinition[] = [
@@ -118,10 +116,10 @@ async function showOpening(ctx: Ctx, parts: Parts, given: Given): Promise<void> 
   const [title, above] = [t('duty.way.new'), [{label: t('duty.many'), href: dutiesAddress}]]
   const place = {title, above, lead: t('duty.lead.new'), verb: title, action: dutyAddress('new'), back: dutiesAddress}
   const values = {kind, fiscalYear: year ?? String(latest - 1), copy: 'yes'}
-  show(ctx, parts, 'form', formPage(place, fields, given, t, values), given.status)
+  show(ctx, deps, 'form', formPage(place, fields, given, t, values), given.status)
 }
 
-async function ownersForm({parts: {db, clock}, duty}: Opened): Promise<Form> {
+async function ownersForm({deps: {db, clock}, duty}: Opened): Promise<Form> {
   const all = (await standingOfYear(db, duty.id)).filter(({state}) => state !== 'dropped')
   const options = all.map(({id, code, title, owner}) => ({
     value: id,
@@ -139,9 +137,9 @@ async function ownersForm({parts: {db, clock}, duty}: Opened): Promise<Form> {
   }
 }
 
-async function listForm({parts, duty, t}: Opened): Promise<Form> {
-  const list = listFor(parts, duty.kind, duty.fiscalYear)
-  const {added, kept, gone} = differences(await itemsOf(parts.db, duty.id), list)
+async function listForm({deps, duty, t}: Opened): Promise<Form> {
+  const list = listFor(deps, duty.kind, duty.fiscalYear)
+  const {added, kept, gone} = differences(await itemsOf(deps.db, duty.id), list)
   const say = (what: string) => (item: {code: string; title: string}) =>
     t(`duty.change.${what}`, {code: item.code, title: item.title})
   const changed = kept.flatMap(({otherwise, listed}) => (otherwise ? [listed] : []))

@@ -1,4 +1,4 @@
-import type {Parts, Reader, Work} from '#core'
+import type {Deps, Reader, Work} from '#core'
 import {conflict, invalid, invalidField, type Message, notFound} from '#lib'
 import {lockProvince} from '#modules/personnel'
 import {keepIssued} from '#services/documents'
@@ -18,12 +18,12 @@ const unanswered = ({id, unitId, kind}: DutyTable) => ({dutyId: id, unitId, kind
 export type NewDuty = {unitId: string; kind: DutyKind; fiscalYear: number; copy?: boolean}
 
 /** @returns its id. @throws Refusal */
-export async function openDuty(work: Work, parts: Parts, {copy, ...given}: NewDuty): Promise<string> {
+export async function openDuty(work: Work, deps: Deps, {copy, ...given}: NewDuty): Promise<string> {
   const {unitId, kind, fiscalYear} = given
   work.require('keep', dutySubject, given)
   await lockProvince(work.db, unitId)
   if (await dutyOfYear(work.db, unitId, kind, fiscalYear)) throw invalidField('fiscalYear', 'duty.isThere')
-  const list = listFor(parts, kind, fiscalYear)
+  const list = listFor(deps, kind, fiscalYear)
   const duty = await dutyById(work.db, await duties.add(work, null, {...given, ...list.head}, 'opened'))
   const from = copy ? await dutyOfYear(work.db, unitId, kind, fiscalYear - 1) : undefined
   const before = new Map((from ? await itemsOf(work.db, from.id) : []).map((item) => [item.code, item]))
@@ -45,14 +45,14 @@ export async function openDuty(work: Work, parts: Parts, {copy, ...given}: NewDu
     const was = before.get(to.code)
     return was ? [{from: was, to}] : []
   })
-  await works[kind]?.copy?.(work, {from, to: duty}, pairs, parts)
+  await works[kind]?.copy?.(work, {from, to: duty}, pairs, deps)
   return duty.id
 }
 
 /** Brings an open year up to a list that has changed. Nothing is deleted. `seen`: the hash of the list that was shown. */
-export async function takeOverList(work: Work, parts: Parts, id: string, seen: string): Promise<void> {
+export async function takeOverList(work: Work, deps: Deps, id: string, seen: string): Promise<void> {
   const duty = whileOpen(await duties.held(work, id, 'keep', null))
-  const list: List = listFor(parts, duty.kind, duty.fiscalYear)
+  const list: List = listFor(deps, duty.kind, duty.fiscalYear)
   if (list.head.listHash !== seen) throw conflict('duty.listChangedAgain')
   const {added, kept, gone} = differences(await itemsOf(work.db, id), list)
   await duties.change(work, duty, list.head, 'relisted')
@@ -77,12 +77,12 @@ const pagesOf = async (db: Reader, dutyId: string) => {
 }
 
 /** All that keeps a year from being closed. */
-export async function hindrancesOf(parts: Parts, db: Reader, duty: DutyTable): Promise<Message[]> {
+export async function hindrancesOf(deps: Deps, db: Reader, duty: DutyTable): Promise<Message[]> {
   const open = (await itemsOf(db, duty.id)).filter(({state}) => state === 'open').map(({code}) => code)
   const found: Message[] = open.length > 0 ? [{key: 'duty.stillOpen', values: {codes: open.join(', ')}}] : []
   const pages = Map.groupBy(await pagesOf(db, duty.id), ({page, fiscalYear}) => `${page} ${fiscalYear}`)
   for (const same of pages.values()) {
-    if (!same[0] || (await drawLive(parts, db, duty.unitId, same[0]))) continue
+    if (!same[0] || (await drawLive(deps, db, duty.unitId, same[0]))) continue
     for (const {item, title} of same.filter(({item}) => item.state !== 'dropped'))
       found.push({key: 'duty.pageGone', values: {code: item.code, title}})
   }
@@ -90,15 +90,15 @@ export async function hindrancesOf(parts: Parts, db: Reader, duty: DutyTable): P
 }
 
 /** Its live pages and its summary are kept as they are today. @throws Refusal invalid with all hindrances */
-export async function closeDuty(work: Work, parts: Parts, id: string, version: number | null = null): Promise<void> {
+export async function closeDuty(work: Work, deps: Deps, id: string, version: number | null = null): Promise<void> {
   const duty = whileOpen(await duties.held(work, id, 'keep', version))
-  const hindrances = await hindrancesOf(parts, work.db, duty)
+  const hindrances = await hindrancesOf(deps, work.db, duty)
   if (hindrances.length > 0) throw invalid(hindrances.map((message) => ({field: '', message})))
   await duties.change(work, duty, {closedOn: work.today}, 'closed')
-  await works[duty.kind]?.closing?.(work, parts, duty)
+  await works[duty.kind]?.closing?.(work, deps, duty)
   for (const row of await pagesOf(work.db, id))
-    if (row.item.state !== 'dropped') await keepIssued(work, parts, evidencePaper, row.id, {on: work.today})
-  await keepIssued(work, parts, yearPaper, id, {on: work.today})
+    if (row.item.state !== 'dropped') await keepIssued(work, deps, evidencePaper, row.id, {on: work.today})
+  await keepIssued(work, deps, yearPaper, id, {on: work.today})
 }
 
 /** What was kept stays as an earlier edition. */

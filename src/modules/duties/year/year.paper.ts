@@ -11,7 +11,7 @@ import {standingOfYear} from '../item/standing.store.ts'
 export const yearPaper: PaperForm = {
   name: 'duty-year',
   view: 'duties/sheet',
-  async draw(parts, db, id) {
+  async draw(deps, db, id) {
     const t = translator('th')
     const {unitId, kind, fiscalYear} = await dutyById(db, id)
     const owners = new Map((await standingOfYear(db, id)).map((item) => [item.id, item.owner]))
@@ -33,7 +33,7 @@ export const yearPaper: PaperForm = {
       ])
     const head = ['code', 'title', 'owner', 'state', 'evidence'].map((name) => t(`dutyItem.field.${name}`))
     const title = t('duty.summaryOf', {kind: t(`duty.kind.${kind}`)})
-    const model = await sheetOf(parts, db, {unitId, title, fiscalYear, back: dutyAddress(id)}, [{table: {head, rows}}])
+    const model = await sheetOf(deps, db, {unitId, title, fiscalYear, back: dutyAddress(id)}, [{table: {head, rows}}])
     return {model, named: []}
   },
   unkept: async () => [],

@@ -1,4 +1,4 @@
-import {can, type Parts} from '#core'
+import {can, type Deps} from '#core'
 import {type Message, Refusal} from '#lib'
 import {showDestroyed} from '#services/disposal'
 import {showIssued} from '#services/documents'
@@ -13,18 +13,18 @@ import {works} from '../works.ts'
 import {anyYear, openedYear, sectionsOf} from './opened.ts'
 import {yearPaper} from './year.paper.ts'
 
-export function yearRoutes(router: Routes, parts: Parts): void {
-  router.get(dutyAddress(':id'), (ctx) => showYear(ctx as Ctx, parts))
+export function yearRoutes(router: Routes, deps: Deps): void {
+  router.get(dutyAddress(':id'), (ctx) => showYear(ctx as Ctx, deps))
   router.get(`${dutyAddress(':id')}/print`, async (ctx) => {
-    const {duty} = await openedYear(ctx as Ctx, parts)
-    await showIssued(ctx as Ctx, parts, yearPaper, duty.id, {drafting: !duty.closedOn})
+    const {duty} = await openedYear(ctx as Ctx, deps)
+    await showIssued(ctx as Ctx, deps, yearPaper, duty.id, {drafting: !duty.closedOn})
   })
 }
 
 /** Whether the file of its list says something else by now, or what is wrong with that file. */
-function newsOfList(parts: Parts, {kind, fiscalYear, listHash}: DutyTable): {changed: boolean; wrong: Message | null} {
+function newsOfList(deps: Deps, {kind, fiscalYear, listHash}: DutyTable): {changed: boolean; wrong: Message | null} {
   try {
-    return {changed: listFor(parts, kind, fiscalYear).head.listHash !== listHash, wrong: null}
+    return {changed: listFor(deps, kind, fiscalYear).head.listHash !== listHash, wrong: null}
   } catch (error) {
     if (!(error instanceof Refusal)) throw error
     return {changed: false, wrong: error.told}
@@ -48,22 +48,22 @@ function partOf(ctx: Ctx, id: string, all: Standing[]) {
   return {shown, tabs}
 }
 
-async function showYear(ctx: Ctx, parts: Parts): Promise<void> {
-  const reading = await anyYear(ctx, parts)
+async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
+  const reading = await anyYear(ctx, deps)
   const {duty, caller, may, lang, t, above} = reading
-  const [{id, kind, fiscalYear, closedOn}, today] = [duty, parts.clock.today()]
+  const [{id, kind, fiscalYear, closedOn}, today] = [duty, deps.clock.today()]
   if (duty.destroyedOn) {
     const place = {title: dutyName(duty, t), above: above.slice(0, 1)}
-    return showDestroyed(ctx, parts, {...place, subject: dutySubject, id, destroyedOn: duty.destroyedOn})
+    return showDestroyed(ctx, deps, {...place, subject: dutySubject, id, destroyedOn: duty.destroyedOn})
   }
   const [all, section, panels, history] = await Promise.all([
-    standingOfYear(parts.db, id),
+    standingOfYear(deps.db, id),
     works[kind]?.year?.(reading),
-    panelsOf(parts, caller, {subject: dutySubject, id}, lang),
-    timelineFor(parts, caller, dutySubject, id, lang, 5),
+    panelsOf(deps, caller, {subject: dutySubject, id}, lang),
+    timelineFor(deps, caller, dutySubject, id, lang, 5),
   ])
   const [counts, {shown, tabs}] = [tally(all, today), partOf(ctx, id, all)]
-  const {changed, wrong} = may.keep ? newsOfList(parts, duty) : {changed: false, wrong: null}
+  const {changed, wrong} = may.keep ? newsOfList(deps, duty) : {changed: false, wrong: null}
   const way = (offered: boolean, name: string, next = false) =>
     offered ? [{name, label: t(`duty.way.${name}`), href: `${dutyAddress(id)}/${name}`, next}] : []
   const ways = [
@@ -80,7 +80,7 @@ async function showYear(ctx: Ctx, parts: Parts): Promise<void> {
     href: null,
     note,
   })
-  show(ctx, parts, 'duties/year', {
+  show(ctx, deps, 'duties/year', {
     ...{id, kind, fiscalYear, closedOn, counts, panels},
     title: dutyName(duty, t),
     crumbs: [...above.slice(0, 1), {label: dutyName(duty, t), href: null}],

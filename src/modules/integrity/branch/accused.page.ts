@@ -18,9 +18,9 @@ const foresight = 6
 const item = (text: string, href: string | null = null) => ({text, href})
 
 /** DS-09. */
-async function limitsOf({parts, opened, t}: Reading, who: AccusedTable, left: Day) {
+async function limitsOf({deps, opened, t}: Reading, who: AccusedTable, left: Day) {
   if (findingOf({...opened, who})) return [item(t('branch.limit.finding'))]
-  const numberOf = await numbersInForce(parts, parts.db)
+  const numberOf = await numbersInForce(deps, deps.db)
   const isAccusedAfter = opened.docket.receivedOn >= left && ever({...opened, who}, 'inquiry-ordered').length === 0
   const limits = Object.entries({...(isAccusedAfter && {inquiry: inquiryYears}), penalty: penaltyYears})
   return [
@@ -33,8 +33,8 @@ async function limitsOf({parts, opened, t}: Reading, who: AccusedTable, left: Da
 }
 
 async function leavingNotice(reading: Reading, who: AccusedTable, {on, how}: Leaving) {
-  const {opened, parts, t} = reading
-  const isAhead = on !== null && on > parts.clock.today()
+  const {opened, deps, t} = reading
+  const isAhead = on !== null && on > deps.clock.today()
   const kinds = isAhead ? [] : how ? ['accused-left'] : ['accused-left', 'accused-moved', 'accused-died']
   const links = kinds.map((kind) =>
     item(t('branch.news.record', {step: t(`docket.step.${kind}`)}), newStepAddress(opened.docket.id, kind, who.id)),
@@ -48,8 +48,8 @@ async function leavingNotice(reading: Reading, who: AccusedTable, {on, how}: Lea
 }
 
 export const registerSection: Section = async (reading) => {
-  const {parts, opened, t} = reading
-  const today = parts.clock.today()
+  const {deps, opened, t} = reading
+  const today = deps.clock.today()
   const watched = opened.accused.filter((who) => {
     const whose = {...opened, who}
     const isOrdered = ever(whose, 'suspended', 'penalty-ordered').length > 0
@@ -57,7 +57,7 @@ export const registerSection: Section = async (reading) => {
   })
   if (!opened.allowed.keep || watched.length === 0) return null
   const ids = watched.map(({officialId}) => officialId ?? '')
-  const [held, leavings] = await Promise.all([postsHeldOn(parts.db, ids, today), leavingOf(parts.db, ids, today)])
+  const [held, leavings] = await Promise.all([postsHeldOn(deps.db, ids, today), leavingOf(deps.db, ids, today)])
   const notices = []
   for (const who of watched) {
     const isHis = ({officialId}: {officialId: string}) => officialId === who.officialId

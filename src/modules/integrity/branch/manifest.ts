@@ -49,7 +49,7 @@ export const manifest = stepKind({
     if (!neverBack) refuse('neverBack', 'branch.problem.cameBack')
     if (!absentFrom) refuse('absentFrom', 'branch.problem.absentFrom')
     if (!absentFrom) return {ground}
-    const days = (await numbersInForce(at.parts, at.db))(absenceDays, absentFrom) ?? 0
+    const days = (await numbersInForce(at.deps, at.db))(absenceDays, absentFrom) ?? 0
     // the first day of absence counts, and so do the holidays within
     const [day, left] = [addDays(absentFrom, days), leftOn(at)]
     if (at.today < day || (left !== null && left <= day)) refuse('absentFrom', 'branch.problem.tooShort', {days, day})

@@ -1,6 +1,6 @@
 // All that passes between a docket and the Damrongtham centre.
 
-import type {Parts, Reader, Work} from '#core'
+import type {Deps, Reader, Work} from '#core'
 import {attachAll, type CleanedUpload, cleanUploads, filesOfRecords} from '#services/files'
 import type {Day} from '#thai'
 import type {Upload} from '#web'
@@ -57,7 +57,7 @@ const pen = ' '.repeat(46)
  * Makes a docket of what the centre hands over. Whoever hands it over gets no duty in it.
  * @returns its id, and for each matter that of its complainant
  */
-export async function takeFromCentre(work: Work, parts: Parts, handing: Handing) {
+export async function takeFromCentre(work: Work, deps: Deps, handing: Handing) {
   const {unitId, number, centreOn, toldOn, category, named, matters} = handing
   const [first] = matters
   const without = (text: string) => matters.reduce((left, {identity}) => withoutWriter(left, identity), text)
@@ -75,23 +75,23 @@ export async function takeFromCentre(work: Work, parts: Parts, handing: Handing)
   const others = handing.barred.filter((person) => !bars.some((bar) => stops(bar, person)))
   for (const person of others) await addBar(work, docket, person, 'named')
   if (others.length > 0) await guard(work, docket.id)
-  const write = async (step: NewStep) => writeStep(work, atWork(work, parts, await lockDocket(work, docket.id)), step)
+  const write = async (step: NewStep) => writeStep(work, atWork(work, deps, await lockDocket(work, docket.id)), step)
   await write(handOver(docket, {centreOn, toldOn, handedBy: work.actor.name, takenBy: pen}))
-  const letterHash = letterHashOf(parts.keys, {...texts, named: [...named], evidence: null, witnesses: null}, number)
+  const letterHash = letterHashOf(deps.keys, {...texts, named: [...named], evidence: null, witnesses: null}, number)
   const complainantIds: string[] = []
   for (const matter of matters) {
     const {identity, wantsSecrecy, receiptHash} = matter
     await freeCode(work, unitId, receiptHash)
     const sending = {identity, wantsSecrecy, receiptHash, letterHash, namesGovernor: named.includes('governor')}
-    const id = await addComplainant(work, parts.keys, docket, sending)
+    const id = await addComplainant(work, deps.keys, docket, sending)
     complainantIds.push(id)
     const again = matter.what === first.what ? [] : [`${matter.title}\n${matter.what}`]
     for (const words of [...again, ...matter.added]) await write({kind: 'added', details: {}, words: without(words)})
     // what was told to all stands in each of the joined matters
     for (const words of matter.noted.filter((each) => matter === first || !first.noted.includes(each)))
       await write({kind: 'note', details: {}, words: without(words)})
-    await takeFiles(work, parts, {docketId: docket.id, unitId, complainantId: id}, matter.files)
-    for await (const file of matter.sealedFiles) await sealUnclean(work, parts.keys, id, [{...file, isClean: false}])
+    await takeFiles(work, deps, {docketId: docket.id, unitId, complainantId: id}, matter.files)
+    for await (const file of matter.sealedFiles) await sealUnclean(work, deps.keys, id, [{...file, isClean: false}])
   }
   return {docketId: docket.id, complainantIds}
 }
@@ -104,7 +104,7 @@ async function freeCode(work: Work, unitId: string, receiptHash: string): Promis
 
 type Place = {docketId: string; unitId: string; complainantId: string}
 
-async function takeFiles(work: Work, {keys}: Parts, place: Place, files: Handed['files']): Promise<void> {
+async function takeFiles(work: Work, {keys}: Deps, place: Place, files: Handed['files']): Promise<void> {
   const {docketId, unitId, complainantId} = place
   let count = 0
   for await (const upload of files) {
@@ -132,7 +132,7 @@ export async function newsForCentre({db}: {db: Reader}, docketIds: string[]) {
  * Never whom it accuses, its evidence, its witnesses, its other steps or what is sealed beside the complainant.
  * `barred`: the accounts that may not learn of it.
  */
-export async function partForCentre(work: Work, {keys}: Parts, docketId: string) {
+export async function partForCentre(work: Work, {keys}: Deps, docketId: string) {
   const dossier = await lockDocket(work, docketId)
   const {docket, steps, bars} = dossier
   const {receivedOn, acknowledgedOn, progressToldOn} = complaintFacts(dossier)

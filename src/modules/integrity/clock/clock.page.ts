@@ -1,6 +1,6 @@
 // Clocks in words: on the page of a docket, and those of all dockets by day.
 
-import type {Parts, Translate} from '#core'
+import type {Deps, Translate} from '#core'
 import {isUnsure} from '#core/rules'
 import {numberSources} from '#modules/compliance'
 import {holidayCalendar} from '#services/settings'
@@ -11,9 +11,9 @@ import {type Clock, type ClockState, isInYears, isOpen, type Owner, type Timing,
 import {clocksOf} from './clocks.ts'
 import {clocksOnPage, type Watched, type Way, wayOf} from './ticking.ts'
 
-export async function wordingOf(parts: Parts, lang: Lang, t: Translate) {
-  const [calendar, sourceOf] = await Promise.all([holidayCalendar(parts.db), numberSources(parts)])
-  return {calendar, sourceOf, today: parts.clock.today(), lang, t}
+export async function wordingOf(deps: Deps, lang: Lang, t: Translate) {
+  const [calendar, sourceOf] = await Promise.all([holidayCalendar(deps.db), numberSources(deps)])
+  return {calendar, sourceOf, today: deps.clock.today(), lang, t}
 }
 
 type Wording = Awaited<ReturnType<typeof wordingOf>>
@@ -75,8 +75,8 @@ function shownClock(clock: Clock, timing: Timing, way: Way | null, wording: Word
   }
 }
 
-export const clockSection: Section = async ({parts, opened, lang, t}) => {
-  const [law, wording] = await Promise.all([lawOf({parts, db: parts.db}), wordingOf(parts, lang, t)])
+export const clockSection: Section = async ({deps, opened, lang, t}) => {
+  const [law, wording] = await Promise.all([lawOf({deps, db: deps.db}), wordingOf(deps, lang, t)])
   const {calendar, today} = wording
   const clocks = clocksOf(opened, law, today).map((clock) => {
     const way = clock.metOn === null ? wayOf(opened, clock, today) : null

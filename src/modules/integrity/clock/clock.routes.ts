@@ -1,4 +1,4 @@
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {notFound} from '#lib'
 import {type Ctx, type Routes, show, wordsFor} from '#web'
 import {docketTabs, hasLists} from '../docket/tabs.ts'
@@ -6,8 +6,8 @@ import {clocksByDay, pageSize, wordingOf} from './clock.page.ts'
 import {clocksAddress, type Owner, owners} from './clock.ts'
 import {watchedBy} from './ticking.ts'
 
-export function clockRoutes(router: Routes, parts: Parts): void {
-  router.get(clocksAddress, (ctx) => showClocks(ctx as Ctx, parts))
+export function clockRoutes(router: Routes, deps: Deps): void {
+  router.get(clocksAddress, (ctx) => showClocks(ctx as Ctx, deps))
 }
 
 function addressOf(whose: Owner | null, page = 1): string {
@@ -15,17 +15,17 @@ function addressOf(whose: Owner | null, page = 1): string {
   return query.size > 0 ? `${clocksAddress}?${query}` : clocksAddress
 }
 
-async function showClocks(ctx: Ctx, parts: Parts): Promise<void> {
+async function showClocks(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller, lang} = ctx.state
   if (!hasLists(caller.ability)) throw notFound()
   const t = wordsFor(ctx)
   const whose = owners.find((each) => each === ctx.query.whose) ?? null
   const page = /^[1-9]\d{0,5}$/.test(String(ctx.query.page)) ? Number(ctx.query.page) : 1
-  const [watched, wording] = await Promise.all([watchedBy(parts, caller), wordingOf(parts, lang, t)])
+  const [watched, wording] = await Promise.all([watchedBy(deps, caller), wordingOf(deps, lang, t)])
   const found = clocksByDay(watched, {whose, skip: (page - 1) * pageSize}, wording)
   const next = found.total > page * pageSize ? addressOf(whose, page + 1) : null
   const title = t('deadline.title')
-  show(ctx, parts, 'integrity/clock/index', {
+  show(ctx, deps, 'integrity/clock/index', {
     title,
     crumbs: [{label: title, href: null}],
     ...docketTabs(caller.ability, clocksAddress, t),

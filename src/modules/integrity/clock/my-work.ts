@@ -1,5 +1,5 @@
 // What 'my work' shows of dockets. That page is seen over one's shoulder, so it has references and steps, never names.
-import type {Caller, Parts} from '#core'
+import type {Caller, Deps} from '#core'
 import type {Task, Tile} from '#services/tasks'
 import type {Day} from '#thai'
 import {complaintsAddress, docketAddress, newStepAddress} from '../docket/docket.ts'
@@ -13,8 +13,8 @@ const mostTasks = 30
 const asked = new WeakMap<Caller, Promise<Watched[]>>()
 
 /** Once for the tiles and the tasks of a request. */
-function watched(parts: Parts, caller: Caller): Promise<Watched[]> {
-  const known = asked.get(caller) ?? watchedBy(parts, caller)
+function watched(deps: Deps, caller: Caller): Promise<Watched[]> {
+  const known = asked.get(caller) ?? watchedBy(deps, caller)
   asked.set(caller, known)
   return known
 }
@@ -27,9 +27,9 @@ const isOwed = (clock: Clock, today: Day) =>
 
 const isHis = ({keep, investigator}: UnderWay, {whose}: Clock) => (whose === 'committee' ? investigator : keep) === 1
 
-export async function clockTasks(parts: Parts, caller: Caller): Promise<Task[]> {
-  const today = parts.clock.today()
-  const dockets = await watched(parts, caller)
+export async function clockTasks(deps: Deps, caller: Caller): Promise<Task[]> {
+  const today = deps.clock.today()
+  const dockets = await watched(deps, caller)
   const tasks = dockets.flatMap(({docket, clocks}): Task[] => {
     const about = {key: 'deadline.about', values: {reference: docket.reference}}
     const href = docketAddress(docket.id)
@@ -56,8 +56,8 @@ const payerTasks = ({docket, payerUntold}: Watched): Task[] =>
   }))
 
 /** Only those that count something. */
-export async function clockTiles(parts: Parts, caller: Caller): Promise<Tile[]> {
-  const [all, today] = [await watched(parts, caller), parts.clock.today()]
+export async function clockTiles(deps: Deps, caller: Caller): Promise<Tile[]> {
+  const [all, today] = [await watched(deps, caller), deps.clock.today()]
   // whoever only inquires does not answer for the office's days
   const owed = all.flatMap(({docket, clocks}) =>
     clocks.filter(({clock}) => isOwed(clock, today) && (docket.keep === docket.inquire || isHis(docket, clock))),

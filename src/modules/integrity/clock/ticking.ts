@@ -1,5 +1,5 @@
 // The clocks that are not met yet, in all dockets that somebody may read.
-import {type Caller, inBatches, letOthersIn, type Parts} from '#core'
+import {type Caller, type Deps, inBatches, letOthersIn} from '#core'
 import {addDays, type Day} from '#thai'
 import {type Action, maySome} from '../docket/access.store.ts'
 import type {StepName} from '../docket/details.ts'
@@ -44,10 +44,10 @@ type Kept = {today: Day; dockets: Map<string, {changes: number} & Omit<Watched, 
 /** By database. Only a docket that has changed is read anew; who may read it is asked every time. */
 const kept = new WeakMap<object, Kept>()
 
-export async function watchedBy(parts: Parts, caller: Caller): Promise<Watched[]> {
+export async function watchedBy(deps: Deps, caller: Caller): Promise<Watched[]> {
   if (!maySome(caller.ability)) return []
-  const {db} = parts
-  const [today, key] = [parts.clock.today(), db.getExecutor().adapter]
+  const {db} = deps
+  const [today, key] = [deps.clock.today(), db.getExecutor().adapter]
   const rows = await docketsUnderWay(db, caller.ability, addDays(today, -daysAfterClosing))
   if (kept.get(key)?.today !== today) kept.set(key, {today, dockets: new Map()})
   const {dockets} = kept.get(key) as Kept
@@ -56,7 +56,7 @@ export async function watchedBy(parts: Parts, caller: Caller): Promise<Watched[]
     stale,
     async (some) => {
       const changes = new Map(some.map((row) => [row.id, Number(row.changes)]))
-      const [law, found] = await Promise.all([lawOf({parts, db}), docketsById(db, [...changes.keys()])])
+      const [law, found] = await Promise.all([lawOf({deps, db}), docketsById(db, [...changes.keys()])])
       for (const [at, dossier] of (await dossiersOf(db, found)).entries()) {
         const {id} = dossier.docket
         dockets.set(id, {

@@ -1,6 +1,6 @@
 // The sealed side as the docket shows it, as its custodian sees it, and the receipt.
 
-import type {Parts, Translate} from '#core'
+import type {Deps, Translate} from '#core'
 import {idsOf} from '#lib'
 import {filesForMany, filesOfRecords} from '#services/files'
 import {readSettings} from '#services/settings'
@@ -23,7 +23,7 @@ import {
 } from './complainant.ts'
 import {owedWord} from './told.ts'
 
-export const complainantSection: Section = async ({parts: {db}, caller, opened, t}) => {
+export const complainantSection: Section = async ({deps: {db}, caller, opened, t}) => {
   const {docket, allowed} = opened
   const rows = await complainantsOf(db, docket.id)
   if (rows.length === 0) return null
@@ -63,7 +63,7 @@ export const complainantSection: Section = async ({parts: {db}, caller, opened, 
 }
 
 /** Each person once, however often he sent the letter. */
-export async function unsealedPage({db, keys}: Parts, {docket}: Opened, t: Translate) {
+export async function unsealedPage({db, keys}: Deps, {docket}: Opened, t: Translate) {
   const rows = await complainantsOf(db, docket.id)
   const files = await filesForMany({db, keys: complainantKeys(keys)}, complainantSubject, idsOf(rows), t)
   const read = rows.map((row) => ({...row, identity: identityOf(keys, row)}))
@@ -96,7 +96,7 @@ export async function unsealedPage({db, keys}: Parts, {docket}: Opened, t: Trans
 }
 
 /** It names neither the complainant nor the matter: a receipt gets lost. `origin`: where this request came to. */
-export async function receiptPage({db, clock, config}: Parts, docket: DocketTable, code: string, origin: string) {
+export async function receiptPage({db, clock, config}: Deps, docket: DocketTable, code: string, origin: string) {
   const setting = await readSettings(db, ['office.name', 'report.open'], clock.today())
   return {
     title: 'ใบรับเรื่องร้องเรียน',

@@ -1,5 +1,5 @@
 import {sql} from 'kysely'
-import {type Ability, type Caller, canSome, type Parts, type Reader, withEvents} from '#core'
+import {type Ability, type Caller, canSome, type Deps, type Reader, withEvents} from '#core'
 import type {Tile} from '#services/tasks'
 import {docketsFor} from '../docket/access.store.ts'
 import {docketAddress, docketSubject} from '../docket/docket.ts'
@@ -53,7 +53,7 @@ export const unsealingsOf = (db: Reader, docketId: string) =>
   db.selectFrom('unsealing').selectAll().where('docketId', '=', docketId).orderBy('id', 'desc').execute()
 
 /** Tells whoever holds the desk of each opening, until he has taken note of it. */
-export async function unsealingTiles({db}: Parts, {ability}: Caller): Promise<Tile[]> {
+export async function unsealingTiles({db}: Deps, {ability}: Caller): Promise<Tile[]> {
   if (!canSome(ability, 'assign', docketSubject)) return []
   const rows = await docketsFor(db, ability, 'assign')
     .innerJoin('unsealing', 'unsealing.docketId', 'docket.id')

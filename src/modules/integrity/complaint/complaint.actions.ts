@@ -1,5 +1,5 @@
 import type {z} from 'zod'
-import type {Parts, Work} from '#core'
+import type {Deps, Work} from '#core'
 import {attachAll, type CleanedUpload} from '#services/files'
 import {addComplainant, sealUnclean} from '../complainant/complainant.actions.ts'
 import {docketOfLetter} from '../complainant/complainant.store.ts'
@@ -25,22 +25,22 @@ type Entered = {
  * Begins a docket, or adds to the one with the same letter that he keeps already.
  * @returns its id; null when it is closed to him
  */
-export async function enterComplaint(work: Work, parts: Parts, entered: Entered) {
+export async function enterComplaint(work: Work, deps: Deps, entered: Entered) {
   const {unitId, given, accused, files} = entered
   work.require('enter', docketSubject, {unitId})
   const ids = accused.map(({officialId}) => officialId).sort()
-  const letterHash = letterHashOf(parts.keys, given, given.channel, given.letter, ids)
+  const letterHash = letterHashOf(deps.keys, given, given.channel, given.letter, ids)
   const earlier = await docketOfLetter(work.db, letterHash, work.ability)
-  const dossier = earlier ? await lockDocket(work, earlier) : await begin(work, parts, entered)
+  const dossier = earlier ? await lockDocket(work, earlier) : await begin(work, deps, entered)
   const {docket} = dossier
   const {wantsSecrecy, named} = given
   const sending = {identity: writerOf(given), wantsSecrecy, namesGovernor: named.includes('governor'), letterHash}
-  const open = await sealUnclean(work, parts.keys, await addComplainant(work, parts.keys, docket, sending), files)
-  await attachAll(work, open, {subject: docketSubject, subjectId: docket.id, unitId, sealWith: parts.keys})
+  const open = await sealUnclean(work, deps.keys, await addComplainant(work, deps.keys, docket, sending), files)
+  await attachAll(work, open, {subject: docketSubject, subjectId: docket.id, unitId, sealWith: deps.keys})
   return {id: earlier ?? ((await takeCharge(work, dossier)) ? docket.id : null), isRepeated: earlier !== null}
 }
 
-async function begin(work: Work, parts: Parts, {unitId, given, accused}: Entered): Promise<Dossier> {
+async function begin(work: Work, deps: Deps, {unitId, given, accused}: Entered): Promise<Dossier> {
   const {channel, receivedOn, letter, centreOn, handedBy, related, named} = given
   const isNamedBody = channel === 'damrongtham' || bodies.includes(channel)
   const sender = given.sender ?? (isNamedBody ? thai(`docket.channel.${channel}`) : null)
@@ -49,11 +49,11 @@ async function begin(work: Work, parts: Parts, {unitId, given, accused}: Entered
   let dossier = await beginDocket(work, entry, {accused, named})
   if (centreOn && handedBy) {
     const record = handOver(dossier.docket, {centreOn, handedBy, takenBy: work.actor.name})
-    dossier = (await writeStep(work, atWork(work, parts, dossier), record)).dossier
+    dossier = (await writeStep(work, atWork(work, deps, dossier), record)).dossier
   }
   if (related === null) return dossier
   const said = [{label: 'intake.field.related', value: related}]
-  return (await writeStep(work, atWork(work, parts, dossier), {kind: 'note', details: {}, said})).dossier
+  return (await writeStep(work, atWork(work, deps, dossier), {kind: 'note', details: {}, said})).dossier
 }
 
 /** Whoever enters a complaint works on it, unless it concerns him. */

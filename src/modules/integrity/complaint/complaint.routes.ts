@@ -1,4 +1,4 @@
-import {can, inWork, type Parts} from '#core'
+import {can, type Deps, inWork} from '#core'
 import {notFound, type Problem} from '#lib'
 import {provinceUnit} from '#modules/compliance'
 import type {PostHeld} from '#modules/personnel'
@@ -12,23 +12,23 @@ import {officialMeant} from '../step/ask.ts'
 import {enterComplaint} from './complaint.actions.ts'
 import {bodies, entryAddress, entryFields, entryInput, entryProblems} from './complaint.ts'
 
-export function complaintRoutes(router: Routes, parts: Parts): void {
+export function complaintRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: entryAddress,
-    show: (ctx, given) => showEntry(ctx, parts, given),
-    submit: (ctx) => submitEntry(ctx, parts),
+    show: (ctx, given) => showEntry(ctx, deps, given),
+    submit: (ctx) => submitEntry(ctx, deps),
   })
 }
 
 /** @throws Refusal not-found */
-async function ownProvince(ctx: Ctx, {db}: Parts): Promise<string> {
+async function ownProvince(ctx: Ctx, {db}: Deps): Promise<string> {
   const unitId = await provinceUnit(db)
   if (unitId === null || !can(ctx.state.caller.ability, 'enter', docketSubject, {unitId})) throw notFound()
   return unitId
 }
 
-async function showEntry(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  await ownProvince(ctx, parts)
+async function showEntry(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  await ownProvince(ctx, deps)
   const t = wordsFor(ctx)
   const place = {
     title: t('intake.title'),
@@ -39,19 +39,19 @@ async function showEntry(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
     back: complaintsAddress,
   }
   const fields = entryFields(t)
-  const first = {receivedOn: formatDay(parts.clock.today(), 'th', 'numeric')}
+  const first = {receivedOn: formatDay(deps.clock.today(), 'th', 'numeric')}
   const page = formPage(place, Object.values(fields).flat(), given, t, first)
   const groups = Object.entries(fields).map(([name, own]) => ({
     heading: t(`intake.group.${name}`),
     list: own.map((field) => page.form.fields[field.name]),
   }))
-  show(ctx, parts, 'integrity/complaint/form', {...page, groups}, given.status)
+  show(ctx, deps, 'integrity/complaint/form', {...page, groups}, given.status)
 }
 
 const mostAccused = 30
 
 /** The officials whose names were typed, one on each line. */
-async function accusedIn({db, clock}: Parts, provinceId: string, typed: unknown) {
+async function accusedIn({db, clock}: Deps, provinceId: string, typed: unknown) {
   const names = [
     ...new Set(
       String(typed ?? '')
@@ -70,10 +70,10 @@ async function accusedIn({db, clock}: Parts, provinceId: string, typed: unknown)
   return {accused: [...accused.values()], problems}
 }
 
-async function submitEntry(ctx: Ctx, parts: Parts): Promise<Done> {
-  const [unitId, today, {body, uploads}] = [await ownProvince(ctx, parts), parts.clock.today(), ctx.state]
-  const {accused, problems} = await accusedIn(parts, unitId, body.accused)
-  const wrongFiles = await fileProblems(uploads, await readSetting(parts.db, 'files.megabytes', today))
+async function submitEntry(ctx: Ctx, deps: Deps): Promise<Done> {
+  const [unitId, today, {body, uploads}] = [await ownProvince(ctx, deps), deps.clock.today(), ctx.state]
+  const {accused, problems} = await accusedIn(deps, unitId, body.accused)
+  const wrongFiles = await fileProblems(uploads, await readSetting(deps.db, 'files.megabytes', today))
   const given = readForm(entryInput, body, [...entryProblems(body, today), ...problems, ...wrongFiles])
   const open = uploadsOf(uploads)
   const files = [
@@ -81,12 +81,12 @@ async function submitEntry(ctx: Ctx, parts: Parts): Promise<Done> {
     ...uploadsOf(uploads, 'sealedFiles').map((file) => ({...file, isClean: false})),
   ]
   let said = 'entered'
-  const location = await inWork(parts, callerOf(ctx), async (work) => {
-    const {id, isRepeated} = await enterComplaint(work, parts, {unitId, given, accused, files})
+  const location = await inWork(deps, callerOf(ctx), async (work) => {
+    const {id, isRepeated} = await enterComplaint(work, deps, {unitId, given, accused, files})
     said = isRepeated ? 'repeated' : 'entered'
     return id === null ? complaintsAddress : docketAddress(id)
   })
   // a program is answered with the docket at once, which only his new duty opens
-  ctx.state.caller.ability = await parts.abilityOf(ctx.state.caller.actor)
+  ctx.state.caller.ability = await deps.abilityOf(ctx.state.caller.actor)
   return {location, said: {key: `intake.said.${said}`}, created: true}
 }

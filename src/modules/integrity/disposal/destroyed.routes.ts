@@ -1,6 +1,6 @@
 // In place of the pages of a destroyed docket. Its history is not shown: who looked at it tells whose it was.
 
-import {type Parts, recordSeen} from '#core'
+import {type Deps, recordSeen} from '#core'
 import {notFound} from '#lib'
 import {showIssued} from '#services/documents'
 import {formatDay} from '#thai'
@@ -11,14 +11,14 @@ import {stepAddress} from '../docket/docket.ts'
 import {stepPaper} from '../step/paper.ts'
 import {destroyedDocket, ordersLeft} from './destroyed.store.ts'
 
-async function opened({state: {caller}, params}: Ctx, {db}: Parts) {
+async function opened({state: {caller}, params}: Ctx, {db}: Deps) {
   const docket = await destroyedDocket(db, caller.ability, String(params.id))
   return docket && {docket, orders: await ordersLeft(db, caller.ability, docket.id)}
 }
 
 /** @returns false unless the docket of the address was destroyed */
-export async function showDestroyedDocket(ctx: Ctx, parts: Parts): Promise<boolean> {
-  const [left, t] = [await opened(ctx, parts), wordsFor(ctx)]
+export async function showDestroyedDocket(ctx: Ctx, deps: Deps): Promise<boolean> {
+  const [left, t] = [await opened(ctx, deps), wordsFor(ctx)]
   if (!left) return false
   const {id, reference, destroyedOn} = left.docket
   const place = {
@@ -36,18 +36,18 @@ export async function showDestroyedDocket(ctx: Ctx, parts: Parts): Promise<boole
     day: formatDay(onDay, ctx.state.lang, 'short'),
   }))
   const day = {label: 'docket.destroyed.orderedOn', of: (it: {day: string}) => it.day}
-  show(ctx, parts, 'list', listPage(place, 'docket.destroyed.orders', items, [day], t))
+  show(ctx, deps, 'list', listPage(place, 'docket.destroyed.orders', items, [day], t))
   return true
 }
 
 /** @returns false unless the docket of the address was destroyed @throws Refusal not-found */
-export async function showOrderLeft(ctx: Ctx, parts: Parts): Promise<boolean> {
-  const left = await opened(ctx, parts)
+export async function showOrderLeft(ctx: Ctx, deps: Deps): Promise<boolean> {
+  const left = await opened(ctx, deps)
   if (!left) return false
   const order = left.orders.find(({id}) => id === ctx.params.step)
   if (!order) throw notFound()
   const seen = {after: {step: order.kind}}
-  await recordSeen(parts, ctx.state.caller, async (work) => dockets.tell(work, left.docket, 'viewed', seen))
-  await showIssued(ctx, parts, stepPaper, order.id)
+  await recordSeen(deps, ctx.state.caller, async (work) => dockets.tell(work, left.docket, 'viewed', seen))
+  await showIssued(ctx, deps, stepPaper, order.id)
   return true
 }

@@ -1,4 +1,4 @@
-import {inWork, type Parts, type Work} from '#core'
+import {type Deps, inWork, type Work} from '#core'
 import {type Ctx, callerOf, type Done} from '#web'
 import {knownDocket} from './access.store.ts'
 import {docketAddress} from './docket.ts'
@@ -7,12 +7,12 @@ import {openDocket} from './held.ts'
 /** The `submit` of a form that changes the docket of its address. Whom the change shuts out is led to his first page. */
 export async function changeDocket(
   ctx: Ctx,
-  parts: Parts,
+  deps: Deps,
   said: string,
   act: (work: Work, id: string) => Promise<unknown>,
 ): Promise<Done> {
-  const {id} = (await openDocket(ctx, parts)).docket
-  const location = await inWork(parts, callerOf(ctx), async (work) => {
+  const {id} = (await openDocket(ctx, deps)).docket
+  const location = await inWork(deps, callerOf(ctx), async (work) => {
     await act(work, id)
     return (await knownDocket(work.db, work.ability, id)) ? docketAddress(id) : '/'
   })

@@ -1,4 +1,4 @@
-import {type Parts, recordSeen} from '#core'
+import {type Deps, recordSeen} from '#core'
 import {filesFor, filesForMany} from '#services/files'
 import {timelineFor} from '#services/history'
 import {type Ctx, panelsOf, type Routes, show, wordsFor} from '#web'
@@ -11,30 +11,30 @@ import {docketAddress, docketSubject, stepSubject} from './docket.ts'
 import {openDocket} from './held.ts'
 import {accusedWays} from './people/people.page.ts'
 
-export function docketRoutes(router: Routes, parts: Parts): void {
-  router.get(docketAddress(':id'), (ctx) => showDocket(ctx as Ctx, parts))
+export function docketRoutes(router: Routes, deps: Deps): void {
+  router.get(docketAddress(':id'), (ctx) => showDocket(ctx as Ctx, deps))
 }
 
-async function showDocket(ctx: Ctx, parts: Parts): Promise<void> {
-  if (await showDestroyedDocket(ctx, parts)) return
-  const opened = await openDocket(ctx, parts)
+async function showDocket(ctx: Ctx, deps: Deps): Promise<void> {
+  if (await showDestroyedDocket(ctx, deps)) return
+  const opened = await openDocket(ctx, deps)
   const {docket} = opened
   const {caller, lang} = ctx.state
   const t = wordsFor(ctx)
-  await recordSeen(parts, caller, async (work) => dockets.tell(work, docket, 'viewed'))
-  const rows = await stepRowsOf(parts.db, docket.id)
+  await recordSeen(deps, caller, async (work) => dockets.tell(work, docket, 'viewed'))
+  const rows = await stepRowsOf(deps.db, docket.id)
   const ids = rows.map(({id}) => id)
   const [files, stepFiles, sections, panels, history, people] = await Promise.all([
-    filesFor(parts, docketSubject, docket.id, t),
-    filesForMany(parts, stepSubject, ids, t),
-    sectionsOf({parts, caller, opened, lang, t}),
-    panelsOf(parts, caller, {subject: docketSubject, id: docket.id}, lang),
-    timelineFor(parts, caller, docketSubject, docket.id, lang, 5),
-    accusedWays({parts, caller, opened, lang, t}),
+    filesFor(deps, docketSubject, docket.id, t),
+    filesForMany(deps, stepSubject, ids, t),
+    sectionsOf({deps, caller, opened, lang, t}),
+    panelsOf(deps, caller, {subject: docketSubject, id: docket.id}, lang),
+    timelineFor(deps, caller, docketSubject, docket.id, lang, 5),
+    accusedWays({deps, caller, opened, lang, t}),
   ])
   const steps = shownSteps(opened, rows, stepFiles, t)
   const beside = {
-    ...withReturned(waysIn(opened, parts.clock.today(), t), steps.steps),
+    ...withReturned(waysIn(opened, deps.clock.today(), t), steps.steps),
     ...steps,
     files,
     sections,
@@ -42,5 +42,5 @@ async function showDocket(ctx: Ctx, parts: Parts): Promise<void> {
     history,
     people,
   }
-  show(ctx, parts, 'integrity/docket/show', docketPage(opened, beside, lang, t))
+  show(ctx, deps, 'integrity/docket/show', docketPage(opened, beside, lang, t))
 }

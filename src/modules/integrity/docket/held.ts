@@ -1,6 +1,6 @@
 // A docket for a page and for a change: the only two ways to one.
 
-import {differs, type Parts, type Work} from '#core'
+import {type Deps, differs, type Work} from '#core'
 import {forbidden, notFound} from '#lib'
 import type {Ctx} from '#web'
 import {type Action, type Allowed, knownDocket} from './access.store.ts'
@@ -11,7 +11,7 @@ import {standingOf} from './standing.ts'
 export type Opened = Dossier & {allowed: Allowed}
 
 async function open(
-  {db, ability}: {db: Parts['db'] | Work['db']; ability: Work['ability']},
+  {db, ability}: {db: Deps['db'] | Work['db']; ability: Work['ability']},
   id: string,
   action: Action,
 ) {
@@ -22,7 +22,7 @@ async function open(
 }
 
 /** The docket of the address. @throws Refusal not-found; forbidden */
-export async function openDocket(ctx: Ctx, {db}: Parts, action: Action = 'read'): Promise<Opened> {
+export async function openDocket(ctx: Ctx, {db}: Deps, action: Action = 'read'): Promise<Opened> {
   const {docket, allowed} = await open({db, ability: ctx.state.caller.ability}, String(ctx.params.id), action)
   return {...(await dossierOf(db, docket)), allowed}
 }

@@ -1,5 +1,5 @@
 import {z} from 'zod'
-import {hasRole, type Parts, type Work} from '#core'
+import {type Deps, hasRole, type Work} from '#core'
 import {conflict, notFound, type Problem} from '#lib'
 import {provinceUnit} from '#modules/compliance'
 import {postsHeldOn, provinceOfUnit} from '#modules/personnel'
@@ -19,7 +19,7 @@ const attach = (work: Work, {id, unitId}: Pick<GiftTable, 'id' | 'unitId'>, {upl
   attachAll(work, uploadsOf(uploads), {subject: giftSubject, subjectId: id, unitId})
 
 /** @returns its id. @throws Refusal forbidden, invalid */
-export async function reportGift(work: Work, parts: Parts, sent: Sent): Promise<string> {
+export async function reportGift(work: Work, deps: Deps, sent: Sent): Promise<string> {
   const {db, actor, today} = work
   const [accountId, {officialId}] = [actor.accountId ?? '', actor]
   work.require('report', giftSubject, {accountId, officialId})
@@ -30,7 +30,7 @@ export async function reportGift(work: Work, parts: Parts, sent: Sent): Promise<
   const ofGovernor = hasRole(actor, 'governor')
   const reporter = {
     reporter: held?.name ?? actor.name,
-    post: ofGovernor ? postOf('governor', await officeNames(parts, db, unitId)) : (held?.post ?? null),
+    post: ofGovernor ? postOf('governor', await officeNames(deps, db, unitId)) : (held?.post ?? null),
     agency: held?.agency ?? null,
     ofGovernor: Number(ofGovernor),
   }
@@ -79,8 +79,8 @@ function rule(work: Work, gift: GiftTable, ruling: Ruling, verb: string): Promis
 
 const field = fieldsIn('gift')
 
-const rulingFields: RecordForm<GiftTable, 'Gift'>['fields'] = async (gift, t, parts) => {
-  const law = await giftLaw(parts, parts.db)
+const rulingFields: RecordForm<GiftTable, 'Gift'>['fields'] = async (gift, t, deps) => {
+  const law = await giftLaw(deps, deps.db)
   const why = gift.outcome ? 'gift.problem.settled' : mayBeKept(gift, law) ? null : 'gift.problem.notCustomary'
   return [
     field('ruling', 'radios', {
@@ -99,8 +99,8 @@ const forms = {
     action: 'decide',
     isOpen: ({state}) => state === 'reported',
     fields: rulingFields,
-    async act(work, gift, {body}, parts) {
-      const law = await giftLaw(parts, work.db)
+    async act(work, gift, {body}, deps) {
+      const law = await giftLaw(deps, work.db)
       const given = readForm(
         alsoBetween(z.object(ruled), ({ruling}) => rulingProblems(gift, law, ruling)),
         body,
@@ -134,8 +134,8 @@ const forms = {
       field('decidedOn', 'date'),
       filesField,
     ],
-    async act(work, gift, sent, parts) {
-      const law = await giftLaw(parts, work.db)
+    async act(work, gift, sent, deps) {
+      const law = await giftLaw(deps, work.db)
       const fields = z.object({...ruled, decidedByName: requiredText(240), decidedOn: thaiDate()})
       const isHe = (name: string) => isCalled(name, gift.reporter) || name === gift.reporter || name === gift.post
       const schema = alsoBetween(fields, ({ruling, decidedByName, decidedOn}) => [

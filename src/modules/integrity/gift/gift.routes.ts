@@ -1,4 +1,4 @@
-import {can, canSome, inWork, type Parts} from '#core'
+import {can, canSome, type Deps, inWork} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
 import {provinceUnit} from '#modules/compliance'
 import {officeNames, postOf} from '#services/approvals'
@@ -23,75 +23,75 @@ export const readerOf = (ctx: Ctx): PageReader => ({
   t: wordsFor(ctx),
 })
 
-export function giftRoutes(router: Routes, parts: Parts): void {
-  router.get(giftsAddress, (ctx) => showGifts(ctx as Ctx, parts))
+export function giftRoutes(router: Routes, deps: Deps): void {
+  router.get(giftsAddress, (ctx) => showGifts(ctx as Ctx, deps))
   formRoute(router, {
     path: `${giftsAddress}/new`,
-    show: (ctx, given) => showReport(ctx, parts, null, given),
+    show: (ctx, given) => showReport(ctx, deps, null, given),
     async submit(ctx) {
-      const location = await inWork(parts, callerOf(ctx), async (work) =>
-        giftAddress(await reportGift(work, parts, ctx.state)),
+      const location = await inWork(deps, callerOf(ctx), async (work) =>
+        giftAddress(await reportGift(work, deps, ctx.state)),
       )
       return {location, said: {key: 'gift.said.reported'}, created: true}
     },
   })
-  router.get(giftAddress(':id'), (ctx) => showGift(ctx as Ctx, parts))
-  router.get(`${giftAddress(':id')}/print`, (ctx) => showPrint(ctx as Ctx, parts))
+  router.get(giftAddress(':id'), (ctx) => showGift(ctx as Ctx, deps))
+  router.get(`${giftAddress(':id')}/print`, (ctx) => showPrint(ctx as Ctx, deps))
   formRoute(router, {
     path: `${giftAddress(':id')}/edit`,
-    show: async (ctx, given) => showReport(ctx, parts, await rowAsked(giftForms, ctx, parts), given),
+    show: async (ctx, given) => showReport(ctx, deps, await rowAsked(giftForms, ctx, deps), given),
     async submit(ctx) {
       const id = String(ctx.params.id)
-      const location = await inWork(parts, callerOf(ctx), (work) =>
+      const location = await inWork(deps, callerOf(ctx), (work) =>
         correctGift(work, id, ctx.state).then(() => giftAddress(id)),
       )
       return {location, said: {key: 'gift.said.corrected'}}
     },
   })
-  recordFormRoutes(router, parts, giftForms)
+  recordFormRoutes(router, deps, giftForms)
 }
 
-async function showGifts(ctx: Ctx, parts: Parts): Promise<void> {
-  const [reader, today] = [readerOf(ctx), parts.clock.today()]
+async function showGifts(ctx: Ctx, deps: Deps): Promise<void> {
+  const [reader, today] = [readerOf(ctx), deps.clock.today()]
   if (!canSome(reader.ability, 'read', giftSubject)) throw notFound()
-  const [kept, now] = [fiscalYearOf((await firstGiftOn(parts.db, reader.ability)) ?? today), fiscalYearOf(today)]
-  const first = Math.min(kept, (await firstYearDeleted(parts.db, giftSubject)) ?? kept)
+  const [kept, now] = [fiscalYearOf((await firstGiftOn(deps.db, reader.ability)) ?? today), fiscalYearOf(today)]
+  const first = Math.min(kept, (await firstYearDeleted(deps.db, giftSubject)) ?? kept)
   const years = Array.from({length: now - first + 1}, (_, back) => now - back)
   const year = years.find((each) => each === Number(queryOf(ctx).year)) ?? now
-  const rows = await giftsListed(parts.db, reader.ability, year)
-  const deleted = await deletedOfYear(parts.db, giftSubject, (await provinceUnit(parts.db)) ?? '', year)
-  show(ctx, parts, 'integrity/gift/list', giftsPage(rows, {year, years, deleted}, reader))
+  const rows = await giftsListed(deps.db, reader.ability, year)
+  const deleted = await deletedOfYear(deps.db, giftSubject, (await provinceUnit(deps.db)) ?? '', year)
+  show(ctx, deps, 'integrity/gift/list', giftsPage(rows, {year, years, deleted}, reader))
 }
 
-async function showGift(ctx: Ctx, parts: Parts): Promise<void> {
+async function showGift(ctx: Ctx, deps: Deps): Promise<void> {
   const [{caller, lang}, reader] = [ctx.state, readerOf(ctx)]
-  const gift = await gifts.one(parts.db, caller.ability, String(ctx.params.id))
-  if (!gift) return showDeleted(ctx, parts, giftSubject, {label: reader.t('gift.many'), href: giftsAddress})
-  const agency = gift.agencyId && (await officeNames(parts, parts.db, gift.agencyId)).unit
-  show(ctx, parts, 'integrity/gift/show', {
+  const gift = await gifts.one(deps.db, caller.ability, String(ctx.params.id))
+  if (!gift) return showDeleted(ctx, deps, giftSubject, {label: reader.t('gift.many'), href: giftsAddress})
+  const agency = gift.agencyId && (await officeNames(deps, deps.db, gift.agencyId)).unit
+  show(ctx, deps, 'integrity/gift/show', {
     ...giftPage(gift, agency, reader),
-    files: await filesFor(parts, giftSubject, gift.id, reader.t),
-    panels: await panelsOf(parts, caller, {subject: giftSubject, id: gift.id}, lang),
-    history: (await timelineFor(parts, caller, giftSubject, gift.id, lang)).events,
+    files: await filesFor(deps, giftSubject, gift.id, reader.t),
+    panels: await panelsOf(deps, caller, {subject: giftSubject, id: gift.id}, lang),
+    history: (await timelineFor(deps, caller, giftSubject, gift.id, lang)).events,
   })
 }
 
-async function showPrint(ctx: Ctx, parts: Parts): Promise<void> {
-  const gift = await rowAsked(giftForms, ctx, parts)
-  const names = await officeNames(parts, parts.db, gift.unitId)
+async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
+  const gift = await rowAsked(giftForms, ctx, deps)
+  const names = await officeNames(deps, deps.db, gift.unitId)
   await showDocument(
     ctx,
-    parts,
+    deps,
     'integrity/gift/print',
-    giftSheet(gift, {...names, governor: postOf('governor', names)}, await giftLaw(parts, parts.db)),
+    giftSheet(gift, {...names, governor: postOf('governor', names)}, await giftLaw(deps, deps.db)),
   )
 }
 
-async function showReport(ctx: Ctx, parts: Parts, gift: GiftTable | null, given: Given): Promise<void> {
-  const [{ability, t}, today] = [readerOf(ctx), parts.clock.today()]
+async function showReport(ctx: Ctx, deps: Deps, gift: GiftTable | null, given: Given): Promise<void> {
+  const [{ability, t}, today] = [readerOf(ctx), deps.clock.today()]
   if (!can(ability, 'report', giftSubject, gift ?? ctx.state.caller.actor)) throw forbidden()
   if (gift && given.values === null && !isChangeable(gift)) throw conflict('gift.problem.movedOn')
-  const law = await giftLaw(parts, parts.db)
+  const law = await giftLaw(deps, deps.db)
   const place = {
     title: t(gift ? 'gift.correct' : 'gift.add'),
     above: gift ? giftForms.above(gift, t) : [{label: t('gift.many'), href: giftsAddress}],
@@ -101,7 +101,7 @@ async function showReport(ctx: Ctx, parts: Parts, gift: GiftTable | null, given:
     back: gift ? giftAddress(gift.id) : giftsAddress,
     ...(gift && {version: gift.version}),
   }
-  const groups = reportFields(await agencyOptions(parts.db), t)
+  const groups = reportFields(await agencyOptions(deps.db), t)
   const values = gift ? reportValues(gift) : {receivedOn: typedDay(today)}
   const page = formPage(place, Object.values(groups).flat(), given, t, values)
   const [first, ...folded] = Object.entries(groups).map(([name, fields]) => {
@@ -109,5 +109,5 @@ async function showReport(ctx: Ctx, parts: Parts, gift: GiftTable | null, given:
     const isUsed = list.some(({name, value, error}) => error || (value !== '' && !name.startsWith('kind')))
     return {label: name === 'main' ? null : t(`gift.folded.${name}`), list, isUsed}
   })
-  show(ctx, parts, 'integrity/gift/form', {...page, first, folded}, given.status)
+  show(ctx, deps, 'integrity/gift/form', {...page, first, folded}, given.status)
 }

@@ -1,12 +1,12 @@
-import type {Parts, Reader} from '#core'
+import type {Deps, Reader} from '#core'
 import {namedNumbers} from '#modules/compliance'
 
 const gift = (name: string) => ({rule: 'prime-minister/gift-reported', name})
 const notice = (name: string) => ({rule: 'anti-corruption/post-change-notified', name})
 
 /** The numbers of the law on gifts and interests, each as it is in force on a day. */
-export const giftLaw = (parts: Pick<Parts, 'slices'>, db: Reader) =>
-  namedNumbers(parts, db, {
+export const giftLaw = (deps: Pick<Deps, 'slices'>, db: Reader) =>
+  namedNumbers(deps, db, {
     customaryBaht: gift('baht'),
     reportDays: gift('days'),
     noticeDays: notice('days'),

@@ -11,11 +11,11 @@ import type {GiftTable} from './tables.ts'
 
 const long = (day: string) => formatDay(day, 'th', 'long')
 
-export const policyPage: LivePage = async ({parts, db, provinceId, fiscalYear}) => {
+export const policyPage: LivePage = async ({deps, db, provinceId, fiscalYear}) => {
   const policy = (await policiesDeclared(db, provinceId, fiscalYear)).at(-1)
   if (!policy?.declaredOn) return null
   const {declaredOn: day, signature} = policy
-  const law = await giftLaw(parts, db)
+  const law = await giftLaw(deps, db)
   return [
     {heading: policyTitle(fiscalYear)},
     ...paragraphsOf(policy).map((text) => ({text})),

@@ -8,8 +8,8 @@ import {openGifts} from './gift.store.ts'
 import {giftAddress, giftName, giftSubject} from './gift.ts'
 import {giftLaw} from './law.ts'
 
-export const giftTasks: NonNullable<Slice['tasks']> = async (parts, {ability, actor}) => {
-  const {db} = parts
+export const giftTasks: NonNullable<Slice['tasks']> = async (deps, {ability, actor}) => {
+  const {db} = deps
   const [gifts, changes, interests] = await Promise.all([
     openGifts(db, ability),
     canSome(ability, 'read', postChangeSubject) ? openPostChanges(db, ability, actor.officialId) : [],
@@ -33,7 +33,7 @@ export const giftTasks: NonNullable<Slice['tasks']> = async (parts, {ability, ac
     if (gift.state === 'reported' && gift.ofGovernor === 1 && may('record')) add(gift.sentUpOn ? 'answer' : 'sendUp')
   }
   if (changes.length === 0) return tasks
-  const law = await giftLaw(parts, db)
+  const law = await giftLaw(deps, db)
   for (const change of changes) {
     const {id, name, effectiveOn, orderedOn} = change
     const add = (key: string, from: string, days?: 'noticeDays' | 'giveUpDays') =>

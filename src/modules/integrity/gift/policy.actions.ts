@@ -1,6 +1,6 @@
 // The No Gift Policy of a year: HR proposes its words, and the governor's signature declares it.
 import {z} from 'zod'
-import type {Parts, Work} from '#core'
+import type {Deps, Work} from '#core'
 import {conflict} from '#lib'
 import {lockProvince} from '#modules/personnel'
 import {type Ended, propose} from '#services/approvals'
@@ -25,7 +25,7 @@ export const yearsOpen = (today: Day): string[] => [0, 1].map((ahead) => String(
  * One that came back is proposed again with the new words.
  * @returns the id of the paper. @throws Refusal forbidden, invalid; conflict: one of that year is on its way
  */
-export async function proposePolicy(work: Work, parts: Parts, unitId: string, body: Sent['body']): Promise<string> {
+export async function proposePolicy(work: Work, deps: Deps, unitId: string, body: Sent['body']): Promise<string> {
   work.require('propose', policySubject, {unitId})
   const schema = z.object({
     fiscalYear: choice(yearsOpen(work.today)),
@@ -40,7 +40,7 @@ export async function proposePolicy(work: Work, parts: Parts, unitId: string, bo
   )
   if (open?.state === 'proposed') throw conflict('decision.problem.onItsWay')
   const subjectId = await policies.put(work, open, {unitId, fiscalYear, words, state: 'proposed'}, 'proposed')
-  return propose(work, parts, {matter: policyMatter, subjectId, route, note: null})
+  return propose(work, deps, {matter: policyMatter, subjectId, route, note: null})
 }
 
 export async function policyEnded(work: Work, id: string, {state, on, signature = []}: Ended): Promise<void> {

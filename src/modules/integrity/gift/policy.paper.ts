@@ -15,11 +15,11 @@ export const paragraphsOf = ({words}: GiftPolicyTable): string[] => words.split(
 export const policySheet: PaperForm = {
   name: policyMatter,
   view: 'integrity/gift/announcement',
-  async draw(parts, db, id) {
+  async draw(deps, db, id) {
     const policy = await policyById(db, id)
     if (!policy) return null
     const {declaredOn, signature, fiscalYear, unitId} = policy
-    const names = await officeNames(parts, db, unitId)
+    const names = await officeNames(deps, db, unitId)
     const model = {
       title: policyTitle(fiscalYear),
       crumbs: [],

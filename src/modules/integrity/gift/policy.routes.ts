@@ -1,4 +1,4 @@
-import {can, canSome, inWork, type Parts} from '#core'
+import {can, canSome, type Deps, inWork} from '#core'
 import {forbidden, notFound} from '#lib'
 import {provinceUnit} from '#modules/compliance'
 import {decisionAddress, openDecision} from '#services/approvals'
@@ -13,31 +13,31 @@ import {proposePolicy, usualWords, yearsOpen} from './policy.actions.ts'
 import {policyPaper, policySheet} from './policy.paper.ts'
 import {policies, policiesOf} from './policy.store.ts'
 
-export function policyRoutes(router: Routes, parts: Parts): void {
-  router.get(policiesAddress, (ctx) => showPolicies(ctx as Ctx, parts))
+export function policyRoutes(router: Routes, deps: Deps): void {
+  router.get(policiesAddress, (ctx) => showPolicies(ctx as Ctx, deps))
   formRoute(router, {
     path: `${policiesAddress}/new`,
-    show: (ctx, given) => showForm(ctx, parts, given),
+    show: (ctx, given) => showForm(ctx, deps, given),
     async submit(ctx) {
-      const unitId = (await provinceUnit(parts.db)) ?? ''
-      const location = await inWork(parts, callerOf(ctx), async (work) =>
-        decisionAddress(await proposePolicy(work, parts, unitId, ctx.state.body)),
+      const unitId = (await provinceUnit(deps.db)) ?? ''
+      const location = await inWork(deps, callerOf(ctx), async (work) =>
+        decisionAddress(await proposePolicy(work, deps, unitId, ctx.state.body)),
       )
       return {location, said: {key: 'giftPolicy.said'}, created: true}
     },
   })
   router.get(`${policyAddress(':id')}/print`, async (ctx) => {
-    const {id} = await rowAsked({rows: policies}, ctx as Ctx, parts)
-    await showIssued(ctx as Ctx, parts, policySheet, id)
+    const {id} = await rowAsked({rows: policies}, ctx as Ctx, deps)
+    await showIssued(ctx as Ctx, deps, policySheet, id)
   })
 }
 
 const tones = {draft: 'attention', proposed: 'info', declared: 'good'}
 
-async function showPolicies(ctx: Ctx, parts: Parts): Promise<void> {
+async function showPolicies(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability, lang, t} = readerOf(ctx)
   if (!canSome(ability, 'read', policySubject)) throw notFound()
-  const rows = await policies.all(parts.db, ability).orderBy('fiscalYear', 'desc').orderBy('id', 'desc').execute()
+  const rows = await policies.all(deps.db, ability).orderBy('fiscalYear', 'desc').orderBy('id', 'desc').execute()
   const place = {
     title: t('giftPolicy.one'),
     crumbs: [{label: t('giftPolicy.one'), href: null}],
@@ -49,7 +49,7 @@ async function showPolicies(ctx: Ctx, parts: Parts): Promise<void> {
   }
   const items = []
   for (const {id, fiscalYear: year, state, declaredOn} of rows) {
-    const paper = state === 'proposed' ? await openDecision(parts.db, policySubject, id) : null
+    const paper = state === 'proposed' ? await openDecision(deps.db, policySubject, id) : null
     const href =
       paper && can(ability, 'read', 'Decision', paper) ? decisionAddress(paper.id) : `${policyAddress(id)}/print`
     items.push({href, name: t('giftPolicy.year', {year}), state, declaredOn})
@@ -64,16 +64,16 @@ async function showPolicies(ctx: Ctx, parts: Parts): Promise<void> {
     ],
     t,
   )
-  show(ctx, parts, 'list', page)
+  show(ctx, deps, 'list', page)
 }
 
 const field = fieldsIn('giftPolicy')
 
-async function showForm(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   const {ability, t} = readerOf(ctx)
-  const unitId = (await provinceUnit(parts.db)) ?? ''
+  const unitId = (await provinceUnit(deps.db)) ?? ''
   if (!can(ability, 'propose', policySubject, {unitId})) throw forbidden()
-  const [years, earlier] = [yearsOpen(parts.clock.today()), await policiesOf(parts.db, unitId)]
+  const [years, earlier] = [yearsOpen(deps.clock.today()), await policiesOf(deps.db, unitId)]
   const place = {
     title: t('giftPolicy.add'),
     above: [{label: t('giftPolicy.one'), href: policiesAddress}],
@@ -94,5 +94,5 @@ async function showForm(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
     words: earlier[0]?.words ?? usualWords,
     route: policyPaper.routes[0].id,
   }
-  show(ctx, parts, 'form', formPage(place, fields, given, t, values), given.status)
+  show(ctx, deps, 'form', formPage(place, fields, given, t, values), given.status)
 }

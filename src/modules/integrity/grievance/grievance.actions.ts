@@ -1,4 +1,4 @@
-import {type Ability, can, type Parts, type Reader, type Work} from '#core'
+import {type Ability, can, type Deps, type Reader, type Work} from '#core'
 import {invalid, notFound} from '#lib'
 import {provinceUnit} from '#modules/compliance'
 import type {PostHeld} from '#modules/personnel'
@@ -40,7 +40,7 @@ const somebody = ({officialId = null, name}: Pick<PostHeld, 'name'> & {officialI
 })
 
 /** Begins the docket of a grievance, closed to both its sides. @returns its id @throws Refusal not-found; invalid */
-export async function fileGrievance(work: Work, parts: Parts, body: State['body'], uploads: readonly Upload[]) {
+export async function fileGrievance(work: Work, deps: Deps, body: State['body'], uploads: readonly Upload[]) {
   const {where, asks} = await grievanceForm(work)
   const {answers, problems} = await readAsks(asks, body)
   const given = answers as ask.Answers<typeof asks>
@@ -86,7 +86,7 @@ export async function fileGrievance(work: Work, parts: Parts, body: State['body'
   const timely = await inTime(
     work,
     causeKnownOn,
-    (await numbersOn({parts, db: work.db}, causeKnownOn)).grievance,
+    (await numbersOn({deps, db: work.db}, causeKnownOn)).grievance,
     receivedOn,
   )
   const said = [
@@ -101,7 +101,7 @@ export async function fileGrievance(work: Work, parts: Parts, body: State['body'
     ...timely,
     aggrieved: {officialId: aggrieved.officialId, name: withPost(aggrieved)},
   }
-  await writeStep(work, atWork(work, parts, dossier), {
+  await writeStep(work, atWork(work, deps, dossier), {
     kind: 'grievance-filed',
     onDay: receivedOn,
     details,

@@ -1,4 +1,4 @@
-import {inWork, type Parts} from '#core'
+import {type Deps, inWork} from '#core'
 import {acceptedFiles} from '#lib/file-kinds'
 import {uploadsOf} from '#services/files'
 import {type Ctx, callerOf, formPage, formRoute, type Given, type Routes, show, wordsFor} from '#web'
@@ -7,13 +7,13 @@ import {fieldOf} from '../step/step-form.ts'
 import {fileGrievance, grievanceForm} from './grievance.actions.ts'
 import {newGrievanceAddress} from './grievance.ts'
 
-export function grievanceRoutes(router: Routes, parts: Parts): void {
+export function grievanceRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: newGrievanceAddress,
-    show: (ctx, given) => showForm(ctx, parts, given),
+    show: (ctx, given) => showForm(ctx, deps, given),
     async submit(ctx) {
-      const location = await inWork(parts, callerOf(ctx), async (work) => {
-        const {id, isFree} = await fileGrievance(work, parts, ctx.state.body, uploadsOf(ctx.state.uploads))
+      const location = await inWork(deps, callerOf(ctx), async (work) => {
+        const {id, isFree} = await fileGrievance(work, deps, ctx.state.body, uploadsOf(ctx.state.uploads))
         return isFree ? docketAddress(id) : '/'
       })
       return {location, said: {key: location === '/' ? 'grievance.passedOn' : 'grievance.filed'}, created: true}
@@ -21,9 +21,9 @@ export function grievanceRoutes(router: Routes, parts: Parts): void {
   })
 }
 
-async function showForm(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   const t = wordsFor(ctx)
-  const {asks} = await grievanceForm({db: parts.db, ability: ctx.state.caller.ability, today: parts.clock.today()})
+  const {asks} = await grievanceForm({db: deps.db, ability: ctx.state.caller.ability, today: deps.clock.today()})
   const fields = [
     ...Object.entries(asks).map(([name, each]) => fieldOf(name, `grievance.field.${name}`, each, t)),
     {
@@ -43,5 +43,5 @@ async function showForm(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
     action: newGrievanceAddress,
     back: complaintsAddress,
   }
-  show(ctx, parts, 'form', formPage(place, fields, given, t, {receivedOn: asks.receivedOn.first ?? ''}), given.status)
+  show(ctx, deps, 'form', formPage(place, fields, given, t, {receivedOn: asks.receivedOn.first ?? ''}), given.status)
 }

@@ -86,8 +86,8 @@ function findersModel(opened: Opened, t: Translate) {
   return {title: t('inquiry.panel.finders'), faults: null, members, receipts: []}
 }
 
-export const committeeSection: Section = async ({parts, opened, t}) => {
-  const today = parts.clock.today()
+export const committeeSection: Section = async ({deps, opened, t}) => {
+  const today = deps.clock.today()
   const committee = sittingOf({...opened, today})
   const bodies = [committee && committeeModel(opened, committee, today, t), findersModel(opened, t)].filter(Boolean)
   return bodies.length > 0 ? {view: 'integrity/inquiry/_committee', model: {bodies}} : null

@@ -6,10 +6,10 @@ import {docketsWithMembers} from './follow.store.ts'
 import {followMembers} from './follow.ts'
 
 /** The administrator reads jobs: this one shows no progress and no count, and runs every night alike. */
-export const followNightly: JobRunner = async (parts, {caller, signal}) => {
-  for (const id of await docketsWithMembers(parts.db)) {
+export const followNightly: JobRunner = async (deps, {caller, signal}) => {
+  for (const id of await docketsWithMembers(deps.db)) {
     if (signal.aborted) return null
-    await inWork(parts, caller, async (work) => followMembers(work, atWork(work, parts, await lockDocket(work, id))))
+    await inWork(deps, caller, async (work) => followMembers(work, atWork(work, deps, await lockDocket(work, id))))
   }
   return {}
 }

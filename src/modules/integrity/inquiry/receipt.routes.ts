@@ -1,4 +1,4 @@
-import {type Parts, recordSeen} from '#core'
+import {type Deps, recordSeen} from '#core'
 import {notFound} from '#lib'
 import {officeNames} from '#services/approvals'
 import {showDocument} from '#services/documents'
@@ -11,18 +11,18 @@ import {receiptAddress} from './committee.page.ts'
 import {orderServed, receiptOf} from './informing.ts'
 import {sittingOf} from './stage.ts'
 
-export function receiptRoutes(router: Routes, parts: Parts): void {
-  router.get(receiptAddress(':id'), (ctx) => showReceipt(ctx as Ctx, parts))
+export function receiptRoutes(router: Routes, deps: Deps): void {
+  router.get(receiptAddress(':id'), (ctx) => showReceipt(ctx as Ctx, deps))
 }
 
 /** It is taken along when the order is served, so it is printed before there is a step. */
-async function showReceipt(ctx: Ctx, parts: Parts): Promise<void> {
-  const opened = await openDocket(ctx, parts)
-  const [{docket}, {caller}, {db}] = [opened, ctx.state, parts]
+async function showReceipt(ctx: Ctx, deps: Deps): Promise<void> {
+  const opened = await openDocket(ctx, deps)
+  const [{docket}, {caller}, {db}] = [opened, ctx.state, deps]
   const who = whoOf(orderServed, opened, queryOf(ctx).accused ?? null)
-  const at = {...opened, who, today: parts.clock.today(), parts, db, ability: caller.ability}
+  const at = {...opened, who, today: deps.clock.today(), deps, db, ability: caller.ability}
   if (!sittingOf(at)) throw notFound()
-  await recordSeen(parts, caller, async (work) => dockets.tell(work, docket, 'viewed'))
-  const {office} = await officeNames(parts, db, docket.unitId)
-  await showDocument(ctx, parts, stepPaper.view, blankSheet(docket, {...(await receiptOf(at)), office}))
+  await recordSeen(deps, caller, async (work) => dockets.tell(work, docket, 'viewed'))
+  const {office} = await officeNames(deps, db, docket.unitId)
+  await showDocument(ctx, deps, stepPaper.view, blankSheet(docket, {...(await receiptOf(at)), office}))
 }

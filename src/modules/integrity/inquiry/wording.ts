@@ -11,8 +11,8 @@ export const gravity = (serious: boolean): string => (serious ? 'อย่าง
 export const blank = '.'.repeat(40)
 
 /** 'จังหวัดมุกดาหาร', and the post of its governor. */
-export async function provinceOf({parts, db, docket}: Pick<At, 'parts' | 'db' | 'docket'>) {
-  const names = await officeNames(parts, db, docket.unitId)
+export async function provinceOf({deps, db, docket}: Pick<At, 'deps' | 'db' | 'docket'>) {
+  const names = await officeNames(deps, db, docket.unitId)
   return {province: names.office.replace(/^สำนักงาน/, ''), governor: postOf('governor', names)}
 }
 

@@ -1,4 +1,4 @@
-import {can, canSome, inWork, type Parts} from '#core'
+import {can, canSome, type Deps, inWork} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {directoryFor} from '#modules/personnel'
 import {deletedById, showDeleted} from '#services/disposal'
@@ -35,23 +35,23 @@ import {
   postChangeSubject,
 } from './interest.ts'
 
-export function interestRoutes(router: Routes, parts: Parts): void {
-  router.get(interestsAddress, (ctx) => showList(ctx as Ctx, parts))
-  router.get(interestsOfAddress(':id'), (ctx) => showAsked(ctx as Ctx, parts))
+export function interestRoutes(router: Routes, deps: Deps): void {
+  router.get(interestsAddress, (ctx) => showList(ctx as Ctx, deps))
+  router.get(interestsOfAddress(':id'), (ctx) => showAsked(ctx as Ctx, deps))
   formRoute(router, {
     path: `${interestsOfAddress(':id')}/new`,
-    show: (ctx, given) => showForm(ctx, parts, given),
+    show: (ctx, given) => showForm(ctx, deps, given),
     async submit(ctx) {
-      const location = await inWork(parts, callerOf(ctx), async (work) => {
+      const location = await inWork(deps, callerOf(ctx), async (work) => {
         await declareInterest(work, String(ctx.params.id), ctx.state.body)
         return backOf(ctx)
       })
       return {location, said: {key: 'interest.said'}, created: true}
     },
   })
-  recordFormRoutes(router, parts, interestForms)
-  router.get(postChangeAddress(':id'), (ctx) => showPostChange(ctx as Ctx, parts))
-  recordFormRoutes(router, parts, postChangeForms)
+  recordFormRoutes(router, deps, interestForms)
+  router.get(postChangeAddress(':id'), (ctx) => showPostChange(ctx as Ctx, deps))
+  recordFormRoutes(router, deps, postChangeForms)
 }
 
 function fromOf(ctx: Ctx): string | null {
@@ -63,11 +63,11 @@ const backOf = (ctx: Ctx, from = fromOf(ctx)) =>
   from ? postChangeAddress(from) : interestsOfAddress(String(ctx.params.id))
 
 /** Whoever may see only his own finds these here. */
-async function showList(ctx: Ctx, parts: Parts): Promise<void> {
-  const [reader, ownId, {db}] = [readerOf(ctx), ctx.state.caller.actor.officialId, parts]
+async function showList(ctx: Ctx, deps: Deps): Promise<void> {
+  const [reader, ownId, {db}] = [readerOf(ctx), ctx.state.caller.actor.officialId, deps]
   if (!canSome(reader.ability, 'list', interestSubject)) {
     if (!ownId) throw notFound()
-    return showInterests(ctx, parts, ownId)
+    return showInterests(ctx, deps, ownId)
   }
   const changes = await postChanges.all(db, reader.ability).orderBy('effectiveOn', 'desc').orderBy('id').execute()
   const all = await interests.all(db, reader.ability).execute()
@@ -75,21 +75,21 @@ async function showList(ctx: Ctx, parts: Parts): Promise<void> {
     .map(({officialId}) => officialId)
     .filter((id) => !changes.some(({officialId}) => officialId === id))
   const names = await interests.names(db, ['', ...new Set(others)], reader.lang)
-  show(ctx, parts, 'list', listOfPostChanges({changes, interests: all, names, ownId}, reader))
+  show(ctx, deps, 'list', listOfPostChanges({changes, interests: all, names, ownId}, reader))
 }
 
 /** The address names an official or, as on a disposal list, one of his interests. */
-async function showAsked(ctx: Ctx, parts: Parts): Promise<void> {
+async function showAsked(ctx: Ctx, deps: Deps): Promise<void> {
   const [{ability, t}, id] = [readerOf(ctx), String(ctx.params.id)]
-  if (await deletedById(parts.db, interestSubject, id))
-    return showDeleted(ctx, parts, interestSubject, {label: t('interest.many'), href: interestsAddress})
-  await showInterests(ctx, parts, (await interests.one(parts.db, ability, id))?.officialId ?? id)
+  if (await deletedById(deps.db, interestSubject, id))
+    return showDeleted(ctx, deps, interestSubject, {label: t('interest.many'), href: interestsAddress})
+  await showInterests(ctx, deps, (await interests.one(deps.db, ability, id))?.officialId ?? id)
 }
 
-async function showInterests(ctx: Ctx, parts: Parts, officialId: string): Promise<void> {
-  const [reader, {db}] = [readerOf(ctx), parts]
+async function showInterests(ctx: Ctx, deps: Deps, officialId: string): Promise<void> {
+  const [reader, {db}] = [readerOf(ctx), deps]
   const {ability, lang, t} = reader
-  const holder = await holderOf(db, ability, officialId, parts.clock.today())
+  const holder = await holderOf(db, ability, officialId, deps.clock.today())
   const rows = await ownInterests(db, [officialId])
   const changes = await postChanges
     .all(db, ability)
@@ -97,7 +97,7 @@ async function showInterests(ctx: Ctx, parts: Parts, officialId: string): Promis
     .orderBy('effectiveOn', 'desc')
     .execute()
   const title = t('interest.of', {name: holder.name})
-  show(ctx, parts, 'integrity/interest/show', {
+  show(ctx, deps, 'integrity/interest/show', {
     title,
     crumbs: [{label: title, href: null}],
     ...giftTabs(interestsAddress, reader),
@@ -106,29 +106,29 @@ async function showInterests(ctx: Ctx, parts: Parts, officialId: string): Promis
       const {tone, label: note} = badgeOf(change, rows, t)
       return {label: change.postTaken ?? change.postLeft, href: postChangeAddress(change.id), tone, note}
     }),
-    history: (await timelineFor(parts, ctx.state.caller, interestSubject, officialId, lang)).events,
+    history: (await timelineFor(deps, ctx.state.caller, interestSubject, officialId, lang)).events,
   })
 }
 
-async function showPostChange(ctx: Ctx, parts: Parts): Promise<void> {
-  const [reader, {caller, lang}, {db}] = [readerOf(ctx), ctx.state, parts]
-  const change = await rowAsked(postChangeForms, ctx, parts)
+async function showPostChange(ctx: Ctx, deps: Deps): Promise<void> {
+  const [reader, {caller, lang}, {db}] = [readerOf(ctx), ctx.state, deps]
+  const change = await rowAsked(postChangeForms, ctx, deps)
   const {id, officialId} = change
   const rows = await ownInterests(db, [officialId])
-  show(ctx, parts, 'integrity/interest/post-change', {
-    ...postChangePage(change, rows, await giftLaw(parts, db), reader),
+  show(ctx, deps, 'integrity/interest/post-change', {
+    ...postChangePage(change, rows, await giftLaw(deps, db), reader),
     interests: interestsCard(change, rows, await directoryFor(db, reader.ability), reader, id),
-    files: await filesFor(parts, postChangeSubject, id, reader.t),
-    panels: await panelsOf(parts, caller, {subject: postChangeSubject, id}, lang),
-    history: (await timelineFor(parts, caller, postChangeSubject, id, lang)).events,
+    files: await filesFor(deps, postChangeSubject, id, reader.t),
+    panels: await panelsOf(deps, caller, {subject: postChangeSubject, id}, lang),
+    history: (await timelineFor(deps, caller, postChangeSubject, id, lang)).events,
   })
 }
 
 const field = fieldsIn('interest')
 
-async function showForm(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   const [{ability, t}, from] = [readerOf(ctx), fromOf(ctx)]
-  const holder = await holderOf(parts.db, ability, String(ctx.params.id), parts.clock.today())
+  const holder = await holderOf(deps.db, ability, String(ctx.params.id), deps.clock.today())
   if (!can(ability, 'declare', interestSubject, holder)) throw forbidden()
   const place = {
     title: t('interest.add'),
@@ -142,8 +142,8 @@ async function showForm(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
     field('party', 'text', {max: 240}),
     field('nature', 'radios', {options: optionsOf(natures, 'interest.nature', t)}),
     field('heldBy', 'radios', {options: optionsOf(holders, 'interest.heldBy', t)}),
-    field('agencyId', 'select', {optional: true, options: await agencyOptions(parts.db), help: 'gift.help.agencyId'}),
+    field('agencyId', 'select', {optional: true, options: await agencyOptions(deps.db), help: 'gift.help.agencyId'}),
     field('words', 'textarea', {optional: true, max: 1000}),
   ]
-  show(ctx, parts, 'form', formPage(place, fields, given, t, {heldBy: 'self'}), given.status)
+  show(ctx, deps, 'form', formPage(place, fields, given, t, {heldBy: 'self'}), given.status)
 }

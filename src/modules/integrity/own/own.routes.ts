@@ -1,4 +1,4 @@
-import {type Parts, recordSeen} from '#core'
+import {type Deps, recordSeen} from '#core'
 import {notFound} from '#lib'
 import {showIssued} from '#services/documents'
 import {holidayCalendar} from '#services/settings'
@@ -13,16 +13,16 @@ import {ownPage, type Served} from './own.page.ts'
 import {servedOn, withPapers} from './own.store.ts'
 import {ownAddress, ownSteps} from './own.ts'
 
-export function ownRoutes(router: Routes, parts: Parts): void {
-  router.get(ownAddress, (ctx) => showOwn(ctx as Ctx, parts))
-  router.get(`${ownAddress}/:step`, (ctx) => showPaper(ctx as Ctx, parts))
+export function ownRoutes(router: Routes, deps: Deps): void {
+  router.get(ownAddress, (ctx) => showOwn(ctx as Ctx, deps))
+  router.get(`${ownAddress}/:step`, (ctx) => showPaper(ctx as Ctx, deps))
 }
 
-async function servedOf(ctx: Ctx, parts: Parts): Promise<Served[]> {
-  const [{db}, today] = [parts, parts.clock.today()]
+async function servedOf(ctx: Ctx, deps: Deps): Promise<Served[]> {
+  const [{db}, today] = [deps, deps.clock.today()]
   const {actor} = ctx.state.caller
   const rows = await servedOn(db, actor).selectAll('docket').orderBy('docket.id', 'desc').execute()
-  const [dossiers, law, calendar] = await Promise.all([dossiersOf(db, rows), lawOf({parts, db}), holidayCalendar(db)])
+  const [dossiers, law, calendar] = await Promise.all([dossiersOf(db, rows), lawOf({deps, db}), holidayCalendar(db)])
   const dueOf = (dossier: Dossier, id: string) =>
     clocksOf(dossier, law, today).flatMap((clock) => {
       const {state, lastDay} = timingOf(clock, calendar, today)
@@ -37,28 +37,28 @@ async function servedOf(ctx: Ctx, parts: Parts): Promise<Served[]> {
   )
 }
 
-const papersOf = ({db}: Parts, served: readonly Served[]) =>
+const papersOf = ({db}: Deps, served: readonly Served[]) =>
   withPapers(
     db,
     served.flatMap(({own}) => own.flatMap(({step, shows}) => (shows === 'paper' ? step.id : []))),
   )
 
-async function showOwn(ctx: Ctx, parts: Parts): Promise<void> {
-  const served = await servedOf(ctx, parts)
+async function showOwn(ctx: Ctx, deps: Deps): Promise<void> {
+  const served = await servedOf(ctx, deps)
   if (served.length > 0)
-    await recordSeen(parts, ctx.state.caller, async (work) => {
+    await recordSeen(deps, ctx.state.caller, async (work) => {
       for (const {docket} of served) dockets.tell(work, docket, 'viewed')
     })
-  show(ctx, parts, 'integrity/own/index', ownPage(served, await papersOf(parts, served), wordsFor(ctx)))
+  show(ctx, deps, 'integrity/own/index', ownPage(served, await papersOf(deps, served), wordsFor(ctx)))
 }
 
-async function showPaper(ctx: Ctx, parts: Parts): Promise<void> {
-  const [id, served] = [String(ctx.params.step), await servedOf(ctx, parts)]
+async function showPaper(ctx: Ctx, deps: Deps): Promise<void> {
+  const [id, served] = [String(ctx.params.step), await servedOf(ctx, deps)]
   const found = served
     .flatMap(({docket, own}) => own.map(({step}) => ({docket, step})))
     .find(({step}) => step.id === id)
-  if (!found || !(await papersOf(parts, served)).has(id)) throw notFound()
+  if (!found || !(await papersOf(deps, served)).has(id)) throw notFound()
   const after = {step: found.step.kind}
-  await recordSeen(parts, ctx.state.caller, async (work) => dockets.tell(work, found.docket, 'viewed', {after}))
-  await showIssued(ctx, parts, stepPaper, id, {back: ownAddress})
+  await recordSeen(deps, ctx.state.caller, async (work) => dockets.tell(work, found.docket, 'viewed', {after}))
+  await showIssued(ctx, deps, stepPaper, id, {back: ownAddress})
 }

@@ -143,11 +143,11 @@ export async function enter(work: Work, at: At, {id, onDay}: Step, entered: Ente
   const row = await steps.locked(work, id, null)
   const discipline = disciplineOf(at, onDay, {kind, cut, effect})
   const signature = JSON.parse(row.signature ?? '[]') as string[]
-  const order = discipline && (await orderDiscipline(work, at.parts, {...discipline, ...said, provinceId, signature}))
+  const order = discipline && (await orderDiscipline(work, at.deps, {...discipline, ...said, provinceId, signature}))
   const holder = {subject: stepSubject, subjectId: id, label: said.subject, on: onDay}
   const letter =
     order?.written ??
-    writtenNumber(await takeNumber(work, at.parts, {provinceId, code: orderRegister}, {manner: 'next'}, holder))
+    writtenNumber(await takeNumber(work, at.deps, {provinceId, code: orderRegister}, {manner: 'next'}, holder))
   await steps.change(work, row, {letter}, 'step-numbered', {unitId: provinceId})
   return order?.id ?? null
 }

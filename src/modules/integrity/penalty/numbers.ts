@@ -4,7 +4,7 @@ import type {Day} from '#thai'
 import {lawOf} from '../law.ts'
 import type {At} from '../step/step.ts'
 
-export async function numbersOn(at: Pick<At, 'parts' | 'db'>, day: Day) {
+export async function numbersOn(at: Pick<At, 'deps' | 'db'>, day: Day) {
   const law = await lawOf(at)
   const [least, most] = [law('leastCutMonths', day), law('mostCutMonths', day)]
   return {

@@ -6,7 +6,7 @@ import {ever} from '../docket/standing.ts'
 import {suspensionOf} from './course.ts'
 import {mustReturn} from './suspension.ts'
 
-export const fileSection: Section = async ({parts, opened, t}) => {
+export const fileSection: Section = async ({deps, opened, t}) => {
   if (!opened.allowed.keep) return null
   const {id, category} = opened.docket
   // before he is served, the day in his file would tell him of the docket
@@ -15,7 +15,7 @@ export const fileSection: Section = async ({parts, opened, t}) => {
       ? (who.officialId ?? [])
       : [],
   )
-  const absent = await unansweredAbsences(parts.db, served)
+  const absent = await unansweredAbsences(deps.db, served)
   const notices = opened.accused.flatMap((who) => {
     const [whose, {name, officialId}] = [{...opened, who}, who]
     const notice = (what: string, href: string, tone = 'attention') => ({

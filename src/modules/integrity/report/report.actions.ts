@@ -1,6 +1,6 @@
 // What a complainant does himself, without an account.
 
-import type {Parts, Reader, Work} from '#core'
+import type {Deps, Reader, Work} from '#core'
 import {conflict, notFound} from '#lib'
 import {provinceUnit} from '#modules/compliance'
 import type {CleanedUpload} from '#services/files'
@@ -20,7 +20,7 @@ import type {DocketTable} from '../docket/tables.ts'
 import {atWork, type NewStep, writeStep} from '../step/step-write.ts'
 
 /** Begins a docket, unless an open one began with the same letter. Either way he gets a code of his own. */
-export async function sendLetter(work: Work, {keys, clock}: Parts, letter: Letter): Promise<{code: string}> {
+export async function sendLetter(work: Work, {keys, clock}: Deps, letter: Letter): Promise<{code: string}> {
   const [unitId, letterHash, identity] = [await provinceUnit(work.db), letterHashOf(keys, letter), writerOf(letter)]
   if (unitId === null) throw notFound()
   const {named, wantsSecrecy} = letter
@@ -49,23 +49,23 @@ export async function docketsOnWay(db: Reader, docketId: string): Promise<Docket
 type Addition = {words?: string; named?: readonly Desk[]; files?: readonly CleanedUpload[]}
 
 /** Adds to the docket in which the matter is dealt with now, and to his own, which may be parted again. @throws Refusal conflict: it has ended */
-export async function addToComplaint(work: Work, parts: Parts, sender: ComplainantTable, addition: Addition) {
+export async function addToComplaint(work: Work, deps: Deps, sender: ComplainantTable, addition: Addition) {
   const {words, named = [], files = []} = addition
   const {id} = (await docketsOnWay(work.db, sender.docketId)).at(-1) as DocketTable
   const dossier = await lockDocket(work, id)
   if (isEnd(dossier.docket.state)) throw conflict('publicReport.problem.ended')
-  const uploads = await sealUnclean(work, parts.keys, sender.id, files)
+  const uploads = await sealUnclean(work, deps.keys, sender.id, files)
   const sealed = files.length - uploads.length
   const step: NewStep<'added'> = {
     kind: 'added',
     details: {},
-    onDay: await receivedNow(work.db, parts.clock),
-    words: words === undefined ? null : withoutWriter(words, identityOf(parts.keys, sender)),
+    onDay: await receivedNow(work.db, deps.clock),
+    words: words === undefined ? null : withoutWriter(words, identityOf(deps.keys, sender)),
     said: sealed > 0 ? [{label: 'complainant.added.sealed', value: String(sealed)}] : [],
     uploads,
   }
   for (const docketId of new Set([id, sender.docketId])) {
-    await writeStep(work, atWork(work, parts, await lockDocket(work, docketId)), step)
+    await writeStep(work, atWork(work, deps, await lockDocket(work, docketId)), step)
     await guard(work, docketId, named)
   }
 }

@@ -1,6 +1,6 @@
 // A complainant sends his letter; with his receipt code he reads how far the matter is, and adds to it.
 import {z} from 'zod'
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {doorRoutes, secretFiles} from '#services/portal'
 import {readSetting} from '#services/settings'
 import {type Routes, show, wordsFor} from '#web'
@@ -13,32 +13,32 @@ import {progressPage, reportPage} from './report.page.ts'
 
 const wordsInput = z.object({words: requiredText(longest), named: letterInput.shape.named})
 
-export function reportRoutes(router: Routes, parts: Parts): void {
-  doorRoutes(router, parts, {
+export function reportRoutes(router: Routes, deps: Deps): void {
+  doorRoutes(router, deps, {
     door: reportDoor,
     area: 'publicReport',
     async showForm(ctx, given, ticket) {
-      const office = await readSetting(parts.db, 'office.name', parts.clock.today())
-      show(ctx, parts, 'integrity/report/form', reportPage(office, ticket, given, wordsFor(ctx)), given.status)
+      const office = await readSetting(deps.db, 'office.name', deps.clock.today())
+      show(ctx, deps, 'integrity/report/form', reportPage(office, ticket, given, wordsFor(ctx)), given.status)
     },
     async readLetter({state: {body}}) {
       const letter = readForm(letterInput, body, signatureProblems(body))
-      return (work) => sendLetter(work, parts, letter)
+      return (work) => sendLetter(work, deps, letter)
     },
     senderOf: complainantByReceipt,
     async showProgress(ctx, following, sent) {
-      const page = await progressPage(parts, following, sent, parts.clock.today(), wordsFor(ctx))
-      show(ctx, parts, 'integrity/report/progress', page, sent.given.status)
+      const page = await progressPage(deps, following, sent, deps.clock.today(), wordsFor(ctx))
+      show(ctx, deps, 'integrity/report/progress', page, sent.given.status)
     },
     forms: {
       words({state}, sender) {
         const addition = readForm(wordsInput, state.body)
-        return {keep: (work) => addToComplaint(work, parts, sender, addition), said: {key: 'door.said.words'}}
+        return {keep: (work) => addToComplaint(work, deps, sender, addition), said: {key: 'door.said.words'}}
       },
     },
     files({state}, sender, sent) {
       const {files, said} = secretFiles(state.body, sent)
-      return {keep: (work) => addToComplaint(work, parts, sender, {files}), said}
+      return {keep: (work) => addToComplaint(work, deps, sender, {files}), said}
     },
   })
 }

@@ -1,7 +1,7 @@
 // The cover sheet of a docket, for the file on paper: the entry of the complaint and the index of its steps.
 // Whoever carries the folder reads it, so it has none of the complainant's words, not even his title.
 
-import {type Parts, recordSeen} from '#core'
+import {type Deps, recordSeen} from '#core'
 import {cell, figure, heading, lines, type PaperBlock, shownDocument} from '#services/approvals'
 import {showDocument} from '#services/documents'
 import {filesOfRecord, filesOfRecords} from '#services/files'
@@ -17,8 +17,8 @@ import {facts, longDay, thai, withPost} from '../step/paper.ts'
 import {stepName} from '../step/step.page.ts'
 import {coverAddress} from './cover.ts'
 
-export function coverRoutes(router: Routes, parts: Parts): void {
-  router.get(coverAddress(':id'), (ctx) => showCover(ctx as Ctx, parts))
+export function coverRoutes(router: Routes, deps: Deps): void {
+  router.get(coverAddress(':id'), (ctx) => showCover(ctx as Ctx, deps))
 }
 
 function entryOf({docket, accused}: Dossier, files: number): PaperBlock[] {
@@ -51,10 +51,10 @@ function indexOf(dossier: Dossier, rows: readonly StepTable[], files: readonly {
   return [heading('สารบัญการดำเนินการและเอกสาร'), {kind: 'table', head, rows: rows.map(line)}]
 }
 
-async function showCover(ctx: Ctx, parts: Parts): Promise<void> {
-  const [opened, {db}, today] = [await openDocket(ctx, parts), parts, parts.clock.today()]
+async function showCover(ctx: Ctx, deps: Deps): Promise<void> {
+  const [opened, {db}, today] = [await openDocket(ctx, deps), deps, deps.clock.today()]
   const {docket} = opened
-  await recordSeen(parts, ctx.state.caller, async (work) => dockets.tell(work, docket, 'viewed'))
+  await recordSeen(deps, ctx.state.caller, async (work) => dockets.tell(work, docket, 'viewed'))
   const rows = await stepRowsOf(db, docket.id)
   const ids = rows.map(({id}) => id)
   const [own, files] = await Promise.all([
@@ -62,7 +62,7 @@ async function showCover(ctx: Ctx, parts: Parts): Promise<void> {
     filesOfRecords(db, stepSubject, ids),
   ])
   const blocks = [...entryOf(opened, own.length), ...indexOf(opened, rows, files)]
-  await showDocument(ctx, parts, 'integrity/resolution/cover', {
+  await showDocument(ctx, deps, 'integrity/resolution/cover', {
     title: `ใบปะหน้าแฟ้ม${thai(`docket.kind.${docket.kind}`)}`,
     crumbs: [],
     back: docketAddress(docket.id),

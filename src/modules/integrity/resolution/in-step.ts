@@ -1,6 +1,6 @@
 // Keeps a docket and its matters in the province's อ.ก.พ. in step, within the work that changes either.
 
-import type {Parts, Work} from '#core'
+import type {Deps, Work} from '#core'
 import {addParties, type Matter, mattersOf, peopleReached, type Reached, takeBack} from '#modules/committee'
 import {renewAbilities} from '#services/accounts'
 import {bars, steps} from '../docket/docket.store.ts'
@@ -13,14 +13,14 @@ import type {BarTable} from '../docket/tables.ts'
 import {atWork, writeStep} from '../step/step-write.ts'
 import {answerIn, answerTo} from './resolution.ts'
 
-export async function keepInStep(work: Work, parts: Parts, ids: readonly string[]): Promise<void> {
+export async function keepInStep(work: Work, deps: Deps, ids: readonly string[]): Promise<void> {
   for (const id of ids) {
     const sent = ever({...(await lockDocket(work, id)), who: null}, 'sent-to-committee')
     for (const step of sent) {
       const matter = async () => (await mattersOf(work.db, stepSubject, [step.id]))[0] as Matter
       if (!(await matter())) continue
       await takeBackIfOver(work, step, await matter())
-      await noteAnswer(work, parts, step, await matter())
+      await noteAnswer(work, deps, step, await matter())
       await keepApart(work, id, await matter())
       await barWhoLeft(work, id, await matter())
     }
@@ -43,11 +43,11 @@ async function takeBackIfOver(work: Work, sent: Step, matter: Matter): Promise<v
 }
 
 /** A resolution that is corrected before the order must be read anew; after it, the docket only learns of it. */
-async function noteAnswer(work: Work, parts: Parts, sent: Step, matter: Matter): Promise<void> {
+async function noteAnswer(work: Work, deps: Deps, sent: Step, matter: Matter): Promise<void> {
   const [whose, answer] = [await whoseOf(work, sent), answerIn(matter)]
   const known = answerTo(whose, sent)
   if (!answer || (known?.details.outcome === answer.outcome && known.words === answer.words)) return
-  const at = atWork(work, parts, whose, sent.accusedId)
+  const at = atWork(work, deps, whose, sent.accusedId)
   if (!at.who) return
   const isOpen = (known ? ['report', 'before-committee', 'resolved'] : ['before-committee']).includes(stateOf(whose))
   const late = !isOpen || last(whose, 'sent-to-committee')?.id !== sent.id

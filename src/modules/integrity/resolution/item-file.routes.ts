@@ -1,6 +1,6 @@
 // The file of one accused, for those who decide on his item, and for that meeting only.
 
-import {type Parts, recordSeen} from '#core'
+import {type Deps, recordSeen} from '#core'
 import {notFound} from '#lib'
 import {itemBefore} from '#modules/committee'
 import {showIssued} from '#services/documents'
@@ -14,16 +14,16 @@ import {unadmitted} from './admission.ts'
 import {unbarredDocketOf} from './item-file.store.ts'
 import {fileOf, itemFileAddress} from './resolution.ts'
 
-export function itemFileRoutes(router: Routes, parts: Parts): void {
+export function itemFileRoutes(router: Routes, deps: Deps): void {
   const base = itemFileAddress(':item')
-  router.get(base, (ctx) => showFile(ctx as Ctx, parts))
-  router.get(`${base}/steps/:step/paper`, (ctx) => showPaper(ctx as Ctx, parts))
-  router.get(`${base}/files/:file`, (ctx) => download(ctx as Ctx, parts))
+  router.get(base, (ctx) => showFile(ctx as Ctx, deps))
+  router.get(`${base}/steps/:step/paper`, (ctx) => showPaper(ctx as Ctx, deps))
+  router.get(`${base}/files/:file`, (ctx) => download(ctx as Ctx, deps))
 }
 
 /** @throws Refusal not-found */
-async function openFile(ctx: Ctx, parts: Parts) {
-  const [{db}, {caller}, today] = [parts, ctx.state, parts.clock.today()]
+async function openFile(ctx: Ctx, deps: Deps) {
+  const [{db}, {caller}, today] = [deps, ctx.state, deps.clock.today()]
   const item = await itemBefore(db, caller.ability, stepSubject, String(ctx.params.item), today)
   const docket = item && (await unbarredDocketOf(db, caller.ability, item.sourceId ?? ''))
   if (!item || !docket) throw notFound()
@@ -36,19 +36,19 @@ async function openFile(ctx: Ctx, parts: Parts) {
   if (!who || why || unsure) throw notFound()
   const seen = (step?: string) => {
     const after = {name: who.name, meeting: `${item.number}/${item.year}`, ...(step && {step})}
-    return recordSeen(parts, caller, async (work) => dockets.tell(work, docket, 'viewed', {after}))
+    return recordSeen(deps, caller, async (work) => dockets.tell(work, docket, 'viewed', {after}))
   }
   return {item, who, steps: fileOf({...dossier, who}), docket, seen}
 }
 
-async function showFile(ctx: Ctx, parts: Parts): Promise<void> {
-  const {item, who, steps, docket, seen} = await openFile(ctx, parts)
+async function showFile(ctx: Ctx, deps: Deps): Promise<void> {
+  const {item, who, steps, docket, seen} = await openFile(ctx, deps)
   await seen()
   const [t, address, ids] = [wordsFor(ctx), itemFileAddress(item.id), steps.map(({id}) => id)]
-  const [rows, files] = await Promise.all([stepRowsOf(parts.db, docket.id), filesForMany(parts, stepSubject, ids, t)])
+  const [rows, files] = await Promise.all([stepRowsOf(deps.db, docket.id), filesForMany(deps, stepSubject, ids, t)])
   const title = t('verdict.file.title')
   const meeting = `/meetings/${item.meetingId}`
-  show(ctx, parts, 'integrity/resolution/file', {
+  show(ctx, deps, 'integrity/resolution/file', {
     title,
     crumbs: [
       {label: t('verdict.meeting', {number: item.number, year: item.year, day: item.heldOn}), href: meeting},
@@ -74,19 +74,19 @@ async function showFile(ctx: Ctx, parts: Parts): Promise<void> {
   })
 }
 
-async function showPaper(ctx: Ctx, parts: Parts): Promise<void> {
-  const {item, steps, seen} = await openFile(ctx, parts)
+async function showPaper(ctx: Ctx, deps: Deps): Promise<void> {
+  const {item, steps, seen} = await openFile(ctx, deps)
   const step = steps.find(({id}) => id === ctx.params.step)
   if (!step) throw notFound()
   await seen(step.kind)
-  await showIssued(ctx, parts, stepPaper, step.id, {back: itemFileAddress(item.id)})
+  await showIssued(ctx, deps, stepPaper, step.id, {back: itemFileAddress(item.id)})
 }
 
-async function download(ctx: Ctx, parts: Parts): Promise<void> {
-  const {steps, seen} = await openFile(ctx, parts)
-  const file = await fileById(parts.db, String(ctx.params.file))
+async function download(ctx: Ctx, deps: Deps): Promise<void> {
+  const {steps, seen} = await openFile(ctx, deps)
+  const file = await fileById(deps.db, String(ctx.params.file))
   const step = file?.subject === stepSubject && steps.find(({id}) => id === file.subjectId)
   if (!file || !step) throw notFound()
   await seen(step.kind)
-  await sendFile(ctx, parts, file, true)
+  await sendFile(ctx, deps, file, true)
 }

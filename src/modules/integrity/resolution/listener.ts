@@ -1,4 +1,4 @@
-import type {Listener, Parts} from '#core'
+import type {Deps, Listener} from '#core'
 import {docketSubject, stepSubject} from '../docket/docket.ts'
 import {docketsTouched} from './resolution.store.ts'
 
@@ -6,7 +6,7 @@ import {docketsTouched} from './resolution.store.ts'
 const idle = /\.(viewed|exported|downloaded|received|noted)$|^identity\.account\.(?!renamed|tied)/
 
 /** Hears of whatever may change a docket's matter in a committee. */
-export const matterListener = (parts: Parts): Listener => ({
+export const matterListener = (deps: Deps): Listener => ({
   hears: [
     docketSubject,
     stepSubject,
@@ -21,6 +21,6 @@ export const matterListener = (parts: Parts): Listener => ({
   async listen(work, events) {
     const changes = events.filter(({type}) => !idle.test(type))
     const ids = changes.length === 0 ? [] : await docketsTouched(work.db, changes)
-    if (ids.length > 0) await (await import('./in-step.ts')).keepInStep(work, parts, ids)
+    if (ids.length > 0) await (await import('./in-step.ts')).keepInStep(work, deps, ids)
   },
 })

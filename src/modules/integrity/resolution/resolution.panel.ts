@@ -26,7 +26,7 @@ function standingOf(matter: Matter): string {
   return answerIn(matter)?.outcome ?? (item ? waiting : 'offered')
 }
 
-export const beforeCommittee: Section = async ({parts: {db, clock}, caller, opened, t}) => {
+export const beforeCommittee: Section = async ({deps: {db, clock}, caller, opened, t}) => {
   const sent = opened.accused.flatMap((who) => {
     const step = ever({...opened, who}, 'sent-to-committee').at(-1)
     return step?.details.to === 'province' ? [{who, step}] : []

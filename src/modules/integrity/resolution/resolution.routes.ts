@@ -1,6 +1,6 @@
 // Where a docket concerns every secretary, its keeper puts the matter on an agenda himself.
 import {z} from 'zod'
-import type {Parts, Reader} from '#core'
+import type {Deps, Reader} from '#core'
 import {conflict, notFound} from '#lib'
 import {mattersOf, meetingsAhead, placePastSecretary} from '#modules/committee'
 import type {Day} from '#thai'
@@ -14,16 +14,16 @@ import {coverRoutes} from './cover.routes.ts'
 import {itemFileRoutes} from './item-file.routes.ts'
 import {isUnattended} from './resolution.panel.ts'
 
-const change = changing(async (ctx, parts) => (await openDocket(ctx, parts)).docket, docketAddress, 'verdict.said.')
+const change = changing(async (ctx, deps) => (await openDocket(ctx, deps)).docket, docketAddress, 'verdict.said.')
 
-export function resolutionRoutes(router: Routes, parts: Parts): void {
-  itemFileRoutes(router, parts)
-  coverRoutes(router, parts)
+export function resolutionRoutes(router: Routes, deps: Deps): void {
+  itemFileRoutes(router, deps)
+  coverRoutes(router, deps)
   formRoute(router, {
     path: `${stepAddress(':id', ':step')}/placing`,
-    show: (ctx, given) => showPlacing(ctx, parts, given),
+    show: (ctx, given) => showPlacing(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, parts, 'placed', async (work, id) => {
+      change(ctx, deps, 'placed', async (work, id) => {
         const offer = await unattendedOffer(work, await holdDocket(work, id, 'keep'), ctx.params.step)
         const {meetingId} = readForm(z.object({meetingId: requiredText(26)}), ctx.state.body)
         await placePastSecretary(work, offer.id, meetingId)
@@ -40,10 +40,10 @@ async function unattendedOffer(of: {db: Reader; today: Day}, dossier: Dossier, s
   return matter.offer
 }
 
-async function showPlacing(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const [opened, t, today] = [await openDocket(ctx, parts, 'keep'), wordsFor(ctx), parts.clock.today()]
-  const offer = await unattendedOffer({db: parts.db, today}, opened, ctx.params.step)
-  const meetings = await meetingsAhead(parts.db, offer.committeeId, today)
+async function showPlacing(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const [opened, t, today] = [await openDocket(ctx, deps, 'keep'), wordsFor(ctx), deps.clock.today()]
+  const offer = await unattendedOffer({db: deps.db, today}, opened, ctx.params.step)
+  const meetings = await meetingsAhead(deps.db, offer.committeeId, today)
   if (meetings.length === 0) throw conflict('verdict.problem.noMeeting')
   const options = meetings.map(({id, number, year, heldOn: day}) => ({
     value: id,
@@ -58,5 +58,5 @@ async function showPlacing(ctx: Ctx, parts: Parts, given: Given): Promise<void> 
     back: docketAddress(opened.docket.id),
   }
   const field = {name: 'meetingId', kind: 'radios', label: 'offer.field.meeting', options} as const
-  show(ctx, parts, 'form', formPage(place, [field], given, t, {meetingId: meetings[0]?.id ?? ''}), given.status)
+  show(ctx, deps, 'form', formPage(place, [field], given, t, {meetingId: meetings[0]?.id ?? ''}), given.status)
 }

@@ -4,9 +4,9 @@ import type {Section} from '../docket/section.ts'
 import {joinedWith, similarTo} from './joined.store.ts'
 import {mayJoin} from './joined.ts'
 
-export const similarSection: Section = async ({parts, caller, opened, t}) => {
+export const similarSection: Section = async ({deps, caller, opened, t}) => {
   if (!opened.allowed.keep || !mayJoin(opened)) return null
-  const items = (await similarTo(parts.db, caller.ability, opened)).map((row) => ({
+  const items = (await similarTo(deps.db, caller.ability, opened)).map((row) => ({
     label: `${row.reference} ${row.title}`,
     href: docketAddress(row.id),
     tone: 'info',
@@ -25,8 +25,8 @@ export const similarSection: Section = async ({parts, caller, opened, t}) => {
   return items.length > 0 ? {view: 'integrity/screening/_dockets', model} : null
 }
 
-export const joinedSection: Section = async ({parts, caller, opened: {docket}, t}) => {
-  const items = (await joinedWith(parts.db, caller.ability, docket)).map((row) => ({
+export const joinedSection: Section = async ({deps, caller, opened: {docket}, t}) => {
+  const items = (await joinedWith(deps.db, caller.ability, docket)).map((row) => ({
     label: `${row.reference} ${row.title}`,
     href: docketAddress(row.id),
     tone: 'info',

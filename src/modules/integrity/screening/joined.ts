@@ -57,10 +57,10 @@ export const joined = stepKind({
   },
   // the step stays when it is withdrawn, and is then read by people who may not know of the other docket
   says: () => [],
-  async done(work, {parts, docket}, {details}) {
+  async done(work, {deps, docket}, {details}) {
     if ((await lockDocket(work, details.docketId)).docket.joinedToId !== null) throw conflict('docket.problem.notNow')
     for (const id of await idsJoinedTo(work.db, docket.id))
-      await writeStep(work, atWork(work, parts, await lockDocket(work, id)), {kind: 'joined', details})
+      await writeStep(work, atWork(work, deps, await lockDocket(work, id)), {kind: 'joined', details})
   },
   withdrawn: async () => {},
 })

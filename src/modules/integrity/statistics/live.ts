@@ -8,8 +8,8 @@ import {publicFigures} from './statistics.store.ts'
 
 const steps = ['receive', 'screen', 'find', 'inquire', 'decide'] as const
 
-export const complaintProcedure: LivePage = async ({parts, db, on, t}) => {
-  const [law, office] = [await lawOf({parts, db}), await readSetting(db, 'office.name', on)]
+export const complaintProcedure: LivePage = async ({deps, db, on, t}) => {
+  const [law, office] = [await lawOf({deps, db}), await readSetting(db, 'office.name', on)]
   const days = {
     tell: law('tellComplainantDays', on),
     screening: law('screeningDays', on),
@@ -34,12 +34,12 @@ export const complaintProcedure: LivePage = async ({parts, db, on, t}) => {
   ]
 }
 
-export const complaintChannel: LivePage = async ({parts, db, on, t}) => {
+export const complaintChannel: LivePage = async ({deps, db, on, t}) => {
   const isOpen = (await readSetting(db, 'report.open', on)) === 'on'
   const values = {
     office: await readSetting(db, 'office.name', on),
     closesAt: await readSetting(db, 'office.closesAt', on),
-    address: `${parts.config.publicUrl ?? ''}/${reportDoor.under}`,
+    address: `${deps.config.publicUrl ?? ''}/${reportDoor.under}`,
   }
   const ways = [...(isOpen ? ['web'] : []), 'letter', 'inPerson', 'centre']
   return [

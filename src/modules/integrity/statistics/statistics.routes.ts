@@ -1,4 +1,4 @@
-import {inWork, type Parts} from '#core'
+import {type Deps, inWork} from '#core'
 import {notFound} from '#lib'
 import {type WrittenCell, workbookPieces} from '#lib/sheets'
 import {showDocument} from '#services/documents'
@@ -26,17 +26,17 @@ import {
 import {publicFigures, readYear} from './statistics.store.ts'
 import {countsOwn, figuresOf, mayCount, statisticsAddress} from './statistics.ts'
 
-export function statisticsRoutes(router: Routes, parts: Parts): void {
-  router.get(statisticsAddress, (ctx) => showStatistics(ctx as Ctx, parts))
-  router.get(`${statisticsAddress}/print`, (ctx) => showPaper(ctx as Ctx, parts))
-  router.get(`${statisticsAddress}/export.xlsx`, (ctx) => sendFigures(ctx as Ctx, parts))
-  router.get(`${statisticsAddress}/ministry.xlsx`, (ctx) => sendCases(ctx as Ctx, parts))
+export function statisticsRoutes(router: Routes, deps: Deps): void {
+  router.get(statisticsAddress, (ctx) => showStatistics(ctx as Ctx, deps))
+  router.get(`${statisticsAddress}/print`, (ctx) => showPaper(ctx as Ctx, deps))
+  router.get(`${statisticsAddress}/export.xlsx`, (ctx) => sendFigures(ctx as Ctx, deps))
+  router.get(`${statisticsAddress}/ministry.xlsx`, (ctx) => sendCases(ctx as Ctx, deps))
 }
 
 const [yearsOffered, yearsKept] = [5, 100]
 
 /** What cannot be read, or is not open to him, is replaced by the usual choice. @throws Refusal not-found */
-function askedIn(ctx: Ctx, {clock}: Parts) {
+function askedIn(ctx: Ctx, {clock}: Deps) {
   const [{ability}, query, now] = [ctx.state.caller, queryOf(ctx), fiscalYearOf(clock.today())]
   const editions = [...(countsOwn(ability) ? ['own' as const] : []), ...(mayCount(ability) ? ['public' as const] : [])]
   const edition = editions.find((each) => each === query.edition) ?? editions[0]
@@ -49,7 +49,7 @@ function askedIn(ctx: Ctx, {clock}: Parts) {
   return {asked, editions, years: [...years]}
 }
 
-async function readFigures(ctx: Ctx, {db, clock}: Parts, asked: Asked, t = wordsFor(ctx)): Promise<Read> {
+async function readFigures(ctx: Ctx, {db, clock}: Deps, asked: Asked, t = wordsFor(ctx)): Promise<Read> {
   const [{ability}, today, {year}] = [ctx.state.caller, clock.today(), asked]
   const unrecorded = await unrecordedIn(db, year, today, t)
   if (asked.edition === 'public') return {...asked, unrecorded, ...(await publicFigures(db, {ability}, year, today))}
@@ -58,28 +58,28 @@ async function readFigures(ctx: Ctx, {db, clock}: Parts, asked: Asked, t = words
   return {...asked, unrecorded, least, until: today, figures: figuresOf(read, year, today)}
 }
 
-async function showStatistics(ctx: Ctx, parts: Parts): Promise<void> {
-  const [{asked, ...choices}, t] = [askedIn(ctx, parts), wordsFor(ctx)]
-  const page = statisticsPage(await readFigures(ctx, parts, asked), choices, ctx.state.lang, t)
+async function showStatistics(ctx: Ctx, deps: Deps): Promise<void> {
+  const [{asked, ...choices}, t] = [askedIn(ctx, deps), wordsFor(ctx)]
+  const page = statisticsPage(await readFigures(ctx, deps, asked), choices, ctx.state.lang, t)
   const {tabs, tabsLabel} = docketTabs(ctx.state.caller.ability, statisticsAddress, t)
-  show(ctx, parts, 'integrity/statistics/show', {...page, tabsLabel, tabs: tabs.length > 1 ? tabs : []})
+  show(ctx, deps, 'integrity/statistics/show', {...page, tabsLabel, tabs: tabs.length > 1 ? tabs : []})
 }
 
 /** @throws Refusal not-found: there are none yet */
-async function endedFigures(ctx: Ctx, parts: Parts, t = wordsFor(ctx)): Promise<Read> {
-  const read = await readFigures(ctx, parts, askedIn(ctx, parts).asked, t)
+async function endedFigures(ctx: Ctx, deps: Deps, t = wordsFor(ctx)): Promise<Read> {
+  const read = await readFigures(ctx, deps, askedIn(ctx, deps).asked, t)
   if (!read.figures) throw notFound()
   return read
 }
 
-async function showPaper(ctx: Ctx, parts: Parts): Promise<void> {
-  const read = await endedFigures(ctx, parts, thai)
-  await showDocument(ctx, parts, 'integrity/statistics/print', {
+async function showPaper(ctx: Ctx, deps: Deps): Promise<void> {
+  const read = await endedFigures(ctx, deps, thai)
+  await showDocument(ctx, deps, 'integrity/statistics/print', {
     title: titleOf(read, thai),
     crumbs: [],
     back: addressOf(read),
     secrecy: read.edition === 'own' ? 'ลับ' : null,
-    office: await readSetting(parts.db, 'office.name', parts.clock.today()),
+    office: await readSetting(deps.db, 'office.name', deps.clock.today()),
     tables: shownTables(tablesOf(read, 'th', thai)),
     notes: allNotesOf(read, thai),
   })
@@ -94,22 +94,22 @@ async function workbookOf(sheet: string, {rows, ...written}: Written): Promise<B
   return Buffer.concat(await Array.fromAsync(workbookPieces({sheet, ...written, rows: each()})))
 }
 
-async function sendFigures(ctx: Ctx, parts: Parts): Promise<void> {
-  const [read, t] = [await endedFigures(ctx, parts), wordsFor(ctx)]
+async function sendFigures(ctx: Ctx, deps: Deps): Promise<void> {
+  const [read, t] = [await endedFigures(ctx, deps), wordsFor(ctx)]
   const sheet = {...sheetOf(read, ctx.state.lang, t), widths: [70, 18, 18, 18]}
   sendWorkbook(ctx, sheet.headings[0] ?? '', await workbookOf(String(read.year), sheet))
 }
 
 /** Each docket's own trail tells that it went out: one event for all would tell how many there are. */
-async function sendCases(ctx: Ctx, parts: Parts): Promise<void> {
-  const {asked, editions} = askedIn(ctx, parts)
+async function sendCases(ctx: Ctx, deps: Deps): Promise<void> {
+  const {asked, editions} = askedIn(ctx, deps)
   if (!editions.includes('own')) throw notFound()
   const {caller} = ctx.state
-  const among = docketsFor(parts.db, caller.ability).where('docket.caseOn', 'is not', null)
-  const cases = await readYear(parts.db, among, asked.year, endOfTime)
+  const among = docketsFor(deps.db, caller.ability).where('docket.caseOn', 'is not', null)
+  const cases = await readYear(deps.db, among, asked.year, endOfTime)
   const sheet = ministrySheet(cases)
   const bytes = await workbookOf('ลับ', {...sheet, widths: sheet.headings.map(() => 22)})
-  await inWork(parts, caller, async (work) => {
+  await inWork(deps, caller, async (work) => {
     for (const docket of cases) dockets.tell(work, docket, 'exported')
   })
   sendWorkbook(ctx, `(ลับ) การดำเนินการทางวินัย ปีงบประมาณ ${asked.year}`, bytes)

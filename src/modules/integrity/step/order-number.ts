@@ -6,14 +6,14 @@ import {keepTypedOrderNumber, orderRegister, typedNumberProblem} from '#services
 import {stepSubject} from '../docket/docket.ts'
 import type {At} from './step.ts'
 
-type Where = Pick<At, 'db' | 'parts' | 'docket' | 'today'>
+type Where = Pick<At, 'db' | 'deps' | 'docket' | 'today'>
 
 export async function orderNumberProblems({db, docket, today}: Where, text: string): Promise<Problem[]> {
   const message = await typedNumberProblem(db, {provinceId: docket.unitId, code: orderRegister}, {text, on: today})
   return message ? [{field: 'letter', message}] : []
 }
 
-export function keepOrderNumber(work: Work, {parts, docket, today}: Where, stepId: string, text: string) {
+export function keepOrderNumber(work: Work, {deps, docket, today}: Where, stepId: string, text: string) {
   const holder = {subject: stepSubject, subjectId: stepId, label: 'คำสั่ง (ลับ)', on: today}
-  return keepTypedOrderNumber(work, parts, {provinceId: docket.unitId, text}, holder)
+  return keepTypedOrderNumber(work, deps, {provinceId: docket.unitId, text}, holder)
 }

@@ -1,6 +1,6 @@
 // A step that needs a signature goes up as any other paper does.
 
-import type {Parts, Work} from '#core'
+import type {Deps, Work} from '#core'
 import {conflict, Refusal} from '#lib'
 import {renewAbilities} from '#services/accounts'
 import {type Ended, heading, type PaperKind, text} from '#services/approvals'
@@ -51,7 +51,7 @@ export const proposedStep: PaperKind = {
 }
 
 /** @throws Refusal conflict: what was proposed is not possible any more, so it can only be sent back */
-async function ended(work: Work, id: string, {state, on, words, signature}: Ended, parts: Parts): Promise<void> {
+async function ended(work: Work, id: string, {state, on, words, signature}: Ended, deps: Deps): Promise<void> {
   const dossier = await lockDocket(work, (await stepById(work.db, id))?.docketId ?? '')
   const {id: docketId, unitId} = dossier.docket
   const row = await steps.locked(work, id, null)
@@ -63,12 +63,12 @@ async function ended(work: Work, id: string, {state, on, words, signature}: Ende
     return
   }
   const kind = kindOf(row.kind)
-  const at = atWork(work, parts, dossier, row.accusedId)
+  const at = atWork(work, deps, dossier, row.accusedId)
   const step = {...dossier.proposed.find((each) => each.id === id), onDay: on} as Step
   if ((row.accusedId !== null && !at.who) || !kind?.when(at)) throw conflict('docket.problem.overtaken')
   const [problem] = (await kind.problems?.(at, step)) ?? []
   if (problem) throw new Refusal('conflict', problem.message)
   const signed = {state: 'done', place: nextPlace(dossier), onDay: on, signature: JSON.stringify(signature)} as const
   await steps.change(work, row, signed, 'step-signed', {unitId})
-  await follow(work, parts, await restand(work, docketId), id)
+  await follow(work, deps, await restand(work, docketId), id)
 }

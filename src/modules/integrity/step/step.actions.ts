@@ -1,4 +1,4 @@
-import type {Parts, Work} from '#core'
+import type {Deps, Work} from '#core'
 import {conflict, invalid, notFound} from '#lib'
 import {renewAbilities} from '#services/accounts'
 import {propose, withdrawReturned} from '#services/approvals'
@@ -47,12 +47,12 @@ type Taken = {
  * Takes a step from its form: records it, or submits it for a signature. @returns its id
  * @throws Refusal not-found; forbidden; conflict: not now; invalid
  */
-export async function takeStep(work: Work, parts: Parts, taken: Taken): Promise<string> {
+export async function takeStep(work: Work, deps: Deps, taken: Taken): Promise<string> {
   const {docketId, accusedId = null, body, uploads = []} = taken
   const kind = kindOf(taken.kind)
   if (!kind?.by) throw notFound()
   const dossier = await holdDocket(work, docketId, kind.by)
-  const at = atWork(work, parts, dossier, whoOf(kind, dossier, accusedId)?.id)
+  const at = atWork(work, deps, dossier, whoOf(kind, dossier, accusedId)?.id)
   if (!whenOf(kind, at)) throw conflict('docket.problem.notNow')
   const isOvertaken = body.taken && kind.withdrawn !== 'any-time' && Number(body.taken) < timesTaken(kind, at)
   if (isOvertaken) throw conflict('docket.problem.takenMeanwhile')
@@ -61,22 +61,22 @@ export async function takeStep(work: Work, parts: Parts, taken: Taken): Promise<
   const step = {...draft, said, paper, uploads: kind.files ? uploads : [], ...(kind.signed && {typed})}
   const {id, dossier: after} = await writeStep(
     work,
-    atWork(work, parts, dossier, kind.whose?.(draft) ?? at.who?.id),
+    atWork(work, deps, dossier, kind.whose?.(draft) ?? at.who?.id),
     step,
   )
   if (kind.isOrder && draft.letter) await keepOrderNumber(work, at, id, draft.letter)
-  if (kind.signed) await submit(work, parts, kind, id, at)
-  else await follow(work, parts, after, id)
+  if (kind.signed) await submit(work, deps, kind, id, at)
+  else await follow(work, deps, after, id)
   return id
 }
 
-async function submit(work: Work, parts: Parts, kind: StepKind, id: string, {docket, who}: At): Promise<void> {
+async function submit(work: Work, deps: Deps, kind: StepKind, id: string, {docket, who}: At): Promise<void> {
   // whoever took an office since must not get the paper if it concerns him
   const route = await routeFor(work, kind, await guard(work, docket.id))
   for (const earlier of await stepRowsOf(work.db, docket.id))
     if (earlier.state === 'returned' && earlier.kind === kind.kind && earlier.accusedId === (who?.id ?? null))
       await withdrawReturned(work, stepSubject, earlier.id)
-  const decisionId = await propose(work, parts, {matter: disciplineMatter, subjectId: id, route, note: null})
+  const decisionId = await propose(work, deps, {matter: disciplineMatter, subjectId: id, route, note: null})
   await steps.change(work, await steps.locked(work, id, null), {decisionId}, 'step-submitted', {unitId: docket.unitId})
   await renewAbilities(work)
 }
@@ -94,9 +94,9 @@ async function routeFor(work: Work, {signed}: StepKind, dossier: Dossier): Promi
 }
 
 /** Does what follows from a step that now counts. */
-export async function follow(work: Work, parts: Parts, dossier: Dossier, id: string): Promise<void> {
+export async function follow(work: Work, deps: Deps, dossier: Dossier, id: string): Promise<void> {
   const step = dossier.steps.find((each) => each.id === id) as Step
-  const more = await kindOf(step.kind)?.done?.(work, atWork(work, parts, dossier, step.accusedId), step)
+  const more = await kindOf(step.kind)?.done?.(work, atWork(work, deps, dossier, step.accusedId), step)
   if (!more) return
   const details = JSON.stringify({...step.details, ...more})
   await steps.change(work, await steps.locked(work, id, null), {details}, 'step-carried-out', {
@@ -113,7 +113,7 @@ export function mayWithdraw({steps}: Dossier, {id, kind: name}: Pick<Step, 'id' 
 }
 
 /** A step that was recorded by mistake no longer counts. It stays in the docket. @throws Refusal conflict */
-export async function withdrawStep(work: Work, parts: Parts, docketId: string, id: string, reason: string) {
+export async function withdrawStep(work: Work, deps: Deps, docketId: string, id: string, reason: string) {
   const row = await steps.locked(work, id, null, {docketId})
   const kind = kindOf(row.kind)
   const dossier = await holdDocket(work, docketId, kind?.by ?? 'keep')
@@ -122,12 +122,12 @@ export async function withdrawStep(work: Work, parts: Parts, docketId: string, i
   const {unitId} = dossier.docket
   await steps.change(work, row, {state: 'withdrawn', withdrawnReason: reason}, 'step-withdrawn', {unitId})
   const after = await restand(work, docketId)
-  if (typeof kind?.withdrawn === 'function') await kind.withdrawn(work, atWork(work, parts, after, row.accusedId), step)
+  if (typeof kind?.withdrawn === 'function') await kind.withdrawn(work, atWork(work, deps, after, row.accusedId), step)
 }
 
 /** A paper gets its number from the register of secret papers, often after it was signed. */
-export async function numberStep(work: Work, parts: Parts, docketId: string, id: string, letter: string) {
-  const at = atWork(work, parts, await holdDocket(work, docketId, 'keep'))
+export async function numberStep(work: Work, deps: Deps, docketId: string, id: string, letter: string) {
+  const at = atWork(work, deps, await holdDocket(work, docketId, 'keep'))
   const row = await steps.locked(work, id, null, {docketId, state: 'done'})
   if (row.paper === null) throw notFound()
   if (row.letter !== null) throw conflict('docket.problem.numbered')
@@ -137,5 +137,5 @@ export async function numberStep(work: Work, parts: Parts, docketId: string, id:
     await keepOrderNumber(work, at, id, letter)
   }
   await steps.change(work, row, {letter}, 'step-numbered', {unitId: at.docket.unitId})
-  await keepIssued(work, parts, stepPaper, id, {on: work.today})
+  await keepIssued(work, deps, stepPaper, id, {on: work.today})
 }

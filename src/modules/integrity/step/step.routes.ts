@@ -1,5 +1,5 @@
 import {z} from 'zod'
-import {type Parts, recordSeen} from '#core'
+import {type Deps, recordSeen} from '#core'
 import {conflict, notFound} from '#lib'
 import {showIssued} from '#services/documents'
 import {uploadsOf} from '#services/files'
@@ -31,11 +31,11 @@ import {formOf} from './step-form.ts'
 
 const one = stepAddress(':id', ':step')
 
-export function stepRoutes(router: Routes, parts: Parts): void {
-  router.get('/integrity/steps/:step', (ctx) => leadToDocket(ctx as Ctx, parts))
+export function stepRoutes(router: Routes, deps: Deps): void {
+  router.get('/integrity/steps/:step', (ctx) => leadToDocket(ctx as Ctx, deps))
   formRoute(router, {
     path: newStepAddress(':id', ':kind'),
-    show: (ctx, given) => showNewStep(ctx, parts, given),
+    show: (ctx, given) => showNewStep(ctx, deps, given),
     submit(ctx) {
       const kind = String(ctx.params.kind)
       const taken = {
@@ -45,53 +45,53 @@ export function stepRoutes(router: Routes, parts: Parts): void {
         uploads: uploadsOf(ctx.state.uploads),
       }
       const said = kindOf(kind)?.signed ? 'proposed' : 'recorded'
-      return changeDocket(ctx, parts, `docket.said.${said}`, (work, docketId) =>
-        takeStep(work, parts, {...taken, docketId}),
+      return changeDocket(ctx, deps, `docket.said.${said}`, (work, docketId) =>
+        takeStep(work, deps, {...taken, docketId}),
       )
     },
   })
-  router.get(`${one}/paper`, (ctx) => showPaper(ctx as Ctx, parts))
+  router.get(`${one}/paper`, (ctx) => showPaper(ctx as Ctx, deps))
   for (const [name, field, act] of [
     ['withdrawal', {name: 'reason', kind: 'textarea', label: 'docket.field.withdrawnReason', max: 1000}, withdrawStep],
     ['number', {name: 'letter', kind: 'text', label: 'docket.field.letter', max: 120}, numberStep],
   ] as const)
     formRoute(router, {
       path: `${one}/${name}`,
-      show: (ctx, given) => showChange(ctx, parts, name, field, given),
+      show: (ctx, given) => showChange(ctx, deps, name, field, given),
       submit: (ctx) =>
-        changeDocket(ctx, parts, `docket.said.${name}`, (work, id) => {
+        changeDocket(ctx, deps, `docket.said.${name}`, (work, id) => {
           const typed = readForm(z.object({[field.name]: requiredText(field.max)}), ctx.state.body)
-          return act(work, parts, id, String(ctx.params.step), String(typed[field.name]))
+          return act(work, deps, id, String(ctx.params.step), String(typed[field.name]))
         }),
     })
 }
 
 /** @throws Refusal not-found */
-async function stepIn({db}: Parts, {docket}: Dossier, id: string | undefined) {
+async function stepIn({db}: Deps, {docket}: Dossier, id: string | undefined) {
   const step = await stepById(db, id ?? '')
   if (step?.docketId !== docket.id) throw notFound()
   return step
 }
 
 /** A paper for decision knows only its step. */
-async function leadToDocket(ctx: Ctx, {db}: Parts): Promise<void> {
+async function leadToDocket(ctx: Ctx, {db}: Deps): Promise<void> {
   const step = await stepById(db, String(ctx.params.step))
   if (!step || !(await knownDocket(db, ctx.state.caller.ability, step.docketId))) throw notFound()
   ctx.status = 303
   ctx.redirect(`${docketAddress(step.docketId)}#step-${step.id}`)
 }
 
-async function showNewStep(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+async function showNewStep(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   const kind = kindOf(String(ctx.params.kind))
   if (!kind?.by) throw notFound()
-  const opened = await openDocket(ctx, parts, kind.by)
+  const opened = await openDocket(ctx, deps, kind.by)
   const [{accused = null, from}, t, {id}] = [queryOf(ctx), wordsFor(ctx), opened.docket]
   const {ability} = ctx.state.caller
-  const at = {...opened, who: whoOf(kind, opened, accused), today: parts.clock.today(), parts, db: parts.db, ability}
+  const at = {...opened, who: whoOf(kind, opened, accused), today: deps.clock.today(), deps, db: deps.db, ability}
   // whoever came second still gets back what he typed
   if (given.values === null && !whenOf(kind, at)) throw conflict('docket.problem.notNow')
   const {fields, first} = await formOf(kind, at, t)
-  const earlier = from === undefined ? null : (await stepIn(parts, opened, from)).typed
+  const earlier = from === undefined ? null : (await stepIn(deps, opened, from)).typed
   const place = {
     title: stepName(opened, kind.kind, at.who?.id ?? null, t),
     above: docketCrumbs(opened.docket, t),
@@ -101,12 +101,12 @@ async function showNewStep(ctx: Ctx, parts: Parts, given: Given): Promise<void> 
     back: docketAddress(id),
     hidden: [{name: 'taken', value: String(timesTaken(kind, at))}],
   }
-  show(ctx, parts, 'form', formPage(place, fields, given, t, earlier ? JSON.parse(earlier) : first), given.status)
+  show(ctx, deps, 'form', formPage(place, fields, given, t, earlier ? JSON.parse(earlier) : first), given.status)
 }
 
-async function showChange(ctx: Ctx, parts: Parts, name: string, field: FieldDefinition, given: Given): Promise<void> {
-  const opened = await openDocket(ctx, parts, 'inquire')
-  const [step, t] = [await stepIn(parts, opened, ctx.params.step), wordsFor(ctx)]
+async function showChange(ctx: Ctx, deps: Deps, name: string, field: FieldDefinition, given: Given): Promise<void> {
+  const opened = await openDocket(ctx, deps, 'inquire')
+  const [step, t] = [await stepIn(deps, opened, ctx.params.step), wordsFor(ctx)]
   const place = {
     title: t(`docket.${name}.title`),
     above: docketCrumbs(opened.docket, t),
@@ -115,16 +115,16 @@ async function showChange(ctx: Ctx, parts: Parts, name: string, field: FieldDefi
     action: `${stepAddress(step.docketId, step.id)}/${name}`,
     back: docketAddress(step.docketId),
   }
-  show(ctx, parts, 'form', formPage(place, [field], given, t), given.status)
+  show(ctx, deps, 'form', formPage(place, [field], given, t), given.status)
 }
 
-async function showPaper(ctx: Ctx, parts: Parts): Promise<void> {
-  if (await showOrderLeft(ctx, parts)) return
-  const opened = await openDocket(ctx, parts)
-  const step = await stepIn(parts, opened, ctx.params.step)
+async function showPaper(ctx: Ctx, deps: Deps): Promise<void> {
+  if (await showOrderLeft(ctx, deps)) return
+  const opened = await openDocket(ctx, deps)
+  const step = await stepIn(deps, opened, ctx.params.step)
   if (step.paper === null) throw notFound()
   const seen = {unitId: opened.docket.unitId, after: {step: step.kind}}
-  await recordSeen(parts, ctx.state.caller, async (work) => steps.tell(work, step, 'viewed', seen))
+  await recordSeen(deps, ctx.state.caller, async (work) => steps.tell(work, step, 'viewed', seen))
   const since = step.state === 'withdrawn' ? [{text: wordsFor(ctx)('docket.paperWithdrawn'), href: null}] : []
-  await showIssued(ctx, parts, stepPaper, step.id, {since})
+  await showIssued(ctx, deps, stepPaper, step.id, {since})
 }

@@ -1,5 +1,5 @@
 // A kind of step says when it can be taken, what its form asks, which paper it makes and what follows from it.
-import type {Ability, Parts, Reader, Work} from '#core'
+import type {Ability, Deps, Reader, Work} from '#core'
 import type {Message, Problem} from '#lib'
 import type {PaperDocument} from '#services/approvals'
 import type {Day} from '#thai'
@@ -12,7 +12,7 @@ import type {Answers, Asks} from './ask.ts'
 
 /** A docket on a day, for one accused or as a whole. */
 export type Now = Dossier & {who: AccusedTable | null; today: Day}
-export type At = Now & {parts: Parts; db: Reader; ability: Ability}
+export type At = Now & {deps: Deps; db: Reader; ability: Ability}
 
 /** A step that is being taken. The day of one that needs a signature is today until it is signed. */
 export type Draft<K extends StepName = StepName> = Pick<Step<K>, 'kind' | 'onDay' | 'letter' | 'words' | 'details'>

@@ -1,21 +1,21 @@
 // Finds the agreement that an address names, if the reader may see it.
-import {type Action, can, type Parts} from '#core'
+import {type Action, can, type Deps} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
 import type {Ctx} from '#web'
 import {type Draft, draftOf} from '../indicator/draft.actions.ts'
 import {type NamedAgreement, visibleAgreement} from './agreement.store.ts'
 
 /** @throws Refusal not-found */
-export async function agreementOf(ctx: Ctx, parts: Parts): Promise<NamedAgreement> {
+export async function agreementOf(ctx: Ctx, deps: Deps): Promise<NamedAgreement> {
   const {id = ''} = ctx.params
-  const row = idPattern.test(id) ? await visibleAgreement(parts.db, ctx.state.caller.ability, id) : undefined
+  const row = idPattern.test(id) ? await visibleAgreement(deps.db, ctx.state.caller.ability, id) : undefined
   if (!row) throw notFound()
   return row
 }
 
 /** The same, for readers who may also do this to it. @throws Refusal not-found, forbidden */
-export async function agreementTo(ctx: Ctx, parts: Parts, action: Action<'Agreement'>): Promise<NamedAgreement> {
-  const row = await agreementOf(ctx, parts)
+export async function agreementTo(ctx: Ctx, deps: Deps, action: Action<'Agreement'>): Promise<NamedAgreement> {
+  const row = await agreementOf(ctx, deps)
   if (!can(ctx.state.caller.ability, action, 'Agreement', row)) throw forbidden()
   return row
 }
@@ -23,9 +23,9 @@ export async function agreementTo(ctx: Ctx, parts: Parts, action: Action<'Agreem
 /**
  * The draft of the agreement in the address. @throws Refusal not-found, forbidden; conflict: nothing is being drafted
  */
-export async function drafted(ctx: Ctx, parts: Parts): Promise<{agreement: NamedAgreement; draft: Draft}> {
-  const agreement = await agreementTo(ctx, parts, 'draft')
-  const draft = await draftOf(parts.db, agreement)
+export async function drafted(ctx: Ctx, deps: Deps): Promise<{agreement: NamedAgreement; draft: Draft}> {
+  const agreement = await agreementTo(ctx, deps, 'draft')
+  const draft = await draftOf(deps.db, agreement)
   if (!draft) throw conflict('agreement.problem.notADraft')
   return {agreement: {...agreement, ...draft.agreement}, draft}
 }

@@ -1,4 +1,4 @@
-import {can, type Parts, type Work} from '#core'
+import {can, type Deps, type Work} from '#core'
 import {conflict, invalidField} from '#lib'
 import {officialsCalled, provinceOfUnit} from '#modules/personnel'
 import {fullName} from '#thai'
@@ -26,7 +26,7 @@ async function personOf(work: Work, {unitId, official}: NewAgreement) {
  * Drafts an agreement with the scale and periods of its framework.
  * @returns its id @throws Refusal invalid, forbidden; conflict: this side already has one
  */
-export async function draftAgreement(work: Work, parts: Parts, given: NewAgreement): Promise<string> {
+export async function draftAgreement(work: Work, deps: Deps, given: NewAgreement): Promise<string> {
   const kind = agreementKinds.find(({value}) => value === given.kind)
   if (!kind) throw invalidField('kind', 'form.choiceUnknown')
   const {framework, level} = kind
@@ -37,10 +37,8 @@ export async function draftAgreement(work: Work, parts: Parts, given: NewAgreeme
   if (!can(work.ability, 'draft', 'Agreement', side))
     throw invalidField(person ? 'official' : 'unitId', 'agreement.problem.notYours')
   const {scale, periods} = frameworkOf(framework, given.fiscalYear, work.today)
-  const maker = person
-    ? {name: fullName(person), post: person.positionTitle ?? ''}
-    : await makerOf(parts, work.db, side)
-  const receiver = await receiverOf(parts, work.db, side)
+  const maker = person ? {name: fullName(person), post: person.positionTitle ?? ''} : await makerOf(deps, work.db, side)
+  const receiver = await receiverOf(deps, work.db, side)
   await assertFirst(work.db, side)
   return agreements.add(
     work,

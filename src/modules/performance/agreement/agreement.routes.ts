@@ -1,4 +1,4 @@
-import {can, canSome, inWork, type Parts} from '#core'
+import {can, canSome, type Deps, inWork} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {directoryFor} from '#modules/personnel'
 import {signedSides} from '#services/approvals'
@@ -24,74 +24,74 @@ import {changesOf} from './change.store.ts'
 
 const pageSize = 50
 
-export function agreementRoutes(router: Routes, parts: Parts): void {
-  router.get(agreementsAddress, (ctx) => showAgreements(ctx as Ctx, parts))
+export function agreementRoutes(router: Routes, deps: Deps): void {
+  router.get(agreementsAddress, (ctx) => showAgreements(ctx as Ctx, deps))
   formRoute(router, {
     path: `${agreementsAddress}/new`,
     action: agreementsAddress,
-    show: (ctx, given) => showNew(ctx, parts, given),
-    submit: (ctx) => submitNew(ctx, parts),
+    show: (ctx, given) => showNew(ctx, deps, given),
+    submit: (ctx) => submitNew(ctx, deps),
   })
-  router.get(`${agreementsAddress}/:id`, (ctx) => showAgreement(ctx as Ctx, parts))
+  router.get(`${agreementsAddress}/:id`, (ctx) => showAgreement(ctx as Ctx, deps))
 }
 
-const yearAsked = (ctx: Ctx, parts: Parts): number => {
+const yearAsked = (ctx: Ctx, deps: Deps): number => {
   const asked = Number(queryOf(ctx).year)
-  return Number.isInteger(asked) && asked > 2500 && asked < 2700 ? asked : fiscalYearOf(parts.clock.today())
+  return Number.isInteger(asked) && asked > 2500 && asked < 2700 ? asked : fiscalYearOf(deps.clock.today())
 }
 
-async function showAgreements(ctx: Ctx, parts: Parts): Promise<void> {
-  const reader = readerOf(ctx, parts)
+async function showAgreements(ctx: Ctx, deps: Deps): Promise<void> {
+  const reader = readerOf(ctx, deps)
   const {ability} = reader
   if (!canSome(ability, 'read', 'Agreement')) throw notFound()
   const {framework, state, q = '', after = ''} = queryOf(ctx)
   const filter = {
-    fiscalYear: yearAsked(ctx, parts),
+    fiscalYear: yearAsked(ctx, deps),
     framework: frameworks.find((each) => each.framework === framework)?.framework ?? null,
     state: listedStates.find((each) => each === state) ?? null,
     text: q.trim().slice(0, 100),
   }
   const place = idPattern.test(after) ? after : null
-  const found = await agreementsFound(parts.db, ability, {...filter, after: place, most: pageSize + 1})
+  const found = await agreementsFound(deps.db, ability, {...filter, after: place, most: pageSize + 1})
   const rows = found.slice(0, pageSize)
   const scores = await latestScores(
-    parts.db,
+    deps.db,
     rows.map(({id}) => id),
   )
-  const years = [...new Set([filter.fiscalYear, ...(await agreedYears(parts.db, ability))])].sort((a, b) => b - a)
-  const total = await countAgreements(parts.db, ability, filter)
+  const years = [...new Set([filter.fiscalYear, ...(await agreedYears(deps.db, ability))])].sort((a, b) => b - a)
+  const total = await countAgreements(deps.db, ability, filter)
   const read = {rows, scores, years, filter, after: place, more: found.length > pageSize, total}
-  show(ctx, parts, 'performance/agreement/index', agreementsPage(read, reader))
+  show(ctx, deps, 'performance/agreement/index', agreementsPage(read, reader))
 }
 
 /** Open units for which the reader may draft an agreement of at least one level. */
-async function unitsToDraft(parts: Parts, {ability}: PageReader) {
-  const units = [...(await directoryFor(parts.db, ability)).values()].filter(({closedOn}) => closedOn === null)
+async function unitsToDraft(deps: Deps, {ability}: PageReader) {
+  const units = [...(await directoryFor(deps.db, ability)).values()].filter(({closedOn}) => closedOn === null)
   return units
     .filter(({id}) => levels.some((level) => can(ability, 'draft', 'Agreement', {unitId: id, level, officialId: null})))
     .map(({id, label}) => ({value: id, label}))
 }
 
-async function showNew(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const reader = readerOf(ctx, parts)
+async function showNew(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const reader = readerOf(ctx, deps)
   if (!canSome(reader.ability, 'draft', 'Agreement')) throw forbidden()
-  const units = await unitsToDraft(parts, reader)
-  show(ctx, parts, 'form', newAgreementPage(units, yearAsked(ctx, parts), given, reader), given.status)
+  const units = await unitsToDraft(deps, reader)
+  show(ctx, deps, 'form', newAgreementPage(units, yearAsked(ctx, deps), given, reader), given.status)
 }
 
-async function submitNew(ctx: Ctx, parts: Parts): Promise<Done> {
+async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
   if (!canSome(ctx.state.caller.ability, 'draft', 'Agreement')) throw forbidden()
-  const location = await inWork(parts, callerOf(ctx), async (work) =>
-    agreementAddress(await draftAgreement(work, parts, readForm(newAgreement, ctx.state.body))),
+  const location = await inWork(deps, callerOf(ctx), async (work) =>
+    agreementAddress(await draftAgreement(work, deps, readForm(newAgreement, ctx.state.body))),
   )
   return {location, said: {key: 'agreement.said.drafted'}, created: true}
 }
 
-async function showAgreement(ctx: Ctx, parts: Parts): Promise<void> {
+async function showAgreement(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller, lang} = ctx.state
-  const reader = readerOf(ctx, parts)
-  const row = await agreementOf(ctx, parts)
-  const {db} = parts
+  const reader = readerOf(ctx, deps)
+  const row = await agreementOf(ctx, deps)
+  const {db} = deps
   const indicators = await indicatorsOf(db, row.id)
   const draft = await draftOf(db, row)
   const read = {
@@ -103,10 +103,10 @@ async function showAgreement(ctx: Ctx, parts: Parts): Promise<void> {
     changes: await changesOf(db, row.id),
     owners: await ownersOf(db, [...indicators, ...(draft?.indicators ?? [])]),
     sides: row.decisionId === null || row.makerSignedOn === null ? [] : await signedSides(db, row.decisionId),
-    papers: await papersOf(parts.db, reader.ability, agreementSubject, row.id),
-    files: await filesFor(parts, agreementSubject, row.id, reader.t),
-    panels: await panelsOf(parts, caller, {subject: agreementSubject, id: row.id}, lang),
-    history: await timelineFor(parts, caller, agreementSubject, row.id, lang),
+    papers: await papersOf(deps.db, reader.ability, agreementSubject, row.id),
+    files: await filesFor(deps, agreementSubject, row.id, reader.t),
+    panels: await panelsOf(deps, caller, {subject: agreementSubject, id: row.id}, lang),
+    history: await timelineFor(deps, caller, agreementSubject, row.id, lang),
   }
-  show(ctx, parts, 'performance/agreement/show', agreementPage(read, reader))
+  show(ctx, deps, 'performance/agreement/show', agreementPage(read, reader))
 }

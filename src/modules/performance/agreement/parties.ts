@@ -1,7 +1,7 @@
 // Finds who gives and who receives an agreement, as far as this program knows who holds their offices, and which way
 // the agreement goes to be signed.
 
-import type {Office, Parts, Reader} from '#core'
+import type {Deps, Office, Reader} from '#core'
 import {type RouteTemplate, signersOf} from '#services/approvals'
 import {frameworkOf} from '../framework/framework.ts'
 import type {AgreementTable} from '../tables.ts'
@@ -12,17 +12,17 @@ export type Party = {name: string; post: string}
 const heads = ['unit-head', 'head-of-office'] as const
 
 /** Who holds the office over a unit today, as their signature names them; null if nobody does. */
-async function holderOf(parts: Parts, db: Reader, unitId: string, office: Office): Promise<Party | null> {
-  const [signer] = await signersOf(parts, db, {offices: [office], unitId, matter: agreementMatter})
+async function holderOf(deps: Deps, db: Reader, unitId: string, office: Office): Promise<Party | null> {
+  const [signer] = await signersOf(deps, db, {offices: [office], unitId, matter: agreementMatter})
   // a signer without a person has an id without a dot, and only the post in their lines
   if (!signer?.id.includes('.')) return null
   return {name: (signer.lines[0] ?? '').replace(/^\(|\)$/g, ''), post: signer.lines.at(-1) ?? ''}
 }
 
 /** Who heads a unit: its own head, or for the Provincial Office its Chief. */
-async function headOf(parts: Parts, db: Reader, unitId: string): Promise<(Party & {office: Office}) | null> {
+async function headOf(deps: Deps, db: Reader, unitId: string): Promise<(Party & {office: Office}) | null> {
   for (const office of heads) {
-    const party = await holderOf(parts, db, unitId, office)
+    const party = await holderOf(deps, db, unitId, office)
     if (party) return {...party, office}
   }
   return null
@@ -31,16 +31,16 @@ async function headOf(parts: Parts, db: Reader, unitId: string): Promise<(Party 
 type Sides = Pick<AgreementTable, 'framework' | 'fiscalYear' | 'level' | 'unitId'>
 
 /** The office holder who gives an agreement that is not a person's. */
-export async function makerOf(parts: Parts, db: Reader, {level, unitId}: Sides): Promise<Party> {
-  const found = level === 'province' ? await holderOf(parts, db, unitId, 'governor') : await headOf(parts, db, unitId)
+export async function makerOf(deps: Deps, db: Reader, {level, unitId}: Sides): Promise<Party> {
+  const found = level === 'province' ? await holderOf(deps, db, unitId, 'governor') : await headOf(deps, db, unitId)
   return found ? {name: found.name, post: found.post} : {name: '', post: ''}
 }
 
-export async function receiverOf(parts: Parts, db: Reader, of: Sides): Promise<Party> {
+export async function receiverOf(deps: Deps, db: Reader, of: Sides): Promise<Party> {
   const {side, post} = frameworkOf(of.framework, of.fiscalYear).receiver
   if (side === 'outside') return {name: '', post}
   const found =
-    side === 'governor' ? await holderOf(parts, db, of.unitId, 'governor') : await headOf(parts, db, of.unitId)
+    side === 'governor' ? await holderOf(deps, db, of.unitId, 'governor') : await headOf(deps, db, of.unitId)
   return found ? {name: found.name, post: found.post} : {name: '', post}
 }
 
@@ -62,9 +62,9 @@ export const signingRoutes: [RouteTemplate, ...RouteTemplate[]] = [
   {id: 'head-of-office', label: 'agreement.route.head', steps: [signs('head-of-office')]},
 ]
 
-export async function signingRoute(parts: Parts, db: Reader, of: Sides): Promise<string> {
+export async function signingRoute(deps: Deps, db: Reader, of: Sides): Promise<string> {
   const {side} = frameworkOf(of.framework, of.fiscalYear).receiver
   if (side === 'outside') return 'governor'
-  const office = (await headOf(parts, db, of.unitId))?.office ?? 'unit-head'
+  const office = (await headOf(deps, db, of.unitId))?.office ?? 'unit-head'
   return side === 'governor' ? `${office}-governor` : office
 }

@@ -1,6 +1,6 @@
 // Sending an agreement, or a change of it, to both sides for signature, and what follows when they have signed.
 
-import {type Parts, translator, type Work} from '#core'
+import {type Deps, translator, type Work} from '#core'
 import {conflict, forbidden, invalid, invalidField, type Problem} from '#lib'
 import {type Ended, propose, signedSides} from '#services/approvals'
 import type {Day} from '#thai'
@@ -25,7 +25,7 @@ type Proposal = {note: string | null; version: number; signedOn: Day | null}
  * Sends the agreement to be signed. Officials who send their own agreement sign it by doing so.
  * @throws Refusal invalid, with everything that is missing
  */
-export async function proposeAgreement(work: Work, parts: Parts, id: string, given: Proposal): Promise<string> {
+export async function proposeAgreement(work: Work, deps: Deps, id: string, given: Proposal): Promise<string> {
   const row = await agreements.held(work, id, 'propose', given.version)
   const change = row.state === 'draft' ? null : await openChange(work.db, id)
   if (row.state !== 'draft' && change?.state !== 'draft') throw conflict('agreement.problem.notADraft')
@@ -37,8 +37,8 @@ export async function proposeAgreement(work: Work, parts: Parts, id: string, giv
   const sent = {state: 'proposed', makerSignedOn} as const
   if (change) await agreements.change(work, row, {}, 'change-proposed', await changes.update(work, change, sent))
   else await agreements.change(work, row, sent, 'proposed')
-  const route = await signingRoute(parts, work.db, row)
-  return propose(work, parts, {matter: agreementMatter, subjectId: id, route, note: given.note})
+  const route = await signingRoute(deps, work.db, row)
+  return propose(work, deps, {matter: agreementMatter, subjectId: id, route, note: given.note})
 }
 
 function lacking(row: AgreementTable, {scale, indicators}: Edition): Problem[] {

@@ -1,6 +1,6 @@
 // The pages on which an agreement gets its parties, is signed, changed or cancelled.
 
-import {type Action, inWork, type Parts, type Work} from '#core'
+import {type Action, type Deps, inWork, type Work} from '#core'
 import {decisionAddress} from '#services/approvals'
 import {storeFile} from '#services/files'
 import {actionRoute, type Ctx, callerOf, changing, type Done, formRoute, type Given, type Routes, show} from '#web'
@@ -30,72 +30,72 @@ const change = changing(agreementOf, agreementAddress, 'agreement.said.')
 
 type Page = (row: NamedAgreement, given: Given, reader: PageReader) => Parameters<typeof show>[3]
 
-export function signingRoutesOf(router: Routes, parts: Parts): void {
+export function signingRoutesOf(router: Routes, deps: Deps): void {
   const form = (path: string, action: Action<'Agreement'>, page: Page, submit: (ctx: Ctx) => Promise<Done>) =>
     formRoute(router, {
       path: `${one}/${path}`,
       show: async (ctx, given) => {
-        const model = page(await agreementTo(ctx, parts, action), given, readerOf(ctx, parts))
-        show(ctx, parts, 'form', model, given.status)
+        const model = page(await agreementTo(ctx, deps, action), given, readerOf(ctx, deps))
+        show(ctx, deps, 'form', model, given.status)
       },
       submit,
     })
   formRoute(router, {
     path: `${one}/terms`,
     show: async (ctx, given) => {
-      const {agreement, draft} = await drafted(ctx, parts)
-      show(ctx, parts, 'form', termsPage(agreement, draft, given, readerOf(ctx, parts)), given.status)
+      const {agreement, draft} = await drafted(ctx, deps)
+      show(ctx, deps, 'form', termsPage(agreement, draft, given, readerOf(ctx, deps)), given.status)
     },
     submit: async (ctx) => {
-      const {draft} = await drafted(ctx, parts)
+      const {draft} = await drafted(ctx, deps)
       const given = draft.change ? readForm(changeTerms, ctx.state.body) : readForm(agreementTerms, ctx.state.body)
-      return change(ctx, parts, 'settled', (work, id) => settleTerms(work, id, given))
+      return change(ctx, deps, 'settled', (work, id) => settleTerms(work, id, given))
     },
   })
   form(
     'proposal',
     'propose',
     (row, given, reader) => proposalPage(row, isAnothers(row, reader.actor.officialId), given, reader),
-    (ctx) => submitProposal(ctx, parts),
+    (ctx) => submitProposal(ctx, deps),
   )
-  form('signature', 'propose', outsidePage, (ctx) => submitOutside(ctx, parts))
+  form('signature', 'propose', outsidePage, (ctx) => submitOutside(ctx, deps))
   form(
     'change',
     'draft',
     (row, given, reader) => reasonPage(row, 'change', given, reader),
     (ctx) =>
-      change(ctx, parts, 'changing', (work, id) => beginChange(work, id, readForm(changeBeginning, ctx.state.body))),
+      change(ctx, deps, 'changing', (work, id) => beginChange(work, id, readForm(changeBeginning, ctx.state.body))),
   )
   form(
     'cancellation',
     'draft',
     (row, given, reader) => reasonPage(row, 'cancellation', given, reader),
     (ctx) =>
-      change(ctx, parts, 'cancelled', (work, id) => cancelAgreement(work, id, readForm(cancellation, ctx.state.body))),
+      change(ctx, deps, 'cancelled', (work, id) => cancelAgreement(work, id, readForm(cancellation, ctx.state.body))),
   )
   actionRoute(router, `${one}/change/withdrawal`, (ctx) =>
-    change(ctx, parts, 'withdrawn', (work, id) => withdrawChange(work, id, readForm(changeWithdrawal, ctx.state.body))),
+    change(ctx, deps, 'withdrawn', (work, id) => withdrawChange(work, id, readForm(changeWithdrawal, ctx.state.body))),
   )
 }
 
 /** Whether somebody else sends an official's agreement, who must then have signed it on paper. */
 const isAnothers = ({officialId}: NamedAgreement, reader: string | null) => officialId !== null && officialId !== reader
 
-async function submitProposal(ctx: Ctx, parts: Parts): Promise<Done> {
-  const row = await agreementTo(ctx, parts, 'propose')
+async function submitProposal(ctx: Ctx, deps: Deps): Promise<Done> {
+  const row = await agreementTo(ctx, deps, 'propose')
   const given = isAnothers(row, ctx.state.caller.actor.officialId)
     ? readForm(penned, ctx.state.body)
     : {...readForm(agreementProposal, ctx.state.body), signedOn: null}
-  const location = await inWork(parts, callerOf(ctx), async (work) => {
+  const location = await inWork(deps, callerOf(ctx), async (work) => {
     await keepScans(work, row, ctx)
-    return decisionAddress(await proposeAgreement(work, parts, row.id, given))
+    return decisionAddress(await proposeAgreement(work, deps, row.id, given))
   })
   return {location, said: {key: 'agreement.said.proposed'}}
 }
 
-async function submitOutside(ctx: Ctx, parts: Parts): Promise<Done> {
-  const row = await agreementTo(ctx, parts, 'propose')
-  return change(ctx, parts, 'signed', async (work, id) => {
+async function submitOutside(ctx: Ctx, deps: Deps): Promise<Done> {
+  const row = await agreementTo(ctx, deps, 'propose')
+  return change(ctx, deps, 'signed', async (work, id) => {
     await recordOutsideSignature(work, id, readForm(outsideSignature, ctx.state.body))
     await keepScans(work, row, ctx)
   })

@@ -1,11 +1,11 @@
-import {type Caller, canSome, type Parts} from '#core'
+import {type Caller, canSome, type Deps} from '#core'
 import type {CalendarEntry, Days} from '#services/calendar'
 import {appraisalsAddress} from '../round/round.ts'
 import {appraisalSubject, assessmentsAddress, reviewsAddress, shareSubject} from './appraisal.ts'
 import {formsWaiting, toAgree, toAssessOneself, toScore, type Waiting} from './tasks.store.ts'
 
 /** The next day of each step of an appraisal that is the reader's to take. */
-export async function appraisalEntries({db}: Parts, {ability, actor}: Caller, {to}: Days): Promise<CalendarEntry[]> {
+export async function appraisalEntries({db}: Deps, {ability, actor}: Caller, {to}: Days): Promise<CalendarEntry[]> {
   const assesses = canSome(ability, 'assess', shareSubject)
   const assessed = canSome(ability, 'self-assess', shareSubject)
   const step = async (name: string, href: string, waiting?: Promise<Waiting> | false): Promise<CalendarEntry[]> => {

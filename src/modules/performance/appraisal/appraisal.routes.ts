@@ -1,4 +1,4 @@
-import {type Action, can, canSome, inWork, type Parts} from '#core'
+import {type Action, can, canSome, type Deps, inWork} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {showDocument} from '#services/documents'
 import {timelineFor} from '#services/history'
@@ -69,118 +69,118 @@ import {formsToReview, nextToAssess, sharesToAssess} from './tasks.store.ts'
 const one = formAddress(':id')
 const change = changing(formOf, formAddress, 'appraisal.said.')
 
-export function appraisalRoutes(router: Routes, parts: Parts): void {
-  router.get(assessmentsAddress, (ctx) => showAssessments(ctx as Ctx, parts))
-  router.get(reviewsAddress, (ctx) => showReviews(ctx as Ctx, parts))
+export function appraisalRoutes(router: Routes, deps: Deps): void {
+  router.get(assessmentsAddress, (ctx) => showAssessments(ctx as Ctx, deps))
+  router.get(reviewsAddress, (ctx) => showReviews(ctx as Ctx, deps))
   actionRoute(router, agreementAddress, async (ctx) => {
     if (!canSome(ctx.state.caller.ability, 'review', appraisalSubject)) throw forbidden()
     const seen = seenForms(queryOf(ctx).forms ?? '')
-    const location = await inWork(parts, callerOf(ctx), async (work) => {
+    const location = await inWork(deps, callerOf(ctx), async (work) => {
       for (const {id, version} of seen) await reviewAppraisal(work, id, {agrees: true, reason: null, version})
       return reviewsAddress
     })
     return {location, said: {key: 'appraisal.said.agreedToAll', values: {count: seen.length}}}
   })
-  router.get(one, (ctx) => showForm(ctx as Ctx, parts))
+  router.get(one, (ctx) => showForm(ctx as Ctx, deps))
   router.get(`${one}/print`, async (ctx) => {
-    const paper = appraisalPaper(await readWhole(ctx as Ctx, parts), (ctx as Ctx).state.caller.ability)
-    await showDocument(ctx as Ctx, parts, 'performance/appraisal/print', paper)
+    const paper = appraisalPaper(await readWhole(ctx as Ctx, deps), (ctx as Ctx).state.caller.ability)
+    await showDocument(ctx as Ctx, deps, 'performance/appraisal/print', paper)
   })
   formRoute(router, {
     path: `${one}/review`,
-    show: (ctx, given) => showOwn(ctx, parts, 'review', given, reviewPage),
+    show: (ctx, given) => showOwn(ctx, deps, 'review', given, reviewPage),
     submit: (ctx) =>
-      change(ctx, parts, 'reviewed', (work, id) => reviewAppraisal(work, id, readForm(reviewForm, ctx.state.body))),
+      change(ctx, deps, 'reviewed', (work, id) => reviewAppraisal(work, id, readForm(reviewForm, ctx.state.body))),
   })
   formRoute(router, {
     path: `${one}/review/paper`,
-    show: (ctx, given) => showOwn(ctx, parts, 'transcribe', given, reviewOnPaperPage),
+    show: (ctx, given) => showOwn(ctx, deps, 'transcribe', given, reviewOnPaperPage),
     submit: (ctx) =>
-      change(ctx, parts, 'reviewed', (work, id) =>
+      change(ctx, deps, 'reviewed', (work, id) =>
         recordReviewOnPaper(work, id, readForm(reviewOnPaperForm, ctx.state.body)),
       ),
   })
   actionRoute(router, `${one}/acknowledgement`, (ctx) =>
-    change(ctx, parts, 'acknowledged', (work, id) =>
+    change(ctx, deps, 'acknowledged', (work, id) =>
       acknowledge(work, id, readForm(acknowledgement, ctx.state.body).version),
     ),
   )
   formRoute(router, {
     path: `${one}/paper`,
-    show: (ctx, given) => showOwn(ctx, parts, 'witness', given, toldOnPaperPage),
+    show: (ctx, given) => showOwn(ctx, deps, 'witness', given, toldOnPaperPage),
     submit: (ctx) =>
-      change(ctx, parts, 'toldOnPaper', (work, id) =>
+      change(ctx, deps, 'toldOnPaper', (work, id) =>
         recordToldOnPaper(work, id, readForm(toldOnPaperForm, ctx.state.body)),
       ),
   })
   formRoute(router, {
     path: `${one}/development/new`,
     action: `${one}/development`,
-    show: (ctx, given) => showOwn(ctx, parts, 'develop', given, developmentPage),
+    show: (ctx, given) => showOwn(ctx, deps, 'develop', given, developmentPage),
     submit: (ctx) =>
-      change(ctx, parts, 'planned', (work, id) => planDevelopment(work, id, readForm(developmentForm, ctx.state.body))),
+      change(ctx, deps, 'planned', (work, id) => planDevelopment(work, id, readForm(developmentForm, ctx.state.body))),
   })
   actionRoute(router, `${one}/development/:entry/removal`, (ctx) =>
-    change(ctx, parts, 'dropped', (work, id) => dropDevelopment(work, id, String(ctx.params.entry))),
+    change(ctx, deps, 'dropped', (work, id) => dropDevelopment(work, id, String(ctx.params.entry))),
   )
   formRoute(router, {
     path: `${one}/grievances/new`,
     action: `${one}/grievances`,
-    show: (ctx, given) => showOwn(ctx, parts, 'grieve', given, grievancePage),
+    show: (ctx, given) => showOwn(ctx, deps, 'grieve', given, grievancePage),
     submit: (ctx) =>
-      change(ctx, parts, 'grieved', (work, id) => fileGrievance(work, id, readForm(grievanceForm, ctx.state.body))),
+      change(ctx, deps, 'grieved', (work, id) => fileGrievance(work, id, readForm(grievanceForm, ctx.state.body))),
   })
   formRoute(router, {
     path: `${one}/grievances/:grievance`,
-    show: (ctx, given) => showOutcome(ctx, parts, given),
+    show: (ctx, given) => showOutcome(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, parts, 'decided', (work, id) =>
+      change(ctx, deps, 'decided', (work, id) =>
         recordOutcome(work, id, String(ctx.params.grievance), readForm(outcomeForm, ctx.state.body)),
       ),
   })
 }
 
 /** The form in the address. @throws Refusal not-found, also where the reader may not see it */
-export async function formOf(ctx: Ctx, parts: Parts) {
+export async function formOf(ctx: Ctx, deps: Deps) {
   const {id = ''} = ctx.params
-  const row = idPattern.test(id) ? await visibleAppraisal(parts.db, ctx.state.caller.ability, id) : undefined
+  const row = idPattern.test(id) ? await visibleAppraisal(deps.db, ctx.state.caller.ability, id) : undefined
   if (!row) throw notFound()
   return row
 }
 
-async function showForm(ctx: Ctx, parts: Parts): Promise<void> {
-  const read = {...(await readWhole(ctx, parts)), history: await historyOf(ctx, parts, String(ctx.params.id))}
-  const panels = await panelsOf(parts, ctx.state.caller, {subject: resultSubject, id: read.form.id}, ctx.state.lang)
-  const reader = readerOf(ctx, parts)
-  const following = followingShown(await nextToAssess(parts.db, reader.ability, read.shares, reader.today))
-  show(ctx, parts, 'performance/appraisal/show', {...appraisalPage(read, reader), panels, following})
+async function showForm(ctx: Ctx, deps: Deps): Promise<void> {
+  const read = {...(await readWhole(ctx, deps)), history: await historyOf(ctx, deps, String(ctx.params.id))}
+  const panels = await panelsOf(deps, ctx.state.caller, {subject: resultSubject, id: read.form.id}, ctx.state.lang)
+  const reader = readerOf(ctx, deps)
+  const following = followingShown(await nextToAssess(deps.db, reader.ability, read.shares, reader.today))
+  show(ctx, deps, 'performance/appraisal/show', {...appraisalPage(read, reader), panels, following})
 }
 
 /** The form in the address with everything that belongs to it. */
-async function readWhole(ctx: Ctx, parts: Parts): Promise<FormContent> {
-  const form = await formOf(ctx, parts)
-  const shares = await sharesOfForm(parts.db, form.id)
+async function readWhole(ctx: Ctx, deps: Deps): Promise<FormContent> {
+  const form = await formOf(ctx, deps)
+  const shares = await sharesOfForm(deps.db, form.id)
   const people = [form.assessorId, form.reviewerId, form.upperId, ...shares.map(({assessorId}) => assessorId)]
   const units = shares.map(({unitId}) => unitId)
   return {
     form,
     shares,
     items: await itemsOfShares(
-      parts.db,
+      deps.db,
       shares.map(({id}) => id),
     ),
-    reviews: await reviewsOf(parts.db, form.id),
-    development: await developmentOf(parts.db, form.id),
-    grievances: await grievancesOf(parts.db, ctx.state.caller.ability, form.id),
-    names: await namesOf(parts.db, people, units),
+    reviews: await reviewsOf(deps.db, form.id),
+    development: await developmentOf(deps.db, form.id),
+    grievances: await grievancesOf(deps.db, ctx.state.caller.ability, form.id),
+    names: await namesOf(deps.db, people, units),
   }
 }
 
 /** The events of the form and, if the reader may see it, of its result. */
-async function historyOf(ctx: Ctx, parts: Parts, id: string) {
+async function historyOf(ctx: Ctx, deps: Deps, id: string) {
   const {caller, lang} = ctx.state
-  const form = await timelineFor(parts, caller, appraisalSubject, id, lang)
-  const result = await timelineFor(parts, caller, resultSubject, id, lang)
+  const form = await timelineFor(deps, caller, appraisalSubject, id, lang)
+  const result = await timelineFor(deps, caller, resultSubject, id, lang)
   const events = [...form.events, ...result.events].sort((a, b) => b.at.localeCompare(a.at))
   return {events, all: form.all}
 }
@@ -188,26 +188,20 @@ async function historyOf(ctx: Ctx, parts: Parts, id: string) {
 type OwnPage = typeof reviewPage
 
 /** Opens a form only for people who may send it. */
-async function showOwn(
-  ctx: Ctx,
-  parts: Parts,
-  action: Action<'Appraisal'>,
-  given: Given,
-  page: OwnPage,
-): Promise<void> {
-  const form = await formOf(ctx, parts)
+async function showOwn(ctx: Ctx, deps: Deps, action: Action<'Appraisal'>, given: Given, page: OwnPage): Promise<void> {
+  const form = await formOf(ctx, deps)
   if (given.values === null && !can(ctx.state.caller.ability, action, appraisalSubject, form)) throw forbidden()
-  show(ctx, parts, 'form', page(form, given, readerOf(ctx, parts)), given.status)
+  show(ctx, deps, 'form', page(form, given, readerOf(ctx, deps)), given.status)
 }
 
-async function showOutcome(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const form = await formOf(ctx, parts)
-  const reader = readerOf(ctx, parts)
-  const rows = await grievancesOf(parts.db, reader.ability, form.id)
+async function showOutcome(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const form = await formOf(ctx, deps)
+  const reader = readerOf(ctx, deps)
+  const rows = await grievancesOf(deps.db, reader.ability, form.id)
   const row = rows.find(({id}) => id === ctx.params.grievance)
   if (!row) throw notFound()
   if (!can(reader.ability, 'keep', grievanceSubject, row)) throw forbidden()
-  show(ctx, parts, 'form', outcomePage(form, row, given, reader), given.status)
+  show(ctx, deps, 'form', outcomePage(form, row, given, reader), given.status)
 }
 
 const afterOf = (ctx: Ctx): string | null => {
@@ -215,18 +209,18 @@ const afterOf = (ctx: Ctx): string | null => {
   return idPattern.test(after) ? after : null
 }
 
-async function showAssessments(ctx: Ctx, parts: Parts): Promise<void> {
-  const reader = readerOf(ctx, parts)
+async function showAssessments(ctx: Ctx, deps: Deps): Promise<void> {
+  const reader = readerOf(ctx, deps)
   if (!canSome(reader.ability, 'assess', shareSubject)) throw forbidden()
   const asked = {done: queryOf(ctx).show === 'done', after: afterOf(ctx)}
-  const rows = await sharesToAssess(parts.db, reader.ability, asked)
-  show(ctx, parts, 'performance/appraisal/tasks', assessmentsPage(rows, asked, reader))
+  const rows = await sharesToAssess(deps.db, reader.ability, asked)
+  show(ctx, deps, 'performance/appraisal/tasks', assessmentsPage(rows, asked, reader))
 }
 
-async function showReviews(ctx: Ctx, parts: Parts): Promise<void> {
-  const reader = readerOf(ctx, parts)
+async function showReviews(ctx: Ctx, deps: Deps): Promise<void> {
+  const reader = readerOf(ctx, deps)
   if (!canSome(reader.ability, 'review', appraisalSubject)) throw forbidden()
   const after = afterOf(ctx)
-  const rows = await formsToReview(parts.db, reader.ability, after)
-  show(ctx, parts, 'performance/appraisal/tasks', reviewsPage(rows, after, reader))
+  const rows = await formsToReview(deps.db, reader.ability, after)
+  show(ctx, deps, 'performance/appraisal/tasks', reviewsPage(rows, after, reader))
 }

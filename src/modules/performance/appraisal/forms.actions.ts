@@ -35,8 +35,8 @@ export async function planForms(work: Work, roundId: string): Promise<string> {
   return `/jobs/${id}`
 }
 
-export const makeForms: JobRunner = (parts, run) =>
-  inWork(parts, run.caller, async (work) => {
+export const makeForms: JobRunner = (deps, run) =>
+  inWork(deps, run.caller, async (work) => {
     const round = await roundKept(work, String(run.payload.roundId), 'announced', 'open')
     const {made, changed} = await followRegister(work, round, (done) => run.progress(done))
     if (round.state === 'announced') await rounds.update(work, round, {state: 'open', openedAt: work.now})
@@ -48,11 +48,11 @@ export const makeForms: JobRunner = (parts, run) =>
   })
 
 /** The nightly job: people who joined, moved, or got another head since the day before. */
-export const followOfficials: JobRunner = async (parts, {caller, signal}) => {
+export const followOfficials: JobRunner = async (deps, {caller, signal}) => {
   const total = {made: 0, changed: 0}
-  for (const {id} of await openRounds(parts.db)) {
+  for (const {id} of await openRounds(deps.db)) {
     if (signal.aborted) return null
-    await inWork(parts, caller, async (work) => {
+    await inWork(deps, caller, async (work) => {
       const round = await rounds.locked(work, id, null)
       if (round.state !== 'open') return
       const {made, changed} = await followRegister(work, round)

@@ -1,4 +1,4 @@
-import {type Action, can, inWork, type Parts, type Work} from '#core'
+import {type Action, can, type Deps, inWork, type Work} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
 import {actionRoute, type Ctx, callerOf, type Done, formRoute, type Given, type Routes, show} from '#web'
 import {readForm} from '#web/fields'
@@ -19,56 +19,56 @@ const one = shareAddress({appraisalId: ':id', id: ':share'})
 const scoring: Action<'AppraisalShare'>[] = ['assess', 'transcribe']
 
 /** The pages of one share: its indicators, the official's own view and the assessor's levels. */
-export function shareRoutes(router: Routes, parts: Parts): void {
+export function shareRoutes(router: Routes, deps: Deps): void {
   router.get(one, async (ctx) => {
-    const read = await shareOf(ctx as Ctx, parts)
-    const reader = readerOf(ctx as Ctx, parts)
+    const read = await shareOf(ctx as Ctx, deps)
+    const reader = readerOf(ctx as Ctx, deps)
     const {assessorId, unitId} = read.share
-    const names = await namesOf(parts.db, [assessorId], [unitId])
-    const following = followingShown(await nextToAssess(parts.db, reader.ability, [read.share], reader.today))
-    show(ctx as Ctx, parts, 'performance/appraisal/share', {...sharePage({...read, names}, reader), following})
+    const names = await namesOf(deps.db, [assessorId], [unitId])
+    const following = followingShown(await nextToAssess(deps.db, reader.ability, [read.share], reader.today))
+    show(ctx as Ctx, deps, 'performance/appraisal/share', {...sharePage({...read, names}, reader), following})
   })
   formRoute(router, {
     path: `${one}/indicators`,
     show: async (ctx, given) => {
-      const read = await shareFor(ctx, parts, given, ...scoring, 'self-assess')
+      const read = await shareFor(ctx, deps, given, ...scoring, 'self-assess')
       const settles = scoring.some((action) => may(ctx, action, read))
       if (!settles && read.share.state !== 'agreeing' && given.values === null)
         throw conflict('appraisal.problem.settled')
-      const page = indicatorsPage(read, settles, given, readerOf(ctx, parts))
-      show(ctx, parts, 'performance/appraisal/indicators', page, given.status)
+      const page = indicatorsPage(read, settles, given, readerOf(ctx, deps))
+      show(ctx, deps, 'performance/appraisal/indicators', page, given.status)
     },
     submit: (ctx) =>
-      change(ctx, parts, 'agreed', (work, place) =>
+      change(ctx, deps, 'agreed', (work, place) =>
         agreeIndicators(work, place, readForm(indicatorsForm, ctx.state.body)),
       ),
   })
   formRoute(router, {
     path: `${one}/self-assessment`,
-    show: (ctx, given) => showLevels(ctx, parts, 'self', given),
-    submit: (ctx) => submitLevels(ctx, parts, ['self-assess'], 'selfAssessed', assessOneself),
+    show: (ctx, given) => showLevels(ctx, deps, 'self', given),
+    submit: (ctx) => submitLevels(ctx, deps, ['self-assess'], 'selfAssessed', assessOneself),
   })
   formRoute(router, {
     path: `${one}/scores`,
-    show: (ctx, given) => showLevels(ctx, parts, 'assessor', given),
-    submit: (ctx) => submitLevels(ctx, parts, scoring, 'scored', scoreShare),
+    show: (ctx, given) => showLevels(ctx, deps, 'assessor', given),
+    submit: (ctx) => submitLevels(ctx, deps, scoring, 'scored', scoreShare),
   })
-  actionRoute(router, `${one}/reopening`, (ctx) => change(ctx, parts, 'reopened', reopenShare))
+  actionRoute(router, `${one}/reopening`, (ctx) => change(ctx, deps, 'reopened', reopenShare))
 }
 
 /**
  * The share in the address. Of the form itself only the name and the round are used, since some readers may see no
  * more.
  */
-async function shareOf(ctx: Ctx, parts: Parts): Promise<ShareRead> {
+async function shareOf(ctx: Ctx, deps: Deps): Promise<ShareRead> {
   const {id = '', share: shareId = ''} = ctx.params
   const {ability} = ctx.state.caller
   const known = idPattern.test(id) && idPattern.test(shareId)
-  const share = known ? await visibleShare(parts.db, ability, id, shareId) : undefined
-  const form = share && (await appraisalById(parts.db, id))
+  const share = known ? await visibleShare(deps.db, ability, id, shareId) : undefined
+  const form = share && (await appraisalById(deps.db, id))
   if (!share || !form) throw notFound()
   const back = can(ability, 'read', appraisalSubject, form) ? formAddress(id) : shareAddress(share)
-  return {form, share, items: await itemsOfShares(parts.db, [share.id]), back}
+  return {form, share, items: await itemsOfShares(deps.db, [share.id]), back}
 }
 
 const may = (ctx: Ctx, action: Action<'AppraisalShare'>, {share}: Pick<ShareRead, 'share'>): boolean =>
@@ -80,49 +80,49 @@ const may = (ctx: Ctx, action: Action<'AppraisalShare'>, {share}: Pick<ShareRead
  */
 async function shareFor(
   ctx: Ctx,
-  parts: Parts,
+  deps: Deps,
   given: Given,
   ...actions: Action<'AppraisalShare'>[]
 ): Promise<ShareRead> {
-  const read = await shareOf(ctx, parts)
+  const read = await shareOf(ctx, deps)
   if (!actions.some((action) => may(ctx, action, read))) throw forbidden()
   if (given.values === null && read.share.state === 'scored') throw conflict('appraisal.problem.scored')
   return read
 }
 
-async function showLevels(ctx: Ctx, parts: Parts, by: 'self' | 'assessor', given: Given): Promise<void> {
-  const read = await shareFor(ctx, parts, given, ...(by === 'self' ? (['self-assess'] as const) : scoring))
+async function showLevels(ctx: Ctx, deps: Deps, by: 'self' | 'assessor', given: Given): Promise<void> {
+  const read = await shareFor(ctx, deps, given, ...(by === 'self' ? (['self-assess'] as const) : scoring))
   if (given.values === null && read.share.state === 'agreeing') throw conflict('appraisal.problem.notAgreed')
   const reported = await reportedLevels(
-    parts.db,
+    deps.db,
     read.items.flatMap(({indicatorId}) => indicatorId ?? []),
   )
-  const page = levelsPage({...read, reported}, by, given, readerOf(ctx, parts))
-  show(ctx, parts, 'performance/appraisal/levels', page, given.status)
+  const page = levelsPage({...read, reported}, by, given, readerOf(ctx, deps))
+  show(ctx, deps, 'performance/appraisal/levels', page, given.status)
 }
 
 async function submitLevels(
   ctx: Ctx,
-  parts: Parts,
+  deps: Deps,
   actions: readonly Action<'AppraisalShare'>[],
   said: string,
   act: typeof scoreShare,
 ): Promise<Done> {
-  const read = await shareOf(ctx, parts)
+  const read = await shareOf(ctx, deps)
   if (!actions.some((action) => may(ctx, action, read))) throw forbidden()
   const given = readForm(levelsForm(read.items), ctx.state.body)
-  return change(ctx, parts, given.finished ? said : `${said}Draft`, (work, place) => act(work, place, given))
+  return change(ctx, deps, given.finished ? said : `${said}Draft`, (work, place) => act(work, place, given))
 }
 
 /** Changes the share in the address, then returns to the page on which the reader sees it. */
 async function change(
   ctx: Ctx,
-  parts: Parts,
+  deps: Deps,
   said: string,
   act: (work: Work, place: Place) => Promise<unknown>,
 ): Promise<Done> {
-  const {share, back} = await shareOf(ctx, parts)
-  const location = await inWork(parts, callerOf(ctx), async (work) => {
+  const {share, back} = await shareOf(ctx, deps)
+  const location = await inWork(deps, callerOf(ctx), async (work) => {
     await act(work, {appraisalId: share.appraisalId, shareId: share.id})
     return back
   })

@@ -1,4 +1,4 @@
-import {can, canSome, inWork, type Parts, type Work} from '#core'
+import {can, canSome, type Deps, inWork, type Work} from '#core'
 import {forbidden, notFound} from '#lib'
 import {type Ctx, callerOf, type Done, formRoute, type Given, type Routes, show} from '#web'
 import {readForm} from '#web/fields'
@@ -15,46 +15,46 @@ import {assessorEnd, assessorsAddress, unitAssessorForm, unitAssessorSubject} fr
 const end = `${assessorsAddress}/:id/end`
 
 /** The pages on which HR names assessors where the register names none. */
-export function assessorRoutes(router: Routes, parts: Parts): void {
+export function assessorRoutes(router: Routes, deps: Deps): void {
   router.get(assessorsAddress, async (ctx) => {
-    const reader = keeperOf(ctx as Ctx, parts)
+    const reader = keeperOf(ctx as Ctx, deps)
     show(
       ctx as Ctx,
-      parts,
+      deps,
       'performance/assessor/index',
-      assessorsPage(await assessorsNamed(parts.db, reader.ability), reader),
+      assessorsPage(await assessorsNamed(deps.db, reader.ability), reader),
     )
   })
   formRoute(router, {
     path: `${assessorsAddress}/new`,
     action: assessorsAddress,
     show: async (ctx, given) => {
-      const reader = keeperOf(ctx, parts)
-      const units = await unitsToAppraise(parts.db, reader.ability)
-      show(ctx, parts, 'form', newAssessorPage(units, given, reader), given.status)
+      const reader = keeperOf(ctx, deps)
+      const units = await unitsToAppraise(deps.db, reader.ability)
+      show(ctx, deps, 'form', newAssessorPage(units, given, reader), given.status)
     },
     submit: (ctx) =>
-      submit(ctx, parts, 'named', (work) => nameUnitAssessor(work, readForm(unitAssessorForm, ctx.state.body))),
+      submit(ctx, deps, 'named', (work) => nameUnitAssessor(work, readForm(unitAssessorForm, ctx.state.body))),
   })
   formRoute(router, {
     path: end,
     show: async (ctx, given) => {
-      const reader = keeperOf(ctx, parts)
-      const row = (await assessorsNamed(parts.db, reader.ability)).find(({id}) => id === ctx.params.id)
+      const reader = keeperOf(ctx, deps)
+      const row = (await assessorsNamed(deps.db, reader.ability)).find(({id}) => id === ctx.params.id)
       if (!row) throw notFound()
-      show(ctx, parts, 'form', endAssessorPage(row, given, reader), given.status)
+      show(ctx, deps, 'form', endAssessorPage(row, given, reader), given.status)
     },
     submit: (ctx) =>
-      submit(ctx, parts, 'ended', (work) =>
+      submit(ctx, deps, 'ended', (work) =>
         endAssessor(work, String(ctx.params.id), readForm(assessorEnd, ctx.state.body)),
       ),
   })
   formRoute(router, {
     path: `${shareAddress({appraisalId: ':id', id: ':share'})}/assessor`,
-    show: (ctx, given) => showAssignment(ctx, parts, given),
+    show: (ctx, given) => showAssignment(ctx, deps, given),
     submit: async (ctx) => {
-      const {id} = await formOf(ctx, parts)
-      const location = await inWork(parts, callerOf(ctx), async (work) => {
+      const {id} = await formOf(ctx, deps)
+      const location = await inWork(deps, callerOf(ctx), async (work) => {
         const place = {appraisalId: id, shareId: String(ctx.params.share)}
         await assignAssessor(work, place, readForm(assessorForm, ctx.state.body))
         return formAddress(id)
@@ -64,26 +64,26 @@ export function assessorRoutes(router: Routes, parts: Parts): void {
   })
 }
 
-function keeperOf(ctx: Ctx, parts: Parts) {
-  const reader = readerOf(ctx, parts)
+function keeperOf(ctx: Ctx, deps: Deps) {
+  const reader = readerOf(ctx, deps)
   if (!canSome(reader.ability, 'keep', unitAssessorSubject)) throw forbidden()
   return reader
 }
 
-async function submit(ctx: Ctx, parts: Parts, said: string, act: (work: Work) => Promise<void>): Promise<Done> {
-  keeperOf(ctx, parts)
-  const location = await inWork(parts, callerOf(ctx), async (work) => {
+async function submit(ctx: Ctx, deps: Deps, said: string, act: (work: Work) => Promise<void>): Promise<Done> {
+  keeperOf(ctx, deps)
+  const location = await inWork(deps, callerOf(ctx), async (work) => {
     await act(work)
     return assessorsAddress
   })
   return {location, said: {key: `unitAssessor.said.${said}`}}
 }
 
-async function showAssignment(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const form = await formOf(ctx, parts)
+async function showAssignment(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const form = await formOf(ctx, deps)
   if (!can(ctx.state.caller.ability, 'keep', appraisalSubject, form)) throw forbidden()
-  const share = (await sharesOfForm(parts.db, form.id)).find(({id}) => id === ctx.params.share)
+  const share = (await sharesOfForm(deps.db, form.id)).find(({id}) => id === ctx.params.share)
   if (!share) throw notFound()
-  const page = assignmentPage({form, share, items: [], back: formAddress(form.id)}, given, readerOf(ctx, parts))
-  show(ctx, parts, 'form', page, given.status)
+  const page = assignmentPage({form, share, items: [], back: formAddress(form.id)}, given, readerOf(ctx, deps))
+  show(ctx, deps, 'form', page, given.status)
 }

@@ -1,5 +1,5 @@
 // Finds the round a page is about, and what the reader may know of it.
-import {type Caller, can, canSome, type Parts} from '#core'
+import {type Caller, can, canSome, type Deps} from '#core'
 import {idPattern, notFound} from '#lib'
 import {type Ctx, queryOf} from '#web'
 import {type PageReader, readerOf} from '../reader.ts'
@@ -28,7 +28,7 @@ export type About = 'progress' | 'results'
  * the reader may not see the round
  */
 export async function readRound(
-  {db, clock}: Pick<Parts, 'db' | 'clock'>,
+  {db, clock}: Pick<Deps, 'db' | 'clock'>,
   {ability}: Pick<Caller, 'ability'>,
   query: Readonly<Record<string, string>>,
   about: About,
@@ -46,7 +46,7 @@ export async function readRound(
 }
 
 /** The rounds of the province, and for the people of an agency also its own; all where there are none of these. */
-async function usualRounds(db: Parts['db'], ability: Caller['ability'], latest: FollowedRound[]) {
+async function usualRounds(db: Deps['db'], ability: Caller['ability'], latest: FollowedRound[]) {
   const follows = (unitId: string) => can(ability, 'follow', 'Appraisal', {unitId})
   const usual = latest.filter(
     ({unitId, provinceId}) => unitId === provinceId || (follows(unitId) && !follows(provinceId)),
@@ -66,21 +66,21 @@ export const followsForms = (ability: Caller['ability']): boolean => canSome(abi
 
 export type Reading = RoundRead & {reader: PageReader}
 
-export async function readingOf(ctx: Ctx, parts: Parts, about: About): Promise<Reading> {
-  return {...(await readRound(parts, ctx.state.caller, queryOf(ctx), about)), reader: readerOf(ctx, parts)}
+export async function readingOf(ctx: Ctx, deps: Deps, about: About): Promise<Reading> {
+  return {...(await readRound(deps, ctx.state.caller, queryOf(ctx), about)), reader: readerOf(ctx, deps)}
 }
 
 /** The round with the id in the address. @throws Refusal not-found */
-export async function followedRound(ctx: Ctx, parts: Parts): Promise<FollowedRound> {
+export async function followedRound(ctx: Ctx, deps: Deps): Promise<FollowedRound> {
   const {id = ''} = ctx.params
-  const [round] = idPattern.test(id) ? await roundsFollowed(parts.db, ctx.state.caller.ability, id) : []
+  const [round] = idPattern.test(id) ? await roundsFollowed(deps.db, ctx.state.caller.ability, id) : []
   if (round?.id !== id) throw notFound()
   return round
 }
 
 /** @throws Refusal not-found: readers who may know no scores are not told that there are any */
-export async function readingOfScores(ctx: Ctx, parts: Parts): Promise<Reading> {
-  const reading = await readingOf(ctx, parts, 'results')
+export async function readingOfScores(ctx: Ctx, deps: Deps): Promise<Reading> {
+  const reading = await readingOf(ctx, deps, 'results')
   if (!knowsScores(ctx.state.caller.ability, reading)) throw notFound()
   return reading
 }

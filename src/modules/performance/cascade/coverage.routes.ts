@@ -1,4 +1,4 @@
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {notFound} from '#lib'
 import {type Ctx, queryOf, type Routes, show} from '#web'
 import {coverageAddress, yearReader} from '../dashboard/reading.ts'
@@ -9,26 +9,26 @@ import {agreementsIn, cascadeIn} from './coverage.store.ts'
 import {coverageSheet} from './coverage-sheet.ts'
 
 /** The page that shows who carries each indicator of the province. */
-export function coverageRoutes(router: Routes, parts: Parts): void {
+export function coverageRoutes(router: Routes, deps: Deps): void {
   router.get(coverageAddress, async (ctx) => {
-    const {read, reader} = await readCoverage(ctx as Ctx, parts)
-    show(ctx as Ctx, parts, 'performance/cascade/coverage', coveragePage(read, reader))
+    const {read, reader} = await readCoverage(ctx as Ctx, deps)
+    show(ctx as Ctx, deps, 'performance/cascade/coverage', coveragePage(read, reader))
   })
   router.get(`${coverageAddress}/export.xlsx`, async (ctx) => {
-    const {read, reader} = await readCoverage(ctx as Ctx, parts)
+    const {read, reader} = await readCoverage(ctx as Ctx, deps)
     const chosen = chosenIn(read)
     if (!chosen) throw notFound()
-    await sendSheet(ctx as Ctx, parts, coverageSheet(read, chosen.unitId, reader))
+    await sendSheet(ctx as Ctx, deps, coverageSheet(read, chosen.unitId, reader))
   })
 }
 
-async function readCoverage(ctx: Ctx, parts: Parts) {
-  const reader = await yearReader(ctx, parts)
+async function readCoverage(ctx: Ctx, deps: Deps) {
+  const reader = await yearReader(ctx, deps)
   const {ability, year} = reader
   const read: CoverageRead = {
-    agreements: await agreementsIn(parts.db, ability, year),
-    indicators: await cascadeIn(parts.db, ability, year),
-    years: await yearsOfAgreements(parts.db, ability),
+    agreements: await agreementsIn(deps.db, ability, year),
+    indicators: await cascadeIn(deps.db, ability, year),
+    years: await yearsOfAgreements(deps.db, ability),
     of: queryOf(ctx).of ?? '',
   }
   return {read, reader}

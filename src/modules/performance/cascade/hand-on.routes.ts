@@ -1,4 +1,4 @@
-import {can, inWork, type Parts} from '#core'
+import {can, type Deps, inWork} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {directoryFor} from '#modules/personnel'
 import {type Ctx, callerOf, type Done, formPage, formRoute, type Given, type Routes, show, wordsFor} from '#web'
@@ -12,32 +12,32 @@ import {agreementsIn} from './coverage.store.ts'
 import {handOn} from './hand-on.actions.ts'
 import {carriersAddress, handOnForm, isBelow} from './hand-on.ts'
 
-export function handOnRoutes(router: Routes, parts: Parts): void {
+export function handOnRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: carriersAddress(':id'),
-    show: (ctx, given) => showForm(ctx, parts, given),
-    submit: (ctx) => submit(ctx, parts),
+    show: (ctx, given) => showForm(ctx, deps, given),
+    submit: (ctx) => submit(ctx, deps),
   })
 }
 
 /** The indicator in the address, and the drafts at lower levels that the reader may change. */
-async function readIndicator(ctx: Ctx, parts: Parts) {
+async function readIndicator(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   const {id = ''} = ctx.params
-  const indicator = idPattern.test(id) ? await visibleIndicator(parts.db, ability, id) : undefined
-  const above = indicator && (await visibleAgreement(parts.db, ability, indicator.agreementId))
+  const indicator = idPattern.test(id) ? await visibleIndicator(deps.db, ability, id) : undefined
+  const above = indicator && (await visibleAgreement(deps.db, ability, indicator.agreementId))
   if (!indicator || !above) throw notFound()
-  const below = (await agreementsIn(parts.db, ability, above.fiscalYear)).filter(
+  const below = (await agreementsIn(deps.db, ability, above.fiscalYear)).filter(
     (each) => each.state === 'draft' && isBelow(each.level, above.level) && can(ability, 'draft', 'Agreement', each),
   )
   if (below.length === 0 && !can(ability, 'draft', 'Agreement', above)) throw forbidden()
   return {indicator, above, below}
 }
 
-async function showForm(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const {indicator, above, below} = await readIndicator(ctx, parts)
+async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const {indicator, above, below} = await readIndicator(ctx, deps)
   const t = wordsFor(ctx)
-  const directory = await directoryFor(parts.db, ctx.state.caller.ability)
+  const directory = await directoryFor(deps.db, ctx.state.caller.ability)
   const back = `${coverageAddress}?year=${above.fiscalYear}`
   const options = below.map(({id, unitId, officialId, makerName}) => ({
     value: id,
@@ -63,13 +63,13 @@ async function showForm(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
     t,
     {weight: formatWeight(indicator.weight)},
   )
-  show(ctx, parts, 'form', page, given.status)
+  show(ctx, deps, 'form', page, given.status)
 }
 
-async function submit(ctx: Ctx, parts: Parts): Promise<Done> {
-  const {indicator, above, below} = await readIndicator(ctx, parts)
+async function submit(ctx: Ctx, deps: Deps): Promise<Done> {
+  const {indicator, above, below} = await readIndicator(ctx, deps)
   const given = readForm(handOnForm(below.map(({id}) => id)), ctx.state.body)
-  const location = await inWork(parts, callerOf(ctx), async (work) => {
+  const location = await inWork(deps, callerOf(ctx), async (work) => {
     await handOn(work, indicator.id, given)
     return `${coverageAddress}?year=${above.fiscalYear}`
   })

@@ -1,4 +1,4 @@
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {notFound} from '#lib'
 import {showDocument} from '#services/documents'
 import {type Ctx, queryOf, type Routes, show} from '#web'
@@ -10,21 +10,21 @@ import {sendSheet} from './send-sheet.ts'
 import {scoredAgreements} from './standing.ts'
 import {readAgreements, yearsOfAgreements} from './year.store.ts'
 
-export function dashboardRoutes(router: Routes, parts: Parts): void {
+export function dashboardRoutes(router: Routes, deps: Deps): void {
   router.get(dashboardAddress, async (ctx) => {
-    const {read, reader} = await readDashboard(ctx as Ctx, parts)
-    show(ctx as Ctx, parts, 'performance/dashboard/show', dashboardPage(read, reader))
+    const {read, reader} = await readDashboard(ctx as Ctx, deps)
+    show(ctx as Ctx, deps, 'performance/dashboard/show', dashboardPage(read, reader))
   })
   router.get(`${dashboardAddress}/print`, async (ctx) => {
-    const {read, reader} = await readDashboard(ctx as Ctx, parts)
+    const {read, reader} = await readDashboard(ctx as Ctx, deps)
     if (!read.chosen) throw notFound()
     const paper = dashboardPaper(read, read.chosen, reader)
-    await showDocument(ctx as Ctx, parts, 'performance/dashboard/print', paper)
+    await showDocument(ctx as Ctx, deps, 'performance/dashboard/print', paper)
   })
   router.get(`${dashboardAddress}/export.xlsx`, async (ctx) => {
-    const {read, reader} = await readDashboard(ctx as Ctx, parts)
+    const {read, reader} = await readDashboard(ctx as Ctx, deps)
     if (!read.chosen) throw notFound()
-    await sendSheet(ctx as Ctx, parts, dashboardSheet(read.scored, read.chosen.agreement.unitId, reader))
+    await sendSheet(ctx as Ctx, deps, dashboardSheet(read.scored, read.chosen.agreement.unitId, reader))
   })
 }
 
@@ -34,15 +34,15 @@ const ofOffices = ['province', 'agency', 'group'] as const
  * The agreements of offices in the year that was asked for. The selected one is that in the address, or the first of
  * the province.
  */
-async function readDashboard(ctx: Ctx, parts: Parts) {
-  const reader = await yearReader(ctx, parts)
+async function readDashboard(ctx: Ctx, deps: Deps) {
+  const reader = await yearReader(ctx, deps)
   const {ability, today, year} = reader
-  const found = await readAgreements(parts.db, ability, {year, levels: ofOffices})
+  const found = await readAgreements(deps.db, ability, {year, levels: ofOffices})
   const scored = scoredAgreements(found, today).sort(
     (a, b) => ofOffices.indexOf(a.agreement.level as never) - ofOffices.indexOf(b.agreement.level as never),
   )
   const {of} = queryOf(ctx)
   const chosen = scored.find(({agreement}) => agreement.id === of) ?? scored[0] ?? null
-  const read: DashboardRead = {scored, chosen, years: await yearsOfAgreements(parts.db, ability)}
+  const read: DashboardRead = {scored, chosen, years: await yearsOfAgreements(deps.db, ability)}
   return {read, reader}
 }

@@ -1,6 +1,6 @@
 // What the pages about a year's agreements read from a request: the year, the reader, and the names of units.
 
-import {type Ability, type Actor, canSome, type Parts, type Translate} from '#core'
+import {type Ability, type Actor, canSome, type Deps, type Translate} from '#core'
 import {notFound} from '#lib'
 import {directoryFor} from '#modules/personnel'
 import {type Day, fiscalYearOf, type Lang} from '#thai'
@@ -23,12 +23,12 @@ export type YearReader = {
 }
 
 /** @throws Refusal not-found: the reader may see no agreement at all */
-export async function yearReader(ctx: Ctx, parts: Parts): Promise<YearReader> {
+export async function yearReader(ctx: Ctx, deps: Deps): Promise<YearReader> {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'Agreement')) throw notFound()
-  const today = parts.clock.today()
+  const today = deps.clock.today()
   const asked = queryOf(ctx).year ?? ''
-  const directory = await directoryFor(parts.db, ability)
+  const directory = await directoryFor(deps.db, ability)
   return {
     actor: ctx.state.caller.actor,
     ability,

@@ -1,4 +1,4 @@
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {idPattern, notFound} from '#lib'
 import {type Ctx, type Routes, show} from '#web'
 import {agreementAddress} from '../agreement/agreement.ts'
@@ -11,20 +11,20 @@ import {yearsPage} from './years.page.ts'
 const mostYears = 5
 
 /** The page that compares an agreement with those of earlier years. */
-export function yearsRoutes(router: Routes, parts: Parts): void {
-  router.get(`${agreementAddress(':id')}/years`, (ctx) => showYears(ctx as Ctx, parts))
+export function yearsRoutes(router: Routes, deps: Deps): void {
+  router.get(`${agreementAddress(':id')}/years`, (ctx) => showYears(ctx as Ctx, deps))
 }
 
-async function showYears(ctx: Ctx, parts: Parts): Promise<void> {
-  const reader = await yearReader(ctx, parts)
+async function showYears(ctx: Ctx, deps: Deps): Promise<void> {
+  const reader = await yearReader(ctx, deps)
   const {ability, today} = reader
   const {id = ''} = ctx.params
-  const like = idPattern.test(id) ? await agreementSide(parts.db, ability, id) : undefined
+  const like = idPattern.test(id) ? await agreementSide(deps.db, ability, id) : undefined
   if (!like) throw notFound()
-  const all = scoredAgreements(await readAgreements(parts.db, ability, {like}), today)
+  const all = scoredAgreements(await readAgreements(deps.db, ability, {like}), today)
   const place = all.findIndex(({agreement}) => agreement.id === id)
   const of = all[place]
   if (!of) throw notFound()
   const years = all.slice(Math.max(0, place + 1 - mostYears), place + 1)
-  show(ctx, parts, 'performance/dashboard/years', yearsPage(of, years, reader))
+  show(ctx, deps, 'performance/dashboard/years', yearsPage(of, years, reader))
 }

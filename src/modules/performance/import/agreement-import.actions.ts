@@ -1,4 +1,4 @@
-import {type Ability, type Caller, can, type Parts, type Reader, type Work} from '#core'
+import {type Ability, type Caller, can, type Deps, type Reader, type Work} from '#core'
 import {conflict, forbidden, idPattern, newId, notFound, Refusal} from '#lib'
 import type {Table} from '#lib/tables'
 import {officialsCalled, provinceOfUnit} from '#modules/personnel'
@@ -37,7 +37,7 @@ export async function importPlace(db: Reader, ability: Ability, {id = '', what =
 }
 
 /** Keeps what a table gives, so that it can be checked before it takes effect. */
-export async function agreementIntake({db}: Parts, {ability}: Caller, about: About): Promise<Intake> {
+export async function agreementIntake({db}: Deps, {ability}: Caller, about: About): Promise<Intake> {
   const {agreement, what, office, draft, columns} = await importPlace(db, ability, about)
   const {id: agreementId, unitId} = agreement
   const href = importsAddress(agreementId, what)

@@ -1,4 +1,4 @@
-import {can, inWork, type Parts} from '#core'
+import {can, type Deps, inWork} from '#core'
 import {idPattern, notFound} from '#lib'
 import {readingPanel, receiveTable, sentOf, versionSeen} from '#services/imports'
 import {actionRoute, type Ctx, callerOf, type Done, formRoute, type Given, type Routes, sendWorkbook, show} from '#web'
@@ -20,33 +20,33 @@ const all = importsAddress(':id', ':what')
  * Takes indicators of a draft, or results of a period, from a workbook: it is sent, checked by the reader, then
  * applied.
  */
-export function agreementImportRoutes(router: Routes, parts: Parts): void {
+export function agreementImportRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: all,
     show: async (ctx, given: Given) => {
-      const {agreement, office, ...of} = await importAt(ctx, parts)
-      const page = uploadPage(agreement, of, given, readerOf(ctx, parts))
+      const {agreement, office, ...of} = await importAt(ctx, deps)
+      const page = uploadPage(agreement, of, given, readerOf(ctx, deps))
       const keepsWords = can(ctx.state.caller.ability, 'keep', 'TableAnswer', office)
-      show(ctx, parts, 'performance/import/upload', {...page, keepsWords}, given.status)
+      show(ctx, deps, 'performance/import/upload', {...page, keepsWords}, given.status)
     },
-    submit: (ctx) => receiveTable(ctx, parts, 'agreement', ctx.params),
+    submit: (ctx) => receiveTable(ctx, deps, 'agreement', ctx.params),
   })
-  router.get(`${all}/template.xlsx`, (ctx) => sendTemplate(ctx as Ctx, parts))
-  router.get(`${all}/:import`, (ctx) => showPreview(ctx as Ctx, parts))
-  actionRoute(router, `${all}/:import/application`, (ctx) => submitApplication(ctx, parts))
+  router.get(`${all}/template.xlsx`, (ctx) => sendTemplate(ctx as Ctx, deps))
+  router.get(`${all}/:import`, (ctx) => showPreview(ctx as Ctx, deps))
+  actionRoute(router, `${all}/:import/application`, (ctx) => submitApplication(ctx, deps))
   actionRoute(router, `${all}/:import/removal`, async (ctx) => {
-    const {agreement} = await importAt(ctx, parts)
-    await inWork(parts, callerOf(ctx), (work) => discardImport(work, agreement.id, String(ctx.params.import)))
+    const {agreement} = await importAt(ctx, deps)
+    await inWork(deps, callerOf(ctx), (work) => discardImport(work, agreement.id, String(ctx.params.import)))
     return {location: agreementAddress(agreement.id), said: {key: 'agreementImport.said.discarded'}}
   })
 }
 
-const importAt = (ctx: Ctx, {db}: Parts) => importPlace(db, ctx.state.caller.ability, ctx.params)
+const importAt = (ctx: Ctx, {db}: Deps) => importPlace(db, ctx.state.caller.ability, ctx.params)
 
-async function sendTemplate(ctx: Ctx, parts: Parts): Promise<void> {
-  const {agreement, what, draft} = await importAt(ctx, parts)
-  const {db} = parts
-  const {t} = readerOf(ctx, parts)
+async function sendTemplate(ctx: Ctx, deps: Deps): Promise<void> {
+  const {agreement, what, draft} = await importAt(ctx, deps)
+  const {db} = deps
+  const {t} = readerOf(ctx, deps)
   if (draft) {
     const {indicators} = draft
     const bytes = await indicatorsTemplate(indicators, await ownersOf(db, indicators), draft.agreement.scale)
@@ -57,24 +57,24 @@ async function sendTemplate(ctx: Ctx, parts: Parts): Promise<void> {
   sendWorkbook(ctx, t('agreementImport.results', {period: what}), await resultsTemplate(indicators, results))
 }
 
-async function showPreview(ctx: Ctx, parts: Parts): Promise<void> {
-  const agreement = await agreementOf(ctx, parts)
+async function showPreview(ctx: Ctx, deps: Deps): Promise<void> {
+  const agreement = await agreementOf(ctx, deps)
   const id = String(ctx.params.import)
-  const row = idPattern.test(id) ? await importOf(parts.db, agreement.id, id) : undefined
+  const row = idPattern.test(id) ? await importOf(deps.db, agreement.id, id) : undefined
   if (!row || row.what !== ctx.params.what) throw notFound()
   const {ability} = ctx.state.caller
   const writes = can(ability, row.what === ofIndicators ? 'draft' : 'report', 'Agreement', agreement)
   if (!writes) throw notFound()
-  show(ctx, parts, 'performance/import/preview', {
-    ...previewPage(agreement, row, writes, readerOf(ctx, parts)),
-    reading: readingPanel(ctx, await sentOf(parts, id), row.state === 'read'),
+  show(ctx, deps, 'performance/import/preview', {
+    ...previewPage(agreement, row, writes, readerOf(ctx, deps)),
+    reading: readingPanel(ctx, await sentOf(deps, id), row.state === 'read'),
   })
 }
 
-async function submitApplication(ctx: Ctx, parts: Parts): Promise<Done> {
-  const {agreement} = await importAt(ctx, parts)
+async function submitApplication(ctx: Ctx, deps: Deps): Promise<Done> {
+  const {agreement} = await importAt(ctx, deps)
   let count = 0
-  const location = await inWork(parts, callerOf(ctx), async (work) => {
+  const location = await inWork(deps, callerOf(ctx), async (work) => {
     count = await applyImport(work, agreement.id, String(ctx.params.import), versionSeen(ctx.state.body))
     return agreementAddress(agreement.id)
   })

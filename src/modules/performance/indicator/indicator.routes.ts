@@ -1,6 +1,6 @@
 // The pages for drafting indicators, one by one, and for setting all their weights at once.
 
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {invalid, notFound, type Problem} from '#lib'
 import {actionRoute, type Ctx, changing, formRoute, type Given, type Routes, show} from '#web'
 import {readForm, zodProblems} from '#web/fields'
@@ -23,38 +23,38 @@ import {indicatorFormPage, weightsPage} from './indicator-form.page.ts'
 const one = agreementAddress(':id')
 const change = changing(agreementOf, agreementAddress, 'agreement.said.')
 
-export function indicatorRoutes(router: Routes, parts: Parts): void {
+export function indicatorRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${one}/indicators/new`,
     action: `${one}/indicators`,
-    show: (ctx, given) => showForm(ctx, parts, given),
+    show: (ctx, given) => showForm(ctx, deps, given),
     submit: async (ctx) => {
-      const input = await inputOf(ctx, parts)
-      return change(ctx, parts, 'indicatorAdded', (work, id) => addIndicator(work, id, input))
+      const input = await inputOf(ctx, deps)
+      return change(ctx, deps, 'indicatorAdded', (work, id) => addIndicator(work, id, input))
     },
   })
   formRoute(router, {
     path: `${one}/indicators/:indicator`,
-    show: (ctx, given) => showForm(ctx, parts, given),
+    show: (ctx, given) => showForm(ctx, deps, given),
     submit: async (ctx) => {
-      const input = await inputOf(ctx, parts)
-      return change(ctx, parts, 'indicatorChanged', (work, id) =>
+      const input = await inputOf(ctx, deps)
+      return change(ctx, deps, 'indicatorChanged', (work, id) =>
         changeIndicator(work, id, String(ctx.params.indicator), input),
       )
     },
   })
   actionRoute(router, `${one}/indicators/:indicator/removal`, (ctx) =>
-    change(ctx, parts, 'indicatorRemoved', (work, id) =>
+    change(ctx, deps, 'indicatorRemoved', (work, id) =>
       removeIndicator(work, id, String(ctx.params.indicator), readForm(indicatorRemoval, ctx.state.body).version),
     ),
   )
   formRoute(router, {
     path: `${one}/weights`,
     show: async (ctx, given) => {
-      const {agreement, draft} = await drafted(ctx, parts)
-      show(ctx, parts, 'form', weightsPage(agreement, draft, given, readerOf(ctx, parts)), given.status)
+      const {agreement, draft} = await drafted(ctx, deps)
+      show(ctx, deps, 'form', weightsPage(agreement, draft, given, readerOf(ctx, deps)), given.status)
     },
-    submit: (ctx) => submitWeights(ctx, parts),
+    submit: (ctx) => submitWeights(ctx, deps),
   })
 }
 
@@ -65,24 +65,24 @@ const indicatorAt = (ctx: Ctx, {indicators}: Draft) => {
   return row
 }
 
-async function showForm(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const {agreement, draft} = await drafted(ctx, parts)
+async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const {agreement, draft} = await drafted(ctx, deps)
   const row = indicatorAt(ctx, draft)
-  const owner = row ? ((await ownersOf(parts.db, [row])).get(row.ownerOfficialId ?? '') ?? null) : null
-  const page = indicatorFormPage(agreement, draft, {row, owner}, given, readerOf(ctx, parts))
-  show(ctx, parts, 'performance/indicator/form', page, given.status)
+  const owner = row ? ((await ownersOf(deps.db, [row])).get(row.ownerOfficialId ?? '') ?? null) : null
+  const page = indicatorFormPage(agreement, draft, {row, owner}, given, readerOf(ctx, deps))
+  show(ctx, deps, 'performance/indicator/form', page, given.status)
 }
 
 /** Collects problems with single fields and with the indicator among the others, so that all are shown at once. */
-async function inputOf(ctx: Ctx, parts: Parts) {
-  const {draft} = await drafted(ctx, parts)
+async function inputOf(ctx: Ctx, deps: Deps) {
+  const {draft} = await drafted(ctx, deps)
   const row = indicatorAt(ctx, draft)
-  const more = await indicatorProblems(parts.db, draft, row?.id ?? null, readable(ctx.state.body))
+  const more = await indicatorProblems(deps.db, draft, row?.id ?? null, readable(ctx.state.body))
   return readForm(indicatorForm, ctx.state.body, more)
 }
 
-async function submitWeights(ctx: Ctx, parts: Parts) {
-  const {draft} = await drafted(ctx, parts)
+async function submitWeights(ctx: Ctx, deps: Deps) {
+  const {draft} = await drafted(ctx, deps)
   const problems: Problem[] = []
   const weights = new Map<string, number>()
   for (const {id} of draft.indicators) {
@@ -95,7 +95,7 @@ async function submitWeights(ctx: Ctx, parts: Parts) {
   const whole = problems.length === 0 ? notWholeAt(draft.indicators, total) : null
   if (whole) problems.push(whole)
   if (problems.length > 0) throw invalid(problems)
-  return change(ctx, parts, 'weighed', (work, id) =>
+  return change(ctx, deps, 'weighed', (work, id) =>
     weighIndicators(work, id, weights, String(ctx.state.body.seen ?? '')),
   )
 }

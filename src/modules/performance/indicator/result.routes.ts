@@ -1,6 +1,6 @@
 // The page of an indicator with its results, for those who answer for it and those who may read its agreement.
 
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {filesForMany} from '#services/files'
 import {type Ctx, changing, formRoute, type Given, type Routes, show} from '#web'
@@ -17,66 +17,66 @@ import {indicatorAddress, indicatorsAddress, resultAddress, resultForm, resultSu
 
 const change = changing(indicatorOf, indicatorAddress, 'agreement.said.')
 
-export function resultRoutes(router: Routes, parts: Parts): void {
+export function resultRoutes(router: Routes, deps: Deps): void {
   router.get(indicatorsAddress, async (ctx) => {
-    const reader = readerOf(ctx as Ctx, parts)
+    const reader = readerOf(ctx as Ctx, deps)
     const {officialId} = reader.actor
     if (officialId === null) throw notFound()
-    const rows = await indicatorsOwned(parts.db, officialId)
-    show(ctx as Ctx, parts, 'performance/indicator/index', ownIndicatorsPage(rows, reader))
+    const rows = await indicatorsOwned(deps.db, officialId)
+    show(ctx as Ctx, deps, 'performance/indicator/index', ownIndicatorsPage(rows, reader))
   })
-  router.get(indicatorAddress(':id'), (ctx) => showIndicator(ctx as Ctx, parts))
+  router.get(indicatorAddress(':id'), (ctx) => showIndicator(ctx as Ctx, deps))
   formRoute(router, {
     path: resultAddress(':id', ':period'),
-    show: (ctx, given) => showResult(ctx, parts, given),
+    show: (ctx, given) => showResult(ctx, deps, given),
     submit: async (ctx) => {
-      const {direction} = await indicatorOf(ctx, parts)
+      const {direction} = await indicatorOf(ctx, deps)
       const given = readForm(resultForm(direction), ctx.state.body)
-      return change(ctx, parts, 'resultRecorded', (work, id) =>
+      return change(ctx, deps, 'resultRecorded', (work, id) =>
         recordResult(work, id, Number(ctx.params.period), given, ctx.state.uploads),
       )
     },
   })
 }
 
-async function indicatorOf(ctx: Ctx, parts: Parts): Promise<IndicatorTable> {
+async function indicatorOf(ctx: Ctx, deps: Deps): Promise<IndicatorTable> {
   const {id = ''} = ctx.params
-  const row = idPattern.test(id) ? await visibleIndicator(parts.db, ctx.state.caller.ability, id) : undefined
+  const row = idPattern.test(id) ? await visibleIndicator(deps.db, ctx.state.caller.ability, id) : undefined
   if (!row) throw notFound()
   return row
 }
 
-async function withAgreement(ctx: Ctx, parts: Parts) {
-  const indicator = await indicatorOf(ctx, parts)
-  const agreement = await agreementById(parts.db, indicator.agreementId)
+async function withAgreement(ctx: Ctx, deps: Deps) {
+  const indicator = await indicatorOf(ctx, deps)
+  const agreement = await agreementById(deps.db, indicator.agreementId)
   if (!agreement) throw notFound()
   return {indicator, agreement}
 }
 
-async function showIndicator(ctx: Ctx, parts: Parts): Promise<void> {
-  const of = await withAgreement(ctx, parts)
-  const reader = readerOf(ctx, parts)
-  const results = await resultsOfIndicator(parts.db, of.indicator.id)
+async function showIndicator(ctx: Ctx, deps: Deps): Promise<void> {
+  const of = await withAgreement(ctx, deps)
+  const reader = readerOf(ctx, deps)
+  const results = await resultsOfIndicator(deps.db, of.indicator.id)
   const read = {
     ...of,
     results,
-    owner: (await ownersOf(parts.db, [of.indicator])).get(of.indicator.ownerOfficialId ?? '') ?? null,
-    reports: await reportsOf(parts.db, of.agreement.id),
+    owner: (await ownersOf(deps.db, [of.indicator])).get(of.indicator.ownerOfficialId ?? '') ?? null,
+    reports: await reportsOf(deps.db, of.agreement.id),
     evidence: await filesForMany(
-      parts,
+      deps,
       resultSubject,
       results.map(({id}) => id),
       reader.t,
     ),
   }
-  show(ctx, parts, 'performance/indicator/show', indicatorPage(read, reader))
+  show(ctx, deps, 'performance/indicator/show', indicatorPage(read, reader))
 }
 
-async function showResult(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const of = await withAgreement(ctx, parts)
+async function showResult(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const of = await withAgreement(ctx, deps)
   if (!mayReport(ctx.state.caller.ability, of.agreement, of.indicator)) throw forbidden()
   const period = Number(ctx.params.period)
-  if (!(await reportsOf(parts.db, of.agreement.id)).some((report) => report.period === period)) throw notFound()
-  const result = (await resultsOfIndicator(parts.db, of.indicator.id)).find((row) => row.period === period) ?? null
-  show(ctx, parts, 'form', resultPage({...of, period, result}, given, readerOf(ctx, parts)), given.status)
+  if (!(await reportsOf(deps.db, of.agreement.id)).some((report) => report.period === period)) throw notFound()
+  const result = (await resultsOfIndicator(deps.db, of.indicator.id)).find((row) => row.period === period) ?? null
+  show(ctx, deps, 'form', resultPage({...of, period, result}, given, readerOf(ctx, deps)), given.status)
 }

@@ -1,6 +1,6 @@
 // An agreement is kept as both sides signed it, and again whenever they sign a change.
 
-import type {Parts, Recorded, Work} from '#core'
+import type {Deps, Recorded, Work} from '#core'
 import {keepIssued} from '#services/documents'
 import {agreementById} from '../agreement/agreement.store.ts'
 import {changesOf} from '../agreement/change.store.ts'
@@ -9,12 +9,12 @@ import {agreementSheet} from './agreement.paper.ts'
 const signed = ['performance.agreement.signed', 'performance.agreement.change-signed']
 
 export const keepSigned =
-  (parts: Parts) =>
+  (deps: Deps) =>
   async (work: Work, events: readonly Recorded[]): Promise<void> => {
     const ids = events.flatMap(({type, subjectId}) => (signed.includes(type) ? [subjectId] : []))
     for (const id of new Set(ids)) {
       const change = (await changesOf(work.db, id)).find(({state}) => state === 'signed')
       const on = change?.signedOn ?? (await agreementById(work.db, id))?.signedOn ?? work.today
-      await keepIssued(work, parts, agreementSheet, id, {on, reason: change?.reason ?? null})
+      await keepIssued(work, deps, agreementSheet, id, {on, reason: change?.reason ?? null})
     }
   }

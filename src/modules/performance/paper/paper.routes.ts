@@ -1,4 +1,4 @@
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {idPattern, notFound} from '#lib'
 import {directoryFor} from '#modules/personnel'
 import {showDocument, showIssued} from '#services/documents'
@@ -10,29 +10,29 @@ import {agreementOnPaper, periodOnPaper} from './paper.store.ts'
 import {reportPaper, reportSheet} from './report.paper.ts'
 
 /** An agreement and its reports as official papers to print. */
-export function agreementPaperRoutes(router: Routes, parts: Parts): void {
+export function agreementPaperRoutes(router: Routes, deps: Deps): void {
   const one = agreementAddress(':id')
   router.get(`${one}/print`, async (ctx) => {
-    const {agreement} = await paperOf(ctx as Ctx, parts)
-    await showIssued(ctx as Ctx, parts, agreementSheet, agreement.id)
+    const {agreement} = await paperOf(ctx as Ctx, deps)
+    await showIssued(ctx as Ctx, deps, agreementSheet, agreement.id)
   })
   router.get(`${one}/reports/:period/print`, async (ctx) => {
-    const found = await paperOf(ctx as Ctx, parts)
+    const found = await paperOf(ctx as Ctx, deps)
     const period = (JSON.parse(found.agreement.periods) as number[]).find((each) => String(each) === ctx.params.period)
     if (period === undefined) throw notFound()
-    const said = await periodOnPaper(parts.db, found.agreement.id, period)
-    if (said.report) await showIssued(ctx as Ctx, parts, reportSheet, said.report.id, {drafting: !said.report.sentOn})
-    else await showDocument(ctx as Ctx, parts, reportSheet.view, reportPaper({...found, ...said, period}))
+    const said = await periodOnPaper(deps.db, found.agreement.id, period)
+    if (said.report) await showIssued(ctx as Ctx, deps, reportSheet, said.report.id, {drafting: !said.report.sentOn})
+    else await showDocument(ctx as Ctx, deps, reportSheet.view, reportPaper({...found, ...said, period}))
   })
 }
 
-async function paperOf(ctx: Ctx, parts: Parts) {
+async function paperOf(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   const {id = ''} = ctx.params
-  const seen = idPattern.test(id) ? await visibleAgreement(parts.db, ability, id) : null
-  const found = seen && (await agreementOnPaper(parts.db, id))
+  const seen = idPattern.test(id) ? await visibleAgreement(deps.db, ability, id) : null
+  const found = seen && (await agreementOnPaper(deps.db, id))
   if (!found) throw notFound()
-  const directory = await directoryFor(parts.db, ability)
+  const directory = await directoryFor(deps.db, ability)
   const {officialId, makerName, unitId} = found.agreement
   return {...found, unit: officialId === null ? (directory.get(unitId)?.label ?? makerName) : makerName}
 }

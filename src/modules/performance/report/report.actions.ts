@@ -1,4 +1,4 @@
-import {type Action, assertUnchanged, type Parts, type Work} from '#core'
+import {type Action, assertUnchanged, type Deps, type Work} from '#core'
 import {conflict, invalid, notFound} from '#lib'
 import {keepIssued} from '#services/documents'
 import {agreements} from '../agreement/agreement.store.ts'
@@ -29,7 +29,7 @@ export async function writeReport(work: Work, id: string, period: number, {versi
  * Sends the report with the current score. @throws Refusal invalid: results or texts are missing; conflict: the period
  * is not over
  */
-export async function sendReport(work: Work, parts: Parts, id: string, period: number, version: number): Promise<void> {
+export async function sendReport(work: Work, deps: Deps, id: string, period: number, version: number): Promise<void> {
   const {agreement, report, about} = await reportFor(work, id, period, 'report', version)
   if (report.sentOn !== null) throw conflict('agreement.problem.reported')
   if (work.today < report.endsOn) throw conflict('agreement.problem.periodNotOver')
@@ -46,7 +46,7 @@ export async function sendReport(work: Work, parts: Parts, id: string, period: n
   const {score} = scoreOfPeriod(progress)
   const sent = {score, scale: agreement.scale, progress: JSON.stringify(progress), sentOn: work.today}
   await reports.change(work, report, {...sent, ...signature(work)}, 'reported', about)
-  await keepIssued(work, parts, reportSheet, report.id, {on: work.today})
+  await keepIssued(work, deps, reportSheet, report.id, {on: work.today})
 }
 
 const signature = ({now, actor}: Work) => ({recordedAt: now, recordedByName: actor.name})

@@ -1,4 +1,4 @@
-import {can, type Parts, type Work} from '#core'
+import {can, type Deps, type Work} from '#core'
 import {forbidden, notFound} from '#lib'
 import {type Ctx, changing, formRoute, type Given, type Routes, show} from '#web'
 import {readForm} from '#web/fields'
@@ -14,62 +14,62 @@ import {progressIn, reportAddress, reportForm, reportReopening, reportSending} f
 const one = reportAddress(':id', ':period')
 
 /** Changes the report in the address and returns to its page. */
-const change = (ctx: Ctx, parts: Parts, said: string, act: (work: Work, id: string) => Promise<unknown>) =>
-  changing(agreementOf, (id) => reportAddress(id, Number(ctx.params.period)), 'agreement.said.')(ctx, parts, said, act)
+const change = (ctx: Ctx, deps: Deps, said: string, act: (work: Work, id: string) => Promise<unknown>) =>
+  changing(agreementOf, (id) => reportAddress(id, Number(ctx.params.period)), 'agreement.said.')(ctx, deps, said, act)
 
 const asShown: Given = {values: null, problems: [], refused: null, detail: {}, status: 200}
 
-export function reportRoutes(router: Routes, parts: Parts): void {
+export function reportRoutes(router: Routes, deps: Deps): void {
   const periodOf = (ctx: Ctx) => Number(ctx.params.period)
-  router.get(one, (ctx) => showReport(ctx as Ctx, parts, asShown))
+  router.get(one, (ctx) => showReport(ctx as Ctx, deps, asShown))
   formRoute(router, {
     path: `${one}/edit`,
     show: async (ctx, given) => {
-      const of = await reportTo(ctx, parts, 'report')
-      show(ctx, parts, 'form', reportFormPage(of, given, readerOf(ctx, parts)), given.status)
+      const of = await reportTo(ctx, deps, 'report')
+      show(ctx, deps, 'form', reportFormPage(of, given, readerOf(ctx, deps)), given.status)
     },
     submit: (ctx) =>
-      change(ctx, parts, 'reportWritten', (work, id) =>
+      change(ctx, deps, 'reportWritten', (work, id) =>
         writeReport(work, id, periodOf(ctx), readForm(reportForm, ctx.state.body)),
       ),
   })
   formRoute(router, {
     path: `${one}/sending`,
-    show: (ctx, given) => showReport(ctx, parts, given),
+    show: (ctx, given) => showReport(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, parts, 'reported', (work, id) =>
-        sendReport(work, parts, id, periodOf(ctx), readForm(reportSending, ctx.state.body).version),
+      change(ctx, deps, 'reported', (work, id) =>
+        sendReport(work, deps, id, periodOf(ctx), readForm(reportSending, ctx.state.body).version),
       ),
   })
   formRoute(router, {
     path: `${one}/reopening`,
     show: async (ctx, given) => {
-      const of = await reportTo(ctx, parts, 'reopen')
-      show(ctx, parts, 'form', reopeningPage(of, given, readerOf(ctx, parts)), given.status)
+      const of = await reportTo(ctx, deps, 'reopen')
+      show(ctx, deps, 'form', reopeningPage(of, given, readerOf(ctx, deps)), given.status)
     },
     submit: (ctx) =>
-      change(ctx, parts, 'reopened', (work, id) =>
+      change(ctx, deps, 'reopened', (work, id) =>
         reopenReport(work, id, periodOf(ctx), readForm(reportReopening, ctx.state.body)),
       ),
   })
 }
 
-async function reportAt(ctx: Ctx, parts: Parts) {
-  const agreement = await agreementOf(ctx, parts)
-  const report = (await reportsOf(parts.db, agreement.id)).find(({period}) => period === Number(ctx.params.period))
+async function reportAt(ctx: Ctx, deps: Deps) {
+  const agreement = await agreementOf(ctx, deps)
+  const report = (await reportsOf(deps.db, agreement.id)).find(({period}) => period === Number(ctx.params.period))
   if (!report) throw notFound()
   return {agreement, report}
 }
 
-async function reportTo(ctx: Ctx, parts: Parts, action: 'report' | 'reopen') {
-  const of = await reportAt(ctx, parts)
+async function reportTo(ctx: Ctx, deps: Deps, action: 'report' | 'reopen') {
+  const of = await reportAt(ctx, deps)
   if (!can(ctx.state.caller.ability, action, 'Agreement', of.agreement)) throw forbidden()
   return of
 }
 
-async function showReport(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const of = await reportAt(ctx, parts)
+async function showReport(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const of = await reportAt(ctx, deps)
   const {id} = of.agreement
-  const progress = progressIn(of.report, await indicatorsOf(parts.db, id), await resultsOf(parts.db, id))
-  show(ctx, parts, 'performance/report/show', reportPage({...of, progress, given}, readerOf(ctx, parts)), given.status)
+  const progress = progressIn(of.report, await indicatorsOf(deps.db, id), await resultsOf(deps.db, id))
+  show(ctx, deps, 'performance/report/show', reportPage({...of, progress, given}, readerOf(ctx, deps)), given.status)
 }

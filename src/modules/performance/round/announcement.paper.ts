@@ -7,15 +7,15 @@ import {roundAddress, roundMatter, roundSubject} from './round.ts'
 export const announcement: PaperForm = {
   name: 'appraisal-announcement',
   view: 'performance/round/print',
-  async draw(parts, db, id) {
+  async draw(deps, db, id) {
     const round = await roundById(db, id)
     const [latest] = await decisionsOf(db, roundSubject, id)
     const paper =
       latest?.state === 'approved'
         ? {...latest, document: contentOf(latest)}
-        : await (await paperKinds(parts.slices)).get(roundMatter)?.draw(db, id)
+        : await (await paperKinds(deps.slices)).get(roundMatter)?.draw(db, id)
     if (!round || !paper) return null
-    const names = await officeNames(parts, db, round.unitId)
+    const names = await officeNames(deps, db, round.unitId)
     const [head = '', subject = ''] = paper.title.split(' เรื่อง ')
     const model = {
       title: paper.title,
@@ -27,7 +27,7 @@ export const announcement: PaperForm = {
       signer: postOf(round.unitKind === 'province' ? 'governor' : 'unit-head', names),
       back: roundAddress(id),
     }
-    const name = await letterheadOf(parts, db, round.unitId)
+    const name = await letterheadOf(deps, db, round.unitId)
     return {model, named: [{kind: 'Unit', id: round.unitId, name}]}
   },
   unkept: unkeptIn('appraisal-announcement', 'appraisalRound', 'announcedOn', {state: ['announced', 'open', 'told']}),

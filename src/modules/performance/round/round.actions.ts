@@ -1,4 +1,4 @@
-import {assertUnchanged, can, type Given, type Parts, type Work} from '#core'
+import {assertUnchanged, can, type Deps, type Given, type Work} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
 import {type Ended, propose} from '#services/approvals'
 import {keepIssued} from '#services/documents'
@@ -110,10 +110,10 @@ export async function removeRound(work: Work, id: string, version: number): Prom
 type Proposal = {route: string | null; note: string | null}
 
 /** Sends the announcement up for decision. @returns the id of the paper */
-export async function proposeRound(work: Work, parts: Parts, id: string, given: Proposal): Promise<string> {
+export async function proposeRound(work: Work, deps: Deps, id: string, given: Proposal): Promise<string> {
   const round = await roundKept(work, id, 'draft')
   await rounds.change(work, round, {state: 'proposed'}, 'proposed')
-  return propose(work, parts, {matter: roundMatter, subjectId: id, ...given})
+  return propose(work, deps, {matter: roundMatter, subjectId: id, ...given})
 }
 
 /** Settles the round when its paper has been decided. After a rejection or return it is a draft again. */
@@ -129,7 +129,7 @@ export async function roundEnded(work: Work, id: string, {state, on, decisionId}
  * Records the number and day of the announcement.
  * @throws Refusal invalid: the day lies before the approval, or in the future
  */
-export async function announceRound(work: Work, parts: Parts, id: string, given: Publication): Promise<void> {
+export async function announceRound(work: Work, deps: Deps, id: string, given: Publication): Promise<void> {
   const round = await roundKept(work, id, 'approved')
   const {version, ...published} = given
   assertUnchanged(round, version)
@@ -141,7 +141,7 @@ export async function announceRound(work: Work, parts: Parts, id: string, given:
     on: published.announcedOn,
   })
   await rounds.change(work, round, {...published, state: 'announced'}, 'announced')
-  await keepIssued(work, parts, announcement, id, {on: published.announcedOn})
+  await keepIssued(work, deps, announcement, id, {on: published.announcedOn})
 }
 
 /** Only a round of the province itself has a register of announcements. @throws Refusal invalid at `field` */

@@ -1,4 +1,4 @@
-import {can, canSome, inWork, type Parts} from '#core'
+import {can, canSome, type Deps, inWork} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
 import {decisionAddress, proposal, stateBadge} from '#services/approvals'
 import {showDestroyed} from '#services/disposal'
@@ -46,111 +46,111 @@ import {roundsPage} from './rounds.page.ts'
 const one = roundAddress(':id')
 const change = changing(roundOf, roundAddress, 'appraisalRound.said.')
 
-export function roundRoutes(router: Routes, parts: Parts): void {
-  router.get(appraisalsAddress, (ctx) => showRounds(ctx as Ctx, parts))
+export function roundRoutes(router: Routes, deps: Deps): void {
+  router.get(appraisalsAddress, (ctx) => showRounds(ctx as Ctx, deps))
   formRoute(router, {
     path: `${roundsAddress}/new`,
     action: roundsAddress,
-    show: (ctx, given) => showNew(ctx, parts, given),
-    submit: (ctx) => submitNew(ctx, parts),
+    show: (ctx, given) => showNew(ctx, deps, given),
+    submit: (ctx) => submitNew(ctx, deps),
   })
-  router.get(one, (ctx) => showRound(ctx as Ctx, parts))
-  router.get(`${one}/print`, (ctx) => showPrint(ctx as Ctx, parts))
+  router.get(one, (ctx) => showRound(ctx as Ctx, deps))
+  router.get(`${one}/print`, (ctx) => showPrint(ctx as Ctx, deps))
   formRoute(router, {
     path: `${one}/edit`,
-    show: (ctx, given) => showOwn(ctx, parts, given, 'draft', announcementPage),
+    show: (ctx, given) => showOwn(ctx, deps, given, 'draft', announcementPage),
     submit: (ctx) =>
-      change(ctx, parts, 'settled', (work, id) =>
+      change(ctx, deps, 'settled', (work, id) =>
         settleAnnouncement(work, id, (round) => readForm(announcementForm(round), ctx.state.body)),
       ),
   })
   formRoute(router, {
     path: `${one}/proposal`,
-    show: (ctx, given) => showOwn(ctx, parts, given, 'draft', proposalPage),
-    submit: (ctx) => submitProposal(ctx, parts),
+    show: (ctx, given) => showOwn(ctx, deps, given, 'draft', proposalPage),
+    submit: (ctx) => submitProposal(ctx, deps),
   })
   formRoute(router, {
     path: `${one}/announcement`,
-    show: (ctx, given) => showOwn(ctx, parts, given, 'approved', publicationPage),
+    show: (ctx, given) => showOwn(ctx, deps, given, 'approved', publicationPage),
     submit: (ctx) =>
-      change(ctx, parts, 'announced', (work, id) =>
-        announceRound(work, parts, id, readForm(publication, ctx.state.body)),
+      change(ctx, deps, 'announced', (work, id) =>
+        announceRound(work, deps, id, readForm(publication, ctx.state.body)),
       ),
   })
   actionRoute(router, `${one}/removal`, async (ctx) => {
-    const {id} = await roundOf(ctx, parts)
+    const {id} = await roundOf(ctx, deps)
     const {version} = readForm(roundStep, ctx.state.body)
-    await inWork(parts, callerOf(ctx), (work) => removeRound(work, id, version))
+    await inWork(deps, callerOf(ctx), (work) => removeRound(work, id, version))
     return {location: appraisalsAddress, said: {key: 'appraisalRound.said.removed'}}
   })
-  actionRoute(router, `${one}/forms`, (ctx) => submitForms(ctx, parts))
-  actionRoute(router, `${one}/results`, (ctx) => change(ctx, parts, 'told', tellResults))
+  actionRoute(router, `${one}/forms`, (ctx) => submitForms(ctx, deps))
+  actionRoute(router, `${one}/results`, (ctx) => change(ctx, deps, 'told', tellResults))
 }
 
-async function roundOrRest(ctx: Ctx, parts: Parts): Promise<RoundRow> {
+async function roundOrRest(ctx: Ctx, deps: Deps): Promise<RoundRow> {
   const {id = ''} = ctx.params
-  const row = idPattern.test(id) ? await visibleRound(parts.db, ctx.state.caller.ability, id) : undefined
+  const row = idPattern.test(id) ? await visibleRound(deps.db, ctx.state.caller.ability, id) : undefined
   if (!row) throw notFound()
   return row
 }
 
 /** The round in the address. @throws Refusal not-found, also if the reader may not see it, or it is destroyed */
-export async function roundOf(ctx: Ctx, parts: Parts): Promise<RoundRow> {
-  const round = await roundOrRest(ctx, parts)
+export async function roundOf(ctx: Ctx, deps: Deps): Promise<RoundRow> {
+  const round = await roundOrRest(ctx, deps)
   if (round.destroyedOn) throw notFound()
   return round
 }
 
-async function showRounds(ctx: Ctx, parts: Parts): Promise<void> {
-  const reader = readerOf(ctx, parts)
+async function showRounds(ctx: Ctx, deps: Deps): Promise<void> {
+  const reader = readerOf(ctx, deps)
   const {actor} = ctx.state.caller
   if (!canSome(reader.ability, 'read', roundSubject)) throw forbidden()
   const now = fiscalYearOf(reader.today)
   const asked = queryOf(ctx).year ?? ''
   const year = /^2[567]\d\d$/.test(asked) ? Number(asked) : now
-  const years = [...new Set([now, year, ...(await roundYears(parts.db, reader.ability))])].sort((a, b) => b - a)
-  const own = actor.officialId === null ? null : await ownAppraisals(parts.db, actor.officialId)
-  const rounds = await roundsOfYear(parts.db, reader.ability, year)
-  show(ctx, parts, 'performance/round/index', roundsPage({year, years, rounds, own}, reader))
+  const years = [...new Set([now, year, ...(await roundYears(deps.db, reader.ability))])].sort((a, b) => b - a)
+  const own = actor.officialId === null ? null : await ownAppraisals(deps.db, actor.officialId)
+  const rounds = await roundsOfYear(deps.db, reader.ability, year)
+  show(ctx, deps, 'performance/round/index', roundsPage({year, years, rounds, own}, reader))
 }
 
-async function showNew(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const reader = readerOf(ctx, parts)
+async function showNew(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const reader = readerOf(ctx, deps)
   if (!canSome(reader.ability, 'keep', roundSubject)) throw forbidden()
   const now = fiscalYearOf(reader.today)
-  const units = await unitsToAppraise(parts.db, reader.ability)
-  show(ctx, parts, 'form', newRoundsForm({units, years: [now, now + 1, now - 1]}, given, reader), given.status)
+  const units = await unitsToAppraise(deps.db, reader.ability)
+  show(ctx, deps, 'form', newRoundsForm({units, years: [now, now + 1, now - 1]}, given, reader), given.status)
 }
 
-async function submitNew(ctx: Ctx, parts: Parts): Promise<Done> {
+async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
   if (!canSome(ctx.state.caller.ability, 'keep', roundSubject)) throw forbidden()
   const given = readForm(newRounds, ctx.state.body)
   let count = 0
-  const location = await inWork(parts, callerOf(ctx), async (work) => {
+  const location = await inWork(deps, callerOf(ctx), async (work) => {
     count = await makeRounds(work, given)
     return `${appraisalsAddress}?year=${given.fiscalYear}`
   })
   return {location, said: {key: 'appraisalRound.said.made', values: {count}}, created: true}
 }
 
-async function showRound(ctx: Ctx, parts: Parts): Promise<void> {
-  const round = await roundOrRest(ctx, parts)
-  const reader = readerOf(ctx, parts)
+async function showRound(ctx: Ctx, deps: Deps): Promise<void> {
+  const round = await roundOrRest(ctx, deps)
+  const reader = readerOf(ctx, deps)
   const {id, destroyedOn} = round
   if (destroyedOn) {
     const above = [{label: reader.t('appraisalRound.many'), href: appraisalsAddress}]
-    return showDestroyed(ctx, parts, {subject: roundSubject, id, title: roundName(round, reader), above, destroyedOn})
+    return showDestroyed(ctx, deps, {subject: roundSubject, id, title: roundName(round, reader), above, destroyedOn})
   }
   const keeps = keepsRound(reader.ability, round)
-  const without = keeps ? await withoutAssessor(parts.db, reader.ability, round.id) : []
-  const papers = keeps ? await papersOf(parts.db, reader.ability, roundSubject, round.id) : []
+  const without = keeps ? await withoutAssessor(deps.db, reader.ability, round.id) : []
+  const papers = keeps ? await papersOf(deps.db, reader.ability, roundSubject, round.id) : []
   const read = {
     round,
     forms: keeps
       ? {
-          counts: await formCounts(parts.db, reader.ability, round.id),
+          counts: await formCounts(deps.db, reader.ability, round.id),
           without: without.map((form) => ({id: form.id, name: fullName(form), unit: form.unitName})),
-          screened: await isScreened(parts.db, round.id),
+          screened: await isScreened(deps.db, round.id),
         }
       : null,
     papers: papers.map((paper) => ({
@@ -158,9 +158,9 @@ async function showRound(ctx: Ctx, parts: Parts): Promise<void> {
       title: paper.title,
       state: stateBadge(paper.state, reader.t),
     })),
-    history: keeps ? await timelineFor(parts, ctx.state.caller, roundSubject, round.id, reader.lang) : null,
+    history: keeps ? await timelineFor(deps, ctx.state.caller, roundSubject, round.id, reader.lang) : null,
   }
-  show(ctx, parts, 'performance/round/show', roundPage(read, reader))
+  show(ctx, deps, 'performance/round/show', roundPage(read, reader))
 }
 
 type OwnPage = (
@@ -170,27 +170,27 @@ type OwnPage = (
 ) => ReturnType<typeof announcementPage>
 
 /** Opens a form only for HR, and only in the state in which it can be sent. */
-async function showOwn(ctx: Ctx, parts: Parts, given: Given, state: RoundState, page: OwnPage): Promise<void> {
-  const round = await roundOf(ctx, parts)
+async function showOwn(ctx: Ctx, deps: Deps, given: Given, state: RoundState, page: OwnPage): Promise<void> {
+  const round = await roundOf(ctx, deps)
   if (!can(ctx.state.caller.ability, 'keep', roundSubject, round)) throw forbidden()
   if (given.values === null && round.state !== state) throw conflict(`appraisalRound.problem.state.${round.state}`)
-  show(ctx, parts, 'form', page(round, given, readerOf(ctx, parts)), given.status)
+  show(ctx, deps, 'form', page(round, given, readerOf(ctx, deps)), given.status)
 }
 
-async function submitProposal(ctx: Ctx, parts: Parts): Promise<Done> {
-  const {id} = await roundOf(ctx, parts)
-  const location = await inWork(parts, callerOf(ctx), async (work) =>
-    decisionAddress(await proposeRound(work, parts, id, readForm(proposal, ctx.state.body))),
+async function submitProposal(ctx: Ctx, deps: Deps): Promise<Done> {
+  const {id} = await roundOf(ctx, deps)
+  const location = await inWork(deps, callerOf(ctx), async (work) =>
+    decisionAddress(await proposeRound(work, deps, id, readForm(proposal, ctx.state.body))),
   )
   return {location, said: {key: 'appraisalRound.said.proposed'}}
 }
 
-async function submitForms(ctx: Ctx, parts: Parts): Promise<Done> {
-  const {id} = await roundOf(ctx, parts)
-  return {location: await inWork(parts, callerOf(ctx), (work) => planForms(work, id))}
+async function submitForms(ctx: Ctx, deps: Deps): Promise<Done> {
+  const {id} = await roundOf(ctx, deps)
+  return {location: await inWork(deps, callerOf(ctx), (work) => planForms(work, id))}
 }
 
-async function showPrint(ctx: Ctx, parts: Parts): Promise<void> {
-  const {id} = await roundOf(ctx, parts)
-  await showIssued(ctx, parts, announcement, id)
+async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
+  const {id} = await roundOf(ctx, deps)
+  await showIssued(ctx, deps, announcement, id)
 }

@@ -1,4 +1,4 @@
-import {can, type Parts, type Reader, type Work} from '#core'
+import {can, type Deps, type Reader, type Work} from '#core'
 import {conflict, forbidden, invalidField, notFound} from '#lib'
 import {type Signer, signersOf} from '#services/approvals'
 import {certificateRegister, takeNumber} from '#services/registers'
@@ -44,11 +44,11 @@ export const mayAskCertificate = (ability: Work['ability'], row: OfficialRow): b
 /** The offices that sign a certificate. */
 const offices = ['governor', 'head-of-office', 'unit-head'] as const
 
-type Asked = Pick<Parts, 'abilityOf' | 'slices' | 'clock'>
+type Asked = Pick<Deps, 'abilityOf' | 'slices' | 'clock'>
 
 /** The people who may sign today. For the people of a group, the head of its office signs. */
-export async function certificateSigners(parts: Asked, db: Reader, {unitId}: {unitId: string}) {
-  return signersOf(parts, db, {offices, unitId: await officeOfUnit(db, unitId), matter: 'certificate'})
+export async function certificateSigners(deps: Asked, db: Reader, {unitId}: {unitId: string}) {
+  return signersOf(deps, db, {offices, unitId: await officeOfUnit(db, unitId), matter: 'certificate'})
 }
 
 /** What a certificate would say if it were issued now. */
@@ -63,7 +63,7 @@ export async function certificateWords(db: Reader, row: OfficialRow, asked: Cert
  * never changes.
  * @throws Refusal not-found, forbidden, invalid, conflict
  */
-export async function settleCertificate(work: Work, parts: Asked, id: string, body: Body): Promise<'issue' | 'refuse'> {
+export async function settleCertificate(work: Work, deps: Asked, id: string, body: Body): Promise<'issue' | 'refuse'> {
   const asked = await visibleCertificate(work.db, work.ability, id)
   const row = asked && (await visibleOfficialHeld(work.db, work.ability, asked.officialId))
   if (!asked || !row) throw notFound()
@@ -78,19 +78,13 @@ export async function settleCertificate(work: Work, parts: Asked, id: string, bo
     await certificates.change(work, held, {...answered, state: 'refused', reason}, 'refused', why)
     return outcome
   }
-  const signer = (await certificateSigners(parts, work.db, row)).find((each) => each.id === signerId)
+  const signer = (await certificateSigners(deps, work.db, row)).find((each) => each.id === signerId)
   if (!signer) throw invalidField('signer', 'form.choiceRequired')
   if (asked.withSalary === 1 && row.salary === null) throw invalidField('outcome', 'certificate.problem.noSalary')
   const said = await saidOf(work, row, asked, signer)
   const provinceId = await provinceOfUnit(work.db, row.unitId)
   const holder = {subject: 'Certificate', subjectId: id, label: `หนังสือรับรอง ${fullName(row)}`, on: work.today}
-  const {number, year} = await takeNumber(
-    work,
-    parts,
-    {provinceId, code: certificateRegister},
-    {manner: 'next'},
-    holder,
-  )
+  const {number, year} = await takeNumber(work, deps, {provinceId, code: certificateRegister}, {manner: 'next'}, holder)
   const issued = {number, numberYear: year, issuedOn: work.today, said: JSON.stringify(said)}
   await certificates.change(work, held, {...answered, ...issued, state: 'issued'}, 'issued', {
     unitId: row.unitId,

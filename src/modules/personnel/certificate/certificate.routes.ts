@@ -1,4 +1,4 @@
-import {can, canSome, inWork, type Parts} from '#core'
+import {can, canSome, type Deps, inWork} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {showDocument} from '#services/documents'
 import {type Ctx, callerOf, type Done, formRoute, type Given, queryOf, type Routes, show, wordsFor} from '#web'
@@ -24,47 +24,47 @@ const one = `${certificatesAddress}/:id`
  * The pages of certificates (หนังสือรับรอง): an official asks for one, HR issues it, and it can be printed again
  * unchanged.
  */
-export function certificateRoutes(router: Routes, parts: Parts): void {
+export function certificateRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${ofOfficial}/new`,
     action: ofOfficial,
     show: async (ctx, given) => {
-      const row = await officialOf(ctx, parts)
+      const row = await officialOf(ctx, deps)
       const page = askCertificateForm(row, isOwn(ctx, row), given, wordsFor(ctx))
-      show(ctx, parts, 'form', page, given.status)
+      show(ctx, deps, 'form', page, given.status)
     },
-    submit: (ctx) => submitAsked(ctx, parts),
+    submit: (ctx) => submitAsked(ctx, deps),
   })
-  router.get(certificatesAddress, (ctx) => showCertificates(ctx as Ctx, parts))
+  router.get(certificatesAddress, (ctx) => showCertificates(ctx as Ctx, deps))
   formRoute(router, {
     path: `${one}/issue`,
-    show: (ctx, given) => showIssue(ctx, parts, given),
-    submit: (ctx) => submitIssue(ctx, parts),
+    show: (ctx, given) => showIssue(ctx, deps, given),
+    submit: (ctx) => submitIssue(ctx, deps),
   })
   router.get(`${one}/print`, async (ctx) => {
-    const row = await certificateOf(ctx as Ctx, parts)
+    const row = await certificateOf(ctx as Ctx, deps)
     if (row.state !== 'issued') throw notFound()
     const mine = row.officialId === ctx.state.caller.actor.officialId
     const back = mine ? `${officialAddress(row.officialId)}/owner` : `${certificatesAddress}?state=issued`
-    await showDocument(ctx as Ctx, parts, 'personnel/certificate/print', certificatePaper(row, back))
+    await showDocument(ctx as Ctx, deps, 'personnel/certificate/print', certificatePaper(row, back))
   })
 }
 
 const isOwn = (ctx: Ctx, row: OfficialRow): boolean => row.id === ctx.state.caller.actor.officialId
 
-async function officialOf(ctx: Ctx, parts: Parts): Promise<OfficialRow> {
+async function officialOf(ctx: Ctx, deps: Deps): Promise<OfficialRow> {
   const {id = ''} = ctx.params
   const {ability} = ctx.state.caller
-  const row = idPattern.test(id) ? await visibleOfficial(parts.db, ability, id) : undefined
+  const row = idPattern.test(id) ? await visibleOfficial(deps.db, ability, id) : undefined
   if (!row) throw notFound()
   if (!mayAskCertificate(ability, row)) throw forbidden()
   return row
 }
 
 /** An official goes back to his page to wait; HR goes on to issue the certificate. */
-async function submitAsked(ctx: Ctx, parts: Parts): Promise<Done> {
-  const row = await officialOf(ctx, parts)
-  const location = await inWork(parts, callerOf(ctx), async (work) => {
+async function submitAsked(ctx: Ctx, deps: Deps): Promise<Done> {
+  const row = await officialOf(ctx, deps)
+  const location = await inWork(deps, callerOf(ctx), async (work) => {
     const id = await askCertificate(work, row.id, ctx.state.body)
     return isOwn(ctx, row) ? `${officialAddress(row.id)}/owner` : `${certificatesAddress}/${id}/issue`
   })
@@ -73,39 +73,39 @@ async function submitAsked(ctx: Ctx, parts: Parts): Promise<Done> {
 
 const states = ['waiting', 'issued', 'refused'] as const
 
-async function showCertificates(ctx: Ctx, parts: Parts): Promise<void> {
+async function showCertificates(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'issue', 'Certificate')) throw notFound()
   const {state: asked, before = ''} = queryOf(ctx)
   const state = states.find((each) => each === asked) ?? 'waiting'
   const place = idPattern.test(before) ? before : null
-  const rows = await certificatesIn(parts.db, ability, {state, before: place, most: pageSize + 1})
+  const rows = await certificatesIn(deps.db, ability, {state, before: place, most: pageSize + 1})
   const list = {rows: rows.slice(0, pageSize), later: rows.length > pageSize, state}
-  show(ctx, parts, 'personnel/certificate/index', certificatesPage(list, ability, wordsFor(ctx)))
+  show(ctx, deps, 'personnel/certificate/index', certificatesPage(list, ability, wordsFor(ctx)))
 }
 
-async function certificateOf(ctx: Ctx, parts: Parts): Promise<CertificateRow> {
+async function certificateOf(ctx: Ctx, deps: Deps): Promise<CertificateRow> {
   const {id = ''} = ctx.params
-  const row = idPattern.test(id) ? await visibleCertificate(parts.db, ctx.state.caller.ability, id) : undefined
+  const row = idPattern.test(id) ? await visibleCertificate(deps.db, ctx.state.caller.ability, id) : undefined
   if (!row) throw notFound()
   return row
 }
 
-async function showIssue(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const row = await certificateOf(ctx, parts)
+async function showIssue(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const row = await certificateOf(ctx, deps)
   const {ability} = ctx.state.caller
-  const official = await visibleOfficial(parts.db, ability, row.officialId)
+  const official = await visibleOfficial(deps.db, ability, row.officialId)
   if (!official || !can(ability, 'issue', 'Certificate', official)) throw forbidden()
-  const text = await certificateWords(parts.db, official, row)
-  const signers = await certificateSigners(parts, parts.db, official)
-  show(ctx, parts, 'personnel/certificate/issue', issueForm({row, text, signers, given}, wordsFor(ctx)), given.status)
+  const text = await certificateWords(deps.db, official, row)
+  const signers = await certificateSigners(deps, deps.db, official)
+  show(ctx, deps, 'personnel/certificate/issue', issueForm({row, text, signers, given}, wordsFor(ctx)), given.status)
 }
 
-async function submitIssue(ctx: Ctx, parts: Parts): Promise<Done> {
-  const {id} = await certificateOf(ctx, parts)
+async function submitIssue(ctx: Ctx, deps: Deps): Promise<Done> {
+  const {id} = await certificateOf(ctx, deps)
   let said = ''
-  const location = await inWork(parts, callerOf(ctx), async (work) => {
-    said = await settleCertificate(work, parts, id, ctx.state.body)
+  const location = await inWork(deps, callerOf(ctx), async (work) => {
+    said = await settleCertificate(work, deps, id, ctx.state.body)
     return said === 'issue' ? `${certificatesAddress}/${id}/print` : certificatesAddress
   })
   return {location, said: {key: `certificate.said.${said}`}}

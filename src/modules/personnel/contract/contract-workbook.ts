@@ -1,6 +1,6 @@
 // The list of contracts as a workbook, limited to what the reader may export.
 
-import type {Caller, Parts, Translate} from '#core'
+import type {Caller, Deps, Translate} from '#core'
 import type {WrittenCell} from '#lib/sheets'
 import type {Sheet} from '#services/exports'
 import type {Day} from '#thai'
@@ -17,7 +17,7 @@ const rowsAtOnce = 500
 
 type Asked = {question: Omit<ContractQuestion, 'may'>; filter: ContractFilter; directory: Directory; today: Day}
 
-export function contractSheet({db}: Pick<Parts, 'db'>, {ability}: Caller, asked: Asked, t: Translate): Sheet {
+export function contractSheet({db}: Pick<Deps, 'db'>, {ability}: Caller, asked: Asked, t: Translate): Sheet {
   const {question, filter, directory, today} = asked
   const of = (name: string) => t(`personnel.official.${name}`)
   const head = (name: string) => t(`personnel.contract.head.${name}`)

@@ -1,4 +1,4 @@
-import {canSome, type Parts} from '#core'
+import {canSome, type Deps} from '#core'
 import {notFound} from '#lib'
 import {takeSheet} from '#services/exports'
 import {type Ctx, filtersPage, isFetched, queryOf, type Routes, show, wordsFor} from '#web'
@@ -15,34 +15,34 @@ import {contractsAddress, fieldsOf, foreseenUntil, readContractFilter} from './c
 import {contractSheet} from './contract-workbook.ts'
 
 /** The contracts that end soon, and whether their renewal is under way, as a page and a workbook. */
-export function contractRoutes(router: Routes, parts: Parts): void {
+export function contractRoutes(router: Routes, deps: Deps): void {
   router.get(contractsAddress, async (ctx) => {
     const after = readPlace(queryOf(ctx as Ctx).after ?? '')
-    const read = await readContracts(ctx as Ctx, parts, after)
+    const read = await readContracts(ctx as Ctx, deps, after)
     show(
       ctx as Ctx,
-      parts,
+      deps,
       'personnel/official/contracts',
       contractsPage(read, ctx.state.caller.ability, wordsFor(ctx as Ctx)),
     )
   })
-  router.get(`${contractsAddress}/filters`, (ctx) => showFilters(ctx as Ctx, parts))
-  router.get(`${contractsAddress}/export.xlsx`, (ctx) => sendWorkbook(ctx as Ctx, parts))
+  router.get(`${contractsAddress}/filters`, (ctx) => showFilters(ctx as Ctx, deps))
+  router.get(`${contractsAddress}/export.xlsx`, (ctx) => sendWorkbook(ctx as Ctx, deps))
 }
 
-async function askedOf(ctx: Ctx, parts: Parts) {
+async function askedOf(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'Official')) throw notFound()
   const filter = readContractFilter(queryOf(ctx))
-  const directory = await directoryFor(parts.db, ability)
+  const directory = await directoryFor(deps.db, ability)
   const units = filter.unit === '' ? null : unitsWithin(directory, filter.unit)
-  const today = parts.clock.today()
+  const today = deps.clock.today()
   return {ability, filter, directory, today, asked: {units, until: foreseenUntil(today)}}
 }
 
-async function readContracts(ctx: Ctx, parts: Parts, after: DayPlace | null) {
-  const {db} = parts
-  const {ability, filter, directory, today, asked} = await askedOf(ctx, parts)
+async function readContracts(ctx: Ctx, deps: Deps, after: DayPlace | null) {
+  const {db} = deps
+  const {ability, filter, directory, today, asked} = await askedOf(ctx, deps)
   const reading = {...asked, may: 'read' as const}
   const found = await contractRows(db, ability, reading, {tab: filter.tab, after, limit: pageSize + 1})
   const rows = found.slice(0, pageSize)
@@ -59,8 +59,8 @@ async function readContracts(ctx: Ctx, parts: Parts, after: DayPlace | null) {
   }
 }
 
-async function showFilters(ctx: Ctx, parts: Parts): Promise<void> {
-  const {filter, directory} = await askedOf(ctx, parts)
+async function showFilters(ctx: Ctx, deps: Deps): Promise<void> {
+  const {filter, directory} = await askedOf(ctx, deps)
   const t = wordsFor(ctx)
   const place = {
     list: t('personnel.contract.many'),
@@ -71,14 +71,14 @@ async function showFilters(ctx: Ctx, parts: Parts): Promise<void> {
     keep: [{name: 'tab', value: filter.tab}],
     fetched: isFetched(ctx),
   }
-  show(ctx, parts, 'filters', filtersPage(place, [unitFilter(directory)], t))
+  show(ctx, deps, 'filters', filtersPage(place, [unitFilter(directory)], t))
 }
 
-async function sendWorkbook(ctx: Ctx, parts: Parts): Promise<void> {
-  const {ability, filter, directory, today, asked} = await askedOf(ctx, parts)
+async function sendWorkbook(ctx: Ctx, deps: Deps): Promise<void> {
+  const {ability, filter, directory, today, asked} = await askedOf(ctx, deps)
   if (!canSome(ability, 'export', 'Official')) throw notFound()
-  const sheet = contractSheet(parts, ctx.state.caller, {question: asked, filter, directory, today}, wordsFor(ctx))
-  const taken = await takeSheet(parts, ctx.state.caller, sheet, {form: 'xlsx'})
+  const sheet = contractSheet(deps, ctx.state.caller, {question: asked, filter, directory, today}, wordsFor(ctx))
+  const taken = await takeSheet(deps, ctx.state.caller, sheet, {form: 'xlsx'})
   ctx.attachment(`${sheet.name}.xlsx`)
   ctx.body = Buffer.from(taken?.bytes ?? [])
 }

@@ -1,4 +1,4 @@
-import {inWork, type Parts, recordSeen, type Work} from '#core'
+import {type Deps, inWork, recordSeen, type Work} from '#core'
 import {idPattern, notFound} from '#lib'
 import {filesForMany} from '#services/files'
 import {type Ctx, callerOf, type Done, formRoute, type Given, type Routes, show, wordsFor} from '#web'
@@ -28,14 +28,14 @@ import {noteFamilyViewed} from './family.actions.ts'
 const base = '/personnel/officials/:id/entries/:kind'
 
 /** The pages for the entries of a file, the same for every kind. */
-export function entryRoutes(router: Routes, parts: Parts): void {
-  router.get(base, (ctx) => showKind(ctx as Ctx, parts))
+export function entryRoutes(router: Routes, deps: Deps): void {
+  router.get(base, (ctx) => showKind(ctx as Ctx, deps))
   formRoute(router, {
     path: `${base}/new`,
     action: base,
-    show: (ctx, given) => showNew(ctx, parts, given),
+    show: (ctx, given) => showNew(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, parts, 'recorded', (work, place, sent) => recordEntry(work, place, sent)).then((done) => ({
+      change(ctx, deps, 'recorded', (work, place, sent) => recordEntry(work, place, sent)).then((done) => ({
         ...done,
         created: true as const,
       })),
@@ -48,45 +48,45 @@ export function entryRoutes(router: Routes, parts: Parts): void {
   for (const [verb, act] of Object.entries(verbs) as [EntryVerb, Act][])
     formRoute(router, {
       path: `${base}/:entry/${verb}`,
-      show: (ctx, given) => showVerb(ctx, parts, verb, given),
-      submit: (ctx) => change(ctx, parts, verb, act),
+      show: (ctx, given) => showVerb(ctx, deps, verb, given),
+      submit: (ctx) => change(ctx, deps, verb, act),
     })
 }
 
 /** The official and the kind in the address, if the reader may see both. */
-async function placeOf(ctx: Ctx, parts: Parts): Promise<{row: OfficialRow; kind: EntryKind}> {
+async function placeOf(ctx: Ctx, deps: Deps): Promise<{row: OfficialRow; kind: EntryKind}> {
   const {id = '', kind: named = ''} = ctx.params
   const {ability} = ctx.state.caller
   const kind = entryKind(named)
-  const row = kind && idPattern.test(id) ? await visibleOfficial(parts.db, ability, id) : undefined
+  const row = kind && idPattern.test(id) ? await visibleOfficial(deps.db, ability, id) : undefined
   if (!kind || !row || !mayRead(ability, kind, row)) throw notFound()
   return {row, kind}
 }
 
 const wordsOf = (ctx: Ctx) => ({t: wordsFor(ctx), lang: ctx.state.lang})
 
-async function showKind(ctx: Ctx, parts: Parts): Promise<void> {
-  const {row, kind} = await placeOf(ctx, parts)
+async function showKind(ctx: Ctx, deps: Deps): Promise<void> {
+  const {row, kind} = await placeOf(ctx, deps)
   const {caller} = ctx.state
   if (kind.narrow && row.id !== caller.actor.officialId)
-    await recordSeen(parts, caller, (work) => noteFamilyViewed(work, row))
-  if (!kind.narrow) await noteFileViewed(parts, caller, row)
-  const entries = await entriesOf(parts.db, row.id, [kind.name])
+    await recordSeen(deps, caller, (work) => noteFamilyViewed(work, row))
+  if (!kind.narrow) await noteFileViewed(deps, caller, row)
+  const entries = await entriesOf(deps.db, row.id, [kind.name])
   const ids = [...new Set(entries.map(({entryId}) => entryId))]
-  const files = await filesForMany(parts, subjectOf(kind), ids, wordsFor(ctx))
+  const files = await filesForMany(deps, subjectOf(kind), ids, wordsFor(ctx))
   const keeps = mayKeep(caller.ability, kind, row)
-  const ordered = {ids: await orderedEntryIds(parts.db, ids), verbs: verbsBesideOrder(caller.ability, kind, row)}
-  const read = {row, kind, entries, files, keeps, ordered, today: parts.clock.today()}
-  show(ctx, parts, 'personnel/entry/index', entriesPage(read, wordsOf(ctx)))
+  const ordered = {ids: await orderedEntryIds(deps.db, ids), verbs: verbsBesideOrder(caller.ability, kind, row)}
+  const read = {row, kind, entries, files, keeps, ordered, today: deps.clock.today()}
+  show(ctx, deps, 'personnel/entry/index', entriesPage(read, wordsOf(ctx)))
 }
 
-async function showNew(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const {row, kind} = await placeOf(ctx, parts)
+async function showNew(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const {row, kind} = await placeOf(ctx, deps)
   requireKeep(ctx.state.caller, kind, row)
   if (given.values === null && kind.of && kind.of !== row.personnelType) throw notFound()
   const known = kind.name === 'name' ? nameKnown(row) : {}
-  const asks = await asksOf(ctx, parts, row.id)
-  show(ctx, parts, 'form', newEntryForm({row, kind, given, t: wordsFor(ctx), asks}, known), given.status)
+  const asks = await asksOf(ctx, deps, row.id)
+  show(ctx, deps, 'form', newEntryForm({row, kind, given, t: wordsFor(ctx), asks}, known), given.status)
 }
 
 /** The form begins with the present name, because most people change only their surname. */
@@ -98,30 +98,30 @@ const nameKnown = ({title, firstName, surname}: OfficialRow): Record<string, str
   newFirstName: firstName,
 })
 
-async function showVerb(ctx: Ctx, parts: Parts, verb: EntryVerb, given: Given): Promise<void> {
-  const {row, kind} = await placeOf(ctx, parts)
+async function showVerb(ctx: Ctx, deps: Deps, verb: EntryVerb, given: Given): Promise<void> {
+  const {row, kind} = await placeOf(ctx, deps)
   requireKeep(ctx.state.caller, kind, row)
-  const entry = await entryHolding(parts.db, row.id, kind.name, String(ctx.params.entry))
+  const entry = await entryHolding(deps.db, row.id, kind.name, String(ctx.params.entry))
   if (!entry || (verb === 'end' && kind.to === 'none')) throw notFound()
-  await requireByHand(parts.db, ctx.state.caller.ability, {kind, row, entryId: entry.entryId, verb})
+  await requireByHand(deps.db, ctx.state.caller.ability, {kind, row, entryId: entry.entryId, verb})
   const words = wordsOf(ctx)
-  const asks = await asksOf(ctx, parts, row.id)
+  const asks = await asksOf(ctx, deps, row.id)
   const page = entryVerbForm({row, kind, given, t: words.t, asks}, entry, verb, words)
-  show(ctx, parts, 'form', page, given.status)
+  show(ctx, deps, 'form', page, given.status)
 }
 
 type Place = {officialId: string; kind: EntryKind}
 type Act = (work: Work, place: Place, sent: Sent, entryId: string) => Promise<unknown>
 
-async function change(ctx: Ctx, parts: Parts, said: string, act: Act): Promise<Done> {
-  const {row, kind} = await placeOf(ctx, parts)
-  const sent = {body: ctx.state.body, uploads: ctx.state.uploads, keys: parts.keys}
+async function change(ctx: Ctx, deps: Deps, said: string, act: Act): Promise<Done> {
+  const {row, kind} = await placeOf(ctx, deps)
+  const sent = {body: ctx.state.body, uploads: ctx.state.uploads, keys: deps.keys}
   let answers = false
-  const location = await inWork(parts, callerOf(ctx), async (work) => {
+  const location = await inWork(deps, callerOf(ctx), async (work) => {
     const addedId = await act(work, {officialId: row.id, kind}, sent, String(ctx.params.entry ?? ''))
     answers = await answerByCorrection(work, row.id, answerOf(ctx))
     if (answers && said !== 'removal')
-      await copyEvidence(work, parts.keys, answerOf(ctx).requestId ?? '', kind, String(ctx.params.entry ?? addedId))
+      await copyEvidence(work, deps.keys, answerOf(ctx).requestId ?? '', kind, String(ctx.params.entry ?? addedId))
     return entriesAddress(row.id, kind)
   })
   return {location, said: {key: answers ? 'entry.owner.saidCorrected' : `entry.said.${said}`}}

@@ -1,5 +1,5 @@
 // Applies an import: all rows of its preview or none, and nothing that was not previewed.
-import {can, inWork, isDuplicate, type Parts, type Work} from '#core'
+import {can, type Deps, inWork, isDuplicate, type Work} from '#core'
 import {conflict} from '#lib'
 import type {JobResult, JobRun} from '#services/jobs'
 import {officialsByIndex, officialsHeld} from '../official/official-batch.store.ts'
@@ -16,13 +16,13 @@ import type {ImportRowTable} from './tables.ts'
 const rowsAtOnce = 250
 
 /** If somebody else changed one of the officials meanwhile, nothing is written, and the page names the rows. */
-export async function applyImport(parts: Parts, run: JobRun, importId: string): Promise<JobResult> {
-  return holdUnlessTouched(parts, run, importId, 'application-held', () =>
-    unlessOvertaken(() => inWork(parts, run.caller, (work) => applyRows(parts, run, work, importId))),
+export async function applyImport(deps: Deps, run: JobRun, importId: string): Promise<JobResult> {
+  return holdUnlessTouched(deps, run, importId, 'application-held', () =>
+    unlessOvertaken(() => inWork(deps, run.caller, (work) => applyRows(deps, run, work, importId))),
   )
 }
 
-async function applyRows(parts: Parts, run: JobRun, work: Work, importId: string): Promise<JobResult> {
+async function applyRows(deps: Deps, run: JobRun, work: Work, importId: string): Promise<JobResult> {
   const row = await imports.held(work, importId, 'read', null)
   if (row.state !== 'previewed') throw conflict('import.problem.not.apply')
   const tooMany = await tooManyMoved(work, importId)
@@ -39,11 +39,11 @@ async function applyRows(parts: Parts, run: JobRun, work: Work, importId: string
         after = last.sheetRow
         const opened = rows.map((each) => ({
           ...each,
-          content: openRow(parts.keys, importId, each.sheetRow, each.content),
+          content: openRow(deps.keys, importId, each.sheetRow, each.content),
         }))
         const effect =
           outcome === 'created'
-            ? await additions(parts, work, opened, directory, touched)
+            ? await additions(deps, work, opened, directory, touched)
             : await changes(work, opened, directory, touched)
         if (touched.length === 0) await carryOut(work, importId, effect)
         done += rows.length
@@ -69,7 +69,7 @@ type OpenedRow = Omit<ImportRowTable, 'content'> & {content: RowContent}
 
 /** The officials to add. Checks that their national ids are still unused and their units still open. */
 async function additions(
-  {keys}: Parts,
+  {keys}: Deps,
   work: Work,
   rows: readonly OpenedRow[],
   {within}: ImportDirectory,

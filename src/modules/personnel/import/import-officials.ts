@@ -1,6 +1,6 @@
 // Imports a workbook without a preview, for the command line and the example province.
 
-import {allDone, type Caller, canSome, inWork, oneAhead, type Parts, translator, type Work} from '#core'
+import {allDone, type Caller, canSome, type Deps, inWork, oneAhead, translator, type Work} from '#core'
 import {forbidden, type Keys, newId} from '#lib'
 import {parseSheets} from '#lib/sheets/parse'
 import type {Answers} from '#lib/tables'
@@ -43,23 +43,23 @@ export type ImportOptions = {
  * @throws Refusal forbidden; too-large or invalid when the file itself cannot be read
  */
 export async function importOfficials(
-  parts: Parts,
+  deps: Deps,
   caller: Caller,
   bytes: Uint8Array,
   options: ImportOptions = {},
 ): Promise<ImportReport> {
   if (!canSome(caller.ability, 'create', 'Official')) throw forbidden()
-  const directory = await importDirectory(parts.db, caller.ability)
-  const office = await officeOfSender(parts.db, caller.actor)
-  const answers = {...(await answersOf(parts.db, office)), ...options.answers}
-  const reading = await read(bytes, {units: directory.units, today: parts.clock.today(), answers}, options)
+  const directory = await importDirectory(deps.db, caller.ability)
+  const office = await officeOfSender(deps.db, caller.actor)
+  const answers = {...(await answersOf(deps.db, office)), ...options.answers}
+  const reading = await read(bytes, {units: directory.units, today: deps.clock.today(), answers}, options)
   const answered = answeredBy(options.answers ?? {}, reading.table)
   const isUnreadable = reading.read === 0 && reading.problems.length > 0
-  if (options.dryRun || isUnreadable) return foretell(parts, caller, reading, directory, options)
+  if (options.dryRun || isUnreadable) return foretell(deps, caller, reading, directory, options)
   return unlessOvertaken(() =>
-    inWork(parts, caller, async (work) => {
+    inWork(deps, caller, async (work) => {
       await remember(work, office, answered)
-      return importReading(parts, work, reading, directory, options)
+      return importReading(deps, work, reading, directory, options)
     }),
   )
 }
@@ -68,7 +68,7 @@ const read = async (bytes: Uint8Array, reading: ReadingOptions, {alone}: ImportO
   alone ? readOfficials(await parseSheets(bytes), reading) : readOfficialsFile(bytes, reading)
 
 async function foretell(
-  {db, keys, clock}: Parts,
+  {db, keys, clock}: Deps,
   {ability}: Caller,
   reading: WorkbookReading,
   directory: ImportDirectory,
@@ -87,7 +87,7 @@ async function foretell(
 }
 
 async function importReading(
-  {keys}: Parts,
+  {keys}: Deps,
   work: Work,
   reading: WorkbookReading,
   directory: ImportDirectory,

@@ -1,6 +1,6 @@
 // Reads the file of an import and stores what would become of each row. The register is not changed.
 
-import {inWork, type Parts} from '#core'
+import {type Deps, inWork} from '#core'
 import {conflict, notFound, Refusal} from '#lib'
 import type {CellProblem, Remark} from '#lib/tables'
 import {keepReading, keptTable} from '#services/imports'
@@ -20,28 +20,28 @@ const rowsAtOnce = 1000
 const read = 0.4
 
 /** If it runs again after a crash, it replaces what it had stored. Returns null when the program is closing. */
-export async function previewImport(parts: Parts, run: JobRun, importId: string): Promise<JobResult | null> {
+export async function previewImport(deps: Deps, run: JobRun, importId: string): Promise<JobResult | null> {
   const {caller, progress, signal} = run
-  const row = await imports.one(parts.db, caller.ability, importId)
+  const row = await imports.one(deps.db, caller.ability, importId)
   if (!row?.fileId) throw notFound()
-  await clear(parts, run, importId)
+  await clear(deps, run, importId)
   progress(0.05, {key: 'import.doing.reading'})
-  const directory = await importDirectory(parts.db, caller.ability)
-  const {bytes, answers} = await keptTable(parts, row.fileId)
+  const directory = await importDirectory(deps.db, caller.ability)
+  const {bytes, answers} = await keptTable(deps, row.fileId)
   const reading = await readOrRefuse(bytes, {
     answers,
     units: directory.units,
-    today: parts.clock.today(),
+    today: deps.clock.today(),
   })
-  if (reading.read === 0 && reading.problems.length > 0) return conclude(parts, run, row, reading, emptyTally())
+  if (reading.read === 0 && reading.problems.length > 0) return conclude(deps, run, row, reading, emptyTally())
   progress(read, {key: 'import.doing.comparing', values: {rows: reading.read}})
   const warnings = warningsByRow(reading)
   const cleared = clearing(directory.namesOf)
-  const context = {keys: parts.keys, importId, namesOf: directory.namesOf, warnings}
+  const context = {keys: deps.keys, importId, namesOf: directory.namesOf, warnings}
   const tally = emptyTally()
   const write = async (drafts: ImportRowTable[]) => {
     addTo(tally, drafts)
-    await inWork(parts, caller, (work) => insertRows(work.db, drafts))
+    await inWork(deps, caller, (work) => insertRows(work.db, drafts))
     const {created, changed, unchanged, refused} = tally
     progress(read + ((1 - read) * (created + changed + unchanged + refused)) / reading.read)
   }
@@ -50,17 +50,17 @@ export async function previewImport(parts: Parts, run: JobRun, importId: string)
     if (signal.aborted) return null
     await write(refused.slice(from, from + rowsAtOnce).map((each) => draftOfRefused(each, context)))
   }
-  const matching = {keys: parts.keys, ability: caller.ability, directory, reading, today: parts.clock.today()}
-  for await (const planned of planRows(parts.db, matching)) {
+  const matching = {keys: deps.keys, ability: caller.ability, directory, reading, today: deps.clock.today()}
+  for await (const planned of planRows(deps.db, matching)) {
     if (signal.aborted) return null
     cleared.add(planned)
     await write(planned.map((each) => draftOf(each, context)))
   }
-  return conclude(parts, run, row, reading, tally, cleared.remarks())
+  return conclude(deps, run, row, reading, tally, cleared.remarks())
 }
 
-async function clear(parts: Parts, {caller}: JobRun, importId: string): Promise<void> {
-  while ((await inWork(parts, caller, (work) => deleteRows(work.db, importId, rowsAtOnce))) > 0);
+async function clear(deps: Deps, {caller}: JobRun, importId: string): Promise<void> {
+  while ((await inWork(deps, caller, (work) => deleteRows(work.db, importId, rowsAtOnce))) > 0);
 }
 
 /** A file that is no workbook is treated like one with wrong headings: its page shows the reason. */
@@ -85,7 +85,7 @@ async function readOrRefuse(
 }
 
 async function conclude(
-  parts: Parts,
+  deps: Deps,
   run: JobRun,
   seen: ImportTable,
   reading: WorkbookReading,
@@ -94,7 +94,7 @@ async function conclude(
 ) {
   const isUnreadable = reading.read === 0 && reading.problems.length > 0
   const result: JobResult = {location: importAddress(seen.id)}
-  await inWork(parts, run.caller, async (work) => {
+  await inWork(deps, run.caller, async (work) => {
     const {created, changed, unchanged, refused} = tally
     const row = await imports.locked(work, seen.id, null)
     if (row.version !== seen.version) throw conflict('import.problem.changedMeanwhile')
@@ -110,7 +110,7 @@ async function conclude(
       readAt: work.now,
     } as const
     await imports.change(work, row, read, state, {after: {created, changed, unchanged, refused}})
-    await keepReading(work, parts.keys, row.id, reading.table)
+    await keepReading(work, deps.keys, row.id, reading.table)
     await run.conclude(work, result)
   })
   return result

@@ -1,6 +1,6 @@
 // Undoes an import: removes those who were added and restores those who were changed, if nobody has changed them
 // since.
-import {can, inWork, type Parts, type Work} from '#core'
+import {can, type Deps, inWork, type Work} from '#core'
 import {conflict, Refusal} from '#lib'
 import {officialsWithAccount} from '#services/accounts'
 import type {JobResult, JobRun} from '#services/jobs'
@@ -17,12 +17,12 @@ import type {ImportRowTable} from './tables.ts'
 const rowsAtOnce = 250
 const mostTouched = 1000
 
-export const reverseImport = (parts: Parts, run: JobRun, importId: string): Promise<JobResult> =>
-  holdUnlessTouched(parts, run, importId, 'reversal-held', () =>
-    inWork(parts, run.caller, (work) => reverseRows(parts, run, work, importId)),
+export const reverseImport = (deps: Deps, run: JobRun, importId: string): Promise<JobResult> =>
+  holdUnlessTouched(deps, run, importId, 'reversal-held', () =>
+    inWork(deps, run.caller, (work) => reverseRows(deps, run, work, importId)),
   )
 
-async function reverseRows(parts: Parts, run: JobRun, work: Work, importId: string): Promise<JobResult> {
+async function reverseRows(deps: Deps, run: JobRun, work: Work, importId: string): Promise<JobResult> {
   const row = await imports.held(work, importId, 'read', null)
   const {appliedAt} = row
   if (row.state !== 'applied' || appliedAt === null) throw conflict('import.problem.not.reverse')
@@ -38,7 +38,7 @@ async function reverseRows(parts: Parts, run: JobRun, work: Work, importId: stri
       after = last.sheetRow
       const held = await heldOf(work, rows)
       if (outcome === 'created') await removeAll(work, importId, held)
-      else await restoreAll(parts, work, appliedAt, rows, held)
+      else await restoreAll(deps, work, appliedAt, rows, held)
       await work.flush()
       done += rows.length
       run.progress(done / (row.created + row.changed))
@@ -86,7 +86,7 @@ async function removeAll(work: Work, importId: string, rows: readonly OfficialRo
 }
 
 async function restoreAll(
-  {keys}: Parts,
+  {keys}: Deps,
   work: Work,
   appliedAt: string,
   rows: readonly ImportRowTable[],

@@ -1,6 +1,6 @@
 // Handles an import that conflicts with somebody else's changes: nothing of it is written, and its page names the
 // rows.
-import {inWork, isFull, isReferenced, type Parts} from '#core'
+import {type Deps, inWork, isFull, isReferenced} from '#core'
 import {Refusal} from '#lib'
 import type {JobResult, JobRun} from '#services/jobs'
 import {imports} from './import.store.ts'
@@ -20,7 +20,7 @@ export class Touched extends Error {
 const mostNamed = 200
 
 export async function holdUnlessTouched(
-  parts: Parts,
+  deps: Deps,
   run: JobRun,
   importId: string,
   verb: string,
@@ -32,16 +32,16 @@ export async function holdUnlessTouched(
     if (isFull(error)) throw new Refusal('conflict', {key: 'import.problem.diskFull'})
     if (isReferenced(error)) throw new Refusal('conflict', {key: 'import.problem.inUse'})
     if (!(error instanceof Touched)) throw error
-    return hold(parts, run, importId, verb, error.rows)
+    return hold(deps, run, importId, verb, error.rows)
   }
 }
 
-async function hold(parts: Parts, run: JobRun, importId: string, verb: string, rows: TouchedRow[]): Promise<JobResult> {
+async function hold(deps: Deps, run: JobRun, importId: string, verb: string, rows: TouchedRow[]): Promise<JobResult> {
   const result = {
     location: importAddress(importId),
     said: {key: 'import.said.held', values: {count: rows.length}},
   }
-  await inWork(parts, run.caller, async (work) => {
+  await inWork(deps, run.caller, async (work) => {
     const row = await imports.held(work, importId, 'read', null)
     const touched = JSON.stringify({count: rows.length, rows: rows.slice(0, mostNamed)})
     await imports.change(work, row, {touched}, verb, {after: {rows: rows.length}})

@@ -1,4 +1,4 @@
-import {type Caller, canSome, type Parts, type Reader, type Work} from '#core'
+import {type Caller, canSome, type Deps, type Reader, type Work} from '#core'
 import {conflict, forbidden, type Keys, seal, unseal} from '#lib'
 import {dropTable, type Intake, keptUntil} from '#services/imports'
 import {jobProgress, planJob} from '#services/jobs'
@@ -64,7 +64,7 @@ const homeUnit = async ({db, actor}: Pick<Work, 'actor'> & {db: Reader}): Promis
   actor.kind === 'account' && keptUnits(actor).length !== 1 ? null : (await officeOfSender(db, actor)).unitId
 
 /** A personnel workbook is read by a job. @throws Refusal forbidden */
-export async function officialsIntake({db, keys}: Parts, {actor, ability}: Caller): Promise<Intake> {
+export async function officialsIntake({db, keys}: Deps, {actor, ability}: Caller): Promise<Intake> {
   if (!canSome(ability, 'create', 'Official')) throw forbidden()
   const unitId = await homeUnit({db, actor})
   return {

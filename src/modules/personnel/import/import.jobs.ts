@@ -5,25 +5,25 @@ import type {JobRunner} from '#services/jobs'
 import {disposeOf} from './import.actions.ts'
 import {expiredImports} from './import.store.ts'
 
-const preview: JobRunner = async (parts, run) =>
-  (await import('./import-preview.ts')).previewImport(parts, run, String(run.payload.importId))
+const preview: JobRunner = async (deps, run) =>
+  (await import('./import-preview.ts')).previewImport(deps, run, String(run.payload.importId))
 
-const apply: JobRunner = async (parts, run) =>
-  (await import('./import-apply.ts')).applyImport(parts, run, String(run.payload.importId))
+const apply: JobRunner = async (deps, run) =>
+  (await import('./import-apply.ts')).applyImport(deps, run, String(run.payload.importId))
 
-const reverse: JobRunner = async (parts, run) =>
-  (await import('./import-reverse.ts')).reverseImport(parts, run, String(run.payload.importId))
+const reverse: JobRunner = async (deps, run) =>
+  (await import('./import-reverse.ts')).reverseImport(deps, run, String(run.payload.importId))
 
 const atOnce = 10
 
 /** Deletes each import separately, so that a failure does not bring back those deleted before. */
-const forget: JobRunner = async (parts, {caller, signal}) => {
+const forget: JobRunner = async (deps, {caller, signal}) => {
   let forgotten = 0
   for (;;) {
     if (signal.aborted) return null
-    const imports = await expiredImports(parts.db, parts.clock.now(), atOnce)
+    const imports = await expiredImports(deps.db, deps.clock.now(), atOnce)
     if (imports.length === 0) return {forgotten}
-    for (const row of imports) await inWork(parts, caller, (work) => disposeOf(work, row, 'forgotten'))
+    for (const row of imports) await inWork(deps, caller, (work) => disposeOf(work, row, 'forgotten'))
     forgotten += imports.length
   }
 }

@@ -1,4 +1,4 @@
-import {canSome, inWork, type Parts, recordSeen} from '#core'
+import {canSome, type Deps, inWork, recordSeen} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {timelineFor} from '#services/history'
 import {keptTable, readingPanel, receiveTable, refusedWorkbook, sentOf} from '#services/imports'
@@ -23,68 +23,68 @@ import type {ImportTable} from './tables.ts'
 const pageSize = 20
 
 /** The pages to send a workbook, look at its preview, apply it, undo it, and delete it. */
-export function importRoutes(router: Routes, parts: Parts): void {
+export function importRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: importsAddress,
-    show: (ctx, given) => listImports(ctx, parts, given),
-    submit: (ctx) => receiveTable(ctx, parts, 'officials'),
+    show: (ctx, given) => listImports(ctx, deps, given),
+    submit: (ctx) => receiveTable(ctx, deps, 'officials'),
   })
   router.get(`${importsAddress}/example.xlsx`, (ctx) => sendExample(ctx as Ctx))
-  router.get(`${importsAddress}/:id`, (ctx) => showImport(ctx as Ctx, parts))
-  router.get(`${importsAddress}/:id/refused.xlsx`, (ctx) => sendRefused(ctx as Ctx, parts))
+  router.get(`${importsAddress}/:id`, (ctx) => showImport(ctx as Ctx, deps))
+  router.get(`${importsAddress}/:id/refused.xlsx`, (ctx) => sendRefused(ctx as Ctx, deps))
   for (const [noun, verb] of [
     ['preview', 'preview'],
     ['application', 'apply'],
     ['reversal', 'reverse'],
   ] as const)
     actionRoute(router, `${importsAddress}/:id/${noun}`, async (ctx) => ({
-      location: await inWork(parts, callerOf(ctx), (work) => planImport(work, seenIn(ctx), verb)),
+      location: await inWork(deps, callerOf(ctx), (work) => planImport(work, seenIn(ctx), verb)),
       said: {key: 'import.said.planned'},
     }))
   actionRoute(router, `${importsAddress}/:id/removal`, async (ctx) => ({
-    location: await inWork(parts, callerOf(ctx), (work) => removeImport(work, seenIn(ctx))),
+    location: await inWork(deps, callerOf(ctx), (work) => removeImport(work, seenIn(ctx))),
     said: {key: 'import.said.removed'},
   }))
 }
 
 const seenIn = (ctx: Ctx) => ({id: String(ctx.params.id), ...readForm(seenVersion, ctx.state.body)})
 
-async function listImports(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+async function listImports(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   const {ability} = ctx.state.caller
   const mayUpload = canSome(ability, 'create', 'Official')
   if (!mayUpload && !canSome(ability, 'read', 'Import')) throw forbidden()
   const before = typeof ctx.query.before === 'string' && idPattern.test(ctx.query.before) ? ctx.query.before : null
-  const rows = await importsOf(parts.db, ability, before, pageSize + 1)
-  const imports = rows.slice(0, pageSize).map((row) => ({row, fileName: openFileName(parts.keys, row)}))
-  const keptDays = await readSetting(parts.db, 'imports.keptDays', parts.clock.today())
+  const rows = await importsOf(deps.db, ability, before, pageSize + 1)
+  const imports = rows.slice(0, pageSize).map((row) => ({row, fileName: openFileName(deps.keys, row)}))
+  const keptDays = await readSetting(deps.db, 'imports.keptDays', deps.clock.today())
   const t = wordsFor(ctx)
   const model = importsPage({imports, before, more: rows.length > pageSize, mayUpload, keptDays, given, t})
-  show(ctx, parts, 'personnel/import/index', model, given.status)
+  show(ctx, deps, 'personnel/import/index', model, given.status)
 }
 
-async function load(ctx: Ctx, parts: Parts): Promise<ImportTable> {
-  const row = await imports.one(parts.db, ctx.state.caller.ability, String(ctx.params.id))
+async function load(ctx: Ctx, deps: Deps): Promise<ImportTable> {
+  const row = await imports.one(deps.db, ctx.state.caller.ability, String(ctx.params.id))
   if (!row) throw notFound()
   return row
 }
 
-async function showImport(ctx: Ctx, parts: Parts): Promise<void> {
-  const row = await load(ctx, parts)
+async function showImport(ctx: Ctx, deps: Deps): Promise<void> {
+  const row = await load(ctx, deps)
   const {caller, lang} = ctx.state
-  const job = row.jobId ? await jobProgress(parts.db, row.jobId) : null
-  const {namesOf} = await importDirectory(parts.db, caller.ability)
+  const job = row.jobId ? await jobProgress(deps.db, row.jobId) : null
+  const {namesOf} = await importDirectory(deps.db, caller.ability)
   const t = wordsFor(ctx)
-  const seen = {row, fileName: openFileName(parts.keys, row), job, ability: caller.ability, t, lang}
-  const touched = await touchedLines(parts, caller.ability, row)
+  const seen = {row, fileName: openFileName(deps.keys, row), job, ability: caller.ability, t, lang}
+  const touched = await touchedLines(deps, caller.ability, row)
   const tooMany =
-    row.state === 'previewed' ? await tooManyMoved({db: parts.db, today: parts.clock.today()}, row.id) : null
-  const {events, all} = await timelineFor(parts, caller, 'Import', row.id, lang)
-  const sent = isUnderWay(job) ? null : await sentOf(parts, row.fileId)
+    row.state === 'previewed' ? await tooManyMoved({db: deps.db, today: deps.clock.today()}, row.id) : null
+  const {events, all} = await timelineFor(deps, caller, 'Import', row.id, lang)
+  const sent = isUnderWay(job) ? null : await sentOf(deps, row.fileId)
   const reading = readingPanel(ctx, sent, mayIn('preview', row.state))
-  show(ctx, parts, 'personnel/import/show', {
+  show(ctx, deps, 'personnel/import/show', {
     ...importPage({...seen, touched, tooMany, unanswered: reading?.questions.length ?? 0}),
     reading,
-    ...rowsPage(row, await readRows(parts, row, ctx.query), {namesOf, lang}),
+    ...rowsPage(row, await readRows(deps, row, ctx.query), {namesOf, lang}),
     history: events,
     allHistory: all,
   })
@@ -97,16 +97,16 @@ async function sendExample(ctx: Ctx): Promise<void> {
 }
 
 /** The cells of refused rows are read from the file again, because they are stored nowhere else. */
-async function sendRefused(ctx: Ctx, parts: Parts): Promise<void> {
-  const row = await load(ctx, parts)
+async function sendRefused(ctx: Ctx, deps: Deps): Promise<void> {
+  const row = await load(ctx, deps)
   if (row.fileId === null || row.refused === 0) throw notFound()
-  const refused = await refusedRows(parts, row)
-  const {units} = await importDirectory(parts.db, ctx.state.caller.ability)
+  const refused = await refusedRows(deps, row)
+  const {units} = await importDirectory(deps.db, ctx.state.caller.ability)
   const rows = refused.map((each) => each.row)
-  const table = await cellsOfRows({...(await keptTable(parts, row.fileId)), units, today: parts.clock.today(), rows})
-  await recordSeen(parts, ctx.state.caller, async (work) =>
+  const table = await cellsOfRows({...(await keptTable(deps, row.fileId)), units, today: deps.clock.today(), rows})
+  await recordSeen(deps, ctx.state.caller, async (work) =>
     imports.tell(work, row, 'downloaded', {after: {refused: refused.length}}),
   )
-  const name = `${wordsFor(ctx)('import.page.refusedName')} ${openFileName(parts.keys, row).replace(/\.[^.]*$/, '')}`
+  const name = `${wordsFor(ctx)('import.page.refusedName')} ${openFileName(deps.keys, row).replace(/\.[^.]*$/, '')}`
   sendWorkbook(ctx, name, await refusedWorkbook(table, refused, ctx.state.lang))
 }

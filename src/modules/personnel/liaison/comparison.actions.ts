@@ -1,4 +1,4 @@
-import {type Caller, can, canSome, insertMany, type Parts, type Work} from '#core'
+import {type Caller, can, canSome, type Deps, insertMany, type Work} from '#core'
 import {conflict, forbidden, type Keys, newId, seal} from '#lib'
 import {rowsNamed, type Table} from '#lib/tables'
 import {type About, dropTable, type Intake, type Taken} from '#services/imports'
@@ -19,17 +19,17 @@ import type {Difference} from './tables.ts'
 export const sealedPerson = 'difference.person'
 
 /** An export becomes a comparison; no file is changed by it. @throws Refusal forbidden */
-export async function exportIntake(parts: Parts, {actor, ability}: Caller, about: About): Promise<Intake<TableField>> {
+export async function exportIntake(deps: Deps, {actor, ability}: Caller, about: About): Promise<Intake<TableField>> {
   if (!canSome(ability, 'keep', 'Comparison')) throw forbidden()
-  const office = await officeOfSender(parts.db, actor)
-  const units = unitsFor(await allUnits(parts.db), (unitId) => can(ability, 'keep', 'Comparison', {unitId}))
+  const office = await officeOfSender(deps.db, actor)
+  const units = unitsFor(await allUnits(deps.db), (unitId) => can(ability, 'keep', 'Comparison', {unitId}))
   const head = {unitId: office.unitId ?? '', system: about.system ?? '', covers: about.covers ?? ''}
   return {
     office,
     from: {label: 'comparison.add', href: `${comparisonsAddress}/new`},
-    form: exportForm(units, parts.clock.today()),
+    form: exportForm(units, deps.clock.today()),
     async take(work, taken, table) {
-      await compare(work, parts.keys, head, taken, table)
+      await compare(work, deps.keys, head, taken, table)
       return {location: comparisonAddress(taken.id), said: {key: 'comparison.said.made'}}
     },
   }

@@ -1,5 +1,5 @@
 import {z} from 'zod'
-import {canSome, inWork, type Parts, type Translate} from '#core'
+import {canSome, type Deps, inWork, type Translate} from '#core'
 import {notFound} from '#lib'
 import {readingPanel, receiveTable, sentOf, tableField} from '#services/imports'
 import {bangkokDay} from '#thai'
@@ -42,28 +42,28 @@ import {
 
 const sending = z.object({system: choice(systems), covers: choice(coverings)})
 
-export function comparisonRoutes(router: Routes, parts: Parts): void {
-  router.get(comparisonsAddress, (ctx) => showList(ctx as Ctx, parts))
+export function comparisonRoutes(router: Routes, deps: Deps): void {
+  router.get(comparisonsAddress, (ctx) => showList(ctx as Ctx, deps))
   formRoute(router, {
     path: `${comparisonsAddress}/new`,
-    show: async (ctx, given) => showSend(ctx, parts, given),
+    show: async (ctx, given) => showSend(ctx, deps, given),
     submit: (ctx) => {
       const noFile = ctx.state.uploads.length > 0 ? [] : [{field: 'file', message: {key: 'table.problem.noFile'}}]
-      return receiveTable(allowed(ctx), parts, 'comparison', readForm(sending, ctx.state.body, noFile))
+      return receiveTable(allowed(ctx), deps, 'comparison', readForm(sending, ctx.state.body, noFile))
     },
   })
   formRoute(router, {
     path: `${comparisonsAddress}/:id`,
-    show: (ctx, given) => showOne(ctx, parts, given),
+    show: (ctx, given) => showOne(ctx, deps, given),
     submit: async (ctx) => {
-      const {id} = await comparisonOf(ctx, parts)
+      const {id} = await comparisonOf(ctx, deps)
       const [given, {about}] = [readTicks(decision, ctx.state.body), askedOf(ctx)]
-      const count = await inWork(parts, callerOf(ctx), (work) => decide(work, parts.keys, id, about, given))
+      const count = await inWork(deps, callerOf(ctx), (work) => decide(work, deps.keys, id, about, given))
       return {location: viewAddress(id, 'open', about), said: {key: `comparison.said.${given.right}`, values: {count}}}
     },
   })
   actionRoute(router, `${comparisonsAddress}/:id/removal`, async (ctx) => {
-    await inWork(parts, callerOf(ctx), (work) => removeComparison(work, String(ctx.params.id)))
+    await inWork(deps, callerOf(ctx), (work) => removeComparison(work, String(ctx.params.id)))
     return {location: comparisonsAddress, said: {key: 'comparison.said.removed'}}
   })
 }
@@ -73,16 +73,16 @@ function allowed(ctx: Ctx): Ctx {
   return ctx
 }
 
-async function comparisonOf(ctx: Ctx, {db}: Parts) {
+async function comparisonOf(ctx: Ctx, {db}: Deps) {
   const row = await comparisons.one(db, ctx.state.caller.ability, String(ctx.params.id))
   if (!row) throw notFound()
   return row
 }
 
-async function showList(ctx: Ctx, parts: Parts): Promise<void> {
+async function showList(ctx: Ctx, deps: Deps): Promise<void> {
   const [{ability}, t] = [allowed(ctx).state.caller, wordsFor(ctx)]
-  const rows = await comparisons.all(parts.db, ability).orderBy('id', 'desc').limit(200).execute()
-  const open = await openByComparison(parts.db, ability)
+  const rows = await comparisons.all(deps.db, ability).orderBy('id', 'desc').limit(200).execute()
+  const open = await openByComparison(deps.db, ability)
   const place = {
     ...sectionPlace(ability, comparisonsAddress, t),
     lead: t('comparison.listLead'),
@@ -105,7 +105,7 @@ async function showList(ctx: Ctx, parts: Parts): Promise<void> {
     ],
     t,
   )
-  show(ctx, parts, 'list', list)
+  show(ctx, deps, 'list', list)
 }
 
 const radios = (name: string, values: readonly string[], label: (value: string) => string): FieldDefinition => ({
@@ -115,7 +115,7 @@ const radios = (name: string, values: readonly string[], label: (value: string) 
   options: values.map((value) => ({value, label: label(value)})),
 })
 
-function showSend(ctx: Ctx, parts: Parts, given: Given): void {
+function showSend(ctx: Ctx, deps: Deps, given: Given): void {
   const t = wordsFor(allowed(ctx))
   const place = {
     title: t('comparison.add'),
@@ -130,7 +130,7 @@ function showSend(ctx: Ctx, parts: Parts, given: Given): void {
     radios('covers', coverings, (each) => t(`comparison.covers.${each}`)),
     tableField('listed.file', mostCompared),
   ]
-  show(ctx, parts, 'form', formPage(place, fields, given, t, {covers: 'named'}), given.status)
+  show(ctx, deps, 'form', formPage(place, fields, given, t, {covers: 'named'}), given.status)
 }
 
 const states = ['open', 'corrected', 'toKey', 'keyed', 'unread'] as const
@@ -157,16 +157,16 @@ const unreadCallout = (id: string, t: Translate) => ({
   items: [{text: t('comparison.seeUnread'), href: viewAddress(id, 'unread')}],
 })
 
-async function showOne(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const {id, system, fileName, people, alike, compared, covers} = await comparisonOf(ctx, parts)
+async function showOne(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const {id, system, fileName, people, alike, compared, covers} = await comparisonOf(ctx, deps)
   const [{ability, actor}, t, before] = [ctx.state.caller, wordsFor(ctx), rowsBefore(ctx)]
   const {state, about} = askedOf(ctx)
   const which = {comparisonId: id, state, ...(about && {about})}
-  const rows = await differencesFor(parts.db, ability, which)
+  const rows = await differencesFor(deps.db, ability, which)
     .limit(ticksShown + 1)
     .offset(before)
     .execute()
-  const counts = await countDifferences(parts.db, ability, {comparisonId: id}, actor.officialId)
+  const counts = await countDifferences(deps.db, ability, {comparisonId: id}, actor.officialId)
   const among = (one: string, field: string | null) =>
     counts.filter((each) => each.state === one && (field === null || each.about === field))
   const tab = (label: string, one: string, field: string | null, current: boolean) => ({
@@ -209,15 +209,15 @@ async function showOne(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
     none: t('comparison.noRows'),
     act: state === 'open' ? {verb: t('comparison.decide'), total, fields: decisionFields(system, given, t)} : null,
     unread: state === 'open' && among('unread', null).length > 0 ? unreadCallout(id, t) : null,
-    reading: readingPanel(ctx, await sentOf(parts, id), isUntouched),
+    reading: readingPanel(ctx, await sentOf(deps, id), isUntouched),
     removal: isUntouched ? confirmButton({...removal, danger: true}, t) : null,
   }
-  const words = {directory: await directoryFor(parts.db, ability), lang: ctx.state.lang, t}
+  const words = {directory: await directoryFor(deps.db, ability), lang: ctx.state.lang, t}
   const items = rows.map((row) => {
     const {cells, ...who} = differenceRow(row, words)
     const isOwn = row.officialId !== null && row.officialId === actor.officialId
     const by = isSettled ? [byWhom(row.settledByName, row.settledOn, t)] : []
     return {...who, ...(isOwn && {id: null, under: t('liaison.own')}), cells: [...cells, ...by]}
   })
-  show(ctx, parts, 'personnel/liaison/comparison', tickPage(place, items, before, given, t), given.status)
+  show(ctx, deps, 'personnel/liaison/comparison', tickPage(place, items, before, given, t), given.status)
 }

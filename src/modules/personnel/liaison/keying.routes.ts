@@ -1,5 +1,5 @@
 // The lists of what must be keyed into DPIS and SEIS: orders, the lines of one, and differences where ours is right.
-import {type Action, can, canSome, inWork, type Parts, type Subject, type Translate, type Work} from '#core'
+import {type Action, can, canSome, type Deps, inWork, type Subject, type Translate, type Work} from '#core'
 import {notFound} from '#lib'
 import {formatDay, fullName} from '#thai'
 import {
@@ -37,8 +37,8 @@ import {keyingAddress, keyingOfDifferences, keyingOfOrder, liaisonCrumb, section
 const views = ['toKey', 'keyed'] as const
 const viewOf = (ctx: Ctx): (typeof views)[number] => (queryOf(ctx).view === 'keyed' ? 'keyed' : 'toKey')
 
-export function keyingRoutes(router: Routes, parts: Parts): void {
-  type Show = (ctx: Ctx, parts: Parts, given: Given) => Promise<void>
+export function keyingRoutes(router: Routes, deps: Deps): void {
+  type Show = (ctx: Ctx, deps: Deps, given: Given) => Promise<void>
   type Act = (work: Work, ticks: Ticks, ctx: Ctx) => Promise<number>
   function list<S extends Subject>(path: string, [action, subject]: [Action<S>, S], page: Show, act: Act) {
     function allowed(ctx: Ctx): Ctx {
@@ -47,10 +47,10 @@ export function keyingRoutes(router: Routes, parts: Parts): void {
     }
     formRoute(router, {
       path,
-      show: (ctx, given) => page(allowed(ctx), parts, given),
+      show: (ctx, given) => page(allowed(ctx), deps, given),
       async submit(ctx) {
         const {ticks} = readTicks(nothingElse, allowed(ctx).state.body)
-        const count = await inWork(parts, callerOf(ctx), (work) => act(work, ticks, ctx))
+        const count = await inWork(deps, callerOf(ctx), (work) => act(work, ticks, ctx))
         const location = `${path.replace(':id', String(ctx.params.id))}?view=${viewOf(ctx)}`
         return {location, said: {key: `liaison.keying.said.${viewOf(ctx)}`, values: {count}}}
       },
@@ -86,12 +86,12 @@ function inSection(ctx: Ctx, address: string, total: number, t: Translate) {
   return {...section, ...place, tabs: [{label: tabsLabel, tabs}, ...place.tabs]}
 }
 
-async function showOrders(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+async function showOrders(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   const [{ability}, t, before, view] = [ctx.state.caller, wordsFor(ctx), rowsBefore(ctx), viewOf(ctx)]
-  const open = view === 'toKey' ? await ordersToKey(parts.db, ability) : null
+  const open = view === 'toKey' ? await ordersToKey(deps.db, ability) : null
   const rows =
     open?.slice(before, before + ticksShown + 1) ??
-    (await ordersKeyed(parts.db, ability)
+    (await ordersKeyed(deps.db, ability)
       .limit(ticksShown + 1)
       .offset(before)
       .execute())
@@ -110,7 +110,7 @@ async function showOrders(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
       formatDay(order.effectiveOn, ctx.state.lang, 'short'),
     ],
   }))
-  show(ctx, parts, 'ticks', tickPage(place, items, before, given, t), given.status)
+  show(ctx, deps, 'ticks', tickPage(place, items, before, given, t), given.status)
 }
 
 const lineWords = (line: OrderLineTable, row: OfficialRow | undefined, seesPay: boolean, {directory, t}: Words) =>
@@ -127,17 +127,17 @@ const lineWords = (line: OrderLineTable, row: OfficialRow | undefined, seesPay: 
     .filter(Boolean)
     .join(' · ')
 
-async function showLines(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+async function showLines(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   const [{ability}, t, before, view] = [ctx.state.caller, wordsFor(ctx), rowsBefore(ctx), viewOf(ctx)]
-  const order = await orders.one(parts.db, ability, String(ctx.params.id))
+  const order = await orders.one(deps.db, ability, String(ctx.params.id))
   if (!order || !can(ability, 'draft', 'Order', order)) throw notFound()
-  const all = (await keyingOf(parts.db, order))[view]
+  const all = (await keyingOf(deps.db, order))[view]
   const rows = all.slice(before, before + ticksShown + 1)
   const people = await officialsByIds(
-    parts.db,
+    deps.db,
     rows.map(({officialId}) => officialId),
   )
-  const words = {directory: await directoryFor(parts.db, ability), lang: ctx.state.lang, t}
+  const words = {directory: await directoryFor(deps.db, ability), lang: ctx.state.lang, t}
   const [number, {issuer, subject, effectiveOn}] = [writtenOrder(order) ?? '', order]
   const place = {
     ...listPlace(ctx, keyingOfOrder(order.id), all.length, t),
@@ -171,25 +171,25 @@ async function showLines(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
       ],
     }
   })
-  show(ctx, parts, 'ticks', tickPage(place, items, before, given, t), given.status)
+  show(ctx, deps, 'ticks', tickPage(place, items, before, given, t), given.status)
 }
 
-async function showDifferences(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+async function showDifferences(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   const [{ability}, t, before, state] = [ctx.state.caller, wordsFor(ctx), rowsBefore(ctx), viewOf(ctx)]
-  const rows = await differencesFor(parts.db, ability, {state})
+  const rows = await differencesFor(deps.db, ability, {state})
     .limit(ticksShown + 1)
     .offset(before)
     .execute()
-  const total = (await countDifferences(parts.db, ability, {state})).reduce((sum, {count}) => sum + count, 0)
+  const total = (await countDifferences(deps.db, ability, {state})).reduce((sum, {count}) => sum + count, 0)
   const people = await officialsByIds(
-    parts.db,
+    deps.db,
     rows.flatMap(({officialId}) => officialId ?? []),
   )
   const systems = await systemsOf(
-    parts.db,
+    deps.db,
     rows.map(({comparisonId}) => comparisonId),
   )
-  const words = {directory: await directoryFor(parts.db, ability), lang: ctx.state.lang, t}
+  const words = {directory: await directoryFor(deps.db, ability), lang: ctx.state.lang, t}
   const place = {
     ...inSection(ctx, keyingOfDifferences, total, t),
     lead: t('liaison.keying.differencesLead'),
@@ -205,5 +205,5 @@ async function showDifferences(ctx: Ctx, parts: Parts, given: Given): Promise<vo
     )
     return {...who, cells: [...cells, systems.get(row.comparisonId) ?? '', byWhom(row.settledByName, row.settledOn, t)]}
   })
-  show(ctx, parts, 'ticks', tickPage(place, items, before, given, t), given.status)
+  show(ctx, deps, 'ticks', tickPage(place, items, before, given, t), given.status)
 }

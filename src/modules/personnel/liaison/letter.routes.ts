@@ -1,4 +1,4 @@
-import {can, canSome, inWork, type Parts, type Translate, type Work} from '#core'
+import {can, canSome, type Deps, inWork, type Translate, type Work} from '#core'
 import {notFound} from '#lib'
 import {acceptedFiles} from '#lib/file-kinds'
 import {filesFor, uploadsOf} from '#services/files'
@@ -42,14 +42,14 @@ const fields = {
 }
 type Step = keyof typeof fields
 
-export function letterRoutes(router: Routes, parts: Parts): void {
-  router.get(lettersAddress, (ctx) => showList(ctx as Ctx, parts))
+export function letterRoutes(router: Routes, deps: Deps): void {
+  router.get(lettersAddress, (ctx) => showList(ctx as Ctx, deps))
   const form = (step: Step, act: (work: Work, ctx: Ctx) => Promise<string>) =>
     formRoute(router, {
       path: `${step === 'new' ? lettersAddress : letterAddress(':id')}/${step}`,
-      show: (ctx, given) => showForm(ctx, parts, step, given),
+      show: (ctx, given) => showForm(ctx, deps, step, given),
       submit: async (ctx) => ({
-        location: await inWork(parts, callerOf(ctx), async (work) => letterAddress(await act(work, ctx))),
+        location: await inWork(deps, callerOf(ctx), async (work) => letterAddress(await act(work, ctx))),
         said: {key: 'commissionLetter.said'},
         ...(step === 'new' && {created: true}),
       }),
@@ -57,7 +57,7 @@ export function letterRoutes(router: Routes, parts: Parts): void {
   for (const step of ['new', 'change'] as const)
     form(step, (work, {params, state}) => keepLetter(work, params.id ?? null, state.body, uploadsOf(state.uploads)))
   form('answer', (work, {params, state}) => answerLetter(work, String(params.id), state.body, uploadsOf(state.uploads)))
-  router.get(letterAddress(':id'), (ctx) => showOne(ctx as Ctx, parts))
+  router.get(letterAddress(':id'), (ctx) => showOne(ctx as Ctx, deps))
 }
 
 function stateOf({dueOn, answeredOn}: Letter, today: Day, t: Translate) {
@@ -67,16 +67,16 @@ function stateOf({dueOn, answeredOn}: Letter, today: Day, t: Translate) {
   return dueOn < today ? badge('late', 'attention') : badge('waits', 'info')
 }
 
-async function letterOf(ctx: Ctx, {db}: Parts): Promise<Letter> {
+async function letterOf(ctx: Ctx, {db}: Deps): Promise<Letter> {
   const row = await letters.one(db, ctx.state.caller.ability, String(ctx.params.id))
   if (!row) throw notFound()
   return row
 }
 
-async function showList(ctx: Ctx, parts: Parts): Promise<void> {
+async function showList(ctx: Ctx, deps: Deps): Promise<void> {
   const [{ability}, t] = [ctx.state.caller, wordsFor(ctx)]
   if (!canSome(ability, 'read', 'CommissionLetter')) throw notFound()
-  const rows = await letters.all(parts.db, ability).orderBy('datedOn', 'desc').orderBy('id', 'desc').execute()
+  const rows = await letters.all(deps.db, ability).orderBy('datedOn', 'desc').orderBy('id', 'desc').execute()
   const waits = ({dueOn, answeredOn}: Letter) => (answeredOn === null && dueOn) || '9'
   const place = {
     ...sectionPlace(ability, lettersAddress, t),
@@ -97,18 +97,18 @@ async function showList(ctx: Ctx, parts: Parts): Promise<void> {
       {label: 'commissionLetter.field.datedOn', of: ({datedOn}) => day(datedOn), as: 'nowrap'},
       {label: 'commissionLetter.field.dueOn', of: ({dueOn}) => day(dueOn), as: 'nowrap'},
       {label: 'commissionLetter.field.answerer', of: ({answerer, answeredOn}) => byWhom(answerer, answeredOn, t)},
-      {label: 'comparison.field.state', of: (row) => stateOf(row, parts.clock.today(), t)},
+      {label: 'comparison.field.state', of: (row) => stateOf(row, deps.clock.today(), t)},
     ],
     t,
   )
-  show(ctx, parts, 'list', list)
+  show(ctx, deps, 'list', list)
 }
 
 const above = (t: Translate) => [liaisonCrumb(t), {label: t('commissionLetter.many'), href: lettersAddress}]
 
-async function showOne(ctx: Ctx, parts: Parts): Promise<void> {
-  const [row, t, {caller, lang}] = [await letterOf(ctx, parts), wordsFor(ctx), ctx.state]
-  const {events, all} = await timelineFor(parts, caller, 'CommissionLetter', row.id, lang)
+async function showOne(ctx: Ctx, deps: Deps): Promise<void> {
+  const [row, t, {caller, lang}] = [await letterOf(ctx, deps), wordsFor(ctx), ctx.state]
+  const {events, all} = await timelineFor(deps, caller, 'CommissionLetter', row.id, lang)
   const to = (step: Step) => ({label: t(`commissionLetter.step.${step}`), href: `${letterAddress(row.id)}/${step}`})
   const fact = (name: 'number' | 'datedOn' | 'dueOn' | 'answeredOn' | 'answerer' | 'answer') => ({
     label: t(`commissionLetter.field.${name}`),
@@ -117,23 +117,23 @@ async function showOne(ctx: Ctx, parts: Parts): Promise<void> {
     note: null,
   })
   const answered = row.answeredOn ? (['answeredOn', 'answerer', 'answer'] as const) : []
-  show(ctx, parts, 'personnel/liaison/letter', {
+  show(ctx, deps, 'personnel/liaison/letter', {
     title: row.title,
     crumbs: [...above(t), {label: row.number, href: null}],
-    state: stateOf(row, parts.clock.today(), t),
+    state: stateOf(row, deps.clock.today(), t),
     answer: {...to('answer'), ...(row.answeredOn && {label: t('commissionLetter.mendAnswer')})},
     menu: can(caller.ability, 'keep', 'CommissionLetter', row) ? [{...to('change'), icon: 'pencil'}] : [],
     facts: (['number', 'datedOn', 'dueOn', ...answered] as const).map(fact),
-    files: await filesFor(parts, 'CommissionLetter', row.id, t),
+    files: await filesFor(deps, 'CommissionLetter', row.id, t),
     history: events,
     allHistory: all,
   })
 }
 
-async function showForm(ctx: Ctx, parts: Parts, step: Step, given: Given): Promise<void> {
+async function showForm(ctx: Ctx, deps: Deps, step: Step, given: Given): Promise<void> {
   const [{ability, actor}, t] = [ctx.state.caller, wordsFor(ctx)]
   if (!canSome(ability, 'keep', 'CommissionLetter')) throw notFound()
-  const row = step === 'new' ? null : await letterOf(ctx, parts)
+  const row = step === 'new' ? null : await letterOf(ctx, deps)
   const back = row ? letterAddress(row.id) : lettersAddress
   const place = {
     title: t(`commissionLetter.step.${step}`),
@@ -147,7 +147,7 @@ async function showForm(ctx: Ctx, parts: Parts, step: Step, given: Given): Promi
   const day = (on: Day | null) => on && formatDay(on, 'th', 'numeric')
   const values = row && {
     ...{number: row.number, title: row.title, datedOn: day(row.datedOn), dueOn: day(row.dueOn), answer: row.answer},
-    ...{answeredOn: day(row.answeredOn ?? parts.clock.today()), answerer: row.answerer ?? actor.name},
+    ...{answeredOn: day(row.answeredOn ?? deps.clock.today()), answerer: row.answerer ?? actor.name},
   }
-  show(ctx, parts, 'form', formPage(place, fields[step], given, t, values), given.status)
+  show(ctx, deps, 'form', formPage(place, fields[step], given, t, values), given.status)
 }

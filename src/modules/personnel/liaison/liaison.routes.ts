@@ -1,4 +1,4 @@
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {notFound} from '#lib'
 import type {Routes} from '#web'
 import {comparisonRoutes} from './comparison.routes.ts'
@@ -6,14 +6,14 @@ import {keyingRoutes} from './keying.routes.ts'
 import {letterRoutes} from './letter.routes.ts'
 import {liaisonAddress, sectionsFor} from './liaison.ts'
 
-export function liaisonRoutes(router: Routes, parts: Parts): void {
+export function liaisonRoutes(router: Routes, deps: Deps): void {
   router.get(liaisonAddress, (ctx) => {
     const [first] = sectionsFor(ctx.state.caller.ability)
     if (!first) throw notFound()
     ctx.status = 303
     ctx.redirect(first.href)
   })
-  comparisonRoutes(router, parts)
-  keyingRoutes(router, parts)
-  letterRoutes(router, parts)
+  comparisonRoutes(router, deps)
+  keyingRoutes(router, deps)
+  letterRoutes(router, deps)
 }

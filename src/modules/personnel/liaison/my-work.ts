@@ -1,10 +1,10 @@
-import {type Caller, canSome, type Parts} from '#core'
+import {type Caller, canSome, type Deps} from '#core'
 import type {Task, Tile} from '#services/tasks'
 import {countDifferences} from './comparison.store.ts'
 import {countOrdersToKey} from './keying.store.ts'
 import {keyingAddress, keyingOfDifferences, letterAddress, letters} from './liaison.ts'
 
-export async function keyingTiles({db}: Parts, {ability}: Caller): Promise<Tile[]> {
+export async function keyingTiles({db}: Deps, {ability}: Caller): Promise<Tile[]> {
   const [orders, differences] = await Promise.all([
     canSome(ability, 'draft', 'Order') ? countOrdersToKey(db, ability) : 0,
     canSome(ability, 'keep', 'Comparison') ? countDifferences(db, ability, {state: 'toKey'}) : [],
@@ -21,7 +21,7 @@ export async function keyingTiles({db}: Parts, {ability}: Caller): Promise<Tile[
   return tiles.filter(({count}) => count !== 0)
 }
 
-export async function letterTasks({db}: Parts, {ability}: Caller): Promise<Task[]> {
+export async function letterTasks({db}: Deps, {ability}: Caller): Promise<Task[]> {
   if (!canSome(ability, 'keep', 'CommissionLetter')) return []
   const rows = await letters.all(db, ability).where('dueOn', 'is not', null).where('answeredOn', 'is', null).execute()
   return rows.map(({id, number, title, dueOn}) => ({

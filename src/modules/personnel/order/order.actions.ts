@@ -1,4 +1,4 @@
-import {can, type Parts, type Reader, type Work} from '#core'
+import {can, type Deps, type Reader, type Work} from '#core'
 import {conflict, forbidden, invalid, invalidField, notFound} from '#lib'
 import {type Ended, propose} from '#services/approvals'
 import {keepIssued} from '#services/documents'
@@ -36,7 +36,7 @@ async function assertSound(work: Work, order: OrderTable): Promise<void> {
 /** Submits a draft for decision. @throws Refusal conflict, invalid */
 export async function proposeOrder(
   work: Work,
-  parts: Parts,
+  deps: Deps,
   id: string,
   given: {route: string | null; note: string | null},
 ): Promise<string> {
@@ -44,7 +44,7 @@ export async function proposeOrder(
   if (order.origin !== 'own') throw conflict('order.problem.notOwn')
   await assertSound(work, order)
   await orders.update(work, order, {state: 'proposed'})
-  const decisionId = await propose(work, parts, {matter: orderMatter, subjectId: id, ...given})
+  const decisionId = await propose(work, deps, {matter: orderMatter, subjectId: id, ...given})
   orders.tell(work, order, 'proposed', {after: {decisionId}})
   return decisionId
 }
@@ -60,7 +60,7 @@ export async function orderEnded(work: Work, id: string, ended: Ended): Promise<
 }
 
 /** Numbers an approved order, which puts it in force. It is applied when its day has come. */
-export async function issueOrder(work: Work, parts: Parts, id: string, given: Issue): Promise<void> {
+export async function issueOrder(work: Work, deps: Deps, id: string, given: Issue): Promise<void> {
   const order = await orders.held(work, id, 'draft', null)
   if (order.state !== 'approved' || order.version !== given.version) throw conflict('order.problem.notApproved')
   if (given.orderedOn > work.today) throw invalidField('orderedOn', 'order.problem.notYet')
@@ -75,7 +75,7 @@ export async function issueOrder(work: Work, parts: Parts, id: string, given: Is
     throw invalidField('reason', 'order.problem.datedBefore', {day: approvedOn})
   const taken = await takeNumber(
     work,
-    parts,
+    deps,
     {provinceId: order.unitId, code: orderRegister},
     manner === 'next' ? {manner} : {manner, number, reason},
     {subject: 'Order', subjectId: id, label: order.subject, on: orderedOn},
@@ -87,13 +87,13 @@ export async function issueOrder(work: Work, parts: Parts, id: string, given: Is
     signedByName,
     signedByPost,
   })
-  await keepIssued(work, parts, orderForm, id, {on: orderedOn})
+  await keepIssued(work, deps, orderForm, id, {on: orderedOn})
 }
 
 /** Attaches the scan of a signed order. @throws Refusal not-found, forbidden; invalid for other kinds of file */
 export async function attachToOrder(
   work: Work,
-  {keys}: Pick<Parts, 'keys'>,
+  {keys}: Pick<Deps, 'keys'>,
   id: string,
   {name, bytes}: Pick<Upload, 'name' | 'bytes'>,
 ) {

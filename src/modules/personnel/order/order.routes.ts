@@ -1,4 +1,4 @@
-import {inWork, type Parts} from '#core'
+import {type Deps, inWork} from '#core'
 import {conflict, forbidden, idPattern, invalidField, notFound} from '#lib'
 import {decisionAddress, proposal} from '#services/approvals'
 import {showIssued} from '#services/documents'
@@ -30,55 +30,55 @@ const one = `${ordersAddress}/:id`
 
 const change = changing(orderOf, orderAddress, 'order.said.')
 
-export function orderRoutes(router: Routes, parts: Parts): void {
+export function orderRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: one,
     action: `${one}/enforcement`,
-    show: (ctx, given) => showOrder(ctx, parts, given),
+    show: (ctx, given) => showOrder(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, parts, 'issued', (work, id) => enforceRecorded(work, id, readForm(orderStep, ctx.state.body))),
+      change(ctx, deps, 'issued', (work, id) => enforceRecorded(work, id, readForm(orderStep, ctx.state.body))),
   })
-  router.get(`${one}/print`, (ctx) => printOrder(ctx as Ctx, parts))
+  router.get(`${one}/print`, (ctx) => printOrder(ctx as Ctx, deps))
   formRoute(router, {
     path: `${one}/proposal`,
     show: (ctx, given) =>
-      showOwn(ctx, parts, given, (order) => proposeForm(order, orderPaper.routes, given, wordsFor(ctx))),
-    submit: (ctx) => submitProposal(ctx, parts),
+      showOwn(ctx, deps, given, (order) => proposeForm(order, orderPaper.routes, given, wordsFor(ctx))),
+    submit: (ctx) => submitProposal(ctx, deps),
   })
   formRoute(router, {
     path: `${one}/issue`,
-    show: (ctx, given) => showIssue(ctx, parts, given),
+    show: (ctx, given) => showIssue(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, parts, 'issued', (work, id) => issueOrder(work, parts, id, readForm(issue, ctx.state.body))),
+      change(ctx, deps, 'issued', (work, id) => issueOrder(work, deps, id, readForm(issue, ctx.state.body))),
   })
   formRoute(router, {
     path: `${one}/scans/new`,
     action: `${one}/scans`,
-    show: (ctx, given) => showOwn(ctx, parts, given, (order) => scanForm(order, given, wordsFor(ctx))),
-    submit: (ctx) => attachScan(ctx, parts),
+    show: (ctx, given) => showOwn(ctx, deps, given, (order) => scanForm(order, given, wordsFor(ctx))),
+    submit: (ctx) => attachScan(ctx, deps),
   })
 }
 
 /** Attaches a scan of the signed order. There may be several, also after the order is in force. */
-async function attachScan(ctx: Ctx, parts: Parts): Promise<Done> {
+async function attachScan(ctx: Ctx, deps: Deps): Promise<Done> {
   const [file] = ctx.state.uploads.filter(({field}) => field === 'file')
   if (!file) throw invalidField('file', 'form.required')
-  return change(ctx, parts, 'scanned', (work, id) => attachToOrder(work, parts, id, file))
+  return change(ctx, deps, 'scanned', (work, id) => attachToOrder(work, deps, id, file))
 }
 
 /** The order at this address, if this reader may see it. @throws Refusal not-found */
-export async function orderOf(ctx: Ctx, parts: Parts): Promise<OrderTable> {
+export async function orderOf(ctx: Ctx, deps: Deps): Promise<OrderTable> {
   const {id = ''} = ctx.params
-  const row = idPattern.test(id) ? await orders.one(parts.db, ctx.state.caller.ability, id) : undefined
+  const row = idPattern.test(id) ? await orders.one(deps.db, ctx.state.caller.ability, id) : undefined
   if (!row) throw notFound()
   return row
 }
 
 /** `refused`: why a recorded order was not put in force. The problems of its lines are on the page anyway. */
-async function showOrder(ctx: Ctx, parts: Parts, {refused, status}: Given): Promise<void> {
-  const order = await orderOf(ctx, parts)
+async function showOrder(ctx: Ctx, deps: Deps, {refused, status}: Given): Promise<void> {
+  const order = await orderOf(ctx, deps)
   const {caller, lang} = ctx.state
-  const page = await orderShown(parts, caller, order, queryOf(ctx), lang)
+  const page = await orderShown(deps, caller, order, queryOf(ctx), lang)
   const said = refused && {
     tone: 'attention',
     text: null,
@@ -86,19 +86,19 @@ async function showOrder(ctx: Ctx, parts: Parts, {refused, status}: Given): Prom
     ...page.notice,
     title: wordsFor(ctx)(refused.key, refused.values),
   }
-  show(ctx, parts, 'personnel/order/show', {...page, notice: said ?? page.notice}, status)
+  show(ctx, deps, 'personnel/order/show', {...page, notice: said ?? page.notice}, status)
 }
 
 /** Only the province's own orders are printed here. For others the scan is the paper; that of discipline lies in its docket. */
-async function printOrder(ctx: Ctx, parts: Parts): Promise<void> {
-  const order = await orderOf(ctx, parts)
+async function printOrder(ctx: Ctx, deps: Deps): Promise<void> {
+  const order = await orderOf(ctx, deps)
   if (order.origin !== 'own' || isDiscipline(order.kind)) throw notFound()
-  await showIssued(ctx, parts, orderForm, order.id, {may: await paysSeen(parts.db, order, ctx.state.caller)})
+  await showIssued(ctx, deps, orderForm, order.id, {may: await paysSeen(deps.db, order, ctx.state.caller)})
 }
 
 /** The order at this address, for those who make orders. @throws Refusal not-found, forbidden */
-export async function drafted(ctx: Ctx, parts: Parts): Promise<OrderTable> {
-  const order = await orderOf(ctx, parts)
+export async function drafted(ctx: Ctx, deps: Deps): Promise<OrderTable> {
+  const order = await orderOf(ctx, deps)
   if (!mayDraft(ctx.state.caller.ability, order.unitId)) throw forbidden()
   return order
 }
@@ -107,31 +107,31 @@ export async function drafted(ctx: Ctx, parts: Parts): Promise<OrderTable> {
  * The draft at this address, for those who may change it.
  * @throws Refusal not-found, forbidden; conflict when it is no longer a draft
  */
-export async function draftSeen(ctx: Ctx, parts: Parts): Promise<OrderTable> {
-  const order = await drafted(ctx, parts)
+export async function draftSeen(ctx: Ctx, deps: Deps): Promise<OrderTable> {
+  const order = await drafted(ctx, deps)
   if (order.state !== 'draft') throw conflict('order.problem.notADraft')
   return order
 }
 
 type OwnForm = (order: OrderTable) => ReturnType<typeof proposeForm>
 
-async function showOwn(ctx: Ctx, parts: Parts, given: Given, form: OwnForm): Promise<void> {
-  show(ctx, parts, 'form', form(await drafted(ctx, parts)), given.status)
+async function showOwn(ctx: Ctx, deps: Deps, given: Given, form: OwnForm): Promise<void> {
+  show(ctx, deps, 'form', form(await drafted(ctx, deps)), given.status)
 }
 
-async function showIssue(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const order = await drafted(ctx, parts)
-  const today = formatDay(parts.clock.today(), ctx.state.lang, 'numeric')
-  const signature = order.decisionId === null ? [] : await approvingSignature(parts.db, order.decisionId)
-  const year = registerYear(parts.clock.today())
-  const next = writtenNumber({number: await nextOrderNumber(parts.db, order.unitId, year), year})
-  show(ctx, parts, 'form', issueForm(order, {today, next, signature}, given, wordsFor(ctx)), given.status)
+async function showIssue(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const order = await drafted(ctx, deps)
+  const today = formatDay(deps.clock.today(), ctx.state.lang, 'numeric')
+  const signature = order.decisionId === null ? [] : await approvingSignature(deps.db, order.decisionId)
+  const year = registerYear(deps.clock.today())
+  const next = writtenNumber({number: await nextOrderNumber(deps.db, order.unitId, year), year})
+  show(ctx, deps, 'form', issueForm(order, {today, next, signature}, given, wordsFor(ctx)), given.status)
 }
 
-async function submitProposal(ctx: Ctx, parts: Parts): Promise<Done> {
-  const {id} = await orderOf(ctx, parts)
-  const location = await inWork(parts, callerOf(ctx), async (work) =>
-    decisionAddress(await proposeOrder(work, parts, id, readForm(proposal, ctx.state.body))),
+async function submitProposal(ctx: Ctx, deps: Deps): Promise<Done> {
+  const {id} = await orderOf(ctx, deps)
+  const location = await inWork(deps, callerOf(ctx), async (work) =>
+    decisionAddress(await proposeOrder(work, deps, id, readForm(proposal, ctx.state.body))),
   )
   return {location, said: {key: 'order.said.proposed'}}
 }

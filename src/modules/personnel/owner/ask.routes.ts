@@ -1,4 +1,4 @@
-import {can, inWork, type Parts} from '#core'
+import {can, type Deps, inWork} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {type Ctx, callerOf, formRoute, type Given, type Routes, show, wordsFor} from '#web'
 import {withEducation} from '../entry/education.ts'
@@ -14,17 +14,17 @@ import {askCorrection} from './owner.actions.ts'
 const base = '/personnel/officials/:id/correction-requests'
 
 /** The pages on which an official asks for a correction of his file. */
-export function askRoutes(router: Routes, parts: Parts): void {
-  router.get(`${base}/new`, (ctx) => showParts(ctx as Ctx, parts))
+export function askRoutes(router: Routes, deps: Deps): void {
+  router.get(`${base}/new`, (ctx) => showParts(ctx as Ctx, deps))
   for (const path of [`${base}/:about`, `${base}/:about/:entry`])
     formRoute(router, {
       path,
-      show: (ctx, given) => showForm(ctx, parts, given),
+      show: (ctx, given) => showForm(ctx, deps, given),
       submit: async (ctx) => {
-        const {row, about, entry} = await askedAbout(ctx, parts)
+        const {row, about, entry} = await askedAbout(ctx, deps)
         const stood = stoodOf(row, about, entry, wordsOf(ctx))
-        const sent = {body: ctx.state.body, uploads: ctx.state.uploads, keys: parts.keys}
-        const location = await inWork(parts, callerOf(ctx), async (work) => {
+        const sent = {body: ctx.state.body, uploads: ctx.state.uploads, keys: deps.keys}
+        const location = await inWork(deps, callerOf(ctx), async (work) => {
           await askCorrection(work, row.id, {about, entryId: entry?.entryId ?? null, stood}, sent)
           return `${officialAddress(row.id)}/owner`
         })
@@ -36,19 +36,19 @@ export function askRoutes(router: Routes, parts: Parts): void {
 const wordsOf = (ctx: Ctx) => ({t: wordsFor(ctx), lang: ctx.state.lang})
 
 /** The file at this address, for its owner alone. @throws Refusal not-found */
-export async function ownFile(ctx: Ctx, parts: Parts): Promise<OfficialRow> {
+export async function ownFile(ctx: Ctx, deps: Deps): Promise<OfficialRow> {
   const {id = ''} = ctx.params
   const {ability} = ctx.state.caller
-  const row = idPattern.test(id) ? await visibleOfficial(parts.db, ability, id) : undefined
+  const row = idPattern.test(id) ? await visibleOfficial(deps.db, ability, id) : undefined
   if (!row) throw notFound()
   if (!can(ability, 'certify', 'Official', row) || row.id !== ctx.state.caller.actor.officialId) throw forbidden()
   return row
 }
 
 /** The part of the file and the entry that the address names. */
-async function askedAbout(ctx: Ctx, parts: Parts) {
-  const stored = await ownFile(ctx, parts)
-  const [row = stored] = await withEducation(parts.db, [stored])
+async function askedAbout(ctx: Ctx, deps: Deps) {
+  const stored = await ownFile(ctx, deps)
+  const [row = stored] = await withEducation(deps.db, [stored])
   const about = abouts.find((each) => each === ctx.params.about)
   if (!about) throw notFound()
   const asked = ctx.params.entry
@@ -57,19 +57,19 @@ async function askedAbout(ctx: Ctx, parts: Parts) {
     if (kind?.of && kind.of !== row.personnelType) throw notFound()
     return {row, about, entry: null}
   }
-  const entry = await entryHolding(parts.db, row.id, about, asked)
+  const entry = await entryHolding(deps.db, row.id, about, asked)
   if (!entry) throw notFound()
   return {row, about, entry}
 }
 
-async function showParts(ctx: Ctx, parts: Parts): Promise<void> {
-  const row = await ownFile(ctx, parts)
+async function showParts(ctx: Ctx, deps: Deps): Promise<void> {
+  const row = await ownFile(ctx, deps)
   const kinds = entryKinds.filter(({narrow}) => !narrow).map(({name}) => name)
-  const entries = await entriesOf(parts.db, row.id, kinds)
-  show(ctx, parts, 'personnel/owner/ask', askPage(row, entries, parts.clock.today(), wordsOf(ctx)))
+  const entries = await entriesOf(deps.db, row.id, kinds)
+  show(ctx, deps, 'personnel/owner/ask', askPage(row, entries, deps.clock.today(), wordsOf(ctx)))
 }
 
-async function showForm(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const asking = await askedAbout(ctx, parts)
-  show(ctx, parts, 'form', askForm({...asking, given}, wordsOf(ctx)), given.status)
+async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const asking = await askedAbout(ctx, deps)
+  show(ctx, deps, 'form', askForm({...asking, given}, wordsOf(ctx)), given.status)
 }

@@ -1,6 +1,6 @@
 // Finds the request that a form of HR answers. It is named in the address of the form.
 
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {idPattern} from '#lib'
 import {type Ctx, queryOf, wordsFor} from '#web'
 import type {Asks} from '../asks.ts'
@@ -8,7 +8,7 @@ import {wantedOf} from './correction-request.ts'
 import {requestShown} from './owner.store.ts'
 
 /** Null if the form answers no request, or none that is still waiting. */
-export async function asksOf(ctx: Ctx, {db}: Pick<Parts, 'db'>, officialId: string): Promise<Asks | null> {
+export async function asksOf(ctx: Ctx, {db}: Pick<Deps, 'db'>, officialId: string): Promise<Asks | null> {
   const {request: id = ''} = queryOf(ctx)
   const request = idPattern.test(id) ? await requestShown(db, ctx.state.caller.ability, id) : undefined
   if (request?.officialId !== officialId || request.state !== 'waiting') return null

@@ -1,6 +1,6 @@
 // The part of an official's own file that shows the answers to his requests.
 
-import {type Caller, type Parts, translator} from '#core'
+import {type Caller, type Deps, translator} from '#core'
 import type {Lang} from '#thai'
 import type {Panel} from '#web'
 import {officialAddress} from '../official/official.ts'
@@ -11,7 +11,7 @@ import {requestsShown} from './owner.store.ts'
 const shown = 3
 
 export async function ownRequests(
-  {db}: Pick<Parts, 'db'>,
+  {db}: Pick<Deps, 'db'>,
   {ability, actor}: Pick<Caller, 'ability' | 'actor'>,
   officialId: string,
   lang: Lang,

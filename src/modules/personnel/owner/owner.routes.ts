@@ -1,4 +1,4 @@
-import {can, canSome, inWork, type Parts, recordSeen} from '#core'
+import {can, canSome, type Deps, inWork, recordSeen} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {rolesOfAccounts} from '#services/accounts'
 import {filesForMany} from '#services/files'
@@ -18,24 +18,24 @@ const one = '/personnel/officials/:id'
 const mostShown = 100
 
 /** The page for the owner of a file, his statements about it, and HR's answers. */
-export function ownerRoutes(router: Routes, parts: Parts): void {
-  router.get(`${one}/owner`, (ctx) => showOwner(ctx as Ctx, parts))
+export function ownerRoutes(router: Routes, deps: Deps): void {
+  router.get(`${one}/owner`, (ctx) => showOwner(ctx as Ctx, deps))
   actionRoute(router, `${one}/certification`, async (ctx) => {
-    const {id} = await ownFile(ctx, parts)
-    const location = await inWork(parts, callerOf(ctx), async (work) => {
+    const {id} = await ownFile(ctx, deps)
+    const location = await inWork(deps, callerOf(ctx), async (work) => {
       await certifyFile(work, id)
       return `${officialAddress(id)}/owner`
     })
     return {location, said: {key: 'entry.owner.saidCertified'}}
   })
-  askRoutes(router, parts)
-  router.get(requestsAddress, (ctx) => showInbox(ctx as Ctx, parts))
+  askRoutes(router, deps)
+  router.get(requestsAddress, (ctx) => showInbox(ctx as Ctx, deps))
   formRoute(router, {
     path: `${requestsAddress}/:id/answer`,
-    show: (ctx, given) => showAnswer(ctx, parts, given),
+    show: (ctx, given) => showAnswer(ctx, deps, given),
     submit: async (ctx) => {
-      const {id} = await requestOf(ctx, parts)
-      const location = await inWork(parts, callerOf(ctx), async (work) => {
+      const {id} = await requestOf(ctx, deps)
+      const location = await inWork(deps, callerOf(ctx), async (work) => {
         await answerCorrection(work, id, ctx.state.body)
         return requestsAddress
       })
@@ -44,33 +44,33 @@ export function ownerRoutes(router: Routes, parts: Parts): void {
   })
 }
 
-async function showOwner(ctx: Ctx, parts: Parts): Promise<void> {
-  const row = await ownFile(ctx, parts)
+async function showOwner(ctx: Ctx, deps: Deps): Promise<void> {
+  const row = await ownFile(ctx, deps)
   const {caller} = ctx.state
   const t = wordsFor(ctx)
-  if ((await countUnread(parts.db, row.id, parts.clock.now())) > 0)
-    await recordSeen(parts, caller, async (work) => work.record({...answersRead(row.id), unitId: row.unitId}))
-  const certified = await lastCertification(parts.db, row.id)
-  const above = unitsAbove(await directoryFor(parts.db, caller.ability), row.unitId)
-  const looks = await looksAt(parts.db, row.id, above, caller.actor.accountId, mostShown)
+  if ((await countUnread(deps.db, row.id, deps.clock.now())) > 0)
+    await recordSeen(deps, caller, async (work) => work.record({...answersRead(row.id), unitId: row.unitId}))
+  const certified = await lastCertification(deps.db, row.id)
+  const above = unitsAbove(await directoryFor(deps.db, caller.ability), row.unitId)
+  const looks = await looksAt(deps.db, row.id, above, caller.actor.accountId, mostShown)
   const roles = await rolesOfAccounts(
-    parts.db,
+    deps.db,
     looks.flatMap(({accountId}) => accountId ?? []),
   )
-  const requests = await requestsShown(parts.db, caller.ability, row.id, mostShown)
+  const requests = await requestsShown(deps.db, caller.ability, row.id, mostShown)
   const model = {
     row,
     certified,
-    changes: certified ? await changesSince(parts.db, row.id, certified.certifiedAt) : 0,
+    changes: certified ? await changesSince(deps.db, row.id, certified.certifiedAt) : 0,
     looks: looks.map(({at, type, accountId}) => ({
       at,
       what: t(`event.${type}`),
       who: (roles.get(accountId ?? '') ?? []).map((role) => t(`role.${role}`)).join(', ') || t('entry.owner.somebody'),
     })),
-    requests: await itemsOf(ctx, parts, requests),
-    panels: certificatesPanel(await certificatesKnown(parts.db, caller.ability, row), caller, row, ctx.state.lang),
+    requests: await itemsOf(ctx, deps, requests),
+    panels: certificatesPanel(await certificatesKnown(deps.db, caller.ability, row), caller, row, ctx.state.lang),
   }
-  show(ctx, parts, 'personnel/owner/show', ownerPage(model, t))
+  show(ctx, deps, 'personnel/owner/show', ownerPage(model, t))
 }
 
 function unitsAbove(directory: Directory, unitId: string): string[] {
@@ -80,10 +80,10 @@ function unitsAbove(directory: Directory, unitId: string): string[] {
   return above.length > 0 ? above : [unitId]
 }
 
-async function itemsOf(ctx: Ctx, parts: Parts, rows: readonly RequestRow[]) {
+async function itemsOf(ctx: Ctx, deps: Deps, rows: readonly RequestRow[]) {
   const t = wordsFor(ctx)
   const files = await filesForMany(
-    parts,
+    deps,
     'CorrectionRequest',
     rows.map(({id}) => id),
     t,
@@ -91,7 +91,7 @@ async function itemsOf(ctx: Ctx, parts: Parts, rows: readonly RequestRow[]) {
   const {ability} = ctx.state.caller
   const waiting = rows.filter(({state}) => state === 'waiting')
   const held = await entriesHeld(
-    parts.db,
+    deps.db,
     waiting.flatMap(({entryId}) => entryId ?? []),
   )
   return rows.map((row) => {
@@ -101,23 +101,23 @@ async function itemsOf(ctx: Ctx, parts: Parts, rows: readonly RequestRow[]) {
   })
 }
 
-async function showInbox(ctx: Ctx, parts: Parts): Promise<void> {
+async function showInbox(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'answer', 'CorrectionRequest')) throw notFound()
-  const rows = await requestsShown(parts.db, ability, null, mostShown)
-  show(ctx, parts, 'personnel/owner/index', requestsPage(await itemsOf(ctx, parts, rows), wordsFor(ctx)))
+  const rows = await requestsShown(deps.db, ability, null, mostShown)
+  show(ctx, deps, 'personnel/owner/index', requestsPage(await itemsOf(ctx, deps, rows), wordsFor(ctx)))
 }
 
-async function requestOf(ctx: Ctx, parts: Parts): Promise<RequestRow> {
+async function requestOf(ctx: Ctx, deps: Deps): Promise<RequestRow> {
   const {id = ''} = ctx.params
-  const row = idPattern.test(id) ? await requestShown(parts.db, ctx.state.caller.ability, id) : undefined
+  const row = idPattern.test(id) ? await requestShown(deps.db, ctx.state.caller.ability, id) : undefined
   if (!row) throw notFound()
   return row
 }
 
-async function showAnswer(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const row = await requestOf(ctx, parts)
+async function showAnswer(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const row = await requestOf(ctx, deps)
   if (!can(ctx.state.caller.ability, 'answer', 'CorrectionRequest', {id: row.officialId, unitId: row.unitId}))
     throw forbidden()
-  show(ctx, parts, 'form', answerForm(row, given, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'form', answerForm(row, given, wordsFor(ctx)), given.status)
 }

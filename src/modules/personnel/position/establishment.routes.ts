@@ -1,4 +1,4 @@
-import {canSome, type Parts, translator} from '#core'
+import {canSome, type Deps, translator} from '#core'
 import {notFound} from '#lib'
 import {showDocument} from '#services/documents'
 import {takeSheet} from '#services/exports'
@@ -20,17 +20,17 @@ import {establishmentSheet} from './establishment-workbook.ts'
 import {addressOf} from './position-list.ts'
 
 /** The establishment table as a page, a print page and a workbook. */
-export function establishmentRoutes(router: Routes, parts: Parts): void {
+export function establishmentRoutes(router: Routes, deps: Deps): void {
   router.get(establishmentAddress, async (ctx) => {
-    const read = await readTable(ctx as Ctx, parts)
-    show(ctx as Ctx, parts, 'personnel/position/establishment', establishmentPage(read, wordsOf(ctx as Ctx)))
+    const read = await readTable(ctx as Ctx, deps)
+    show(ctx as Ctx, deps, 'personnel/position/establishment', establishmentPage(read, wordsOf(ctx as Ctx)))
   })
   router.get(`${establishmentAddress}/print`, async (ctx) => {
-    const paper = establishmentPaper(await readTable(ctx as Ctx, parts), {lang: 'th', t: translator('th')})
-    await showDocument(ctx as Ctx, parts, 'personnel/position/establishment-print', paper)
+    const paper = establishmentPaper(await readTable(ctx as Ctx, deps), {lang: 'th', t: translator('th')})
+    await showDocument(ctx as Ctx, deps, 'personnel/position/establishment-print', paper)
   })
-  router.get(`${establishmentAddress}/filters`, (ctx) => showFilters(ctx as Ctx, parts))
-  router.get(`${establishmentAddress}/export.xlsx`, (ctx) => sendWorkbook(ctx as Ctx, parts))
+  router.get(`${establishmentAddress}/filters`, (ctx) => showFilters(ctx as Ctx, deps))
+  router.get(`${establishmentAddress}/export.xlsx`, (ctx) => sendWorkbook(ctx as Ctx, deps))
 }
 
 const wordsOf = (ctx: Ctx) => ({lang: ctx.state.lang, t: wordsFor(ctx)})
@@ -41,22 +41,22 @@ function filterOf(ctx: Ctx): EstablishmentFilter {
   return {unit: (query.unit ?? '').slice(0, 26), kind}
 }
 
-async function readTable(ctx: Ctx, parts: Parts) {
+async function readTable(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'Position')) throw notFound()
   const filter = filterOf(ctx)
-  const directory = await directoryFor(parts.db, ability)
+  const directory = await directoryFor(deps.db, ability)
   const units = filter.unit === '' ? null : unitsWithin(directory, filter.unit)
-  const today = parts.clock.today()
-  const rows = await establishmentRows(parts.db, ability, {units, kind: filter.kind}, today)
+  const today = deps.clock.today()
+  const rows = await establishmentRows(deps.db, ability, {units, kind: filter.kind}, today)
   return {rows, filter, directory, today, keeps: canSome(ability, 'keep', 'Position')}
 }
 
-async function showFilters(ctx: Ctx, parts: Parts): Promise<void> {
+async function showFilters(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'Position')) throw notFound()
   const filter = filterOf(ctx)
-  const directory = await directoryFor(parts.db, ability)
+  const directory = await directoryFor(deps.db, ability)
   const t = wordsFor(ctx)
   const fields = establishmentFields(filter)
   const place = {
@@ -68,15 +68,15 @@ async function showFilters(ctx: Ctx, parts: Parts): Promise<void> {
     keep: [],
     fetched: isFetched(ctx),
   }
-  show(ctx, parts, 'filters', filtersPage(place, establishmentFilters(directory), t))
+  show(ctx, deps, 'filters', filtersPage(place, establishmentFilters(directory), t))
 }
 
-async function sendWorkbook(ctx: Ctx, parts: Parts): Promise<void> {
-  const read = await readTable(ctx, parts)
+async function sendWorkbook(ctx: Ctx, deps: Deps): Promise<void> {
+  const read = await readTable(ctx, deps)
   const words = wordsOf(ctx)
   const unitId = unitTaken(read.directory, read.filter.unit)
   const sheet = establishmentSheet(establishmentTable(read, words), unitId, words)
-  const taken = await takeSheet(parts, ctx.state.caller, sheet, {form: 'xlsx'})
+  const taken = await takeSheet(deps, ctx.state.caller, sheet, {form: 'xlsx'})
   ctx.attachment(`${sheet.name}.xlsx`)
   ctx.body = Buffer.from(taken?.bytes ?? [])
 }

@@ -1,5 +1,5 @@
 // The part of an official's file about his numbered post: its unit, and what the governor may do about him.
-import {type Caller, can, type Parts, translator} from '#core'
+import {type Caller, can, type Deps, translator} from '#core'
 import type {Lang} from '#thai'
 import type {Panel} from '#web'
 import {entriesOf} from '../entry/entry.store.ts'
@@ -12,7 +12,7 @@ import {positionAddress} from './position.ts'
 
 /** Nothing for readers who may not see his service, nor for officials who have left. */
 export async function officialPost(
-  {db, clock}: Pick<Parts, 'db' | 'clock'>,
+  {db, clock}: Pick<Deps, 'db' | 'clock'>,
   {ability}: Pick<Caller, 'ability'>,
   row: OfficialRow,
   lang: Lang,
@@ -49,7 +49,7 @@ export async function officialPost(
 }
 
 /** What the official's own file says takes precedence over what the post says. */
-async function ownAdministration(db: Parts['db'], officialId: string, today: string): Promise<string | null> {
+async function ownAdministration(db: Deps['db'], officialId: string, today: string): Promise<string | null> {
   const said = (await entriesOf(db, officialId, ['belonging'])).filter(
     ({supersededAt, validFrom, validTo}) =>
       supersededAt === null && (validFrom ?? '') <= today && (validTo === null || validTo >= today),

@@ -1,4 +1,4 @@
-import {type Caller, can, canSome, inWork, isDuplicate, type Parts, type Work} from '#core'
+import {type Caller, can, canSome, type Deps, inWork, isDuplicate, type Work} from '#core'
 import {conflict, forbidden} from '#lib'
 import type {Intake, Taken} from '#services/imports'
 import {type JobRunner, jobProgress, planJob} from '#services/jobs'
@@ -24,7 +24,7 @@ import {positionsForm} from './position-import-form.ts'
 import type {PositionImportTable} from './tables.ts'
 
 /** A table of posts becomes a preview for its sender. @throws Refusal forbidden */
-export async function positionsIntake({db, clock}: Parts, {actor, ability}: Caller): Promise<Intake<PostField>> {
+export async function positionsIntake({db, clock}: Deps, {actor, ability}: Caller): Promise<Intake<PostField>> {
   if (!canSome(ability, 'keep', 'Position')) throw forbidden()
   const units = unitsFor(await allUnits(db), (unitId) => can(ability, 'keep', 'Position', {unitId}))
   const directory = await directoryFor(db, ability)
@@ -89,9 +89,9 @@ const atOnce = 250
  * Adds all rows without problems or none, and only once.
  * @throws Refusal conflict when a unit or number is no longer as the preview saw it
  */
-export const applyPositions: JobRunner = async (parts, run) => {
+export const applyPositions: JobRunner = async (deps, run) => {
   try {
-    return await inWork(parts, run.caller, async (work) => {
+    return await inWork(deps, run.caller, async (work) => {
       const row = await previewedImport(work, String(run.payload.importId))
       const {accepted} = JSON.parse(row.content) as CheckedPosts
       const open = new Set((await allUnits(work.db)).filter(({closedOn}) => closedOn === null).map(({id}) => id))

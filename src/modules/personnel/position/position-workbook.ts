@@ -1,6 +1,6 @@
 // The list of posts as a workbook, with the same rows in the same order as on the page.
 
-import type {Caller, Parts, Translate} from '#core'
+import type {Caller, Deps, Translate} from '#core'
 import type {WrittenCell} from '#lib/sheets'
 import type {Sheet} from '#services/exports'
 import {fullName} from '#thai'
@@ -15,14 +15,14 @@ const stretch = 500
 const columns = ['kind', ...shownFields] as const
 
 export function positionsSheet(
-  parts: Parts,
+  deps: Deps,
   caller: Caller,
   {filter, directory, asks}: PositionsAsked,
   t: Translate,
 ): Sheet {
   async function* rows(): AsyncGenerator<WrittenCell[], undefined> {
     for (let from: Place | null = null; ; ) {
-      const some: ShownPosition[] = await readPositions(parts, caller.ability, asks, {from, limit: stretch})
+      const some: ShownPosition[] = await readPositions(deps, caller.ability, asks, {from, limit: stretch})
       for (const each of some) yield cellsOf(each, directory, t)
       const last = some.at(-1)?.row
       if (!last || some.length < stretch) return

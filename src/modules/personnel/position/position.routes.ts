@@ -1,5 +1,5 @@
 import type {z} from 'zod'
-import {can, canSome, inWork, type Parts, type Work} from '#core'
+import {can, canSome, type Deps, inWork, type Work} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
 import {takeSheet} from '#services/exports'
 import {timelineFor} from '#services/history'
@@ -39,23 +39,23 @@ import type {PositionTable} from './tables.ts'
 const one = `${positionsAddress}/:id`
 
 /** The pages of numbered posts. */
-export function positionRoutes(router: Routes, parts: Parts): void {
-  router.get(positionsAddress, (ctx) => showPositions(ctx as Ctx, parts))
-  router.get(`${positionsAddress}/filters`, (ctx) => showFilters(ctx as Ctx, parts))
-  router.get(`${positionsAddress}/export.xlsx`, (ctx) => sendWorkbook(ctx as Ctx, parts))
+export function positionRoutes(router: Routes, deps: Deps): void {
+  router.get(positionsAddress, (ctx) => showPositions(ctx as Ctx, deps))
+  router.get(`${positionsAddress}/filters`, (ctx) => showFilters(ctx as Ctx, deps))
+  router.get(`${positionsAddress}/export.xlsx`, (ctx) => sendWorkbook(ctx as Ctx, deps))
   formRoute(router, {
     path: `${positionsAddress}/new`,
     action: positionsAddress,
-    show: (ctx, given) => showNew(ctx, parts, given),
-    submit: (ctx) => submitNew(ctx, parts),
+    show: (ctx, given) => showNew(ctx, deps, given),
+    submit: (ctx) => submitNew(ctx, deps),
   })
-  router.get(one, (ctx) => showPosition(ctx as Ctx, parts))
-  changeRoute(router, parts, {verb: 'change', schema: positionChange, act: changePosition, page: changePositionPage})
+  router.get(one, (ctx) => showPosition(ctx as Ctx, deps))
+  changeRoute(router, deps, {verb: 'change', schema: positionChange, act: changePosition, page: changePositionPage})
   const day = (verb: 'freeze' | 'release' | 'abolition') => (context: FormContext, row: PositionTable) =>
     dayPage(context, row, verb)
-  changeRoute(router, parts, {verb: 'freeze', schema: positionFreeze, act: freezePosition, page: day('freeze')})
-  changeRoute(router, parts, {verb: 'release', schema: positionFreeze, act: releasePosition, page: day('release')})
-  changeRoute(router, parts, {
+  changeRoute(router, deps, {verb: 'freeze', schema: positionFreeze, act: freezePosition, page: day('freeze')})
+  changeRoute(router, deps, {verb: 'release', schema: positionFreeze, act: releasePosition, page: day('release')})
+  changeRoute(router, deps, {
     verb: 'abolition',
     schema: positionAbolition,
     act: abolishPosition,
@@ -63,83 +63,81 @@ export function positionRoutes(router: Routes, parts: Parts): void {
   })
 }
 
-async function showPositions(ctx: Ctx, parts: Parts): Promise<void> {
+async function showPositions(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller, lang} = ctx.state
   const {ability} = caller
   if (!canSome(ability, 'read', 'Position')) throw notFound()
   const query = queryOf(ctx)
-  const {filter, directory, asks} = await positionsAsked(parts, ability, query)
+  const {filter, directory, asks} = await positionsAsked(deps, ability, query)
   const from = readPlace(query.after)
-  const shown = await readPositions(parts, ability, asks, {from, limit: pageSize + 1})
-  const total = await countPositions(parts.db, ability, asks)
+  const shown = await readPositions(deps, ability, asks, {from, limit: pageSize + 1})
+  const total = await countPositions(deps.db, ability, asks)
   const keeps = canSome(ability, 'keep', 'Position')
   const model = positionsPage({shown, filter, directory, total, onFirst: from === null, keeps}, lang, wordsFor(ctx))
-  show(ctx, parts, 'personnel/position/index', model)
+  show(ctx, deps, 'personnel/position/index', model)
 }
 
-async function showFilters(ctx: Ctx, parts: Parts): Promise<void> {
+async function showFilters(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'Position')) throw notFound()
-  const {filter, directory} = await positionsAsked(parts, ability, queryOf(ctx))
-  const ministries = await ministriesOf(parts.db, ability)
+  const {filter, directory} = await positionsAsked(deps, ability, queryOf(ctx))
+  const ministries = await ministriesOf(deps.db, ability)
   const model = positionFiltersPage(filter, {directory, ministries, fetched: isFetched(ctx)}, wordsFor(ctx))
-  show(ctx, parts, 'filters', model)
+  show(ctx, deps, 'filters', model)
 }
 
-async function sendWorkbook(ctx: Ctx, parts: Parts): Promise<void> {
+async function sendWorkbook(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller} = ctx.state
   if (!canSome(caller.ability, 'read', 'Position')) throw notFound()
-  const asked = await positionsAsked(parts, caller.ability, queryOf(ctx))
-  const sheet = positionsSheet(parts, caller, asked, wordsFor(ctx))
-  const taken = await takeSheet(parts, caller, sheet, {form: 'xlsx'})
+  const asked = await positionsAsked(deps, caller.ability, queryOf(ctx))
+  const sheet = positionsSheet(deps, caller, asked, wordsFor(ctx))
+  const taken = await takeSheet(deps, caller, sheet, {form: 'xlsx'})
   ctx.attachment(`${sheet.name}.xlsx`)
   ctx.body = Buffer.from(taken?.bytes ?? [])
 }
 
-async function positionOf(ctx: Ctx, parts: Parts): Promise<PositionTable> {
+async function positionOf(ctx: Ctx, deps: Deps): Promise<PositionTable> {
   const id = String(ctx.params.id)
-  const row = idPattern.test(id) ? await positions.one(parts.db, ctx.state.caller.ability, id) : undefined
+  const row = idPattern.test(id) ? await positions.one(deps.db, ctx.state.caller.ability, id) : undefined
   if (!row) throw notFound()
   return row
 }
 
-async function showPosition(ctx: Ctx, parts: Parts): Promise<void> {
+async function showPosition(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller, lang} = ctx.state
   const {ability} = caller
-  const row = await positionOf(ctx, parts)
-  const holdings = (await holdingsOfPositions(parts.db, [row.id])).get(row.id) ?? []
+  const row = await positionOf(ctx, deps)
+  const holdings = (await holdingsOfPositions(deps.db, [row.id])).get(row.id) ?? []
   const ids = [...new Set(holdings.map(({officialId}) => officialId))]
   const read = {
     row,
-    holders: (await holdersOf(parts.db, ability, [row.id])).get(row.id) ?? [],
+    holders: (await holdersOf(deps.db, ability, [row.id])).get(row.id) ?? [],
     holdings,
-    officials: await officialsNamed(parts.db, ability, ids),
-    states: await statesOf(parts.db, row.id),
-    directory: await directoryFor(parts.db, ability),
-    history: await timelineFor(parts, caller, 'Position', row.id, lang),
+    officials: await officialsNamed(deps.db, ability, ids),
+    states: await statesOf(deps.db, row.id),
+    directory: await directoryFor(deps.db, ability),
+    history: await timelineFor(deps, caller, 'Position', row.id, lang),
   }
-  const model = positionPage(read, {ability, lang, today: parts.clock.today(), t: wordsFor(ctx)})
-  show(ctx, parts, 'personnel/position/show', model)
+  const model = positionPage(read, {ability, lang, today: deps.clock.today(), t: wordsFor(ctx)})
+  show(ctx, deps, 'personnel/position/show', model)
 }
 
-async function contextOf(ctx: Ctx, parts: Parts, given: Given): Promise<FormContext> {
+async function contextOf(ctx: Ctx, deps: Deps, given: Given): Promise<FormContext> {
   const {caller, lang} = ctx.state
-  const directory = await directoryFor(parts.db, caller.ability)
+  const directory = await directoryFor(deps.db, caller.ability)
   const mayKeep = (unitId: string) => can(caller.ability, 'keep', 'Position', {unitId})
-  return {given, directory, mayKeep, today: parts.clock.today(), lang, t: wordsFor(ctx)}
+  return {given, directory, mayKeep, today: deps.clock.today(), lang, t: wordsFor(ctx)}
 }
 
-async function showNew(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+async function showNew(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   if (!canSome(ctx.state.caller.ability, 'keep', 'Position')) throw forbidden()
-  show(ctx, parts, 'form', newPositionPage(await contextOf(ctx, parts, given)), given.status)
+  show(ctx, deps, 'form', newPositionPage(await contextOf(ctx, deps, given)), given.status)
 }
 
-async function submitNew(ctx: Ctx, parts: Parts): Promise<Done> {
+async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
   if (!canSome(ctx.state.caller.ability, 'keep', 'Position')) throw forbidden()
   const input = readForm(newPosition, ctx.state.body)
-  const location = await inWork(parts, callerOf(ctx), async (work) =>
-    positionAddress(await createPosition(work, input)),
-  )
+  const location = await inWork(deps, callerOf(ctx), async (work) => positionAddress(await createPosition(work, input)))
   return {location, said: {key: 'position.said.created'}, created: true}
 }
 
@@ -150,19 +148,19 @@ type Change<S extends z.ZodType> = {
   page(context: FormContext, row: PositionTable): Parameters<typeof show>[3]
 }
 
-function changeRoute<S extends z.ZodType>(router: Routes, parts: Parts, {verb, schema, act, page}: Change<S>): void {
+function changeRoute<S extends z.ZodType>(router: Routes, deps: Deps, {verb, schema, act, page}: Change<S>): void {
   formRoute(router, {
     path: `${one}/${verb}`,
     show: async (ctx, given) => {
-      const row = await positionOf(ctx, parts)
+      const row = await positionOf(ctx, deps)
       if (!can(ctx.state.caller.ability, 'keep', 'Position', row)) throw forbidden()
       if (row.abolishedOn !== null) throw conflict('position.problem.isAbolished')
-      show(ctx, parts, 'form', page(await contextOf(ctx, parts, given), row), given.status)
+      show(ctx, deps, 'form', page(await contextOf(ctx, deps, given), row), given.status)
     },
     submit: async (ctx) => {
-      const {id} = await positionOf(ctx, parts)
+      const {id} = await positionOf(ctx, deps)
       const input = readForm(schema, ctx.state.body)
-      const location = await inWork(parts, callerOf(ctx), async (work) => {
+      const location = await inWork(deps, callerOf(ctx), async (work) => {
         await act(work, id, input)
         return positionAddress(id)
       })

@@ -1,5 +1,5 @@
 // Reads a page of the list of posts, with the holder of each or the day since when it is vacant.
-import type {Ability, Parts} from '#core'
+import type {Ability, Deps} from '#core'
 import {type Query, unitsWithin} from '../official/list/list.ts'
 import {type Directory, directoryFor} from '../unit/unit-directory.ts'
 import {vacantSince} from './occupancy.ts'
@@ -13,15 +13,15 @@ export type ShownPosition = {row: PositionTable; holders: Holder[]; since: strin
 
 export type PositionsAsked = {filter: PositionFilter; directory: Directory; asks: Asked}
 
-export async function positionsAsked(parts: Parts, ability: Ability, query: Query): Promise<PositionsAsked> {
+export async function positionsAsked(deps: Deps, ability: Ability, query: Query): Promise<PositionsAsked> {
   const filter = readPositionFilter(query)
-  const directory = await directoryFor(parts.db, ability)
+  const directory = await directoryFor(deps.db, ability)
   const units = filter.unit === '' ? null : unitsWithin(directory, filter.unit)
   return {filter, directory, asks: {filter, units}}
 }
 
 export async function readPositions(
-  {db, clock}: Parts,
+  {db, clock}: Deps,
   ability: Ability,
   asks: Asked,
   {from, limit}: {from: Place | null; limit: number},

@@ -1,4 +1,4 @@
-import {canSome, type Parts} from '#core'
+import {canSome, type Deps} from '#core'
 import {notFound} from '#lib'
 import {takeSheet} from '#services/exports'
 import {type Ctx, filtersPage, isFetched, queryOf, type Routes, show, wordsFor} from '#web'
@@ -14,22 +14,22 @@ import {fieldsOf, probationLaw, probationsAddress, readProbationFilter} from './
 import {probationSheet} from './probation-workbook.ts'
 
 /** The civil servants on probation and their next evaluations, as a page and a workbook. */
-export function probationRoutes(router: Routes, parts: Parts): void {
-  router.get(probationsAddress, (ctx) => showProbations(ctx as Ctx, parts))
-  router.get(`${probationsAddress}/filters`, (ctx) => showFilters(ctx as Ctx, parts))
-  router.get(`${probationsAddress}/export.xlsx`, (ctx) => sendWorkbook(ctx as Ctx, parts))
+export function probationRoutes(router: Routes, deps: Deps): void {
+  router.get(probationsAddress, (ctx) => showProbations(ctx as Ctx, deps))
+  router.get(`${probationsAddress}/filters`, (ctx) => showFilters(ctx as Ctx, deps))
+  router.get(`${probationsAddress}/export.xlsx`, (ctx) => sendWorkbook(ctx as Ctx, deps))
 }
 
-async function readAll(ctx: Ctx, parts: Parts, may: 'read' | 'export') {
-  const {db} = parts
+async function readAll(ctx: Ctx, deps: Deps, may: 'read' | 'export') {
+  const {db} = deps
   const {caller, lang} = ctx.state
   const {ability} = caller
   if (!canSome(ability, may, 'Official')) throw notFound()
   const filter = readProbationFilter(queryOf(ctx))
   const directory = await directoryFor(db, ability)
   const units = filter.unit === '' ? null : unitsWithin(directory, filter.unit)
-  const law = await probationLaw(parts)
-  const today = parts.clock.today()
+  const law = await probationLaw(deps)
+  const today = deps.clock.today()
   const all = inOrder(await onProbation(db, ability, {units, may}), law, today)
   const readingOf = async (rows: readonly Probation[]): Promise<Reading> => {
     const ids = rows.map(({id}) => id)
@@ -39,16 +39,16 @@ async function readAll(ctx: Ctx, parts: Parts, may: 'read' | 'export') {
   return {all, filter, readingOf}
 }
 
-async function showProbations(ctx: Ctx, parts: Parts): Promise<void> {
-  const {all, filter, readingOf} = await readAll(ctx, parts, 'read')
+async function showProbations(ctx: Ctx, deps: Deps): Promise<void> {
+  const {all, filter, readingOf} = await readAll(ctx, deps, 'read')
   const after = readPlace(queryOf(ctx).after ?? '')
   const rest = within(all, filter.tab).filter((row) => after === null || before(after, row) < 0)
   const rows = rest.slice(0, pageSize)
   const page = probationsPage(all, rows, rest.length > pageSize, await readingOf(rows))
-  show(ctx, parts, 'personnel/official/probations', page)
+  show(ctx, deps, 'personnel/official/probations', page)
 }
 
-async function showFilters(ctx: Ctx, parts: Parts): Promise<void> {
+async function showFilters(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'Official')) throw notFound()
   const filter = readProbationFilter(queryOf(ctx))
@@ -62,14 +62,14 @@ async function showFilters(ctx: Ctx, parts: Parts): Promise<void> {
     keep: [{name: 'tab', value: filter.tab}],
     fetched: isFetched(ctx),
   }
-  show(ctx, parts, 'filters', filtersPage(place, [unitFilter(await directoryFor(parts.db, ability))], t))
+  show(ctx, deps, 'filters', filtersPage(place, [unitFilter(await directoryFor(deps.db, ability))], t))
 }
 
-async function sendWorkbook(ctx: Ctx, parts: Parts): Promise<void> {
-  const {all, filter, readingOf} = await readAll(ctx, parts, 'export')
+async function sendWorkbook(ctx: Ctx, deps: Deps): Promise<void> {
+  const {all, filter, readingOf} = await readAll(ctx, deps, 'export')
   const rows = within(all, filter.tab)
   const sheet = probationSheet(rows, ctx.state.caller, await readingOf(rows))
-  const taken = await takeSheet(parts, ctx.state.caller, sheet, {form: 'xlsx'})
+  const taken = await takeSheet(deps, ctx.state.caller, sheet, {form: 'xlsx'})
   ctx.attachment(`${sheet.name}.xlsx`)
   ctx.body = Buffer.from(taken?.bytes ?? [])
 }

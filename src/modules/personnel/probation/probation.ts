@@ -1,7 +1,7 @@
 // Civil servants on probation (ทดลองปฏิบัติหน้าที่ราชการ): when each evaluation is due, and who is waiting for the
 // order with the result.
 
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import type {LawNumbers} from '#core/rules'
 import {readSetting} from '#services/settings'
 import {addMonths, type Day} from '#thai'
@@ -27,12 +27,12 @@ export const fieldsOf = ({tab, unit}: ProbationFilter, without = ''): [string, s
 /** The basis of the due days: the rule for all evaluations, and the office's own setting for the first one. */
 export type ProbationLaw = {firstMonths: number; all: LawNumbers}
 
-export async function probationLaw(parts: Parts): Promise<ProbationLaw> {
-  const ask = parts.slices.map(({lawNumbers}) => lawNumbers).find(Boolean)
+export async function probationLaw(deps: Deps): Promise<ProbationLaw> {
+  const ask = deps.slices.map(({lawNumbers}) => lawNumbers).find(Boolean)
   if (!ask) throw new Error('no slice knows the law')
   return {
-    firstMonths: await readSetting(parts.db, 'probation.firstMonths', parts.clock.today()),
-    all: await ask(parts, 'civil-service/probation-evaluated'),
+    firstMonths: await readSetting(deps.db, 'probation.firstMonths', deps.clock.today()),
+    all: await ask(deps, 'civil-service/probation-evaluated'),
   }
 }
 

@@ -1,4 +1,4 @@
-import {can, canOn, type Parts} from '#core'
+import {can, canOn, type Deps} from '#core'
 import {idPattern, notFound} from '#lib'
 import {showDocument} from '#services/documents'
 import {type Ctx, queryOf, type Routes} from '#web'
@@ -16,18 +16,18 @@ import {keeperOfPost} from './official-record.store.ts'
 import {mayPrintRecord} from './official-record.ts'
 
 /** The print of what the database holds about an official, as of a day. */
-export function recordRoutes(router: Routes, parts: Parts): void {
-  router.get('/personnel/officials/:id/record', (ctx) => printRecord(ctx as Ctx, parts))
+export function recordRoutes(router: Routes, deps: Deps): void {
+  router.get('/personnel/officials/:id/record', (ctx) => printRecord(ctx as Ctx, deps))
 }
 
-async function printRecord(ctx: Ctx, parts: Parts): Promise<void> {
-  const {db} = parts
+async function printRecord(ctx: Ctx, deps: Deps): Promise<void> {
+  const {db} = deps
   const {ability} = ctx.state.caller
   const {id = ''} = ctx.params
   const row = idPattern.test(id) ? await visibleOfficial(db, ability, id) : undefined
   if (!row || !mayPrintRecord(canOn(ability, 'read', 'Official', row))) throw notFound()
-  await noteFileViewed(parts, ctx.state.caller, row)
-  const today = parts.clock.today()
+  await noteFileViewed(deps, ctx.state.caller, row)
+  const today = deps.clock.today()
   const {moment} = readMoment(queryOf(ctx), today)
   const kinds = entryKinds.filter((kind) => !kind.narrow && mayRead(ability, kind, row)).map(({name}) => name)
   const entries = await entriesOf(db, id, kinds)
@@ -37,14 +37,14 @@ async function printRecord(ctx: Ctx, parts: Parts): Promise<void> {
       entries,
       rows: await datedRowsOf(db, id),
       directory: await directoryFor(db, ability),
-      maskedId: can(ability, 'read', 'Official', row, 'nationalId') ? maskedIdOf(parts, row) : null,
+      maskedId: can(ability, 'read', 'Official', row, 'nationalId') ? maskedIdOf(deps, row) : null,
     },
     moment,
     today,
     orders: numbersByRow(await ordersKnown(db, ability, row)),
     keeper: keeperOf(entries, moment ?? {asOf: today, knownOn: null}) ?? (await keeperOfPost(db, row.positionId)),
   }
-  await showDocument(ctx, parts, 'personnel/official/record', recordPaper(read))
+  await showDocument(ctx, deps, 'personnel/official/record', recordPaper(read))
 }
 
 /** Who keeps his register: what his own file says, or else what his post says. */

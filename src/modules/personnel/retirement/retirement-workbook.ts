@@ -1,6 +1,6 @@
 // The list of people leaving service as a workbook, limited to what the reader may export.
 
-import type {Caller, Parts, Translate} from '#core'
+import type {Caller, Deps, Translate} from '#core'
 import type {WrittenCell} from '#lib/sheets'
 import type {Sheet} from '#services/exports'
 import {fullName} from '#thai'
@@ -12,7 +12,7 @@ import {type RetirementQuestion, retirements} from './retirements.store.ts'
 const rowsAtOnce = 500
 
 export function retirementSheet(
-  {db}: Pick<Parts, 'db'>,
+  {db}: Pick<Deps, 'db'>,
   {ability}: Caller,
   asked: Omit<RetirementQuestion, 'may'>,
   {directory, unitId, t}: {directory: Directory; unitId: string; t: Translate},

@@ -1,4 +1,4 @@
-import {canSome, type Parts, translator} from '#core'
+import {canSome, type Deps, translator} from '#core'
 import {notFound} from '#lib'
 import {signersOf} from '#services/approvals'
 import {showDocument} from '#services/documents'
@@ -15,40 +15,40 @@ import {retirementFilters, retirementsPage, retirementsPaper} from './retirement
 import {countOrdered, countRetirements, ordersToLeave, retirementCounts, retirements} from './retirements.store.ts'
 
 /** The people who leave service in the next ten years, as a page, a print page and a workbook. */
-export function retirementRoutes(router: Routes, parts: Parts): void {
+export function retirementRoutes(router: Routes, deps: Deps): void {
   router.get(retirementsAddress, async (ctx) => {
-    const read = await readList(ctx as Ctx, parts, pageSize)
-    const ordered = await readOrdered(ctx as Ctx, parts, read)
-    show(ctx as Ctx, parts, 'personnel/official/retirements', retirementsPage(read, ordered, wordsFor(ctx as Ctx)))
+    const read = await readList(ctx as Ctx, deps, pageSize)
+    const ordered = await readOrdered(ctx as Ctx, deps, read)
+    show(ctx as Ctx, deps, 'personnel/official/retirements', retirementsPage(read, ordered, wordsFor(ctx as Ctx)))
   })
   router.get(`${retirementsAddress}/print`, async (ctx) => {
-    const read = await readList(ctx as Ctx, parts, onPaper)
+    const read = await readList(ctx as Ctx, deps, onPaper)
     const paper = retirementsPaper(read, translator('th'))
-    await showDocument(ctx as Ctx, parts, 'personnel/official/retirements-print', paper)
+    await showDocument(ctx as Ctx, deps, 'personnel/official/retirements-print', paper)
   })
-  router.get(noticeAddress, (ctx) => printNotice(ctx as Ctx, parts))
-  router.get(`${retirementsAddress}/filters`, (ctx) => showFilters(ctx as Ctx, parts))
-  router.get(`${retirementsAddress}/export.xlsx`, (ctx) => sendWorkbook(ctx as Ctx, parts))
+  router.get(noticeAddress, (ctx) => printNotice(ctx as Ctx, deps))
+  router.get(`${retirementsAddress}/filters`, (ctx) => showFilters(ctx as Ctx, deps))
+  router.get(`${retirementsAddress}/export.xlsx`, (ctx) => sendWorkbook(ctx as Ctx, deps))
 }
 
 /** The print page holds at most this many names; longer lists need the workbook. */
 const onPaper = 2000
 
-async function askedOf(ctx: Ctx, parts: Parts) {
+async function askedOf(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'Official')) throw notFound()
-  const today = parts.clock.today()
+  const today = deps.clock.today()
   const years = yearsFrom(today)
   const filter = readRetirementFilter(queryOf(ctx), years)
-  const directory = await directoryFor(parts.db, ability)
+  const directory = await directoryFor(deps.db, ability)
   const units = filter.unit === '' ? null : unitsWithin(directory, filter.unit)
   const asked = {span: spanOf(filter.from, filter.to), units, only: filter.only}
   return {ability, today, years, filter, directory, asked}
 }
 
-async function readList(ctx: Ctx, parts: Parts, limit: number) {
-  const {ability, today, years, filter, directory, asked} = await askedOf(ctx, parts)
-  const {db} = parts
+async function readList(ctx: Ctx, deps: Deps, limit: number) {
+  const {ability, today, years, filter, directory, asked} = await askedOf(ctx, deps)
+  const {db} = deps
   const reading = {...asked, may: 'read' as const}
   const after = readPlace(queryOf(ctx).after ?? '')
   const found = await retirements(db, ability, reading, {after, limit: limit + 1})
@@ -69,7 +69,7 @@ async function readList(ctx: Ctx, parts: Parts, limit: number) {
 }
 
 /** Null for readers who read no orders. */
-async function readOrdered(ctx: Ctx, {db}: Parts, {rows, reading}: Awaited<ReturnType<typeof readList>>) {
+async function readOrdered(ctx: Ctx, {db}: Deps, {rows, reading}: Awaited<ReturnType<typeof readList>>) {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'Order')) return null
   return {
@@ -86,20 +86,20 @@ async function readOrdered(ctx: Ctx, {db}: Parts, {rows, reading}: Awaited<Retur
 const inNotice = 20_000
 
 /** Only for those who keep the register. A year in which nobody leaves has no notice. */
-async function printNotice(ctx: Ctx, parts: Parts): Promise<void> {
-  const {ability, years, filter, directory, asked} = await askedOf(ctx, parts)
+async function printNotice(ctx: Ctx, deps: Deps): Promise<void> {
+  const {ability, years, filter, directory, asked} = await askedOf(ctx, deps)
   if (!canSome(ability, 'correct', 'Official')) throw notFound()
   const year = years.find((each) => String(each) === queryOf(ctx).year) ?? filter.from
   const reading = {...asked, span: spanOf(year), may: 'read' as const}
-  const rows = await retirements(parts.db, ability, reading, {after: null, limit: inNotice})
+  const rows = await retirements(deps.db, ability, reading, {after: null, limit: inNotice})
   const unitId = [...directory.values()].find(({parentId}) => parentId === null)?.id ?? ''
-  const [signer] = await signersOf(parts, parts.db, {offices: ['governor'], unitId, matter: 'retirement-notice'})
+  const [signer] = await signersOf(deps, deps.db, {offices: ['governor'], unitId, matter: 'retirement-notice'})
   const notice = retirementNotice({year, rows, directory, signature: signer?.lines ?? []})
-  await showDocument(ctx, parts, 'personnel/official/retirement-notice', notice)
+  await showDocument(ctx, deps, 'personnel/official/retirement-notice', notice)
 }
 
-async function showFilters(ctx: Ctx, parts: Parts): Promise<void> {
-  const {years, filter, directory} = await askedOf(ctx, parts)
+async function showFilters(ctx: Ctx, deps: Deps): Promise<void> {
+  const {years, filter, directory} = await askedOf(ctx, deps)
   const t = wordsFor(ctx)
   const fields = fieldsOf(filter, years, ['by'])
   const place = {
@@ -111,15 +111,15 @@ async function showFilters(ctx: Ctx, parts: Parts): Promise<void> {
     keep: [{name: 'by', value: filter.by}],
     fetched: isFetched(ctx),
   }
-  show(ctx, parts, 'filters', filtersPage(place, retirementFilters(directory, years, t), t))
+  show(ctx, deps, 'filters', filtersPage(place, retirementFilters(directory, years, t), t))
 }
 
-async function sendWorkbook(ctx: Ctx, parts: Parts): Promise<void> {
-  const {ability, filter, directory, asked} = await askedOf(ctx, parts)
+async function sendWorkbook(ctx: Ctx, deps: Deps): Promise<void> {
+  const {ability, filter, directory, asked} = await askedOf(ctx, deps)
   if (!canSome(ability, 'export', 'Official')) throw notFound()
   const unitId = unitTaken(directory, filter.unit)
-  const sheet = retirementSheet(parts, ctx.state.caller, asked, {directory, unitId, t: wordsFor(ctx)})
-  const taken = await takeSheet(parts, ctx.state.caller, sheet, {form: 'xlsx'})
+  const sheet = retirementSheet(deps, ctx.state.caller, asked, {directory, unitId, t: wordsFor(ctx)})
+  const taken = await takeSheet(deps, ctx.state.caller, sheet, {form: 'xlsx'})
   ctx.attachment(`${sheet.name}.xlsx`)
   ctx.body = Buffer.from(taken?.bytes ?? [])
 }

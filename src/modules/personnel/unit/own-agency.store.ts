@@ -1,11 +1,11 @@
-import type {Caller, Parts} from '#core'
+import type {Caller, Deps} from '#core'
 import {isGroup} from './unit-kind.ts'
 
 /**
  * The name of the agency where the caller works; null for the people of the provincial office. It is found by his own
  * file or, without one, by the units of his roles if they are all in one agency.
  */
-export async function agencyOf({db}: Parts, {actor: {officialId, grants}}: Caller): Promise<string | null> {
+export async function agencyOf({db}: Deps, {actor: {officialId, grants}}: Caller): Promise<string | null> {
   const unitIds = grants.flatMap(({scopeKind, scopeId}) => (scopeKind === 'unit' && scopeId ? [scopeId] : []))
   if (officialId === null && unitIds.length === 0) return null
   const units = db.selectFrom('unit').select(['name', 'kind', 'parentId'])

@@ -1,5 +1,5 @@
 import type {z} from 'zod'
-import {type Action, can, canSome, inWork, type Parts, type Work} from '#core'
+import {type Action, can, canSome, type Deps, inWork, type Work} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {type Ctx, callerOf, type Done, formRoute, type Given, type Routes, show, wordsFor} from '#web'
 import {readForm} from '#web/fields'
@@ -12,71 +12,71 @@ import {unitImportRoutes} from './unit-import.routes.ts'
 import {mergeUnit} from './unit-merger.actions.ts'
 
 /** The forms that change units, each at its own address. */
-export function unitFormRoutes(router: Routes, parts: Parts): void {
+export function unitFormRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${unitsAddress}/new`,
     action: unitsAddress,
-    show: (ctx, given) => showNew(ctx, parts, given),
-    submit: (ctx) => submitNew(ctx, parts),
+    show: (ctx, given) => showNew(ctx, deps, given),
+    submit: (ctx) => submitNew(ctx, deps),
   })
-  unitImportRoutes(router, parts)
-  changeRoute(router, parts, {
+  unitImportRoutes(router, deps)
+  changeRoute(router, deps, {
     resource: 'naming',
     action: 'rename',
     schema: unitNaming,
     act: renameUnit,
     page: namingPage,
   })
-  changeRoute(router, parts, {
+  changeRoute(router, deps, {
     resource: 'placing',
     action: 'move',
     schema: unitPlacing,
     act: moveUnit,
     page: placingPage,
   })
-  changeRoute(router, parts, {
+  changeRoute(router, deps, {
     resource: 'merger',
     action: 'merge',
     schema: unitMerger,
     act: mergeUnit,
-    page: async (context, unit, units) => mergerPage(context, unit, await openInside(parts.db, unit, units)),
+    page: async (context, unit, units) => mergerPage(context, unit, await openInside(deps.db, unit, units)),
   })
-  changeRoute(router, parts, {
+  changeRoute(router, deps, {
     resource: 'closure',
     action: 'close',
     schema: unitClosure,
     act: closeUnit,
-    page: async (context, unit, units) => closurePage(context, unit, await openInside(parts.db, unit, units)),
+    page: async (context, unit, units) => closurePage(context, unit, await openInside(deps.db, unit, units)),
   })
 }
 
-async function contextOf(ctx: Ctx, parts: Parts, given: Given) {
-  const units = await allUnits(parts.db)
+async function contextOf(ctx: Ctx, deps: Deps, given: Given) {
+  const units = await allUnits(deps.db)
   const context: UnitFormContext = {
     given,
     directory: directoryOf(units),
-    today: parts.clock.today(),
+    today: deps.clock.today(),
     lang: ctx.state.lang,
     t: wordsFor(ctx),
   }
   return {context, units}
 }
 
-async function showNew(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+async function showNew(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'open', 'Unit')) throw forbidden()
-  const {context, units} = await contextOf(ctx, parts, given)
+  const {context, units} = await contextOf(ctx, deps, given)
   const mine = units.filter((unit) => unit.closedOn === null && can(ability, 'open', 'Unit', unit))
   const [first] = mine
   if (!first) throw forbidden()
   const parent = mine.find(({id}) => id === ctx.query.parent || id === given.values?.parentId) ?? null
   const provinceId = (parent ?? first).provinceId
-  show(ctx, parts, 'personnel/unit/form', newUnitPage(context, parent, provinceId), given.status)
+  show(ctx, deps, 'personnel/unit/form', newUnitPage(context, parent, provinceId), given.status)
 }
 
-async function submitNew(ctx: Ctx, parts: Parts): Promise<Done> {
+async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
   const input = readForm(newUnit, ctx.state.body)
-  const location = await inWork(parts, callerOf(ctx), async (work) => `${unitsAddress}/${await openUnit(work, input)}`)
+  const location = await inWork(deps, callerOf(ctx), async (work) => `${unitsAddress}/${await openUnit(work, input)}`)
   return {location, said: {key: 'personnel.unit.said.opened', values: {name: input.name}}, created: true}
 }
 
@@ -88,19 +88,19 @@ type UnitChange<S extends z.ZodType> = {
   page(context: UnitFormContext, unit: Unit, units: readonly Unit[]): object | Promise<object>
 }
 
-function changeRoute<S extends z.ZodType>(router: Routes, parts: Parts, change: UnitChange<S>): void {
+function changeRoute<S extends z.ZodType>(router: Routes, deps: Deps, change: UnitChange<S>): void {
   formRoute(router, {
     path: `${unitsAddress}/:id/${change.resource}`,
     show: async (ctx, given) => {
-      const unit = await unitFor(ctx, parts, change.action)
-      const {context, units} = await contextOf(ctx, parts, given)
+      const unit = await unitFor(ctx, deps, change.action)
+      const {context, units} = await contextOf(ctx, deps, given)
       const model = await change.page(context, unit, units)
-      show(ctx, parts, 'personnel/unit/form', model as Parameters<typeof show>[3], given.status)
+      show(ctx, deps, 'personnel/unit/form', model as Parameters<typeof show>[3], given.status)
     },
     submit: async (ctx) => {
       const id = idOf(ctx)
       const input = readForm(change.schema, ctx.state.body)
-      const location = await inWork(parts, callerOf(ctx), async (work) => {
+      const location = await inWork(deps, callerOf(ctx), async (work) => {
         await change.act(work, id, input)
         return `${unitsAddress}/${id}`
       })
@@ -115,9 +115,9 @@ function idOf(ctx: Ctx): string {
   return id
 }
 
-async function unitFor(ctx: Ctx, parts: Parts, action: Action<'Unit'>): Promise<Unit> {
+async function unitFor(ctx: Ctx, deps: Deps, action: Action<'Unit'>): Promise<Unit> {
   const {ability} = ctx.state.caller
-  const unit = await visibleUnit(parts.db, ability, idOf(ctx))
+  const unit = await visibleUnit(deps.db, ability, idOf(ctx))
   if (!unit) throw notFound()
   if (!can(ability, action, 'Unit', unit) || unit.closedOn !== null) throw forbidden()
   return unit

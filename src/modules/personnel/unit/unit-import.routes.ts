@@ -1,5 +1,5 @@
 import {readFile} from 'node:fs/promises'
-import {canSome, type Parts} from '#core'
+import {canSome, type Deps} from '#core'
 import {forbidden, newId} from '#lib'
 import {receiveTable, tableField} from '#services/imports'
 import {type Ctx, formModel, formRoute, type Given, type Routes, show, wordsFor} from '#web'
@@ -8,15 +8,15 @@ import {unitKinds} from './unit-kind.ts'
 import {unitsForm} from './unit-table-form.ts'
 
 /** Imports the units of a province from a table, the first step of an installation. */
-export function unitImportRoutes(router: Routes, parts: Parts): void {
+export function unitImportRoutes(router: Routes, deps: Deps): void {
   router.get(`${unitsAddress}/import/example.csv`, (ctx) => sendExample(ctx as Ctx))
   formRoute(router, {
     path: `${unitsAddress}/import`,
     show: async (ctx, given) => {
       if (!canSome(ctx.state.caller.ability, 'import', 'Unit')) throw forbidden()
-      show(ctx, parts, 'personnel/unit/import', importPage(ctx, given), given.status)
+      show(ctx, deps, 'personnel/unit/import', importPage(ctx, given), given.status)
     },
-    submit: (ctx) => receiveTable(ctx, parts, 'units'),
+    submit: (ctx) => receiveTable(ctx, deps, 'units'),
   })
 }
 

@@ -1,4 +1,4 @@
-import {type Caller, canSome, inWork, type Parts, type Translate, type Work} from '#core'
+import {type Caller, canSome, type Deps, inWork, type Translate, type Work} from '#core'
 import {forbidden, invalid, newId, type Problem} from '#lib'
 import type {Answers, Table} from '#lib/tables'
 import {renewAbilities} from '#services/accounts'
@@ -13,7 +13,7 @@ import {type UnitField, unitsForm} from './unit-table-form.ts'
 export type Seeded = {added: number; known: number}
 
 /** A table of units has no preview: it is taken whole or not at all. @throws Refusal forbidden */
-export async function unitsIntake(_parts: Parts, {ability}: Caller): Promise<Intake<UnitField>> {
+export async function unitsIntake(_parts: Deps, {ability}: Caller): Promise<Intake<UnitField>> {
   if (!canSome(ability, 'import', 'Unit')) throw forbidden()
   return {
     // the first table comes before any province, so the answers are those of the installation
@@ -30,19 +30,19 @@ export async function unitsIntake(_parts: Parts, {ability}: Caller): Promise<Int
 
 /** The same for the command line. Nothing is added while a question is open. */
 export async function importUnits(
-  parts: Parts,
+  deps: Deps,
   caller: Caller,
   file: {bytes: Uint8Array; answers: Answers},
   t: Translate,
 ) {
-  const {office} = await unitsIntake(parts, caller)
-  const table = await tableIn(parts, file.bytes, unitsForm, {...(await answersOf(parts.db, office)), ...file.answers})
+  const {office} = await unitsIntake(deps, caller)
+  const table = await tableIn(deps, file.bytes, unitsForm, {...(await answersOf(deps.db, office)), ...file.answers})
   const answered = answeredBy(file.answers, table.reading)
   const questions = toldQuestions(table.reading, t)
   const warnings = table.reading.remarks.map(({problem}) => ({problem: t(problem.key, problem.values)}))
   if (questions.length > 0) return {added: 0, known: 0, questions, warnings}
   refuseUnread(table)
-  return inWork(parts, caller, async (work) => {
+  return inWork(deps, caller, async (work) => {
     await remember(work, office, answered)
     return {...(await seedTable(work, table)), questions, warnings}
   })

@@ -1,4 +1,4 @@
-import {type Ability, canSome, type Parts} from '#core'
+import {type Ability, canSome, type Deps} from '#core'
 import {idPattern, notFound} from '#lib'
 import {timelineFor} from '#services/history'
 import {readThaiDate} from '#thai'
@@ -13,16 +13,16 @@ import {trees, type Unit, unitsAddress} from './unit.ts'
 import {unitFormRoutes} from './unit-form.routes.ts'
 import {type UnitsAsked, unitsPage} from './unit-tree.page.ts'
 
-export function unitRoutes(router: Routes, parts: Parts): void {
-  router.get(unitsAddress, (ctx) => showUnits(ctx as Ctx, parts))
-  unitFormRoutes(router, parts)
-  router.get(`${unitsAddress}/:id`, (ctx) => showUnit(ctx as Ctx, parts))
+export function unitRoutes(router: Routes, deps: Deps): void {
+  router.get(unitsAddress, (ctx) => showUnits(ctx as Ctx, deps))
+  unitFormRoutes(router, deps)
+  router.get(`${unitsAddress}/:id`, (ctx) => showUnit(ctx as Ctx, deps))
 }
 
-async function showUnits(ctx: Ctx, parts: Parts): Promise<void> {
+async function showUnits(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'Unit')) throw notFound()
-  const today = parts.clock.today()
+  const today = deps.clock.today()
   const typedDay = single(ctx.query.on)
   const read = typedDay === '' ? null : readThaiDate(typedDay)
   const t = wordsFor(ctx)
@@ -33,18 +33,18 @@ async function showUnits(ctx: Ctx, parts: Parts): Promise<void> {
     text: single(ctx.query.q).trim().slice(0, 255),
   }
   const units =
-    on === null ? (await allUnits(parts.db)).filter(({closedOn}) => closedOn === null) : await unitsOn(parts.db, on)
-  const people = on === null ? await peopleSeen(parts, ability) : null
+    on === null ? (await allUnits(deps.db)).filter(({closedOn}) => closedOn === null) : await unitsOn(deps.db, on)
+  const people = on === null ? await peopleSeen(deps, ability) : null
   const dayProblem = read && !read.ok ? t(read.problem.key, read.problem.values) : null
   const may = {open: canSome(ability, 'open', 'Unit') && units.length > 0, import: canSome(ability, 'import', 'Unit')}
   const model = unitsPage({units, people, asked, today, dayProblem, typedDay}, may, t)
-  show(ctx, parts, 'personnel/unit/index', model)
+  show(ctx, deps, 'personnel/unit/index', model)
 }
 
 const single = (value: string | string[] | undefined): string => (Array.isArray(value) ? value[0] : value) ?? ''
 
 /** The number of people in service in each unit whose people the reader may see; null if he sees nobody. */
-export async function peopleSeen({db}: Pick<Parts, 'db'>, ability: Ability): Promise<Map<string, number> | null> {
+export async function peopleSeen({db}: Pick<Deps, 'db'>, ability: Ability): Promise<Map<string, number> | null> {
   const {units} = scopeOf(ability, 'read')
   if (units?.length === 0) return null
   const {byUnit} = await countsOf(db)
@@ -57,28 +57,28 @@ export async function peopleSeen({db}: Pick<Parts, 'db'>, ability: Ability): Pro
   )
 }
 
-async function showUnit(ctx: Ctx, parts: Parts): Promise<void> {
+async function showUnit(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller, lang} = ctx.state
-  const unit = await unitOf(ctx, parts)
-  const units = await allUnits(parts.db)
+  const unit = await unitOf(ctx, deps)
+  const units = await allUnits(deps.db)
   const unitName = (id: string) => units.find((each) => each.id === id)?.name ?? ''
   const read = {
     unit,
     units,
     panels: [
-      ...(await panelsOf(parts, caller, {subject: 'Unit', id: unit.id}, lang)),
-      ...(await actingPanel(parts, caller, {unitId: unit.id}, unitName, lang)),
+      ...(await panelsOf(deps, caller, {subject: 'Unit', id: unit.id}, lang)),
+      ...(await actingPanel(deps, caller, {unitId: unit.id}, unitName, lang)),
     ],
-    states: await statesOf(parts.db, unit.id),
-    history: await timelineFor(parts, caller, 'Unit', unit.id, lang),
-    people: await peopleSeen(parts, caller.ability),
+    states: await statesOf(deps.db, unit.id),
+    history: await timelineFor(deps, caller, 'Unit', unit.id, lang),
+    people: await peopleSeen(deps, caller.ability),
   }
-  show(ctx, parts, 'personnel/unit/show', unitPage(read, caller.ability, lang, wordsFor(ctx)))
+  show(ctx, deps, 'personnel/unit/show', unitPage(read, caller.ability, lang, wordsFor(ctx)))
 }
 
-async function unitOf(ctx: Ctx, parts: Pick<Parts, 'db'>): Promise<Unit> {
+async function unitOf(ctx: Ctx, deps: Pick<Deps, 'db'>): Promise<Unit> {
   const id = String(ctx.params.id)
-  const unit = idPattern.test(id) ? await visibleUnit(parts.db, ctx.state.caller.ability, id) : undefined
+  const unit = idPattern.test(id) ? await visibleUnit(deps.db, ctx.state.caller.ability, id) : undefined
   if (!unit) throw notFound()
   return unit
 }

@@ -1,4 +1,4 @@
-import {canSome, inWork, type Parts, type Translate, translator} from '#core'
+import {canSome, type Deps, inWork, type Translate, translator} from '#core'
 import {forbidden, notFound} from '#lib'
 import {showDocument} from '#services/documents'
 import {timelineFor} from '#services/history'
@@ -25,7 +25,7 @@ import {type Activity, activitiesOf, bases, factsOf, recordBlocks} from './activ
 const field = fieldsIn('processing')
 const keeps = (ctx: Ctx) => canSome(ctx.state.caller.ability, 'keep', activitySubject)
 const above = (t: Translate) => [privacyCrumb(t), {label: t('processing.many'), href: activitiesAddress}]
-const allOf = async ({db}: Parts, t: Translate) => activitiesOf(await activityRows(db, await ownProvince(db)), t)
+const allOf = async ({db}: Deps, t: Translate) => activitiesOf(await activityRows(db, await ownProvince(db)), t)
 
 function badgeOf({row}: Activity, t: Translate) {
   if (!row) return {tone: 'attention', label: t('processing.open')}
@@ -34,49 +34,47 @@ function badgeOf({row}: Activity, t: Translate) {
     : {tone: 'good', label: t('processing.whole')}
 }
 
-export const activityCard: CardFor = async (parts, _caller, lang) => {
+export const activityCard: CardFor = async (deps, _caller, lang) => {
   const t = translator(lang)
-  const all = (await allOf(parts, t)).filter(({row}) => !row?.ended)
+  const all = (await allOf(deps, t)).filter(({row}) => !row?.ended)
   const lead = t('processing.card', {all: all.length, open: all.filter(({row}) => !row).length})
   return {title: t('processing.many'), lead, href: activitiesAddress, items: []}
 }
 
-export function activityRoutes(router: Routes, parts: Parts): void {
-  router.get(activitiesAddress, (ctx) => showList(ctx as Ctx, parts))
-  router.get(`${activitiesAddress}/print`, (ctx) => showPaper(ctx as Ctx, parts))
+export function activityRoutes(router: Routes, deps: Deps): void {
+  router.get(activitiesAddress, (ctx) => showList(ctx as Ctx, deps))
+  router.get(`${activitiesAddress}/print`, (ctx) => showPaper(ctx as Ctx, deps))
   for (const path of [`${activitiesAddress}/new`, `${activityAddress(':key')}/edit`])
     formRoute(router, {
       path,
-      show: (ctx, given) => showForm(ctx, parts, given),
+      show: (ctx, given) => showForm(ctx, deps, given),
       async submit(ctx) {
         const key = ctx.params.key ?? null
-        const location = await inWork(parts, callerOf(ctx), async (work) =>
+        const location = await inWork(deps, callerOf(ctx), async (work) =>
           activityAddress(await keepActivity(work, key, ctx.state.body)),
         )
         return {location, said: {key: 'privacy.saved'}, ...(key === null && {created: true})}
       },
     })
-  router.get(activityAddress(':key'), (ctx) => showOne(ctx as Ctx, parts))
+  router.get(activityAddress(':key'), (ctx) => showOne(ctx as Ctx, deps))
 }
 
-async function opened(ctx: Ctx, parts: Parts): Promise<Activity> {
-  const found = (await allOf(parts, wordsFor(ctx))).find(({key, row}) =>
-    [key, row?.id].includes(String(ctx.params.key)),
-  )
+async function opened(ctx: Ctx, deps: Deps): Promise<Activity> {
+  const found = (await allOf(deps, wordsFor(ctx))).find(({key, row}) => [key, row?.id].includes(String(ctx.params.key)))
   if (!found) throw notFound()
   return found
 }
 
-async function showList(ctx: Ctx, parts: Parts): Promise<void> {
+async function showList(ctx: Ctx, deps: Deps): Promise<void> {
   const t = wordsFor(ctx)
-  const rows = (await allOf(parts, t)).map((it) => ({
+  const rows = (await allOf(deps, t)).map((it) => ({
     href: activityAddress(it.key),
     name: it.name,
     whom: it.whom,
     where: t(it.isOwn ? 'processing.inside' : 'processing.outside'),
     badge: badgeOf(it, t),
   }))
-  show(ctx, parts, 'privacy/activities', {
+  show(ctx, deps, 'privacy/activities', {
     title: t('processing.many'),
     crumbs: [privacyCrumb(t), {label: t('processing.many'), href: null}],
     add: keeps(ctx) ? `${activitiesAddress}/new` : null,
@@ -85,9 +83,9 @@ async function showList(ctx: Ctx, parts: Parts): Promise<void> {
   })
 }
 
-async function showOne(ctx: Ctx, parts: Parts): Promise<void> {
-  const [it, t, {caller, lang}] = [await opened(ctx, parts), wordsFor(ctx), ctx.state]
-  show(ctx, parts, 'privacy/record', {
+async function showOne(ctx: Ctx, deps: Deps): Promise<void> {
+  const [it, t, {caller, lang}] = [await opened(ctx, deps), wordsFor(ctx), ctx.state]
+  show(ctx, deps, 'privacy/record', {
     title: it.name,
     crumbs: [...above(t), {label: it.name, href: null}],
     badge: badgeOf(it, t),
@@ -95,17 +93,17 @@ async function showOne(ctx: Ctx, parts: Parts): Promise<void> {
     ways: keeps(ctx) ? [{label: t('processing.edit'), href: `${activityAddress(it.key)}/edit`, next: !it.row}] : [],
     cards: [
       {title: t('processing.one'), facts: factsOf(it, t)},
-      {title: t('processing.columns'), facts: await copiedColumns(parts, it.key, lang)},
+      {title: t('processing.columns'), facts: await copiedColumns(deps, it.key, lang)},
     ].filter(({facts}) => facts.length > 0),
     files: null,
     panels: [],
-    history: it.row ? (await timelineFor(parts, caller, activitySubject, it.row.id, lang)).events : [],
+    history: it.row ? (await timelineFor(deps, caller, activitySubject, it.row.id, lang)).events : [],
   })
 }
 
-async function showForm(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   if (!keeps(ctx)) throw forbidden()
-  const [it, t] = [ctx.params.key === undefined ? null : await opened(ctx, parts), wordsFor(ctx)]
+  const [it, t] = [ctx.params.key === undefined ? null : await opened(ctx, deps), wordsFor(ctx)]
   const long = (name: string, max: number, more = {}) => field(name, 'textarea', {max, rows: 3, help: true, ...more})
   const fields = [
     ...(it?.isOwn ? [] : [field('name', 'text', {max: 240}), long('whom', 1000), long('held', 2000)]),
@@ -128,12 +126,12 @@ async function showForm(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
     version: it?.row?.version ?? 0,
   }
   const {version: _, ended, ...typed} = it?.row ?? {version: 0, ended: 0}
-  show(ctx, parts, 'form', formPage(place, fields, given, t, {...typed, ended: ended ? 'yes' : null}), given.status)
+  show(ctx, deps, 'form', formPage(place, fields, given, t, {...typed, ended: ended ? 'yes' : null}), given.status)
 }
 
-async function showPaper(ctx: Ctx, parts: Parts): Promise<void> {
+async function showPaper(ctx: Ctx, deps: Deps): Promise<void> {
   const t = translator('th')
-  const blocks = recordBlocks(await allOf(parts, t), t)
-  const sheet = {title: t('processing.many'), on: parts.clock.today(), back: activitiesAddress, blocks}
-  await showDocument(ctx, parts, paperView, (await paperOf(parts, parts.db, await ownProvince(parts.db), sheet)).model)
+  const blocks = recordBlocks(await allOf(deps, t), t)
+  const sheet = {title: t('processing.many'), on: deps.clock.today(), back: activitiesAddress, blocks}
+  await showDocument(ctx, deps, paperView, (await paperOf(deps, deps.db, await ownProvince(deps.db), sheet)).model)
 }

@@ -1,4 +1,4 @@
-import {type Ability, can, canSome, type Parts, type Translate, translator} from '#core'
+import {type Ability, can, canSome, type Deps, type Translate, translator} from '#core'
 import {codeOf} from '#lib'
 import {addDays, bangkokDay, type Day, formatDay, formatInstant, type Lang} from '#thai'
 import {lawOf} from '../law.ts'
@@ -15,11 +15,11 @@ import {
   partsUnwritten,
 } from './breach.ts'
 
-const isLate = ({dueAt}: BreachTable, {clock}: Parts) => bangkokDay(dueAt) < clock.today() || dueAt < clock.now()
+const isLate = ({dueAt}: BreachTable, {clock}: Deps) => bangkokDay(dueAt) < clock.today() || dueAt < clock.now()
 
-export function breachBadge(row: BreachTable, parts: Parts, t: Translate) {
+export function breachBadge(row: BreachTable, deps: Deps, t: Translate) {
   const [next] = owed(row)
-  if (next === 'notice' && isLate(row, parts)) return {tone: 'danger', label: t('privacy.late')}
+  if (next === 'notice' && isLate(row, deps)) return {tone: 'danger', label: t('privacy.late')}
   if (next) return {tone: 'attention', label: t(`dataBreach.owed.${next}`)}
   return row.notifiedAt
     ? {tone: 'good', label: t('dataBreach.done')}
@@ -28,14 +28,14 @@ export function breachBadge(row: BreachTable, parts: Parts, t: Translate) {
 
 export const breachCrumbs = (t: Translate) => [privacyCrumb(t), {label: t('dataBreach.many'), href: breachesAddress}]
 
-export const breachCard: CardFor = async (parts, {ability}, lang) => {
+export const breachCard: CardFor = async (deps, {ability}, lang) => {
   if (!canSome(ability, 'know', breachSubject)) return null
   const t = translator(lang)
-  const rows = await breaches.all(parts.db, ability).orderBy('knownAt').execute()
+  const rows = await breaches.all(deps.db, ability).orderBy('knownAt').execute()
   const items = rows
     .filter((row) => owed(row).length > 0)
     .map((row) => {
-      const {tone, label} = breachBadge(row, parts, t)
+      const {tone, label} = breachBadge(row, deps, t)
       return {label: row.title, note: label, href: breachAddress(row.id), tone}
     })
   return {
@@ -46,11 +46,11 @@ export const breachCard: CardFor = async (parts, {ability}, lang) => {
   }
 }
 
-async function calloutOf(row: BreachTable, parts: Parts, t: Translate) {
+async function calloutOf(row: BreachTable, deps: Deps, t: Translate) {
   const [open, knownOn] = [owed(row), bangkokDay(row.knownAt)]
   if (open.length === 0) return null
-  const late = open.includes('notice') && isLate(row, parts)
-  const lastDay = addDays(knownOn, (await lawOf(parts, parts.db))('lateDays', knownOn))
+  const late = open.includes('notice') && isLate(row, deps)
+  const lastDay = addDays(knownOn, (await lawOf(deps, deps.db))('lateDays', knownOn))
   const lacksOnlyNumber = row.nature !== null && row.persons === null
   const missing = partsMissing(row).map((part) =>
     t(`dataBreach.field.${part === 'nature' && lacksOnlyNumber ? 'persons' : part}`),
@@ -69,7 +69,7 @@ async function calloutOf(row: BreachTable, parts: Parts, t: Translate) {
   }
 }
 
-export async function breachPage(parts: Parts, row: BreachTable, ability: Ability, lang: Lang) {
+export async function breachPage(deps: Deps, row: BreachTable, ability: Ability, lang: Lang) {
   const [t, address] = [translator(lang), breachAddress(row.id)]
   const at = (instant: string | null) => instant && formatInstant(instant, lang)
   const day = (on: Day | null) => on && formatDay(on, lang, 'long')
@@ -91,8 +91,8 @@ export async function breachPage(parts: Parts, row: BreachTable, ability: Abilit
   return {
     title: row.title,
     crumbs: [...breachCrumbs(t), {label: row.title, href: null}],
-    badge: breachBadge(row, parts, t),
-    callout: await calloutOf(row, parts, t),
+    badge: breachBadge(row, deps, t),
+    callout: await calloutOf(row, deps, t),
     ways: [
       ...stepNames
         .filter((name) => steps[name].offered(row) && can(ability, steps[name].action, breachSubject, row))

@@ -31,14 +31,14 @@ function natureOf({kinds, nature, persons}: BreachTable): string {
 export const noticePaper: PaperForm = {
   name: 'breach-notice',
   view: paperView,
-  async draw(parts, db, id) {
+  async draw(deps, db, id) {
     const row = await breachById(db, id)
     if (!row) return null
     const {contact, effects, measures, lateReason} = row
     const sentBefore = (await lastEdition(db, noticePaper.name, id)) > 0 ? row.notifiedAt : null
-    return paperOf(parts, db, row.unitId, {
+    return paperOf(deps, db, row.unitId, {
       title: `แจ้งเหตุการละเมิดข้อมูลส่วนบุคคล${sentBefore ? ' (เพิ่มเติม)' : ''}`,
-      on: row.lastSentOn ?? parts.clock.today(),
+      on: row.lastSentOn ?? deps.clock.today(),
       to: 'เลขาธิการคณะกรรมการคุ้มครองข้อมูลส่วนบุคคล',
       letter: row.letter,
       back: breachAddress(id),
@@ -55,11 +55,11 @@ export const noticePaper: PaperForm = {
 export const tellingPaper: PaperForm = {
   name: 'breach-telling',
   view: paperView,
-  async draw(parts, db, id) {
+  async draw(deps, db, id) {
     const row = await breachById(db, id)
     if (!row?.toldOn) return null
     const {nature, effects, measures, remedy, contact} = row
-    return paperOf(parts, db, row.unitId, {
+    return paperOf(deps, db, row.unitId, {
       title: 'แจ้งเหตุการละเมิดข้อมูลส่วนบุคคลและแนวทางการเยียวยา',
       on: row.toldOn,
       to: 'เจ้าของข้อมูลส่วนบุคคล',

@@ -1,4 +1,4 @@
-import {type Action, canSome, inWork, type Parts, type Translate} from '#core'
+import {type Action, canSome, type Deps, inWork, type Translate} from '#core'
 import {codeOf, conflict, forbidden, notFound} from '#lib'
 import {showDestroyed} from '#services/disposal'
 import {showIssued} from '#services/documents'
@@ -32,8 +32,8 @@ const one = breachAddress(':id')
 const openedOrRest = opening(breaches, breachSubject)
 
 /** A breach that is destroyed has neither steps nor papers. */
-async function opened(ctx: Ctx, parts: Parts, action?: Action<'DataBreach'>) {
-  const row = await openedOrRest(ctx, parts, action)
+async function opened(ctx: Ctx, deps: Deps, action?: Action<'DataBreach'>) {
+  const row = await openedOrRest(ctx, deps, action)
   if (row.destroyedOn) throw notFound()
   return row
 }
@@ -53,65 +53,65 @@ const placeOf = (name: string, back: string, t: Translate) => ({
   back,
 })
 
-export function breachRoutes(router: Routes, parts: Parts): void {
-  router.get(breachesAddress, (ctx) => showList(ctx as Ctx, parts))
+export function breachRoutes(router: Routes, deps: Deps): void {
+  router.get(breachesAddress, (ctx) => showList(ctx as Ctx, deps))
   formRoute(router, {
     path: `${breachesAddress}/new`,
     async show(ctx, given) {
       if (!canSome(ctx.state.caller.ability, 'keep', breachSubject)) throw forbidden()
       const t = wordsFor(ctx)
-      const values = {knownOn: formatDay(parts.clock.today(), 'th', 'numeric'), risk: 'some'}
+      const values = {knownOn: formatDay(deps.clock.today(), 'th', 'numeric'), risk: 'some'}
       show(
         ctx,
-        parts,
+        deps,
         'form',
         formPage(placeOf('new', breachesAddress, t), factFields(null, t), given, t, values),
         given.status,
       )
     },
     async submit(ctx) {
-      const location = await inWork(parts, callerOf(ctx), async (work) =>
-        breachAddress(await recordBreach(work, parts, ctx.state.body)),
+      const location = await inWork(deps, callerOf(ctx), async (work) =>
+        breachAddress(await recordBreach(work, deps, ctx.state.body)),
       )
       return {location, said: {key: 'privacy.saved'}, created: true}
     },
   })
-  router.get(one, (ctx) => showBreach(ctx as Ctx, parts))
+  router.get(one, (ctx) => showBreach(ctx as Ctx, deps))
   for (const [name, paper] of Object.entries({notice: noticePaper, telling: tellingPaper}))
     router.get(`${one}/papers/${name}`, async (ctx) =>
-      showIssued(ctx as Ctx, parts, paper, (await opened(ctx as Ctx, parts)).id),
+      showIssued(ctx as Ctx, deps, paper, (await opened(ctx as Ctx, deps)).id),
     )
   formRoute(router, {
     path: `${one}/:step`,
-    show: (ctx, given) => showStep(ctx, parts, given),
+    show: (ctx, given) => showStep(ctx, deps, given),
     submit: (ctx) =>
-      changing(opened, breachAddress)(ctx, parts, 'privacy.saved', (work, id) =>
-        takeStep(work, parts, id, stepOf(ctx), {body: ctx.state.body, uploads: uploadsOf(ctx.state.uploads)}),
+      changing(opened, breachAddress)(ctx, deps, 'privacy.saved', (work, id) =>
+        takeStep(work, deps, id, stepOf(ctx), {body: ctx.state.body, uploads: uploadsOf(ctx.state.uploads)}),
       ),
   })
 }
 
-async function showStep(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+async function showStep(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   const [name, t] = [stepOf(ctx), wordsFor(ctx)]
   const {action, offered, fields, values} = steps[name]
-  const row = await opened(ctx, parts, action)
+  const row = await opened(ctx, deps, action)
   if (!offered(row) && given.values === null) throw conflict('dataBreach.problem.notNow')
   const back = breachAddress(row.id)
   const above = [...breachCrumbs(t), {label: row.title, href: back}]
   const place = {...placeOf(name, back, t), above, ...(action === 'keep' && {version: row.version})}
-  show(ctx, parts, 'form', formPage(place, fields(row, t), given, t, values(row, parts.clock.today())), given.status)
+  show(ctx, deps, 'form', formPage(place, fields(row, t), given, t, values(row, deps.clock.today())), given.status)
 }
 
-async function showList(ctx: Ctx, parts: Parts): Promise<void> {
+async function showList(ctx: Ctx, deps: Deps): Promise<void> {
   const [{caller, lang}, t] = [ctx.state, wordsFor(ctx)]
   if (!canSome(caller.ability, 'know', breachSubject)) throw notFound()
-  const rows = await breaches.all(parts.db, caller.ability).orderBy('knownAt', 'desc').execute()
+  const rows = await breaches.all(deps.db, caller.ability).orderBy('knownAt', 'desc').execute()
   const items = rows.map((row) => ({
     href: breachAddress(row.id),
     name: row.title,
     known: formatInstant(row.knownAt, lang),
     risk: t(`dataBreach.risk.${row.risk}`),
-    badge: breachBadge(row, parts, t),
+    badge: breachBadge(row, deps, t),
   }))
   const place = {
     title: t('dataBreach.many'),
@@ -132,22 +132,22 @@ async function showList(ctx: Ctx, parts: Parts): Promise<void> {
     ],
     t,
   )
-  show(ctx, parts, 'list', page)
+  show(ctx, deps, 'list', page)
 }
 
-async function showBreach(ctx: Ctx, parts: Parts): Promise<void> {
-  const [row, {caller, lang}] = [await openedOrRest(ctx, parts), ctx.state]
+async function showBreach(ctx: Ctx, deps: Deps): Promise<void> {
+  const [row, {caller, lang}] = [await openedOrRest(ctx, deps), ctx.state]
   const {id, destroyedOn} = row
   if (destroyedOn) {
     const t = wordsFor(ctx)
     const title = `${t('dataBreach.one')} ${codeOf(id)}`
-    return showDestroyed(ctx, parts, {subject: breachSubject, id, title, above: breachCrumbs(t), destroyedOn})
+    return showDestroyed(ctx, deps, {subject: breachSubject, id, title, above: breachCrumbs(t), destroyedOn})
   }
   const [page, files, panels, history] = await Promise.all([
-    breachPage(parts, row, caller.ability, lang),
-    filesFor(parts, breachSubject, row.id, wordsFor(ctx)),
-    panelsOf(parts, caller, {subject: breachSubject, id: row.id}, lang),
-    timelineFor(parts, caller, breachSubject, row.id, lang),
+    breachPage(deps, row, caller.ability, lang),
+    filesFor(deps, breachSubject, row.id, wordsFor(ctx)),
+    panelsOf(deps, caller, {subject: breachSubject, id: row.id}, lang),
+    timelineFor(deps, caller, breachSubject, row.id, lang),
   ])
-  show(ctx, parts, 'privacy/record', {...page, files, panels, history: history.events})
+  show(ctx, deps, 'privacy/record', {...page, files, panels, history: history.events})
 }

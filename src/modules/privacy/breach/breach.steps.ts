@@ -1,6 +1,6 @@
 // What is done about a breach. A step is one form: when it is offered, what it asks, and what it does.
 import {z} from 'zod'
-import type {Parts, Translate, Work} from '#core'
+import type {Deps, Translate, Work} from '#core'
 import {invalidField} from '#lib'
 import {acceptedFiles} from '#lib/file-kinds'
 import {mediaTypes} from '#lib/sheets'
@@ -42,7 +42,7 @@ type Step = {
   offered(row: BreachTable): boolean
   fields(row: BreachTable, t: Translate): FieldDefinition[]
   values(row: BreachTable, today: Day): FormValues
-  take(work: Work, parts: Parts, row: BreachTable, sent: Sent): Promise<unknown>
+  take(work: Work, deps: Deps, row: BreachTable, sent: Sent): Promise<unknown>
 }
 
 const field = fieldsIn('dataBreach')
@@ -85,7 +85,7 @@ const knownOf = ({knownAt}: BreachTable) => ({
   knownTime: bangkokMinute(knownAt).slice(11),
 })
 
-export async function readFacts(work: Work, parts: Parts, row: BreachTable | null, body: State['body']) {
+export async function readFacts(work: Work, deps: Deps, row: BreachTable | null, body: State['body']) {
   const words = optionalText(4000)
   const shape = z.object({
     title: requiredText(240),
@@ -113,7 +113,7 @@ export async function readFacts(work: Work, parts: Parts, row: BreachTable | nul
     ...(row?.notifiedAt && {...knownOf(row), lateReason: row.lateReason ?? ''}),
   })
   const knownAt = instantOf(knownOn, knownTime)
-  const dueAt = hoursLater(knownAt, (await lawOf(parts, work.db))('noticeHours', knownOn))
+  const dueAt = hoursLater(knownAt, (await lawOf(deps, work.db))('noticeHours', knownOn))
   return {...given, knownAt, dueAt, kinds: JSON.stringify([...new Set(kinds)])}
 }
 
@@ -127,14 +127,14 @@ const facts: Step = {
     persons: persons?.toString(),
     kinds: JSON.parse(kinds),
   }),
-  take: async (work, parts, row, {body}) => breaches.change(work, row, await readFacts(work, parts, row, body)),
+  take: async (work, deps, row, {body}) => breaches.change(work, row, await readFacts(work, deps, row, body)),
 }
 
 /** A notice in time matters more than a whole one: what it lacks is sent after it. */
-async function send(work: Work, parts: Parts, row: BreachTable, on: Day, changes: Partial<BreachTable>) {
+async function send(work: Work, deps: Deps, row: BreachTable, on: Day, changes: Partial<BreachTable>) {
   const sent = {...changes, lastSentOn: on, partsMissing: JSON.stringify(partsUnwritten(row))}
   await breaches.change(work, row, sent, row.notifiedAt ? 'supplemented' : 'notified')
-  await keepIssued(work, parts, noticePaper, row.id, {on, reason: row.notifiedAt && 'แจ้งข้อมูลเพิ่มเติม'})
+  await keepIssued(work, deps, noticePaper, row.id, {on, reason: row.notifiedAt && 'แจ้งข้อมูลเพิ่มเติม'})
 }
 
 const notice: Step = {
@@ -142,7 +142,7 @@ const notice: Step = {
   offered: ({risk, notifiedAt}) => risk !== 'none' && notifiedAt === null,
   fields: () => [...moment('notified'), letter, long('lateReason')],
   values: ({lateReason}, today) => ({notifiedOn: typed(today), lateReason}),
-  take(work, parts, row, {body}) {
+  take(work, deps, row, {body}) {
     const shape = z.object({
       notifiedOn: dayFrom(bangkokDay(row.knownAt), work),
       notifiedTime: time,
@@ -158,7 +158,7 @@ const notice: Step = {
       return at > row.dueAt && lateReason === null ? [problemAt('lateReason', 'dataBreach.problem.late', due)] : []
     })
     const {notifiedOn, notifiedTime, ...given} = readForm(schema, body)
-    return send(work, parts, row, notifiedOn, {...given, notifiedAt: instantOf(notifiedOn, notifiedTime)})
+    return send(work, deps, row, notifiedOn, {...given, notifiedAt: instantOf(notifiedOn, notifiedTime)})
   },
 }
 
@@ -167,9 +167,9 @@ const supplement: Step = {
   offered: ({notifiedAt}) => notifiedAt !== null,
   fields: () => [field('lastSentOn', 'date'), letter],
   values: (_row, today) => ({lastSentOn: typed(today)}),
-  take(work, parts, row, {body}) {
+  take(work, deps, row, {body}) {
     const given = readForm(z.object({lastSentOn: dayFrom(row.lastSentOn ?? '', work), letter: optionalText(120)}), body)
-    return send(work, parts, row, given.lastSentOn, given)
+    return send(work, deps, row, given.lastSentOn, given)
   },
 }
 
@@ -178,15 +178,15 @@ const telling: Step = {
   offered: ({toldOn}) => toldOn === null,
   fields: () => [field('toldOn', 'date'), field('toldHow', 'text', {max: 240, help: true}), long('remedy', false)],
   values: (_row, today) => ({toldOn: typed(today)}),
-  async take(work, parts, row, {body}) {
+  async take(work, deps, row, {body}) {
     const toldOn = dayFrom(bangkokDay(row.knownAt), work)
     const given = readForm(z.object({toldOn, toldHow: requiredText(240), remedy: requiredText(4000)}), body)
     await breaches.change(work, row, given, 'told')
-    await keepIssued(work, parts, tellingPaper, row.id, {on: given.toldOn})
+    await keepIssued(work, deps, tellingPaper, row.id, {on: given.toldOn})
   },
 }
 
-const ownerOf = ({id, unitId}: BreachTable, {keys}: Parts) => ({
+const ownerOf = ({id, unitId}: BreachTable, {keys}: Deps) => ({
   subject: breachSubject,
   subjectId: id,
   unitId,
@@ -198,14 +198,14 @@ const extract: Step = {
   offered: () => true,
   fields: () => [field('from', 'date'), field('to', 'date')],
   values: ({knownAt}, today) => ({from: typed(bangkokDay(knownAt)), to: typed(today)}),
-  async take(work, parts, row, {body}) {
+  async take(work, deps, row, {body}) {
     const schema = alsoBetween(z.object({from: dayFrom('', work), to: dayFrom('', work)}), ({from, to}) =>
       from && to && to < from ? [problemAt('to', 'privacy.notBefore', {day: from})] : [],
     )
     const {from, to} = readForm(schema, body)
-    const bytes = await extractOf({...parts, db: work.db}, work, from, to)
+    const bytes = await extractOf({...deps, db: work.db}, work, from, to)
     const name = `ประวัติการใช้งาน ${formatDay(from, 'th', 'short')} ถึง ${formatDay(to, 'th', 'short')}.xlsx`
-    await storeFile(work, {...ownerOf(row, parts), name, bytes, mediaType: mediaTypes.xlsx})
+    await storeFile(work, {...ownerOf(row, deps), name, bytes, mediaType: mediaTypes.xlsx})
   },
 }
 
@@ -214,9 +214,9 @@ const attach: Step = {
   offered: () => true,
   fields: () => [field('files', 'file', {multiple: true, accept: acceptedFiles()})],
   values: () => ({}),
-  take(work, parts, row, {uploads}) {
+  take(work, deps, row, {uploads}) {
     if (uploads.length === 0) throw invalidField('files', 'dataBreach.problem.noFile')
-    return attachAll(work, uploads, ownerOf(row, parts))
+    return attachAll(work, uploads, ownerOf(row, deps))
   },
 }
 

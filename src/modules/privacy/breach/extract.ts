@@ -1,5 +1,5 @@
 // The trail of a period as evidence. Others will read it, so it says who did what and when, and nothing of the records.
-import {actorWords, type Caller, hasRole, type Parts, translator} from '#core'
+import {actorWords, type Caller, type Deps, hasRole, translator} from '#core'
 import {invalidField} from '#lib'
 import {writeWorkbook} from '#lib/sheets'
 import {eventFilter, eventsReached, eventWords, reachOf, recordKinds} from '#services/history'
@@ -14,11 +14,11 @@ const subjects = new Set([
 const most = 20_000
 
 /** As far as the caller may read. @throws Refusal invalid: no event, or too many */
-export async function extractOf(parts: Parts, {actor, ability}: Pick<Caller, 'actor' | 'ability'>, from: Day, to: Day) {
+export async function extractOf(deps: Deps, {actor, ability}: Pick<Caller, 'actor' | 'ability'>, from: Day, to: Day) {
   const t = translator('th')
-  const reached = (await reachOf(parts, ability)).filter(({subject}) => subjects.has(subject))
+  const reached = (await reachOf(deps, ability)).filter(({subject}) => subjects.has(subject))
   const filter = eventFilter({from, to, subject: null, id: null, type: null, account: null})
-  const events = await eventsReached(parts.db, ability, reached, filter, null, most + 1)
+  const events = await eventsReached(deps.db, ability, reached, filter, null, most + 1)
   if (events.length === 0) throw invalidField('from', 'dataBreach.problem.noEvents')
   if (events.length > most) throw invalidField('from', 'dataBreach.problem.manyEvents', {most})
   const rows = events
@@ -28,7 +28,7 @@ export async function extractOf(parts: Parts, {actor, ability}: Pick<Caller, 'ac
       bangkokMinute(event.at).slice(11) + event.at.slice(16, 19),
       actorWords(event.actor, event.accountId, t),
       eventWords(event.type, t),
-      t(recordKinds(parts).get(event.subject)?.label ?? 'event.other'),
+      t(recordKinds(deps).get(event.subject)?.label ?? 'event.other'),
       hasRole(actor, 'administrator') || event.accountId === actor.accountId ? event.address : null,
       event.id,
       event.payloadHash,

@@ -1,6 +1,6 @@
 // Finds the rows that are about one person, by the columns of the tables as they are in the database.
 import {type Expression, sql} from 'kysely'
-import {type Ability, anyTable, type Parts, type Reader, tablesOf} from '#core'
+import {type Ability, anyTable, type Deps, type Reader, tablesOf} from '#core'
 import {readableOf, recordKinds} from '#services/history'
 import {type Gate, placeOfTable} from '../activity/activity.tables.ts'
 
@@ -37,10 +37,10 @@ const openLines = (db: Reader) =>
     .where('personnelOrderLine.appliedAt', 'is not', null)
 
 /** That the column names a record which he may read, and the bearer too. */
-function passes(parts: Parts, column: string, {subjects, isHis}: Omit<Gate, 'by'>, {his, bearer}: Person) {
+function passes(deps: Deps, column: string, {subjects, isHis}: Omit<Gate, 'by'>, {his, bearer}: Person) {
   const all = subjects.map((subject) => {
-    const readable = (ability: Ability) => readableOf(parts.db, ability, recordKinds(parts).get(subject))
-    const own = isHis ? [] : [subject === 'OrderLine' ? openLines(parts.db) : readable(his)]
+    const readable = (ability: Ability) => readableOf(deps.db, ability, recordKinds(deps).get(subject))
+    const own = isHis ? [] : [subject === 'OrderLine' ? openLines(deps.db) : readable(his)]
     const among = [...own, ...(bearer ? [readable(bearer)] : [])]
     return sql.join(
       [sql`1 = 1`, ...among.map((ids) => (ids ? sql`${sql.ref(column)} in ${ids}` : sql`1 = 0`))],
@@ -57,9 +57,9 @@ function ownerOf({table, columns}: CopiedTable, {officialId, accountIds}: Person
   return columns.includes('accountId') ? ['accountId', accountIds] : null
 }
 
-async function rowsIn(parts: Parts, it: CopiedTable, among: [string, string[]][], gate?: Expression<boolean>) {
+async function rowsIn(deps: Deps, it: CopiedTable, among: [string, string[]][], gate?: Expression<boolean>) {
   if (among.every(([, ids]) => ids.length === 0)) return []
-  const rows: Row[] = await anyTable(parts.db)
+  const rows: Row[] = await anyTable(deps.db)
     .selectFrom(it.table as 'any')
     .selectAll()
     .where((where) => where.or(among.map(([column, ids]) => where(column, 'in', ids))))
@@ -76,35 +76,35 @@ const byId = (row: Row) => [String(row.id), row] as const
 const periodOf = ({roundId, fiscalYear}: Row = {}): Row => (roundId ? {roundId} : fiscalYear ? {fiscalYear} : {})
 
 /** His own rows, and the rows that name nobody and belong to one of those. */
-export async function rowsAbout(parts: Parts, person: Person): Promise<(CopiedTable & {rows: Row[]})[]> {
-  const tables = await copiedTables(parts.db)
+export async function rowsAbout(deps: Deps, person: Person): Promise<(CopiedTable & {rows: Row[]})[]> {
+  const tables = await copiedTables(deps.db)
   const found = new Map<CopiedTable, Row[]>()
   for (const it of tables) {
     const [owner, {copied}] = [ownerOf(it, person), it]
     if (!owner) continue
     if (typeof copied === 'object') {
       const column = `${it.table}.${it.columns.includes(copied.by) ? copied.by : 'id'}`
-      found.set(it, await rowsIn(parts, it, [owner], passes(parts, column, copied, person)))
-    } else if (!person.bearer) found.set(it, await rowsIn(parts, it, [owner]))
+      found.set(it, await rowsIn(deps, it, [owner], passes(deps, column, copied, person)))
+    } else if (!person.bearer) found.set(it, await rowsIn(deps, it, [owner]))
   }
   for (const it of tables.filter((each) => ownerOf(each, person) === null)) {
     const parents = new Map([...found].flatMap(([{code}, rows]) => (code === it.code ? rows : [])).map(byId))
     const links = it.columns.filter((column) => column.endsWith('Id'))
     const among = links.map((column): [string, string[]] => [column, [...parents.keys()]])
     const parentOf = (row: Row) => links.map((column) => parents.get(String(row[column]))).find(Boolean)
-    const rows = (await rowsIn(parts, it, among)).map((row) => ({...periodOf(parentOf(row)), ...row}))
+    const rows = (await rowsIn(deps, it, among)).map((row) => ({...periodOf(parentOf(row)), ...row}))
     found.set(it, rows)
   }
   return tables.flatMap((it) => (found.get(it)?.length ? [{...it, rows: found.get(it) ?? []}] : []))
 }
 
 /** The files of those rows that he, and the bearer, may open. */
-export async function filesAbout(parts: Parts, person: Person, rows: readonly Row[]) {
+export async function filesAbout(deps: Deps, person: Person, rows: readonly Row[]) {
   const ids = [...new Set(rows.map(({id, entryId}) => String(entryId ?? id)).concat(rows.map(({id}) => String(id))))]
-  const ofRows = parts.db.selectFrom('file').where('subjectId', 'in', ['', ...ids])
+  const ofRows = deps.db.selectFrom('file').where('subjectId', 'in', ['', ...ids])
   const found = []
   for (const {subject} of await ofRows.select('subject').distinct().orderBy('subject').execute()) {
-    const open = passes(parts, 'file.subjectId', {subjects: [subject]}, person)
+    const open = passes(deps, 'file.subjectId', {subjects: [subject]}, person)
     found.push(...(await ofRows.selectAll().where('subject', '=', subject).where(open).orderBy('id').execute()))
   }
   return found

@@ -2,7 +2,7 @@
 
 import {Readable} from 'node:stream'
 import {ZipFile} from 'yazl'
-import {type Caller, nobody, type Parts, translator} from '#core'
+import {type Caller, type Deps, nobody, translator} from '#core'
 import {noFrame, readSheet, wordFile} from '#services/documents'
 import {fileContent, fileName, fileSize} from '#services/files'
 import type {Block} from '#services/live-pages'
@@ -16,37 +16,37 @@ type Of = {officialId: string; applicant: string; unitId: string; back: string}
 const byDay = (one: Row, other: Row) => String(one.validFrom ?? '').localeCompare(String(other.validFrom ?? ''))
 
 /** His roles are left aside: what they let him read is the office's, not his own. */
-async function personOf(parts: Parts, {actor, ability}: Caller, officialId: string): Promise<Person> {
-  const his = await parts.abilityOf({...nobody, kind: 'account', accountId: officialId, officialId})
+async function personOf(deps: Deps, {actor, ability}: Caller, officialId: string): Promise<Person> {
+  const his = await deps.abilityOf({...nobody, kind: 'account', accountId: officialId, officialId})
   const bearer = actor.officialId === officialId ? null : ability
-  return {officialId, accountIds: await accountsOf(parts.db, officialId), his, bearer}
+  return {officialId, accountIds: await accountsOf(deps.db, officialId), his, bearer}
 }
 
-export async function copyOf(parts: Parts, caller: Caller, {officialId, applicant, unitId, back}: Of) {
+export async function copyOf(deps: Deps, caller: Caller, {officialId, applicant, unitId, back}: Of) {
   const t = translator('th')
-  const person = await personOf(parts, caller, officialId)
-  const tables = await rowsAbout(parts, person)
+  const person = await personOf(deps, caller, officialId)
+  const tables = await rowsAbout(deps, person)
   const all = tables.flatMap(({rows}) => rows)
-  const [names, found] = [await namesFor(parts, all), await filesAbout(parts, person, all)]
-  const files = found.map((file, at) => ({...file, name: `${at + 1} ${fileName(parts, file)}`}))
+  const [names, found] = [await namesFor(deps, all), await filesAbout(deps, person, all)]
+  const files = found.map((file, at) => ({...file, name: `${at + 1} ${fileName(deps, file)}`}))
   const blocks: Block[] = [{text: t('held.lead', {name: applicant})}]
   if (person.bearer) blocks.push({text: t('held.byBearer')})
   for (const it of tables.toSorted((one, other) => one.rank - other.rank)) {
-    const rows = await Promise.all(it.rows.toSorted(byDay).map((row) => rowInWords(parts, it, row, names)))
+    const rows = await Promise.all(it.rows.toSorted(byDay).map((row) => rowInWords(deps, it, row, names)))
     const inLines = rows.map((facts, at) => [String(at + 1), facts.map((fact) => fact.join(': ')).join(' · ')])
     const table =
       rows.length === 1
         ? {head: [t('privacy.what'), t('privacy.said')], rows: rows[0] ?? []}
         : {head: [t('held.nth'), t('privacy.said')], rows: inLines}
-    blocks.push({heading: tableName(parts, it, 'th'), table})
+    blocks.push({heading: tableName(deps, it, 'th'), table})
   }
   const listed = {head: [t('held.file'), t('held.size')], rows: files.map(({name, size}) => [name, fileSize(size)])}
   blocks.push({heading: t('held.files'), ...(files.length > 0 ? {table: listed} : {text: t('file.none')})})
   blocks.push({heading: t('held.without'), text: t('held.never')})
   blocks.push(...leftOut.map((why, at) => ({text: `(${at + 1}) ${t(`held.leftOut.${why}`)}`})))
-  const {model} = await paperOf(parts, parts.db, unitId, {
+  const {model} = await paperOf(deps, deps.db, unitId, {
     title: t('held.title'),
-    on: parts.clock.today(),
+    on: deps.clock.today(),
     back,
     blocks,
   })
@@ -54,13 +54,13 @@ export async function copyOf(parts: Parts, caller: Caller, {officialId, applican
 }
 
 /** The paper as a Word file, and the files, of which one piece at a time is in memory. */
-export async function zipOf(parts: Parts, {model, files}: Awaited<ReturnType<typeof copyOf>>): Promise<Readable> {
+export async function zipOf(deps: Deps, {model, files}: Awaited<ReturnType<typeof copyOf>>): Promise<Readable> {
   const zip = new ZipFile()
   const pieces = zip.outputStream as Readable
-  const sheet = readSheet(parts.render(paperView, {...model, ...noFrame}, 'th'))
+  const sheet = readSheet(deps.render(paperView, {...model, ...noFrame}, 'th'))
   zip.addBuffer(Buffer.from(await wordFile(sheet, model.title)), `${model.title}.docx`)
   for (const {id, name} of files) {
-    const content = Readable.from(fileContent(parts, id)).on('error', (error) => pieces.destroy(error))
+    const content = Readable.from(fileContent(deps, id)).on('error', (error) => pieces.destroy(error))
     zip.addReadStream(content, name.replace(/[\\/:]/g, '-'), {compress: false})
   }
   zip.end()

@@ -1,6 +1,6 @@
 // Puts a person's rows into words, without what only the program needs, what opens his account, and who else is named.
 
-import {type Parts, readAreas, translator} from '#core'
+import {type Deps, readAreas, translator} from '#core'
 import {once} from '#lib'
 import {differenceInWords, entryInWords, readableNationalId} from '#modules/personnel'
 import {fieldLabel, type RecordNames, recordKinds, sayValue, subjectOfField} from '#services/history'
@@ -40,19 +40,19 @@ const has = (group: string, name: string) => isMessage(`held.${group}.${name}`)
 const subjectOf = ({table}: CopiedTable) => table.charAt(0).toUpperCase() + table.slice(1)
 
 /** The words that the pages of a table's records have, where it has such. */
-const kindOf = (parts: Parts, it: CopiedTable) => ({
-  words: recordKinds(parts).get(wordedAs[it.table] ?? subjectOf(it))?.words ?? it.table,
+const kindOf = (deps: Deps, it: CopiedTable) => ({
+  words: recordKinds(deps).get(wordedAs[it.table] ?? subjectOf(it))?.words ?? it.table,
 })
 
 const wordedAs: Record<string, string> = {planActivity: 'IndividualPlan', difference: 'Comparison'}
 
-export function tableName(parts: Parts, it: CopiedTable, lang: Lang): string {
-  const label = has('table', it.table) ? `held.table.${it.table}` : recordKinds(parts).get(subjectOf(it))?.label
+export function tableName(deps: Deps, it: CopiedTable, lang: Lang): string {
+  const label = has('table', it.table) ? `held.table.${it.table}` : recordKinds(deps).get(subjectOf(it))?.label
   return translator(lang)(label ?? `processing.own.${it.code}.name`)
 }
 
-function columnName(parts: Parts, it: CopiedTable, column: string, lang: Lang): string {
-  const [t, kind] = [translator(lang), kindOf(parts, it)]
+function columnName(deps: Deps, it: CopiedTable, column: string, lang: Lang): string {
+  const [t, kind] = [translator(lang), kindOf(deps, it)]
   if (has(it.table, column)) return t(`held.${it.table}.${column}`)
   const ofPages = fieldLabel(subjectOf(it), column, t, kind)
   const isShared = ofPages === fieldLabel('', column, t)
@@ -60,20 +60,20 @@ function columnName(parts: Parts, it: CopiedTable, column: string, lang: Lang): 
 }
 
 /** For the record of processing: what the tables of an activity hold of a person. */
-export async function copiedColumns(parts: Parts, code: string, lang: Lang) {
-  const tables = (await copiedTables(parts.db)).filter((it) => it.code === code && has('table', it.table))
+export async function copiedColumns(deps: Deps, code: string, lang: Lang) {
+  const tables = (await copiedTables(deps.db)).filter((it) => it.code === code && has('table', it.table))
   return tables.map((it) => ({
-    label: tableName(parts, it, lang),
-    value: it.columns.flatMap((column) => (isTold(column) ? columnName(parts, it, column, lang) : [])).join(', '),
+    label: tableName(deps, it, lang),
+    value: it.columns.flatMap((column) => (isTold(column) ? columnName(deps, it, column, lang) : [])).join(', '),
   }))
 }
 
 /** The names of the units, committees, rounds and orders of these rows. */
-export async function namesFor(parts: Parts, rows: readonly Row[]): Promise<RecordNames> {
+export async function namesFor(deps: Deps, rows: readonly Row[]): Promise<RecordNames> {
   const names = new Map<string, string>()
   for (const [column, subject] of Object.entries(named)) {
     const ids = [...new Set(rows.flatMap((row) => (row[column] ? String(row[column]) : [])))]
-    const found = ids.length > 0 ? await recordKinds(parts).get(subject)?.names?.(parts.db, ids, 'th') : null
+    const found = ids.length > 0 ? await recordKinds(deps).get(subject)?.names?.(deps.db, ids, 'th') : null
     for (const [id, name] of found ?? []) names.set(id, name)
   }
   return (_subject, id) => names.get(id) ?? null
@@ -100,10 +100,10 @@ const codes: Record<string, string> = {
 const hundredths = /^(score|weight|.+Score|.+Weight)$/
 const flags = /^(absenceExcused|probationExtended(Again)?|onProbation|onPaper|agrees|ofGovernor|forAll|waived)$/
 
-function saidOf(parts: Parts, it: CopiedTable, row: Row, column: string, names: RecordNames): string | null {
+function saidOf(deps: Deps, it: CopiedTable, row: Row, column: string, names: RecordNames): string | null {
   const [value, t] = [row[column], translator('th')]
   if (value === null || value === '' || value === '[]') return null
-  if (column === 'nationalIdSealed') return readableNationalId(parts.keys, {nationalIdSealed: String(value)})
+  if (column === 'nationalIdSealed') return readableNationalId(deps.keys, {nationalIdSealed: String(value)})
   if (column in named) return names(subjectOfField(column) ?? '', String(value))
   if (typeof value === 'number' && hundredths.test(column)) return String(value / 100)
   if (flags.test(column)) return t(value ? 'layout.yes' : 'layout.no')
@@ -112,13 +112,13 @@ function saidOf(parts: Parts, it: CopiedTable, row: Row, column: string, names: 
     return list
       .map((part) =>
         Object.keys(part)
-          .flatMap((name) => saidOf(parts, it, part, name, names) ?? [])
+          .flatMap((name) => saidOf(deps, it, part, name, names) ?? [])
           .join(' '),
       )
       .join(', ')
   const words = codes[`${it.table}.${column}`]
   if (words && isMessage(`${words}.${value}`)) return t(`${words}.${value}`)
-  const said = sayValue(column === 'value' ? 'amount' : column, list, 'th', names, kindOf(parts, it))
+  const said = sayValue(column === 'value' ? 'amount' : column, list, 'th', names, kindOf(deps, it))
   return said ?? null
 }
 
@@ -131,23 +131,23 @@ function listIn(value: unknown): unknown {
 }
 
 /** The columns that only their own slice can put into words, and those words. */
-async function saidBySlice({db}: Parts, {table}: CopiedTable, row: Row): Promise<[string[], string[][]]> {
+async function saidBySlice({db}: Deps, {table}: CopiedTable, row: Row): Promise<[string[], string[][]]> {
   if (table === 'officialEntry') return [['kind'], await entryInWords(String(row.kind), String(row.details))]
   if (table !== 'difference') return [[], []]
   return [['name', 'about', 'ours', 'theirs'], await differenceInWords(db, row as never)]
 }
 
 /** Labels and values of one row. */
-export async function rowInWords(parts: Parts, it: CopiedTable, row: Row, names: RecordNames): Promise<string[][]> {
+export async function rowInWords(deps: Deps, it: CopiedTable, row: Row, names: RecordNames): Promise<string[][]> {
   const first = Object.keys(wordsAt('held.field') ?? {})
   const place = (column: string) => (first.indexOf(column) + 1 || first.length + 1) + (column.endsWith('At') ? 1000 : 0)
-  const [done, said] = await saidBySlice(parts, it, row)
+  const [done, said] = await saidBySlice(deps, it, row)
   const columns = Object.keys(row).filter((column) => isTold(column) && !done.includes(column))
   const facts = columns
     .sort((one, other) => place(one) - place(other))
     .flatMap((column) => {
-      const value = saidOf(parts, it, row, column, names)
-      return value === null ? [] : [[columnName(parts, it, column, 'th'), value]]
+      const value = saidOf(deps, it, row, column, names)
+      return value === null ? [] : [[columnName(deps, it, column, 'th'), value]]
     })
   return [...said, ...facts]
 }

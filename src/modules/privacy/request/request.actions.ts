@@ -1,5 +1,5 @@
 import {z} from 'zod'
-import type {Given, Parts, Work} from '#core'
+import type {Deps, Given, Work} from '#core'
 import {conflict, forbidden} from '#lib'
 import {officialsCalled} from '#modules/personnel'
 import {keepIssued} from '#services/documents'
@@ -23,11 +23,11 @@ import {hasCopy, requestKinds, requestSubject} from './request.ts'
 
 type Body = State['body']
 
-const dueFrom = async ({db}: Work, parts: Parts, receivedOn: Day) =>
-  addDays(receivedOn, (await lawOf(parts, db))('answerDays', receivedOn))
+const dueFrom = async ({db}: Work, deps: Deps, receivedOn: Day) =>
+  addDays(receivedOn, (await lawOf(deps, db))('answerDays', receivedOn))
 
-const receive = async (work: Work, parts: Parts, given: Omit<Given<'dataRequest'>, 'dueOn' | 'state'>) =>
-  requests.add(work, null, {...given, dueOn: await dueFrom(work, parts, given.receivedOn), state: 'waiting'})
+const receive = async (work: Work, deps: Deps, given: Omit<Given<'dataRequest'>, 'dueOn' | 'state'>) =>
+  requests.add(work, null, {...given, dueOn: await dueFrom(work, deps, given.receivedOn), state: 'waiting'})
 
 const notAhead =
   ({today}: Work) =>
@@ -35,7 +35,7 @@ const notAhead =
     receivedOn > today ? [problemAt('receivedOn', 'privacy.ahead')] : []
 
 /** An official asks for his own data. @throws Refusal forbidden; conflict: he is waiting for an answer already */
-export async function askToSee(work: Work, parts: Parts, body: Body): Promise<string> {
+export async function askToSee(work: Work, deps: Deps, body: Body): Promise<string> {
   const {officialId} = work.actor
   if (officialId === null) throw forbidden()
   const {words} = readForm(z.object({words: optionalText(4000)}), body)
@@ -43,7 +43,7 @@ export async function askToSee(work: Work, parts: Parts, body: Body): Promise<st
   const his = (await requestsUnderWay(work.db, work.ability)).filter((row) => row.officialId === officialId)
   if (his.some(({kind, state}) => kind === 'see' && state === 'waiting')) throw conflict('dataRequest.problem.waiting')
   const asked = {kind: 'see', channel: 'page', officialId, applicant, words, receivedOn: work.today} as const
-  return receive(work, parts, {...asked, unitId: await ownProvince(work.db)})
+  return receive(work, deps, {...asked, unitId: await ownProvince(work.db)})
 }
 
 export const applicants = ['official', 'public'] as const
@@ -73,24 +73,24 @@ async function officialMeant(work: Work, unitId: string, body: Body) {
 }
 
 /** Records a request that came by letter. @throws Refusal forbidden, invalid */
-export async function recordRequest(work: Work, parts: Parts, body: Body, uploads: readonly Upload[] = []) {
+export async function recordRequest(work: Work, deps: Deps, body: Body, uploads: readonly Upload[] = []) {
   const unitId = await ownProvince(work.db)
   work.require('record', requestSubject, {unitId})
   const {officialId, problems} = await officialMeant(work, unitId, body)
   const {from: _, postNumber: __, ...given} = readForm(alsoBetween(letter, notAhead(work)), body, problems)
-  const id = await receive(work, parts, {...given, unitId, officialId, channel: 'letter'})
-  await attachAll(work, uploads, {subject: requestSubject, subjectId: id, unitId, sealWith: parts.keys})
+  const id = await receive(work, deps, {...given, unitId, officialId, channel: 'letter'})
+  await attachAll(work, uploads, {subject: requestSubject, subjectId: id, unitId, sealWith: deps.keys})
   return id
 }
 
 const receipt = z.object({receivedOn: thaiDate(), reason: requiredText(500)})
 
 /** Puts right the day of a letter that still waits. @throws Refusal not-found, forbidden, conflict, invalid */
-export async function correctReceipt(work: Work, parts: Parts, id: string, body: Body): Promise<void> {
+export async function correctReceipt(work: Work, deps: Deps, id: string, body: Body): Promise<void> {
   const row = await requests.held(work, id, 'redate', null)
   if (row.state !== 'waiting') throw conflict('dataRequest.problem.answered')
   const {receivedOn, reason} = readForm(alsoBetween(receipt, notAhead(work)), body)
-  const days = {receivedOn, dueOn: await dueFrom(work, parts, receivedOn)}
+  const days = {receivedOn, dueOn: await dueFrom(work, deps, receivedOn)}
   await requests.change(work, row, days, 'redated', {after: {reason}})
 }
 
@@ -104,7 +104,7 @@ const answering = z.object({
 })
 
 /** Only a copy that Mukda makes needs no words. @throws Refusal not-found, forbidden, conflict, invalid */
-export async function answerRequest(work: Work, parts: Parts, id: string, body: Body, uploads: readonly Upload[] = []) {
+export async function answerRequest(work: Work, deps: Deps, id: string, body: Body, uploads: readonly Upload[] = []) {
   const row = await requests.held(work, id, 'answer', null)
   if (row.state !== 'waiting') throw conflict('dataRequest.problem.answered')
   const schema = alsoBetween(answering, ({state, answer, answeredOn = work.today}) => [
@@ -116,8 +116,8 @@ export async function answerRequest(work: Work, parts: Parts, id: string, body: 
   ])
   const given = readForm(schema, body)
   await requests.change(work, row, given, 'answered')
-  await attachAll(work, uploads, {subject: requestSubject, subjectId: id, unitId: row.unitId, sealWith: parts.keys})
-  await keepIssued(work, parts, answerPaper, id, {on: given.answeredOn})
+  await attachAll(work, uploads, {subject: requestSubject, subjectId: id, unitId: row.unitId, sealWith: deps.keys})
+  await keepIssued(work, deps, answerPaper, id, {on: given.answeredOn})
 }
 
 /** The trail keeps each time that a copy is taken, and a bearer stands among those who read the file. @throws Refusal not-found, forbidden, conflict */

@@ -1,4 +1,4 @@
-import {type Action, type Caller, can, canSome, type Parts, translator} from '#core'
+import {type Action, type Caller, can, canSome, type Deps, translator} from '#core'
 import {codeOf} from '#lib'
 import {officialAddress} from '#modules/personnel'
 import {addDays, bangkokDay, type Day, formatDay, type Lang} from '#thai'
@@ -28,23 +28,23 @@ const itemOf = (row: RequestTable, today: Day, lang: Lang, t = translator(lang))
 })
 
 /** What officials asked of HR in their files has the same days. Only HR reads what it is. */
-async function correctionItems(parts: Parts, {ability}: Caller, lang: Lang) {
+async function correctionItems(deps: Deps, {ability}: Caller, lang: Lang) {
   if (!canSome(ability, 'record', requestSubject)) return []
-  const [{db}, t] = [parts, translator(lang)]
-  const law = await lawOf(parts, db)
+  const [{db}, t] = [deps, translator(lang)]
+  const law = await lawOf(deps, db)
   return (await correctionsWaiting(db, await ownProvince(db))).map(({askedByName: name, askedAt, state}) => {
     const receivedOn = bangkokDay(askedAt)
     const dueOn = addDays(receivedOn, law('answerDays', receivedOn))
-    const badge = requestBadge({state, dueOn}, parts.clock.today(), t)
+    const badge = requestBadge({state, dueOn}, deps.clock.today(), t)
     return {href: null, name, kind: t('dataRequest.atHr'), receivedOn, dueOn, badge}
   })
 }
 
-export const requestCard: CardFor = async (parts, caller, lang) => {
+export const requestCard: CardFor = async (deps, caller, lang) => {
   if (!canSome(caller.ability, 'know', requestSubject)) return null
-  const [t, today] = [translator(lang), parts.clock.today()]
-  const rows = (await requestsUnderWay(parts.db, caller.ability)).filter(({state}) => state === 'waiting')
-  const waiting = [...rows.map((row) => itemOf(row, today, lang)), ...(await correctionItems(parts, caller, lang))]
+  const [t, today] = [translator(lang), deps.clock.today()]
+  const rows = (await requestsUnderWay(deps.db, caller.ability)).filter(({state}) => state === 'waiting')
+  const waiting = [...rows.map((row) => itemOf(row, today, lang)), ...(await correctionItems(deps, caller, lang))]
   const items = waiting
     .sort((one, other) => one.dueOn.localeCompare(other.dueOn))
     .slice(0, 10)
@@ -63,9 +63,9 @@ export const requestCard: CardFor = async (parts, caller, lang) => {
 }
 
 /** All that wait, then the answered ones, newest first. */
-export async function requestsPage(parts: Parts, caller: Caller, before: string | null, lang: Lang) {
-  const [{ability, actor}, t, today] = [caller, translator(lang), parts.clock.today()]
-  const all = requests.all(parts.db, ability)
+export async function requestsPage(deps: Deps, caller: Caller, before: string | null, lang: Lang) {
+  const [{ability, actor}, t, today] = [caller, translator(lang), deps.clock.today()]
+  const all = requests.all(deps.db, ability)
   const waiting = before ? [] : await all.where('state', '=', 'waiting').orderBy('dueOn').execute()
   const answered = await all
     .where('state', '<>', 'waiting')
@@ -82,7 +82,7 @@ export async function requestsPage(parts: Parts, caller: Caller, before: string 
     own: actor.officialId && {...ownWays(actor.officialId), all: null},
     rows: [
       ...items(waiting),
-      ...(before ? [] : await correctionItems(parts, caller, lang)),
+      ...(before ? [] : await correctionItems(deps, caller, lang)),
       ...items(answered.slice(0, pageSize)),
     ],
     pager: {more: next !== null || before !== null, first: before && requestsAddress, next},

@@ -9,7 +9,7 @@ import {copyUntil, requestAddress} from './request.ts'
 export const answerPaper: PaperForm = {
   name: 'data-request-answer',
   view: paperView,
-  async draw(parts, db, id) {
+  async draw(deps, db, id) {
     const row = await requestById(db, id)
     if (!row?.answeredOn || row.destroyedOn) return null
     const [asked, until] = [translator('th')(`dataRequest.kind.${row.kind}`), copyUntil(row)]
@@ -22,7 +22,7 @@ export const answerPaper: PaperForm = {
       until && `ท่านรับสำเนาข้อมูลได้${where} ภายในวันที่ ${formatDay(until, 'th', 'long')}`,
       'จึงเรียนมาเพื่อทราบ',
     ]
-    return paperOf(parts, db, row.unitId, {
+    return paperOf(deps, db, row.unitId, {
       title: `แจ้งผลการพิจารณาคำ${asked}`,
       on: row.answeredOn,
       to: row.applicant,

@@ -1,4 +1,4 @@
-import {canSome, inWork, type Parts, type Work} from '#core'
+import {canSome, type Deps, inWork, type Work} from '#core'
 import {codeOf, conflict, forbidden, notFound} from '#lib'
 import {acceptedFiles} from '#lib/file-kinds'
 import {showDestroyed} from '#services/disposal'
@@ -46,9 +46,9 @@ const files = field('files', 'file', {optional: true, multiple: true, accept: ac
 
 const opened = opening(requests, requestSubject)
 
-export function requestRoutes(router: Routes, parts: Parts): void {
+export function requestRoutes(router: Routes, deps: Deps): void {
   const form = (ctx: Ctx, given: Given, name: string, fields: FieldDefinition[], back = requestsAddress, lead = '') => {
-    const [t, today] = [wordsFor(ctx), formatDay(parts.clock.today(), 'th', 'numeric')]
+    const [t, today] = [wordsFor(ctx), formatDay(deps.clock.today(), 'th', 'numeric')]
     const say = (part: string) => t(`dataRequest.form.${name}.${part}`)
     const above = [privacyCrumb(t), {label: t('dataRequest.many'), href: requestsAddress}]
     const place = {
@@ -59,10 +59,10 @@ export function requestRoutes(router: Routes, parts: Parts): void {
       action: `${back}/${name}`,
       back,
     }
-    show(ctx, parts, 'form', formPage(place, fields, given, t, {receivedOn: today, answeredOn: today}), given.status)
+    show(ctx, deps, 'form', formPage(place, fields, given, t, {receivedOn: today, answeredOn: today}), given.status)
   }
   const received = async (ctx: Ctx, act: (work: Work) => Promise<string>) => ({
-    location: await inWork(parts, callerOf(ctx), async (work) => requestAddress(await act(work))),
+    location: await inWork(deps, callerOf(ctx), async (work) => requestAddress(await act(work))),
     said: {key: 'dataRequest.received'},
     created: true as const,
   })
@@ -71,7 +71,7 @@ export function requestRoutes(router: Routes, parts: Parts): void {
     const ctx = asked as Ctx
     const {caller, lang} = ctx.state
     if (!canSome(caller.ability, 'know', requestSubject)) throw notFound()
-    show(ctx, parts, 'privacy/requests', await requestsPage(parts, caller, readBefore(queryOf(ctx).before), lang))
+    show(ctx, deps, 'privacy/requests', await requestsPage(deps, caller, readBefore(queryOf(ctx).before), lang))
   })
   formRoute(router, {
     path: `${requestsAddress}/own`,
@@ -79,7 +79,7 @@ export function requestRoutes(router: Routes, parts: Parts): void {
       if (!canSome(ctx.state.caller.ability, 'ask', requestSubject)) throw forbidden()
       form(ctx, given, 'own', [field('words', 'textarea', {max: 4000, optional: true})])
     },
-    submit: (ctx) => received(ctx, (work) => askToSee(work, parts, ctx.state.body)),
+    submit: (ctx) => received(ctx, (work) => askToSee(work, deps, ctx.state.body)),
   })
   formRoute(router, {
     path: `${requestsAddress}/new`,
@@ -98,12 +98,12 @@ export function requestRoutes(router: Routes, parts: Parts): void {
         files,
       ])
     },
-    submit: (ctx) => received(ctx, (work) => recordRequest(work, parts, ctx.state.body, uploadsOf(ctx.state.uploads))),
+    submit: (ctx) => received(ctx, (work) => recordRequest(work, deps, ctx.state.body, uploadsOf(ctx.state.uploads))),
   })
   formRoute(router, {
     path: `${one}/answer`,
     async show(ctx, given) {
-      const [row, t] = [await opened(ctx, parts, 'answer'), wordsFor(ctx)]
+      const [row, t] = [await opened(ctx, deps, 'answer'), wordsFor(ctx)]
       if (row.state !== 'waiting' && given.values === null) throw conflict('dataRequest.problem.answered')
       const what = row.kind === 'correct' ? 'correct' : row.officialId ? 'copy' : 'public'
       const fields = [
@@ -123,14 +123,14 @@ export function requestRoutes(router: Routes, parts: Parts): void {
       )
     },
     submit: (ctx) =>
-      changing(opened, requestAddress)(ctx, parts, 'privacy.saved', (work, id) =>
-        answerRequest(work, parts, id, ctx.state.body, uploadsOf(ctx.state.uploads)),
+      changing(opened, requestAddress)(ctx, deps, 'privacy.saved', (work, id) =>
+        answerRequest(work, deps, id, ctx.state.body, uploadsOf(ctx.state.uploads)),
       ),
   })
   formRoute(router, {
     path: `${one}/receipt`,
     async show(ctx, given) {
-      const {id} = await opened(ctx, parts, 'redate')
+      const {id} = await opened(ctx, deps, 'redate')
       form(
         ctx,
         given,
@@ -140,38 +140,38 @@ export function requestRoutes(router: Routes, parts: Parts): void {
       )
     },
     submit: (ctx) =>
-      changing(opened, requestAddress)(ctx, parts, 'privacy.saved', (work, id) =>
-        correctReceipt(work, parts, id, ctx.state.body),
+      changing(opened, requestAddress)(ctx, deps, 'privacy.saved', (work, id) =>
+        correctReceipt(work, deps, id, ctx.state.body),
       ),
   })
-  router.get(one, (ctx) => showRequest(ctx as Ctx, parts))
+  router.get(one, (ctx) => showRequest(ctx as Ctx, deps))
   router.get(`${one}/letter`, async (ctx) =>
-    showIssued(ctx as Ctx, parts, answerPaper, (await opened(ctx as Ctx, parts)).id),
+    showIssued(ctx as Ctx, deps, answerPaper, (await opened(ctx as Ctx, deps)).id),
   )
   router.get(`${one}/copy`, async (ctx) =>
-    showDocument(ctx as Ctx, parts, paperView, (await taken(ctx as Ctx, parts)).model),
+    showDocument(ctx as Ctx, deps, paperView, (await taken(ctx as Ctx, deps)).model),
   )
   router.get(`${one}/copy/zip`, async (ctx) => {
-    const copy = await taken(ctx as Ctx, parts)
-    ctx.body = await zipOf(parts, copy)
+    const copy = await taken(ctx as Ctx, deps)
+    ctx.body = await zipOf(deps, copy)
     ctx.attachment(`${copy.model.title}.zip`, {fallback: 'personal-data.zip'})
     ctx.type = 'application/zip'
   })
 }
 
-async function taken(ctx: Ctx, parts: Parts) {
-  const [{id}, {caller}] = [await opened(ctx, parts, 'copy'), ctx.state]
-  const row = await inWork(parts, caller, (work) => noteCopy(work, id))
-  return copyOf(parts, caller, {...row, back: requestAddress(id)})
+async function taken(ctx: Ctx, deps: Deps) {
+  const [{id}, {caller}] = [await opened(ctx, deps, 'copy'), ctx.state]
+  const row = await inWork(deps, caller, (work) => noteCopy(work, id))
+  return copyOf(deps, caller, {...row, back: requestAddress(id)})
 }
 
-async function showRequest(ctx: Ctx, parts: Parts): Promise<void> {
-  const [row, {caller, lang}] = [await opened(ctx, parts), ctx.state]
+async function showRequest(ctx: Ctx, deps: Deps): Promise<void> {
+  const [row, {caller, lang}] = [await opened(ctx, deps), ctx.state]
   const {id, destroyedOn} = row
   if (destroyedOn) {
     const t = wordsFor(ctx)
     const above = [privacyCrumb(t), {label: t('dataRequest.many'), href: requestsAddress}]
-    return showDestroyed(ctx, parts, {
+    return showDestroyed(ctx, deps, {
       subject: requestSubject,
       id,
       title: `${t('dataRequest.one')} ${codeOf(id)}`,
@@ -180,10 +180,10 @@ async function showRequest(ctx: Ctx, parts: Parts): Promise<void> {
     })
   }
   const [attached, panels, history] = await Promise.all([
-    filesFor(parts, requestSubject, row.id, wordsFor(ctx)),
-    panelsOf(parts, caller, {subject: requestSubject, id: row.id}, lang),
-    timelineFor(parts, caller, requestSubject, row.id, lang),
+    filesFor(deps, requestSubject, row.id, wordsFor(ctx)),
+    panelsOf(deps, caller, {subject: requestSubject, id: row.id}, lang),
+    timelineFor(deps, caller, requestSubject, row.id, lang),
   ])
-  const page = requestPage(row, caller, parts.clock.today(), lang)
-  show(ctx, parts, 'privacy/record', {...page, files: attached, panels, history: history.events})
+  const page = requestPage(row, caller, deps.clock.today(), lang)
+  show(ctx, deps, 'privacy/record', {...page, files: attached, panels, history: history.events})
 }

@@ -1,6 +1,6 @@
 // A list is made, approved by somebody else, and then carried out record by record.
 import {z} from 'zod'
-import {type Ability, inWork, letOthersIn, type Parts, type Reader, type Work} from '#core'
+import {type Ability, type Deps, inWork, letOthersIn, type Reader, type Work} from '#core'
 import {conflict, invalidField} from '#lib'
 import {provinceUnit} from '#modules/compliance'
 import {lockProvince} from '#modules/personnel'
@@ -30,19 +30,19 @@ export const listInput = z.object({records: ticked(), note: optionalText(2000)})
 export const destroyInput = z.object({archives: requiredText(1000), version})
 export const givingUpInput = z.object({reason: requiredText(1000), version})
 
-async function heldAsKind(parts: Parts, db: Reader, kind: string, ids: string[]): Promise<Set<string>> {
+async function heldAsKind(deps: Deps, db: Reader, kind: string, ids: string[]): Promise<Set<string>> {
   const holds = ids.length > 0 ? await holdsOn(db, kind) : []
   if (holds.length === 0) return new Set()
-  const contents = await (await disposableOf(parts, kind)).contents({db, keys: parts.keys}, ids)
+  const contents = await (await disposableOf(deps, kind)).contents({db, keys: deps.keys}, ids)
   return new Set(contents.filter((content) => isHeld(content, holds)).map(({id}) => id))
 }
 
 /** Those of the records that a hold keeps now, or one on what would go with them. */
-export async function heldAmong(parts: Parts, db: Reader, kind: string, ids: string[]): Promise<Set<string>> {
-  const [held, {takes}] = [await heldAsKind(parts, db, kind, ids), await disposableOf(parts, kind)]
+export async function heldAmong(deps: Deps, db: Reader, kind: string, ids: string[]): Promise<Set<string>> {
+  const [held, {takes}] = [await heldAsKind(deps, db, kind, ids), await disposableOf(deps, kind)]
   if (!takes) return held
   const taken = await takes.of(db, ids)
-  const others = await heldAsKind(parts, db, takes.kind, [...taken.values()].flat())
+  const others = await heldAsKind(deps, db, takes.kind, [...taken.values()].flat())
   return new Set(ids.filter((id) => held.has(id) || taken.get(id)?.some((other) => others.has(other))))
 }
 
@@ -59,22 +59,22 @@ async function pastPeriod({db, ability, today}: Asking, kind: string, disposable
 }
 
 /** What has run out, is on no list and is not held: as many as one list takes. */
-export async function runOut(parts: Parts, at: Asking, kind: string) {
-  const [disposable, years] = [await disposableOf(parts, kind), await yearsOf(at.db, kind)]
+export async function runOut(deps: Deps, at: Asking, kind: string) {
+  const [disposable, years] = [await disposableOf(deps, kind), await yearsOf(at.db, kind)]
   const listed = await listedIds(at.db)
   const all = (await pastPeriod(at, kind, disposable)).filter(({id}) => !listed.has(id))
   const free: Ended[] = []
   for (let from = 0; from < all.length && free.length < mostLines; from += mostLines) {
     const some = all.slice(from, from + mostLines)
     const ids = some.map(({id}) => id)
-    const held = await heldAmong(parts, at.db, kind, ids)
+    const held = await heldAmong(deps, at.db, kind, ids)
     free.push(...some.filter(({id}) => !held.has(id)))
   }
   return {years, records: free.slice(0, mostLines)}
 }
 
 /** Holds, periods and lists wait for each other here. Call it before anything is read. */
-export async function lockRetention(work: Work, {db}: Pick<Parts, 'db'>): Promise<string> {
+export async function lockRetention(work: Work, {db}: Pick<Deps, 'db'>): Promise<string> {
   // outside the transaction, whose view of the server would otherwise begin before the lock
   const unitId = (await provinceUnit(db)) ?? ''
   await lockProvince(work.db, unitId)
@@ -82,10 +82,10 @@ export async function lockRetention(work: Work, {db}: Pick<Parts, 'db'>): Promis
 }
 
 /** Makes a list and sends it up. @throws Refusal forbidden; invalid when one of the records cannot be listed now */
-export async function listForDisposal(work: Work, parts: Parts, kind: string, given: z.output<typeof listInput>) {
-  const unitId = await lockRetention(work, parts)
+export async function listForDisposal(work: Work, deps: Deps, kind: string, given: z.output<typeof listInput>) {
+  const unitId = await lockRetention(work, deps)
   work.require('keep', disposalSubject, {unitId, kind})
-  const {years, records} = await runOut(parts, work, kind)
+  const {years, records} = await runOut(deps, work, kind)
   const chosen = records.filter(({id}) => given.records.includes(id))
   if (chosen.length < given.records.length) throw invalidField('records', 'disposal.problem.notFree')
   const year = yearOf(work.today) + buddhistOffset
@@ -94,13 +94,13 @@ export async function listForDisposal(work: Work, parts: Parts, kind: string, gi
   const listed = chosen.map(({id, ...line}) => ({...line, disposalId, recordId: id, fate: 'listed' as const}))
   await lines.addAll(work, listed, 'listed', {unitId})
   const route = directKinds.includes(kind) ? 'direct' : null
-  await propose(work, parts, {matter: disposalPaper, subjectId: disposalId, route, note: given.note})
+  await propose(work, deps, {matter: disposalPaper, subjectId: disposalId, route, note: given.note})
   return disposalId
 }
 
 /** What was not destroyed yet stays, and can be listed again. */
-export async function giveUp(work: Work, parts: Parts, id: string, given: z.output<typeof givingUpInput>) {
-  await lockRetention(work, parts)
+export async function giveUp(work: Work, deps: Deps, id: string, given: z.output<typeof givingUpInput>) {
+  await lockRetention(work, deps)
   const list = await disposals.held(work, id, 'keep', given.version)
   if (!isLive(list)) throw conflict('disposal.problem.over')
   await withdrawPaper(work, disposalSubject, id)
@@ -120,38 +120,38 @@ export async function orderDestruction(work: Work, id: string, {archives, versio
   })
 }
 
-async function fateOf(work: Work, parts: Parts, {kind}: DisposalTable, disposable: Disposable, line: LineTable) {
+async function fateOf(work: Work, deps: Deps, {kind}: DisposalTable, disposable: Disposable, line: LineTable) {
   const [now] = await pastPeriod(work, kind, disposable, line.recordId)
   if (now?.endedOn !== line.endedOn || now.reference !== line.reference) return 'changed'
-  return (await heldAmong(parts, work.db, kind, [now.id])).size > 0 ? 'held' : 'destroyed'
+  return (await heldAmong(deps, work.db, kind, [now.id])).size > 0 ? 'held' : 'destroyed'
 }
 
 /** Each record goes whole or not at all, and is looked at again just before. */
-export const destroyListed: JobRunner = async (parts, {payload, caller, progress, signal}) => {
+export const destroyListed: JobRunner = async (deps, {payload, caller, progress, signal}) => {
   const id = String(payload.id)
   const onList = (act: (work: Work, list: DisposalTable) => Promise<void>) =>
-    inWork(parts, caller, async (work) => {
-      await lockRetention(work, parts)
+    inWork(deps, caller, async (work) => {
+      await lockRetention(work, deps)
       const list = await disposals.held(work, id, 'keep', null)
       if (list.state === 'approved') await act(work, list)
       else if (list.state !== 'destroyed') throw conflict('disposal.problem.notApproved')
     })
-  const all = await linesOf(parts.db, id)
+  const all = await linesOf(deps.db, id)
   for (const [at, {id: lineId}] of all.entries()) {
     if (signal.aborted) return null
     progress(at / all.length)
     await onList(async (work, list) => {
-      const [line, disposable] = [await lines.locked(work, lineId, null), await disposableOf(parts, list.kind)]
+      const [line, disposable] = [await lines.locked(work, lineId, null), await disposableOf(deps, list.kind)]
       if (line.fate !== 'listed') return
       await disposable.lock(work, line.recordId)
-      const fate = await fateOf(work, parts, list, disposable, line)
+      const fate = await fateOf(work, deps, list, disposable, line)
       if (fate === 'destroyed') await disposable.destroy(work, line.recordId)
       await lines.change(work, line, {fate, settledOn: work.today}, 'settled', {unitId: list.unitId})
     })
     await letOthersIn()
   }
   await onList((work, list) => disposals.change(work, list, {state: 'destroyed', destroyedOn: work.today}, 'destroyed'))
-  const destroyed = (await linesOf(parts.db, id)).filter(({fate}) => fate === 'destroyed').length
+  const destroyed = (await linesOf(deps.db, id)).filter(({fate}) => fate === 'destroyed').length
   const said = {key: 'disposal.done', values: {destroyed, kept: all.length - destroyed}}
   return {location: disposalAddress(id), open: {key: 'disposal.open'}, said}
 }

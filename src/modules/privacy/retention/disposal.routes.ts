@@ -1,4 +1,4 @@
-import {can, inWork, type Parts, type Translate, translator} from '#core'
+import {can, type Deps, inWork, type Translate, translator} from '#core'
 import {conflict} from '#lib'
 import {decisionAddress, decisionsOf, knownDecision, officeNames, shownBlocks} from '#services/approvals'
 import {showDocument} from '#services/documents'
@@ -32,18 +32,18 @@ const one = disposalAddress(':id')
 
 const openList = opening(disposals, disposalSubject)
 
-export function disposalRoutes(router: Routes, parts: Parts): void {
-  router.get(disposalsAddress, (ctx) => showLists(ctx as Ctx, parts))
-  router.get(one, (ctx) => showList(ctx as Ctx, parts))
-  router.get(`${one}/print`, (ctx) => showPrint(ctx as Ctx, parts))
+export function disposalRoutes(router: Routes, deps: Deps): void {
+  router.get(disposalsAddress, (ctx) => showLists(ctx as Ctx, deps))
+  router.get(one, (ctx) => showList(ctx as Ctx, deps))
+  router.get(`${one}/print`, (ctx) => showPrint(ctx as Ctx, deps))
   formRoute(router, {
     path: `${one}/destroy`,
-    show: (ctx, given) => showStep(ctx, parts, given, 'destroy', 'archives'),
+    show: (ctx, given) => showStep(ctx, deps, given, 'destroy', 'archives'),
     async submit(ctx) {
-      const [{id}, given] = [await openList(ctx, parts, 'keep'), readForm(act.destroyInput, ctx.state.body)]
+      const [{id}, given] = [await openList(ctx, deps, 'keep'), readForm(act.destroyInput, ctx.state.body)]
       return {
         location: await inWork(
-          parts,
+          deps,
           callerOf(ctx),
           async (work) => `/jobs/${await act.orderDestruction(work, id, given)}`,
         ),
@@ -52,10 +52,10 @@ export function disposalRoutes(router: Routes, parts: Parts): void {
   })
   formRoute(router, {
     path: `${one}/give-up`,
-    show: (ctx, given) => showStep(ctx, parts, given, 'give-up', 'reason'),
+    show: (ctx, given) => showStep(ctx, deps, given, 'give-up', 'reason'),
     async submit(ctx) {
-      const [{id}, given] = [await openList(ctx, parts, 'keep'), readForm(act.givingUpInput, ctx.state.body)]
-      await inWork(parts, callerOf(ctx), (work) => act.giveUp(work, parts, id, given))
+      const [{id}, given] = [await openList(ctx, deps, 'keep'), readForm(act.givingUpInput, ctx.state.body)]
+      await inWork(deps, callerOf(ctx), (work) => act.giveUp(work, deps, id, given))
       return {location: disposalAddress(id), said: {key: 'disposal.give-up.said'}}
     },
   })
@@ -63,9 +63,9 @@ export function disposalRoutes(router: Routes, parts: Parts): void {
 
 const titleOf = (list: DisposalTable, t: Translate) => t('disposal.title', {number: listNumber(list)})
 
-async function showLists(ctx: Ctx, parts: Parts): Promise<void> {
+async function showLists(ctx: Ctx, deps: Deps): Promise<void> {
   const [ability, t] = [mustKnow(ctx), wordsFor(ctx)]
-  const items = (await disposals.all(parts.db, ability).orderBy('id', 'desc').execute()).map((list) => ({
+  const items = (await disposals.all(deps.db, ability).orderBy('id', 'desc').execute()).map((list) => ({
     href: disposalAddress(list.id),
     name: titleOf(list, t),
     under: t(`retention.kind.${list.kind}`),
@@ -87,31 +87,31 @@ async function showLists(ctx: Ctx, parts: Parts): Promise<void> {
     ],
     t,
   )
-  show(ctx, parts, 'list', page)
+  show(ctx, deps, 'list', page)
 }
 
 /** Its lines, and in words what became of each or what keeps it now. */
-async function standing(parts: Parts, list: DisposalTable, t: Translate) {
-  const lines = await linesOf(parts.db, list.id)
+async function standing(deps: Deps, list: DisposalTable, t: Translate) {
+  const lines = await linesOf(deps.db, list.id)
   const waiting = isLive(list) ? lines.filter(({fate}) => fate === 'listed').map(({recordId}) => recordId) : []
-  const held = await act.heldAmong(parts, parts.db, list.kind, waiting)
+  const held = await act.heldAmong(deps, deps.db, list.kind, waiting)
   const fateOf = ({fate, recordId}: LineTable) =>
     held.has(recordId) ? 'held' : fate === 'listed' && !isLive(list) ? 'stays' : fate
   const said = (line: LineTable) => t(`disposal.fate.${fateOf(line)}`)
   return {lines, fateOf, said, going: waiting.length - held.size, held: held.size}
 }
 
-async function showList(ctx: Ctx, parts: Parts): Promise<void> {
-  const [list, {caller, lang}, t] = [await openList(ctx, parts), ctx.state, wordsFor(ctx)]
+async function showList(ctx: Ctx, deps: Deps): Promise<void> {
+  const [list, {caller, lang}, t] = [await openList(ctx, deps), ctx.state, wordsFor(ctx)]
   const [{lines, fateOf, said}, [paper], history, {subject}] = await Promise.all([
-    standing(parts, list, t),
-    decisionsOf(parts.db, disposalSubject, list.id),
-    timelineFor(parts, caller, disposalSubject, list.id, lang),
-    disposableOf(parts, list.kind),
+    standing(deps, list, t),
+    decisionsOf(deps.db, disposalSubject, list.id),
+    timelineFor(deps, caller, disposalSubject, list.id, lang),
+    disposableOf(deps, list.kind),
   ])
   const [address, keeps] = [disposalAddress(list.id), can(caller.ability, 'keep', disposalSubject, list)]
-  const hrefOf = keeps ? parts.slices.map(({records}) => records?.[subject]?.href).find(Boolean) : undefined
-  const isKnown = paper && (await knownDecision(parts.db, caller.ability, paper.id))
+  const hrefOf = keeps ? deps.slices.map(({records}) => records?.[subject]?.href).find(Boolean) : undefined
+  const isKnown = paper && (await knownDecision(deps.db, caller.ability, paper.id))
   const day = (on: string | null) => on && formatDay(on, lang, 'long')
   const facts = {
     kind: t(`retention.kind.${list.kind}`),
@@ -120,7 +120,7 @@ async function showList(ctx: Ctx, parts: Parts): Promise<void> {
     archives: list.archives,
     destroyedOn: day(list.destroyedOn),
   }
-  show(ctx, parts, 'privacy/retention/disposal', {
+  show(ctx, deps, 'privacy/retention/disposal', {
     id: list.id,
     version: list.version,
     state: list.state,
@@ -157,11 +157,11 @@ async function showList(ctx: Ctx, parts: Parts): Promise<void> {
   })
 }
 
-async function showStep(ctx: Ctx, parts: Parts, given: Given, step: string, name: 'archives' | 'reason') {
-  const [list, t] = [await openList(ctx, parts, 'keep'), wordsFor(ctx)]
+async function showStep(ctx: Ctx, deps: Deps, given: Given, step: string, name: 'archives' | 'reason') {
+  const [list, t] = [await openList(ctx, deps, 'keep'), wordsFor(ctx)]
   if (given.values === null && !(step === 'destroy' ? list.state === 'approved' : isLive(list)))
     throw conflict(step === 'destroy' ? 'disposal.problem.notApproved' : 'disposal.problem.over')
-  const [{going, held}, back] = [await standing(parts, list, t), disposalAddress(list.id)]
+  const [{going, held}, back] = [await standing(deps, list, t), disposalAddress(list.id)]
   const place = {
     title: t(`disposal.${step}.title`),
     above: [...crumbsTo('disposal', t), {label: listNumber(list), href: back}],
@@ -180,18 +180,18 @@ async function showStep(ctx: Ctx, parts: Parts, given: Given, step: string, name
     max: 1000,
     rows: 3,
   } as const
-  show(ctx, parts, 'form', formPage(place, [field], given, t, {archives: list.archives}), given.status)
+  show(ctx, deps, 'form', formPage(place, [field], given, t, {archives: list.archives}), given.status)
 }
 
-async function showPrint(ctx: Ctx, parts: Parts): Promise<void> {
-  const [list, thai] = [await openList(ctx, parts), translator('th')]
-  const {lines, said} = await standing(parts, list, thai)
+async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
+  const [list, thai] = [await openList(ctx, deps), translator('th')]
+  const {lines, said} = await standing(deps, list, thai)
   const long = (day: string | null) => day && formatDay(day, 'th', 'long')
-  await showDocument(ctx, parts, 'privacy/retention/print', {
+  await showDocument(ctx, deps, 'privacy/retention/print', {
     title: listTitle(list),
     crumbs: [],
     back: disposalAddress(list.id),
-    office: (await officeNames(parts, parts.db, list.unitId)).office,
+    office: (await officeNames(deps, deps.db, list.unitId)).office,
     kind: thai(`retention.kind.${list.kind}`),
     years: list.years,
     listed: long(bangkokDay(list.recordedAt)),

@@ -1,5 +1,5 @@
 import {z} from 'zod'
-import {type Ability, can, canSome, type Parts, type Work} from '#core'
+import {type Ability, can, canSome, type Deps, type Work} from '#core'
 import {conflict, forbidden} from '#lib'
 import {arabicDigits} from '#thai'
 import {alsoBetween, choice, optionalText, problemAt, readForm, requiredText} from '#web/fields'
@@ -11,12 +11,12 @@ export const scopes = ['record', 'person', 'kind'] as const
 export type Scope = (typeof scopes)[number]
 
 /** The kinds that somebody may hold whole, or of which he may hold one record that he can read. */
-export async function kindsToHold(parts: Parts, ability: Ability, unitId: string | null, scope: Scope) {
+export async function kindsToHold(deps: Deps, ability: Ability, unitId: string | null, scope: Scope) {
   const may = (kind: string) => can(ability, 'place', holdSubject, {unitId, kind})
-  if (scope !== 'record') return [...offeredKinds(parts), ...Object.keys(passing)].filter(may)
+  if (scope !== 'record') return [...offeredKinds(deps), ...Object.keys(passing)].filter(may)
   const found: string[] = []
-  for (const kind of offeredKinds(parts).filter(may))
-    if (canSome(ability, 'read', (await disposableOf(parts, kind)).subject)) found.push(kind)
+  for (const kind of offeredKinds(deps).filter(may))
+    if (canSome(ability, 'read', (await disposableOf(deps, kind)).subject)) found.push(kind)
   return found
 }
 
@@ -32,18 +32,18 @@ const personInput = alsoBetween(z.object({person: requiredText(240), reason}), (
 type Body = Parameters<typeof readForm>[1]
 
 /** @returns its id @throws Refusal forbidden; invalid */
-export async function placeHold(work: Work, parts: Parts, scope: Scope, body: Body): Promise<string> {
-  const unitId = await lockRetention(work, parts)
+export async function placeHold(work: Work, deps: Deps, scope: Scope, body: Body): Promise<string> {
+  const unitId = await lockRetention(work, deps)
   const add = (given: {reason: string}) =>
     holds.add(work, 'place', {unitId, scope, kind: null, placedBy: work.actor.accountId, ...given}, 'placed')
   if (scope === 'person') return add(readForm(personInput, body))
-  const kinds = await kindsToHold(parts, work.ability, unitId, scope)
+  const kinds = await kindsToHold(deps, work.ability, unitId, scope)
   if (kinds.length === 0) throw forbidden()
   if (scope === 'kind') return add(readForm(z.object({kind: choice(kinds), reason}), body))
   const kind = kinds.find((each) => each === body.kind)
   const typed = arabicDigits(optionalText(40).safeParse(body.reference).data ?? '').replaceAll(' ', '')
   const recordId =
-    kind && typed && (await (await disposableOf(parts, kind)).numbered(work.db, work.ability, typed, work.today))
+    kind && typed && (await (await disposableOf(deps, kind)).numbered(work.db, work.ability, typed, work.today))
   const unknown = recordId === undefined && kind ? [problemAt('reference', 'hold.problem.unknown')] : []
   const given = readForm(z.object({kind: choice(kinds), reference: requiredText(40), reason}), body, unknown)
   const held = {...given, reference: typed, recordId}

@@ -1,4 +1,4 @@
-import {can, inWork, type Parts, type Translate} from '#core'
+import {can, type Deps, inWork, type Translate} from '#core'
 import {conflict, notFound} from '#lib'
 import {provinceUnit} from '#modules/compliance'
 import {timelineFor} from '#services/history'
@@ -28,34 +28,34 @@ const newAddress = (scope: Scope) => `${holdsAddress}/new/${scope}`
 const openHold = opening(holds, holdSubject)
 
 /** The kinds to choose from; null where the reader may place no such hold. */
-async function offeredTo({state: {caller}}: Ctx, parts: Parts, scope: Scope): Promise<string[] | null> {
-  const unitId = await provinceUnit(parts.db)
+async function offeredTo({state: {caller}}: Ctx, deps: Deps, scope: Scope): Promise<string[] | null> {
+  const unitId = await provinceUnit(deps.db)
   if (scope === 'person') return mayHoldPeople(caller.ability, unitId) ? [] : null
-  const kinds = await kindsToHold(parts, caller.ability, unitId, scope)
+  const kinds = await kindsToHold(deps, caller.ability, unitId, scope)
   return kinds.length > 0 ? kinds : null
 }
 
-export function holdRoutes(router: Routes, parts: Parts): void {
-  router.get(holdsAddress, (ctx) => showHolds(ctx as Ctx, parts))
+export function holdRoutes(router: Routes, deps: Deps): void {
+  router.get(holdsAddress, (ctx) => showHolds(ctx as Ctx, deps))
   for (const scope of scopes)
     formRoute(router, {
       path: newAddress(scope),
-      show: (ctx, given) => showForm(ctx, parts, scope, given),
+      show: (ctx, given) => showForm(ctx, deps, scope, given),
       async submit(ctx) {
-        if (!(await offeredTo(ctx, parts, scope))) throw notFound()
-        const location = await inWork(parts, callerOf(ctx), async (work) =>
-          holdAddress(await placeHold(work, parts, scope, ctx.state.body)),
+        if (!(await offeredTo(ctx, deps, scope))) throw notFound()
+        const location = await inWork(deps, callerOf(ctx), async (work) =>
+          holdAddress(await placeHold(work, deps, scope, ctx.state.body)),
         )
         return {location, said: {key: 'hold.said'}, created: true}
       },
     })
-  router.get(holdAddress(':id'), (ctx) => showHold(ctx as Ctx, parts))
+  router.get(holdAddress(':id'), (ctx) => showHold(ctx as Ctx, deps))
   formRoute(router, {
     path: `${holdAddress(':id')}/release`,
-    show: (ctx, given) => showRelease(ctx, parts, given),
+    show: (ctx, given) => showRelease(ctx, deps, given),
     async submit(ctx) {
-      const [{id}, given] = [await openHold(ctx, parts, 'release'), readForm(releaseInput, ctx.state.body)]
-      await inWork(parts, callerOf(ctx), (work) => releaseHold(work, id, given))
+      const [{id}, given] = [await openHold(ctx, deps, 'release'), readForm(releaseInput, ctx.state.body)]
+      await inWork(deps, callerOf(ctx), (work) => releaseHold(work, id, given))
       return {location: holdAddress(id), said: {key: 'hold.release.said'}}
     },
   })
@@ -64,9 +64,9 @@ export function holdRoutes(router: Routes, parts: Parts): void {
 const badgeOf = ({releasedOn}: HoldTable, t: Translate) =>
   releasedOn ? {tone: 'neutral', label: t('hold.state.released')} : {tone: 'attention', label: t('hold.state.held')}
 
-async function showHolds(ctx: Ctx, parts: Parts): Promise<void> {
+async function showHolds(ctx: Ctx, deps: Deps): Promise<void> {
   const [ability, t] = [mustKnow(ctx), wordsFor(ctx)]
-  const rows = await holds.all(parts.db, ability).orderBy('id', 'desc').execute()
+  const rows = await holds.all(deps.db, ability).orderBy('id', 'desc').execute()
   const items = rows
     .toSorted((one, other) => Number(one.releasedOn !== null) - Number(other.releasedOn !== null))
     .map((hold) => ({
@@ -78,7 +78,7 @@ async function showHolds(ctx: Ctx, parts: Parts): Promise<void> {
     }))
   const menu = []
   for (const scope of scopes)
-    if (await offeredTo(ctx, parts, scope))
+    if (await offeredTo(ctx, deps, scope))
       menu.push({label: t(`hold.new.${scope}`), href: newAddress(scope), icon: 'lock'})
   const [first, ...others] = menu
   const empty = {why: t('hold.none'), todo: null, action: null}
@@ -93,11 +93,11 @@ async function showHolds(ctx: Ctx, parts: Parts): Promise<void> {
     ],
     t,
   )
-  show(ctx, parts, 'privacy/retention/holds', page)
+  show(ctx, deps, 'privacy/retention/holds', page)
 }
 
-async function showForm(ctx: Ctx, parts: Parts, scope: Scope, given: Given): Promise<void> {
-  const [kinds, t] = [await offeredTo(ctx, parts, scope), wordsFor(ctx)]
+async function showForm(ctx: Ctx, deps: Deps, scope: Scope, given: Given): Promise<void> {
+  const [kinds, t] = [await offeredTo(ctx, deps, scope), wordsFor(ctx)]
   if (!kinds) throw notFound()
   const options = kinds.map((value) => ({value, label: t(`retention.kind.${value}`)}))
   const kind = {name: 'kind', kind: 'radios', label: 'hold.field.kind', options} as const
@@ -115,16 +115,16 @@ async function showForm(ctx: Ctx, parts: Parts, scope: Scope, given: Given): Pro
     action: newAddress(scope),
     back: holdsAddress,
   }
-  show(ctx, parts, 'form', formPage(place, fields, given, t, kinds.length === 1 ? {kind: kinds[0]} : {}), given.status)
+  show(ctx, deps, 'form', formPage(place, fields, given, t, kinds.length === 1 ? {kind: kinds[0]} : {}), given.status)
 }
 
-async function showHold(ctx: Ctx, parts: Parts): Promise<void> {
-  const [hold, {caller, lang}, t] = [await openHold(ctx, parts), ctx.state, wordsFor(ctx)]
-  const {events} = await timelineFor(parts, caller, holdSubject, hold.id, lang)
+async function showHold(ctx: Ctx, deps: Deps): Promise<void> {
+  const [hold, {caller, lang}, t] = [await openHold(ctx, deps), ctx.state, wordsFor(ctx)]
+  const {events} = await timelineFor(deps, caller, holdSubject, hold.id, lang)
   const {reason, releasedOn, releaseReason} = hold
   const facts = {reason, ...(releasedOn && {releasedOn: formatDay(releasedOn, lang, 'long'), releaseReason})}
   const mayRelease = releasedOn === null && can(caller.ability, 'release', holdSubject, hold)
-  show(ctx, parts, 'privacy/retention/hold', {
+  show(ctx, deps, 'privacy/retention/hold', {
     id: hold.id,
     version: hold.version,
     title: holdName(hold, t),
@@ -142,8 +142,8 @@ async function showHold(ctx: Ctx, parts: Parts): Promise<void> {
   })
 }
 
-async function showRelease(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const [hold, t] = [await openHold(ctx, parts, 'release'), wordsFor(ctx)]
+async function showRelease(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const [hold, t] = [await openHold(ctx, deps, 'release'), wordsFor(ctx)]
   if (hold.releasedOn && given.values === null) throw conflict('hold.problem.released')
   const back = holdAddress(hold.id)
   const place = {
@@ -162,5 +162,5 @@ async function showRelease(ctx: Ctx, parts: Parts, given: Given): Promise<void> 
     max: 2000,
     rows: 3,
   } as const
-  show(ctx, parts, 'form', formPage(place, [field], given, t), given.status)
+  show(ctx, deps, 'form', formPage(place, [field], given, t), given.status)
 }

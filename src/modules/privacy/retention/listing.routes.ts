@@ -1,6 +1,6 @@
 // The form in which what has run out is put on a list.
 
-import {can, inWork, type Parts} from '#core'
+import {can, type Deps, inWork} from '#core'
 import {notFound} from '#lib'
 import {provinceUnit} from '#modules/compliance'
 import {formatDay} from '#thai'
@@ -28,38 +28,38 @@ import {
   retentionAddress,
 } from './retention.ts'
 
-export function listingRoutes(router: Routes, parts: Parts): void {
+export function listingRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: newDisposalAddress(':kind'),
-    show: (ctx, given) => showRunOut(ctx, parts, given),
+    show: (ctx, given) => showRunOut(ctx, deps, given),
     async submit(ctx) {
-      const [kind, given] = [await kindToList(ctx, parts), readForm(act.listInput, ctx.state.body)]
-      const location = await inWork(parts, callerOf(ctx), async (work) =>
-        disposalAddress(await act.listForDisposal(work, parts, kind, given)),
+      const [kind, given] = [await kindToList(ctx, deps), readForm(act.listInput, ctx.state.body)]
+      const location = await inWork(deps, callerOf(ctx), async (work) =>
+        disposalAddress(await act.listForDisposal(work, deps, kind, given)),
       )
       return {location, said: {key: 'disposal.new.said'}, created: true}
     },
   })
 }
 
-async function kindToList(ctx: Ctx, parts: Parts): Promise<string> {
-  const [kind, unitId] = [String(ctx.params.kind), await provinceUnit(parts.db)]
+async function kindToList(ctx: Ctx, deps: Deps): Promise<string> {
+  const [kind, unitId] = [String(ctx.params.kind), await provinceUnit(deps.db)]
   if (!can(ctx.state.caller.ability, 'keep', disposalSubject, {kind, unitId})) throw notFound()
   return kind
 }
 
-async function showRunOut(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const [kind, {caller, lang}, t] = [await kindToList(ctx, parts), ctx.state, wordsFor(ctx)]
+async function showRunOut(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const [kind, {caller, lang}, t] = [await kindToList(ctx, deps), ctx.state, wordsFor(ctx)]
   const {years, records} = await act.runOut(
-    parts,
-    {db: parts.db, ability: caller.ability, today: parts.clock.today()},
+    deps,
+    {db: deps.db, ability: caller.ability, today: deps.clock.today()},
     kind,
   )
   const [title, above] = [t('disposal.new.title', {kind: t(`retention.kind.${kind}`)}), crumbsTo('retention', t)]
   if (records.length === 0) {
     const empty = {why: t('disposal.new.none', {years}), todo: t('disposal.new.noneWhy'), action: null}
     const place = {title, crumbs: [...above, {label: title, href: null}], empty}
-    return show(ctx, parts, 'list', listPage(place, 'disposal.one', [], [], t), given.status)
+    return show(ctx, deps, 'list', listPage(place, 'disposal.one', [], [], t), given.status)
   }
   const options = records.map(({id, reference, endedOn}) => ({
     value: id,
@@ -86,5 +86,5 @@ async function showRunOut(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
     action: newDisposalAddress(kind),
     back: retentionAddress,
   }
-  show(ctx, parts, 'form', formPage(place, fields, given, t, {records: records.map(({id}) => id)}), given.status)
+  show(ctx, deps, 'form', formPage(place, fields, given, t, {records: records.map(({id}) => id)}), given.status)
 }

@@ -1,5 +1,5 @@
 import {z} from 'zod'
-import {type Ability, can, canSome, inWork, type Parts} from '#core'
+import {type Ability, can, canSome, type Deps, inWork} from '#core'
 import {conflict, notFound} from '#lib'
 import {provinceUnit} from '#modules/compliance'
 import {readSetting} from '#services/settings'
@@ -50,15 +50,15 @@ function kindToSet(ctx: Ctx) {
   return kind
 }
 
-export function periodRoutes(router: Routes, parts: Parts): void {
-  router.get(retentionAddress, (ctx) => showPeriods(ctx as Ctx, parts))
+export function periodRoutes(router: Routes, deps: Deps): void {
+  router.get(retentionAddress, (ctx) => showPeriods(ctx as Ctx, deps))
   formRoute(router, {
     path: periodAddress(':kind'),
-    show: (ctx, given) => showForm(ctx, parts, given),
+    show: (ctx, given) => showForm(ctx, deps, given),
     async submit(ctx) {
       const [{kind}, {version, ...given}] = [kindToSet(ctx), readForm(periodInput, ctx.state.body)]
-      await inWork(parts, callerOf(ctx), async (work) => {
-        const unitId = await lockRetention(work, parts)
+      await inWork(deps, callerOf(ctx), async (work) => {
+        const unitId = await lockRetention(work, deps)
         work.require('keep', periodSubject, {unitId})
         const own = (await ownPeriods(work.db)).find((each) => each.kind === kind)
         if ((own?.version ?? 0) !== version) throw conflict('refusal.changed')
@@ -69,13 +69,13 @@ export function periodRoutes(router: Routes, parts: Parts): void {
   })
 }
 
-async function showPeriods(ctx: Ctx, parts: Parts): Promise<void> {
-  const [ability, t, {db}] = [mustKnow(ctx), wordsFor(ctx), parts]
+async function showPeriods(ctx: Ctx, deps: Deps): Promise<void> {
+  const [ability, t, {db}] = [mustKnow(ctx), wordsFor(ctx), deps]
   const [own, unitId, held, days] = await Promise.all([
     ownPeriods(db),
     provinceUnit(db),
     holds.all(db, ability).where('scope', '=', 'kind').where('releasedOn', 'is', null).execute(),
-    Promise.all(Object.values(passing).map((key) => readSetting(db, key, parts.clock.today()))),
+    Promise.all(Object.values(passing).map((key) => readSetting(db, key, deps.clock.today()))),
   ])
   const row = (kind: string, way: string, period: string, basis: string) => ({
     kind,
@@ -102,16 +102,16 @@ async function showPeriods(ctx: Ctx, parts: Parts): Promise<void> {
   const copies = Object.keys(passing).map((kind, at) =>
     row(kind, 'night', t('retention.days', {days: days[at] ?? 0}), t(`retention.basis.${kind}`)),
   )
-  show(ctx, parts, 'privacy/retention/periods', {
+  show(ctx, deps, 'privacy/retention/periods', {
     ...placeOf('retention', t),
     law: leastInWords(t),
     kinds: [...papers, ...copies],
   })
 }
 
-async function showForm(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   const [{kind, years}, t] = [kindToSet(ctx), wordsFor(ctx)]
-  const own = (await ownPeriods(parts.db)).find((each) => each.kind === kind)
+  const own = (await ownPeriods(deps.db)).find((each) => each.kind === kind)
   const values = {least: law.leastYears, most: mostYears}
   const fields: FieldDefinition[] = [
     {name: 'years', kind: 'number', label: 'retention.field.years', help: 'retention.help', values, width: 'short'},
@@ -126,5 +126,5 @@ async function showForm(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
     back: retentionAddress,
     version: own?.version ?? 0,
   }
-  show(ctx, parts, 'form', formPage(place, fields, given, t, {years: String(own?.years ?? years)}), given.status)
+  show(ctx, deps, 'form', formPage(place, fields, given, t, {years: String(own?.years ?? years)}), given.status)
 }

@@ -1,6 +1,6 @@
 // How long each kind of record is kept, the lists of what is destroyed then, and holds that keep it from that.
 
-import type {Parts, Role, Translate} from '#core'
+import type {Deps, Role, Translate} from '#core'
 import {notFound} from '#lib'
 import shipped from '#rules/parameters/retention.json' with {type: 'json'}
 import type {Content, Disposable} from '#services/disposal'
@@ -79,11 +79,11 @@ export const directKinds = kinds.flatMap(({kind, direct}) => (direct ? kind : []
 /** These are no papers of the office. They go by night after the days of their setting, unless their kind is held. */
 export const passing = {'working-copy': 'imports.keptDays', 'traffic-log': 'traffic.keptDays'} as const
 
-export const offeredKinds = ({slices}: Pick<Parts, 'slices'>): string[] =>
+export const offeredKinds = ({slices}: Pick<Deps, 'slices'>): string[] =>
   kinds.map(({kind}) => kind).filter((kind) => slices.some(({disposes}) => disposes?.[kind]))
 
 /** @throws Refusal not-found */
-export function disposableOf({slices}: Pick<Parts, 'slices'>, kind: string): Promise<Disposable> {
+export function disposableOf({slices}: Pick<Deps, 'slices'>, kind: string): Promise<Disposable> {
   const read = offeredKinds({slices}).includes(kind) && slices.map(({disposes}) => disposes?.[kind]).find(Boolean)
   if (!read) throw notFound()
   return read()

@@ -4,9 +4,9 @@ import {holdRoutes} from './hold.routes.ts'
 import {listingRoutes} from './listing.routes.ts'
 import {periodRoutes} from './period.routes.ts'
 
-export const routes: DefinePages = (router, parts) => {
-  periodRoutes(router, parts)
-  listingRoutes(router, parts)
-  disposalRoutes(router, parts)
-  holdRoutes(router, parts)
+export const routes: DefinePages = (router, deps) => {
+  periodRoutes(router, deps)
+  listingRoutes(router, deps)
+  disposalRoutes(router, deps)
+  holdRoutes(router, deps)
 }

@@ -47,6 +47,6 @@ export const traffic: Slice = {
     canSome(ability, 'take', logSubject)
       ? [{label: {key: 'traffic.one'}, count: null, href: trafficAddress, tone: 'neutral', icon: 'download'}]
       : [],
-  start: async (parts) => keepWriting(parts),
+  start: async (deps) => keepWriting(deps),
   stop: writeTraffic,
 }

@@ -1,6 +1,6 @@
 // Requests are noted in memory and written together a moment later, so that no page waits for the log.
 
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {Refusal, statusOf} from '#lib'
 import {type Ctx, doorsOf, type Middleware} from '#web'
 import {insertLines} from './traffic.store.ts'
@@ -13,18 +13,18 @@ const atOnce = 250
 const mostWaiting = 100_000
 
 type Waiting = {lines: Line[]; writing: Promise<void>}
-const waiting = new WeakMap<Parts, Waiting>()
+const waiting = new WeakMap<Deps, Waiting>()
 
-const waitingIn = (parts: Parts): Waiting =>
-  waiting.get(parts) ?? (waiting.set(parts, {lines: [], writing: Promise.resolve()}).get(parts) as Waiting)
+const waitingIn = (deps: Deps): Waiting =>
+  waiting.get(deps) ?? (waiting.set(deps, {lines: [], writing: Promise.resolve()}).get(deps) as Waiting)
 
-export function noteRequests(parts: Parts): Middleware {
-  const {lines} = waitingIn(parts)
-  const doors = doorsOf(parts).map(({under}) => under)
+export function noteRequests(deps: Deps): Middleware {
+  const {lines} = waitingIn(deps)
+  const doors = doorsOf(deps).map(({under}) => under)
   return async function noteRequest(ctx, next) {
     const {method, path, state} = ctx
     if (!isLogged(path, doors)) return next()
-    const at = parts.clock.now()
+    const at = deps.clock.now()
     let status = 500
     try {
       await next()
@@ -44,22 +44,22 @@ export function noteRequests(parts: Parts): Middleware {
 }
 
 /** Writes what waits. Lines that could not be written wait for the next time. */
-export function writeTraffic(parts: Parts): Promise<void> {
-  const its = waitingIn(parts)
+export function writeTraffic(deps: Deps): Promise<void> {
+  const its = waitingIn(deps)
   its.writing = its.writing.then(async () => {
     try {
       for (let left = its.lines.length; left > 0; left -= atOnce) {
         const some = its.lines.slice(0, Math.min(left, atOnce))
-        await insertLines(parts.db, some)
+        await insertLines(deps.db, some)
         its.lines.splice(0, some.length)
       }
     } catch (error) {
-      parts.log.error({err: error, waiting: its.lines.length}, 'the traffic log could not be written')
+      deps.log.error({err: error, waiting: its.lines.length}, 'the traffic log could not be written')
     }
   })
   return its.writing
 }
 
-export function keepWriting(parts: Parts): void {
-  setTimeout(() => void writeTraffic(parts).then(() => keepWriting(parts)), everyMs).unref()
+export function keepWriting(deps: Deps): void {
+  setTimeout(() => void writeTraffic(deps).then(() => keepWriting(deps)), everyMs).unref()
 }

@@ -1,4 +1,4 @@
-import {type Caller, differs, inWork, letOthersIn, type Parts} from '#core'
+import {type Caller, type Deps, differs, inWork, letOthersIn} from '#core'
 import {conflict} from '#lib'
 import {provinceUnit} from '#modules/compliance'
 import {holdsOn, type JobRunner} from '#services/jobs'
@@ -11,26 +11,26 @@ import {deleteLines, firstDayFrom, linesBetween, logs, theLog, wholeSince} from 
 import {dayNow, type LogTable, startOf} from './traffic.ts'
 
 /** The record in whose history the log stands, begun if need be. @throws Refusal conflict before there are units */
-export async function openLog(parts: Parts, caller: Caller): Promise<LogTable> {
-  await writeTraffic(parts)
-  return inWork(parts, caller, async (work) => {
-    const unitId = await lockRetention(work, parts)
+export async function openLog(deps: Deps, caller: Caller): Promise<LogTable> {
+  await writeTraffic(deps)
+  return inWork(deps, caller, async (work) => {
+    const unitId = await lockRetention(work, deps)
     const there = await theLog(work.db)
     if (there) return there
     if (!unitId) throw conflict('traffic.problem.noUnits')
-    const beganOn = (await firstDayFrom(work.db, null)) ?? dayNow(parts.clock)
+    const beganOn = (await firstDayFrom(work.db, null)) ?? dayNow(deps.clock)
     const log = {unitId, beganOn, wholeFrom: beganOn, oldestOn: null}
     return {...log, id: await logs.add(work, null, log, 'begun')}
   })
 }
 
 /** Deletes the lines of days that have run out, unless they are held. */
-export const forgetTraffic: JobRunner = async (parts, {caller, signal}) => {
-  if ((await provinceUnit(parts.db)) === null) return {forgotten: 0}
-  const [{id}, today] = [await openLog(parts, caller), dayNow(parts.clock)]
-  const keptFrom = addDays(today, -(await readSetting(parts.db, 'traffic.keptDays', parts.clock.today())))
+export const forgetTraffic: JobRunner = async (deps, {caller, signal}) => {
+  if ((await provinceUnit(deps.db)) === null) return {forgotten: 0}
+  const [{id}, today] = [await openLog(deps, caller), dayNow(deps.clock)]
+  const keptFrom = addDays(today, -(await readSetting(deps.db, 'traffic.keptDays', deps.clock.today())))
   const isHeld = (holds: {scope: string}[]) => holds.some(({scope}) => scope === 'kind')
-  const goesOn = await inWork(parts, caller, async (work) => {
+  const goesOn = await inWork(deps, caller, async (work) => {
     const log = await logs.locked(work, id, null)
     const [since, held] = [await wholeSince(work.db, log, today), isHeld(await holdsOn(work.db, 'traffic-log'))]
     const wholeFrom = held || since > keptFrom ? since : keptFrom
@@ -39,10 +39,10 @@ export const forgetTraffic: JobRunner = async (parts, {caller, signal}) => {
     return !held
   })
   let forgotten = 0
-  for await (const some of goesOn ? linesBetween(parts.db, '', startOf(keptFrom)) : []) {
+  for await (const some of goesOn ? linesBetween(deps.db, '', startOf(keptFrom)) : []) {
     if (signal.aborted) return null
-    forgotten += await inWork(parts, caller, async (work) => {
-      await lockRetention(work, parts)
+    forgotten += await inWork(deps, caller, async (work) => {
+      await lockRetention(work, deps)
       const holds = await holdsOn(work.db, 'traffic-log')
       const isFree = (actor: string | null) => !holds.some(({person}) => person && actor && names(actor, person))
       const ids = isHeld(holds) ? [] : some.filter(({actor}) => isFree(actor)).map((line) => line.id)

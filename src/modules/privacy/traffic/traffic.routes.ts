@@ -1,5 +1,5 @@
 import {z} from 'zod'
-import {canSome, type Parts} from '#core'
+import {canSome, type Deps} from '#core'
 import {invalidField, notFound} from '#lib'
 import {type Sheet, takeSheet} from '#services/exports'
 import {readSetting} from '#services/settings'
@@ -36,36 +36,36 @@ function mustTake({state: {caller}}: Ctx): void {
   if (!canSome(caller.ability, 'take', logSubject)) throw notFound()
 }
 
-export function trafficRoutes(router: Routes, parts: Parts): void {
+export function trafficRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: trafficAddress,
-    show: (ctx, given) => showForm(ctx, parts, given),
-    submit: (ctx) => sendLines(ctx, parts),
+    show: (ctx, given) => showForm(ctx, deps, given),
+    submit: (ctx) => sendLines(ctx, deps),
   })
 }
 
-async function showForm(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   mustTake(ctx)
-  const [t, today] = [wordsFor(ctx), parts.clock.today()]
-  const lead = t('traffic.lead', {days: await readSetting(parts.db, 'traffic.keptDays', today)})
+  const [t, today] = [wordsFor(ctx), deps.clock.today()]
+  const lead = t('traffic.lead', {days: await readSetting(deps.db, 'traffic.keptDays', today)})
   const place = {title: t('traffic.one'), above: [], lead, verb: t('traffic.verb'), action: trafficAddress, back: '/'}
-  const typed = formatDay(dayNow(parts.clock), 'th', 'numeric')
-  show(ctx, parts, 'form', formPage(place, fields, given, t, {fromDay: typed, toDay: typed}), given.status)
+  const typed = formatDay(dayNow(deps.clock), 'th', 'numeric')
+  show(ctx, deps, 'form', formPage(place, fields, given, t, {fromDay: typed, toDay: typed}), given.status)
 }
 
-async function sendLines(ctx: Ctx, parts: Parts): Promise<null> {
+async function sendLines(ctx: Ctx, deps: Deps): Promise<null> {
   mustTake(ctx)
   const [{fromDay, toDay, reason}, {caller, lang}, t] = [
     readForm(takingInput, ctx.state.body),
     ctx.state,
     wordsFor(ctx),
   ]
-  const log = await openLog(parts, caller)
+  const log = await openLog(deps, caller)
   const [from, before] = [startOf(fromDay), startOf(addDays(toDay, 1))]
-  const count = await countLines(parts.db, from, before)
+  const count = await countLines(deps.db, from, before)
   if (count === 0) throw invalidField('fromDay', 'traffic.problem.none')
   async function* rows() {
-    for await (const some of linesBetween(parts.db, from, before))
+    for await (const some of linesBetween(deps.db, from, before))
       for (const {at, actor, accountId, address, method, page, status} of some) {
         const time = bangkokMinute(at).slice(11) + at.slice(16, 19)
         yield [formatDay(bangkokDay(at), lang, 'numeric'), time, actor, accountId, address, method, page, status]
@@ -88,7 +88,7 @@ async function sendLines(ctx: Ctx, parts: Parts): Promise<null> {
       reason,
     }),
   }
-  const taken = await takeSheet(parts, caller, sheet, {form: 'xlsx', most: mostRows})
+  const taken = await takeSheet(deps, caller, sheet, {form: 'xlsx', most: mostRows})
   if (!taken) throw invalidField('toDay', 'traffic.problem.tooMany', {most: mostRows})
   sendWorkbook(ctx, sheet.name, taken.bytes)
   return null

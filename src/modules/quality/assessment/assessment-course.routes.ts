@@ -1,6 +1,6 @@
 // The steps of an assessment as a whole: begun, drafted, answered, concluded, reported, sent.
 
-import {type Action, can, inWork, type Parts} from '#core'
+import {type Action, can, type Deps, inWork} from '#core'
 import {conflict, forbidden} from '#lib'
 import {proposalForm, readerOf} from '#modules/audit'
 import {decisionAddress, proposal} from '#services/approvals'
@@ -43,106 +43,106 @@ import {scoresOfAssessments} from './practice-score.store.ts'
 const one = `${assessmentsAddress}/:id`
 const change = changing(assessmentOf, assessmentAddress, 'assessment.said.')
 
-export function assessmentCourseRoutes(router: Routes, parts: Parts): void {
+export function assessmentCourseRoutes(router: Routes, deps: Deps): void {
   const seen = (ctx: Ctx) => Number(ctx.state.body.version) || 0
-  actionRoute(router, `${one}/start`, (ctx) => change(ctx, parts, 'started', startAssessment))
+  actionRoute(router, `${one}/start`, (ctx) => change(ctx, deps, 'started', startAssessment))
   actionRoute(router, `${one}/edition`, (ctx) =>
-    change(ctx, parts, 'adopted', (work, id) => adoptEdition(work, id, seen(ctx))),
+    change(ctx, deps, 'adopted', (work, id) => adoptEdition(work, id, seen(ctx))),
   )
   actionRoute(router, `${one}/draft`, (ctx) =>
-    change(ctx, parts, 'draftSent', (work, id) => sendDraft(work, id, seen(ctx))),
+    change(ctx, deps, 'draftSent', (work, id) => sendDraft(work, id, seen(ctx))),
   )
-  actionRoute(router, `${one}/answers`, (ctx) => change(ctx, parts, 'returned', returnAnswers))
-  actionRoute(router, `${one}/reopening`, (ctx) => change(ctx, parts, 'reopened', reopenAssessment))
+  actionRoute(router, `${one}/answers`, (ctx) => change(ctx, deps, 'returned', returnAnswers))
+  actionRoute(router, `${one}/reopening`, (ctx) => change(ctx, deps, 'reopened', reopenAssessment))
   formRoute(router, {
     path: `${one}/conclusion`,
-    show: (ctx, given) => showConclusion(ctx, parts, given),
+    show: (ctx, given) => showConclusion(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, parts, 'concluded', (work, id) =>
+      change(ctx, deps, 'concluded', (work, id) =>
         concludeAssessment(work, id, readForm(conclusionText, ctx.state.body)),
       ),
   })
   formRoute(router, {
     path: `${one}/removal`,
-    show: (ctx, given) => showGivingUp(ctx, parts, given),
-    submit: (ctx) => submitGivingUp(ctx, parts),
+    show: (ctx, given) => showGivingUp(ctx, deps, given),
+    submit: (ctx) => submitGivingUp(ctx, deps),
   })
   formRoute(router, {
     path: `${one}/proposal`,
-    show: (ctx, given) => showProposal(ctx, parts, given),
-    submit: (ctx) => submitProposal(ctx, parts),
+    show: (ctx, given) => showProposal(ctx, deps, given),
+    submit: (ctx) => submitProposal(ctx, deps),
   })
   formRoute(router, {
     path: `${one}/sending`,
-    show: (ctx, given) => showSending(ctx, parts, given),
+    show: (ctx, given) => showSending(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, parts, 'sent', (work, id) => sendAssessment(work, parts, id, readForm(sending, ctx.state.body))),
+      change(ctx, deps, 'sent', (work, id) => sendAssessment(work, deps, id, readForm(sending, ctx.state.body))),
   })
-  router.get(`${one}/print`, (ctx) => showPaper(ctx as Ctx, parts, 'print'))
-  router.get(`${one}/letter`, (ctx) => showPaper(ctx as Ctx, parts, 'letter'))
+  router.get(`${one}/print`, (ctx) => showPaper(ctx as Ctx, deps, 'print'))
+  router.get(`${one}/letter`, (ctx) => showPaper(ctx as Ctx, deps, 'letter'))
 }
 
-async function visibleFor(ctx: Ctx, parts: Parts, action: Action<'QualityAssessment'>) {
-  const row = await assessmentOf(ctx, parts)
+async function visibleFor(ctx: Ctx, deps: Deps, action: Action<'QualityAssessment'>) {
+  const row = await assessmentOf(ctx, deps)
   if (!can(ctx.state.caller.ability, action, 'QualityAssessment', row)) throw forbidden()
   return row
 }
 
-async function showConclusion(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const row = await visibleFor(ctx, parts, 'conclude')
+async function showConclusion(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const row = await visibleFor(ctx, deps, 'conclude')
   if (given.values === null && !isOpen(row)) throw conflict('assessment.problem.notScoring')
   if (given.values === null && !isHeard(row)) throw conflict('assessment.problem.notHeard')
-  const scores = await scoresOfAssessments(parts.db, [row.id])
+  const scores = await scoresOfAssessments(deps.db, [row.id])
   show(
     ctx,
-    parts,
+    deps,
     'quality/assessment/conclusion',
-    conclusionForm({row, scores}, given, readerOf(ctx, parts)),
+    conclusionForm({row, scores}, given, readerOf(ctx, deps)),
     given.status,
   )
 }
 
-async function showGivingUp(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const row = await visibleFor(ctx, parts, 'keep')
+async function showGivingUp(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const row = await visibleFor(ctx, deps, 'keep')
   if (given.values === null && isCompleted(row)) throw conflict('assessment.problem.reported')
-  show(ctx, parts, 'form', givenUpForm(row, given, readerOf(ctx, parts)), given.status)
+  show(ctx, deps, 'form', givenUpForm(row, given, readerOf(ctx, deps)), given.status)
 }
 
-async function submitGivingUp(ctx: Ctx, parts: Parts): Promise<Done> {
+async function submitGivingUp(ctx: Ctx, deps: Deps): Promise<Done> {
   const id = String(ctx.params.id)
-  const location = await inWork(parts, callerOf(ctx), async (work) => {
+  const location = await inWork(deps, callerOf(ctx), async (work) => {
     await giveUpAssessment(work, id, readForm(givenUp, ctx.state.body))
     return assessmentsAddress
   })
   return {location, said: {key: 'assessment.said.givenUp'}}
 }
 
-async function showProposal(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const row = await visibleFor(ctx, parts, 'propose')
+async function showProposal(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const row = await visibleFor(ctx, deps, 'propose')
   if (given.values === null && row.state !== 'concluded') throw conflict('assessment.problem.notConcluded')
   const {lang} = ctx.state
   const t = wordsFor(ctx)
   const name = assessmentName(row, lang, t)
   const asked = {name, back: assessmentAddress(row.id), above: aboveAssessment(row, lang, t)}
-  show(ctx, parts, 'form', proposalForm({...asked, routes: assessmentPaper.routes}, given, t), given.status)
+  show(ctx, deps, 'form', proposalForm({...asked, routes: assessmentPaper.routes}, given, t), given.status)
 }
 
-async function submitProposal(ctx: Ctx, parts: Parts): Promise<Done> {
-  const {id} = await assessmentOf(ctx, parts)
-  const location = await inWork(parts, callerOf(ctx), async (work) =>
-    decisionAddress(await proposeAssessment(work, parts, id, readForm(proposal, ctx.state.body))),
+async function submitProposal(ctx: Ctx, deps: Deps): Promise<Done> {
+  const {id} = await assessmentOf(ctx, deps)
+  const location = await inWork(deps, callerOf(ctx), async (work) =>
+    decisionAddress(await proposeAssessment(work, deps, id, readForm(proposal, ctx.state.body))),
   )
   return {location, said: {key: 'audit.said.proposed'}}
 }
 
-async function showSending(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const row = await visibleFor(ctx, parts, 'keep')
+async function showSending(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const row = await visibleFor(ctx, deps, 'keep')
   if (given.values === null && row.reportedOn === null) throw conflict('assessment.problem.notReported')
-  show(ctx, parts, 'form', sendingForm(row, given, readerOf(ctx, parts)), given.status)
+  show(ctx, deps, 'form', sendingForm(row, given, readerOf(ctx, deps)), given.status)
 }
 
 /** Shows the memorandum to the governor, or the letter that sends the results to the Department afterwards. */
-async function showPaper(ctx: Ctx, parts: Parts, kind: 'print' | 'letter'): Promise<void> {
-  const {id} = await assessmentOf(ctx, parts)
-  await showIssued(ctx, parts, kind === 'letter' ? assessmentLetter : assessmentSheet, id)
+async function showPaper(ctx: Ctx, deps: Deps, kind: 'print' | 'letter'): Promise<void> {
+  const {id} = await assessmentOf(ctx, deps)
+  await showIssued(ctx, deps, kind === 'letter' ? assessmentLetter : assessmentSheet, id)
 }

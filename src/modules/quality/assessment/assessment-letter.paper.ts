@@ -15,14 +15,14 @@ const department = 'อธิบดีกรมบัญชีกลาง'
 export const assessmentLetter: PaperForm = {
   name: 'quality-assessment-letter',
   view: 'audit/letter',
-  async draw(parts, db, id) {
+  async draw(deps, db, id) {
     const row = await assessmentById(db, id)
     const content = row?.reportedOn ? await contentNow(db, row) : null
     if (!row || !content) return null
-    const names = await officeNames(parts, db, row.unitId)
-    const from = await letterheadOf(parts, db, row.unitId)
+    const names = await officeNames(deps, db, row.unitId)
+    const from = await letterheadOf(deps, db, row.unitId)
     const document = {...content.document, closing: 'จึงเรียนมาเพื่อโปรดทราบ'}
-    const day = row.sentOn ?? parts.clock.today()
+    const day = row.sentOn ?? deps.clock.today()
     const sheet = memo({...content, document, day, to: department, from, letter: row.sentLetter})
     const model = {...sheet, signer: postOf('governor', names), back: assessmentAddress(id)}
     return {model, named: [{kind: 'Unit', id: row.unitId, name: from}]}

@@ -1,4 +1,4 @@
-import type {Parts, Work} from '#core'
+import type {Deps, Work} from '#core'
 import {conflict, invalidField} from '#lib'
 import {type Ended, propose} from '#services/approvals'
 import {keepIssued} from '#services/documents'
@@ -11,7 +11,7 @@ import {reportedOf} from './read-report.ts'
 /** Sends the report to the governor as it stands. @throws Refusal conflict when the assessment is not concluded */
 export async function proposeAssessment(
   work: Work,
-  parts: Parts,
+  deps: Deps,
   id: string,
   given: {route: string | null; note: string | null},
 ): Promise<string> {
@@ -19,7 +19,7 @@ export async function proposeAssessment(
   if (row.state !== 'concluded') throw conflict('assessment.problem.notConcluded')
   const document = assessmentDocument(await reportedOf(work.db, row))
   await assessments.update(work, row, {state: 'proposed', document: JSON.stringify(document)})
-  const decisionId = await propose(work, parts, {matter: assessmentMatter, subjectId: id, ...given})
+  const decisionId = await propose(work, deps, {matter: assessmentMatter, subjectId: id, ...given})
   assessments.tell(work, row, 'proposed', {after: {decisionId}})
   return decisionId
 }
@@ -38,7 +38,7 @@ export async function assessmentEnded(work: Work, id: string, {state, on, decisi
  */
 export async function sendAssessment(
   work: Work,
-  parts: Parts,
+  deps: Deps,
   id: string,
   {sentOn, sentLetter, version}: Sending,
 ): Promise<void> {
@@ -47,5 +47,5 @@ export async function sendAssessment(
   if (sentOn > work.today) throw invalidField('sentOn', 'assessment.problem.future')
   if (sentOn < row.reportedOn) throw invalidField('sentOn', 'assessment.problem.beforeReport', {day: row.reportedOn})
   await assessments.change(work, row, {sentOn, sentLetter}, 'sent')
-  await keepIssued(work, parts, assessmentLetter, id, {on: sentOn})
+  await keepIssued(work, deps, assessmentLetter, id, {on: sentOn})
 }

@@ -1,4 +1,4 @@
-import {can, canSome, inWork, type Parts} from '#core'
+import {can, canSome, type Deps, inWork} from '#core'
 import {forbidden, idPattern, idsOf, notFound} from '#lib'
 import {ownAuditUnit, ownAuditUnits, paperRefs, readerOf} from '#modules/audit'
 import {timelineFor} from '#services/history'
@@ -37,60 +37,60 @@ import {type Comparison, compared, comparisonPage, comparisons} from './comparis
 import {scoresOfAssessments} from './practice-score.store.ts'
 import type {QualityAssessmentTable} from './tables.ts'
 
-export function assessmentRoutes(router: Routes, parts: Parts): void {
-  router.get(assessmentsAddress, (ctx) => showAssessments(ctx as Ctx, parts))
+export function assessmentRoutes(router: Routes, deps: Deps): void {
+  router.get(assessmentsAddress, (ctx) => showAssessments(ctx as Ctx, deps))
   formRoute(router, {
     path: `${assessmentsAddress}/new`,
     action: assessmentsAddress,
-    show: (ctx, given) => showNewSelf(ctx, parts, given),
-    submit: (ctx) => submitNewSelf(ctx, parts),
+    show: (ctx, given) => showNewSelf(ctx, deps, given),
+    submit: (ctx) => submitNewSelf(ctx, deps),
   })
   formRoute(router, {
     path: `${externalAddress}/new`,
     action: externalAddress,
-    show: (ctx, given) => showNewExternal(ctx, parts, given),
-    submit: (ctx) => submitNewExternal(ctx, parts),
+    show: (ctx, given) => showNewExternal(ctx, deps, given),
+    submit: (ctx) => submitNewExternal(ctx, deps),
   })
-  router.get(`${assessmentsAddress}/comparison`, (ctx) => showComparison(ctx as Ctx, parts))
-  router.get(`${assessmentsAddress}/:id`, (ctx) => showAssessment(ctx as Ctx, parts))
+  router.get(`${assessmentsAddress}/comparison`, (ctx) => showComparison(ctx as Ctx, deps))
+  router.get(`${assessmentsAddress}/:id`, (ctx) => showAssessment(ctx as Ctx, deps))
 }
 
 /** The assessment at this address, if the reader may see it. @throws Refusal not-found */
-export async function assessmentOf(ctx: Ctx, parts: Parts): Promise<QualityAssessmentTable> {
+export async function assessmentOf(ctx: Ctx, deps: Deps): Promise<QualityAssessmentTable> {
   const {id = ''} = ctx.params
-  const row = idPattern.test(id) ? await assessments.one(parts.db, ctx.state.caller.ability, id) : undefined
+  const row = idPattern.test(id) ? await assessments.one(deps.db, ctx.state.caller.ability, id) : undefined
   if (!row) throw notFound()
   return row
 }
 
-async function showAssessments(ctx: Ctx, parts: Parts): Promise<void> {
+async function showAssessments(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'QualityAssessment')) throw notFound()
-  const rows = await visibleAssessments(parts.db, ability)
-  const scores = await scoresOfAssessments(parts.db, idsOf(rows.filter(isCompleted)))
-  const [unit] = await ownAuditUnits(parts.db, ability, 'read', 'ImprovementAction')
-  const cycle = unit ? await unitCycle(parts, unit.id) : null
-  show(ctx, parts, 'quality/assessment/index', assessmentsPage({rows, scores, cycle}, readerOf(ctx, parts)))
+  const rows = await visibleAssessments(deps.db, ability)
+  const scores = await scoresOfAssessments(deps.db, idsOf(rows.filter(isCompleted)))
+  const [unit] = await ownAuditUnits(deps.db, ability, 'read', 'ImprovementAction')
+  const cycle = unit ? await unitCycle(deps, unit.id) : null
+  show(ctx, deps, 'quality/assessment/index', assessmentsPage({rows, scores, cycle}, readerOf(ctx, deps)))
 }
 
 /** Offers this year and the two before it, as far as they have no self-assessment. */
-async function showNewSelf(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+async function showNewSelf(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'prepare', 'QualityAssessment')) throw refused(ctx)
-  const now = fiscalYearOf(parts.clock.today())
-  const there = new Set((await visibleAssessments(parts.db, ability)).filter(isSelf).map((row) => row.fiscalYear))
+  const now = fiscalYearOf(deps.clock.today())
+  const there = new Set((await visibleAssessments(deps.db, ability)).filter(isSelf).map((row) => row.fiscalYear))
   const years = [now, now - 1, now - 2].filter((year) => !there.has(year))
-  show(ctx, parts, 'form', newSelfForm(years, given, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'form', newSelfForm(years, given, wordsFor(ctx)), given.status)
 }
 
 /** Readers of assessments are told that they may not do this; for everybody else the page does not exist. */
 const refused = (ctx: Ctx) =>
   canSome(ctx.state.caller.ability, 'read', 'QualityAssessment') ? forbidden() : notFound()
 
-async function submitNewSelf(ctx: Ctx, parts: Parts): Promise<Done> {
+async function submitNewSelf(ctx: Ctx, deps: Deps): Promise<Done> {
   if (!canSome(ctx.state.caller.ability, 'prepare', 'QualityAssessment')) throw refused(ctx)
-  const unit = await ownAuditUnit(parts.db, ctx.state.caller.ability, 'prepare', 'QualityAssessment')
-  const location = await inWork(parts, callerOf(ctx), async (work) =>
+  const unit = await ownAuditUnit(deps.db, ctx.state.caller.ability, 'prepare', 'QualityAssessment')
+  const location = await inWork(deps, callerOf(ctx), async (work) =>
     assessmentAddress(await beginSelfAssessment(work, unit.id, readForm(newSelfAssessment, ctx.state.body).year)),
   )
   return {location, said: {key: 'assessment.said.begun'}, created: true}
@@ -99,43 +99,43 @@ async function submitNewSelf(ctx: Ctx, parts: Parts): Promise<Done> {
 /** Enough for the previous cycle, whose assessment can still be entered, and for the next one. */
 const yearsAround = 6
 
-async function showNewExternal(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+async function showNewExternal(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'keep', 'QualityAssessment')) throw refused(ctx)
-  const unit = await ownAuditUnit(parts.db, ability, 'keep', 'QualityAssessment')
-  const {dueOn} = await unitCycle(parts, unit.id)
-  const today = parts.clock.today()
+  const unit = await ownAuditUnit(deps.db, ability, 'keep', 'QualityAssessment')
+  const {dueOn} = await unitCycle(deps, unit.id)
+  const today = deps.clock.today()
   const ahead = dueOn !== null && dueOn > today ? dueOn : null
   const now = fiscalYearOf(today)
   const year = ahead ? fiscalYearOf(ahead) : now
   const years = Array.from({length: 2 * yearsAround + 1}, (_, at) => now + yearsAround - at)
   const form = newExternalForm({years, dueOn: ahead, year}, given, ctx.state.lang, wordsFor(ctx))
-  show(ctx, parts, 'form', form, given.status)
+  show(ctx, deps, 'form', form, given.status)
 }
 
-async function submitNewExternal(ctx: Ctx, parts: Parts): Promise<Done> {
+async function submitNewExternal(ctx: Ctx, deps: Deps): Promise<Done> {
   if (!canSome(ctx.state.caller.ability, 'keep', 'QualityAssessment')) throw refused(ctx)
-  const unit = await ownAuditUnit(parts.db, ctx.state.caller.ability, 'keep', 'QualityAssessment')
-  const location = await inWork(parts, callerOf(ctx), async (work) =>
+  const unit = await ownAuditUnit(deps.db, ctx.state.caller.ability, 'keep', 'QualityAssessment')
+  const location = await inWork(deps, callerOf(ctx), async (work) =>
     assessmentAddress(await prepareExternalAssessment(work, unit.id, readForm(newExternalAssessment, ctx.state.body))),
   )
   return {location, said: {key: 'assessment.said.prepared'}, created: true}
 }
 
-async function showComparison(ctx: Ctx, parts: Parts): Promise<void> {
+async function showComparison(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'ImprovementAction')) throw notFound()
   const asked = queryOf(ctx).which
   const which: Comparison = comparisons.find((each) => each === asked) ?? 'all'
-  const rows = compared(await visibleAssessments(parts.db, ability), which)
-  const scores = await scoresOfAssessments(parts.db, idsOf(rows))
-  show(ctx, parts, 'quality/assessment/comparison', comparisonPage({rows, scores, which}, readerOf(ctx, parts)))
+  const rows = compared(await visibleAssessments(deps.db, ability), which)
+  const scores = await scoresOfAssessments(deps.db, idsOf(rows))
+  show(ctx, deps, 'quality/assessment/comparison', comparisonPage({rows, scores, which}, readerOf(ctx, deps)))
 }
 
-async function showAssessment(ctx: Ctx, parts: Parts): Promise<void> {
+async function showAssessment(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller, lang} = ctx.state
-  const {db} = parts
-  const row = await assessmentOf(ctx, parts)
+  const {db} = deps
+  const row = await assessmentOf(ctx, deps)
   const {id, unitId} = row
   // an external assessor sees the assessment, but none of the unit's own plans
   const unitSide = can(caller.ability, 'read', 'ImprovementAction', {unitId})
@@ -150,8 +150,8 @@ async function showAssessment(ctx: Ctx, parts: Parts): Promise<void> {
     actions: unitSide && row.completedOn !== null ? await actionsOfAssessment(db, id) : null,
     earlier: open.filter(({assessmentId}) => assessmentId !== id),
     papers: unitSide ? await paperRefs(db, 'QualityAssessment', id) : [],
-    panels: await panelsOf(parts, caller, {subject: 'QualityAssessment', id}, lang),
-    history: await timelineFor(parts, caller, 'QualityAssessment', id, lang),
+    panels: await panelsOf(deps, caller, {subject: 'QualityAssessment', id}, lang),
+    history: await timelineFor(deps, caller, 'QualityAssessment', id, lang),
   }
-  show(ctx, parts, 'quality/assessment/show', assessmentPage(read, readerOf(ctx, parts)))
+  show(ctx, deps, 'quality/assessment/show', assessmentPage(read, readerOf(ctx, deps)))
 }

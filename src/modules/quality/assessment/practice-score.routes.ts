@@ -1,5 +1,5 @@
 import {z} from 'zod'
-import {can, inWork, type Parts} from '#core'
+import {can, type Deps, inWork} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
 import {readerOf} from '#modules/audit'
 import {filesForMany} from '#services/files'
@@ -27,22 +27,22 @@ const one = `${assessmentsAddress}/:id`
 /** The subject under which other parts may add panels to a practice's page. */
 const practiceSubject = 'PracticeScore'
 
-export function practiceScoreRoutes(router: Routes, parts: Parts): void {
+export function practiceScoreRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${one}/scores`,
-    show: (ctx, given) => showTable(ctx, parts, given),
-    submit: (ctx) => submitTable(ctx, parts),
+    show: (ctx, given) => showTable(ctx, deps, given),
+    submit: (ctx) => submitTable(ctx, deps),
   })
-  router.get(`${one}/practices/:practice`, (ctx) => showPractice(ctx as Ctx, parts))
+  router.get(`${one}/practices/:practice`, (ctx) => showPractice(ctx as Ctx, deps))
   formRoute(router, {
     path: `${one}/practices/:practice/edit`,
-    show: (ctx, given) => showForm(ctx, parts, 'score', given),
-    submit: (ctx) => submitPractice(ctx, parts),
+    show: (ctx, given) => showForm(ctx, deps, 'score', given),
+    submit: (ctx) => submitPractice(ctx, deps),
   })
   formRoute(router, {
     path: `${one}/practices/:practice/answer`,
-    show: (ctx, given) => showForm(ctx, parts, 'answer', given),
-    submit: (ctx) => submitAnswer(ctx, parts),
+    show: (ctx, given) => showForm(ctx, deps, 'answer', given),
+    submit: (ctx) => submitAnswer(ctx, deps),
   })
 }
 
@@ -57,20 +57,20 @@ function requireNow(ctx: Ctx, row: QualityAssessmentTable, action: 'score' | 'an
   if (action === 'answer' && row.state !== 'answering') throw conflict('assessment.problem.notAnswering')
 }
 
-async function showTable(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const row = await assessmentOf(ctx, parts)
+async function showTable(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const row = await assessmentOf(ctx, deps)
   requireNow(ctx, row, 'score', given)
-  const scores = await scoresOfAssessments(parts.db, [row.id])
-  const today = parts.clock.today()
-  const shown = (await readReadiness(parts, {unitId: row.unitId, days: [today], years: 1})).get(today) ?? new Map()
-  const last = (await assessmentsBefore(ctx, parts, row)).slice(0, 1)
+  const scores = await scoresOfAssessments(deps.db, [row.id])
+  const today = deps.clock.today()
+  const shown = (await readReadiness(deps, {unitId: row.unitId, days: [today], years: 1})).get(today) ?? new Map()
+  const last = (await assessmentsBefore(ctx, deps, row)).slice(0, 1)
   const before = await scoresOfAssessments(
-    parts.db,
+    deps.db,
     last.map(({id}) => id),
   )
   const read = {row, by: edition(row.edition), scores, shown, before}
-  const page = scoreTablePage(read, given, readerOf(ctx, parts))
-  show(ctx, parts, 'quality/assessment/scores', page, given.status)
+  const page = scoreTablePage(read, given, readerOf(ctx, deps))
+  show(ctx, deps, 'quality/assessment/scores', page, given.status)
 }
 
 /** The lines as they were typed; lines that were not sent are left as they are. */
@@ -87,9 +87,9 @@ function readLines(by: Edition, body: Ctx['state']['body']): ScoreLine[] {
   })
 }
 
-async function submitTable(ctx: Ctx, parts: Parts): Promise<Done> {
-  const row = await assessmentOf(ctx, parts)
-  const location = await inWork(parts, callerOf(ctx), async (work) => {
+async function submitTable(ctx: Ctx, deps: Deps): Promise<Done> {
+  const row = await assessmentOf(ctx, deps)
+  const location = await inWork(deps, callerOf(ctx), async (work) => {
     await writeScores(work, row.id, readLines(edition(row.edition), ctx.state.body))
     return assessmentAddress(row.id)
   })
@@ -100,24 +100,24 @@ const isOfUnit = (ctx: Ctx, {unitId}: QualityAssessmentTable): boolean =>
   can(ctx.state.caller.ability, 'read', 'ImprovementAction', {unitId})
 
 /** Earlier assessments, latest first. An external assessor gets none, so that he judges for himself. */
-const assessmentsBefore = async (ctx: Ctx, parts: Parts, row: QualityAssessmentTable) =>
-  isOfUnit(ctx, row) ? (await assessmentsOf(parts.db, row.unitId)).filter((each) => isBefore(each, row)) : []
+const assessmentsBefore = async (ctx: Ctx, deps: Deps, row: QualityAssessmentTable) =>
+  isOfUnit(ctx, row) ? (await assessmentsOf(deps.db, row.unitId)).filter((each) => isBefore(each, row)) : []
 
-async function readPractice(ctx: Ctx, parts: Parts): Promise<PracticeRead> {
-  const {db} = parts
-  const row = await assessmentOf(ctx, parts)
+async function readPractice(ctx: Ctx, deps: Deps): Promise<PracticeRead> {
+  const {db} = deps
+  const row = await assessmentOf(ctx, deps)
   const of = practiceOf(row, String(ctx.params.practice))
   const {code} = of.practice
   const score = (await scoresOfAssessments(db, [row.id])).find(({practice}) => practice === code)
   if (!score) throw notFound()
   const unitSide = isOfUnit(ctx, row)
-  const others = await assessmentsBefore(ctx, parts, row)
+  const others = await assessmentsBefore(ctx, deps, row)
   const scores = await scoresOfAssessments(
     db,
     others.slice(0, mostBefore).map(({id}) => id),
   )
   const earlier = unitSide && !isCompleted(row) ? await standingActions(db, row.unitId) : []
-  const past = await readReadiness(parts, {unitId: row.unitId, days: daysOf(row, parts.clock.today()), years: 1})
+  const past = await readReadiness(deps, {unitId: row.unitId, days: daysOf(row, deps.clock.today()), years: 1})
   const addedIds = addedTo(of.standard, past).map(({id}) => id)
   return {
     row,
@@ -129,8 +129,8 @@ async function readPractice(ctx: Ctx, parts: Parts): Promise<PracticeRead> {
       return theirs ? [{row: each, score: theirs}] : []
     }),
     earlier: earlier.filter(({practice, assessmentId}) => practice === code && assessmentId !== row.id),
-    shown: {past, files: await filesForMany(parts, evidenceSubject, addedIds, wordsFor(ctx))},
-    panels: await panelsOf(parts, ctx.state.caller, {subject: practiceSubject, id: score.id}, ctx.state.lang),
+    shown: {past, files: await filesForMany(deps, evidenceSubject, addedIds, wordsFor(ctx))},
+    panels: await panelsOf(deps, ctx.state.caller, {subject: practiceSubject, id: score.id}, ctx.state.lang),
   }
 }
 
@@ -142,17 +142,17 @@ const daysOf = ({completedOn}: QualityAssessmentTable, today: Day): Day[] => [..
 const isBefore = (each: QualityAssessmentTable, row: QualityAssessmentTable): boolean =>
   each.completedOn !== null && each.id !== row.id && each.edition === row.edition && each.fiscalYear <= row.fiscalYear
 
-async function showPractice(ctx: Ctx, parts: Parts): Promise<void> {
-  const read = await readPractice(ctx, parts)
-  show(ctx, parts, 'quality/assessment/practice', practicePage(read, readerOf(ctx, parts)))
+async function showPractice(ctx: Ctx, deps: Deps): Promise<void> {
+  const read = await readPractice(ctx, deps)
+  show(ctx, deps, 'quality/assessment/practice', practicePage(read, readerOf(ctx, deps)))
 }
 
-async function showForm(ctx: Ctx, parts: Parts, action: 'score' | 'answer', given: Given): Promise<void> {
-  const read = await readPractice(ctx, parts)
+async function showForm(ctx: Ctx, deps: Deps, action: 'score' | 'answer', given: Given): Promise<void> {
+  const read = await readPractice(ctx, deps)
   requireNow(ctx, read.row, action, given)
-  const reader = readerOf(ctx, parts)
-  if (action === 'answer') return show(ctx, parts, 'form', answerForm(read, given, reader), given.status)
-  show(ctx, parts, 'quality/assessment/practice-form', practiceForm(read, given, reader), given.status)
+  const reader = readerOf(ctx, deps)
+  if (action === 'answer') return show(ctx, deps, 'form', answerForm(read, given, reader), given.status)
+  show(ctx, deps, 'quality/assessment/practice-form', practiceForm(read, given, reader), given.status)
 }
 
 /** The next practice without a score or the gap of a low one, in the edition's order; else the assessment's page. */
@@ -165,20 +165,20 @@ function nextOpen(row: QualityAssessmentTable, scores: readonly PracticeScoreTab
   return open ? `${practiceAddress(row.id, open)}/edit` : assessmentAddress(row.id)
 }
 
-async function submitPractice(ctx: Ctx, parts: Parts): Promise<Done> {
-  const row = await assessmentOf(ctx, parts)
+async function submitPractice(ctx: Ctx, deps: Deps): Promise<Done> {
+  const row = await assessmentOf(ctx, deps)
   const {code} = practiceOf(row, String(ctx.params.practice)).practice
-  const location = await inWork(parts, callerOf(ctx), async (work) => {
+  const location = await inWork(deps, callerOf(ctx), async (work) => {
     await writePractice(work, row.id, code, readForm(practiceText(edition(row.edition).scale), ctx.state.body))
     return nextOpen(row, await scoresOfAssessments(work.db, [row.id]), code)
   })
   return {location, said: {key: 'assessment.said.practice', values: {code}}}
 }
 
-async function submitAnswer(ctx: Ctx, parts: Parts): Promise<Done> {
-  const row = await assessmentOf(ctx, parts)
+async function submitAnswer(ctx: Ctx, deps: Deps): Promise<Done> {
+  const row = await assessmentOf(ctx, deps)
   const {code} = practiceOf(row, String(ctx.params.practice)).practice
-  const location = await inWork(parts, callerOf(ctx), async (work) => {
+  const location = await inWork(deps, callerOf(ctx), async (work) => {
     await answerPractice(work, row.id, code, readForm(answerText, ctx.state.body))
     return practiceAddress(row.id, code)
   })

@@ -1,5 +1,5 @@
 // Records in the trail every page that an external assessor opens. Once his time is over, he is told so.
-import {type Actor, type Caller, canSome, inWork, type Parts, type RecordKind, type Slice} from '#core'
+import {type Actor, type Caller, canSome, type Deps, inWork, type RecordKind, type Slice} from '#core'
 import {dayBegan, forbidden} from '#lib'
 import {assessments} from '../assessment/assessment.store.ts'
 import {stateOf, teamAddress} from './assessor.ts'
@@ -20,18 +20,18 @@ type Passes = NonNullable<Slice['passes']>
 
 const ofTheOffice = /^\/(audit|files|decisions)(\/|$)/
 
-export const assessorsSeen: Passes = (parts) =>
+export const assessorsSeen: Passes = (deps) =>
   async function seeAssessors(ctx, next) {
     const {caller, account} = ctx.state
     if (!account || !ofTheOffice.test(ctx.path)) return next()
     const assessmentId = assessmentOf(caller.actor, ctx.path)
     if (assessmentId === null) {
-      await tellWhoseTimeIsOver(parts, caller)
+      await tellWhoseTimeIsOver(deps, caller)
       return next()
     }
     await next()
     // recorded before any of the page is sent
-    if (ctx.method === 'GET' && ctx.status === 200) await noteView(parts, caller, assessmentId, ctx.path)
+    if (ctx.method === 'GET' && ctx.status === 200) await noteView(deps, caller, assessmentId, ctx.path)
   }
 
 /** The assessment through which an account sees the page; null for everybody but external assessors. */
@@ -46,12 +46,12 @@ function assessmentOf({grants}: Actor, path: string): string | null {
 const noted = new WeakMap<object, Set<string>>()
 const mostKept = 20_000
 
-async function noteView(parts: Parts, caller: Caller, assessmentId: string, path: string): Promise<void> {
-  const known = noted.get(parts.db) ?? new Set<string>()
-  noted.set(parts.db, known)
-  const look = `${caller.actor.accountId} ${path} ${dayBegan(parts.clock.now())}`
+async function noteView(deps: Deps, caller: Caller, assessmentId: string, path: string): Promise<void> {
+  const known = noted.get(deps.db) ?? new Set<string>()
+  noted.set(deps.db, known)
+  const look = `${caller.actor.accountId} ${path} ${dayBegan(deps.clock.now())}`
   if (known.has(look)) return
-  await inWork(parts, caller, async (work) =>
+  await inWork(deps, caller, async (work) =>
     work.record({
       type: 'quality.assessor.viewed',
       subject: viewSubject,
@@ -80,12 +80,12 @@ const recordsIn = (path: string): Record<string, string> =>
   )
 
 /** Tells former assessors since when their time is over, and future ones when it begins. @throws Refusal forbidden */
-async function tellWhoseTimeIsOver(parts: Parts, {actor, ability}: Caller): Promise<void> {
+async function tellWhoseTimeIsOver(deps: Deps, {actor, ability}: Caller): Promise<void> {
   if (actor.accountId === null || actor.officialId !== null) return
   if (canSome(ability, 'read', 'AnnualAuditPlan') || canSome(ability, 'read', 'Engagement')) return
-  const part = await lastPartOf(parts.db, actor.accountId)
+  const part = await lastPartOf(deps.db, actor.accountId)
   if (!part) return
-  const state = stateOf(part, parts.clock.today())
+  const state = stateOf(part, deps.clock.today())
   if (state === 'to-come') throw forbidden('assessor.notYet', {day: part.fromDay})
   throw forbidden('assessor.timeOver', {day: part.endedOn ?? part.toDay})
 }

@@ -1,4 +1,4 @@
-import {can, canSome, inWork, type Parts} from '#core'
+import {can, canSome, type Deps, inWork} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {readerOf} from '#modules/audit'
 import {officialsCalled, provinceOfUnit} from '#modules/personnel'
@@ -19,33 +19,33 @@ const one = `${assessorsAddress}/:id`
 const change = changing(assessorOf, assessorAddress, 'assessor.said.')
 
 /** The pages of the register of external assessors. */
-export function assessorRoutes(router: Routes, parts: Parts): void {
-  router.get(assessorsAddress, (ctx) => showAssessors(ctx as Ctx, parts))
+export function assessorRoutes(router: Routes, deps: Deps): void {
+  router.get(assessorsAddress, (ctx) => showAssessors(ctx as Ctx, deps))
   formRoute(router, {
     path: `${assessorsAddress}/new`,
     action: assessorsAddress,
     show: async (ctx, given) => {
       if (!canSome(ctx.state.caller.ability, 'keep', assessorSubject)) throw refused(ctx)
-      show(ctx, parts, 'form', assessorForm(null, given, readerOf(ctx, parts)), given.status)
+      show(ctx, deps, 'form', assessorForm(null, given, readerOf(ctx, deps)), given.status)
     },
-    submit: (ctx) => submitNew(ctx, parts),
+    submit: (ctx) => submitNew(ctx, deps),
   })
-  router.get(one, (ctx) => showAssessor(ctx as Ctx, parts))
+  router.get(one, (ctx) => showAssessor(ctx as Ctx, deps))
   formRoute(router, {
     path: `${one}/edit`,
     show: async (ctx, given) => {
-      const row = await assessorToKeep(ctx, parts)
-      show(ctx, parts, 'form', assessorForm(row, given, readerOf(ctx, parts)), given.status)
+      const row = await assessorToKeep(ctx, deps)
+      show(ctx, deps, 'form', assessorForm(row, given, readerOf(ctx, deps)), given.status)
     },
     submit: (ctx) =>
-      change(ctx, parts, 'changed', (work, id) => changeAssessor(work, id, readForm(assessorInput, ctx.state.body))),
+      change(ctx, deps, 'changed', (work, id) => changeAssessor(work, id, readForm(assessorInput, ctx.state.body))),
   })
   formRoute(router, {
     path: `${one}/namesakes/:official`,
-    show: (ctx, given) => showNamesake(ctx, parts, given),
+    show: (ctx, given) => showNamesake(ctx, deps, given),
     submit: async (ctx) => {
-      const official = await namesakeOf(ctx, parts, await assessorToKeep(ctx, parts))
-      return change(ctx, parts, 'settled', (work, id) =>
+      const official = await namesakeOf(ctx, deps, await assessorToKeep(ctx, deps))
+      return change(ctx, deps, 'settled', (work, id) =>
         settleNamesake(work, id, official.id, readForm(namesakeAnswer, ctx.state.body)),
       )
     },
@@ -55,60 +55,60 @@ export function assessorRoutes(router: Routes, parts: Parts): void {
 /** Readers of the register are told that they may not do this; for everybody else the page does not exist. */
 const refused = (ctx: Ctx) => (canSome(ctx.state.caller.ability, 'read', assessorSubject) ? forbidden() : notFound())
 
-async function assessorOf(ctx: Ctx, parts: Parts): Promise<AssessorTable> {
+async function assessorOf(ctx: Ctx, deps: Deps): Promise<AssessorTable> {
   const {id = ''} = ctx.params
-  const row = idPattern.test(id) ? await assessors.one(parts.db, ctx.state.caller.ability, id) : undefined
+  const row = idPattern.test(id) ? await assessors.one(deps.db, ctx.state.caller.ability, id) : undefined
   if (!row) throw notFound()
   return row
 }
 
-async function assessorToKeep(ctx: Ctx, parts: Parts): Promise<AssessorTable> {
-  const row = await assessorOf(ctx, parts)
+async function assessorToKeep(ctx: Ctx, deps: Deps): Promise<AssessorTable> {
+  const row = await assessorOf(ctx, deps)
   if (!can(ctx.state.caller.ability, 'keep', assessorSubject, row)) throw forbidden()
   return row
 }
 
-async function showAssessors(ctx: Ctx, parts: Parts): Promise<void> {
-  const reader = readerOf(ctx, parts)
+async function showAssessors(ctx: Ctx, deps: Deps): Promise<void> {
+  const reader = readerOf(ctx, deps)
   if (!canSome(reader.ability, 'read', assessorSubject)) throw notFound()
-  const rows = await visibleAssessors(parts.db, reader.ability)
+  const rows = await visibleAssessors(deps.db, reader.ability)
   const ties = new Map<string, Awaited<ReturnType<typeof tiesOn>>>()
   for (const [unitId, own] of Map.groupBy(rows, (row) => row.unitId))
-    ties.set(unitId, await tiesOn(parts.db, unitId, own, reader.today))
+    ties.set(unitId, await tiesOn(deps.db, unitId, own, reader.today))
   const tiesOf = ({id, unitId}: AssessorTable) => ties.get(unitId)?.get(id) ?? []
-  show(ctx, parts, 'quality/assessor/index', assessorsPage({rows, tiesOf}, reader))
+  show(ctx, deps, 'quality/assessor/index', assessorsPage({rows, tiesOf}, reader))
 }
 
-async function showAssessor(ctx: Ctx, parts: Parts): Promise<void> {
-  const row = await assessorOf(ctx, parts)
-  const reader = readerOf(ctx, parts)
+async function showAssessor(ctx: Ctx, deps: Deps): Promise<void> {
+  const row = await assessorOf(ctx, deps)
+  const reader = readerOf(ctx, deps)
   const read = {
     row,
-    ties: (await tiesOn(parts.db, row.unitId, [row], reader.today)).get(row.id) ?? [],
-    parts: await partsOf(parts.db, row.id),
-    assessments: await visibleAssessments(parts.db, reader.ability),
-    history: await timelineFor(parts, ctx.state.caller, assessorSubject, row.id, reader.lang),
+    ties: (await tiesOn(deps.db, row.unitId, [row], reader.today)).get(row.id) ?? [],
+    parts: await partsOf(deps.db, row.id),
+    assessments: await visibleAssessments(deps.db, reader.ability),
+    history: await timelineFor(deps, ctx.state.caller, assessorSubject, row.id, reader.lang),
   }
-  show(ctx, parts, 'quality/assessor/show', assessorPage(read, reader))
+  show(ctx, deps, 'quality/assessor/show', assessorPage(read, reader))
 }
 
 /** Officials who have the assessor's name. */
-async function namesakeOf(ctx: Ctx, parts: Parts, {unitId, name}: AssessorTable) {
-  const called = await officialsCalled(parts.db, await provinceOfUnit(parts.db, unitId), [name])
+async function namesakeOf(ctx: Ctx, deps: Deps, {unitId, name}: AssessorTable) {
+  const called = await officialsCalled(deps.db, await provinceOfUnit(deps.db, unitId), [name])
   const official = called.get(name)?.find(({id}) => id === ctx.params.official)
   if (!official) throw notFound()
   return official
 }
 
-async function showNamesake(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const row = await assessorToKeep(ctx, parts)
-  const official = await namesakeOf(ctx, parts, row)
-  show(ctx, parts, 'form', namesakeForm(row, official, given, readerOf(ctx, parts)), given.status)
+async function showNamesake(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const row = await assessorToKeep(ctx, deps)
+  const official = await namesakeOf(ctx, deps, row)
+  show(ctx, deps, 'form', namesakeForm(row, official, given, readerOf(ctx, deps)), given.status)
 }
 
-async function submitNew(ctx: Ctx, parts: Parts): Promise<Done> {
+async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
   if (!canSome(ctx.state.caller.ability, 'keep', assessorSubject)) throw refused(ctx)
-  const location = await inWork(parts, callerOf(ctx), async (work) =>
+  const location = await inWork(deps, callerOf(ctx), async (work) =>
     assessorAddress(await registerAssessor(work, readForm(assessorInput, ctx.state.body))),
   )
   return {location, said: {key: 'assessor.said.registered'}, created: true}

@@ -1,4 +1,4 @@
-import {type Action, can, type Parts} from '#core'
+import {type Action, can, type Deps} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import type {Ctx} from '#web'
 import {assessments} from '../assessment/assessment.store.ts'
@@ -11,12 +11,12 @@ import type {QualityAssessmentTable} from '../assessment/tables.ts'
  */
 export async function externalAssessmentOf(
   ctx: Ctx,
-  parts: Parts,
+  deps: Deps,
   action?: Action<'QualityAssessment'>,
 ): Promise<QualityAssessmentTable> {
   const {id = ''} = ctx.params
   const {ability} = ctx.state.caller
-  const row = idPattern.test(id) ? await assessments.one(parts.db, ability, id) : undefined
+  const row = idPattern.test(id) ? await assessments.one(deps.db, ability, id) : undefined
   if (!row || row.kind === selfKind) throw notFound()
   if (action && !can(ability, action, assessmentSubject, row)) throw forbidden()
   return row

@@ -1,4 +1,4 @@
-import {type Action, canSome, type Parts} from '#core'
+import {type Action, canSome, type Deps} from '#core'
 import {conflict, notFound} from '#lib'
 import {readerOf} from '#modules/audit'
 import {type Ctx, changing, formRoute, type Given, type Routes, show} from '#web'
@@ -16,52 +16,52 @@ const team = `${assessmentsAddress}/:id/assessors`
 const change = changing(teamOf, teamAddress, 'assessor.said.')
 
 /** The pages on which the head of the audit unit chooses assessors and ends their part. */
-export function selectionRoutes(router: Routes, parts: Parts): void {
-  router.get(team, (ctx) => showTeam(ctx as Ctx, parts))
+export function selectionRoutes(router: Routes, deps: Deps): void {
+  router.get(team, (ctx) => showTeam(ctx as Ctx, deps))
   formRoute(router, {
     path: `${team}/new`,
     action: team,
-    show: (ctx, given) => showNew(ctx, parts, given),
+    show: (ctx, given) => showNew(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, parts, 'selected', (work, id) => selectAssessor(work, id, readForm(selection, ctx.state.body))),
+      change(ctx, deps, 'selected', (work, id) => selectAssessor(work, id, readForm(selection, ctx.state.body))),
   })
   formRoute(router, {
     path: `${team}/:part/end`,
-    show: (ctx, given) => showEnd(ctx, parts, given),
+    show: (ctx, given) => showEnd(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, parts, 'ended', (work, id) =>
+      change(ctx, deps, 'ended', (work, id) =>
         endSelection(work, id, String(ctx.params.part), readForm(selectionEnd, ctx.state.body)),
       ),
   })
 }
 
 /** The assessment, for those who may know its assessors. The assessors themselves may not read the register. */
-async function teamOf(ctx: Ctx, parts: Parts, action?: Action<'QualityAssessment'>) {
+async function teamOf(ctx: Ctx, deps: Deps, action?: Action<'QualityAssessment'>) {
   if (!canSome(ctx.state.caller.ability, 'read', assessorSubject)) throw notFound()
-  return externalAssessmentOf(ctx, parts, action)
+  return externalAssessmentOf(ctx, deps, action)
 }
 
-async function showTeam(ctx: Ctx, parts: Parts): Promise<void> {
-  const assessment = await teamOf(ctx, parts)
-  const reader = readerOf(ctx, parts)
-  const chosen = await readTeam(parts.db, assessment, reader.today)
-  show(ctx, parts, 'quality/assessor/team', teamPage({assessment, chosen}, reader))
+async function showTeam(ctx: Ctx, deps: Deps): Promise<void> {
+  const assessment = await teamOf(ctx, deps)
+  const reader = readerOf(ctx, deps)
+  const chosen = await readTeam(deps.db, assessment, reader.today)
+  show(ctx, deps, 'quality/assessor/team', teamPage({assessment, chosen}, reader))
 }
 
-async function showNew(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const assessment = await teamOf(ctx, parts, 'keep')
+async function showNew(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const assessment = await teamOf(ctx, deps, 'keep')
   if (given.values === null && isCompleted(assessment)) throw conflict('assessor.problem.completed')
-  const reader = readerOf(ctx, parts)
-  const rows = (await visibleAssessors(parts.db, reader.ability)).filter(({unitId}) => unitId === assessment.unitId)
-  const ties = await tiesOn(parts.db, assessment.unitId, rows, reader.today)
-  show(ctx, parts, 'form', selectionForm({assessment, rows, ties}, given, reader), given.status)
+  const reader = readerOf(ctx, deps)
+  const rows = (await visibleAssessors(deps.db, reader.ability)).filter(({unitId}) => unitId === assessment.unitId)
+  const ties = await tiesOn(deps.db, assessment.unitId, rows, reader.today)
+  show(ctx, deps, 'form', selectionForm({assessment, rows, ties}, given, reader), given.status)
 }
 
-async function showEnd(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const assessment = await teamOf(ctx, parts, 'keep')
-  const reader = readerOf(ctx, parts)
-  const chosen = (await readTeam(parts.db, assessment, reader.today)).find(({part}) => part.id === ctx.params.part)
+async function showEnd(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const assessment = await teamOf(ctx, deps, 'keep')
+  const reader = readerOf(ctx, deps)
+  const chosen = (await readTeam(deps.db, assessment, reader.today)).find(({part}) => part.id === ctx.params.part)
   if (!chosen) throw notFound()
   if (given.values === null && stateOf(chosen.part, reader.today) === 'ended') throw conflict('refusal.changed')
-  show(ctx, parts, 'form', endForm(assessment, chosen, given, reader), given.status)
+  show(ctx, deps, 'form', endForm(assessment, chosen, given, reader), given.status)
 }

@@ -1,4 +1,4 @@
-import {can, type Parts} from '#core'
+import {can, type Deps} from '#core'
 import {forbidden, notFound} from '#lib'
 import {readerOf} from '#modules/audit'
 import {actionRoute, type Ctx, changing, formRoute, type Given, type Routes, show} from '#web'
@@ -17,35 +17,35 @@ import {workOf} from './step-work.ts'
 const steps = `${assessmentsAddress}/:id/steps`
 const change = changing(assessmentOf, assessmentAddress, 'cycle.said.')
 
-export function cycleStepRoutes(router: Routes, parts: Parts): void {
-  const typed = (ctx: Ctx) => readForm(stepText(parts.clock.today()), ctx.state.body)
+export function cycleStepRoutes(router: Routes, deps: Deps): void {
+  const typed = (ctx: Ctx) => readForm(stepText(deps.clock.today()), ctx.state.body)
   formRoute(router, {
     path: `${steps}/new`,
     action: steps,
-    show: (ctx, given) => showStep(ctx, parts, given),
-    submit: (ctx) => change(ctx, parts, 'added', (work, id) => addStep(work, id, typed(ctx))),
+    show: (ctx, given) => showStep(ctx, deps, given),
+    submit: (ctx) => change(ctx, deps, 'added', (work, id) => addStep(work, id, typed(ctx))),
   })
   formRoute(router, {
     path: `${steps}/:step`,
-    show: (ctx, given) => showStep(ctx, parts, given),
+    show: (ctx, given) => showStep(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, parts, 'changed', (work, id) => changeStep(work, id, String(ctx.params.step), typed(ctx))),
+      change(ctx, deps, 'changed', (work, id) => changeStep(work, id, String(ctx.params.step), typed(ctx))),
   })
   actionRoute(router, `${steps}/:step/removal`, (ctx) =>
-    change(ctx, parts, 'removed', (work, id) => removeStep(work, id, String(ctx.params.step))),
+    change(ctx, deps, 'removed', (work, id) => removeStep(work, id, String(ctx.params.step))),
   )
 }
 
-async function showStep(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const row = await assessmentOf(ctx, parts)
+async function showStep(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const row = await assessmentOf(ctx, deps)
   if (!can(ctx.state.caller.ability, 'prepare', 'QualityAssessment', row)) throw forbidden()
   const asked = ctx.params.step
-  const step = asked ? await stepById(parts.db, row.id, asked) : null
+  const step = asked ? await stepById(deps.db, row.id, asked) : null
   if (step === undefined || isSelf(row)) throw notFound()
-  const {lang, t} = readerOf(ctx, parts)
-  const colleagues = await colleaguesOf(parts.db, row.unitId)
-  const work = step && workOf(step, {kind: row.kind, rows: await assessmentsOf(parts.db, row.unitId)}, lang, t)
+  const {lang, t} = readerOf(ctx, deps)
+  const colleagues = await colleaguesOf(deps.db, row.unitId)
+  const work = step && workOf(step, {kind: row.kind, rows: await assessmentsOf(deps.db, row.unitId)}, lang, t)
   const above = aboveAssessment(row, lang, t)
   const page = stepForm({assessmentId: row.id, step, work, above, colleagues}, given, {lang, t})
-  show(ctx, parts, 'quality/cycle/step', page, given.status)
+  show(ctx, deps, 'quality/cycle/step', page, given.status)
 }

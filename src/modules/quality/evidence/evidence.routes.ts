@@ -1,4 +1,4 @@
-import {can, inWork, type Parts} from '#core'
+import {can, type Deps, inWork} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
 import {ownAuditUnit, readerOf} from '#modules/audit'
 import {saidOf, uploadsOf} from '#services/files'
@@ -12,19 +12,19 @@ import {evidence} from './evidence.store.ts'
 import {evidenceSubject, newEvidence, newEvidenceAddress, withdrawal, withdrawalAddress} from './evidence.ts'
 import type {StandardEvidenceTable} from './tables.ts'
 
-export function evidenceRoutes(router: Routes, parts: Parts): void {
+export function evidenceRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: newEvidenceAddress(':code'),
     show: async (ctx, given) => {
-      const {standard} = await placeOf(ctx, parts)
-      show(ctx, parts, 'form', newEvidencePage(standard, given, readerOf(ctx, parts)), given.status)
+      const {standard} = await placeOf(ctx, deps)
+      show(ctx, deps, 'form', newEvidencePage(standard, given, readerOf(ctx, deps)), given.status)
     },
-    submit: (ctx) => submitNew(ctx, parts),
+    submit: (ctx) => submitNew(ctx, deps),
   })
   formRoute(router, {
     path: withdrawalAddress(':id'),
-    show: (ctx, given) => showWithdrawal(ctx, parts, given),
-    submit: (ctx) => submitWithdrawal(ctx, parts),
+    show: (ctx, given) => showWithdrawal(ctx, deps, given),
+    submit: (ctx) => submitWithdrawal(ctx, deps),
   })
 }
 
@@ -32,42 +32,42 @@ export function evidenceRoutes(router: Routes, parts: Parts): void {
  * The standard at this address. Evidence belongs to the edition that the collectors use; other editions lead there by
  * their crosswalk.
  */
-async function placeOf(ctx: Ctx, parts: Parts): Promise<{standard: Standard; unitId: string}> {
+async function placeOf(ctx: Ctx, deps: Deps): Promise<{standard: Standard; unitId: string}> {
   const standard = edition(collectedEdition).standards.find(({code}) => code === ctx.params.code)
   const {ability} = ctx.state.caller
-  const unit = await ownAuditUnit(parts.db, ability, 'read', evidenceSubject)
+  const unit = await ownAuditUnit(deps.db, ability, 'read', evidenceSubject)
   if (!standard) throw notFound()
   if (!can(ability, 'add', evidenceSubject, {unitId: unit.id})) throw forbidden()
   return {standard, unitId: unit.id}
 }
 
-async function submitNew(ctx: Ctx, parts: Parts): Promise<Done> {
-  const {standard, unitId} = await placeOf(ctx, parts)
+async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
+  const {standard, unitId} = await placeOf(ctx, deps)
   const given = readForm(newEvidence, ctx.state.body)
   const of = {unitId, edition: collectedEdition, standard: standard.code}
-  const attached = await inWork(parts, callerOf(ctx), (work) =>
+  const attached = await inWork(deps, callerOf(ctx), (work) =>
     addEvidence(work, of, given, uploadsOf(ctx.state.uploads)),
   )
   return {location: standardAddress(standard.code), said: saidOf('readiness.said.added', attached), created: true}
 }
 
-async function evidenceIn(ctx: Ctx, parts: Parts): Promise<StandardEvidenceTable> {
+async function evidenceIn(ctx: Ctx, deps: Deps): Promise<StandardEvidenceTable> {
   const {ability} = ctx.state.caller
   const id = String(ctx.params.id)
-  const row = idPattern.test(id) ? await evidence.one(parts.db, ability, id) : undefined
+  const row = idPattern.test(id) ? await evidence.one(deps.db, ability, id) : undefined
   if (!row) throw notFound()
   if (!can(ability, 'add', evidenceSubject, row)) throw forbidden()
   return row
 }
 
-async function showWithdrawal(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const row = await evidenceIn(ctx, parts)
+async function showWithdrawal(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const row = await evidenceIn(ctx, deps)
   if (given.values === null && row.withdrawnOn !== null) throw conflict('readiness.problem.withdrawn')
-  show(ctx, parts, 'form', withdrawalPage(row, given, readerOf(ctx, parts)), given.status)
+  show(ctx, deps, 'form', withdrawalPage(row, given, readerOf(ctx, deps)), given.status)
 }
 
-async function submitWithdrawal(ctx: Ctx, parts: Parts): Promise<Done> {
-  const {id, standard} = await evidenceIn(ctx, parts)
-  await inWork(parts, callerOf(ctx), (work) => withdrawEvidence(work, id, readForm(withdrawal, ctx.state.body)))
+async function submitWithdrawal(ctx: Ctx, deps: Deps): Promise<Done> {
+  const {id, standard} = await evidenceIn(ctx, deps)
+  await inWork(deps, callerOf(ctx), (work) => withdrawEvidence(work, id, readForm(withdrawal, ctx.state.body)))
   return {location: standardAddress(standard), said: {key: 'readiness.said.withdrawn'}}
 }

@@ -1,4 +1,4 @@
-import {type Action, can, canSome, type Parts} from '#core'
+import {type Action, can, canSome, type Deps} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
 import {readerOf} from '#modules/audit'
 import {filesForMany, uploadsOf} from '#services/files'
@@ -29,47 +29,47 @@ import type {ImprovementActionTable} from './tables.ts'
 
 const one = `${improvementsAddress}/:id`
 
-export function improvementRoutes(router: Routes, parts: Parts): void {
+export function improvementRoutes(router: Routes, deps: Deps): void {
   const change = changing(actionOf, improvementAddress, 'improvement.said.')
-  router.get(improvementsAddress, (ctx) => showAll(ctx as Ctx, parts))
-  router.get(one, (ctx) => showOne(ctx as Ctx, parts))
+  router.get(improvementsAddress, (ctx) => showAll(ctx as Ctx, deps))
+  router.get(one, (ctx) => showOne(ctx as Ctx, deps))
   formRoute(router, {
     path: `${one}/plan`,
     show: async (ctx, given) => {
-      const row = await standing(ctx, parts, 'plan', given)
-      const colleagues = await colleaguesOf(parts.db, row.unitId)
-      show(ctx, parts, 'form', planForm(row, colleagues, given, readerOf(ctx, parts)), given.status)
+      const row = await standing(ctx, deps, 'plan', given)
+      const colleagues = await colleaguesOf(deps.db, row.unitId)
+      show(ctx, deps, 'form', planForm(row, colleagues, given, readerOf(ctx, deps)), given.status)
     },
     submit: (ctx) =>
-      change(ctx, parts, 'planned', (work, id) => planAction(work, id, readForm(planText, ctx.state.body))),
+      change(ctx, deps, 'planned', (work, id) => planAction(work, id, readForm(planText, ctx.state.body))),
   })
   formRoute(router, {
     path: `${one}/follow-ups/new`,
     action: `${one}/follow-ups`,
     show: async (ctx, given) => {
-      const row = await standing(ctx, parts, 'improve', given)
-      show(ctx, parts, 'form', followUpForm(row, given, readerOf(ctx, parts)), given.status)
+      const row = await standing(ctx, deps, 'improve', given)
+      show(ctx, deps, 'form', followUpForm(row, given, readerOf(ctx, deps)), given.status)
     },
     submit: (ctx) =>
-      change(ctx, parts, 'followed', (work, id) =>
+      change(ctx, deps, 'followed', (work, id) =>
         followUpAction(work, id, readForm(followUpText, ctx.state.body), uploadsOf(ctx.state.uploads)),
       ),
   })
   formRoute(router, {
     path: `${one}/verification`,
     show: async (ctx, given) => {
-      const row = await standing(ctx, parts, 'verify', given)
+      const row = await standing(ctx, deps, 'verify', given)
       if (given.values === null && row.state !== 'done') throw conflict('improvement.problem.notDone')
-      show(ctx, parts, 'form', verificationForm(row, given, readerOf(ctx, parts)), given.status)
+      show(ctx, deps, 'form', verificationForm(row, given, readerOf(ctx, deps)), given.status)
     },
     submit: (ctx) =>
-      change(ctx, parts, 'verified', (work, id) => verifyAction(work, id, readForm(verificationText, ctx.state.body))),
+      change(ctx, deps, 'verified', (work, id) => verifyAction(work, id, readForm(verificationText, ctx.state.body))),
   })
 }
 
-async function actionOf(ctx: Ctx, parts: Parts): Promise<ImprovementActionTable> {
+async function actionOf(ctx: Ctx, deps: Deps): Promise<ImprovementActionTable> {
   const {id = ''} = ctx.params
-  const row = idPattern.test(id) ? await improvements.one(parts.db, ctx.state.caller.ability, id) : undefined
+  const row = idPattern.test(id) ? await improvements.one(deps.db, ctx.state.caller.ability, id) : undefined
   if (!row) throw notFound()
   return row
 }
@@ -77,11 +77,11 @@ async function actionOf(ctx: Ctx, parts: Parts): Promise<ImprovementActionTable>
 /** An improvement that is over has no forms; but a form refused for that reason is shown with what was typed. */
 async function standing(
   ctx: Ctx,
-  parts: Parts,
+  deps: Deps,
   action: Action<'ImprovementAction'>,
   given: Given,
 ): Promise<ImprovementActionTable> {
-  const row = await actionOf(ctx, parts)
+  const row = await actionOf(ctx, deps)
   if (!can(ctx.state.caller.ability, action, 'ImprovementAction', row)) throw forbidden()
   if (given.values === null && !isStanding(row)) throw conflict('improvement.problem.over')
   return row
@@ -92,27 +92,27 @@ const statesOf = {standing: ['open', 'done'], closed: ['closed']} as const satis
   ImprovementActionTable['state'][]
 >
 
-async function showAll(ctx: Ctx, parts: Parts): Promise<void> {
+async function showAll(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'ImprovementAction')) throw notFound()
   const which: ShownList = queryOf(ctx).show === 'closed' ? 'closed' : 'standing'
-  const rows = await visibleActions(parts.db, ability, statesOf[which])
-  show(ctx, parts, 'quality/improvement/index', improvementsPage(rows, which, readerOf(ctx, parts)))
+  const rows = await visibleActions(deps.db, ability, statesOf[which])
+  show(ctx, deps, 'quality/improvement/index', improvementsPage(rows, which, readerOf(ctx, deps)))
 }
 
-async function showOne(ctx: Ctx, parts: Parts): Promise<void> {
-  const row = await actionOf(ctx, parts)
-  const assessment = await assessmentById(parts.db, row.assessmentId)
+async function showOne(ctx: Ctx, deps: Deps): Promise<void> {
+  const row = await actionOf(ctx, deps)
+  const assessment = await assessmentById(deps.db, row.assessmentId)
   if (!assessment) throw notFound()
   const {actor} = ctx.state.caller
-  const files = await filesForMany(parts, 'ImprovementAction', await lineageOf(parts.db, row), wordsFor(ctx))
+  const files = await filesForMany(deps, 'ImprovementAction', await lineageOf(deps.db, row), wordsFor(ctx))
   const read = {
     row,
     assessment,
-    own: row.state === 'done' && (await isHisOwn(parts.db, row, actor.officialId)),
-    followUps: await followUpsOf(parts.db, row.id),
+    own: row.state === 'done' && (await isHisOwn(deps.db, row, actor.officialId)),
+    followUps: await followUpsOf(deps.db, row.id),
     files: [...files.values()].flat(),
-    history: await timelineFor(parts, ctx.state.caller, 'ImprovementAction', row.id, ctx.state.lang),
+    history: await timelineFor(deps, ctx.state.caller, 'ImprovementAction', row.id, ctx.state.lang),
   }
-  show(ctx, parts, 'quality/improvement/show', improvementPage(read, readerOf(ctx, parts)))
+  show(ctx, deps, 'quality/improvement/show', improvementPage(read, readerOf(ctx, deps)))
 }

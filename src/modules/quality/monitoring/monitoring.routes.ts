@@ -1,4 +1,4 @@
-import {canSome, type Parts} from '#core'
+import {canSome, type Deps} from '#core'
 import {notFound} from '#lib'
 import {type AuditUnit, ownAuditUnit, readerOf, sayingGap} from '#modules/audit'
 import {type Ctx, type Routes, show} from '#web'
@@ -12,44 +12,44 @@ import {type Quarter, quarterNamed, quartersUntil} from './quarter.ts'
 /** Two fiscal years. */
 const quartersShown = 8
 
-export function monitoringRoutes(router: Routes, parts: Parts): void {
-  router.get(monitoringAddress, (ctx) => showMonitoring(ctx as Ctx, parts))
-  router.get(`${monitoringAddress}/:quarter`, (ctx) => showQuarter(ctx as Ctx, parts))
+export function monitoringRoutes(router: Routes, deps: Deps): void {
+  router.get(monitoringAddress, (ctx) => showMonitoring(ctx as Ctx, deps))
+  router.get(`${monitoringAddress}/:quarter`, (ctx) => showQuarter(ctx as Ctx, deps))
 }
 
-async function showMonitoring(ctx: Ctx, parts: Parts): Promise<void> {
-  const unit = await unitFor(ctx, parts)
-  const reader = readerOf(ctx, parts)
-  const read = await quartersRead(parts, unit.id, quartersUntil(reader.today, quartersShown))
-  show(ctx, parts, 'quality/monitoring/index', monitoringPage(read, reader))
+async function showMonitoring(ctx: Ctx, deps: Deps): Promise<void> {
+  const unit = await unitFor(ctx, deps)
+  const reader = readerOf(ctx, deps)
+  const read = await quartersRead(deps, unit.id, quartersUntil(reader.today, quartersShown))
+  show(ctx, deps, 'quality/monitoring/index', monitoringPage(read, reader))
 }
 
-async function showQuarter(ctx: Ctx, parts: Parts): Promise<void> {
-  const unit = await unitFor(ctx, parts)
-  const reader = readerOf(ctx, parts)
+async function showQuarter(ctx: Ctx, deps: Deps): Promise<void> {
+  const unit = await unitFor(ctx, deps)
+  const reader = readerOf(ctx, deps)
   const quarter = quarterNamed(String(ctx.params.quarter), reader.today)
-  const [read] = quarter ? await quartersRead(parts, unit.id, [quarter]) : []
+  const [read] = quarter ? await quartersRead(deps, unit.id, [quarter]) : []
   if (!read) throw notFound()
   const page = quarterPage(read, quartersUntil(reader.today, quartersShown), reader)
   show(
     ctx,
-    parts,
+    deps,
     'quality/monitoring/quarter',
-    await sayingGap(page, parts.db, {unitId: unit.id, from: read.quarter.from}, reader.t),
+    await sayingGap(page, deps.db, {unitId: unit.id, from: read.quarter.from}, reader.t),
   )
 }
 
 /** @throws Refusal not-found when the reader may not see how the unit works */
-async function unitFor(ctx: Ctx, {db}: Parts): Promise<AuditUnit> {
+async function unitFor(ctx: Ctx, {db}: Deps): Promise<AuditUnit> {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', evidenceSubject)) throw notFound()
   return ownAuditUnit(db, ability, 'read', evidenceSubject)
 }
 
 /** The records of each quarter; of the present one, up to today. */
-async function quartersRead(parts: Parts, unitId: string, quarters: readonly Quarter[]): Promise<QuarterRead[]> {
-  const today = parts.clock.today()
+async function quartersRead(deps: Deps, unitId: string, quarters: readonly Quarter[]): Promise<QuarterRead[]> {
+  const today = deps.clock.today()
   const spans = quarters.map(({from, to}) => ({from, to: to < today ? to : today}))
-  const grounds = await readGrounds(parts, unitId, spans)
+  const grounds = await readGrounds(deps, unitId, spans)
   return quarters.flatMap((quarter, at) => (grounds[at] ? [{quarter, grounds: grounds[at]}] : []))
 }

@@ -1,6 +1,6 @@
 // Reads everything that readiness is worked out from. The number of queries does not depend on the number of days.
 
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {conductOn, conductRows} from '#modules/audit'
 import {numbersInForce} from '#modules/compliance'
 import {holidayCalendar} from '#services/settings'
@@ -15,15 +15,15 @@ import {type Readiness, readinessOn} from './readiness.ts'
 export type Span = {from: Day; to: Day}
 
 /** What collectors look at in each period, in the same order. At least one period is needed. */
-export async function readGrounds(parts: Parts, unitId: string, spans: readonly Span[]): Promise<Grounds[]> {
-  const {db} = parts
+export async function readGrounds(deps: Deps, unitId: string, spans: readonly Span[]): Promise<Grounds[]> {
+  const {db} = deps
   const first = spans.reduce((least, {from}) => (from < least ? from : least), '9')
   const last = spans.reduce((most, {to}) => (to > most ? to : most), '')
   const [rows, assessments, calendar, numberOf] = await Promise.all([
     conductRows(db, unitId, first, last),
     assessmentsOf(db, unitId),
     holidayCalendar(db),
-    numbersInForce(parts, db),
+    numbersInForce(deps, db),
   ])
   const names = Object.keys(lawNumbers) as LawNumber[]
   return spans.map(({from, to}) => ({
@@ -36,10 +36,10 @@ export async function readGrounds(parts: Parts, unitId: string, spans: readonly 
 
 /** How ready the unit was on each of these days, by the records of the `years` before it. */
 export async function readReadiness(
-  parts: Parts,
+  deps: Deps,
   {unitId, days, years}: {unitId: string; days: readonly Day[]; years: number},
 ): Promise<Map<Day, Readiness>> {
   const spans = days.map((to) => ({from: addYears(to, -years), to}))
-  const [grounds, evidence] = await Promise.all([readGrounds(parts, unitId, spans), evidenceOf(parts.db, unitId)])
+  const [grounds, evidence] = await Promise.all([readGrounds(deps, unitId, spans), evidenceOf(deps.db, unitId)])
   return new Map(grounds.map((each) => [each.conduct.day, readinessOn(each, evidence)]))
 }

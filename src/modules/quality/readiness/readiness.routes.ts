@@ -1,4 +1,4 @@
-import {canSome, type Parts} from '#core'
+import {canSome, type Deps} from '#core'
 import {notFound} from '#lib'
 import {ownAuditUnit, readerOf, sayingGap} from '#modules/audit'
 import {filesForMany} from '#services/files'
@@ -20,9 +20,9 @@ import {readinessPage, standardsBehind} from './readiness.page.ts'
 import {standardPage} from './standard-readiness.page.ts'
 import {toDo} from './to-do.page.ts'
 
-export function readinessRoutes(router: Routes, parts: Parts): void {
-  router.get(qualityAddress, (ctx) => showReadiness(ctx as Ctx, parts))
-  router.get(standardAddress(':code'), (ctx) => showStandard(ctx as Ctx, parts))
+export function readinessRoutes(router: Routes, deps: Deps): void {
+  router.get(qualityAddress, (ctx) => showReadiness(ctx as Ctx, deps))
+  router.get(standardAddress(':code'), (ctx) => showStandard(ctx as Ctx, deps))
 }
 
 /** The page compares with the state of three months before. */
@@ -30,7 +30,7 @@ const monthsCompared = 3
 
 const quartersShown = 8
 
-async function showReadiness(ctx: Ctx, parts: Parts): Promise<void> {
+async function showReadiness(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', evidenceSubject)) {
     // an external assessor is led to his assessment instead
@@ -38,32 +38,32 @@ async function showReadiness(ctx: Ctx, parts: Parts): Promise<void> {
     ctx.status = 303
     return ctx.redirect(assessmentsAddress)
   }
-  const unit = await ownAuditUnit(parts.db, ability, 'read', evidenceSubject)
-  const asked = readAsked(queryOf(ctx), parts.clock.today())
+  const unit = await ownAuditUnit(deps.db, ability, 'read', evidenceSubject)
+  const asked = readAsked(queryOf(ctx), deps.clock.today())
   const before = addMonths(asked.day, -monthsCompared)
-  const found = await readReadiness(parts, {unitId: unit.id, days: [before, asked.day], years: asked.years})
+  const found = await readReadiness(deps, {unitId: unit.id, days: [before, asked.day], years: asked.years})
   const read = {
     asked,
     readiness: found.get(asked.day) ?? new Map(),
     before: {day: before, readiness: found.get(before) ?? new Map()},
   }
-  const reader = readerOf(ctx, parts)
+  const reader = readerOf(ctx, deps)
   const since = {unitId: unit.id, from: addYears(before, -asked.years)}
-  const cycle = await unitCycle(parts, unit.id)
-  const rows = await assessmentsOf(parts.db, unit.id)
-  const steps = await stepsDue(parts.db, [unit.id], cycle.dueOn ?? reader.today)
-  show(ctx, parts, 'quality/readiness/index', {
-    ...(await sayingGap(readinessPage(read, reader), parts.db, since, reader.t)),
+  const cycle = await unitCycle(deps, unit.id)
+  const rows = await assessmentsOf(deps.db, unit.id)
+  const steps = await stepsDue(deps.db, [unit.id], cycle.dueOn ?? reader.today)
+  show(ctx, deps, 'quality/readiness/index', {
+    ...(await sayingGap(readinessPage(read, reader), deps.db, since, reader.t)),
     todo: toDo(asked.edition.standards, {...read, today: reader.today}, reader.t),
     cycle: cyclePanel({cycle, rows, steps}, reader),
   })
 }
 
-async function showStandard(ctx: Ctx, parts: Parts): Promise<void> {
-  const reader = readerOf(ctx, parts)
+async function showStandard(ctx: Ctx, deps: Deps): Promise<void> {
+  const reader = readerOf(ctx, deps)
   if (!canSome(reader.ability, 'read', evidenceSubject)) throw notFound()
-  const unit = await ownAuditUnit(parts.db, reader.ability, 'read', evidenceSubject)
-  const asked = readAsked(queryOf(ctx), parts.clock.today())
+  const unit = await ownAuditUnit(deps.db, reader.ability, 'read', evidenceSubject)
+  const asked = readAsked(queryOf(ctx), deps.clock.today())
   // the code is looked up in the chosen edition first, then in all others
   const edition = [asked.edition, ...editions()].find(({standards}) =>
     standards.some(({code}) => code === ctx.params.code),
@@ -71,16 +71,16 @@ async function showStandard(ctx: Ctx, parts: Parts): Promise<void> {
   const standard = edition?.standards.find(({code}) => code === ctx.params.code)
   if (!edition || !standard) throw notFound()
   const days = [...quarterEnds(asked.day, quartersShown), asked.day]
-  const past = [...(await readReadiness(parts, {unitId: unit.id, days, years: asked.years}))]
+  const past = [...(await readReadiness(deps, {unitId: unit.id, days, years: asked.years}))]
   const behind = standardsBehind(past.at(-1)?.[1] ?? new Map(), standard).map(({code}) => code)
-  const evidence = (await evidenceOf(parts.db, unit.id)).filter((row) => behind.includes(row.standard))
+  const evidence = (await evidenceOf(deps.db, unit.id)).filter((row) => behind.includes(row.standard))
   const files = await filesForMany(
-    parts,
+    deps,
     evidenceSubject,
     evidence.map(({id}) => id),
     reader.t,
   )
   const read = {asked, edition, standard, past, unitId: unit.id, evidence, files}
   const since = {unitId: unit.id, from: addYears(days[0] ?? asked.day, -asked.years)}
-  show(ctx, parts, 'quality/readiness/standard', await sayingGap(standardPage(read, reader), parts.db, since, reader.t))
+  show(ctx, deps, 'quality/readiness/standard', await sayingGap(standardPage(read, reader), deps.db, since, reader.t))
 }

@@ -8,12 +8,12 @@ import {standardsOn} from '../standard/standard.ts'
 import {readReadiness} from './read-readiness.ts'
 import {percentOfAll} from './readiness.ts'
 
-export const readinessTiles: NonNullable<Slice['tiles']> = async (parts, {ability, actor}) => {
+export const readinessTiles: NonNullable<Slice['tiles']> = async (deps, {ability, actor}) => {
   if (actor.kind !== 'account') return []
-  const [unit] = await ownAuditUnits(parts.db, ability, 'read', evidenceSubject)
+  const [unit] = await ownAuditUnits(deps.db, ability, 'read', evidenceSubject)
   if (!unit) return []
-  const today = parts.clock.today()
-  const readiness = (await readReadiness(parts, {unitId: unit.id, days: [today], years: 1})).get(today)
+  const today = deps.clock.today()
+  const readiness = (await readReadiness(deps, {unitId: unit.id, days: [today], years: 1})).get(today)
   const percent = readiness ? percentOfAll(readiness, standardsOn(today).standards) : null
   if (percent === null) return []
   return [{label: {key: 'quality.tile.ready'}, count: Math.floor(percent), href: qualityAddress, tone: 'info'}]

@@ -1,20 +1,20 @@
-import {canSome, type Parts} from '#core'
+import {canSome, type Deps} from '#core'
 import {notFound} from '#lib'
 import {readerOf} from '#modules/audit'
 import {type Ctx, queryOf, type Routes, show} from '#web'
 import {standardsPage} from './standard.page.ts'
 import {editions, findEdition, standardsAddress, standardsOn} from './standard.ts'
 
-export function standardRoutes(router: Routes, parts: Parts): void {
+export function standardRoutes(router: Routes, deps: Deps): void {
   // read before any page is shown, so that a wrong file is reported with its name and property
   editions()
-  router.get(standardsAddress, (ctx) => showStandards(ctx as Ctx, parts))
+  router.get(standardsAddress, (ctx) => showStandards(ctx as Ctx, deps))
 }
 
 /** For everybody who assesses the unit or is assessed. */
-async function showStandards(ctx: Ctx, parts: Parts): Promise<void> {
-  const reader = readerOf(ctx, parts)
+async function showStandards(ctx: Ctx, deps: Deps): Promise<void> {
+  const reader = readerOf(ctx, deps)
   if (!canSome(reader.ability, 'read', 'QualityAssessment')) throw notFound()
   const edition = findEdition(queryOf(ctx).edition ?? '') ?? standardsOn(reader.today)
-  show(ctx, parts, 'quality/standard/index', standardsPage(edition, reader))
+  show(ctx, deps, 'quality/standard/index', standardsPage(edition, reader))
 }

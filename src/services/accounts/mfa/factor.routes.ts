@@ -1,6 +1,6 @@
 // One's own factors. The page and its buttons ask for a fresh proof.
 
-import {inWork, type Parts, type Translate} from '#core'
+import {type Deps, inWork, type Translate} from '#core'
 import {actionRoute, type Ctx, confirmButton, type Routes, show, wordsFor} from '#web'
 import {removeFactor, renewCodes} from './factor.actions.ts'
 import {isDemanded} from './factor.store.ts'
@@ -11,47 +11,47 @@ import {freshVisitOf, proofFor, showCodes, visitOf} from './visit.ts'
 
 const {own} = addresses
 
-export function factorRoutes(router: Routes, parts: Parts): void {
-  router.get(own, (ctx) => showOwn(ctx as Ctx, parts))
+export function factorRoutes(router: Routes, deps: Deps): void {
+  router.get(own, (ctx) => showOwn(ctx as Ctx, deps))
   actionRoute(router, `${own}/codes`, async (ctx) => {
-    const visit = await freshVisitOf(ctx, parts)
+    const visit = await freshVisitOf(ctx, deps)
     let codes: string[] = []
-    await inWork(parts, visit.caller, async (work) => {
+    await inWork(deps, visit.caller, async (work) => {
       codes = await renewCodes(work, visit.session)
       return own
     })
-    return showCodes(ctx, parts, visit, codes)
+    return showCodes(ctx, deps, visit, codes)
   })
   actionRoute(router, `${own}/:id/removal`, async (ctx) => {
-    const {caller, session} = await freshVisitOf(ctx, parts)
-    const location = await inWork(parts, caller, async (work) => {
+    const {caller, session} = await freshVisitOf(ctx, deps)
+    const location = await inWork(deps, caller, async (work) => {
       await removeFactor(work, session, String(ctx.params.id))
       return own
     })
     return {location, said: {key: 'factor.said.removed'}}
   })
-  resetRoutes(router, parts)
+  resetRoutes(router, deps)
 }
 
-async function showOwn(ctx: Ctx, parts: Parts): Promise<void> {
-  const visit = await visitOf(ctx, parts)
+async function showOwn(ctx: Ctx, deps: Deps): Promise<void> {
+  const visit = await visitOf(ctx, deps)
   if (!visit.isFresh) return ctx.redirect(proofFor(visit))
   const t = wordsFor(ctx)
   const {owner, factors, asking} = visit
   const devices = devicesIn(factors)
   const passkeys = devices.filter(({kind}) => kind === 'passkey').length
-  const demanded = await isDemanded(parts.db, owner.id, parts.clock.today())
+  const demanded = await isDemanded(deps.db, owner.id, deps.clock.today())
   const isLast = devices.length === 1
   const title = t('factor.one')
   const renewal = {action: `${own}/codes`, label: t('factor.codes.renew'), what: t('factor.codes.renewWhat')}
-  show(ctx, parts, 'mfa/own', {
+  show(ctx, deps, 'mfa/own', {
     title,
     crumbs: [
       {label: t('layout.account'), href: '/account'},
       {label: title, href: null},
     ],
     demanded,
-    notices: await resetNotices(parts, owner.id, t, t('factor.reset.advice')),
+    notices: await resetNotices(deps, owner.id, t, t('factor.reset.advice')),
     items: devices.map(({id, kind, name, createdAt, usedAt}) => {
       const label = [t(`factor.kind.${kind}`), ...(name ? [name] : [])].join(' · ')
       return {id, kind, label, createdAt, usedAt, removal: isLast && demanded ? null : removal(id, label, isLast, t)}

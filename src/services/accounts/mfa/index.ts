@@ -12,12 +12,12 @@ const steps = async () => (await import('./step.routes.ts')).steps
 export const factor: Slice = {
   name: 'factor',
   // a session at the gate is nobody's to every other page, so these ask for it themselves
-  publicRoutes(router, parts) {
+  publicRoutes(router, deps) {
     for (const step of ['proof', 'app', 'passkey'] as const)
       formRoute(router, {
         path: addresses[step],
-        show: async (ctx, given) => (await steps())[step].show(ctx, parts, given),
-        submit: async (ctx) => (await steps())[step].submit(ctx, parts),
+        show: async (ctx, given) => (await steps())[step].show(ctx, deps, given),
+        submit: async (ctx) => (await steps())[step].submit(ctx, deps),
       })
   },
   pages: {under: ['account', 'accounts'], read: async () => (await import('./factor.routes.ts')).factorRoutes},

@@ -1,6 +1,6 @@
 // Proves who is there: at the gate, and again before factors are changed.
 
-import {type Caller, inWork, type Parts, type Work} from '#core'
+import {type Caller, type Deps, inWork, type Work} from '#core'
 import {conflict, hashToken, invalidField, type Message, networkOf, newToken} from '#lib'
 import {passwordHashOf} from '../account.store.ts'
 import {verifyPassword} from '../password.ts'
@@ -47,8 +47,8 @@ const passedWith = (work: Work, {accountId}: Session, way: string) =>
   work.record({type: `identity.sign-in.${way}-proven`, subject: 'SignIn', subjectId: accountId})
 
 /** Counts an attempt as failed before its answer is known. @throws Refusal too-many */
-const count = (parts: Parts, caller: Caller, key: Counted) =>
-  inWork(parts, caller, async (work) => {
+const count = (deps: Deps, caller: Caller, key: Counted) =>
+  inWork(deps, caller, async (work) => {
     const seconds = await countAttempt(work.db, [key], work.now)
     if (seconds > 0) throw tooSoon(seconds)
   })
@@ -58,22 +58,22 @@ const count = (parts: Parts, caller: Caller, key: Counted) =>
  * by network as well, and passkeys not at all: whoever knows the password cannot keep the owner out.
  * @throws Refusal invalid at `code`; too-many
  */
-export async function proveByCode(parts: Parts, caller: Caller, session: Session, code: string): Promise<Proven> {
+export async function proveByCode(deps: Deps, caller: Caller, session: Session, code: string): Promise<Proven> {
   const {accountId} = session
   const key = isAppCode(code)
-    ? counted(parts, 'code', `app ${accountId}`)
-    : counted(parts, 'code', `recovery ${accountId} ${networkOf(caller.address ?? '')}`)
-  await count(parts, caller, key)
-  return inWork(parts, caller, async (work) => {
+    ? counted(deps, 'code', `app ${accountId}`)
+    : counted(deps, 'code', `recovery ${accountId} ${networkOf(caller.address ?? '')}`)
+  await count(deps, caller, key)
+  return inWork(deps, caller, async (work) => {
     const factors = await heldFor(work, session)
-    const said = isAppCode(code) ? await takeAppCode(parts, work, factors, code) : await spend(work, factors, code)
+    const said = isAppCode(code) ? await takeAppCode(deps, work, factors, code) : await spend(work, factors, code)
     await forgive(work.db, [key], [], work.now)
     passedWith(work, session, isAppCode(code) ? 'app' : 'recovery')
     return {...(await proven(work, session)), ...(said && {said})}
   })
 }
 
-async function takeAppCode({keys}: Parts, work: Work, factors: Factor[], code: string): Promise<null> {
+async function takeAppCode({keys}: Deps, work: Work, factors: Factor[], code: string): Promise<null> {
   const app = factors.find(({kind}) => kind === 'app')
   const key = app && keyOf(keys, app)
   const step = key ? stepOf(key, code, work.now) : null
@@ -103,12 +103,12 @@ export async function proveByPasskey(work: Work, session: Session, answer: strin
 }
 
 /** The fresh proof of somebody who has no factor yet. @throws Refusal invalid at `password`; too-many */
-export async function proveByPassword(parts: Parts, caller: Caller, session: Session, password: string) {
-  const key = counted(parts, 'code', `old password ${session.accountId}`)
-  await count(parts, caller, key)
-  const right = await verifyPassword(await passwordHashOf(parts.db, session.accountId), password)
+export async function proveByPassword(deps: Deps, caller: Caller, session: Session, password: string) {
+  const key = counted(deps, 'code', `old password ${session.accountId}`)
+  await count(deps, caller, key)
+  const right = await verifyPassword(await passwordHashOf(deps.db, session.accountId), password)
   if (!right) throw invalidField('password', 'factor.problem.wrongPassword')
-  return inWork(parts, caller, async (work) => {
+  return inWork(deps, caller, async (work) => {
     if (session.awaitsSecond || (await heldFor(work, session)).length > 0) throw conflict('factor.problem.meanwhile')
     await forgive(work.db, [key], [], work.now)
     return proven(work, session)

@@ -1,6 +1,6 @@
 // Takes all factors from an account whose owner has lost them: by the rules of a one-time link (decision 7).
 
-import {type Parts, translator, type Work} from '#core'
+import {type Deps, translator, type Work} from '#core'
 import {conflict, forbidden, newId, notFound} from '#lib'
 import {mailLink, queueMail} from '#services/mail'
 import {accountById, visibleAccount} from '../account.store.ts'
@@ -14,7 +14,7 @@ import {insertReset, settleReset, visibleReset, waitingResetOf} from './reset.st
 import type {Reset} from './tables.ts'
 
 /** @throws Refusal forbidden for one's own account; conflict when it has no factor, or a reset waits already */
-export async function resetFactor(parts: Parts, work: Work, accountId: string, reason: string) {
+export async function resetFactor(deps: Deps, work: Work, accountId: string, reason: string) {
   const account = await visibleAccount(work.db, work.ability, accountId)
   if (!account) throw notFound()
   if (accountId === work.actor.accountId) throw forbidden('factor.problem.notSelf')
@@ -31,23 +31,23 @@ export async function resetFactor(parts: Parts, work: Work, accountId: string, r
   }
   await insertReset(work.db, reset)
   if (waits) work.record({type: 'identity.factor.reset-asked', subject: 'Account', subjectId: accountId, reason})
-  await (waits ? warnOwner(parts, work, accountId, 'waits') : takeEffect(parts, work, reset))
+  await (waits ? warnOwner(deps, work, accountId, 'waits') : takeEffect(deps, work, reset))
   return {waits}
 }
 
-async function takeEffect(parts: Parts, work: Work, {accountId, reason, waived}: Reset): Promise<void> {
+async function takeEffect(deps: Deps, work: Work, {accountId, reason, waived}: Reset): Promise<void> {
   await heldFactorsOf(work.db, accountId)
   await removeFactors(work.db, accountId)
   await endSessions(work.db, accountId)
   work.record({type: 'identity.factor.reset', subject: 'Account', subjectId: accountId, after: {waived}, reason})
-  await warnOwner(parts, work, accountId, 'done')
+  await warnOwner(deps, work, accountId, 'done')
 }
 
-async function warnOwner(parts: Parts, work: Work, accountId: string, state: 'waits' | 'done'): Promise<void> {
+async function warnOwner(deps: Deps, work: Work, accountId: string, state: 'waits' | 'done'): Promise<void> {
   const t = translator((await accountById(work.db, accountId))?.lang ?? 'th')
   const subject = t(`factor.reset.${state}`, {at: work.now})
-  const text = [subject, t('factor.reset.advice'), mailLink(parts, addresses.own)].join('\n\n')
-  await queueMail(work, parts, {to: {accountId}, subject, text})
+  const text = [subject, t('factor.reset.advice'), mailLink(deps, addresses.own)].join('\n\n')
+  await queueMail(work, deps, {to: {accountId}, subject, text})
 }
 
 async function settle(work: Work, id: string, changes: Partial<Reset>): Promise<Reset> {
@@ -61,9 +61,9 @@ async function settle(work: Work, id: string, changes: Partial<Reset>): Promise<
 }
 
 /** The second person agrees, and the reset takes effect. */
-export async function confirmReset(parts: Parts, work: Work, id: string): Promise<void> {
+export async function confirmReset(deps: Deps, work: Work, id: string): Promise<void> {
   const {actor, now} = work
-  await takeEffect(parts, work, await settle(work, id, {confirmedBy: actor.accountId, confirmedAt: now, usedAt: now}))
+  await takeEffect(deps, work, await settle(work, id, {confirmedBy: actor.accountId, confirmedAt: now, usedAt: now}))
 }
 
 export async function refuseReset(work: Work, id: string, reason: string): Promise<void> {

@@ -1,6 +1,6 @@
 // What the owner and the administrator are shown of resets.
 
-import type {Parts, Translate} from '#core'
+import type {Deps, Translate} from '#core'
 import {accountNames} from '../account.store.ts'
 import {nameOf} from '../role-grant.page.ts'
 import {factorsOf, isDemanded} from './factor.store.ts'
@@ -8,7 +8,7 @@ import {devicesIn} from './factor.ts'
 import {resetsToTell, waitingResetOf} from './reset.store.ts'
 
 /** A callout for a reset that waits, and for each that took effect lately: who, when, why, and who agreed. */
-export async function resetNotices({db, clock}: Parts, accountId: string, t: Translate, advice: string | null) {
+export async function resetNotices({db, clock}: Deps, accountId: string, t: Translate, advice: string | null) {
   const waiting = await waitingResetOf(db, accountId, clock.now())
   const resets = [...(waiting ? [waiting] : []), ...(await resetsToTell(db, accountId, clock.now()))]
   const names = await accountNames(
@@ -28,10 +28,10 @@ export async function resetNotices({db, clock}: Parts, accountId: string, t: Tra
 }
 
 /** The card on the administrator's page of an account; null where there is nothing to say. */
-export async function factorCard(parts: Parts, accountId: string, mayReset: boolean, t: Translate) {
-  const {db, clock} = parts
+export async function factorCard(deps: Deps, accountId: string, mayReset: boolean, t: Translate) {
+  const {db, clock} = deps
   const kinds = new Set(devicesIn(await factorsOf(db, accountId)).map(({kind}) => t(`factor.kind.${kind}`)))
-  const notices = await resetNotices(parts, accountId, t, null)
+  const notices = await resetNotices(deps, accountId, t, null)
   const demanded = await isDemanded(db, accountId, clock.today())
   if (kinds.size === 0 && notices.length === 0 && !demanded) return null
   const offered = mayReset && kinds.size > 0 && !(await waitingResetOf(db, accountId, clock.now()))

@@ -1,6 +1,6 @@
 // The administrator asks for a reset; a second person decides.
 import {z} from 'zod'
-import {can, inWork, type Parts} from '#core'
+import {can, type Deps, inWork} from '#core'
 import {conflict, forbidden, idPattern, invalidField, notFound} from '#lib'
 import {
   type Ctx,
@@ -27,16 +27,16 @@ const confirmations = '/accounts/confirmations'
 const answers = ['confirmed', 'refused'] as const
 const reason: FieldDefinition = {name: 'reason', kind: 'textarea', label: 'identity.reason', max: 2000, rows: 3}
 
-export function resetRoutes(router: Routes, parts: Parts): void {
+export function resetRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: resetAddress(':id'),
-    show: (ctx, given) => showDecision(ctx, parts, given),
-    submit: (ctx) => decide(ctx, parts),
+    show: (ctx, given) => showDecision(ctx, deps, given),
+    submit: (ctx) => decide(ctx, deps),
   })
   formRoute(router, {
     path: '/accounts/:id/factor-reset',
-    show: (ctx, given) => showAsking(ctx, parts, given),
-    submit: (ctx) => ask(ctx, parts),
+    show: (ctx, given) => showAsking(ctx, deps, given),
+    submit: (ctx) => ask(ctx, deps),
   })
 }
 
@@ -45,10 +45,10 @@ function idOf({params: {id = ''}}: Ctx): string {
   return id
 }
 
-async function showAsking(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+async function showAsking(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   const {ability} = ctx.state.caller
   const t = wordsFor(ctx)
-  const account = await visibleAccount(parts.db, ability, idOf(ctx))
+  const account = await visibleAccount(deps.db, ability, idOf(ctx))
   if (!account) throw notFound()
   if (!can(ability, 'link', 'Account', account)) throw forbidden()
   const back = `/accounts/${account.id}`
@@ -61,28 +61,28 @@ async function showAsking(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
     back,
     grave: true as const,
   }
-  show(ctx, parts, 'form', formPage(place, [{...reason, help: 'factor.reset.reasonHelp'}], given, t), given.status)
+  show(ctx, deps, 'form', formPage(place, [{...reason, help: 'factor.reset.reasonHelp'}], given, t), given.status)
 }
 
-async function ask(ctx: Ctx, parts: Parts): Promise<Done> {
+async function ask(ctx: Ctx, deps: Deps): Promise<Done> {
   const id = idOf(ctx)
   const given = readForm(z.object({reason: requiredText(2000)}), ctx.state.body)
   let said = 'factor.said.reset'
-  const location = await inWork(parts, callerOf(ctx), async (work) => {
-    if ((await resetFactor(parts, work, id, given.reason)).waits) said = 'factor.said.resetWaits'
+  const location = await inWork(deps, callerOf(ctx), async (work) => {
+    if ((await resetFactor(deps, work, id, given.reason)).waits) said = 'factor.said.resetWaits'
     return `/accounts/${id}`
   })
   return {location, said: {key: said}}
 }
 
-async function showDecision(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
+async function showDecision(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
   const {ability} = ctx.state.caller
   const t = wordsFor(ctx)
-  const reset = await visibleReset(parts.db, ability, idOf(ctx))
+  const reset = await visibleReset(deps.db, ability, idOf(ctx))
   if (!reset) throw notFound()
-  if (linkState(reset, parts.clock.now()) !== 'waiting') throw conflict('factor.problem.notWaiting')
+  if (linkState(reset, deps.clock.now()) !== 'waiting') throw conflict('factor.problem.notWaiting')
   if (!can(ability, 'confirm', 'AccountLink', reset)) throw forbidden()
-  const names = await accountNames(parts.db, [reset.accountId, reset.createdBy])
+  const names = await accountNames(deps.db, [reset.accountId, reset.createdBy])
   const place = {
     title: t('factor.reset.sentence', {name: nameOf(names, reset.accountId, t)}),
     above: [{label: t('identity.confirmation.many'), href: confirmations}],
@@ -96,14 +96,14 @@ async function showDecision(ctx: Ctx, parts: Parts, given: Given): Promise<void>
     {name: 'answer', kind: 'radios', label: 'identity.confirmation.decide', help: 'identity.confirmation.ask', options},
     {...reason, label: 'factor.reset.whyNot', optional: true},
   ]
-  show(ctx, parts, 'form', formPage(place, fields, given, t), given.status)
+  show(ctx, deps, 'form', formPage(place, fields, given, t), given.status)
 }
 
-async function decide(ctx: Ctx, parts: Parts): Promise<Done> {
+async function decide(ctx: Ctx, deps: Deps): Promise<Done> {
   const id = idOf(ctx)
   const given = readForm(z.object({answer: choice(answers), reason: optionalText(2000)}), ctx.state.body)
-  const location = await inWork(parts, callerOf(ctx), async (work) => {
-    if (given.answer === 'confirmed') await confirmReset(parts, work, id)
+  const location = await inWork(deps, callerOf(ctx), async (work) => {
+    if (given.answer === 'confirmed') await confirmReset(deps, work, id)
     else if (given.reason) await refuseReset(work, id, given.reason)
     else throw invalidField('reason', 'form.required')
     return confirmations

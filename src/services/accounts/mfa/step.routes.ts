@@ -1,7 +1,7 @@
 // The steps that stand at the gate and behind it alike: a proof, a new app, a new passkey.
 import encodeQR from 'qr'
 import {z} from 'zod'
-import {inWork, type Parts, type Work} from '#core'
+import {type Deps, inWork, type Work} from '#core'
 import {conflict, newId} from '#lib'
 import {type Ctx, type Done, type FieldDefinition, formModel, type Given, show, wordsFor} from '#web'
 import {optionalText, readForm, requiredText} from '#web/fields'
@@ -45,17 +45,17 @@ function stepPage(ctx: Ctx, visit: Visit, step: keyof typeof steps, fields: Fiel
   }
 }
 
-async function showProof(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const visit = await visitOf(ctx, parts)
+async function showProof(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const visit = await visitOf(ctx, deps)
   const {atGate, owner, factors, asking, to} = visit
   if (!atGate && visit.isFresh && given.status === 200) return ctx.redirect(to)
   const t = wordsFor(ctx)
-  const notices = atGate ? await resetNotices(parts, owner.id, t, t('factor.reset.advice')) : []
+  const notices = atGate ? await resetNotices(deps, owner.id, t, t('factor.reset.advice')) : []
   if (atGate && factors.length === 0) {
-    const demanded = await isDemanded(parts.db, owner.id, parts.clock.today())
+    const demanded = await isDemanded(deps.db, owner.id, deps.clock.today())
     const ways = {app: leadingTo(addresses.app, to), passkey: asking && leadingTo(addresses.passkey, to)}
     const page = {...stepPage(ctx, visit, 'proof', [], given), title: t('factor.first.title'), notices, demanded, ways}
-    return show(ctx, parts, 'mfa/first', page, given.status)
+    return show(ctx, deps, 'mfa/first', page, given.status)
   }
   const has = (kind: string) => factors.some((each) => each.kind === kind)
   const way = has('app') ? 'code' : 'recovery'
@@ -72,32 +72,32 @@ async function showProof(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
     typed: fields.length > 0,
     passkey: asking && has('passkey') ? JSON.stringify(await optionsToProve(asking, factors)) : null,
   }
-  show(ctx, parts, 'mfa/proof', page, given.status)
+  show(ctx, deps, 'mfa/proof', page, given.status)
 }
 
-function prove(ctx: Ctx, parts: Parts, {session, factors, asking, atGate, caller: by}: Visit): Promise<Proven> {
+function prove(ctx: Ctx, deps: Deps, {session, factors, asking, atGate, caller: by}: Visit): Promise<Proven> {
   const {body} = ctx.state
   const caller = {...by, submission: null}
   if (sent(ctx, 'answer'))
-    return inWork(parts, caller, (work) => proveByPasskey(work, session, sent(ctx, 'answer'), asking))
-  if (factors.length > 0) return proveByCode(parts, caller, session, readForm(codeForm, body).code)
-  if (atGate) return inWork(parts, caller, (work) => goOnWithout(work, session))
-  return proveByPassword(parts, caller, session, readForm(z.object({password: typedPassword}), body).password)
+    return inWork(deps, caller, (work) => proveByPasskey(work, session, sent(ctx, 'answer'), asking))
+  if (factors.length > 0) return proveByCode(deps, caller, session, readForm(codeForm, body).code)
+  if (atGate) return inWork(deps, caller, (work) => goOnWithout(work, session))
+  return proveByPassword(deps, caller, session, readForm(z.object({password: typedPassword}), body).password)
 }
 
-async function submitProof(ctx: Ctx, parts: Parts): Promise<Done> {
-  const visit = await visitOf(ctx, parts)
+async function submitProof(ctx: Ctx, deps: Deps): Promise<Done> {
+  const visit = await visitOf(ctx, deps)
   // another tab was quicker
   if (!visit.atGate && visit.isFresh) return {location: visit.to}
-  const {token, said} = await sayingHowLong(ctx, () => prove(ctx, parts, visit))
-  if (token) giveToken(ctx, parts.config, token)
+  const {token, said} = await sayingHowLong(ctx, () => prove(ctx, deps, visit))
+  if (token) giveToken(ctx, deps.config, token)
   return {location: visit.to, ...(said && {said})}
 }
 
-async function showApp(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const visit = await visitOf(ctx, parts)
+async function showApp(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const visit = await visitOf(ctx, deps)
   if (!visit.isFresh) return ctx.redirect(proofFor(visit))
-  const key = offeredKey(parts.keys, visit.session)
+  const key = offeredKey(deps.keys, visit.session)
   const address = appAddress(key, visit.owner.accountName)
   const page = {
     ...stepPage(ctx, visit, 'app', [{...code, kind: 'number', label: 'factor.app.code'}], given),
@@ -106,17 +106,17 @@ async function showApp(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
     qr: `data:image/gif;base64,${Buffer.from(encodeQR(address, 'gif', {border: 4, scale: 4})).toString('base64')}`,
     replaces: visit.factors.some(({kind}) => kind === 'app'),
   }
-  show(ctx, parts, 'mfa/app', page, given.status)
+  show(ctx, deps, 'mfa/app', page, given.status)
 }
 
-async function submitApp(ctx: Ctx, parts: Parts): Promise<Done | null> {
-  const visit = await freshVisitOf(ctx, parts)
+async function submitApp(ctx: Ctx, deps: Deps): Promise<Done | null> {
+  const visit = await freshVisitOf(ctx, deps)
   const given = readForm(codeForm, ctx.state.body)
-  return add(ctx, parts, visit, (work) => addApp(work, parts.keys, visit.session, given.code))
+  return add(ctx, deps, visit, (work) => addApp(work, deps.keys, visit.session, given.code))
 }
 
-async function showPasskey(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const visit = await visitOf(ctx, parts)
+async function showPasskey(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const visit = await visitOf(ctx, deps)
   const {asking, owner, factors} = visit
   if (!visit.isFresh) return ctx.redirect(proofFor(visit))
   if (!asking) throw conflict('factor.problem.noPasskeys')
@@ -125,27 +125,27 @@ async function showPasskey(ctx: Ctx, parts: Parts, given: Given): Promise<void> 
     ...stepPage(ctx, visit, 'passkey', [{...name, optional: true, max: 60}], given),
     passkey: JSON.stringify(await optionsToAdd(asking, owner, factors)),
   }
-  show(ctx, parts, 'mfa/passkey', page, given.status)
+  show(ctx, deps, 'mfa/passkey', page, given.status)
 }
 
-async function submitPasskey(ctx: Ctx, parts: Parts): Promise<Done | null> {
-  const visit = await freshVisitOf(ctx, parts)
+async function submitPasskey(ctx: Ctx, deps: Deps): Promise<Done | null> {
+  const visit = await freshVisitOf(ctx, deps)
   const {asking, session} = visit
   if (!asking) throw conflict('factor.problem.noPasskeys')
   const {key, values} = deviceOf(ctx.get('User-Agent'))
   const name = readForm(z.object({name: optionalText(60)}), ctx.state.body).name ?? wordsFor(ctx)(key, values)
-  return add(ctx, parts, visit, (work) => addPasskey(work, session, {answer: sent(ctx, 'answer'), name}, asking))
+  return add(ctx, deps, visit, (work) => addPasskey(work, session, {answer: sent(ctx, 'answer'), name}, asking))
 }
 
 /** Adds a factor and shows the recovery codes that came with it. Sent again, the form leads to one's factors. */
-async function add(ctx: Ctx, parts: Parts, visit: Visit, act: (work: Work) => Promise<Added>): Promise<Done | null> {
+async function add(ctx: Ctx, deps: Deps, visit: Visit, act: (work: Work) => Promise<Added>): Promise<Done | null> {
   const added: Added = {token: null, codes: null}
-  const location = await inWork(parts, visit.caller, async (work) => {
+  const location = await inWork(deps, visit.caller, async (work) => {
     Object.assign(added, await act(work))
     return addresses.own
   })
-  if (added.token) giveToken(ctx, parts.config, added.token)
-  return added.codes ? showCodes(ctx, parts, visit, added.codes) : {location, said: {key: 'factor.said.added'}}
+  if (added.token) giveToken(ctx, deps.config, added.token)
+  return added.codes ? showCodes(ctx, deps, visit, added.codes) : {location, said: {key: 'factor.said.added'}}
 }
 
 export const steps = {

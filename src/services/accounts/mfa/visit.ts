@@ -1,6 +1,6 @@
 // Who has come to a page of the second factor: somebody who is signed in, or who stands at the gate.
 
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {conflict, Refusal} from '#lib'
 import {type Ctx, callerOf, show, wordsFor} from '#web'
 import {accountById} from '../account.store.ts'
@@ -13,20 +13,20 @@ import {addresses, leadingTo} from './factor.ts'
 import {askingAt} from './passkey.ts'
 
 /** @throws Refusal unauthenticated without a session of a browser */
-export async function visitOf(ctx: Ctx, parts: Parts) {
+export async function visitOf(ctx: Ctx, deps: Deps) {
   const {sessionAtGate, account, body} = ctx.state
-  const session = await sessionById(parts.db, sessionAtGate ?? account?.sessionId ?? '')
-  const owner = session && (await accountById(parts.db, session.accountId))
+  const session = await sessionById(deps.db, sessionAtGate ?? account?.sessionId ?? '')
+  const owner = session && (await accountById(deps.db, session.accountId))
   if (!session || !owner) throw new Refusal('unauthenticated', {key: 'refusal.unauthenticated'})
-  const factors = await factorsOf(parts.db, owner.id)
+  const factors = await factorsOf(deps.db, owner.id)
   return {
     session,
     owner,
     factors,
     atGate: session.awaitsSecond === 1,
-    isFresh: mayChange(session, factors, parts.clock.now()),
+    isFresh: mayChange(session, factors, deps.clock.now()),
     caller: asOwner(callerOf(ctx), owner),
-    asking: askingAt(publicAddress(ctx, parts), parts.keys, session),
+    asking: askingAt(publicAddress(ctx, deps), deps.keys, session),
     to: localPath(body.to ?? ctx.query.to),
   }
 }
@@ -38,17 +38,17 @@ export const proofFor = ({atGate, to}: Visit, back = addresses.own): string =>
   leadingTo(addresses.proof, atGate ? to : back)
 
 /** The visit of a change. @throws Refusal conflict, which leads to the proof, unless there was one lately */
-export async function freshVisitOf(ctx: Ctx, parts: Parts, back = addresses.own): Promise<Visit> {
-  const visit = await visitOf(ctx, parts)
+export async function freshVisitOf(ctx: Ctx, deps: Deps, back = addresses.own): Promise<Visit> {
+  const visit = await visitOf(ctx, deps)
   if (!visit.isFresh) throw conflict('factor.problem.meanwhile', {location: proofFor(visit, back)})
   return visit
 }
 
 /** The only page that ever shows recovery codes. */
-export function showCodes(ctx: Ctx, parts: Parts, {atGate, owner, to}: Visit, codes: string[]): null {
+export function showCodes(ctx: Ctx, deps: Deps, {atGate, owner, to}: Visit, codes: string[]): null {
   const title = wordsFor(ctx)('factor.codes.title')
   const onward = atGate ? to : addresses.own
   const model = {title, crumbs: [], accountName: owner.accountName, codes: codes.join('\n'), onward}
-  show(ctx, parts, 'mfa/codes', model)
+  show(ctx, deps, 'mfa/codes', model)
   return null
 }

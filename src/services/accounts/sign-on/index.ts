@@ -9,22 +9,22 @@ const ownLink = () => import('./own-link.routes.ts')
 
 export const signOn: Slice = {
   name: 'sign-on',
-  publicRoutes(router, parts) {
-    router.get('/sign-on', async (ctx) => (await routes()).leave(ctx as Ctx, parts))
-    router.get('/sign-on/return', async (ctx) => (await routes()).comeBack(ctx as Ctx, parts))
+  publicRoutes(router, deps) {
+    router.get('/sign-on', async (ctx) => (await routes()).leave(ctx as Ctx, deps))
+    router.get('/sign-on/return', async (ctx) => (await routes()).comeBack(ctx as Ctx, deps))
     formRoute(router, {
       path: '/sign-on/proof',
-      show: async (ctx, given) => (await routes()).showProof(ctx, parts, given),
-      submit: async (ctx) => (await routes()).submitProof(ctx, parts),
+      show: async (ctx, given) => (await routes()).showProof(ctx, deps, given),
+      submit: async (ctx) => (await routes()).submitProof(ctx, deps),
     })
   },
   pages: {
     under: ['sign-on', 'account'],
     async read() {
       const [{trialRoutes}, {ownLinkRoutes}] = await Promise.all([import('./trial.routes.ts'), ownLink()])
-      return (router, parts) => {
-        trialRoutes(router, parts)
-        ownLinkRoutes(router, parts)
+      return (router, deps) => {
+        trialRoutes(router, deps)
+        ownLinkRoutes(router, deps)
       }
     },
   },
@@ -32,10 +32,10 @@ export const signOn: Slice = {
     config.provider && canSome(ability, 'change', 'Setting')
       ? [{label: {key: 'signOn.title'}, count: null, href: '/sign-on/provider', tone: 'neutral', icon: 'key'}]
       : [],
-  async panels(parts, {actor}, {subject, id}, lang) {
-    const provider = offered(parts.config)
+  async panels(deps, {actor}, {subject, id}, lang) {
+    const provider = offered(deps.config)
     if (!provider || subject !== 'Account' || id !== actor.accountId) return []
-    return [await (await ownLink()).ownLinkCard(parts, provider, id, lang)]
+    return [await (await ownLink()).ownLinkCard(deps, provider, id, lang)]
   },
   listeners: [
     {hears: ['Account'], listen: later(async () => (await actions()).endLinksOfHandedOver)},

@@ -1,5 +1,5 @@
 // What the sign-in page says of the provider, and whose password it takes. Neither asks the provider.
-import {offered, type Parts, type Reader} from '#core'
+import {type Deps, offered, type Reader} from '#core'
 import {Refusal} from '#lib'
 import {readSetting} from '#services/settings'
 import {holdersOf} from '../role-grant.store.ts'
@@ -11,7 +11,7 @@ export const passwordsAreOff = async (db: Reader, today: string): Promise<boolea
 export const signOnAddress = (to: string): string => (to === '/' ? '/sign-on' : `/sign-on?to=${encodeURIComponent(to)}`)
 
 /** A link and no form: the content security policy lets no form lead to another host. */
-export async function signOnOffer({config, db, clock}: Parts, to: string) {
+export async function signOnOffer({config, db, clock}: Deps, to: string) {
   const provider = offered(config)
   return provider && {name: provider.name, href: signOnAddress(to), only: await passwordsAreOff(db, clock.today())}
 }
@@ -20,10 +20,10 @@ export async function signOnOffer({config, db, clock}: Parts, to: string) {
  * Where the office has switched passwords off, they still serve administrators, and outsiders who have no file and
  * were never linked. @throws Refusal conflict
  */
-export async function admitPassword(parts: Parts, db: Reader, account: {id: string; officialId: string | null}) {
-  const [provider, today] = [offered(parts.config), parts.clock.today()]
+export async function admitPassword(deps: Deps, db: Reader, account: {id: string; officialId: string | null}) {
+  const [provider, today] = [offered(deps.config), deps.clock.today()]
   if (!provider || !(await passwordsAreOff(db, today))) return
   if ((await holdersOf(db, 'administrator', today)).includes(account.id)) return
-  if (account.officialId === null && !(await linkOfAccount(db, account.id, issuerHashOf(parts.keys, provider)))) return
+  if (account.officialId === null && !(await linkOfAccount(db, account.id, issuerHashOf(deps.keys, provider)))) return
   throw new Refusal('conflict', {key: 'signOn.passwordsOff', values: {name: provider.name}})
 }

@@ -1,6 +1,6 @@
 // A person's own link: its card on his account's page, and its end.
 
-import {inWork, type Parts, type Provider, translator} from '#core'
+import {type Deps, inWork, type Provider, translator} from '#core'
 import {conflict} from '#lib'
 import type {Lang} from '#thai'
 import {actionRoute, callerOf, confirmButton, type Panel, type Routes} from '#web'
@@ -11,10 +11,10 @@ import {issuerHashOf, linkOfAccount, openAccount} from './sign-on.store.ts'
 
 const action = '/account/sign-on/removal'
 
-export function ownLinkRoutes(router: Routes, parts: Parts): void {
+export function ownLinkRoutes(router: Routes, deps: Deps): void {
   actionRoute(router, action, async (ctx) => {
     const {id, sessionId} = ownerOf(ctx)
-    const location = await inWork(parts, callerOf(ctx), async (work) => {
+    const location = await inWork(deps, callerOf(ctx), async (work) => {
       if (!(await endLink(work, id))) throw conflict('signOn.own.endedAlready')
       // whoever came in by the link goes with it
       await endSessions(work.db, id, sessionId)
@@ -24,7 +24,7 @@ export function ownLinkRoutes(router: Routes, parts: Parts): void {
   })
 }
 
-export async function ownLinkCard({db, keys}: Parts, provider: Provider, id: string, lang: Lang): Promise<Panel> {
+export async function ownLinkCard({db, keys}: Deps, provider: Provider, id: string, lang: Lang): Promise<Panel> {
   const t = translator(lang)
   const {name} = provider
   const link = await linkOfAccount(db, id, issuerHashOf(keys, provider))

@@ -2,9 +2,9 @@
 // tie an account to another file: so what they write finds an account, but alone opens none that has any power.
 import {
   type Caller,
+  type Deps,
   inWork,
   isDuplicate,
-  type Parts,
   type Provider,
   type Reader,
   type Recorded,
@@ -34,11 +34,11 @@ import {
 export type Match = {accountId: string; subjectHash: string; foundBy: FoundBy; next: 'enter' | 'link' | 'prove'}
 
 /** Null when no open account is his, or when id and address point to two. */
-export async function matchOf(parts: Parts, provider: Provider, person: Person): Promise<Match | null> {
-  const {db, keys} = parts
+export async function matchOf(deps: Deps, provider: Provider, person: Person): Promise<Match | null> {
+  const {db, keys} = deps
   const subjectHash = subjectHashOf(keys, provider, person.subject)
   const link = await linkOfSubject(db, subjectHash)
-  const found = link ?? (await firstFound(parts, person))
+  const found = link ?? (await firstFound(deps, person))
   if (!found || !(await openAccount(db, found.accountId))) return null
   const {accountId, foundBy} = found
   const match = {accountId, subjectHash, foundBy}
@@ -48,7 +48,7 @@ export async function matchOf(parts: Parts, provider: Provider, person: Person):
   return {...match, next: (await linkOfAccount(db, accountId, issuerHashOf(keys, provider))) ? 'prove' : 'link'}
 }
 
-async function firstFound({db, keys}: Parts, {nationalId, email}: Person) {
+async function firstFound({db, keys}: Deps, {nationalId, email}: Person) {
   const byId = nationalId === null ? null : await accountOfNationalId(db, keys, nationalId)
   const byMail = email === null ? null : await accountOfConfirmedAddress(db, email)
   if (byId && byMail && byId !== byMail) return null
@@ -63,32 +63,32 @@ async function ownerOf(db: Reader, accountId: string) {
 }
 
 /** Signs in whom the provider vouched for, and links him the first time. */
-export async function enter(parts: Parts, caller: Caller, provider: Provider, match: Match, browser: Browser) {
-  return inWork(parts, asOwner(caller, await ownerOf(parts.db, match.accountId)), async (work) => {
+export async function enter(deps: Deps, caller: Caller, provider: Provider, match: Match, browser: Browser) {
+  return inWork(deps, asOwner(caller, await ownerOf(deps.db, match.accountId)), async (work) => {
     const owner = await ownerOf(work.db, match.accountId)
-    if (match.next === 'link') await link(parts, work, provider, match)
+    if (match.next === 'link') await link(deps, work, provider, match)
     work.record({type: 'identity.sign-in.vouched', subject: 'SignIn', subjectId: owner.id})
-    return startSession(parts, work, owner, browser)
+    return startSession(deps, work, owner, browser)
   })
 }
 
 /** Links and signs in whoever knows the password too. Wrong ones count as on the sign-in page. */
 export const prove = (
-  parts: Parts,
+  deps: Deps,
   caller: Caller,
   provider: Provider,
   match: Match,
   typed: {accountName: string; password: string},
   browser: Browser,
 ): Promise<SignedIn> =>
-  signIn(parts, caller, typed, browser, async (work, {id}) => {
+  signIn(deps, caller, typed, browser, async (work, {id}) => {
     if (id !== match.accountId) throw invalidField('accountName', 'signOn.proof.other')
-    await link(parts, work, provider, match)
+    await link(deps, work, provider, match)
   })
 
-async function link(parts: Parts, work: Work, provider: Provider, {next, ...match}: Match): Promise<void> {
+async function link(deps: Deps, work: Work, provider: Provider, {next, ...match}: Match): Promise<void> {
   const proven = next === 'prove'
-  const issuerHash = issuerHashOf(parts.keys, provider)
+  const issuerHash = issuerHashOf(deps.keys, provider)
   await putLink(work.db, {...match, id: newId(), issuerHash, proven: Number(proven), linkedAt: work.now}).catch(
     (error) => {
       throw isDuplicate(error) ? conflict('signOn.fault.stale') : error
@@ -101,7 +101,7 @@ async function link(parts: Parts, work: Work, provider: Provider, {next, ...matc
   work.record({type, subject: 'Account', subjectId: accountId, after: {provider: name, foundBy}})
   const t = translator((await ownerOf(work.db, accountId)).lang)
   const [subject, text] = [t('signOn.mail.subject', {name}), t('signOn.mail.text', {name, at: work.now})]
-  await queueMail(work, parts, {to: {accountId}, subject, text})
+  await queueMail(work, deps, {to: {accountId}, subject, text})
 }
 
 /** False when the account had no link. */

@@ -1,6 +1,6 @@
 // Signing on: to the provider, back from it, and the password that some accounts ask for once.
 
-import {inWork, offered, type Parts, type Provider} from '#core'
+import {type Deps, inWork, offered, type Provider} from '#core'
 import {conflict, forbidden, notFound, Refusal, statusOf} from '#lib'
 import {type Ctx, type Done, done, formModel, type Given, show, wantsJson, wordsFor} from '#web'
 import {readForm} from '#web/fields'
@@ -14,7 +14,7 @@ import {enter, matchOf, prove} from './sign-on.actions.ts'
 import {endTrial} from './trial.routes.ts'
 import {beginVisit, cameAt, keepVisit, type Visit, visitOf} from './visit.ts'
 
-function providerOf({config}: Parts): Provider {
+function providerOf({config}: Deps): Provider {
   const provider = offered(config)
   if (!provider) throw notFound()
   return provider
@@ -22,40 +22,40 @@ function providerOf({config}: Parts): Provider {
 
 const stale = () => conflict('signOn.fault.stale')
 
-export async function leave(ctx: Ctx, parts: Parts): Promise<void> {
-  const [provider, to] = [offered(parts.config), localPath(ctx.query.to)]
+export async function leave(ctx: Ctx, deps: Deps): Promise<void> {
+  const [provider, to] = [offered(deps.config), localPath(ctx.query.to)]
   if (!provider || ctx.state.account) return ctx.redirect(ctx.state.account ? to : '/sign-in')
-  await explaining(ctx, parts, to, () => beginVisit(ctx, parts, provider, {to}))
+  await explaining(ctx, deps, to, () => beginVisit(ctx, deps, provider, {to}))
 }
 
-export async function comeBack(ctx: Ctx, parts: Parts): Promise<void> {
-  const kept = visitOf(ctx, parts)
+export async function comeBack(ctx: Ctx, deps: Deps): Promise<void> {
+  const kept = visitOf(ctx, deps)
   // an answer that this browser did not ask for leaves its own visit alone
   const visit = kept && !kept.match && kept.state === ctx.query.state ? kept : null
-  if (visit) keepVisit(ctx, parts, null)
-  if (visit?.trialOf) return endTrial(ctx, parts, visit)
-  if (!offered(parts.config) || (!visit && ctx.state.account)) return ctx.redirect(ctx.state.account ? '/' : '/sign-in')
-  await explaining(ctx, parts, kept?.to ?? '/', async () => {
+  if (visit) keepVisit(ctx, deps, null)
+  if (visit?.trialOf) return endTrial(ctx, deps, visit)
+  if (!offered(deps.config) || (!visit && ctx.state.account)) return ctx.redirect(ctx.state.account ? '/' : '/sign-in')
+  await explaining(ctx, deps, kept?.to ?? '/', async () => {
     if (!visit) throw stale()
-    await letIn(ctx, parts, visit)
+    await letIn(ctx, deps, visit)
   })
 }
 
-async function letIn(ctx: Ctx, parts: Parts, visit: Visit): Promise<void> {
-  const provider = providerOf(parts)
+async function letIn(ctx: Ctx, deps: Deps, visit: Visit): Promise<void> {
+  const provider = providerOf(deps)
   const {caller} = ctx.state
-  const person = await whoCame(provider, cameAt(ctx, parts), visit)
+  const person = await whoCame(provider, cameAt(ctx, deps), visit)
   // a visit counts once, like a form, even with a provider that takes a code twice
-  await inWork(parts, {...caller, submission: visit.id}, async () => {}).catch((error) => {
+  await inWork(deps, {...caller, submission: visit.id}, async () => {}).catch((error) => {
     throw error instanceof Refusal && error.kind === 'conflict' ? stale() : error
   })
-  const match = await matchOf(parts, provider, person)
+  const match = await matchOf(deps, provider, person)
   if (!match) throw forbidden('signOn.fault.unknown', {name: provider.name})
   if (match.next === 'prove') {
-    keepVisit(ctx, parts, {...visit, match})
+    keepVisit(ctx, deps, {...visit, match})
     return done(ctx, '/sign-on/proof')
   }
-  giveSession(ctx, parts.config, await enter(parts, caller, provider, match, browserOf(ctx)))
+  giveSession(ctx, deps.config, await enter(deps, caller, provider, match, browserOf(ctx)))
   await done(ctx, visit.to, match.next === 'link' ? linked(provider) : undefined)
 }
 
@@ -70,13 +70,13 @@ const sentences: Partial<Record<ProviderFault['why'], string>> = {
 }
 
 /** Answers a failure with what happened and the ways that are left. */
-async function explaining(ctx: Ctx, parts: Parts, to: string, act: () => Promise<void>): Promise<void> {
-  const {name} = providerOf(parts)
+async function explaining(ctx: Ctx, deps: Deps, to: string, act: () => Promise<void>): Promise<void> {
+  const {name} = providerOf(deps)
   try {
     await act()
   } catch (error) {
     const isFault = error instanceof ProviderFault
-    if (isFault) parts.log.warn({id: ctx.state.requestId}, error.message)
+    if (isFault) deps.log.warn({id: ctx.state.requestId}, error.message)
     const refusal = isFault
       ? new Refusal('conflict', {key: `signOn.fault.${sentences[error.why] ?? 'untrusted'}`, values: {name}})
       : error
@@ -89,17 +89,17 @@ async function explaining(ctx: Ctx, parts: Parts, to: string, act: () => Promise
       name,
       again: signOnAddress(to),
       password: `/sign-in?to=${encodeURIComponent(to)}`,
-      only: await passwordsAreOff(parts.db, parts.clock.today()),
+      only: await passwordsAreOff(deps.db, deps.clock.today()),
     }
-    show(ctx, parts, 'sign-on/fault', page, statusOf[refusal.kind])
+    show(ctx, deps, 'sign-on/fault', page, statusOf[refusal.kind])
   }
 }
 
-export async function showProof(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const provider = offered(parts.config)
-  if (!provider || !visitOf(ctx, parts)?.match) {
+export async function showProof(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const provider = offered(deps.config)
+  if (!provider || !visitOf(ctx, deps)?.match) {
     if (!provider || given.values === null) return ctx.redirect('/sign-in')
-    return explaining(ctx, parts, '/', () => Promise.reject(stale()))
+    return explaining(ctx, deps, '/', () => Promise.reject(stale()))
   }
   const t = wordsFor(ctx)
   const typed = {accountName: given.values?.accountName ?? ''}
@@ -110,16 +110,16 @@ export async function showProof(ctx: Ctx, parts: Parts, given: Given): Promise<v
     form: formModel({fields: signInFields, submission: null}, typed, given.problems, t),
     refused: refusedNotice(given, t),
   }
-  show(ctx, parts, 'sign-on/proof', page, given.status)
+  show(ctx, deps, 'sign-on/proof', page, given.status)
 }
 
-export async function submitProof(ctx: Ctx, parts: Parts): Promise<Done> {
-  const provider = providerOf(parts)
-  const {match, to} = visitOf(ctx, parts) ?? {}
+export async function submitProof(ctx: Ctx, deps: Deps): Promise<Done> {
+  const provider = providerOf(deps)
+  const {match, to} = visitOf(ctx, deps) ?? {}
   if (!match || !to) throw stale()
   const typed = readForm(signInForm, ctx.state.body)
-  const signed = await sayingHowLong(ctx, () => prove(parts, ctx.state.caller, provider, match, typed, browserOf(ctx)))
-  keepVisit(ctx, parts, null)
-  giveSession(ctx, parts.config, signed)
+  const signed = await sayingHowLong(ctx, () => prove(deps, ctx.state.caller, provider, match, typed, browserOf(ctx)))
+  keepVisit(ctx, deps, null)
+  giveSession(ctx, deps.config, signed)
   return {location: to, said: linked(provider)}
 }

@@ -1,5 +1,5 @@
 // The administrator's page of the provider, and a trial that goes the whole way and signs nobody in.
-import {canSome, type Parts, type Provider, type Translate} from '#core'
+import {canSome, type Deps, type Provider, type Translate} from '#core'
 import {notFound} from '#lib'
 import {maskNationalId} from '#thai'
 import {type Ctx, done, type Routes, show, wordsFor} from '#web'
@@ -24,34 +24,34 @@ function administrator(ctx: Ctx): string {
   return ctx.state.account.id
 }
 
-export function trialRoutes(router: Routes, parts: Parts): void {
+export function trialRoutes(router: Routes, deps: Deps): void {
   router.get(address, async (ctx) => {
     administrator(ctx as Ctx)
-    await showProvider(ctx as Ctx, parts, [])
+    await showProvider(ctx as Ctx, deps, [])
   })
-  router.get('/sign-on/trial', (ctx) => beginTrial(ctx as Ctx, parts))
+  router.get('/sign-on/trial', (ctx) => beginTrial(ctx as Ctx, deps))
 }
 
-async function beginTrial(ctx: Ctx, parts: Parts): Promise<void> {
-  const [trialOf, {provider}] = [administrator(ctx), parts.config]
+async function beginTrial(ctx: Ctx, deps: Deps): Promise<void> {
+  const [trialOf, {provider}] = [administrator(ctx), deps.config]
   if (!provider) return done(ctx, address)
   try {
-    await beginVisit(ctx, parts, provider, {to: address, trialOf})
+    await beginVisit(ctx, deps, provider, {to: address, trialOf})
   } catch (error) {
-    await showProvider(ctx, parts, untilFault(error, new Map(), wordsFor(ctx)))
+    await showProvider(ctx, deps, untilFault(error, new Map(), wordsFor(ctx)))
   }
 }
 
-export async function endTrial(ctx: Ctx, parts: Parts, visit: Visit): Promise<void> {
-  const {provider} = parts.config
+export async function endTrial(ctx: Ctx, deps: Deps, visit: Visit): Promise<void> {
+  const {provider} = deps.config
   if (administrator(ctx) !== visit.trialOf || !provider) throw notFound()
   const t = wordsFor(ctx)
   const seen: Seen = new Map()
-  const lines = await whoCame(provider, cameAt(ctx, parts), visit, (step, values) => seen.set(step, values)).then(
-    async (person) => [...steps.map((step) => passed(step, seen, t)), await matchLine(parts, provider, person, t)],
+  const lines = await whoCame(provider, cameAt(ctx, deps), visit, (step, values) => seen.set(step, values)).then(
+    async (person) => [...steps.map((step) => passed(step, seen, t)), await matchLine(deps, provider, person, t)],
     (error) => untilFault(error, seen, t),
   )
-  await showProvider(ctx, parts, lines)
+  await showProvider(ctx, deps, lines)
 }
 
 type Seen = Map<Step, Parameters<Watch>[1]>
@@ -85,10 +85,10 @@ function untilFault(fault: unknown, seen: Seen, t: Translate): Line[] {
   ]
 }
 
-async function matchLine(parts: Parts, provider: Provider, person: Person, t: Translate): Promise<Line> {
+async function matchLine(deps: Deps, provider: Provider, person: Person, t: Translate): Promise<Line> {
   const {nationalId, email} = person
-  const match = await matchOf(parts, provider, person)
-  const account = match && (await openAccount(parts.db, match.accountId))
+  const match = await matchOf(deps, provider, person)
+  const account = match && (await openAccount(deps.db, match.accountId))
   const said = [
     nationalId ? t('signOn.found.id', {id: maskNationalId(nationalId)}) : t('signOn.found.noId'),
     // some providers make an address of the national id
@@ -98,32 +98,32 @@ async function matchLine(parts: Parts, provider: Provider, person: Person, t: Tr
   return line('account', match ? 'passed' : 'failed', said, t)
 }
 
-async function showProvider(ctx: Ctx, parts: Parts, lines: Line[]): Promise<void> {
+async function showProvider(ctx: Ctx, deps: Deps, lines: Line[]): Promise<void> {
   const t = wordsFor(ctx)
-  const {provider} = parts.config
+  const {provider} = deps.config
   const fact = (name: string, value: string | null, href: string | null = null) => ({
     label: t(`signOn.fact.${name}`),
     value,
     href,
     note: null,
   })
-  const isOff = await passwordsAreOff(parts.db, parts.clock.today())
+  const isOff = await passwordsAreOff(deps.db, deps.clock.today())
   const facts = provider && [
     fact('name', provider.name),
     fact('issuer', provider.issuer),
     fact('clientId', provider.clientId),
     fact('scopes', provider.scopes),
     fact('claim', provider.nationalIdClaim),
-    fact('linked', t('signOn.fact.count', await countLinked(parts.db, issuerHashOf(parts.keys, provider)))),
+    fact('linked', t('signOn.fact.count', await countLinked(deps.db, issuerHashOf(deps.keys, provider)))),
     fact('passwords', t(`setting.switch.${isOff ? 'off' : 'on'}`), '/settings/signOn.passwords'),
   ]
   const title = t('signOn.title')
-  show(ctx, parts, 'sign-on/provider', {
+  show(ctx, deps, 'sign-on/provider', {
     title,
     crumbs: [{label: title, href: null}],
     lead: t(`signOn.trial.${provider ? (provider.trialOnly ? 'only' : 'lead') : 'none'}`, variables),
     can: {try: provider !== null},
-    facts: [...(facts ?? []), fact('back', returnAddress(ctx, parts))],
+    facts: [...(facts ?? []), fact('back', returnAddress(ctx, deps))],
     steps: lines,
   })
 }

@@ -1,7 +1,7 @@
 // A browser's visit to the provider. What has to be remembered meanwhile travels sealed in a cookie, so that strangers
 // who begin one write nothing here.
 
-import type {Parts, Provider} from '#core'
+import type {Deps, Provider} from '#core'
 import {newId, newToken, seal, unseal} from '#lib'
 import {type Ctx, cookieOf} from '#web'
 import {giveCookie} from '../session-cookie.ts'
@@ -16,12 +16,12 @@ const purpose = 'sign-on.visit'
 const lasts = 15 * 60_000
 
 /** `SameSite=Lax` lets it come back with the provider's redirect, which is a GET. */
-export function keepVisit(ctx: Ctx, {config, keys, clock}: Parts, visit: Visit | null): void {
+export function keepVisit(ctx: Ctx, {config, keys, clock}: Deps, visit: Visit | null): void {
   const sealed = visit && seal(keys, purpose, JSON.stringify({...visit, until: Date.parse(clock.now()) + lasts}))
   giveCookie(ctx, config, cookie, sealed, visit ? lasts : undefined)
 }
 
-export function visitOf(ctx: Ctx, {keys, clock}: Parts): Visit | null {
+export function visitOf(ctx: Ctx, {keys, clock}: Deps): Visit | null {
   try {
     const {until, ...visit} = JSON.parse(unseal(keys, purpose, cookieOf(ctx, cookie) ?? ''))
     return until > Date.parse(clock.now()) ? visit : null
@@ -31,7 +31,7 @@ export function visitOf(ctx: Ctx, {keys, clock}: Parts): Visit | null {
 }
 
 /** The address that is registered with the provider. Without `PUBLIC_URL` only this computer can ask. */
-export const returnAddress = (ctx: Ctx, {config}: Parts): string =>
+export const returnAddress = (ctx: Ctx, {config}: Deps): string =>
   `${config.publicUrl ?? `${config.tls ? 'https' : 'http'}://${ctx.host}`}/sign-on/return`
 
 /** Browsers keep no cookie of more than 4 kB. */
@@ -40,16 +40,16 @@ const longestWay = 2000
 /** Sends the browser to the provider. @throws ProviderFault */
 export async function beginVisit(
   ctx: Ctx,
-  parts: Parts,
+  deps: Deps,
   provider: Provider,
   {to, ...more}: Pick<Visit, 'to' | 'trialOf'>,
 ) {
   const checks = {state: newToken(), nonce: newToken(), verifier: newToken()}
-  const way = await wayTo(provider, returnAddress(ctx, parts), checks)
-  keepVisit(ctx, parts, {...checks, ...more, id: newId(), to: to.length > longestWay ? '/' : to})
+  const way = await wayTo(provider, returnAddress(ctx, deps), checks)
+  keepVisit(ctx, deps, {...checks, ...more, id: newId(), to: to.length > longestWay ? '/' : to})
   ctx.status = 303
   ctx.redirect(way)
 }
 
 /** The address at which the browser came back. */
-export const cameAt = (ctx: Ctx, parts: Parts): URL => new URL(`${returnAddress(ctx, parts)}?${ctx.querystring}`)
+export const cameAt = (ctx: Ctx, deps: Deps): URL => new URL(`${returnAddress(ctx, deps)}?${ctx.querystring}`)

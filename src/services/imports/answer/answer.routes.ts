@@ -1,6 +1,6 @@
 // The words and headings that an office has explained: to look at, to change, and to forget.
 import {z} from 'zod'
-import {canSome, inWork, type Parts} from '#core'
+import {canSome, type Deps, inWork} from '#core'
 import {forbidden, invalidField, notFound} from '#lib'
 import {type Choice, ways} from '#lib/tables'
 import {inThaiOrder} from '#thai'
@@ -23,23 +23,23 @@ const forget = 'forget'
 const input = z.object({answer: requiredText(255), version: z.coerce.number().int().catch(0)})
 const choicesOf = ({choices}: AnswerTable): Choice[] => [...ways(forget), ...JSON.parse(choices)]
 
-export function answerRoutes(router: Routes, parts: Parts): void {
-  router.get(answersAddress, (ctx) => showList(ctx as Ctx, parts))
+export function answerRoutes(router: Routes, deps: Deps): void {
+  router.get(answersAddress, (ctx) => showList(ctx as Ctx, deps))
   formRoute(router, {
     path: answerAddress(':id'),
-    show: (ctx, given) => showForm(ctx, parts, given),
-    submit: (ctx) => submitForm(ctx, parts),
+    show: (ctx, given) => showForm(ctx, deps, given),
+    submit: (ctx) => submitForm(ctx, deps),
   })
 }
 
-async function showList(ctx: Ctx, parts: Parts): Promise<void> {
+async function showList(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'TableAnswer')) throw forbidden()
   const t = wordsFor(ctx)
-  const rows = await tableAnswers.all(parts.db, ability).execute()
-  const units = parts.slices.map(({records}) => records?.Unit).find(Boolean)
+  const rows = await tableAnswers.all(deps.db, ability).execute()
+  const units = deps.slices.map(({records}) => records?.Unit).find(Boolean)
   const unitIds = [...new Set(rows.flatMap(({unitId}) => unitId ?? []))]
-  const offices = unitIds.length > 0 ? await units?.names?.(parts.db, unitIds, ctx.state.lang) : undefined
+  const offices = unitIds.length > 0 ? await units?.names?.(deps.db, unitIds, ctx.state.lang) : undefined
   const items = rows
     .sort((one, other) => inThaiOrder(one.written, other.written))
     .map((row) => ({
@@ -68,11 +68,11 @@ async function showList(ctx: Ctx, parts: Parts): Promise<void> {
     ],
     t,
   )
-  show(ctx, parts, 'list', page)
+  show(ctx, deps, 'list', page)
 }
 
-async function showForm(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const row = await tableAnswers.one(parts.db, ctx.state.caller.ability, String(ctx.params.id))
+async function showForm(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const row = await tableAnswers.one(deps.db, ctx.state.caller.ability, String(ctx.params.id))
   if (!row) throw notFound()
   const t = wordsFor(ctx)
   const place = {
@@ -86,14 +86,14 @@ async function showForm(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
   }
   const options = optionsOf(choicesOf(row), t)
   const field = {name: 'answer', kind: 'select', label: 'table.field.answer', blank: null, options} as const
-  show(ctx, parts, 'form', formPage(place, [field], given, t, {answer: row.answer}), given.status)
+  show(ctx, deps, 'form', formPage(place, [field], given, t, {answer: row.answer}), given.status)
 }
 
-async function submitForm(ctx: Ctx, parts: Parts): Promise<Done> {
+async function submitForm(ctx: Ctx, deps: Deps): Promise<Done> {
   const id = String(ctx.params.id)
-  if (!(await tableAnswers.one(parts.db, ctx.state.caller.ability, id))) throw notFound()
+  if (!(await tableAnswers.one(deps.db, ctx.state.caller.ability, id))) throw notFound()
   const {answer, version} = readForm(input, ctx.state.body)
-  const location = await inWork(parts, callerOf(ctx), async (work) => {
+  const location = await inWork(deps, callerOf(ctx), async (work) => {
     const row = await tableAnswers.held(work, id, 'keep', version)
     if (!choicesOf(row).some(({value}) => value === answer)) throw invalidField('answer', 'form.choiceRequired')
     if (answer === forget) await tableAnswers.remove(work, row)

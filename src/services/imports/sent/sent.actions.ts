@@ -1,5 +1,5 @@
 // Takes a table from a form, and takes it again when its questions were answered.
-import {type Caller, can, inWork, type Parts, type Work} from '#core'
+import {type Caller, can, type Deps, inWork, type Work} from '#core'
 import {invalid, invalidField, type Keys, newId, notFound, Refusal} from '#lib'
 import {tidyName} from '#lib/file-kinds'
 import {checkFileSize, limits, mediaTypes, readSheets, rowsBeside, sheetKind, tooManyRows} from '#lib/sheets'
@@ -21,10 +21,10 @@ import type {Intake, Led} from './sent.intake.ts'
 import {type About, type Sent, sealContent, sentAddress, sentOf, sentTables} from './sent.ts'
 
 /** @throws Refusal as the slice does when the caller may not send such a table now */
-export function intakeOf(parts: Parts, caller: Caller, {kind, about}: Pick<Sent, 'kind' | 'about'>): Promise<Intake> {
-  const open = parts.slices.map(({tables}) => tables?.[kind]).find(Boolean)
+export function intakeOf(deps: Deps, caller: Caller, {kind, about}: Pick<Sent, 'kind' | 'about'>): Promise<Intake> {
+  const open = deps.slices.map(({tables}) => tables?.[kind]).find(Boolean)
   if (!open) throw notFound()
-  return open(parts, caller, about)
+  return open(deps, caller, about)
 }
 
 /** When a file that is sent now will be deleted. */
@@ -37,15 +37,15 @@ export async function keptUntil({db, now, today}: Pick<Work, 'db' | 'now' | 'tod
  * Takes the table in the field `file`. It leads to the slice's preview, or to its reading if somebody has to look at that
  * first. A program is refused instead. @throws Refusal invalid at `file`
  */
-export async function receiveTable(ctx: Ctx, parts: Parts, kind: string, about: About = {}): Promise<Done> {
-  const intake = await intakeOf(parts, ctx.state.caller, {kind, about})
+export async function receiveTable(ctx: Ctx, deps: Deps, kind: string, about: About = {}): Promise<Done> {
+  const intake = await intakeOf(deps, ctx.state.caller, {kind, about})
   const {name, ...file} = await fileSent(ctx)
-  const answers = await answersOf(parts.db, intake.office)
-  const table = 'form' in intake ? await atFile(() => tableIn(parts, file.bytes, intake.form, answers)) : null
+  const answers = await answersOf(deps.db, intake.office)
+  const table = 'form' in intake ? await atFile(() => tableIn(deps, file.bytes, intake.form, answers)) : null
   const waits = table !== null && !wantsJson(ctx) && needsLook(table, 'atOnce' in intake)
   if (table && !waits) refuseUnread(table)
   const id = newId()
-  const led = await leading(parts, callerOf(ctx), async (work) => {
+  const led = await leading(deps, callerOf(ctx), async (work) => {
     if (table && !waits && 'atOnce' in intake) return intake.take(work, {id, name, again: false}, table)
     const owner = intake.keptWith?.(id) ?? {subject: 'SentTable', subjectId: id, unitId: intake.office.unitId}
     await storeFile(work, {
@@ -53,11 +53,11 @@ export async function receiveTable(ctx: Ctx, parts: Parts, kind: string, about: 
       ...owner,
       id,
       name: file.kept,
-      sealWith: parts.keys,
+      sealWith: deps.keys,
       ...(!intake.isEvidence && {expiresAt: await keptUntil(work)}),
     })
     const taken = waits ? null : await take(work, intake, {id, name, location: null}, table)
-    const contentSealed = sealContent(parts.keys, {name, about, answers: {}, reading: table?.reading ?? null})
+    const contentSealed = sealContent(deps.keys, {name, about, answers: {}, reading: table?.reading ?? null})
     const {accountId} = work.actor
     await sentTables.insert(
       work,
@@ -87,18 +87,13 @@ export function refuseUnread({reading: {problems}, rows}: Table): void {
 }
 
 /** Keeps the answers and reads the file with them. @throws Refusal conflict: answered meanwhile, or too late */
-export async function answerTable(
-  parts: Parts,
-  caller: Caller,
-  sent: Sent,
-  answered: readonly Question[],
-): Promise<Led> {
-  const intake = await intakeOf(parts, caller, sent)
+export async function answerTable(deps: Deps, caller: Caller, sent: Sent, answered: readonly Question[]): Promise<Led> {
+  const intake = await intakeOf(deps, caller, sent)
   const byId = (some: readonly Question[]) => Object.fromEntries(some.map(({id, answer}) => [id, answer ?? '']))
-  const {bytes, answers} = await keptTable(parts, sent.id)
-  const table = 'form' in intake ? await tableIn(parts, bytes, intake.form, {...answers, ...byId(answered)}) : null
+  const {bytes, answers} = await keptTable(deps, sent.id)
+  const table = 'form' in intake ? await tableIn(deps, bytes, intake.form, {...answers, ...byId(answered)}) : null
   const waits = table && (table.rows.length === 0 || ('atOnce' in intake && openQuestions(table.reading).length > 0))
-  return leading(parts, caller, async (work) => {
+  return leading(deps, caller, async (work) => {
     const row = await sentTables.held(work, sent.id, 'read', sent.version)
     const forOffice = can(work.ability, 'keep', 'TableAnswer', row)
     if (forOffice) await remember(work, row, answered)
@@ -108,7 +103,7 @@ export async function answerTable(
       ...sent.answers,
       ...byId(answered.filter((each) => each.id in sent.answers || !(isLasting(each) && forOffice))),
     }
-    const contentSealed = sealContent(parts.keys, {...sent, answers: own, reading: table?.reading ?? sent.reading})
+    const contentSealed = sealContent(deps.keys, {...sent, answers: own, reading: table?.reading ?? sent.reading})
     await sentTables.change(work, row, {contentSealed, draft: null, location: taken?.location ?? null}, 'answered')
     if (taken && 'atOnce' in intake) await removeFile(work, row.id)
     return taken ?? {location: sentAddress(row.id)}
@@ -121,9 +116,9 @@ function take(work: Work, intake: Intake, sent: Pick<Sent, 'id' | 'name' | 'loca
 }
 
 /** A form that is sent twice leads to the same place. */
-async function leading(parts: Parts, caller: Caller, act: (work: Work) => Promise<Led>): Promise<Led> {
+async function leading(deps: Deps, caller: Caller, act: (work: Work) => Promise<Led>): Promise<Led> {
   let led: Led = {location: ''}
-  await inWork(parts, caller, async (work) => {
+  await inWork(deps, caller, async (work) => {
     led = await act(work)
     return led.location
   })
@@ -131,15 +126,15 @@ async function leading(parts: Parts, caller: Caller, act: (work: Work) => Promis
 }
 
 /** A file that is kept, with all answers that hold for it. */
-export async function keptTable(parts: Parts, id: string): Promise<{bytes: Uint8Array<ArrayBuffer>; answers: Answers}> {
-  const sent = await sentOf(parts, id)
-  const bytes = await wholeFile(parts, id)
-  return {bytes, answers: sent ? {...(await answersOf(parts.db, sent)), ...sent.answers} : {}}
+export async function keptTable(deps: Deps, id: string): Promise<{bytes: Uint8Array<ArrayBuffer>; answers: Answers}> {
+  const sent = await sentOf(deps, id)
+  const bytes = await wholeFile(deps, id)
+  return {bytes, answers: sent ? {...(await answersOf(deps.db, sent)), ...sent.answers} : {}}
 }
 
 /** @throws Refusal too-large, invalid */
 export async function tableIn<F extends string>(
-  {clock}: Pick<Parts, 'clock'>,
+  {clock}: Pick<Deps, 'clock'>,
   bytes: Uint8Array,
   form: TableForm<F>,
   answers: Answers,

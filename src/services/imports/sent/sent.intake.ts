@@ -1,6 +1,6 @@
 // What a slice does with the tables that it takes.
 
-import type {Caller, Parts, Work} from '#core'
+import type {Caller, Deps, Work} from '#core'
 import type {Message} from '#lib'
 import type {Table, TableForm} from '#lib/tables'
 import type {Office} from '../answer/answer.ts'
@@ -36,6 +36,6 @@ export type Intake<F extends string = string> = {
 declare module '#core' {
   interface Slice {
     /** Tables that it imports, by kind. @throws Refusal when the caller may not upload such a one now */
-    tables?: Record<string, (parts: Parts, caller: Caller, about: About) => Promise<Intake>>
+    tables?: Record<string, (deps: Deps, caller: Caller, about: About) => Promise<Intake>>
   }
 }

@@ -1,6 +1,6 @@
 // The tables that the reader sent, and his answers to their questions.
 import {decodeTime} from 'ulid'
-import {inWork, type Parts} from '#core'
+import {type Deps, inWork} from '#core'
 import {conflict, invalid, notFound} from '#lib'
 import {openQuestions, type Question} from '#lib/tables'
 import {formatInstant} from '#thai'
@@ -11,25 +11,21 @@ import {opened, type Sent, sentAddress, sentTables, sentTablesAddress} from './s
 
 const mostListed = 50
 
-export function sentRoutes(router: Routes, parts: Parts): void {
-  router.get(sentTablesAddress, (ctx) => showList(ctx as Ctx, parts))
+export function sentRoutes(router: Routes, deps: Deps): void {
+  router.get(sentTablesAddress, (ctx) => showList(ctx as Ctx, deps))
   formRoute(router, {
     path: sentAddress(':id'),
-    show: (ctx, given) => showReading(ctx, parts, given),
-    submit: (ctx) => submitAnswers(ctx, parts),
+    show: (ctx, given) => showReading(ctx, deps, given),
+    submit: (ctx) => submitAnswers(ctx, deps),
   })
-  router.post(`${sentAddress(':id')}/draft`, (ctx) => keepDraft(ctx as Ctx, parts))
+  router.post(`${sentAddress(':id')}/draft`, (ctx) => keepDraft(ctx as Ctx, deps))
 }
 
-async function showList(ctx: Ctx, parts: Parts): Promise<void> {
+async function showList(ctx: Ctx, deps: Deps): Promise<void> {
   const t = wordsFor(ctx)
-  const rows = await sentTables
-    .all(parts.db, ctx.state.caller.ability)
-    .orderBy('id', 'desc')
-    .limit(mostListed)
-    .execute()
+  const rows = await sentTables.all(deps.db, ctx.state.caller.ability).orderBy('id', 'desc').limit(mostListed).execute()
   const items = rows
-    .flatMap((row) => opened(parts.keys, row) ?? [])
+    .flatMap((row) => opened(deps.keys, row) ?? [])
     .map(({id, name, location, reading}) => ({
       href: location ?? sentAddress(id),
       name,
@@ -49,19 +45,19 @@ async function showList(ctx: Ctx, parts: Parts): Promise<void> {
     of: ({questions}: {questions: number}) => String(questions),
     as: 'number',
   } as const
-  show(ctx, parts, 'list', listPage(place, 'table.sent.one', items, [open], t))
+  show(ctx, deps, 'list', listPage(place, 'table.sent.one', items, [open], t))
 }
 
-async function sentAt(ctx: Ctx, parts: Parts): Promise<Sent> {
-  const row = await sentTables.one(parts.db, ctx.state.caller.ability, String(ctx.params.id))
-  const sent = row && opened(parts.keys, row)
+async function sentAt(ctx: Ctx, deps: Deps): Promise<Sent> {
+  const row = await sentTables.one(deps.db, ctx.state.caller.ability, String(ctx.params.id))
+  const sent = row && opened(deps.keys, row)
   if (!sent) throw notFound()
   return sent
 }
 
-async function showReading(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const sent = await sentAt(ctx, parts)
-  const {from} = await intakeOf(parts, ctx.state.caller, sent)
+async function showReading(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const sent = await sentAt(ctx, deps)
+  const {from} = await intakeOf(deps, ctx.state.caller, sent)
   const t = wordsFor(ctx)
   const {refused} = given
   const page = {
@@ -75,7 +71,7 @@ async function showReading(ctx: Ctx, parts: Parts, given: Given): Promise<void> 
     refused: refused && {tone: 'attention', title: t(refused.key, refused.values), text: null, items: []},
     reading: readingPanel(ctx, sent, true, given),
   }
-  show(ctx, parts, 'table', page, given.status)
+  show(ctx, deps, 'table', page, given.status)
 }
 
 /** The questions that the form answers otherwise than before. @throws Refusal conflict; invalid */
@@ -90,16 +86,16 @@ function answeredIn({state: {body}}: Ctx, {reading, version}: Sent): Question[] 
   throw invalid(wrong.map((each) => ({field: fieldName(each), message: {key: 'form.choiceRequired'}})))
 }
 
-async function submitAnswers(ctx: Ctx, parts: Parts): Promise<Done> {
-  const sent = await sentAt(ctx, parts)
-  return {said: {key: 'table.sent.answered'}, ...(await answerTable(parts, callerOf(ctx), sent, answeredIn(ctx, sent)))}
+async function submitAnswers(ctx: Ctx, deps: Deps): Promise<Done> {
+  const sent = await sentAt(ctx, deps)
+  return {said: {key: 'table.sent.answered'}, ...(await answerTable(deps, callerOf(ctx), sent, answeredIn(ctx, sent)))}
 }
 
 /** What is chosen on the page is kept at once, and takes effect when the form is sent. */
-async function keepDraft(ctx: Ctx, parts: Parts): Promise<void> {
-  const sent = await sentAt(ctx, parts)
+async function keepDraft(ctx: Ctx, deps: Deps): Promise<void> {
+  const sent = await sentAt(ctx, deps)
   const draft = JSON.stringify(Object.fromEntries(answeredIn(ctx, sent).map((each) => [fieldName(each), each.answer])))
-  await inWork(parts, ctx.state.caller, ({db}) =>
+  await inWork(deps, ctx.state.caller, ({db}) =>
     db.updateTable('sentTable').set({draft}).where('id', '=', sent.id).where('version', '=', sent.version).execute(),
   )
   ctx.status = 204

@@ -27,7 +27,7 @@ async function sheetAt({client, cookie}: Staff, address: string) {
 }
 
 test('one click runs the tests that the file allows, shows its progress, and is told in the history', async (t) => {
-  const {parts, auditor, chief, address, read} = await ledgerInFieldwork(t, 'payments', payments)
+  const {deps, auditor, chief, address, read} = await ledgerInFieldwork(t, 'payments', payments)
   const tests = `${address}/tests`
   const hits = async () =>
     Object.fromEntries(
@@ -44,7 +44,7 @@ test('one click runs the tests that the file allows, shows its progress, and is 
   t.regex((await auditor.client.get(tests)).text, /<progress/)
   t.is((await chief.client.post(tests)).status, 409)
   t.like(await hits(), {doubles: null})
-  await runJobs(parts)
+  await runJobs(deps)
   t.like(await hits(), {doubles: 2, gaps: 1, weekends: 1, outsidePeriod: 0, firstDigits: 0, roundSums: 0})
   const page = (await auditor.client.get(tests)).text
   t.notRegex(page, /<progress/)
@@ -54,13 +54,13 @@ test('one click runs the tests that the file allows, shows its progress, and is 
 })
 
 test('a run that was stopped stores nothing, and one that failed says so and can be asked for again', async (t) => {
-  const {parts, auditor, address, ledger, read} = await ledgerInFieldwork(t, 'payments', payments)
+  const {deps, auditor, address, ledger, read} = await ledgerInFieldwork(t, 'payments', payments)
   await auditor.client.post(`${address}/tests`)
-  const ids = (await resultsOf(parts.db, ledger.id)).map(({id}) => id)
+  const ids = (await resultsOf(deps.db, ledger.id)).map(({id}) => id)
   const run = {id: '', payload: {ledgerId: ledger.id, ids}, caller: auditor.caller, signal: AbortSignal.abort()}
-  t.is(await testLedger(parts, {...run, progress() {}, conclude: async () => t.fail()}), null)
-  t.true((await resultsOf(parts.db, ledger.id)).every(({hitCount}) => hitCount === null))
-  await parts.db.updateTable('job').set({state: 'failed'}).execute()
+  t.is(await testLedger(deps, {...run, progress() {}, conclude: async () => t.fail()}), null)
+  t.true((await resultsOf(deps.db, ledger.id)).every(({hitCount}) => hitCount === null))
+  await deps.db.updateTable('job').set({state: 'failed'}).execute()
   t.like(await read(auditor, `${address}/tests`), {running: null, failed: {tone: 'attention'}})
   t.is((await auditor.client.get(`${address}/results/${ids[0]}`)).status, 200)
   t.is((await auditor.client.post(`${address}/results/paper`, {paperId: 'new', results: ids})).status, 422)
@@ -103,13 +103,13 @@ test('hits stand largest first with their rows, as text on the page and in the w
 
 test('of a test that hits every row the largest are kept, and a job writes all of them', async (t) => {
   const rows = Array.from({length: 11_000}, (_, at) => ({day: '2026-03-07', amount: ((at * 7919) % 11_000) + 1}))
-  const {parts, auditor, read, run} = await ledgerInFieldwork(t, 'fuel', rows)
+  const {deps, auditor, read, run} = await ledgerInFieldwork(t, 'fuel', rows)
   const result = await run('weekends')
   const page = await read(auditor, `${result}?after=4950`)
   t.like(page, {counts: 'พบ 11,000 แถว รวม 605,055 บาท', pager: {next: null}, workbook: {byJob: true}})
   t.deepEqual([page.hits.at(-1).place, page.hits.at(-1).first.at(-1).text], [5000, '60.01'])
   const job = (await auditor.client.post(`${result}/hits.xlsx`)).location ?? ''
-  await runJobs(parts)
+  await runJobs(deps)
   const all = await sheetAt(auditor, (await read(auditor, job)).location)
   t.is(new Set(all.map(([number]) => number)).size, 11_000)
   t.is(all.find(([number]) => number === 5000)?.[3], 60.01)
@@ -162,14 +162,14 @@ test('a result stands in a paper with its source, and the signature covers it', 
 })
 
 test('a hit becomes a draft finding in one step, with a paper to rest on, and only once', async (t) => {
-  const {parts, auditor, chief, read, run} = await ledgerInFieldwork(t, 'payments', payments)
+  const {deps, auditor, chief, read, run} = await ledgerInFieldwork(t, 'payments', payments)
   const result = await run('doubles')
   const made = await auditor.client.post(`${result}/findings`, {hit: '1'})
   t.is((await chief.client.post(`${result}/findings`, {hit: '1'})).status, 409)
   t.is((await chief.client.post(`${result}/findings`, {hit: '3'})).status, 404)
   t.is((await chief.client.post(`${result}/findings`, {hit: ['1', 'x']})).status, 422)
   t.is((await chief.client.post(`${result}/findings`, {hit: 'all'})).status, 303)
-  const [one, all] = await parts.db.selectFrom('finding').selectAll().orderBy('number').execute()
+  const [one, all] = await deps.db.selectFrom('finding').selectAll().orderBy('number').execute()
   t.like(one, {id: idOf(made.location ?? ''), state: 'draft', title: 'รายการซ้ำ (PV-3)', severity: 'ปานกลาง'})
   t.regex(one?.conditionFound ?? '', /เลขที่เอกสาร PV-4 วันที่ 3 มี\.ค\. 2569 ผู้รับเงิน ร้านสอง จำนวนเงิน 99,000\.00$/)
   t.regex(all?.conditionFound ?? '', /พบ 2 กลุ่ม 4 แถว รวม 200,401 บาท.*PV-3.*PV-1/s)
@@ -183,7 +183,7 @@ test('a hit becomes a draft finding in one step, with a paper to rest on, and on
 
 test('whoever reads the ledger reads its results; only the team tests, and only while papers are written', async (t) => {
   const office = await ledgerInFieldwork(t, 'payments', payments)
-  const {parts, auditor, governor, address, engagementId, unit, id, read, run} = office
+  const {deps, auditor, governor, address, engagementId, unit, id, read, run} = office
   const result = await run('doubles')
   const changes = async ({client}: Staff, at = address) => [
     (await client.post(`${at}/tests`)).status,
@@ -191,30 +191,30 @@ test('whoever reads the ledger reads its results; only the team tests, and only 
     (await client.post(`${at}/samples`, {kind: 'random', size: '1'})).status,
     (await client.post(`${at}/results/paper`, {paperId: 'new', results: idOf(result)})).status,
   ]
-  for (const reader of [governor, await peer(parts, engagementId, auditor.client)]) {
+  for (const reader of [governor, await peer(deps, engagementId, auditor.client)]) {
     t.like(await read(reader, result), {toPaper: null, again: null, hits: [{finding: null}]})
     t.is((await sheetAt(reader, `${result}/hits.xlsx`)).length, 4)
     t.deepEqual(await changes(reader), [403, 403, 403, 403])
     t.is((await reader.client.post(`${result}/findings`, {hit: '1'})).status, 403)
   }
-  const otherId = await engagementAt(parts, unit, id('สำนักงานคลังจังหวัดมุกดาหาร'), 'fieldwork')
-  const other = ledgerAddress(await ledgerOf(parts, {id: otherId, unitId: unit}, 'payments', payments))
+  const otherId = await engagementAt(deps, unit, id('สำนักงานคลังจังหวัดมุกดาหาร'), 'fieldwork')
+  const other = ledgerAddress(await ledgerOf(deps, {id: otherId, unitId: unit}, 'payments', payments))
   t.deepEqual(await changes(auditor, other), [403, 403, 403, 403])
   t.deepEqual(await changes(office.chief, other), [303, 303, 303, 422])
   t.is((await auditor.client.get(`${other}/results/${idOf(result)}`)).status, 404)
   t.is((await auditor.client.get(result.replace(engagementId, otherId))).status, 404)
-  await parts.db.updateTable('ledger').set({state: 'read'}).where('id', '=', idOf(other)).execute()
+  await deps.db.updateTable('ledger').set({state: 'read'}).where('id', '=', idOf(other)).execute()
   t.deepEqual(await changes(office.chief, other), [409, 409, 409, 409])
   const declared = {what: 'เคยเป็นกรรมการตรวจรับ', declaredOn: '15/1/2570'}
   t.is((await auditor.client.post(`/audit/engagements/${engagementId}/team/impairments`, declared)).status, 303)
   t.deepEqual(await changes(auditor), [403, 403, 403, 403])
   t.is((await auditor.client.post(`${result}/findings`, {hit: '1'})).status, 403)
-  await comeTo(parts, engagementId, 'final-report')
+  await comeTo(deps, engagementId, 'final-report')
   t.deepEqual(await changes(office.chief), [409, 409, 409, 409])
 })
 
 test('each kind of ledger has its own tests, and every result can be read in both languages', async (t) => {
-  const {parts, auditor, engagementId, unit, read} = await ledgerInFieldwork(t, 'payments', payments)
+  const {deps, auditor, engagementId, unit, read} = await ledgerInFieldwork(t, 'payments', payments)
   const line = {number: 'JV1', day: '2026-03-02', account: '1101010101', description: 'เงินสดในมือ'}
   const books = [
     [
@@ -237,9 +237,9 @@ test('each kind of ledger has its own tests, and every result can be read in bot
     ],
   ] as const
   for (const [kind, rows, expected] of books) {
-    const tests = `${ledgerAddress(await ledgerOf(parts, {id: engagementId, unitId: unit}, kind, rows))}/tests`
+    const tests = `${ledgerAddress(await ledgerOf(deps, {id: engagementId, unitId: unit}, kind, rows))}/tests`
     await auditor.client.post(tests)
-    await runJobs(parts)
+    await runJobs(deps)
     const lines: (Line & {href: string})[] = (await read(auditor, tests)).groups.flatMap(
       ({tests}: {tests: Line[]}) => tests,
     )
@@ -249,7 +249,7 @@ test('each kind of ledger has its own tests, and every result can be read in bot
       [...expected],
     )
     for (const lang of ['th', 'en'] as const) {
-      await parts.db.updateTable('account').set({lang}).where('id', '=', auditor.accountId).execute()
+      await deps.db.updateTable('account').set({lang}).where('id', '=', auditor.accountId).execute()
       for (const address of [tests, ...found.flatMap(({href, kind}) => [href, `${tests}/${kind}`])])
         t.is((await auditor.client.get(address)).status, 200, `${lang} ${address}`)
     }

@@ -16,9 +16,9 @@ const threeOfForty = /ทดสอบได้ 3 จาก 40 แถว ไม�
 type Line = {kind: string; state: {tone: string}; coverage: {tested: number; untested: object[]}}
 type Office = Awaited<ReturnType<typeof ledgerInFieldwork>>
 
-async function allTests({parts, auditor, address, read}: Office): Promise<Record<string, Line>> {
+async function allTests({deps, auditor, address, read}: Office): Promise<Record<string, Line>> {
   await auditor.client.post(`${address}/tests`)
-  await runJobs(parts)
+  await runJobs(deps)
   const lines = (await read(auditor, `${address}/tests`)).groups.flatMap(({tests}: {tests: Line[]}) => tests)
   return Object.fromEntries(lines.map((line: Line) => [line.kind, line]))
 }
@@ -69,7 +69,7 @@ test('a voucher line whose money could not be read is not tested for balance', a
 
 test('the result, its workbook, its working paper and its finding say the same', async (t) => {
   const rows = contracts.with(0, {...contracts[0]!, day: '2026-03-07'})
-  const {parts, auditor, address, read, run} = await ledgerInFieldwork(t, 'contracts', rows)
+  const {deps, auditor, address, read, run} = await ledgerInFieldwork(t, 'contracts', rows)
   const [clean, hit] = [await run('doubles'), await run('weekends')]
   for (const result of [clean, hit]) {
     t.regex(await wordsOf(auditor, result), threeOfForty)
@@ -81,11 +81,11 @@ test('the result, its workbook, its working paper and its finding say the same',
     .location
   t.regex((await read(auditor, paper ?? '')).results[0].counts, threeOfForty)
   t.regex(await wordsOf(auditor, `${paper}/print`), threeOfForty)
-  const written = await parts.db.selectFrom('workingPaper').selectAll().executeTakeFirstOrThrow()
+  const written = await deps.db.selectFrom('workingPaper').selectAll().executeTakeFirstOrThrow()
   t.regex(written.result ?? '', threeOfForty)
   t.notRegex(`${written.title} ${written.purpose}`, /ทั้งชุดข้อมูล/)
   await auditor.client.post(`${hit}/findings`, {hit: '1'})
-  const finding = await parts.db.selectFrom('finding').selectAll().executeTakeFirstOrThrow()
+  const finding = await deps.db.selectFrom('finding').selectAll().executeTakeFirstOrThrow()
   t.regex(finding.conditionFound ?? '', threeOfForty)
 })
 
@@ -103,8 +103,8 @@ test('a sample by money says which rows it could not draw', async (t) => {
 })
 
 test('a run whose rows were never counted is not green', async (t) => {
-  const {parts, auditor, read, run} = await ledgerInFieldwork(t, 'contracts', contracts)
+  const {deps, auditor, read, run} = await ledgerInFieldwork(t, 'contracts', contracts)
   const result = await run('unreadCells')
-  await parts.db.updateTable('ledgerResult').set({coverage: null}).execute()
+  await deps.db.updateTable('ledgerResult').set({coverage: null}).execute()
   t.like(await read(auditor, result), {badge: {tone: 'neutral'}, coverage: {tested: null, rows: 40}})
 })

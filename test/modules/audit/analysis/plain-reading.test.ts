@@ -113,9 +113,9 @@ function plainly(rows: Row[]): Partial<Record<TestKind, Row[][]>> {
 const written = (hits: number[][]) => hits.map((lines) => lines.toSorted((a, b) => a - b).join()).sort()
 
 async function reader(t: Parameters<typeof fieldwork>[0]) {
-  const {parts, engagementId, unit} = await fieldwork(t)
+  const {deps, engagementId, unit} = await fieldwork(t)
   return async (kind: LedgerKind, rows: readonly PlainRow[], asked: readonly Asked[]) =>
-    outcomesOf(parts.db, await ledgerOf(parts, {id: engagementId, unitId: unit}, kind, rows), asked)
+    outcomesOf(deps.db, await ledgerOf(deps, {id: engagementId, unitId: unit}, kind, rows), asked)
 }
 
 test('every test finds what a plain reading of its sentence finds, and sums each row once', async (t) => {

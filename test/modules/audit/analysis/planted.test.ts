@@ -7,11 +7,11 @@ import {plantedLedger} from '../../../support/planted-ledger.ts'
 
 test('among 20,000 payments with 21 kinds of planted error, every test finds exactly its own', async (t) => {
   const {rows, planted} = plantedLedger()
-  const {parts, auditor, address, ledger, read} = await ledgerInFieldwork(t, 'payments', rows)
+  const {deps, auditor, address, ledger, read} = await ledgerInFieldwork(t, 'payments', rows)
   t.is((await auditor.client.post(`${address}/tests`)).status, 303)
-  await runJobs(parts)
-  const ids = (await resultsOf(parts.db, ledger.id)).map(({id}) => id)
-  const results = await resultsById(parts.db, ids)
+  await runJobs(deps)
+  const ids = (await resultsOf(deps.db, ledger.id)).map(({id}) => id)
+  const results = await resultsById(deps.db, ids)
   t.deepEqual(results.map(({kind}) => kind).sort(), Object.keys(planted).sort())
   t.is(results.length, 21)
   const ascending = (lines: number[]) => lines.toSorted((a, b) => a - b)

@@ -5,7 +5,7 @@ import {belongings} from '#modules/audit/disposal/belongings.store.ts'
 import {readTrackRecords} from '#modules/audit/universe/track-record.store.ts'
 import {verifyTrail} from '#services/history'
 import {planJob, runJobs} from '#services/jobs'
-import {serve, testParts} from '../../../support/app.ts'
+import {serve, testDeps} from '../../../support/app.ts'
 import {onceOf} from '../../../support/database.ts'
 import {at, disposalsIn} from '../../../support/disposals.ts'
 import {exampleProvince, seeded} from '../../../support/example.ts'
@@ -16,7 +16,7 @@ const inSql = (name: string) => name.replace(/[A-Z]/g, (letter) => `_${letter.to
 const going = belongings.map(({table}) => inSql(table))
 
 onceOf(test)('every table that points into an engagement goes with it, or is known to stay', async (t) => {
-  const {db} = await testParts(t)
+  const {db} = await testDeps(t)
   const short = ['paper', 'procedure', 'case', 'row', 'result', 'response', 'step', 'objective']
   const points = new RegExp(`(^|_)(${['engagement', ...going, ...short].join('|')})_id$`)
   const staying = (await tablesOf(db))
@@ -28,12 +28,12 @@ onceOf(test)('every table that points into an engagement goes with it, or is kno
 
 test('the engagements of the example go one without the other, and then all; what is left is true', async (t) => {
   t.timeout(240_000)
-  const parts = await seeded(t, exampleProvince)
-  const {db} = parts
-  const nobody = await serve(t, parts)
-  const as = (account: string) => signedIn(parts, nobody, account)
+  const deps = await seeded(t, exampleProvince)
+  const {db} = deps
+  const nobody = await serve(t, deps)
+  const as = (account: string) => signedIn(deps, nobody, account)
   const [auditor, chief, governor] = [await as('chief-auditor'), await as('head-of-office'), await as('governor')]
-  const {listed, offered, hold} = disposalsIn(t, parts, {chief, governor})
+  const {listed, offered, hold} = disposalsIn(t, deps, {chief, governor})
   const ended = '2027-01-15'
   await db
     .updateTable('engagement')
@@ -48,7 +48,7 @@ test('the engagements of the example go one without the other, and then all; wha
     .execute()
   await db.updateTable('tortCase').set({closedOn: ended}).where('closedOn', 'is', null).execute()
   await db.updateTable('qualityAssessment').set({completedOn: ended}).where('completedOn', 'is', null).execute()
-  Object.assign(parts.clock, {today: () => '2038-01-16'})
+  Object.assign(deps.clock, {today: () => '2038-01-16'})
   const free = await offered(auditor, 'audit')
   await db.updateTable('agendaOffer').set({state: 'refused'}).where('state', '=', 'waiting').execute()
   t.true((await offered(auditor, 'audit')).length > free.length, 'a finding waited for a committee')
@@ -62,7 +62,7 @@ test('the engagements of the example go one without the other, and then all; wha
     t.is(await list.sign(governor, {outcome: 'approve'}), 200)
     t.deepEqual(new Set(await list.destroy()), new Set(['destroyed']))
   }
-  const [audited, first] = [await lastAudited(), await everyRow(parts)]
+  const [audited, first] = [await lastAudited(), await everyRow(deps)]
   const findings = await db.selectFrom('finding').selectAll().where('engagementId', 'is not', null).execute()
 
   const {engagementId} = await db.selectFrom('ledger').select('engagementId').executeTakeFirstOrThrow()
@@ -86,7 +86,7 @@ test('the engagements of the example go one without the other, and then all; wha
   ]
   const ofNeighbour = (rows: typeof first) => kept.flatMap((table) => rows.get(table)?.filter(isOwn) ?? [])
   await destroy()
-  const second = new Set(ofNeighbour(await everyRow(parts)))
+  const second = new Set(ofNeighbour(await everyRow(deps)))
   t.true(second.size > 100)
   t.deepEqual(
     ofNeighbour(first).filter((row) => !second.has(row)),
@@ -96,8 +96,8 @@ test('the engagements of the example go one without the other, and then all; wha
   await held.release()
   while ((await offered(auditor, 'audit')).length > 0) await destroy()
   for (const kind of ['compliance.check', 'search.index']) await planJob(db, {kind})
-  await runJobs(parts)
-  const last = await everyRow(parts)
+  await runJobs(deps)
+  const last = await everyRow(deps)
   const tablesWhere = (holds: (row: string) => unknown) =>
     [...last].flatMap(([name, rows]) => (rows.some(holds) ? name : [])).sort()
   const left = new Set(going.flatMap((table) => last.get(table) ?? []))
@@ -129,8 +129,8 @@ test('the engagements of the example go one without the other, and then all; wha
   )
   t.true(audited.some(Boolean))
   t.deepEqual(await lastAudited(), audited)
-  t.deepEqual((await verifyTrail(db, parts.slices)).problems, [])
-  const told = await auditResults({parts, db, provinceId, fiscalYear: 2569, on: ended, t: translator('th')})
+  t.deepEqual((await verifyTrail(db, deps.slices)).problems, [])
+  const told = await auditResults({deps, db, provinceId, fiscalYear: 2569, on: ended, t: translator('th')})
   t.regex(JSON.stringify(told), /ถูกทำลายแล้ว/)
 
   const under = async (

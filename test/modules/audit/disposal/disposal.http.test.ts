@@ -43,13 +43,13 @@ const typed = [
 test('an audit goes with all that was written in it, also what was deleted by hand, and nothing reaches it', async (t) => {
   t.timeout(60_000)
   const office = await engagementOffice(t)
-  const {parts, people, engagement, made} = office
+  const {deps, people, engagement, made} = office
   const {chief, auditor, contact, peer, hr} = people
   for (const {state, come} of stages) {
     await come(t, office)
     if (state !== 'fieldwork') continue
     await fill(t, auditor, `${engagement}/team/impairments/new`, {what: word, declaredOn: '1/1/2570'})
-    const {id} = await parts.db.selectFrom('impairment').select('id').executeTakeFirstOrThrow()
+    const {id} = await deps.db.selectFrom('impairment').select('id').executeTakeFirstOrThrow()
     await fill(t, auditor, `${engagement}/team/impairments/${id}/end`, {endedOn: '2/1/2570', endReason: word})
     const paper = await send(t, auditor, `${engagement}/papers`, {...written, title: word, reference: 'Z-1'})
     await send(t, auditor, `${paper}/removal`, {})
@@ -60,23 +60,23 @@ test('an audit goes with all that was written in it, also what was deleted by ha
     const file = {field: 'file', name: `${word}.xlsx`, bytes}
     const upload = () => auditor.client.upload(`${engagement}/ledgers/new`, {kind: 'payments', title: word}, file)
     const [, mistaken] = [await upload(), await upload()]
-    await runJobs(parts)
+    await runJobs(deps)
     await send(t, auditor, `${mistaken.location}/removal`, {})
   }
-  await runJobs(parts)
-  for (const each of [word, ...typed]) t.notDeepEqual(await tablesWith(parts, each), [], each)
+  await runJobs(deps)
+  for (const each of [word, ...typed]) t.notDeepEqual(await tablesWith(deps, each), [], each)
   for (const table of ['signOff', 'followUp'] as const)
-    await t.throwsAsync(parts.db.deleteFrom(table).execute(), {message: /append-only/})
+    await t.throwsAsync(deps.db.deleteFrom(table).execute(), {message: /append-only/})
   const {on, offered, destroyed} = await listsOf(t, office)
   on('2037-01-15')
   t.deepEqual(await offered(), [])
   on(runOut)
   t.deepEqual(await destroyed(), ['destroyed'])
 
-  for (const each of [word, ...typed]) t.deepEqual(await tablesWith(parts, each), [], each)
+  for (const each of [word, ...typed]) t.deepEqual(await tablesWith(deps, each), [], each)
   for (const table of ['file', 'fileChunk', 'sentTable', 'ledgerRow', 'searchEntry'] as const)
-    t.deepEqual(await parts.db.selectFrom(table).selectAll().execute(), [], table)
-  t.deepEqual((await verifyTrail(parts.db)).problems, [])
+    t.deepEqual(await deps.db.selectFrom(table).selectAll().execute(), [], table)
+  t.deepEqual((await verifyTrail(deps.db)).problems, [])
   t.deepEqual(await offered(), [])
 
   const notice = `/audits/${idIn(engagement)}`
@@ -92,8 +92,8 @@ test('an audit goes with all that was written in it, also what was deleted by ha
   for (const who of [contact, peer, hr]) t.is((await who.client.get(engagement)).status, 404)
   t.is((await hr.client.get(notice)).status, 404)
 
-  const before = (await everyRow(parts)).get('event')
-  const below = (await routesOf(parts)).stack.filter(({path}) =>
+  const before = (await everyRow(deps)).get('event')
+  const below = (await routesOf(deps)).stack.filter(({path}) =>
     /^\/audit\/(engagements\/:id\/|findings\/:id)/.test(String(path)),
   )
   t.true(below.length > 150)
@@ -105,10 +105,10 @@ test('an audit goes with all that was written in it, also what was deleted by ha
   }
   const sent = {recipients: [], others: word, letter: 'ก', sentOn: runOut, way: 'letter'} as never
   await t.throwsAsync(
-    inWork(parts, chief.caller, (work) => distribute(work, idIn(engagement), 'follow-up-report', sent)),
+    inWork(deps, chief.caller, (work) => distribute(work, idIn(engagement), 'follow-up-report', sent)),
     {message: /distribution.problem.over/},
   )
-  t.deepEqual((await everyRow(parts)).get('event'), before)
+  t.deepEqual((await everyRow(deps)).get('event'), before)
 
   const report = await send(t, chief, '/audit/annual-reports', {year: '2570'})
   const period = `/audit/findings/report?from=${today}&to=${today}`
@@ -126,13 +126,13 @@ test('an audit goes with all that was written in it, also what was deleted by ha
       .groups
   t.like(await measured('2571-1', 'planCarriedOut'), [{tone: 'good'}])
   t.deepEqual(await measured('2570-2', 'papersReviewed'), [])
-  const {begun} = conductOn(await conductRows(parts.db, office.unit, '2027-01-01', runOut), '2027-01-01', runOut)
+  const {begun} = conductOn(await conductRows(deps.db, office.unit, '2027-01-01', runOut), '2027-01-01', runOut)
   t.deepEqual(begun, [])
-  for (const kind of ['compliance.check', 'search.index']) await planJob(parts.db, {kind})
-  await runJobs(parts)
+  for (const kind of ['compliance.check', 'search.index']) await planJob(deps.db, {kind})
+  await runJobs(deps)
   for (const table of ['ruleResult', 'ruleResultPast'] as const)
     t.deepEqual(
-      await parts.db
+      await deps.db
         .selectFrom(table)
         .select('id')
         .where('subjectId', 'in', [idIn(engagement), made.finding ?? ''])
@@ -143,12 +143,12 @@ test('an audit goes with all that was written in it, also what was deleted by ha
 
 test('a cancelled audit ends with the last of its findings and tort cases', async (t) => {
   const office = await auditedAgency(t)
-  const {parts, chief, engagementId, issued, bring} = office
+  const {deps, chief, engagementId, issued, bring} = office
   const {on, offered, approved} = await listsOf(t, office)
   const id = await issued({damage: '100'})
   const finding = `/audit/findings/${id}`
   await bring({state: 'cancelled', cancelledOn: '2027-01-15'})
-  const end = (changes: object) => past(parts, (db) => db.updateTable('finding').set(changes).execute())
+  const end = (changes: object) => past(deps, (db) => db.updateTable('finding').set(changes).execute())
   on('2047-01-01')
   t.deepEqual(await offered(), [], 'its finding is open')
   await step(t, chief, finding, 'reported', {onDay: '15/1/2570', amount: '100', occurredOn: '1/3/2569'})
@@ -168,14 +168,14 @@ test('a cancelled audit ends with the last of its findings and tort cases', asyn
 
 test('an audit is held by its number, its kind, and anybody who is named in it or worked on it', async (t) => {
   const office = await audited(t)
-  const {parts, chief, auditor, staff, unit, engagementId, add, bring} = office
+  const {deps, chief, auditor, staff, unit, engagementId, add, bring} = office
   const {on, offered, hold} = await listsOf(t, office)
   const dpo = await staff('privacy-officer', 'ผู้คุ้มครองข้อมูล')
   await add({owner: 'นายบุญมา ดีงาม'})
-  await ledgerOf(parts, {id: engagementId, unitId: unit}, 'payments', [{party: 'นางบัว ริมโขง', amount: 1}])
+  await ledgerOf(deps, {id: engagementId, unitId: unit}, 'payments', [{party: 'นางบัว ริมโขง', amount: 1}])
   await bring({state: 'cancelled', cancelledOn: '2027-01-15'})
   on(runOut)
-  const {firstName, surname} = await parts.db
+  const {firstName, surname} = await deps.db
     .selectFrom('official')
     .selectAll()
     .where('id', '=', auditor.caller.actor.officialId ?? '')
@@ -214,17 +214,17 @@ test('the Chief, who is audited, neither signs nor sees the lists and holds of a
 
 test('an audit stays until the one that holds its file as evidence is gone', async (t) => {
   const office = await auditedAgency(t)
-  const {parts, unit, agency, chief, contact, address, engagementId, bring} = office
+  const {deps, unit, agency, chief, contact, address, engagementId, bring} = office
   const {on, offered, destroyed} = await listsOf(t, office)
   await send(t, chief, `${address}/requests`, {what: 'สัญญา', letter: 'ก', askedOn: today, dueOn: '30/1/2570'})
   const [asked] = (await read(contact, '/audits')).requests
   await contact.client.upload(`${asked.href}/delivery`, {note: ''}, sentFile('สัญญา.txt'))
-  const later = await engagementAt(parts, unit, agency, 'fieldwork')
+  const later = await engagementAt(deps, unit, agency, 'fieldwork')
   const paper = await send(t, chief, `/audit/engagements/${later}/papers`, {...written, reference: 'A-1'})
-  const files = async () => (await parts.db.selectFrom('file').select('id').execute()).map(({id}) => id)
+  const files = async () => (await deps.db.selectFrom('file').select('id').execute()).map(({id}) => id)
   await send(t, chief, `${paper}/evidence/sent`, {sent: await files()})
   await bring(closed)
-  await past(parts, (db) => db.updateTable('engagement').set(closed).execute())
+  await past(deps, (db) => db.updateTable('engagement').set(closed).execute())
   on(runOut)
   t.deepEqual([await offered(), await destroyed(), (await files()).length], [[later], ['destroyed'], 1])
   t.deepEqual([await offered(), await destroyed(), await files()], [[engagementId], ['destroyed'], []])
@@ -232,11 +232,11 @@ test('an audit stays until the one that holds its file as evidence is gone', asy
 
 test('advice stays while an audit is under way whose independence it bears on', async (t) => {
   const office = await audited(t, {kind: 'consulting', ...closed})
-  const {parts, unit, agency, engagementId} = office
+  const {deps, unit, agency, engagementId} = office
   const {on, offered} = await listsOf(t, office)
-  const audit = await engagementAt(parts, unit, agency, 'fieldwork')
+  const audit = await engagementAt(deps, unit, agency, 'fieldwork')
   const begun = (startedOn: string) =>
-    past(parts, (db) => db.updateTable('engagement').set({startedOn}).where('id', '=', audit).execute())
+    past(deps, (db) => db.updateTable('engagement').set({startedOn}).where('id', '=', audit).execute())
   on(runOut)
   await begun('2028-01-15')
   t.deepEqual(await offered(), [])
@@ -246,24 +246,24 @@ test('advice stays while an audit is under way whose independence it bears on', 
 
 test('a deleted paper whose audit no event names goes with the last that it may have belonged to', async (t) => {
   const office = await audited(t, closed)
-  const {parts, unit, agency, chief} = office
+  const {deps, unit, agency, chief} = office
   const {on, destroyed} = await listsOf(t, office)
-  await engagementAt(parts, unit, agency, 'fieldwork')
+  await engagementAt(deps, unit, agency, 'fieldwork')
   const removed = {type: 'audit.working-paper.removed', subject: 'WorkingPaper', subjectId: newId(), unitId: unit}
-  await inWork(parts, chief.caller, async (work) => work.record({...removed, before: {paperTitle: word}}))
+  await inWork(deps, chief.caller, async (work) => work.record({...removed, before: {paperTitle: word}}))
   on(runOut)
   await destroyed()
-  t.deepEqual(await tablesWith(parts, word), ['event_payload'])
-  await past(parts, (db) => db.updateTable('engagement').set(closed).execute())
+  t.deepEqual(await tablesWith(deps, word), ['event_payload'])
+  await past(deps, (db) => db.updateTable('engagement').set(closed).execute())
   await destroyed()
-  t.deepEqual(await tablesWith(parts, word), [])
+  t.deepEqual(await tablesWith(deps, word), [])
 })
 
 test('what assessors are looking into stays, and what was destroyed is not sampled', async (t) => {
   const office = await invited(t)
-  const {parts, chief, assessment, sampled, others} = office
+  const {deps, chief, assessment, sampled, others} = office
   const {on, offered, destroyed} = await listsOf(t, office)
-  await past(parts, async (db, work) => {
+  await past(deps, async (db, work) => {
     await db.updateTable('engagement').set(closed).execute()
     for (const subjectId of others) work.record({type: 'audit.engagement.closed', subject: 'Engagement', subjectId})
   })
@@ -276,6 +276,6 @@ test('what assessors are looking into stays, and what was destroyed is not sampl
     t.is((await chief.client.post(replace, {reason: 'ก'})).status, 409)
   await send(t, chief, sample, draw({size: '7', reason: 'ก', version: '1'}))
   t.is((await read(chief, sample)).items.length, sampled.length)
-  await past(parts, (db) => db.updateTable('qualityAssessment').set({completedOn: runOut}).execute())
+  await past(deps, (db) => db.updateTable('qualityAssessment').set({completedOn: runOut}).execute())
   t.deepEqual((await offered()).sort(), sampled.toSorted())
 })

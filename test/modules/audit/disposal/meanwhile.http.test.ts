@@ -13,9 +13,9 @@ onServer(test)(
   async (t) => {
     t.timeout(60_000)
     const office = await engagementOffice(t)
-    const {parts, people, made} = office
+    const {deps, people, made} = office
     for (const {come} of stages) await come(t, office)
-    await withMail(t, parts)
+    await withMail(t, deps)
     const send = (paper: string) =>
       people.chief.client.post(`/dispatch/Engagement/${idIn(office.engagement)}/${paper}`, {
         addresses: 'a@example.go.th',
@@ -24,11 +24,11 @@ onServer(test)(
     t.is((await send('notice')).status, 303)
 
     let meanwhile: Promise<[{status: number}, unknown]> | undefined
-    parts.listeners.push({
+    deps.listeners.push({
       hears: ['Engagement'],
       async listen(_, events) {
         if (meanwhile || !events.some(({type}) => type === 'trail.record.destroyed')) return
-        meanwhile = Promise.all([send('report'), inWork(parts, people.chief.caller, async (work) => work.record(read))])
+        meanwhile = Promise.all([send('report'), inWork(deps, people.chief.caller, async (work) => work.record(read))])
         await pause(1000)
       },
     })
@@ -36,11 +36,11 @@ onServer(test)(
     on(runOut)
     t.deepEqual(await destroyed(), ['destroyed'])
     const [sent] = (await meanwhile) ?? []
-    await planJob(parts.db, {kind: 'search.index'})
-    await runJobs(parts)
+    await planJob(deps.db, {kind: 'search.index'})
+    await runJobs(deps)
     const left = []
     for (const table of ['dispatch', 'mail', 'mailPiece', 'searchEntry'] as const)
-      if (await parts.db.selectFrom(table).selectAll().executeTakeFirst()) left.push(table)
+      if (await deps.db.selectFrom(table).selectAll().executeTakeFirst()) left.push(table)
     t.deepEqual([sent?.status, left], [404, []])
   },
 )

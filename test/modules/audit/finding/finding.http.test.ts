@@ -6,7 +6,7 @@ import {read, send} from '../../../support/audit-plans.ts'
 import {audited, finding, paperOf} from '../../../support/findings.ts'
 
 test('a draft finding may lack parts, which are shown; complete and issued it changes no more', async (t) => {
-  const {parts, auditor, chief, address, agency, add, rowOf, engagement} = await audited(t)
+  const {deps, auditor, chief, address, agency, add, rowOf, engagement} = await audited(t)
   const whole = await add()
   const part = await add({title: 'ยังไม่ครบ', cause: '', owner: '', dueOn: ''})
   const list = await read(auditor, `${address}/findings`)
@@ -19,9 +19,7 @@ test('a draft finding may lack parts, which are shown; complete and issued it ch
   )
   t.is((await read(auditor, part)).missing, 'สาเหตุ, ผู้รับผิดชอบ, กำหนดแล้วเสร็จ')
   t.like(await rowOf(whole), {wronglyPaid: 1_250_050, toReturn: 1_250_050, returned: null, state: 'draft'})
-  const issued = await inWork(parts, chief.caller, async (work) =>
-    issueFindings(work, await engagement(), '2027-01-14'),
-  )
+  const issued = await inWork(deps, chief.caller, async (work) => issueFindings(work, await engagement(), '2027-01-14'))
   t.is(issued, 1, 'only what is complete')
   t.like(await rowOf(whole), {state: 'issued', issuedOn: '2027-01-14'})
   t.is((await rowOf(part)).state, 'draft')
@@ -36,12 +34,12 @@ test('a draft finding may lack parts, which are shown; complete and issued it ch
 })
 
 test('an answered finding is to be remedied once the governor has decided; others wait', async (t) => {
-  const {parts, chief, add, rowOf, engagementId} = await audited(t)
+  const {deps, chief, add, rowOf, engagementId} = await audited(t)
   const [answered, silent] = [await add(), await add()]
   const idOf = (each: string) => each.split('/').at(-1) ?? ''
-  await parts.db.updateTable('finding').set({state: 'responded'}).where('id', '=', idOf(answered)).execute()
-  await parts.db.updateTable('finding').set({state: 'issued'}).where('id', '=', idOf(silent)).execute()
-  await inWork(parts, chief.caller, (work) => beginRemedies(work, engagementId))
+  await deps.db.updateTable('finding').set({state: 'responded'}).where('id', '=', idOf(answered)).execute()
+  await deps.db.updateTable('finding').set({state: 'issued'}).where('id', '=', idOf(silent)).execute()
+  await inWork(deps, chief.caller, (work) => beginRemedies(work, engagementId))
   t.deepEqual([(await rowOf(answered)).state, (await rowOf(silent)).state], ['in-progress', 'issued'])
 })
 
@@ -128,9 +126,9 @@ test('told too late, a serious finding says so for ever', async (t) => {
 })
 
 test('a finding cites working papers of its engagement, and no others', async (t) => {
-  const {parts, auditor, agency, add, engagement} = await audited(t)
+  const {deps, auditor, agency, add, engagement} = await audited(t)
   const row = await engagement()
-  const [first, second] = [await paperOf(parts, row, 'A-1'), await paperOf(parts, row, 'A-2')]
+  const [first, second] = [await paperOf(deps, row, 'A-1'), await paperOf(deps, row, 'A-2')]
   const made = await add({papers: [first, second]})
   const references = async () => (await read(auditor, made)).papers.map(({reference}: {reference: string}) => reference)
   t.deepEqual(await references(), ['A-1', 'A-2'])
@@ -171,7 +169,7 @@ test('a file belongs to a finding, and nobody else reads it', async (t) => {
 })
 
 test('what the audit unit drafts is nobody else’s: no page, no list, no trail, before issue and after', async (t) => {
-  const {parts, chief, governor, staff, id, add, address, engagement} = await audited(t)
+  const {deps, chief, governor, staff, id, add, address, engagement} = await audited(t)
   const made = await add({severity: 'ร้ายแรง'})
   const agency = id('สำนักงานคลังจังหวัดมุกดาหาร')
   const strangers = [
@@ -196,7 +194,7 @@ test('what the audit unit drafts is nobody else’s: no page, no list, no trail,
       t.notRegex((await client.get('/trail')).text, /เบิกค่าเดินทางโดยไม่มีใบสำคัญ/, `${when} trail`)
   }
   await tried('before')
-  await inWork(parts, chief.caller, async (work) => issueFindings(work, await engagement(), '2027-01-15'))
+  await inWork(deps, chief.caller, async (work) => issueFindings(work, await engagement(), '2027-01-15'))
   await tried('after')
   for (const place of places.slice(0, 3)) t.is((await governor.client.get(place)).status, 200, place)
   t.is((await governor.client.get(`${made}/edit`)).status, 403)

@@ -17,7 +17,7 @@ const payments = (count: number): CleanTable => ({
 
 async function desk(t: ExecutionContext) {
   const office = await fieldwork(t)
-  const {parts, auditor, engagementId} = office
+  const {deps, auditor, engagementId} = office
   const ledgers = `/audit/engagements/${engagementId}/ledgers`
   const {client} = auditor
   const page = (address: string) => office.read(auditor, address)
@@ -29,19 +29,19 @@ async function desk(t: ExecutionContext) {
     )
   async function send(bytes: Uint8Array) {
     const {location} = await upload(bytes)
-    await runJobs(parts)
+    await runJobs(deps)
     return location ?? ''
   }
   async function tie(address: string, fields: Record<string, string>) {
     const version = String((await page(`${address}/confirmation`)).form.version)
     return client.post(`${address}/confirmation`, {version, ...fields})
   }
-  const stored = async () => (await parts.db.selectFrom('ledgerRow').select('line').execute()).length
+  const stored = async () => (await deps.db.selectFrom('ledgerRow').select('line').execute()).length
   return {...office, ledgers, client, page, upload, send, tie, stored}
 }
 
 test.serial('a workbook becomes a ledger that is tied to its control total and then stays as it is', async (t) => {
-  const {parts, client, page, send, tie, ledgers} = await desk(t)
+  const {deps, client, page, send, tie, ledgers} = await desk(t)
   const bytes = fileIn(payments(2100), 'title', 'repeated', 'total')
   const address = await send(bytes)
   const read = await page(address)
@@ -64,17 +64,17 @@ test.serial('a workbook becomes a ledger that is tied to its control total and t
 
   t.is((await client.post(`${address}/removal`, {})).status, 409)
   t.is((await client.post(read.reading.action, {version: String(read.reading.form.version)})).status, 409)
-  t.deepEqual(await parts.db.selectFrom('file').select('expiresAt').execute(), [{expiresAt: null}])
+  t.deepEqual(await deps.db.selectFrom('file').select('expiresAt').execute(), [{expiresAt: null}])
 })
 
 test.serial('a ledger waits for its answers, is read again with them, and can be deleted whole', async (t) => {
-  const {parts, client, page, send, stored} = await desk(t)
+  const {deps, client, page, send, stored} = await desk(t)
   const address = await send(fileIn(reworded(payments(3), {จำนวนเงิน: 'ที่จ่ายไป'})))
   t.like(await page(address), {state: 'reading', tie: null, progress: null})
   t.is(await stored(), 0)
   t.is((await answerAt(client, address, {ที่จ่ายไป: 'amount'})).location, address)
   t.is((await client.post(`${address}/removal`, {})).status, 409)
-  await runJobs(parts)
+  await runJobs(deps)
   t.like(await page(address), {state: 'read', total: 600})
 
   const seen = String((await page(`${address}/confirmation`)).form.version)
@@ -83,14 +83,14 @@ test.serial('a ledger waits for its answers, is read again with them, and can be
   const early = await client.post(`${address}/confirmation`, {version: seen, differenceReason: 'ไม่มียอดคุม'})
   t.regex(early.text, /ยังไม่ได้ใช้/)
   await answerAt(client, address, {ผู้รับเงิน: 'description'})
-  await runJobs(parts)
+  await runJobs(deps)
   t.is(await stored(), 3)
   const late = await client.post(`${address}/confirmation`, {version: seen, differenceReason: 'ไม่มียอดคุม'})
   t.regex(late.text, /ถูกอ่านใหม่/)
 
   t.is((await client.post(`${address}/removal`, {})).status, 303)
   t.is((await client.get(address)).status, 404)
-  t.deepEqual([await stored(), await parts.db.selectFrom('file').select('id').execute()], [0, []])
+  t.deepEqual([await stored(), await deps.db.selectFrom('file').select('id').execute()], [0, []])
 })
 
 once('a ledger that does not agree is confirmed with its reason, and says so', async (t) => {
@@ -115,12 +115,12 @@ once('what is no ledger is refused with its reason', async (t) => {
 })
 
 once('a peer reads the ledgers of his engagement only, and nobody sends one after fieldwork', async (t) => {
-  const {parts, unit, id, engagementId, client, send, upload} = await desk(t)
+  const {deps, unit, id, engagementId, client, send, upload} = await desk(t)
   const address = await send(fileIn(payments(3)))
   const file = `/files/${address.split('/').at(-1)}`
-  const other = await engagementAt(parts, unit, id('สำนักงานคลังจังหวัดมุกดาหาร'), 'fieldwork')
+  const other = await engagementAt(deps, unit, id('สำนักงานคลังจังหวัดมุกดาหาร'), 'fieldwork')
   const statuses = async (of: string) => {
-    const {client: his} = await peer(parts, of, client)
+    const {client: his} = await peer(deps, of, client)
     return [await his.get(address), await his.get(file), await his.post(`${address}/removal`, {})].map(
       (it) => it.status,
     )
@@ -128,6 +128,6 @@ once('a peer reads the ledgers of his engagement only, and nobody sends one afte
   t.deepEqual(await statuses(engagementId), [200, 200, 403])
   t.deepEqual(await statuses(other), [404, 404, 404])
   t.is((await client.get(address.replace(engagementId, other))).status, 404)
-  await comeTo(parts, engagementId, 'follow-up')
+  await comeTo(deps, engagementId, 'follow-up')
   t.is((await upload(fileIn(payments(3)))).status, 409)
 })

@@ -12,8 +12,8 @@ const persons = 'นายสมมุติ ต้องชดใช้'
 /** Damage that the State Audit Office found, and a second auditor. */
 async function damaged(t: ExecutionContext) {
   const office = await auditedAgency(t)
-  const {parts, unit, staff, auditor, agency} = office
-  const second = await staff('auditor', 'ผู้ตรวจสอบอีกคน', {officialId: await officialIn(parts, unit, {firstName: 'สาม'})})
+  const {deps, unit, staff, auditor, agency} = office
+  const second = await staff('auditor', 'ผู้ตรวจสอบอีกคน', {officialId: await officialIn(deps, unit, {firstName: 'สาม'})})
   const finding = await send(t, auditor, '/audit/findings/others', letter(agency))
   const take = (kind: string, form: Record<string, string>, who = auditor) => step(t, who, finding, kind, form)
   const ruled = async () => {
@@ -60,14 +60,14 @@ test('damage is followed from its report to the last payment', async (t) => {
 })
 
 test('who may be liable is seen by the governor, the head and the auditor in charge, and by nobody else', async (t) => {
-  const {auditor, second, chief, governor, head, contact, staff, parts, finding, tort, ruled} = await damaged(t)
+  const {auditor, second, chief, governor, head, contact, staff, deps, finding, tort, ruled} = await damaged(t)
   await ruled()
   const form = `${tort}/steps/new/sent`
   const fields = {onDay: '7/12/2569', letter: 'มห 1/5', version: await versionAt(auditor, form)}
   t.is((await upload(auditor, form, fields, 'สำนวน.txt')).status, 303)
-  t.false(await isStoredPlain(parts, 'สำนวน'))
+  t.false(await isStoredPlain(deps, 'สำนวน'))
   const [sent, ruling] = (await read(auditor, tort)).steps
-  const {id} = await parts.db.selectFrom('tortCase').select('id').executeTakeFirstOrThrow()
+  const {id} = await deps.db.selectFrom('tortCase').select('id').executeTakeFirstOrThrow()
   const pages = [
     tort,
     ruling.correct,
@@ -95,7 +95,7 @@ test('who may be liable is seen by the governor, the head and the auditor in cha
   t.is((await second.client.post(`${tort}/withdrawal`, {reason: 'ก', version: '6'})).status, 403)
   t.is((await governor.client.post(`${tort}/withdrawal`, {reason: 'ก', version: '6'})).status, 403)
   await allRecorded()
-  const looked = await parts.db
+  const looked = await deps.db
     .selectFrom('event')
     .select('actor')
     .distinct()
@@ -124,7 +124,7 @@ test('an auditor with a relative at the agency neither begins its case nor is gi
 })
 
 test('a step that cannot be right is refused with all its faults, and leaves nothing', async (t) => {
-  const {auditor, parts, tort, take} = await damaged(t)
+  const {auditor, deps, tort, take} = await damaged(t)
   const wrong = async (kind: string, form: Record<string, string>) => {
     const address = `${tort}/steps/new/${kind}`
     const sent = await auditor.client.postJson(address, {
@@ -147,7 +147,7 @@ test('a step that cannot be right is refused with all its faults, and leaves not
     'ก.exe',
   )
   t.is(program.status, 422)
-  t.deepEqual(await parts.db.selectFrom('tortCase').select('id').execute(), [])
+  t.deepEqual(await deps.db.selectFrom('tortCase').select('id').execute(), [])
   t.is((await auditor.client.post(`${tort}/steps/new/order`, {version: '0'})).status, 409)
   t.is((await auditor.client.get(`${tort}/steps/new/constructor`)).status, 404)
   await take('reported', {onDay: '6/11/2569', amount: '100,000'})

@@ -8,25 +8,25 @@ import {exampleProvince, seeded} from '../../../support/example.ts'
 import {linesOf} from '../../../support/live.ts'
 
 test('the example published all of last year, and its audit results name no agency', async (t) => {
-  const parts = await seeded(t, exampleProvince)
-  const province = (await provinceUnit(parts.db)) ?? ''
-  t.deepEqual(await opennessFacts(parts.db, province, 2569), {
+  const deps = await seeded(t, exampleProvince)
+  const province = (await provinceUnit(deps.db)) ?? ''
+  t.deepEqual(await opennessFacts(deps.db, province, 2569), {
     disclosureClosesOn: '2026-04-30',
     disclosureItemsUnpublished: 0,
     giftReportPublishedOn: '2026-04-20',
   })
-  const rows = await parts.db.selectFrom('disclosure').select('pages').where('url', 'is', null).execute()
+  const rows = await deps.db.selectFrom('disclosure').select('pages').where('url', 'is', null).execute()
   const produced = rows.flatMap(({pages}) => JSON.parse(pages))
   for (const page of ['development-plan', 'corruption-risks']) t.true(produced.includes(page), page)
-  const results = String(await linesOf({parts, province}, 'audit-results', 2569))
+  const results = String(await linesOf({deps, province}, 'audit-results', 2569))
   t.regex(results, /ข้อตรวจพบที่แจ้งหน่วยรับตรวจระหว่างปี \| [1-9]/)
   t.notRegex(results, /สำนักงาน|ที่ทำการ/)
 })
 
 test('the example’s agreement has last year’s score of PMQA, and takes this year’s in the last quarter', async (t) => {
-  const parts = await seeded(t, exampleProvince)
-  const [now, last] = await twoYears(parts.db, (await provinceUnit(parts.db)) ?? '', 2570)
+  const deps = await seeded(t, exampleProvince)
+  const [now, last] = await twoYears(deps.db, (await provinceUnit(deps.db)) ?? '', 2570)
   if (!now || !last) return t.fail('two years')
-  t.like(await indicatorsFor(parts, last, translator('th')), {chosen: {hundredths: last.own.overall}, notYet: null})
-  t.regex(String((await indicatorsFor(parts, now, translator('th'))).notYet), /30 มิ\.ย\. 2570/)
+  t.like(await indicatorsFor(deps, last, translator('th')), {chosen: {hundredths: last.own.overall}, notYet: null})
+  t.regex(String((await indicatorsFor(deps, now, translator('th'))).notYet), /30 มิ\.ย\. 2570/)
 })

@@ -15,7 +15,7 @@ test('structure, plan and report count the staff of their year, and name nobody'
   t.true(plan.includes('พ.ศ. 2570 | 1 | 0 | 0 | 1'))
   t.regex(plan.join(), /6 เดือน และได้รับการประเมิน 2 ครั้ง.*ไม่น้อยกว่าร้อยละ 70/)
   t.regex(String(await linesOf(office, 'hr-report', 2569)), /^[^|]*ไม่ทราบจำนวน[^|]*$/, 'no order is recorded')
-  await recordsBegin(office.parts, 'records.personnel', '2025-10-01')
+  await recordsBegin(office.deps, 'records.personnel', '2025-10-01')
   t.true((await linesOf(office, 'hr-report', 2569))?.includes('รวม | 5 | 0 | 0 | 5'))
   t.is(await linesOf(office, 'hr-report', 2571), null)
   for (const name of ['structure', 'hr-plan', 'hr-report'])

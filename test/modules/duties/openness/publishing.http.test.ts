@@ -11,7 +11,7 @@ async function opened(t: ExecutionContext, items?: object[]) {
   const office = await dutyOffice(t)
   if (items) office.list('openness', 2570, items)
   const year = await office.year('openness')
-  const {hr, parts, province} = office
+  const {hr, deps, province} = office
   async function publish(code: string, met: string[] = []) {
     const {address, version} = await year.item(code)
     return hr.postJson(`${address}/disclosure/pages`, {version, met})
@@ -20,7 +20,7 @@ async function opened(t: ExecutionContext, items?: object[]) {
     const {otherWays} = (await hr.getJson((await year.item(code)).address)).json()
     return otherWays.find(({name}: {name: string}) => name === 'openness-withdrawal').href
   }
-  return {...office, open: year, publish, withdrawal, facts: () => opennessFacts(parts.db, province, 2570)}
+  return {...office, open: year, publish, withdrawal, facts: () => opennessFacts(deps.db, province, 2570)}
 }
 
 test('all that is ready is published in one step, and anybody reads it', async (t) => {
@@ -130,12 +130,12 @@ test('a link is published with its picture, which stays inside', async (t) => {
 })
 
 test('the report of gifts counts as published while its item stands', async (t) => {
-  const {hr, open, facts, withdrawal, parts, province} = await opened(t)
+  const {hr, open, facts, withdrawal, deps, province} = await opened(t)
   await publishLinkOf(hr, (await open.item('O20')).address)
   t.like(await facts(), {giftReportPublishedOn: '2027-01-15'})
   await hr.postJson(await withdrawal('O20'), {reason: 'ผิดฉบับ'})
   t.like(await facts(), {giftReportPublishedOn: null})
-  t.deepEqual(Object.values(await opennessFacts(parts.db, province, 2569)), [null, null, null])
+  t.deepEqual(Object.values(await opennessFacts(deps.db, province, 2569)), [null, null, null])
 })
 
 test("the assessor's score is explained and made final, and the public sees none of it", async (t) => {
@@ -155,9 +155,9 @@ test("the assessor's score is explained and made final, and the public sees none
 })
 
 test('more published items take no more queries', async (t) => {
-  const {hr, open, parts} = await opened(t)
-  const queries = countQueries(parts)
-  const client = (await serve(t, parts)).as(hr.cookie)
+  const {hr, open, deps} = await opened(t)
+  const queries = countQueries(deps)
+  const client = (await serve(t, deps)).as(hr.cookie)
   async function asked() {
     await client.get(open.address)
     queries.reset()

@@ -12,9 +12,9 @@ const idOf = (address: string) => address.split('/').at(-1) ?? ''
 
 test('HR sees which office is behind with what, and reminds those the forms wait for', async (t) => {
   const office = await appraisalOffice(t)
-  const {parts, hr, head, official, clerk} = office
+  const {deps, hr, head, official, clerk} = office
   const round = await openRound(t, office)
-  await parts.db.updateTable('appraisalRound').set({state: 'open'}).where('startsOn', '=', '2027-04-01').execute()
+  await deps.db.updateTable('appraisalRound').set({state: 'open'}).where('startsOn', '=', '2027-04-01').execute()
   const page = (await hr.getJson('/appraisal/progress')).json()
   t.regex(page.lead, /รอบที่ 1/, 'the round whose results are awaited, not the one that has just begun')
   const [agree] = page.tiles
@@ -48,7 +48,7 @@ test('HR sees which office is behind with what, and reminds those the forms wait
 
 test('a result on which the screening committee differs is told only when that was decided', async (t) => {
   const office = await appraisalOffice(t)
-  const {parts, hr, head, official, colleague, governor} = office
+  const {deps, hr, head, official, colleague, governor} = office
   const round = await openRound(t, office)
   const {committeeId, meetingId, secretary, member, name} = await screeningCommittee(t, office)
   const address = await scored(t, office, official.id, '4')
@@ -74,14 +74,14 @@ test('a result on which the screening committee differs is told only when that w
   t.is((await secretary.post(opinions, {...about, agrees: 'yes'})).status, 409, 'said once in a meeting')
 
   await send(t, hr, `${round}/results`)
-  t.is((await formOf(parts, official.id)).form.state, 'reviewed')
-  t.is((await formOf(parts, colleague.id)).form.state, 'told')
+  t.is((await formOf(deps, official.id)).form.state, 'reviewed')
+  t.is((await formOf(deps, colleague.id)).form.state, 'told')
 
   const {screening} = (await hr.getJson(`/appraisal/calibration${query}`)).json()
   const answer = screening.opinions[0].answer
   const decided = {answer: 'reconsidered', answeredOn: '5/4/2570', answerReason: 'ผู้ว่าราชการจังหวัดให้ทบทวน'}
   await sendNow(t, hr, answer, decided)
-  const {form, share} = await formOf(parts, official.id)
+  const {form, share} = await formOf(deps, official.id)
   t.like(form, {state: 'under-way', score: null, grade: null})
   const sent = (await head.client.getJson(`${share()}/scores`)).json().form
   const again = Object.fromEntries(sent.list.map((field: {name: string; value: string}) => [field.name, field.value]))
@@ -89,8 +89,8 @@ test('a result on which the screening committee differs is told only when that w
   await sendNow(t, head.client, `${share()}/scores`, {...again, result1: '5', finished: 'yes'})
   await sendNow(t, governor, `${address}/review`, {agrees: 'yes'})
   await send(t, hr, `${round}/results`)
-  t.like((await formOf(parts, official.id)).form, {state: 'told', score: 8840})
-  t.like((await verifyTrail(parts.db)) as object, {problems: []})
+  t.like((await formOf(deps, official.id)).form, {state: 'told', score: 8840})
+  t.like((await verifyTrail(deps.db)) as object, {problems: []})
 })
 
 test('told results stand in the files, and the names of the upper levels are published to everybody', async (t) => {
@@ -125,14 +125,14 @@ test('told results stand in the files, and the names of the upper levels are pub
 
 test('the pages over a round are for whoever needs them, valid, and cost the same however many forms there are', async (t) => {
   const office = await appraisalOffice(t)
-  const {parts, hr, governor, admin, official, head, clerk, somebody} = office
+  const {deps, hr, governor, admin, official, head, clerk, somebody} = office
   const round = await openRound(t, office)
   await scored(t, office, official.id, '4')
   const query = `round=${idOf(round)}`
   const pages = ['progress', 'waiting', 'calibration', 'calibration?by=assessor', 'scores', 'honours'].map(
     (page) => `/appraisal/${page}${page.includes('?') ? '&' : '?'}${query}`,
   )
-  const queries = countQueries(parts)
+  const queries = countQueries(deps)
   const costs = async () => {
     const found: number[] = []
     for (const page of pages) {
@@ -148,7 +148,7 @@ test('the pages over a round are for whoever needs them, valid, and cost the sam
   const before = await costs()
   for (let at = 0; at < 5; at++) await somebody('สำนักงานคลังจังหวัดมุกดาหาร', {firstName: `คน${at}`})
   await send(t, hr, `${round}/forms`)
-  await doJobs(t, parts)
+  await doJobs(t, deps)
   await costs()
   t.deepEqual(await costs(), before)
   for (const page of pages)
@@ -173,7 +173,7 @@ test('the pages over a round are for whoever needs them, valid, and cost the sam
 
 test('progress opens on the round of the province, although an agency opened one later', async (t) => {
   const office = await appraisalOffice(t)
-  const {db} = office.parts
+  const {db} = office.deps
   const id = idOf(await openRound(t, office))
   const round = await db.selectFrom('appraisalRound').selectAll().where('id', '=', id).executeTakeFirstOrThrow()
   const {unitId} = await db.selectFrom('appraisal').select('unitId').executeTakeFirstOrThrow()

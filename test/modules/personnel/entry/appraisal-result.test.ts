@@ -1,7 +1,7 @@
 import test from 'ava'
 import {inWork} from '#core'
 import {recordAppraisalResults} from '#modules/personnel'
-import {serve, testParts} from '../../../support/app.ts'
+import {serve, testDeps} from '../../../support/app.ts'
 import {consoleCaller} from '../../../support/console.ts'
 import {officialIn} from '../../../support/official-form.ts'
 import {person} from '../../../support/people.ts'
@@ -9,10 +9,10 @@ import {office} from '../../../support/personnel-file.ts'
 import {province} from '../../../support/province.ts'
 
 test('the results of a round stand in the files once, and what a grievance changed is put right there', async (t) => {
-  const parts = await testParts(t)
-  const {id} = await province(parts)
+  const deps = await testDeps(t)
+  const {id} = await province(deps)
   const unitId = id(office)
-  const [one, other] = [await officialIn(parts, 1, unitId), await officialIn(parts, 2, unitId)]
+  const [one, other] = [await officialIn(deps, 1, unitId), await officialIn(deps, 2, unitId)]
   const result = (officialId: string, grade: string, score: string) => ({
     officialId,
     unitId,
@@ -21,17 +21,17 @@ test('the results of a round stand in the files once, and what a grievance chang
     grade,
     score,
   })
-  const caller = await consoleCaller(parts)
+  const caller = await consoleCaller(deps)
   const record = (grade: string, score: string) =>
-    inWork(parts, caller, (work) =>
+    inWork(deps, caller, (work) =>
       recordAppraisalResults(work, [result(one.id, grade, score), result(other.id, 'ดี', '75.00')], 'ผลการร้องทุกข์'),
     )
   t.is(await record('ดี', '79.99'), 2)
   t.is(await record('ดี', '79.99'), 0)
   t.is(await record('ดีมาก', '80.00'), 1)
 
-  const client = await serve(t, parts)
-  const owner = client.as((await person(parts, {officialId: one.id})).cookie)
+  const client = await serve(t, deps)
+  const owner = client.as((await person(deps, {officialId: one.id})).cookie)
   const {items} = (await owner.getJson(`/personnel/officials/${one.id}/entries/appraisal`)).json()
   t.is(items.length, 1)
   t.like(items[0], {what: 'รอบที่ 2 ปีงบประมาณ 2569', from: '2026-09-30'})

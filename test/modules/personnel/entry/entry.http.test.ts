@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Role} from '#core'
 import {entryKinds} from '#modules/personnel/entry/entry-kind.ts'
-import {type Client, serve, testParts} from '../../../support/app.ts'
+import {type Client, serve, testDeps} from '../../../support/app.ts'
 import {htmlProblems} from '../../../support/html.ts'
 import {officialIn} from '../../../support/official-form.ts'
 import {person} from '../../../support/people.ts'
@@ -9,15 +9,15 @@ import {office} from '../../../support/personnel-file.ts'
 import {province} from '../../../support/province.ts'
 
 async function register(t: ExecutionContext) {
-  const parts = await testParts(t)
-  const {id, units} = await province(parts)
+  const deps = await testDeps(t)
+  const {id, units} = await province(deps)
   const unitId = id(office)
   const provinceId = units[0]?.id ?? ''
-  const official = await officialIn(parts, 1, unitId)
-  const client = await serve(t, parts)
+  const official = await officialIn(deps, 1, unitId)
+  const client = await serve(t, deps)
   const as = async (role: Role | null, officialId: string | null = null): Promise<Client> =>
-    client.as((await person(parts, {roles: role ? [role] : [], unitId: role ? provinceId : null, officialId})).cookie)
-  return {parts, official, as, base: `/personnel/officials/${official.id}`, unitId}
+    client.as((await person(deps, {roles: role ? [role] : [], unitId: role ? provinceId : null, officialId})).cookie)
+  return {deps, official, as, base: `/personnel/officials/${official.id}`, unitId}
 }
 
 const change = {
@@ -32,7 +32,7 @@ const change = {
 }
 
 test('a change of name names the official today, and his former name is found by the search', async (t) => {
-  const {as, base, parts, official} = await register(t)
+  const {as, base, deps, official} = await register(t)
   const hr = await as('hr-head')
   t.is((await hr.post(`${base}/entries/name`, change)).status, 303)
   t.is((await hr.getJson(base)).json().title, 'นายสมชาย รักไทย')
@@ -47,7 +47,7 @@ test('a change of name names the official today, and his former name is found by
   t.is((await hr.post(`${base}/entries/name/${items[0].id}/removal`, sent)).status, 303)
   t.is((await hr.getJson(base)).json().title, 'นายสมชาย ใจดี')
   t.is((await hr.getJson('/personnel/officials?q=รักไทย')).json().items.length, 0)
-  const row = await parts.db.selectFrom('official').selectAll().where('id', '=', official.id).executeTakeFirstOrThrow()
+  const row = await deps.db.selectFrom('official').selectAll().where('id', '=', official.id).executeTakeFirstOrThrow()
   t.is(row.sortKey, official.sortKey)
 })
 
@@ -78,11 +78,11 @@ test('an entry is corrected with a reason, ended, and taken out; what stood ther
 })
 
 test('contracts are for government employees, follow one another and never overlap', async (t) => {
-  const {as, base, parts, unitId} = await register(t)
+  const {as, base, deps, unitId} = await register(t)
   const hr = await as('hr-head')
   const contract = {contractNumber: '1/2568', validFrom: '1/10/2567', validTo: '30/9/2571'}
   t.is((await hr.post(`${base}/entries/contract`, contract)).status, 409)
-  const employee = await officialIn(parts, 2, unitId, {
+  const employee = await officialIn(deps, 2, unitId, {
     personnelType: 'พนักงานราชการ',
     positionType: '',
     positionLevel: '',
@@ -113,15 +113,15 @@ const readers: [role: Role | 'himself', kinds: string[]][] = [
 ]
 
 test('each role reads the kinds it needs: family and wages above all', async (t) => {
-  const {as, base, official, parts} = await register(t)
-  const at = parts.clock.now()
+  const {as, base, official, deps} = await register(t)
+  const at = deps.clock.now()
   const words = Object.fromEntries(entryKinds.map(({name}) => [name, `คำลับ${name}`]))
   for (const [place, {name, says, fields}] of entryKinds.entries()) {
     const details = Object.fromEntries(
       fields.map((field) => [field.name, field.kind === 'select' ? field.values?.[0] : null]),
     )
     const free = says.what.find((field) => fields.find((each) => each.name === field)?.kind === 'text') ?? ''
-    await parts.db
+    await deps.db
       .insertInto('officialEntry')
       .values({
         id: String(place).padStart(26, '0'),
@@ -156,7 +156,7 @@ test('each role reads the kinds it needs: family and wages above all', async (t)
       if (!keeps) t.not(form.status, 200, `${role} ${kind.name} form`)
     }
   }
-  const viewed = await parts.db
+  const viewed = await deps.db
     .selectFrom('event')
     .select('type')
     .where('type', '=', 'personnel.family.viewed')
@@ -165,9 +165,9 @@ test('each role reads the kinds it needs: family and wages above all', async (t)
 })
 
 test('the list as of a day holds its filters as of that day, keeps its queries, and goes back', async (t) => {
-  const {as, parts, official, unitId} = await register(t)
+  const {as, deps, official, unitId} = await register(t)
   const hr = await as('hr-head')
-  await officialIn(parts, 2, unitId, {enteredOn: '1/10/2566', positionSince: '1/10/2566'})
+  await officialIn(deps, 2, unitId, {enteredOn: '1/10/2566', positionSince: '1/10/2566'})
   const list = async (query: string) => (await hr.getJson(`/personnel/officials?${query}`)).json()
   t.is((await list('asOf=1/5/2565')).items.length, 1, 'who had not entered is not there')
   t.is((await list('asOf=1/11/2566')).items.length, 2)

@@ -7,7 +7,7 @@ import {entriesOf} from '#modules/personnel/entry/entry.store.ts'
 import {endOfDay, entriesOn} from '#modules/personnel/entry/entry.ts'
 import {type EntryKind, entryKind} from '#modules/personnel/entry/entry-kind.ts'
 import {addDays, type Day} from '#thai'
-import {testDay, testParts} from '../../../support/app.ts'
+import {testDay, testDeps} from '../../../support/app.ts'
 import {consoleCaller} from '../../../support/console.ts'
 import {runs} from '../../../support/database.ts'
 import {officialIn} from '../../../support/official-form.ts'
@@ -61,9 +61,9 @@ const plainly = (ledger: Said[], kind: KindName, asOf: Day, knownOn: Day) =>
     .sort()
 
 test('any sequence of entries, corrections, ends and removals, on any pair of days, equals a plain replay', async (t) => {
-  const parts = await testParts(t)
-  const {id} = await province(parts)
-  const caller = await consoleCaller(parts)
+  const deps = await testDeps(t)
+  const {id} = await province(deps)
+  const caller = await consoleCaller(deps)
   let number = 0
   await fc.assert(
     fc.asyncProperty(fc.array(deed, {minLength: 1, maxLength: 14}), async (deeds) => {
@@ -72,10 +72,10 @@ test('any sequence of entries, corrections, ends and removals, on any pair of da
       // noon in Thailand, one second later for each action
       let second = 0
       const setClock = () => {
-        parts.clock = {...clockOn(now), now: () => `${now}T05:00:${String(second++ % 60).padStart(2, '0')}.000Z`}
+        deps.clock = {...clockOn(now), now: () => `${now}T05:00:${String(second++ % 60).padStart(2, '0')}.000Z`}
       }
       setClock()
-      const {id: officialId} = await officialIn(parts, number, id(office), {enteredOn: '1/10/2555'})
+      const {id: officialId} = await officialIn(deps, number, id(office), {enteredOn: '1/10/2555'})
       const ledger: Said[] = []
       for (const each of deeds) {
         setClock()
@@ -83,12 +83,12 @@ test('any sequence of entries, corrections, ends and removals, on any pair of da
           now = addDays(now, each.days)
           continue
         }
-        await replay(t, each, {parts, caller, officialId, ledger, now: () => now})
+        await replay(t, each, {deps, caller, officialId, ledger, now: () => now})
       }
       for (const knownOn of [testDay, addDays(testDay, 5), now])
         for (const asOf of [day(-45), day(-20), testDay, now])
           for (const kind of Object.keys(fieldOf) as KindName[]) {
-            const rows = await entriesOf(parts.db, officialId, [kind])
+            const rows = await entriesOf(deps.db, officialId, [kind])
             const shown = entriesOn(rows, entryKind(kind) as EntryKind, {asOf, knownOn})
             const told = shown.map(({entry}) => `${entry.entryId} ${entry.validFrom} ${entry.details[fieldOf[kind]]}`)
             t.deepEqual(told.sort(), plainly(ledger, kind, asOf, knownOn), `${kind} ${asOf} ${knownOn}`)
@@ -99,7 +99,7 @@ test('any sequence of entries, corrections, ends and removals, on any pair of da
 })
 
 type At = {
-  parts: Awaited<ReturnType<typeof testParts>>
+  deps: Awaited<ReturnType<typeof testDeps>>
   caller: Awaited<ReturnType<typeof consoleCaller>>
   officialId: string
   ledger: Said[]
@@ -107,7 +107,7 @@ type At = {
 }
 
 async function replay(t: ExecutionContext, each: Exclude<Deed, {do: 'pass'}>, at: At): Promise<void> {
-  const {parts, caller, officialId, ledger, now} = at
+  const {deps, caller, officialId, ledger, now} = at
   const holding = ledger.filter(({until}) => until === null)
   const target = each.do === 'add' ? undefined : holding[each.which % Math.max(holding.length, 1)]
   const kind = each.do === 'add' ? each.kind : target?.kind
@@ -115,15 +115,15 @@ async function replay(t: ExecutionContext, each: Exclude<Deed, {do: 'pass'}>, at
   const place = {officialId, kind: entryKind(kind) as EntryKind}
   const from = day(each.from)
   const to = each.to === null || kind === 'belonging' ? null : day(each.to)
-  const sent = (body: Record<string, string>) => ({body, uploads: [], keys: parts.keys})
+  const sent = (body: Record<string, string>) => ({body, uploads: [], keys: deps.keys})
   const version = async (entryId: string) =>
     String(
-      (await entriesOf(parts.db, officialId, [kind])).find((row) => row.entryId === entryId && !row.supersededAt)
+      (await entriesOf(deps.db, officialId, [kind])).find((row) => row.entryId === entryId && !row.supersededAt)
         ?.version,
     )
   try {
     if (each.do === 'add') {
-      const entryId = await inWork(parts, caller, (work) =>
+      const entryId = await inWork(deps, caller, (work) =>
         recordEntry(work, place, sent(bodyOf(kind, from, to, each.word))),
       )
       ledger.push({id: entryId, kind, from, to, word: each.word, known: now(), until: null})
@@ -131,11 +131,11 @@ async function replay(t: ExecutionContext, each: Exclude<Deed, {do: 'pass'}>, at
     }
     if (!target) return
     const asked = {version: await version(target.id), reason: 'ตรวจพบภายหลัง'}
-    if (each.do === 'remove') await inWork(parts, caller, (work) => removeEntry(work, place, target.id, asked))
+    if (each.do === 'remove') await inWork(deps, caller, (work) => removeEntry(work, place, target.id, asked))
     else if (each.do === 'end')
-      await inWork(parts, caller, (work) => endEntry(work, place, target.id, {...asked, validTo: thai(day(each.to))}))
+      await inWork(deps, caller, (work) => endEntry(work, place, target.id, {...asked, validTo: thai(day(each.to))}))
     else
-      await inWork(parts, caller, (work) =>
+      await inWork(deps, caller, (work) =>
         correctEntry(work, place, target.id, sent({...bodyOf(kind, from, to, each.word), ...asked})),
       )
     target.until = now()

@@ -41,10 +41,10 @@ async function desk(t: ExecutionContext) {
 }
 
 test('an export is compared field by field, and names who is only here or only there', async (t) => {
-  const {parts, treasury, province, compare, shown, page, file} = await desk(t)
+  const {deps, treasury, province, compare, shown, page, file} = await desk(t)
   t.deepEqual(await shown(await compare([same])), [])
-  await officialIn(parts, 2, treasury)
-  await officialIn(parts, 3, province)
+  await officialIn(deps, 2, treasury)
+  await officialIn(deps, 3, province)
   const rows = [
     {...same, per_surname: 'ใจงาม', levelname_th: 'ชำนาญการพิเศษ', per_salary: '26000'},
     {...same, per_cardno: idOf(9)},
@@ -60,7 +60,7 @@ test('an export is compared field by field, and names who is only here or only t
   t.deepEqual((await page(at)).reading.questions, [])
   t.is((await shown(`${await compare(rows, {covers: 'all'})}?about=onlyHere`)).length, 2)
   t.like(await file(), {surname: 'ใจดี', version: 1})
-  t.false(JSON.stringify(await parts.db.selectFrom('difference').selectAll().execute()).includes(idOf(9)))
+  t.false(JSON.stringify(await deps.db.selectFrom('difference').selectAll().execute()).includes(idOf(9)))
 })
 
 test('a cell that cannot be read is named, and the rest of its row is compared', async (t) => {
@@ -83,12 +83,12 @@ test('a cell that cannot be read is named, and the rest of its row is compared',
 })
 
 test('where theirs is right the file is corrected, from a day if it changed then', async (t) => {
-  const {parts, hr, compare, decide, shown, file, official} = await desk(t)
+  const {deps, hr, compare, decide, shown, file, official} = await desk(t)
   const at = await compare([{...same, per_surname: 'ใจงาม', levelname_th: 'ชำนาญการพิเศษ', per_salary: '26000'}])
   t.is((await decide(`${at}?about=salary`, {right: 'theirs', since: '1/10/2569'})).status, 303)
   t.is((await decide(at, {right: 'theirs'})).status, 303)
   t.like(await file(), {surname: 'ใจงาม', positionLevel: 'ชำนาญการพิเศษ', salary: 2_600_000, phone: official.phone})
-  const paid = await parts.db
+  const paid = await deps.db
     .selectFrom('officialSalary')
     .select('validFrom')
     .where('supersededAt', 'is', null)
@@ -116,8 +116,8 @@ test('where ours is right it waits to be keyed there, and a second tab is told',
 })
 
 test('nothing is corrected while one of the ticked files refuses it, or has changed since', async (t) => {
-  const {parts, hr, treasury, compare, decide, file, official} = await desk(t)
-  const other = await officialIn(parts, 2, treasury)
+  const {deps, hr, treasury, compare, decide, file, official} = await desk(t)
+  const other = await officialIn(deps, 2, treasury)
   const at = await compare([
     {...same, per_surname: 'ใจงาม'},
     {...same, per_cardno: idOf(2), per_surname: 'ใจเย็น'},
@@ -132,12 +132,12 @@ test('nothing is corrected while one of the ticked files refuses it, or has chan
 })
 
 test('who is only there is added, and who is only here leaves on the day given', async (t) => {
-  const {parts, compare, decide, file} = await desk(t)
+  const {deps, compare, decide, file} = await desk(t)
   const at = await compare([{...same, per_cardno: idOf(9), per_name: 'สมศักดิ์', pos_no: '77'}], {covers: 'all'})
   t.is((await decide(at, {right: 'theirs'})).status, 422)
   t.is((await decide(at, {right: 'theirs', since: '1/1/2570'})).status, 303)
   t.is((await file())?.status, 'พ้นจากราชการ')
-  const added = await parts.db.selectFrom('official').selectAll().where('firstName', '=', 'สมศักดิ์').executeTakeFirst()
+  const added = await deps.db.selectFrom('official').selectAll().where('firstName', '=', 'สมศักดิ์').executeTakeFirst()
   t.like(added, {positionType: 'วิชาการ', positionNumber: '77', salary: 2_547_000, birthDate: '1988-03-05'})
 })
 
@@ -154,11 +154,11 @@ test('a clerk learns nothing of other offices, and nobody decides of himself', a
 })
 
 onceOf(test)('a word of DPIS is asked about once, and a file sent by mistake is deleted', async (t) => {
-  const {parts, hr, compare, page, shown} = await desk(t)
+  const {deps, hr, compare, page, shown} = await desk(t)
   const at = await compare([{...same, per_status: '2'}])
   const {action, form, questions} = (await page(at)).reading
   await hr.post(action, {version: String(form.version), [questions[0].field.name]: 'พ้นจากราชการ'})
   t.deepEqual(await shown(at), [['สถานะ', 'ปฏิบัติราชการ', 'พ้นจากราชการ']])
   t.is((await hr.post(`${at}/removal`)).status, 303)
-  t.deepEqual(await parts.db.selectFrom('difference').select('id').execute(), [])
+  t.deepEqual(await deps.db.selectFrom('difference').select('id').execute(), [])
 })

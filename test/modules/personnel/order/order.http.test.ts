@@ -2,7 +2,7 @@ import test, {type ExecutionContext} from 'ava'
 import type {Role} from '#core'
 import {applyOrders} from '#modules/personnel/order/effect/effect.actions.ts'
 import type {JobRun} from '#services/jobs'
-import {serve, testParts} from '../../../support/app.ts'
+import {serve, testDeps} from '../../../support/app.ts'
 import {consoleCaller} from '../../../support/console.ts'
 import {officialIn} from '../../../support/official-form.ts'
 import {person} from '../../../support/people.ts'
@@ -10,14 +10,14 @@ import {office} from '../../../support/personnel-file.ts'
 import {province} from '../../../support/province.ts'
 
 async function house(t: ExecutionContext) {
-  const parts = await testParts(t)
-  const {id, units} = await province(parts)
+  const deps = await testDeps(t)
+  const {id, units} = await province(deps)
   const provinceId = units[0]?.provinceId ?? ''
-  const nobody = await serve(t, parts)
-  const as = async (role: Role) => nobody.as((await person(parts, {roles: [role], unitId: provinceId})).cookie)
+  const nobody = await serve(t, deps)
+  const as = async (role: Role) => nobody.as((await person(deps, {roles: [role], unitId: provinceId})).cookie)
   const hr = await as('hr-head')
-  const official = await officialIn(parts, 1, id(office))
-  return {parts, hr, governor: await as('governor'), deputy: await as('deputy-governor'), official, as, id}
+  const official = await officialIn(deps, 1, id(office))
+  return {deps, hr, governor: await as('governor'), deputy: await as('deputy-governor'), official, as, id}
 }
 
 const draft = {kind: 'relocate', subject: 'ย้ายข้าราชการ', effectiveOn: '10/1/2570'}
@@ -50,11 +50,11 @@ test('a new salary below the present one is warned of at its line, but may be pr
 })
 
 test('HR with a file of their own find whom to put into an order, but not themselves', async (t) => {
-  const {parts, hr, official, id} = await house(t)
+  const {deps, hr, official, id} = await house(t)
   const {location: order} = await hr.post('/personnel/orders', draft)
-  const own = await officialIn(parts, 2, id(office), {firstName: 'สมชายชาญ'})
+  const own = await officialIn(deps, 2, id(office), {firstName: 'สมชายชาญ'})
   const provinceId = id('จังหวัดมุกดาหาร')
-  const {cookie} = await person(parts, {roles: ['hr-officer'], unitId: provinceId, officialId: own.id})
+  const {cookie} = await person(deps, {roles: ['hr-officer'], unitId: provinceId, officialId: own.id})
   const found = (await hr.as(cookie).getJson(`${order}/lines/new?q=สมชาย`)).json().form.fields.officialId.options
   t.deepEqual(
     found.map((each: {value: string}) => each.value),
@@ -63,7 +63,7 @@ test('HR with a file of their own find whom to put into an order, but not themse
 })
 
 test('an order of the province is drafted, decided, numbered and applied', async (t) => {
-  const {parts, hr, governor, official, id} = await house(t)
+  const {deps, hr, governor, official, id} = await house(t)
   const {location: order} = await hr.post('/personnel/orders', draft)
   t.regex(order ?? '', /^\/personnel\/orders\/\w{26}$/)
   const found = (await hr.getJson(`${order}/lines/new?q=สมชาย`)).json().form.fields.officialId.options
@@ -87,15 +87,15 @@ test('an order of the province is drafted, decided, numbered and applied', async
   t.is((await governor.post(`${paper}/signature`, {outcome: 'approve', version: '1'})).status, 303)
   const waiting = (await hr.getJson('/')).json().awaits.find(({label}: {label: string}) => /รอออกเลข/.test(label))
   t.is((await hr.getJson(waiting.href)).json().items.length, 1, 'the first page says that it waits for its number')
-  const {version} = await parts.db.selectFrom('personnelOrder').select('version').executeTakeFirstOrThrow()
+  const {version} = await deps.db.selectFrom('personnelOrder').select('version').executeTakeFirstOrThrow()
   const {fields} = (await hr.getJson(`${order}/issue`)).json().form
-  const signer = (await parts.db.selectFrom('decisionStep').select('signedByName').executeTakeFirstOrThrow())
+  const signer = (await deps.db.selectFrom('decisionStep').select('signedByName').executeTakeFirstOrThrow())
     .signedByName
   t.is(fields.signedByName.value, signer)
   t.regex(fields.signedByPost.value, /^ผู้ว่าราชการจังหวัด/)
   const numbered = {manner: 'next', orderedOn: '15/1/2570', signedByName: 'นายก', signedByPost: 'ผู้ว่าราชการจังหวัด'}
   t.is((await hr.post(`${order}/issue`, {...numbered, version: String(version)})).status, 303)
-  await applyOrders(parts, {caller: await consoleCaller(parts), signal: new AbortController().signal} as JobRun)
+  await applyOrders(deps, {caller: await consoleCaller(deps), signal: new AbortController().signal} as JobRun)
   t.like((await governor.getJson(order ?? '')).json(), {title: 'ย้ายข้าราชการ (1/2570)', badge: {tone: 'good'}})
   const file = (await hr.getJson(`/personnel/officials/${official.id}`)).json()
   t.is(file.values.unitId, unitId)
@@ -108,10 +108,10 @@ test('an order of the province is drafted, decided, numbered and applied', async
 })
 
 test('what is secret is read by HR and the governor alone; a draft by HR', async (t) => {
-  const {parts, hr, governor, deputy, as} = await house(t)
+  const {deps, hr, governor, deputy, as} = await house(t)
   const {location: order} = await hr.post('/personnel/orders', {...draft, secret: 'yes'})
   for (const reader of [governor, deputy]) t.is((await reader.get(order ?? '')).status, 404)
-  await parts.db.updateTable('personnelOrder').set({issued: 1}).execute()
+  await deps.db.updateTable('personnelOrder').set({issued: 1}).execute()
   t.is((await governor.get(order ?? '')).status, 200)
   t.is((await deputy.get(order ?? '')).status, 404)
   t.is((await (await as('auditor')).get('/personnel/orders')).status, 403)
@@ -141,7 +141,7 @@ const paper = {
 }
 
 test('what waits for its day stands in the file as such, not struck through', async (t) => {
-  const {parts, hr, official, id} = await house(t)
+  const {deps, hr, official, id} = await house(t)
   const inForce = async (head: object, line: object) => {
     const {location} = await hr.post('/personnel/orders/recorded', {...paper, ...head})
     const order = location?.split('?')[0] ?? ''
@@ -149,7 +149,7 @@ test('what waits for its day stands in the file as such, not struck through', as
     t.is((await hr.post(`${order}/enforcement`, {version: '1'})).status, 303)
   }
   await inForce({kind: 'second'}, {untilOn: '31/3/2570'})
-  await applyOrders(parts, {caller: await consoleCaller(parts), signal: new AbortController().signal} as JobRun)
+  await applyOrders(deps, {caller: await consoleCaller(deps), signal: new AbortController().signal} as JobRun)
   await inForce({number: '56', effectiveOn: '1/5/2570'}, {})
   const [{items}] = (await hr.getJson(`/personnel/officials/${official.id}`)).json().timeline
   t.like(items[0], {on: '2027-05-01', quiet: null})

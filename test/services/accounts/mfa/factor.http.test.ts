@@ -18,11 +18,11 @@ once('the codes are those of RFC 6238', (t) => {
 })
 
 test('an app counts from its first right code, and then the password leads only to the gate', async (t) => {
-  const {parts, signIn, addApp, wait} = await factorOffice(t)
-  const who = await withPassword(parts)
+  const {deps, signIn, addApp, wait} = await factorOffice(t)
+  const who = await withPassword(deps)
   const client = await signIn(who)
   const {key} = (await client.getJson('/sign-in/factor/app')).json()
-  t.is((await client.post('/sign-in/factor/app', {code: codeOf(key, parts.clock.now(), 600)})).status, 422)
+  t.is((await client.post('/sign-in/factor/app', {code: codeOf(key, deps.clock.now(), 600)})).status, 422)
   const other = await signIn(who)
   t.true(await isIn(other))
   const app = await addApp(client)
@@ -35,20 +35,20 @@ test('an app counts from its first right code, and then the password leads only 
   const wanted = (await atGate.get('/account/sessions?x=1')).location ?? ''
   const gate = (await atGate.get(wanted)).location ?? ''
   t.is(gate, '/sign-in/factor?to=%2Faccount%2Fsessions%3Fx%3D1')
-  const passed = await atGate.post(gate, {code: thaiDigits(codeOf(key, parts.clock.now()).replace(/^.../, '$& '))})
+  const passed = await atGate.post(gate, {code: thaiDigits(codeOf(key, deps.clock.now()).replace(/^.../, '$& '))})
   t.is(passed.location, '/account/sessions?x=1')
   t.deepEqual([await isIn(holding(atGate, passed)), await isIn(atGate)], [true, false])
 
   const tables = ['accountFactor', 'session', 'eventPayload'] as const
-  const stored = JSON.stringify(await Promise.all(tables.map((it) => parts.db.selectFrom(it).selectAll().execute())))
+  const stored = JSON.stringify(await Promise.all(tables.map((it) => deps.db.selectFrom(it).selectAll().execute())))
   for (const secret of [key, ...app.codes]) t.false(stored.includes(secret.replace(/[ -]/g, '')))
 })
 
 once('a session at the gate opens no page and changes no factor; it signs out, or ends by itself', async (t) => {
-  const {parts, owner, signIn, wait} = await factorOffice(t)
+  const {deps, owner, signIn, wait} = await factorOffice(t)
   const who = await owner(['administrator', 'governor'])
   const atGate = await signIn(who)
-  for (const {path, methods} of (await routesOf(parts)).stack.filter((it) => it.path !== '/health')) {
+  for (const {path, methods} of (await routesOf(deps)).stack.filter((it) => it.path !== '/health')) {
     const address = String(path).replace(/:\w+/g, newId())
     t.is((await (methods.includes('GET') ? atGate.getJson(address) : atGate.postJson(address))).status, 401, address)
   }
@@ -66,9 +66,9 @@ once('a session at the gate opens no page and changes no factor; it signs out, o
 })
 
 test('a code works once, also when sent twice at once, from a clock half a minute off', async (t) => {
-  const {parts, owner, pass, signIn, wait} = await factorOffice(t)
+  const {deps, owner, pass, signIn, wait} = await factorOffice(t)
   const who = await owner()
-  const code = (seconds: number) => codeOf(who.key, parts.clock.now(), seconds)
+  const code = (seconds: number) => codeOf(who.key, deps.clock.now(), seconds)
   t.regex((await pass(who, code(0))).text, /รหัสนี้ใช้ไปแล้ว/)
   wait(120)
   const statuses = []
@@ -81,9 +81,9 @@ test('a code works once, also when sent twice at once, from a clock half a minut
 })
 
 test('wrong codes cause a wait that a new sign-in does not end, and that keeps no recovery code out', async (t) => {
-  const {parts, owner, pass, wait} = await factorOffice(t)
+  const {deps, owner, pass, wait} = await factorOffice(t)
   const who = await owner()
-  const code = (seconds: number) => codeOf(who.key, parts.clock.now(), seconds)
+  const code = (seconds: number) => codeOf(who.key, deps.clock.now(), seconds)
   for (let turn = 0; turn < 5; turn++) t.is((await pass(who, code(600))).status, 422)
   const early = await pass(who, code(30))
   t.deepEqual([early.status, early.headers.get('retry-after')], [429, '5'])
@@ -93,8 +93,8 @@ test('wrong codes cause a wait that a new sign-in does not end, and that keeps n
 })
 
 test('factors are changed only after a fresh proof: by password at first, then by the factor', async (t) => {
-  const {parts, nobody, addApp, pass, signIn, wait} = await factorOffice(t)
-  const who = await withPassword(parts)
+  const {deps, nobody, addApp, pass, signIn, wait} = await factorOffice(t)
+  const who = await withPassword(deps)
   const client = nobody.as(who.cookie)
   const proof = '/sign-in/factor?to=%2Faccount%2Ffactor'
   wait(600)
@@ -108,24 +108,24 @@ test('factors are changed only after a fresh proof: by password at first, then b
   for (const action of [`${id}/removal`, 'codes'])
     t.is((await client.post(`/account/factor/${action}`)).location, proof)
   t.is((await client.post(proof, {password})).status, 422)
-  await client.post(proof, {code: codeOf(first.key, parts.clock.now())})
+  await client.post(proof, {code: codeOf(first.key, deps.clock.now())})
 
   const second = await addApp(client)
   const {codes} = (await client.postJson('/account/factor/codes')).json()
-  t.is((await pass(who, codeOf(first.key, parts.clock.now(), 30))).status, 422)
+  t.is((await pass(who, codeOf(first.key, deps.clock.now(), 30))).status, 422)
   t.is((await pass(who, first.codes[0] ?? '')).status, 422)
-  t.is((await pass(who, codeOf(second.key, parts.clock.now(), 30))).status, 303)
+  t.is((await pass(who, codeOf(second.key, deps.clock.now(), 30))).status, 303)
   t.is((await pass(who, codes.split('\n')[0])).status, 303)
 
   const [{removal}] = (await client.getJson('/account/factor')).json().items
-  t.is((await (await signIn(await withPassword(parts))).post(removal.action)).status, 404)
+  t.is((await (await signIn(await withPassword(deps))).post(removal.action)).status, 404)
   await client.post(removal.action)
   t.true(await isIn(await signIn(who)))
 })
 
 test('the office demands it by role, from the next sign-in', async (t) => {
-  const {parts, nobody, asAdmin, demand, signIn, addApp} = await factorOffice(t)
-  const [auditor, clerk] = [await withPassword(parts, ['auditor']), await withPassword(parts, ['front-office'])]
+  const {deps, nobody, asAdmin, demand, signIn, addApp} = await factorOffice(t)
+  const [auditor, clerk] = [await withPassword(deps, ['auditor']), await withPassword(deps, ['front-office'])]
   t.is((await demand(['nobody' as never])).status, 422)
   await demand(['auditor', 'governor'])
   const setting = (await asAdmin.get('/settings/factor.roles')).text
@@ -154,9 +154,9 @@ test('a one-time link leads to the gate; the click of the demo does not', async 
 })
 
 once('a page asks no more of the database for somebody with a factor', async (t) => {
-  const {parts, owner, signIn} = await factorOffice(t)
-  const clients = [(await owner()).client, await signIn(await withPassword(parts))]
-  const queries = countQueries(parts)
+  const {deps, owner, signIn} = await factorOffice(t)
+  const clients = [(await owner()).client, await signIn(await withPassword(deps))]
+  const queries = countQueries(deps)
   const counts = []
   for (const client of clients) {
     await client.get('/account/password')
@@ -168,10 +168,10 @@ once('a page asks no more of the database for somebody with a factor', async (t)
 })
 
 test('recovery codes outlive the keys of the installation', async (t) => {
-  const {parts, owner, pass} = await factorOffice(t)
+  const {deps, owner, pass} = await factorOffice(t)
   const who = await owner()
-  Object.assign(parts.keys, {field: randomBytes(32), index: randomBytes(32)})
-  t.is((await pass(who, codeOf(who.key, parts.clock.now(), 30))).status, 422)
+  Object.assign(deps.keys, {field: randomBytes(32), index: randomBytes(32)})
+  t.is((await pass(who, codeOf(who.key, deps.clock.now(), 30))).status, 422)
   t.is((await pass(who, who.codes[0] ?? '')).status, 303)
 })
 

@@ -10,13 +10,13 @@ import {giveAddress, withMail} from '../../../support/smtp.ts'
 const reason = 'โทรศัพท์ตกน้ำ'
 
 test('the administrator resets a factor, and its owner is told before he goes on', async (t) => {
-  const {parts, nobody, admin, asAdmin, owner, signIn} = await factorOffice(t)
-  const smtp = await withMail(t, parts)
+  const {deps, nobody, admin, asAdmin, owner, signIn} = await factorOffice(t)
+  const smtp = await withMail(t, deps)
   const who = await owner()
-  await giveAddress(parts, who.accountId, 'owner@example.go.th')
+  await giveAddress(deps, who.accountId, 'owner@example.go.th')
   const address = `/accounts/${who.accountId}/factor-reset`
   t.true((await asAdmin.get(`/accounts/${who.accountId}`)).text.includes(address))
-  t.is((await nobody.as((await person(parts, {roles: ['governor']})).cookie).post(address, {reason})).status, 404)
+  t.is((await nobody.as((await person(deps, {roles: ['governor']})).cookie).post(address, {reason})).status, 404)
   t.is((await who.client.post(address, {reason})).status, 403)
   t.is((await asAdmin.post(address)).status, 422)
   t.is((await asAdmin.post(address, {reason})).status, 303)
@@ -31,10 +31,10 @@ test('the administrator resets a factor, and its owner is told before he goes on
 })
 
 test('for a powerful role a second person decides, within three days', async (t) => {
-  const {parts, nobody, admin, asAdmin, owner, signIn, pass, wait} = await factorOffice(t)
+  const {deps, nobody, admin, asAdmin, owner, signIn, pass, wait} = await factorOffice(t)
   const who = await owner(['auditor'])
   const as = async (...roles: ('governor' | 'hr-head' | 'administrator')[]) =>
-    nobody.as((await person(parts, {roles, name: 'ผู้ยืนยัน'})).cookie)
+    nobody.as((await person(deps, {roles, name: 'ผู้ยืนยัน'})).cookie)
   const [governor, stranger, both] = [await as('governor'), await as('hr-head'), await as('administrator', 'governor')]
   async function ask(by = asAdmin): Promise<string> {
     await by.post(`/accounts/${who.accountId}/factor-reset`, {reason})
@@ -65,20 +65,20 @@ test('for a powerful role a second person decides, within three days', async (t)
 })
 
 test('the command line frees an administrator, and is no second person', async (t) => {
-  const {parts, owner, signIn, demand, addApp} = await factorOffice(t)
+  const {deps, owner, signIn, demand, addApp} = await factorOffice(t)
   const [admin, auditor] = [await owner(['administrator']), await owner(['auditor'])]
-  await person(parts, {roles: ['governor']})
+  await person(deps, {roles: ['governor']})
   await demand(['administrator'])
-  const caller = await consoleCaller(parts)
-  const reset = (id: string) => inWork(parts, caller, (work) => resetFactor(parts, work, id, reason))
+  const caller = await consoleCaller(deps)
+  const reset = (id: string) => inWork(deps, caller, (work) => resetFactor(deps, work, id, reason))
   t.deepEqual([await reset(admin.accountId), await reset(auditor.accountId)], [{waits: false}, {waits: true}])
   t.true(await isIn((await addApp(await signIn(admin))).client))
   t.true(await isIn(auditor.client))
 })
 
 test('a token or a feed is made only once a factor that is due was given, and the token ends with a reset', async (t) => {
-  const {parts, nobody, asAdmin, demand, addApp} = await factorOffice(t)
-  const who = await person(parts, {roles: ['hr-head']})
+  const {deps, nobody, asAdmin, demand, addApp} = await factorOffice(t)
+  const who = await person(deps, {roles: ['hr-head']})
   const client = nobody.as(who.cookie)
   const make = () =>
     client.postJson(tokensAddress, {name: 'ตาราง', areas: ['personnel'], access: 'read', lastDay: '1/3/2570'})

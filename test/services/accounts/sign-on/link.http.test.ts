@@ -12,7 +12,7 @@ const proof = '/sign-on/proof'
 const nobodyFound = /ไม่พบบัญชีที่ใช้งานอยู่/
 
 test('the first time the national id finds the account, afterwards the subject does, and neither is stored', async (t) => {
-  const {parts, provider, pid, browser, links} = await office(t)
+  const {deps, provider, pid, browser, links} = await office(t)
   const first = await browser().signOn(pid, '/sign-on?to=/account')
   t.is(first.at.pathname, '/account')
   t.regex(first.text, /ผู้ใช้ somchai/)
@@ -22,13 +22,13 @@ test('the first time the national id finds the account, afterwards the subject d
   t.is(again.at.pathname, '/')
   t.regex(again.text, /ผู้ใช้ somchai/)
   t.is((await links()).length, 1)
-  const told = await parts.db.selectFrom('eventPayload').selectAll().execute()
+  const told = await deps.db.selectFrom('eventPayload').selectAll().execute()
   t.false(JSON.stringify([await links(), told]).includes(pid))
 })
 
 test('an address finds an account only when both sides have confirmed it; a name never does', async (t) => {
-  const {parts, provider, unitId, browser, pid, links} = await office(t)
-  await giveAddress(parts, (await owner(parts, unitId, 'malee', null)).accountId, 'malee@office.example')
+  const {deps, provider, unitId, browser, pid, links} = await office(t)
+  await giveAddress(deps, (await owner(deps, unitId, 'malee', null)).accountId, 'malee@office.example')
   const email = 'Malee@office.example'
   provider.people = {
     unverified: {email, email_verified: false},
@@ -61,7 +61,7 @@ test('whoever has the national id of the governor’s file gets in only with the
 })
 
 test('a link made without the password ends with its sessions and tokens once the account gets a role', async (t) => {
-  const {parts, client, provider, pid, unitId, browser, somchai, admin} = await office(t)
+  const {deps, client, provider, pid, unitId, browser, somchai, admin} = await office(t)
   const his = browser()
   await his.signOn(pid)
   const program = await programOf(client.as(his.cookies()))
@@ -74,31 +74,31 @@ test('a link made without the password ends with its sessions and tokens once th
     reason: 'ย้าย',
   } as const
   // as by a command that knows of no provider
-  parts.config.provider = null
-  await inWork(parts, admin.caller, (work) => grantRole(work, somchai.accountId, grant))
-  parts.config.provider = provider.config
+  deps.config.provider = null
+  await inWork(deps, admin.caller, (work) => grantRole(work, somchai.accountId, grant))
+  deps.config.provider = provider.config
   t.is((await program.get('/personnel/officials')).status, 401)
   t.is((await his.go('/account')).at.pathname, '/sign-in')
   t.is((await browser().signOn(pid)).at.pathname, proof)
 })
 
 test('whoever came in by a file is out once the account is tied to another', async (t) => {
-  const {parts, pid, browser, somchai, admin} = await office(t)
+  const {deps, pid, browser, somchai, admin} = await office(t)
   const his = browser()
   await his.signOn(pid)
-  await inWork(parts, admin.caller, (work) => tieAccount(work, somchai.accountId, {officialId: null}))
+  await inWork(deps, admin.caller, (work) => tieAccount(work, somchai.accountId, {officialId: null}))
   t.is((await his.go('/account')).at.pathname, '/sign-in')
 })
 
 test('the provider leads only to the gate of the second factor, the first time and again', async (t) => {
-  const {parts, client, pid, browser, somchai} = await office(t, ['hr-head'])
+  const {deps, client, pid, browser, somchai} = await office(t, ['hr-head'])
   const [own, gate] = [client.as(somchai.cookie), '/sign-in/factor']
   const {key} = (await own.getJson(`${gate}/app`)).json()
-  const {codes} = (await own.postJson(`${gate}/app`, {code: codeOf(key, parts.clock.now())})).json()
+  const {codes} = (await own.postJson(`${gate}/app`, {code: codeOf(key, deps.clock.now())})).json()
   const [first, again] = [browser(), browser()]
   await first.signOn(pid, '/sign-on?to=/account')
   const arrived = [
-    [first, await first.go(proof, {accountName: 'somchai', password}), codeOf(key, parts.clock.now(), 30)],
+    [first, await first.go(proof, {accountName: 'somchai', password}), codeOf(key, deps.clock.now(), 30)],
     [again, await again.signOn(pid, '/sign-on?to=/account'), codes.split('\n')[0]],
   ] as const
   for (const [his, {at}, code] of arrived) {
@@ -108,7 +108,7 @@ test('the provider leads only to the gate of the second factor, the first time a
 })
 
 test('a second person with the id of a linked account, and the first after he ended his link, need the password', async (t) => {
-  const {parts, provider, pid, browser} = await office(t)
+  const {deps, provider, pid, browser} = await office(t)
   const [here, there, late] = [browser(), browser(), browser()]
   await here.signOn(pid)
   await there.signOn(pid)
@@ -118,15 +118,15 @@ test('a second person with the id of a linked account, and the first after he en
   t.is((await here.go('/account/sign-on/removal', {})).status, 409)
   t.is((await there.go('/account')).at.pathname, '/sign-in')
   t.is((await late.signOn(pid)).at.pathname, proof)
-  minutesLater(parts, 16)
+  minutesLater(deps, 16)
   t.regex((await late.go(proof, {accountName: 'somchai', password})).text, /หมดเวลา/)
   t.false(late.isIn())
 })
 
 test('a reset of the password ends the link, and a closed account lets nobody in', async (t) => {
-  const {parts, client, pid, browser, somchai, admin} = await office(t)
+  const {deps, client, pid, browser, somchai, admin} = await office(t)
   await browser().signOn(pid)
-  const {token} = await inWork(parts, admin.caller, (work) => linkFor(work, somchai.accountId))
+  const {token} = await inWork(deps, admin.caller, (work) => linkFor(work, somchai.accountId))
   await browser().go(`/links/${token}`, {password, passwordAgain: password})
   const his = browser()
   t.is((await his.signOn(pid)).at.pathname, proof)
@@ -136,17 +136,17 @@ test('a reset of the password ends the link, and a closed account lets nobody in
 })
 
 test('with passwords off, administrators and outsiders still use theirs, and all do once they are on again', async (t) => {
-  const {parts, client, unitId, admin, provider} = await office(t)
-  await owner(parts, unitId, 'outsider', null, ['external-assessor'])
+  const {deps, client, unitId, admin, provider} = await office(t)
+  await owner(deps, unitId, 'outsider', null, ['external-assessor'])
   const set = (value: string, version: string) =>
     client.as(admin.cookie).post('/settings/signOn.passwords', {value, version, reason: 'มติ'})
   const status = async (accountName: string) => (await client.post('/sign-in', {accountName, password})).status
   await set('off', '')
   t.deepEqual([await status('somchai'), await status('admin'), await status('outsider')], [409, 303, 303])
-  parts.config.provider = null
+  deps.config.provider = null
   t.is(await status('somchai'), 303)
   t.notRegex((await client.get('/sign-in')).text, /sign-on/)
-  parts.config.provider = provider.config
+  deps.config.provider = provider.config
   await set('on', '1')
   t.is(await status('somchai'), 303)
   t.deepEqual(provider.asked, [])

@@ -1,8 +1,8 @@
 import type {ExecutionContext} from 'ava'
-import type {Parts, Role} from '#core'
+import type {Deps, Role} from '#core'
 import {once} from '#lib'
 import {hashPassword} from '#services/accounts/password.ts'
-import {serve, testParts} from '../../../support/app.ts'
+import {serve, testDeps} from '../../../support/app.ts'
 import {officialIn} from '../../../support/officials.ts'
 import {person} from '../../../support/people.ts'
 import {idOf} from '../../../support/personnel-file.ts'
@@ -13,25 +13,25 @@ export const password = 'ข้าวเหนียวริมโขง 2570'
 const passwordHash = once(() => hashPassword(password))
 
 /** An account with a password, tied to a file with this national id unless that is null. */
-export async function owner(parts: Parts, unitId: string, accountName: string, pid: string | null, roles: Role[] = []) {
-  const officialId = pid === null ? null : await officialIn(parts, unitId, {nationalId: pid})
-  const made = await person(parts, {officialId, roles, unitId, name: `ผู้ใช้ ${accountName}`})
+export async function owner(deps: Deps, unitId: string, accountName: string, pid: string | null, roles: Role[] = []) {
+  const officialId = pid === null ? null : await officialIn(deps, unitId, {nationalId: pid})
+  const made = await person(deps, {officialId, roles, unitId, name: `ผู้ใช้ ${accountName}`})
   const known = {accountName, passwordHash: await passwordHash()}
-  await parts.db.updateTable('account').set(known).where('id', '=', made.accountId).execute()
+  await deps.db.updateTable('account').set(known).where('id', '=', made.accountId).execute()
   return {...made, officialId}
 }
 
 /** An office with a provider, at which `somchai` has his national id for a subject, as at ThaiD. */
 export async function office(t: ExecutionContext, roles: Role[] = []) {
-  const parts = await testParts(t)
-  const client = await serve(t, parts)
-  const provider = await withProvider(t, parts, client.url)
-  const unitId = (await seededUnits(parts)).named('จังหวัดมุกดาหาร').id
+  const deps = await testDeps(t)
+  const client = await serve(t, deps)
+  const provider = await withProvider(t, deps, client.url)
+  const unitId = (await seededUnits(deps)).named('จังหวัดมุกดาหาร').id
   const pid = idOf(1)
   provider.people[pid] = {pid}
-  const somchai = await owner(parts, unitId, 'somchai', pid, roles)
-  const admin = await owner(parts, unitId, 'admin', idOf(2), ['administrator'])
+  const somchai = await owner(deps, unitId, 'somchai', pid, roles)
+  const admin = await owner(deps, unitId, 'admin', idOf(2), ['administrator'])
   const browser = (cookie?: string) => visitor(client.url, cookie)
-  const links = () => parts.db.selectFrom('signOnLink').selectAll().execute()
-  return {parts, client, provider, unitId, pid, somchai, admin, browser, links}
+  const links = () => deps.db.selectFrom('signOnLink').selectAll().execute()
+  return {deps, client, provider, unitId, pid, somchai, admin, browser, links}
 }

@@ -71,7 +71,7 @@ test('an answer counts once and only in the browser that asked, even where the p
 })
 
 test('the trial shows each step, signs nobody in and shows neither secret nor national id', async (t) => {
-  const {parts, provider, pid, browser, admin, somchai, links} = await office(t)
+  const {deps, provider, pid, browser, admin, somchai, links} = await office(t)
   const his = browser(admin.cookie)
   const {text} = await his.signOn(pid, '/sign-on/trial')
   t.is(text.match(/>ผ่าน</g)?.length, 6)
@@ -81,7 +81,7 @@ test('the trial shows each step, signs nobody in and shows neither secret nor na
   t.true(his.cookies().includes(admin.cookie))
   t.deepEqual(await links(), [])
   t.is((await browser(somchai.cookie).go('/sign-on/trial')).status, 404)
-  parts.config.provider = {...provider.config, clientSecret: 'wrong', trialOnly: true}
+  deps.config.provider = {...provider.config, clientSecret: 'wrong', trialOnly: true}
   t.true((await browser(admin.cookie).signOn(pid, '/sign-on/trial')).text.includes(words('why.client')))
   t.notRegex((await browser().go('/sign-on')).text, /ThaiD/)
 })

@@ -1,4 +1,4 @@
-import {can, type Parts} from '#core'
+import {can, type Deps} from '#core'
 import {conflict, forbidden} from '#lib'
 import {filesForMany} from '#services/files'
 import {type Ctx, changing, type FieldDefinition, formRoute, type Given, type Routes, show, wordsFor} from '#web'
@@ -14,12 +14,12 @@ import {answerFiles, isConfirmed, replyGiven} from './answer.ts'
 const change = changing(findingOf, findingAddress)
 
 /** The auditors' reply to the answer of an agency. */
-export function replyRoutes(router: Routes, parts: Parts): void {
+export function replyRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${findingsAddress}/:id/reply`,
-    show: (ctx, given) => showReply(ctx, parts, given),
+    show: (ctx, given) => showReply(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, parts, 'answer.said.replied', (work, id) =>
+      change(ctx, deps, 'answer.said.replied', (work, id) =>
         replyToAnswer(work, id, readForm(replyGiven, ctx.state.body)),
       ),
   })
@@ -29,18 +29,18 @@ const fields: FieldDefinition[] = [
   {name: 'reply', kind: 'textarea', label: 'answer.reply', help: 'answer.replyHelp', max: 8000, rows: 8},
 ]
 
-async function showReply(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const finding = await findingOf(ctx, parts)
+async function showReply(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const finding = await findingOf(ctx, deps)
   if (!can(ctx.state.caller.ability, 'follow-up', 'Finding', finding)) throw forbidden()
   const t = wordsFor(ctx)
-  const latest = (await responsesOf(parts.db, finding.id)).findLast(isConfirmed)
+  const latest = (await responsesOf(deps.db, finding.id)).findLast(isConfirmed)
   if (!latest) throw conflict('answer.problem.none')
-  const files = await filesForMany(parts, answerFiles, [latest.id], t)
+  const files = await filesForMany(deps, answerFiles, [latest.id], t)
   const step = {key: 'reply', fields, usual: {reply: latest.reply ?? ''}}
   const model = {
     ...findingStepPage({...finding, version: latest.version}, step, given, t),
     hidden: [{name: 'answer', value: latest.id}],
     response: {...shownAnswer(latest, {finding, files}, t), reply: null},
   }
-  show(ctx, parts, 'audit/finding/reply', model, given.status)
+  show(ctx, deps, 'audit/finding/reply', model, given.status)
 }

@@ -1,4 +1,4 @@
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {forbidden} from '#lib'
 import {exportRoutes} from '#services/exports'
 import {type Ctx, isFetched, queryOf, type Routes, show, wordsFor} from '#web'
@@ -19,10 +19,10 @@ import {exportFindingsJob, readBoardFilter, readCursor} from './board.ts'
  * The board of open findings. Register before the routes of a single finding, whose `:id` would match these addresses
  * too.
  */
-export function boardRoutes(router: Routes, parts: Parts): void {
-  router.get(findingsAddress, (ctx) => showBoard(ctx as Ctx, parts))
-  router.get(`${findingsAddress}/filters`, (ctx) => showFilters(ctx as Ctx, parts))
-  exportRoutes(router, parts, {
+export function boardRoutes(router: Routes, deps: Deps): void {
+  router.get(findingsAddress, (ctx) => showBoard(ctx as Ctx, deps))
+  router.get(`${findingsAddress}/filters`, (ctx) => showFilters(ctx as Ctx, deps))
+  exportRoutes(router, deps, {
     list: findingsAddress,
     title: 'followUp.board.title',
     forms: ['xlsx'],
@@ -32,16 +32,16 @@ export function boardRoutes(router: Routes, parts: Parts): void {
 }
 
 /** @throws Refusal forbidden for everybody but the audit unit and the governor */
-async function unitsOf(ctx: Ctx, parts: Parts): Promise<string[]> {
-  const units = await unitsInspected(parts.db, ctx.state.caller.ability)
+async function unitsOf(ctx: Ctx, deps: Deps): Promise<string[]> {
+  const units = await unitsInspected(deps.db, ctx.state.caller.ability)
   if (units.length === 0) throw forbidden()
   return units
 }
 
-async function showBoard(ctx: Ctx, parts: Parts): Promise<void> {
-  const {db} = parts
-  const reader = readerOf(ctx, parts)
-  const units = await unitsOf(ctx, parts)
+async function showBoard(ctx: Ctx, deps: Deps): Promise<void> {
+  const {db} = deps
+  const reader = readerOf(ctx, deps)
+  const units = await unitsOf(ctx, deps)
   const query = queryOf(ctx)
   const filter = readBoardFilter(query)
   const from = readCursor(query.after)
@@ -59,16 +59,16 @@ async function showBoard(ctx: Ctx, parts: Parts): Promise<void> {
     unit: units[0] ? {id: units[0]} : null,
     severities,
   }
-  show(ctx, parts, 'audit/follow-up/board', boardPage(read, reader))
+  show(ctx, deps, 'audit/follow-up/board', boardPage(read, reader))
 }
 
-async function showFilters(ctx: Ctx, parts: Parts): Promise<void> {
-  const {db, clock} = parts
-  await unitsOf(ctx, parts)
+async function showFilters(ctx: Ctx, deps: Deps): Promise<void> {
+  const {db, clock} = deps
+  await unitsOf(ctx, deps)
   const read = {
     agencies: await agencies(db, ctx.state.caller.ability),
     severities: await severitiesOn(db, clock.today()),
     fetched: isFetched(ctx),
   }
-  show(ctx, parts, 'filters', boardFiltersPage(readBoardFilter(queryOf(ctx)), read, wordsFor(ctx)))
+  show(ctx, deps, 'filters', boardFiltersPage(readBoardFilter(queryOf(ctx)), read, wordsFor(ctx)))
 }

@@ -1,4 +1,4 @@
-import {can, inWork, type Parts} from '#core'
+import {can, type Deps, inWork} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
 import {
   actionRoute,
@@ -37,45 +37,45 @@ const one = `${findingsAddress}/:id`
 const change = changing(findingOf, findingAddress)
 
 /** The findings of an engagement, and what its team does with the drafts. */
-export function draftRoutes(router: Routes, parts: Parts): void {
-  router.get(ofEngagement, (ctx) => showFindings(ctx as Ctx, parts))
+export function draftRoutes(router: Routes, deps: Deps): void {
+  router.get(ofEngagement, (ctx) => showFindings(ctx as Ctx, deps))
   formRoute(router, {
     path: `${ofEngagement}/new`,
     action: ofEngagement,
-    show: async (ctx, given) => showFindingForm(ctx, parts, await draftedEngagement(ctx, parts, given), given),
-    submit: (ctx) => submitNew(ctx, parts),
+    show: async (ctx, given) => showFindingForm(ctx, deps, await draftedEngagement(ctx, deps, given), given),
+    submit: (ctx) => submitNew(ctx, deps),
   })
   formRoute(router, {
     path: `${one}/edit`,
     action: one,
-    show: async (ctx, given) => showFindingForm(ctx, parts, await editable(ctx, parts, given), given),
+    show: async (ctx, given) => showFindingForm(ctx, deps, await editable(ctx, deps, given), given),
     submit: (ctx) =>
-      change(ctx, parts, 'finding.said.changed', (work, id) =>
+      change(ctx, deps, 'finding.said.changed', (work, id) =>
         changeFinding(work, id, readForm(findingInput, ctx.state.body)),
       ),
   })
   formRoute(router, {
     path: `${one}/withdrawal`,
-    show: (ctx, given) => showStep(ctx, parts, 'withdrawal', given),
+    show: (ctx, given) => showStep(ctx, deps, 'withdrawal', given),
     submit: (ctx) =>
-      change(ctx, parts, 'finding.said.withdrawn', (work, id) =>
+      change(ctx, deps, 'finding.said.withdrawn', (work, id) =>
         withdrawFinding(work, id, readForm(withdrawal, ctx.state.body)),
       ),
   })
   formRoute(router, {
     path: `${one}/files/new`,
     action: `${one}/files`,
-    show: (ctx, given) => showStep(ctx, parts, 'files', given),
+    show: (ctx, given) => showStep(ctx, deps, 'files', given),
     submit: (ctx) =>
-      change(ctx, parts, 'finding.said.attached', (work, id) => attachToFinding(work, id, ctx.state.uploads)),
+      change(ctx, deps, 'finding.said.attached', (work, id) => attachToFinding(work, id, ctx.state.uploads)),
   })
   actionRoute(router, `${one}/files/:file/removal`, (ctx) =>
-    change(ctx, parts, 'finding.said.fileRemoved', (work, id) => removeFromFinding(work, id, String(ctx.params.file))),
+    change(ctx, deps, 'finding.said.fileRemoved', (work, id) => removeFromFinding(work, id, String(ctx.params.file))),
   )
 }
 
-async function draftedEngagement(ctx: Ctx, parts: Parts, {values}: Given): Promise<EngagementTable> {
-  const engagement = await inspectedEngagement(ctx, parts)
+async function draftedEngagement(ctx: Ctx, deps: Deps, {values}: Given): Promise<EngagementTable> {
+  const engagement = await inspectedEngagement(ctx, deps)
   if (!can(ctx.state.caller.ability, 'draft', 'Finding', {unitId: engagement.unitId})) throw forbidden()
   if (isConsulting(engagement)) throw conflict('finding.problem.consulting')
   if (values === null && !takesDrafts(engagement)) throw conflict('finding.problem.notNow')
@@ -86,26 +86,26 @@ async function draftedEngagement(ctx: Ctx, parts: Parts, {values}: Given): Promi
  * The finding, for a form that changes it. Opens only for a draft, but a refused form is always shown again with what
  * was typed.
  */
-async function editable(ctx: Ctx, parts: Parts, {values}: Given): Promise<FindingRow> {
-  const row = await findingOf(ctx, parts)
+async function editable(ctx: Ctx, deps: Deps, {values}: Given): Promise<FindingRow> {
+  const row = await findingOf(ctx, deps)
   if (!can(ctx.state.caller.ability, 'draft', 'Finding', row)) throw forbidden()
   if (values === null && row.state !== 'draft') throw conflict('finding.problem.notADraft')
   return row
 }
 
-async function showFindings(ctx: Ctx, parts: Parts): Promise<void> {
-  const engagement = await inspectedEngagement(ctx, parts)
-  const rows = await inspectedFindingsOf(parts.db, ctx.state.caller.ability, engagement.id)
-  const severities = await severitiesOn(parts.db, parts.clock.today())
-  const model = engagementFindingsPage({engagement, rows, severities}, readerOf(ctx, parts))
-  show(ctx, parts, 'audit/finding/index', model)
+async function showFindings(ctx: Ctx, deps: Deps): Promise<void> {
+  const engagement = await inspectedEngagement(ctx, deps)
+  const rows = await inspectedFindingsOf(deps.db, ctx.state.caller.ability, engagement.id)
+  const severities = await severitiesOn(deps.db, deps.clock.today())
+  const model = engagementFindingsPage({engagement, rows, severities}, readerOf(ctx, deps))
+  show(ctx, deps, 'audit/finding/index', model)
 }
 
 const isFinding = (of: EngagementTable | FindingRow): of is FindingRow => 'severity' in of
 
 /** The form of a new or an existing finding. */
-async function showFindingForm(ctx: Ctx, parts: Parts, of: EngagementTable | FindingRow, given: Given) {
-  const {db} = parts
+async function showFindingForm(ctx: Ctx, deps: Deps, of: EngagementTable | FindingRow, given: Given) {
+  const {db} = deps
   const t = wordsFor(ctx)
   const {ability} = ctx.state.caller
   const row = isFinding(of) ? of : null
@@ -127,7 +127,7 @@ async function showFindingForm(ctx: Ctx, parts: Parts, of: EngagementTable | Fin
       row,
       usualAgencyId: engagement.agencyId,
       agencies: agencyOptions(await agencies(db, ability), row?.agencyId ?? engagement.agencyId),
-      severities: await severitiesOn(db, parts.clock.today()),
+      severities: await severitiesOn(db, deps.clock.today()),
       papers: await papersToCite(db, engagement.id),
       cited: row ? await citedBy(db, engagement.id, row.id) : [],
     },
@@ -135,12 +135,12 @@ async function showFindingForm(ctx: Ctx, parts: Parts, of: EngagementTable | Fin
     ctx.state.lang,
     t,
   )
-  show(ctx, parts, 'audit/finding/form', model, given.status)
+  show(ctx, deps, 'audit/finding/form', model, given.status)
 }
 
-async function submitNew(ctx: Ctx, parts: Parts): Promise<Done> {
-  const {id} = await inspectedEngagement(ctx, parts)
-  const location = await inWork(parts, callerOf(ctx), async (work) =>
+async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
+  const {id} = await inspectedEngagement(ctx, deps)
+  const location = await inWork(deps, callerOf(ctx), async (work) =>
     findingAddress(await addFinding(work, id, readForm(findingInput, ctx.state.body))),
   )
   return {location, said: {key: 'finding.said.drafted'}, created: true}
@@ -151,10 +151,10 @@ const fieldsOf = {
   files: [{name: 'file', kind: 'file', label: 'finding.file.choose'}],
 } as const
 
-async function showStep(ctx: Ctx, parts: Parts, key: keyof typeof fieldsOf, given: Given): Promise<void> {
-  const row = await findingOf(ctx, parts)
+async function showStep(ctx: Ctx, deps: Deps, key: keyof typeof fieldsOf, given: Given): Promise<void> {
+  const row = await findingOf(ctx, deps)
   if (!can(ctx.state.caller.ability, 'draft', 'Finding', row)) throw forbidden()
   if (key === 'withdrawal' && given.values === null && row.state !== 'draft')
     throw conflict('finding.problem.notADraft')
-  show(ctx, parts, 'form', findingStepPage(row, {key, fields: fieldsOf[key]}, given, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'form', findingStepPage(row, {key, fields: fieldsOf[key]}, given, wordsFor(ctx)), given.status)
 }

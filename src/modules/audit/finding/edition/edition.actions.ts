@@ -1,4 +1,4 @@
-import {type Action, assertUnchanged, type Parts, type Work} from '#core'
+import {type Action, assertUnchanged, type Deps, type Work} from '#core'
 import {conflict, forbidden, invalid, notFound, Refusal} from '#lib'
 import {type Ended, propose, withdrawReturned} from '#services/approvals'
 import {keepIssued} from '#services/documents'
@@ -116,7 +116,7 @@ const wayFor = async (work: Work, {engagement, edition}: Held) =>
 /** The second person issues the edition to the agency. @throws Refusal forbidden: it is not for the actor to do so */
 export async function issueEdition(
   work: Work,
-  parts: Parts,
+  deps: Deps,
   id: string,
   {letter, version}: {letter: string | null; version: number},
 ): Promise<void> {
@@ -125,15 +125,15 @@ export async function issueEdition(
   const way = await wayFor(work, held)
   if (way === null || way === 'peer') throw forbidden('edition.problem.secondPerson')
   await putInForce(work, held, {way, letter, endedByName: work.actor.name})
-  await keepIssued(work, parts, editionLetter, id, {on: work.today})
+  await keepIssued(work, deps, editionLetter, id, {on: work.today})
 }
 
 /** Puts the number that the registry gave on the letter. @throws Refusal conflict: it has one, or is not out */
-export async function numberLetter(work: Work, parts: Parts, id: string, {letter}: {letter: string}): Promise<void> {
+export async function numberLetter(work: Work, deps: Deps, id: string, {letter}: {letter: string}): Promise<void> {
   const {finding, edition} = await heldEdition(work, id, 'work')
   if (!lacksLetter(edition, finding)) throw conflict('edition.problem.numbered')
   await editions.change(work, edition, {letter}, 'edition-numbered', {unitId: finding.unitId})
-  await keepIssued(work, parts, editionLetter, id, {on: work.today, reason: 'ลงเลขที่หนังสือ'})
+  await keepIssued(work, deps, editionLetter, id, {on: work.today, reason: 'ลงเลขที่หนังสือ'})
 }
 
 /** Gives the edition up. The agency never learns of it. */
@@ -163,13 +163,13 @@ function drop(work: Work, {finding, edition}: Held, words: string | null, endedB
 /** Asks the governor to approve the edition of a finding he has decided on. @returns the id of the paper */
 export async function sendEditionUp(
   work: Work,
-  parts: Parts,
+  deps: Deps,
   id: string,
   given: {route: string | null; note: string | null},
 ): Promise<string> {
   const {engagement, finding, edition} = await proposedEdition(work, id, 'propose', null)
   if (!needsGovernor(engagement)) throw conflict('edition.problem.notForGovernor')
-  const decisionId = await propose(work, parts, {matter: editionMatter, subjectId: id, ...given})
+  const decisionId = await propose(work, deps, {matter: editionMatter, subjectId: id, ...given})
   const told = {unitId: finding.unitId, after: {decisionId}}
   await editions.change(work, edition, {state: 'with-governor'}, 'edition-sent-up', told)
   return decisionId

@@ -22,12 +22,12 @@ export async function editionToWrite(db: Reader, id: string) {
 export const editionLetter: PaperForm = {
   name: 'finding-edition',
   view: 'audit/letter',
-  async draw(parts, db, id) {
+  async draw(deps, db, id) {
     const read = await editionToWrite(db, id)
     if (read?.edition.state !== 'issued') return null
     const {edition, finding, act, about} = read
-    const names = await officeNames(parts, db, finding.unitId)
-    const from = await letterheadOf(parts, db, finding.unitId)
+    const names = await officeNames(deps, db, finding.unitId)
+    const from = await letterheadOf(deps, db, finding.unitId)
     const who = edition.way === 'governor' ? 'ผู้ว่าราชการจังหวัดได้อนุมัติให้' : 'ได้พิจารณาทบทวนแล้ว ขอ'
     const document = {
       opening: `ตามที่${names.unit}ได้แจ้ง${about} เมื่อวันที่ ${longDay(finding.issuedOn)} นั้น บัดนี้${who}${act} ดังนี้`,
@@ -38,10 +38,10 @@ export const editionLetter: PaperForm = {
           : 'จึงเรียนมาเพื่อโปรดทราบ ทั้งนี้ ไม่ต้องชี้แจงหรือดำเนินการตามข้อตรวจพบนี้อีก',
     }
     const title = `แจ้งการ${act} ${finding.engagementTitle}`
-    const to = await addresseeOf(parts, db, finding)
+    const to = await addresseeOf(deps, db, finding)
     const sheet = memo({title, to, letter: edition.letter, document, day: edition.endedOn ?? '', from})
     const model = {...sheet, signer: postOf('unit-head', names), back: editionAddress(id)}
-    return {model, named: await partiesOf(parts, db, finding)}
+    return {model, named: await partiesOf(deps, db, finding)}
   },
   unkept: unkeptIn('finding-edition', 'findingEdition', 'endedOn', {state: 'issued'}),
 }

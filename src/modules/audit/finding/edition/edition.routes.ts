@@ -1,4 +1,4 @@
-import {type Action, can, inWork, type Parts, type Work} from '#core'
+import {type Action, can, type Deps, inWork, type Work} from '#core'
 import {conflict, forbidden, idPattern, notFound, Refusal} from '#lib'
 import {decisionAddress, proposal} from '#services/approvals'
 import {showIssued} from '#services/documents'
@@ -56,63 +56,63 @@ const ofFinding = `${findingsAddress}/:id/editions`
 const one = editionAddress(':id')
 
 /** Amending and withdrawing a finding that the agency has. */
-export function editionRoutes(router: Routes, parts: Parts): void {
+export function editionRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${ofFinding}/amendment`,
-    show: (ctx, given) => showAmendment(ctx, parts, given),
+    show: (ctx, given) => showAmendment(ctx, deps, given),
     submit: (ctx) =>
-      submitNew(ctx, parts, (work, id) => proposeAmendment(work, id, readForm(amendment, ctx.state.body))),
+      submitNew(ctx, deps, (work, id) => proposeAmendment(work, id, readForm(amendment, ctx.state.body))),
   })
   formRoute(router, {
     path: `${ofFinding}/withdrawal`,
     show: async (ctx, given) =>
-      show(ctx, parts, 'form', withdrawalForm(await revisable(ctx, parts, given), given, wordsFor(ctx)), given.status),
+      show(ctx, deps, 'form', withdrawalForm(await revisable(ctx, deps, given), given, wordsFor(ctx)), given.status),
     submit: (ctx) =>
-      submitNew(ctx, parts, (work, id) => proposeWithdrawal(work, id, readForm(withdrawal, ctx.state.body))),
+      submitNew(ctx, deps, (work, id) => proposeWithdrawal(work, id, readForm(withdrawal, ctx.state.body))),
   })
   formRoute(router, {
     path: one,
     action: `${one}/issue`,
-    show: (ctx, given) => showEdition(ctx, parts, given),
+    show: (ctx, given) => showEdition(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, parts, 'edition.said.issued', async (work, id) => {
-        await issueEdition(work, parts, id, readForm(editionIssue, ctx.state.body))
+      change(ctx, deps, 'edition.said.issued', async (work, id) => {
+        await issueEdition(work, deps, id, readForm(editionIssue, ctx.state.body))
         return editionAddress(id)
       }),
   })
   formRoute(router, {
     path: `${one}/drop`,
-    show: (ctx, given) => showDrop(ctx, parts, given),
+    show: (ctx, given) => showDrop(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, parts, 'edition.said.dropped', async (work, id) => {
+      change(ctx, deps, 'edition.said.dropped', async (work, id) => {
         await dropEdition(work, id, readForm(editionDrop, ctx.state.body))
         return editionAddress(id)
       }),
   })
   formRoute(router, {
     path: `${one}/proposal`,
-    show: (ctx, given) => showProposal(ctx, parts, given),
+    show: (ctx, given) => showProposal(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, parts, 'edition.said.sentUp', async (work, id) =>
-        decisionAddress(await sendEditionUp(work, parts, id, readForm(proposal, ctx.state.body))),
+      change(ctx, deps, 'edition.said.sentUp', async (work, id) =>
+        decisionAddress(await sendEditionUp(work, deps, id, readForm(proposal, ctx.state.body))),
       ),
   })
   formRoute(router, {
     path: `${one}/letter`,
-    show: (ctx, given) => showNumbering(ctx, parts, given),
+    show: (ctx, given) => showNumbering(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, parts, 'edition.said.numbered', async (work, id) => {
-        await numberLetter(work, parts, id, readForm(letterNumber, ctx.state.body))
+      change(ctx, deps, 'edition.said.numbered', async (work, id) => {
+        await numberLetter(work, deps, id, readForm(letterNumber, ctx.state.body))
         return editionAddress(id)
       }),
   })
   router.get(`${one}/print`, async (ctx) =>
-    showIssued(ctx as Ctx, parts, editionLetter, (await editionOf(ctx as Ctx, parts)).edition.id),
+    showIssued(ctx as Ctx, deps, editionLetter, (await editionOf(ctx as Ctx, deps)).edition.id),
   )
 }
 
 /** The edition named by the address, for those who may see all of its finding. */
-async function editionOf(ctx: Ctx, {db}: Parts) {
+async function editionOf(ctx: Ctx, {db}: Deps) {
   const {id = ''} = ctx.params
   const edition = idPattern.test(id) ? await editionById(db, id) : undefined
   const finding = edition && (await inspectedFinding(db, ctx.state.caller.ability, edition.findingId))
@@ -122,75 +122,75 @@ async function editionOf(ctx: Ctx, {db}: Parts) {
 }
 
 /** The finding, for a form that proposes an edition. A refused form is always shown again with what was typed. */
-async function revisable(ctx: Ctx, parts: Parts, {values}: Given) {
-  const finding = await findingOf(ctx, parts)
+async function revisable(ctx: Ctx, deps: Deps, {values}: Given) {
+  const finding = await findingOf(ctx, deps)
   if (!can(ctx.state.caller.ability, 'draft', 'Finding', finding)) throw forbidden()
-  const engagement = await engagementById(parts.db, finding.engagementId ?? '')
+  const engagement = await engagementById(deps.db, finding.engagementId ?? '')
   if (!engagement) throw notFound()
-  const rows = await editionsOf(parts.db, finding.id)
+  const rows = await editionsOf(deps.db, finding.id)
   const why = whyNoEdition(finding, engagement) ?? (rows.some(isWaiting) ? {key: 'edition.problem.waiting'} : null)
   if (why && values === null) throw new Refusal('conflict', why)
   return {finding, engagement, rows}
 }
 
-async function showAmendment(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const {rows, ...asked} = await revisable(ctx, parts, given)
+async function showAmendment(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const {rows, ...asked} = await revisable(ctx, deps, given)
   const dropped = rows.find(({id}) => id === queryOf(ctx).from)
   const from = dropped ? {...dropped, ...contentOf(dropped)} : null
-  const severities = await severitiesOn(parts.db, parts.clock.today())
-  const usualDays = await readSetting(parts.db, 'audit.answerAnewDays', parts.clock.today())
-  show(ctx, parts, 'form', amendmentForm({...asked, severities, usualDays, from}, given, wordsFor(ctx)), given.status)
+  const severities = await severitiesOn(deps.db, deps.clock.today())
+  const usualDays = await readSetting(deps.db, 'audit.answerAnewDays', deps.clock.today())
+  show(ctx, deps, 'form', amendmentForm({...asked, severities, usualDays, from}, given, wordsFor(ctx)), given.status)
 }
 
 type Act = (work: Work, id: string) => Promise<string>
 
-async function submitNew(ctx: Ctx, parts: Parts, add: Act): Promise<Done> {
-  const {id} = await findingOf(ctx, parts)
-  const location = await inWork(parts, callerOf(ctx), async (work) => editionAddress(await add(work, id)))
+async function submitNew(ctx: Ctx, deps: Deps, add: Act): Promise<Done> {
+  const {id} = await findingOf(ctx, deps)
+  const location = await inWork(deps, callerOf(ctx), async (work) => editionAddress(await add(work, id)))
   return {location, said: {key: 'edition.said.proposed'}, created: true}
 }
 
-async function change(ctx: Ctx, parts: Parts, key: string, act: Act): Promise<Done> {
-  const {edition} = await editionOf(ctx, parts)
-  return {location: await inWork(parts, callerOf(ctx), (work) => act(work, edition.id)), said: {key}}
+async function change(ctx: Ctx, deps: Deps, key: string, act: Act): Promise<Done> {
+  const {edition} = await editionOf(ctx, deps)
+  return {location: await inWork(deps, callerOf(ctx), (work) => act(work, edition.id)), said: {key}}
 }
 
-async function showEdition(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const found = await editionOf(ctx, parts)
+async function showEdition(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const found = await editionOf(ctx, deps)
   const read = {
     ...found,
-    asked: await editionReviewAsked(parts.db, found.engagement, found.edition, parts.clock.today()),
+    asked: await editionReviewAsked(deps.db, found.engagement, found.edition, deps.clock.today()),
     accountId: ctx.state.caller.actor.accountId,
-    papers: await paperRefs(parts.db, editionSubject, found.edition.id),
+    papers: await paperRefs(deps.db, editionSubject, found.edition.id),
   }
-  show(ctx, parts, 'audit/finding/edition', editionPage(read, given, readerOf(ctx, parts)), given.status)
+  show(ctx, deps, 'audit/finding/edition', editionPage(read, given, readerOf(ctx, deps)), given.status)
 }
 
 /** The place of a form below an edition that `fits` it, for those who may do this with its engagement. */
 async function placeBelow(
   ctx: Ctx,
-  parts: Parts,
+  deps: Deps,
   action: Action<'Engagement'>,
   {values}: Given,
   fits: typeof lacksLetter = isProposed,
 ) {
-  const {edition, finding, engagement, above} = await editionOf(ctx, parts)
+  const {edition, finding, engagement, above} = await editionOf(ctx, deps)
   if (!can(ctx.state.caller.ability, action, 'Engagement', engagement)) throw forbidden()
   if (values === null && !fits(edition, finding)) throw conflict('edition.problem.notProposed')
   const [name, back] = [editionName(edition, wordsFor(ctx)), editionAddress(edition.id)]
   return {name, back, above: [...above, {label: name, href: back}], version: edition.version}
 }
 
-async function showDrop(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const place = await placeBelow(ctx, parts, 'work', given)
+async function showDrop(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const place = await placeBelow(ctx, deps, 'work', given)
   const t = wordsFor(ctx)
   const words = {title: t('edition.drop.title'), lead: t('edition.drop.lead'), verb: t('edition.drop.title')}
   const fields = [{name: 'words', kind: 'textarea', label: 'edition.drop.words', max: 4000}] as const
-  show(ctx, parts, 'form', formPage({...place, ...words, action: `${place.back}/drop`}, fields, given, t), given.status)
+  show(ctx, deps, 'form', formPage({...place, ...words, action: `${place.back}/drop`}, fields, given, t), given.status)
 }
 
-async function showNumbering(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const place = await placeBelow(ctx, parts, 'work', given, lacksLetter)
+async function showNumbering(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const place = await placeBelow(ctx, deps, 'work', given, lacksLetter)
   const t = wordsFor(ctx)
   const words = {
     title: t('edition.numbering.title'),
@@ -200,14 +200,14 @@ async function showNumbering(ctx: Ctx, parts: Parts, given: Given): Promise<void
   const fields = [{name: 'letter', kind: 'text', label: 'edition.letter', max: 120}] as const
   show(
     ctx,
-    parts,
+    deps,
     'form',
     formPage({...place, ...words, action: `${place.back}/letter`}, fields, given, t),
     given.status,
   )
 }
 
-async function showProposal(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const asked = {...(await placeBelow(ctx, parts, 'propose', given)), routes: editionPaper.routes}
-  show(ctx, parts, 'form', proposalForm(asked, given, wordsFor(ctx)), given.status)
+async function showProposal(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const asked = {...(await placeBelow(ctx, deps, 'propose', given)), routes: editionPaper.routes}
+  show(ctx, deps, 'form', proposalForm(asked, given, wordsFor(ctx)), given.status)
 }

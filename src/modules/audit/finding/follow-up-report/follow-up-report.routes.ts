@@ -1,5 +1,5 @@
 import {z} from 'zod'
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {letterheadOf, memo, officeNames, postOf} from '#services/approvals'
 import {showDocument} from '#services/documents'
@@ -24,54 +24,54 @@ const period = alsoBetween(z.object({from: thaiDate(), to: thaiDate()}), ({from,
  * The follow-up report of an engagement or of a period. Register before the routes of a single finding, whose `:id`
  * would match these addresses too.
  */
-export function followUpReportRoutes(router: Routes, parts: Parts): void {
-  router.get(`${findingsAddress}/report`, (ctx) => showPeriod(ctx as Ctx, parts))
-  router.get(`${engagementAddress(':id')}/follow-up/print`, (ctx) => showEngagement(ctx as Ctx, parts))
+export function followUpReportRoutes(router: Routes, deps: Deps): void {
+  router.get(`${findingsAddress}/report`, (ctx) => showPeriod(ctx as Ctx, deps))
+  router.get(`${engagementAddress(':id')}/follow-up/print`, (ctx) => showEngagement(ctx as Ctx, deps))
 }
 
-async function sheetOf(parts: Parts, unitId: string, make: (unitName: string) => {title: string; document: object}) {
-  const names = await officeNames(parts, parts.db, unitId)
-  const unitName = (await auditUnitNames(parts.db, [unitId])).get(unitId) ?? ''
+async function sheetOf(deps: Deps, unitId: string, make: (unitName: string) => {title: string; document: object}) {
+  const names = await officeNames(deps, deps.db, unitId)
+  const unitName = (await auditUnitNames(deps.db, [unitId])).get(unitId) ?? ''
   const {title, document} = make(unitName)
   const sheet = memo({
     title,
-    day: parts.clock.today(),
+    day: deps.clock.today(),
     to: postOf('governor', names),
-    from: await letterheadOf(parts, parts.db, unitId),
+    from: await letterheadOf(deps, deps.db, unitId),
     document: document as Parameters<typeof memo>[0]['document'],
   })
   return {...sheet, signer: postOf('unit-head', names)}
 }
 
-async function showEngagement(ctx: Ctx, parts: Parts): Promise<void> {
+async function showEngagement(ctx: Ctx, deps: Deps): Promise<void> {
   const id = String(ctx.params.id)
-  const row = idPattern.test(id) ? await visibleEngagement(parts.db, ctx.state.caller.ability, id) : undefined
-  const units = await unitsInspected(parts.db, ctx.state.caller.ability)
+  const row = idPattern.test(id) ? await visibleEngagement(deps.db, ctx.state.caller.ability, id) : undefined
+  const units = await unitsInspected(deps.db, ctx.state.caller.ability)
   if (!row || !units.includes(row.unitId)) throw notFound()
-  const found = await findingsReported(parts.db, {engagementId: id})
-  const sheet = await sheetOf(parts, row.unitId, (unitName) => {
-    const of = {unitName, day: parts.clock.today(), engagement: row.title}
+  const found = await findingsReported(deps.db, {engagementId: id})
+  const sheet = await sheetOf(deps, row.unitId, (unitName) => {
+    const of = {unitName, day: deps.clock.today(), engagement: row.title}
     return {title: followUpReportTitle(of), document: followUpReport(found, of)}
   })
-  await showDocument(ctx, parts, 'audit/print', {...sheet, back: engagementAddress(id)})
+  await showDocument(ctx, deps, 'audit/print', {...sheet, back: engagementAddress(id)})
 }
 
 /** Shows a form for the period, or the report itself once the period is given. */
-async function showPeriod(ctx: Ctx, parts: Parts): Promise<void> {
-  const {ability, lang, t, today} = readerOf(ctx, parts)
-  const [unitId] = await unitsInspected(parts.db, ability)
+async function showPeriod(ctx: Ctx, deps: Deps): Promise<void> {
+  const {ability, lang, t, today} = readerOf(ctx, deps)
+  const [unitId] = await unitsInspected(deps.db, ability)
   if (unitId === undefined) throw forbidden()
   const given = queryOf(ctx)
   const asked = given.from !== undefined || given.to !== undefined
   const read = period.safeParse({...given})
   if (asked && read.success) {
-    const found = await findingsReported(parts.db, {unitId, ...read.data})
-    const gap = await hasGap(parts.db, {unitId, from: read.data.from})
-    const sheet = await sheetOf(parts, unitId, (unitName) => {
+    const found = await findingsReported(deps.db, {unitId, ...read.data})
+    const gap = await hasGap(deps.db, {unitId, from: read.data.from})
+    const sheet = await sheetOf(deps, unitId, (unitName) => {
       const of = {unitName, day: today, gap, ...read.data}
       return {title: followUpReportTitle(of), document: followUpReport(found, of)}
     })
-    return showDocument(ctx, parts, 'audit/print', {...sheet, back: findingsAddress})
+    return showDocument(ctx, deps, 'audit/print', {...sheet, back: findingsAddress})
   }
   const fields = [
     {name: 'from', kind: 'date', label: 'followUp.report.from'},
@@ -93,5 +93,5 @@ async function showPeriod(ctx: Ctx, parts: Parts): Promise<void> {
     back: findingsAddress,
     form: formModel({fields, submission: null}, values, problems, t),
   }
-  show(ctx, parts, 'audit/follow-up/report', model, problems.length > 0 ? 422 : 200)
+  show(ctx, deps, 'audit/follow-up/report', model, problems.length > 0 ? 422 : 200)
 }

@@ -1,4 +1,4 @@
-import {type Action, type Caller, can, type Parts, type Slice, type Translate, translator} from '#core'
+import {type Action, type Caller, can, type Deps, type Slice, type Translate, translator} from '#core'
 import type {Message} from '#lib'
 import {filesForMany, type ShownFile} from '#services/files'
 import {formatDay} from '#thai'
@@ -95,12 +95,12 @@ function notYetOf(toVerify: boolean, waiting: Message | null, t: Translate): str
  * it is not issued or does not exist.
  */
 export async function followUpOf(
-  parts: Parts,
+  deps: Deps,
   {ability}: Pick<Caller, 'ability'>,
   id: string,
   lang: PageReader['lang'],
 ): Promise<Panel | null> {
-  const {db, clock} = parts
+  const {db, clock} = deps
   const finding = await findingFor(db, ability, 'inspect', id)
   if (!finding || finding.issuedOn === null) return null
   const t = translator(lang)
@@ -109,16 +109,16 @@ export async function followUpOf(
   const responses = await responsesOf(db, id)
   const answered = responses.filter(isConfirmed).map((row) => row.id)
   const files = new Map([
-    ...(await filesForMany(parts, answerFiles, answered, t)),
-    ...(await filesForMany(parts, agencyFiles, ids, t)),
-    ...(await filesForMany(parts, auditorFiles, ids, t)),
+    ...(await filesForMany(deps, answerFiles, answered, t)),
+    ...(await filesForMany(deps, agencyFiles, ids, t)),
+    ...(await filesForMany(deps, auditorFiles, ids, t)),
   ])
   const read = {finding, responses, steps, files}
   return {view: 'audit/follow-up/_panel', model: followUpPanel(read, {ability, lang, today: clock.today(), t})}
 }
 
 /** The panel on the page of every issued finding. */
-export const followUpPanels: NonNullable<Slice['panels']> = async (parts, caller, {subject, id}, lang) => {
-  const panel = subject === 'Finding' ? await followUpOf(parts, caller, id, lang) : null
+export const followUpPanels: NonNullable<Slice['panels']> = async (deps, caller, {subject, id}, lang) => {
+  const panel = subject === 'Finding' ? await followUpOf(deps, caller, id, lang) : null
   return panel ? [panel] : []
 }

@@ -1,4 +1,4 @@
-import {type Action, can, inWork, type Parts, type Work} from '#core'
+import {type Action, can, type Deps, inWork, type Work} from '#core'
 import {forbidden, idPattern, type Message, notFound, Refusal} from '#lib'
 import {uploadsOf} from '#services/files'
 import {type Day, formatDay} from '#thai'
@@ -120,31 +120,31 @@ const ways: Way[] = [
 ]
 
 /** What auditors can do about an issued finding, each on its own page. */
-export function followUpRoutes(router: Routes, parts: Parts): void {
+export function followUpRoutes(router: Routes, deps: Deps): void {
   for (const way of ways)
     formRoute(router, {
       path: `${findingsAddress}/:id/${way.end}`,
-      show: (ctx, given) => showWay(ctx, parts, way, given),
-      submit: (ctx) => submitWay(ctx, parts, way),
+      show: (ctx, given) => showWay(ctx, deps, way, given),
+      submit: (ctx) => submitWay(ctx, deps, way),
     })
 }
 
-async function findingOf(ctx: Ctx, parts: Parts): Promise<FindingRow> {
+async function findingOf(ctx: Ctx, deps: Deps): Promise<FindingRow> {
   const id = String(ctx.params.id)
-  const row = idPattern.test(id) ? await findingFor(parts.db, ctx.state.caller.ability, 'inspect', id) : undefined
+  const row = idPattern.test(id) ? await findingFor(deps.db, ctx.state.caller.ability, 'inspect', id) : undefined
   if (!row) throw notFound()
   return row
 }
 
-async function showWay(ctx: Ctx, parts: Parts, way: Way, given: Given): Promise<void> {
-  const finding = await findingOf(ctx, parts)
-  const reader = readerOf(ctx, parts)
+async function showWay(ctx: Ctx, deps: Deps, way: Way, given: Given): Promise<void> {
+  const finding = await findingOf(ctx, deps)
+  const reader = readerOf(ctx, deps)
   if (!can(reader.ability, way.action, 'Finding', finding)) throw forbidden()
   const blocked = given.values === null ? way.blocked(finding, reader.today) : null
   if (blocked) throw new Refusal('conflict', blocked)
   const {lang, t, today} = reader
   const back = findingAddress(finding.id)
-  const steps = await followUpsOf(parts.db, finding.id)
+  const steps = await followUpsOf(deps.db, finding.id)
   const asked = steps.findLast(({kind}) => kind === 'extension-asked')
   const page = formPage(
     {
@@ -159,7 +159,7 @@ async function showWay(ctx: Ctx, parts: Parts, way: Way, given: Given): Promise<
       back,
       version: finding.version,
     },
-    way.fields(finding, reader, await hasEvidence(parts.db, finding.id)),
+    way.fields(finding, reader, await hasEvidence(deps.db, finding.id)),
     given,
     t,
     {
@@ -167,12 +167,12 @@ async function showWay(ctx: Ctx, parts: Parts, way: Way, given: Given): Promise<
       newDueOn: asked?.newDueOn ? formatDay(asked.newDueOn, lang, 'numeric') : '',
     },
   )
-  show(ctx, parts, 'form', page, given.status)
+  show(ctx, deps, 'form', page, given.status)
 }
 
-async function submitWay(ctx: Ctx, parts: Parts, way: Way): Promise<Done> {
-  const {id} = await findingOf(ctx, parts)
-  const location = await inWork(parts, callerOf(ctx), async (work) => {
+async function submitWay(ctx: Ctx, deps: Deps, way: Way): Promise<Done> {
+  const {id} = await findingOf(ctx, deps)
+  const location = await inWork(deps, callerOf(ctx), async (work) => {
     await way.act(work, id, ctx)
     return findingAddress(id)
   })

@@ -9,14 +9,14 @@ import {findingAddress} from '../finding.ts'
 import {ofSameLetter, repliesTo, subjectOf} from './others.store.ts'
 import {lastReply, othersAddress, replyFiles, replyStanding} from './others.ts'
 
-export const letterPanels: PanelsFor = async (parts, {ability}, {subject, id}, lang) => {
-  const {db, clock} = parts
+export const letterPanels: PanelsFor = async (deps, {ability}, {subject, id}, lang) => {
+  const {db, clock} = deps
   const row = subject === 'Finding' ? await findings.one(db, ability, id) : undefined
   if (!row || row.engagementId !== null) return []
   const t = translator(lang)
   const sent = await repliesTo(db, [id])
   const files = await filesForMany(
-    parts,
+    deps,
     replyFiles,
     sent.map((reply) => reply.id),
     t,

@@ -1,4 +1,4 @@
-import {can, inWork, type Parts} from '#core'
+import {can, type Deps, inWork} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
 import {uploadsOf} from '#services/files'
 import {fiscalYearOf} from '#thai'
@@ -26,67 +26,66 @@ const change = changing(findingOf, findingAddress, 'followUp.said.')
  * Findings of other bodies. Register before the routes of a single finding, whose `:id` would match these addresses
  * too.
  */
-export function otherFindingRoutes(router: Routes, parts: Parts): void {
+export function otherFindingRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${othersAddress}/new`,
     action: othersAddress,
-    show: (ctx, given) => showNew(ctx, parts, given),
-    submit: (ctx) => submitNew(ctx, parts),
+    show: (ctx, given) => showNew(ctx, deps, given),
+    submit: (ctx) => submitNew(ctx, deps),
   })
   formRoute(router, {
     path: `${findingsAddress}/:id/correction`,
-    show: (ctx, given) => showCorrection(ctx, parts, given),
+    show: (ctx, given) => showCorrection(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, parts, 'corrected', (work, id) =>
+      change(ctx, deps, 'corrected', (work, id) =>
         correctOtherFinding(work, id, readForm(otherFindingCorrection, ctx.state.body)),
       ),
   })
-  replyRoutes(router, parts)
+  replyRoutes(router, deps)
 }
 
 /** Other bodies look back: the subjects of this many earlier years are offered too. */
 const yearsBack = 3
 
-async function choicesFor(ctx: Ctx, parts: Parts, row: FindingTable | undefined): Promise<OtherFindingChoices> {
+async function choicesFor(ctx: Ctx, deps: Deps, row: FindingTable | undefined): Promise<OtherFindingChoices> {
   const {ability} = ctx.state.caller
-  const agencies = await agenciesById(parts.db, ability)
-  const offered = await subjectsSince(parts.db, ability, fiscalYearOf(parts.clock.today()) - yearsBack)
-  const chosen = await subjectOf(parts.db, ability, row?.auditableId ?? null)
+  const agencies = await agenciesById(deps.db, ability)
+  const offered = await subjectsSince(deps.db, ability, fiscalYearOf(deps.clock.today()) - yearsBack)
+  const chosen = await subjectOf(deps.db, ability, row?.auditableId ?? null)
   return {
     agencies: agencyOptions([...agencies.values()], row?.agencyId),
     subjects: [...(chosen ? [chosen] : []), ...offered.filter(({id}) => id !== chosen?.id)].map((subject) => ({
       value: subject.id,
       label: `${subject.name} · ${agencies.get(subject.agencyId)?.name ?? ''} (${subject.fiscalYear})`,
     })),
-    severities: await severitiesOn(parts.db, parts.clock.today()),
+    severities: await severitiesOn(deps.db, deps.clock.today()),
   }
 }
 
-async function showNew(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const reader = readerOf(ctx, parts)
-  const unit = await ownAuditUnit(parts.db, reader.ability, 'draft', 'Finding')
+async function showNew(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const reader = readerOf(ctx, deps)
+  const unit = await ownAuditUnit(deps.db, reader.ability, 'draft', 'Finding')
   if (!can(reader.ability, 'draft', 'Finding', {unitId: unit.id})) throw forbidden()
   const {letterOf} = queryOf(ctx)
-  const found =
-    letterOf && idPattern.test(letterOf) ? await findings.one(parts.db, reader.ability, letterOf) : undefined
+  const found = letterOf && idPattern.test(letterOf) ? await findings.one(deps.db, reader.ability, letterOf) : undefined
   const before = found?.engagementId === null ? found : undefined
-  const page = newOtherFindingPage(await choicesFor(ctx, parts, before), before, given, reader.t)
-  show(ctx, parts, 'form', page, given.status)
+  const page = newOtherFindingPage(await choicesFor(ctx, deps, before), before, given, reader.t)
+  show(ctx, deps, 'form', page, given.status)
 }
 
-async function showCorrection(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const row = await findingOf(ctx, parts)
-  const reader = readerOf(ctx, parts)
+async function showCorrection(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const row = await findingOf(ctx, deps)
+  const reader = readerOf(ctx, deps)
   if (row.engagementId !== null) throw notFound()
   if (!can(reader.ability, 'draft', 'Finding', row)) throw forbidden()
   if (given.values === null && !isFollowedUp(row)) throw conflict('followUp.problem.notOpen')
-  const page = correctionPage(row, await choicesFor(ctx, parts, row), given, reader)
-  show(ctx, parts, 'audit/finding/form', page, given.status)
+  const page = correctionPage(row, await choicesFor(ctx, deps, row), given, reader)
+  show(ctx, deps, 'audit/finding/form', page, given.status)
 }
 
-async function submitNew(ctx: Ctx, parts: Parts): Promise<Done> {
-  const unit = await ownAuditUnit(parts.db, ctx.state.caller.ability, 'draft', 'Finding')
-  const location = await inWork(parts, callerOf(ctx), async (work) =>
+async function submitNew(ctx: Ctx, deps: Deps): Promise<Done> {
+  const unit = await ownAuditUnit(deps.db, ctx.state.caller.ability, 'draft', 'Finding')
+  const location = await inWork(deps, callerOf(ctx), async (work) =>
     findingAddress(
       await registerFinding(work, unit.id, readForm(otherFinding, ctx.state.body), uploadsOf(ctx.state.uploads)),
     ),

@@ -1,4 +1,4 @@
-import {can, type Parts} from '#core'
+import {can, type Deps} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
 import {uploadsOf} from '#services/files'
 import {
@@ -23,28 +23,28 @@ import {lastReply, reply, replyProblems, replyWithdrawal} from './others.ts'
 
 const change = changing(findingOf, findingAddress, 'others.said.')
 
-export function replyRoutes(router: Routes, parts: Parts): void {
+export function replyRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${findingsAddress}/:id/source-reply`,
-    show: (ctx, given) => showReply(ctx, parts, given),
+    show: (ctx, given) => showReply(ctx, deps, given),
     submit: async (ctx) => {
-      const row = await ofOthers(ctx, parts)
-      const schema = alsoBetween(reply, (read) => replyProblems(read, row, parts.clock.today()))
-      return change(ctx, parts, 'replied', (work, id) =>
+      const row = await ofOthers(ctx, deps)
+      const schema = alsoBetween(reply, (read) => replyProblems(read, row, deps.clock.today()))
+      return change(ctx, deps, 'replied', (work, id) =>
         recordReply(work, id, readForm(schema, ctx.state.body), uploadsOf(ctx.state.uploads)),
       )
     },
   })
   formRoute(router, {
     path: `${findingsAddress}/:id/source-reply/withdrawal`,
-    show: (ctx, given) => showWithdrawal(ctx, parts, given),
+    show: (ctx, given) => showWithdrawal(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, parts, 'withdrawn', (work, id) => withdrawReply(work, id, readForm(replyWithdrawal, ctx.state.body))),
+      change(ctx, deps, 'withdrawn', (work, id) => withdrawReply(work, id, readForm(replyWithdrawal, ctx.state.body))),
   })
 }
 
-async function ofOthers(ctx: Ctx, parts: Parts): Promise<FindingTable> {
-  const row = await findingOf(ctx, parts)
+async function ofOthers(ctx: Ctx, deps: Deps): Promise<FindingTable> {
+  const row = await findingOf(ctx, deps)
   if (row.engagementId !== null) throw notFound()
   if (!can(ctx.state.caller.ability, 'follow-up', 'Finding', row)) throw forbidden()
   return row
@@ -52,7 +52,7 @@ async function ofOthers(ctx: Ctx, parts: Parts): Promise<FindingTable> {
 
 type Form = {title: string; lead: string; end: string; fields: FieldDefinition[]; values?: Given['values']}
 
-function showForm(ctx: Ctx, parts: Parts, row: FindingTable, {title, lead, end, fields, values}: Form, given: Given) {
+function showForm(ctx: Ctx, deps: Deps, row: FindingTable, {title, lead, end, fields, values}: Form, given: Given) {
   const t = wordsFor(ctx)
   const back = findingAddress(row.id)
   const above = [
@@ -60,13 +60,13 @@ function showForm(ctx: Ctx, parts: Parts, row: FindingTable, {title, lead, end, 
     {label: row.title, href: back},
   ]
   const place = {title, lead, verb: title, above, action: `${back}/${end}`, back, version: row.version}
-  show(ctx, parts, 'form', formPage(place, fields, given, t, given.values ? {} : values), given.status)
+  show(ctx, deps, 'form', formPage(place, fields, given, t, given.values ? {} : values), given.status)
 }
 
-async function showReply(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const row = await ofOthers(ctx, parts)
+async function showReply(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const row = await ofOthers(ctx, deps)
   const t = wordsFor(ctx)
-  const same = await ofSameLetter(parts.db, row)
+  const same = await ofSameLetter(deps.db, row)
   const options = same.map(({id, title}) => ({value: id, label: title}))
   const also: FieldDefinition = {name: 'also', kind: 'checkboxes', label: 'others.reply.also', optional: true, options}
   const fields: FieldDefinition[] = [
@@ -79,13 +79,13 @@ async function showReply(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
   ]
   const lead = t('others.reply.lead', {source: t(`followUp.source.${row.source}`), letter: row.sourceLetter ?? ''})
   const values = {also: same.filter(({replyDueOn}) => replyDueOn !== null).map(({id}) => id)}
-  showForm(ctx, parts, row, {title: t('others.reply.title'), lead, end: 'source-reply', fields, values}, given)
+  showForm(ctx, deps, row, {title: t('others.reply.title'), lead, end: 'source-reply', fields, values}, given)
 }
 
-async function showWithdrawal(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const row = await ofOthers(ctx, parts)
+async function showWithdrawal(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const row = await ofOthers(ctx, deps)
   const t = wordsFor(ctx)
-  const last = lastReply(await repliesTo(parts.db, [row.id]))
+  const last = lastReply(await repliesTo(deps.db, [row.id]))
   if (!last) throw conflict('others.problem.noReply')
   const form: Form = {
     title: t('others.withdrawal.title'),
@@ -93,5 +93,5 @@ async function showWithdrawal(ctx: Ctx, parts: Parts, given: Given): Promise<voi
     end: 'source-reply/withdrawal',
     fields: [{name: 'reason', kind: 'textarea', label: 'others.withdrawal.reason', max: 2000, rows: 3}],
   }
-  showForm(ctx, parts, row, form, given)
+  showForm(ctx, deps, row, form, given)
 }

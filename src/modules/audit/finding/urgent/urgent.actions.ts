@@ -1,6 +1,6 @@
 // A serious finding is reported to the governor at once, by letter.
 
-import type {Parts, Work} from '#core'
+import type {Deps, Work} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
 import {keepIssued} from '#services/documents'
 import {engagementOfTeam} from '../../engagement/engagement.actions.ts'
@@ -14,7 +14,7 @@ import type {UrgentReport} from './urgent.ts'
  */
 export async function reportUrgently(
   work: Work,
-  parts: Parts,
+  deps: Deps,
   id: string,
   {reportedOn, letter, version}: UrgentReport,
 ): Promise<void> {
@@ -28,5 +28,5 @@ export async function reportUrgently(
   if (reportedOn < row.seriousNotedOn)
     throw invalidField('reportedOn', 'finding.problem.beforeNoted', {day: row.seriousNotedOn})
   await findings.change(work, row, {seriousReportedOn: reportedOn, seriousLetter: letter}, 'serious-reported')
-  await keepIssued(work, parts, urgentLetter, id, {on: reportedOn})
+  await keepIssued(work, deps, urgentLetter, id, {on: reportedOn})
 }

@@ -20,13 +20,13 @@ const urgentMemo = (row: FindingRow, unitName: string): {title: string; document
 export const urgentLetter: PaperForm = {
   name: 'serious-finding',
   view: 'audit/print',
-  async draw(parts, db, id) {
+  async draw(deps, db, id) {
     const row = await findingById(db, id)
     if (!row?.seriousNotedOn) return null
     const unitName = (await auditUnitNames(db, [row.unitId])).get(row.unitId) ?? ''
-    const day = row.seriousReportedOn ?? parts.clock.today()
+    const day = row.seriousReportedOn ?? deps.clock.today()
     return memoToGovernor(
-      parts,
+      deps,
       db,
       {...urgentMemo(row, unitName), unitId: row.unitId},
       {day, back: findingAddress(id), letter: row.seriousLetter},

@@ -1,4 +1,4 @@
-import {can, type Parts} from '#core'
+import {can, type Deps} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
 import {showIssued} from '#services/documents'
 import {formatDay} from '#thai'
@@ -27,37 +27,37 @@ const change = changing(findingOf, findingAddress)
  * Findings the governor must be informed of, and the letter about one. Register before the routes of a single finding,
  * whose `:id` would match the list too.
  */
-export function urgentRoutes(router: Routes, parts: Parts): void {
-  router.get(urgentAddress, (ctx) => showUrgent(ctx as Ctx, parts))
-  router.get(`${report}/print`, (ctx) => showLetter(ctx as Ctx, parts))
+export function urgentRoutes(router: Routes, deps: Deps): void {
+  router.get(urgentAddress, (ctx) => showUrgent(ctx as Ctx, deps))
+  router.get(`${report}/print`, (ctx) => showLetter(ctx as Ctx, deps))
   formRoute(router, {
     path: report,
-    show: (ctx, given) => showReport(ctx, parts, given),
+    show: (ctx, given) => showReport(ctx, deps, given),
     submit: (ctx) =>
-      change(ctx, parts, 'finding.said.told', (work, id) =>
-        reportUrgently(work, parts, id, readForm(urgentReport, ctx.state.body)),
+      change(ctx, deps, 'finding.said.told', (work, id) =>
+        reportUrgently(work, deps, id, readForm(urgentReport, ctx.state.body)),
       ),
   })
 }
 
 const mostUrgent = 200
 
-async function showUrgent(ctx: Ctx, parts: Parts): Promise<void> {
+async function showUrgent(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability} = ctx.state.caller
-  if ((await unitsInspected(parts.db, ability)).length === 0) throw notFound()
-  const today = parts.clock.today()
+  if ((await unitsInspected(deps.db, ability)).length === 0) throw notFound()
+  const today = deps.clock.today()
   const read = {
-    rows: await urgentFindings(parts.db, ability, mostUrgent),
-    severities: await severitiesOn(parts.db, today),
-    clock: await urgentClock(parts, parts.db, today),
+    rows: await urgentFindings(deps.db, ability, mostUrgent),
+    severities: await severitiesOn(deps.db, today),
+    clock: await urgentClock(deps, deps.db, today),
   }
-  show(ctx, parts, 'audit/finding/urgent', urgentPage(read, readerOf(ctx, parts)))
+  show(ctx, deps, 'audit/finding/urgent', urgentPage(read, readerOf(ctx, deps)))
 }
 
-async function showLetter(ctx: Ctx, parts: Parts): Promise<void> {
-  const {id, engagementId} = await findingOf(ctx, parts)
-  const editions = (await editionsIssuedIn(parts.db, engagementId ?? '')).filter(({findingId}) => findingId === id)
-  await showIssued(ctx, parts, urgentLetter, id, {since: editions.map((each) => editionNote(each, wordsFor(ctx)))})
+async function showLetter(ctx: Ctx, deps: Deps): Promise<void> {
+  const {id, engagementId} = await findingOf(ctx, deps)
+  const editions = (await editionsIssuedIn(deps.db, engagementId ?? '')).filter(({findingId}) => findingId === id)
+  await showIssued(ctx, deps, urgentLetter, id, {since: editions.map((each) => editionNote(each, wordsFor(ctx)))})
 }
 
 const fields = [
@@ -65,11 +65,11 @@ const fields = [
   {name: 'letter', kind: 'text', label: 'finding.urgent.letter', help: 'finding.urgent.letterHelp', max: 120},
 ] as const
 
-async function showReport(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const row = await findingOf(ctx, parts)
+async function showReport(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const row = await findingOf(ctx, deps)
   if (!can(ctx.state.caller.ability, 'draft', 'Finding', row)) throw forbidden()
   if (row.seriousNotedOn === null) throw conflict('finding.problem.notSerious')
-  const usual = {reportedOn: formatDay(parts.clock.today(), 'th', 'numeric')}
+  const usual = {reportedOn: formatDay(deps.clock.today(), 'th', 'numeric')}
   const page = findingStepPage(row, {key: 'urgent-report', fields, usual}, given, wordsFor(ctx))
-  show(ctx, parts, 'form', page, given.status)
+  show(ctx, deps, 'form', page, given.status)
 }

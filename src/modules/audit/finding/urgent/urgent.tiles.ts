@@ -3,12 +3,12 @@ import {canSome, type Slice} from '#core'
 import {countUrgent} from '../finding.store.ts'
 import {urgentAddress, urgentClock, urgentStanding} from './urgent.ts'
 
-export const findingTiles: NonNullable<Slice['tiles']> = async (parts, {ability}) => {
+export const findingTiles: NonNullable<Slice['tiles']> = async (deps, {ability}) => {
   if (!canSome(ability, 'issue', 'Finding')) return []
-  const {count, since} = await countUrgent(parts.db, ability)
+  const {count, since} = await countUrgent(deps.db, ability)
   if (since === null) return []
-  const today = parts.clock.today()
-  const clock = await urgentClock(parts, parts.db, today)
+  const today = deps.clock.today()
+  const clock = await urgentClock(deps, deps.db, today)
   const late = urgentStanding({seriousNotedOn: since, seriousReportedOn: null}, clock, today)?.late ?? false
   return [{label: {key: 'finding.urgent.tile'}, count, href: urgentAddress, tone: late ? 'breached' : 'due'}]
 }

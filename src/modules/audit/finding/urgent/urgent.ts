@@ -20,8 +20,8 @@ const usualWorkingDays = 1
 
 export type UrgentClock = {workingDays: number; calendar: Calendar}
 
-export const urgentClock = async (parts: {slices: readonly Slice[]}, db: Reader, today: Day): Promise<UrgentClock> => ({
-  workingDays: (await numberInForce(parts, db, rule, today)) ?? usualWorkingDays,
+export const urgentClock = async (deps: {slices: readonly Slice[]}, db: Reader, today: Day): Promise<UrgentClock> => ({
+  workingDays: (await numberInForce(deps, db, rule, today)) ?? usualWorkingDays,
   calendar: await holidayCalendar(db),
 })
 

@@ -1,5 +1,5 @@
 import {z} from 'zod'
-import {type Action, can, inWork, type Parts} from '#core'
+import {type Action, can, type Deps, inWork} from '#core'
 import {notFound, type Problem} from '#lib'
 import {provinceUnit} from '#modules/compliance'
 import {directoryFor, isGroup} from '#modules/personnel'
@@ -36,25 +36,25 @@ import {
   resultParts,
 } from './measure.ts'
 
-export function measureRoutes(router: Routes, parts: Parts): void {
-  router.get(measuresAddress, (ctx) => showYear(ctx as Ctx, parts))
+export function measureRoutes(router: Routes, deps: Deps): void {
+  router.get(measuresAddress, (ctx) => showYear(ctx as Ctx, deps))
   formRoute(router, {
     path: `${measuresAddress}/result`,
-    show: (ctx, given) => showResult(ctx, parts, given),
+    show: (ctx, given) => showResult(ctx, deps, given),
     async submit(ctx) {
-      const {unitId, year} = await askedIn(ctx, parts, 'keep', 0)
+      const {unitId, year} = await askedIn(ctx, deps, 'keep', 0)
       const {version, ...given} = readForm(resultInput, ctx.state.body)
-      await inWork(parts, callerOf(ctx), (work) => recordResult(work, {...given, unitId, fiscalYear: year}, version))
+      await inWork(deps, callerOf(ctx), (work) => recordResult(work, {...given, unitId, fiscalYear: year}, version))
       return {location: measuresOfYear(year + 1), said: {key: 'measure.said.result'}}
     },
   })
   formRoute(router, {
     path: `${measuresAddress}/new`,
-    show: (ctx, given) => showForm(ctx, parts, given, null),
+    show: (ctx, given) => showForm(ctx, deps, given, null),
     async submit(ctx) {
-      const {unitId, year} = await askedIn(ctx, parts, 'keep')
-      const {version: _, ...given} = readMeasure(ctx, year, parts.clock.today())
-      const location = await inWork(parts, callerOf(ctx), async (work) => {
+      const {unitId, year} = await askedIn(ctx, deps, 'keep')
+      const {version: _, ...given} = readMeasure(ctx, year, deps.clock.today())
+      const location = await inWork(deps, callerOf(ctx), async (work) => {
         await measures.add(work, 'keep', {...given, unitId, fiscalYear: year})
         return measuresOfYear(year)
       })
@@ -64,23 +64,23 @@ export function measureRoutes(router: Routes, parts: Parts): void {
   formRoute(router, {
     path: `${measuresAddress}/:id`,
     async show(ctx, given) {
-      const row = await measureIn(ctx, parts)
-      if (can(ctx.state.caller.ability, 'keep', measureSubject, row)) return showForm(ctx, parts, given, row)
+      const row = await measureIn(ctx, deps)
+      if (can(ctx.state.caller.ability, 'keep', measureSubject, row)) return showForm(ctx, deps, given, row)
       ctx.status = 303
       ctx.redirect(measuresOfYear(row.fiscalYear))
     },
     async submit(ctx) {
-      const {id, fiscalYear} = await measureIn(ctx, parts)
-      const {version, ...given} = readMeasure(ctx, fiscalYear, parts.clock.today())
-      await inWork(parts, callerOf(ctx), async (work) =>
+      const {id, fiscalYear} = await measureIn(ctx, deps)
+      const {version, ...given} = readMeasure(ctx, fiscalYear, deps.clock.today())
+      await inWork(deps, callerOf(ctx), async (work) =>
         measures.change(work, await measures.held(work, id, 'keep', version), given),
       )
       return {location: measuresOfYear(fiscalYear), said: {key: 'measure.said.saved'}}
     },
   })
   actionRoute(router, `${measuresAddress}/:id/remove`, async (ctx) => {
-    const {id, fiscalYear} = await measureIn(ctx, parts)
-    await inWork(parts, callerOf(ctx), async (work) =>
+    const {id, fiscalYear} = await measureIn(ctx, deps)
+    await inWork(deps, callerOf(ctx), async (work) =>
       measures.remove(work, await measures.held(work, id, 'keep', Number(ctx.state.body.version))),
     )
     return {location: measuresOfYear(fiscalYear), said: {key: 'measure.said.removed'}}
@@ -90,7 +90,7 @@ export function measureRoutes(router: Routes, parts: Parts): void {
 const yearsKept = 20
 
 /** This year where none is named. @throws Refusal not-found */
-async function askedIn(ctx: Ctx, {db, clock}: Parts, action: Action<'IntegrityMeasure'>, yearsAhead = 1) {
+async function askedIn(ctx: Ctx, {db, clock}: Deps, action: Action<'IntegrityMeasure'>, yearsAhead = 1) {
   const [unitId, now] = [await provinceUnit(db), fiscalYearOf(clock.today())]
   const year = Number(queryOf(ctx).year ?? now)
   const isYear = Number.isInteger(year) && year <= now + yearsAhead && year > now - yearsKept
@@ -98,18 +98,18 @@ async function askedIn(ctx: Ctx, {db, clock}: Parts, action: Action<'IntegrityMe
   return {unitId, year}
 }
 
-async function measureIn(ctx: Ctx, {db}: Parts): Promise<Measure> {
+async function measureIn(ctx: Ctx, {db}: Deps): Promise<Measure> {
   const row = await measures.one(db, ctx.state.caller.ability, String(ctx.params.id))
   if (!row) throw notFound()
   return row
 }
 
-async function showYear(ctx: Ctx, parts: Parts): Promise<void> {
-  const {unitId, year} = await askedIn(ctx, parts, 'read')
-  const [rows, result] = await Promise.all([measuresOf(parts.db, unitId, year), resultOf(parts.db, unitId, year - 1)])
+async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
+  const {unitId, year} = await askedIn(ctx, deps, 'read')
+  const [rows, result] = await Promise.all([measuresOf(deps.db, unitId, year), resultOf(deps.db, unitId, year - 1)])
   const mayKeep = can(ctx.state.caller.ability, 'keep', measureSubject, {unitId})
-  const page = measuresPage({year, rows, result, mayKeep, today: parts.clock.today()}, wordsFor(ctx))
-  show(ctx, parts, 'duties/openness/measures', page)
+  const page = measuresPage({year, rows, result, mayKeep, today: deps.clock.today()}, wordsFor(ctx))
+  show(ctx, deps, 'duties/openness/measures', page)
 }
 
 const version = z.coerce.number().int().catch(0)
@@ -145,9 +145,9 @@ function readMeasure({state: {body}}: Ctx, year: number, today: Day) {
 
 const field = fieldsIn('measure')
 
-async function showForm(ctx: Ctx, parts: Parts, given: Given, row: Measure | null): Promise<void> {
-  const [t, year] = [wordsFor(ctx), row?.fiscalYear ?? (await askedIn(ctx, parts, 'keep')).year]
-  const directory = await directoryFor(parts.db, ctx.state.caller.ability)
+async function showForm(ctx: Ctx, deps: Deps, given: Given, row: Measure | null): Promise<void> {
+  const [t, year] = [wordsFor(ctx), row?.fiscalYear ?? (await askedIn(ctx, deps, 'keep')).year]
+  const directory = await directoryFor(deps.db, ctx.state.caller.ability)
   const suggestions = [...directory.values()]
     .filter((unit) => isGroup(unit) && directory.get(unit.officeId)?.kind === 'provincial-office')
     .map(({name}) => name)
@@ -179,7 +179,7 @@ async function showForm(ctx: Ctx, parts: Parts, given: Given, row: Measure | nul
     danger: true as const,
   }
   const form = formPage(place, fields, given, t, row ? typedOf(row) : {plan: queryOf(ctx).plan})
-  show(ctx, parts, 'duties/openness/measure', {...form, removal: removal && confirmButton(removal, t)}, given.status)
+  show(ctx, deps, 'duties/openness/measure', {...form, removal: removal && confirmButton(removal, t)}, given.status)
 }
 
 const typedOf = ({plan, title, goal, owner, dueOn, budget, result, spent, doneOn}: Measure) => ({
@@ -197,9 +197,9 @@ const score = requiredText(20)
 
 const resultInput = z.object({iit: score, eit: score, oit: score, total: score, analysis: optionalText(8000), version})
 
-async function showResult(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const [{unitId, year}, t] = [await askedIn(ctx, parts, 'keep', 0), wordsFor(ctx)]
-  const row = await resultOf(parts.db, unitId, year)
+async function showResult(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const [{unitId, year}, t] = [await askedIn(ctx, deps, 'keep', 0), wordsFor(ctx)]
+  const row = await resultOf(deps.db, unitId, year)
   const fields = [
     ...resultParts.map((part) => field(part, 'number', {width: 'short'})),
     field('analysis', 'textarea', {max: 8000, optional: true, help: 'measure.help.analysis'}),
@@ -214,5 +214,5 @@ async function showResult(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
     version: row?.version ?? 0,
   }
   const values = row && {...Object.fromEntries(resultParts.map((it) => [it, points(row[it])])), analysis: row.analysis}
-  show(ctx, parts, 'form', formPage(place, fields, given, t, values), given.status)
+  show(ctx, deps, 'form', formPage(place, fields, given, t, values), given.status)
 }

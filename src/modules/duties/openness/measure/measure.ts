@@ -1,5 +1,5 @@
 // The measures of a year against corruption, and those that answer the ITA result of the year before.
-import {type Caller, canSome, namesFrom, noun, type Parts, type Reader, translator} from '#core'
+import {type Caller, canSome, type Deps, namesFrom, noun, type Reader, translator} from '#core'
 import type {Task} from '#services/tasks'
 import {addDays, type Day, formatBaht} from '#thai'
 import {insiders} from '../../duty.store.ts'
@@ -100,7 +100,7 @@ export const resultOf = (db: Reader, unitId: string, year: number) =>
 const daysAhead = 14
 
 /** A measure whose day is near waits for those who write down its result. */
-export async function measureTasks({db, clock}: Parts, {ability}: Caller): Promise<Task[]> {
+export async function measureTasks({db, clock}: Deps, {ability}: Caller): Promise<Task[]> {
   if (!canSome(ability, 'keep', measureSubject)) return []
   const due = await measures
     .all(db, ability)

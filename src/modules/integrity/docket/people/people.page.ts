@@ -20,10 +20,10 @@ const waysOf =
 
 /** An accused is asked about his account only after service: the question would tell him of the docket. */
 export async function accusedWays(reading: Reading) {
-  const {opened, parts} = reading
+  const {opened, deps} = reading
   const way = waysOf(reading)
   const served = opened.accused.filter((who) => opened.allowed.keep && isServed({...opened, who}))
-  const accounts = served.length > 0 ? await accountsOf(parts.db, officialsIn(served)) : []
+  const accounts = served.length > 0 ? await accountsOf(deps.db, officialsIn(served)) : []
   const of = opened.accused.map(({id, officialId, accountId}) => {
     const awaits = accounts.some((account) => account.officialId === officialId && account.id !== accountId)
     return [id, [...way(removal, mayRemove(opened, id), id), ...way(ownAdmission, awaits, id)]] as const
@@ -36,20 +36,20 @@ export async function accusedWays(reading: Reading) {
 }
 
 /** Holders of an office whom a statement names. Whether that concerns them is for a person to judge. */
-async function mentioned({opened, parts}: Reading): Promise<string[]> {
+async function mentioned({opened, deps}: Reading): Promise<string[]> {
   const said = opened.steps.flatMap(({kind, words}) => (kind === 'statement' || kind === 'heard' ? (words ?? []) : []))
   if (said.length === 0 || !opened.allowed.assign) return []
-  const [written, watchers] = [searchText(...said), await watchersOn(parts.db, parts.clock.today())]
+  const [written, watchers] = [searchText(...said), await watchersOn(deps.db, deps.clock.today())]
   return watchers.filter((one) => standsIn(written, one) && !isBarred(opened, one)).map(({name}) => name)
 }
 
 export const peopleSection: Section = async (reading) => {
-  const {opened, parts, caller, t} = reading
+  const {opened, deps, caller, t} = reading
   const {docket, allowed} = opened
   const way = waysOf(reading)
-  const held = opened.duties.filter((duty) => !isLapsed(duty, parts.clock.today()))
+  const held = opened.duties.filter((duty) => !isLapsed(duty, deps.clock.today()))
   const isShut = held.some(({accountId, restedOn}) => accountId === null || restedOn !== null)
-  const toAdmit = isShut && allowed.assign ? await dutiesToAdmit(parts.db, caller.ability, {docketId: docket.id}) : []
+  const toAdmit = isShut && allowed.assign ? await dutiesToAdmit(deps.db, caller.ability, {docketId: docket.id}) : []
   const barred = opened.bars
     .filter((bar) => bar.liftedReason === null && !isAccused(opened, bar))
     .filter((bar, at, all) => all.findIndex((other) => other === bar || isSame(other, bar)) === at)

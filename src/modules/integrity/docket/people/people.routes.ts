@@ -1,4 +1,4 @@
-import {assertUnchanged, type Parts, type Work} from '#core'
+import {assertUnchanged, type Deps, type Work} from '#core'
 import {type Ctx, formPage, formRoute, type Given, type Routes, show, wordsFor} from '#web'
 import {memberAdmission} from '../../resolution/admission.ts'
 import {fieldOf, readAsks} from '../../step/step-form.ts'
@@ -14,19 +14,19 @@ import {formAddress, type PeopleForm, refuseAll} from './people.ts'
 
 const ofAccused = [accusation, outsider, removal, ownAdmission, correction]
 
-export function peopleRoutes(router: Routes, parts: Parts): void {
+export function peopleRoutes(router: Routes, deps: Deps): void {
   for (const form of [...ofAccused, assignment, reader, ending, admission, barring, recusal, lifting, memberAdmission])
     formRoute(router, {
       path: formAddress(form, ':id'),
-      show: (ctx, given) => showForm(ctx, parts, form, given),
+      show: (ctx, given) => showForm(ctx, deps, form, given),
       submit: (ctx) =>
-        changeDocket(ctx, parts, `dockets.${form.name}.said`, (work, id) => submit(ctx, parts, form, work, id)),
+        changeDocket(ctx, deps, `dockets.${form.name}.said`, (work, id) => submit(ctx, deps, form, work, id)),
     })
 }
 
-async function submit(ctx: Ctx, parts: Parts, form: PeopleForm, work: Work, id: string): Promise<void> {
+async function submit(ctx: Ctx, deps: Deps, form: PeopleForm, work: Work, id: string): Promise<void> {
   const {body} = ctx.state
-  const at = {...atWork(work, parts, await holdDocket(work, id, form.by)), row: ctx.params.row ?? ''}
+  const at = {...atWork(work, deps, await holdDocket(work, id, form.by)), row: ctx.params.row ?? ''}
   form.about?.(at)
   if (form.versioned) assertUnchanged(at.docket, Number(body.version))
   const {answers, problems} = await readAsks(await form.asks(at), body)
@@ -34,11 +34,11 @@ async function submit(ctx: Ctx, parts: Parts, form: PeopleForm, work: Work, id: 
   await form.act(work, at, answers)
 }
 
-async function showForm(ctx: Ctx, parts: Parts, form: PeopleForm, given: Given): Promise<void> {
-  const [opened, t, row] = [await openDocket(ctx, parts, form.by), wordsFor(ctx), ctx.params.row ?? '']
+async function showForm(ctx: Ctx, deps: Deps, form: PeopleForm, given: Given): Promise<void> {
+  const [opened, t, row] = [await openDocket(ctx, deps, form.by), wordsFor(ctx), ctx.params.row ?? '']
   const {docket} = opened
   const {ability} = ctx.state.caller
-  const at = {...opened, who: null, today: parts.clock.today(), parts, db: parts.db, ability, row}
+  const at = {...opened, who: null, today: deps.clock.today(), deps, db: deps.db, ability, row}
   const [words, asks] = [`dockets.${form.name}`, Object.entries(await form.asks(at))]
   const place = {
     title: t(`${words}.title`),
@@ -51,5 +51,5 @@ async function showForm(ctx: Ctx, parts: Parts, form: PeopleForm, given: Given):
   }
   const fields = asks.map(([name, each]) => fieldOf(name, each.field.label ?? `${words}.${name}`, each, t))
   const first = Object.fromEntries(asks.flatMap(([name, {first}]) => (first === undefined ? [] : [[name, first]])))
-  show(ctx, parts, 'form', formPage(place, fields, given, t, first), given.status)
+  show(ctx, deps, 'form', formPage(place, fields, given, t, first), given.status)
 }

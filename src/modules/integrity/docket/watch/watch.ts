@@ -101,17 +101,17 @@ export async function followChanges(work: Work, events: readonly Recorded[]): Pr
 }
 
 /** The nightly job: offices and duties that begin or end with a day, and whatever no event told. */
-export const guardAll: JobRunner = async (parts, {caller, signal}) => {
-  const {db} = parts
-  const today = parts.clock.today()
-  await inWork(parts, caller, async (work) => {
+export const guardAll: JobRunner = async (deps, {caller, signal}) => {
+  const {db} = deps
+  const today = deps.clock.today()
+  await inWork(deps, caller, async (work) => {
     const over = await dutiesOver(work.db, today)
     for (const {unitId, ...duty} of over) await duties.change(work, duty, {endedOn: today}, 'duty-ended', {unitId})
     if (over.length > 0) await renewAbilities(work)
   })
   for await (const id of unguarded(db, today, await watchersOn(db, today), null)) {
     if (signal.aborted) return null
-    await inWork(parts, caller, (work) => guard(work, id))
+    await inWork(deps, caller, (work) => guard(work, id))
   }
   return {}
 }

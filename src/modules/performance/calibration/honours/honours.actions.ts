@@ -1,4 +1,4 @@
-import type {Parts, Work} from '#core'
+import type {Deps, Work} from '#core'
 import {conflict, invalidField} from '#lib'
 import {keepIssued} from '#services/documents'
 import {requireOwnNumber, roundKept} from '../../round/round.actions.ts'
@@ -13,7 +13,7 @@ import {type HonoursInput, honoursForm} from './honours.ts'
  */
 export async function publishHonours(
   work: Work,
-  parts: Parts,
+  deps: Deps,
   roundId: string,
   read: (form: ReturnType<typeof honoursForm>) => HonoursInput,
 ): Promise<void> {
@@ -29,5 +29,5 @@ export async function publishHonours(
     await requireOwnNumber(work, round, 'number', {text: published.number, on: published.publishedOn})
   const given = {roundId, ...published, percents: JSON.stringify(percents)}
   await honours.put(work, before, given, 'names-published', {unitId: round.unitId})
-  await keepIssued(work, parts, honoursList, roundId, {on: published.publishedOn})
+  await keepIssued(work, deps, honoursList, roundId, {on: published.publishedOn})
 }

@@ -1,4 +1,4 @@
-import {can, canSome, inWork, type Parts} from '#core'
+import {can, canSome, type Deps, inWork} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
 import {directoryFor} from '#modules/personnel'
 import {showIssued} from '#services/documents'
@@ -15,29 +15,29 @@ import {honouredCounts, honouredNames, honoursOf, placeOfName} from './honours.s
 import {honoursPaper, publicationAddress, publishedGrades} from './honours.ts'
 
 /** The published names. Register these routes before those of the rounds, which would take their addresses. */
-export function honoursRoutes(router: Routes, parts: Parts): void {
-  router.get(honoursAddress, (ctx) => showHonours(ctx as Ctx, parts))
-  router.get(honoursPaper(':id'), (ctx) => printHonours(ctx as Ctx, parts))
+export function honoursRoutes(router: Routes, deps: Deps): void {
+  router.get(honoursAddress, (ctx) => showHonours(ctx as Ctx, deps))
+  router.get(honoursPaper(':id'), (ctx) => printHonours(ctx as Ctx, deps))
   formRoute(router, {
     path: publicationAddress(':id'),
-    show: (ctx, given) => showPublication(ctx, parts, given),
+    show: (ctx, given) => showPublication(ctx, deps, given),
     submit: async (ctx) => {
-      const {id} = await followedRound(ctx, parts)
-      await inWork(parts, callerOf(ctx), (work) =>
-        publishHonours(work, parts, id, (form) => readForm(form, ctx.state.body)),
+      const {id} = await followedRound(ctx, deps)
+      await inWork(deps, callerOf(ctx), (work) =>
+        publishHonours(work, deps, id, (form) => readForm(form, ctx.state.body)),
       )
       return {location: addressWith(honoursAddress, {round: id}), said: {key: 'calibration.said.honours'}}
     },
   })
 }
 
-async function showHonours(ctx: Ctx, parts: Parts): Promise<void> {
-  const {db} = parts
+async function showHonours(ctx: Ctx, deps: Deps): Promise<void> {
+  const {db} = deps
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', roundSubject)) throw notFound()
-  const reading = await readingOf(ctx, parts, 'results')
+  const reading = await readingOf(ctx, deps, 'results')
   const {round, asked} = reading
-  if (!round) return show(ctx, parts, 'performance/calibration/none', noRoundPage('honours', reading.reader))
+  if (!round) return show(ctx, deps, 'performance/calibration/none', noRoundPage('honours', reading.reader))
   const honours = (await honoursOf(db, round.id)) ?? null
   const grade = publishedGrades.find((each) => each === asked.grade) ?? publishedGrades[0]
   const keeps = can(ability, 'keep', roundSubject, round)
@@ -50,18 +50,18 @@ async function showHonours(ctx: Ctx, parts: Parts): Promise<void> {
     rows: honours ? await honouredNames(db, {roundId: round.id, grade, after: after ?? null, limit: pageSize + 1}) : [],
     directory: await directoryFor(db, ability),
   }
-  show(ctx, parts, 'performance/calibration/honours', honoursPage(read, reading))
+  show(ctx, deps, 'performance/calibration/honours', honoursPage(read, reading))
 }
 
-async function showPublication(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const round = await followedRound(ctx, parts)
+async function showPublication(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const round = await followedRound(ctx, deps)
   if (!can(ctx.state.caller.ability, 'keep', roundSubject, round)) throw forbidden()
   if (round.toldOn === null) throw conflict('calibration.problem.notTold')
-  const honours = (await honoursOf(parts.db, round.id)) ?? null
-  show(ctx, parts, 'form', publicationPage(round, honours, given, readerOf(ctx, parts)), given.status)
+  const honours = (await honoursOf(deps.db, round.id)) ?? null
+  show(ctx, deps, 'form', publicationPage(round, honours, given, readerOf(ctx, deps)), given.status)
 }
 
-async function printHonours(ctx: Ctx, parts: Parts): Promise<void> {
-  const {id} = await followedRound(ctx, parts)
-  await showIssued(ctx, parts, honoursList, id)
+async function printHonours(ctx: Ctx, deps: Deps): Promise<void> {
+  const {id} = await followedRound(ctx, deps)
+  await showIssued(ctx, deps, honoursList, id)
 }

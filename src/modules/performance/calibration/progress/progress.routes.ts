@@ -1,4 +1,4 @@
-import {inWork, type Parts} from '#core'
+import {type Deps, inWork} from '#core'
 import {idPattern, notFound} from '#lib'
 import {directoryFor} from '#modules/personnel'
 import {actionRoute, type Ctx, callerOf, type Routes, show} from '#web'
@@ -12,13 +12,13 @@ import {remind} from './reminder.actions.ts'
 import {lastReminders} from './reminder.store.ts'
 
 /** How far a round is. Register these routes before those of the rounds, which would take their addresses. */
-export function progressRoutes(router: Routes, parts: Parts): void {
-  router.get(progressAddress, (ctx) => showProgress(ctx as Ctx, parts))
+export function progressRoutes(router: Routes, deps: Deps): void {
+  router.get(progressAddress, (ctx) => showProgress(ctx as Ctx, deps))
   actionRoute(router, `${roundAddress(':id')}/reminders/:step`, async (ctx) => {
     const {id = '', step: given = ''} = ctx.params
     const step = remindable.find((each) => each === given)
     if (!idPattern.test(id) || !step) throw notFound()
-    const count = await inWork(parts, callerOf(ctx), (work) => remind(work, id, step))
+    const count = await inWork(deps, callerOf(ctx), (work) => remind(work, id, step))
     return {
       location: addressWith(progressAddress, {round: id}),
       said: {key: 'calibration.remind.said', values: {count}},
@@ -26,18 +26,18 @@ export function progressRoutes(router: Routes, parts: Parts): void {
   })
 }
 
-async function showProgress(ctx: Ctx, parts: Parts): Promise<void> {
-  const {db} = parts
+async function showProgress(ctx: Ctx, deps: Deps): Promise<void> {
+  const {db} = deps
   const {ability} = ctx.state.caller
   if (!followsForms(ability)) throw notFound()
-  const reading = await readingOf(ctx, parts, 'progress')
+  const reading = await readingOf(ctx, deps, 'progress')
   const {round} = reading
-  if (!round) return show(ctx, parts, 'performance/calibration/none', noRoundPage('progress', reading.reader))
+  if (!round) return show(ctx, deps, 'performance/calibration/none', noRoundPage('progress', reading.reader))
   const read = {
     round,
     counts: await countForms(db, ability, round.id),
     directory: await directoryFor(db, ability),
     reminded: await lastReminders(db, round.id),
   }
-  show(ctx, parts, 'performance/calibration/progress', progressPage(read, reading))
+  show(ctx, deps, 'performance/calibration/progress', progressPage(read, reading))
 }

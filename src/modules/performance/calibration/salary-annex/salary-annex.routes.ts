@@ -1,7 +1,7 @@
 // Leads from the results of a round to an order on pay rises, with a workbook that the order accepts as its annex
 // (บัญชีแนบท้าย).
 
-import {can, type Parts, translator} from '#core'
+import {can, type Deps, translator} from '#core'
 import {conflict, forbidden} from '#lib'
 import {directoryFor, postName} from '#modules/personnel'
 import {takeSheet} from '#services/exports'
@@ -19,20 +19,20 @@ import {toldWithPay} from './salary-annex.store.ts'
  */
 const headings = ['ชื่อและนามสกุล', 'ตำแหน่ง', 'หน่วยงาน', 'คะแนน', 'ระดับผลการประเมิน', 'เงินเดือนปัจจุบัน', 'เงินเดือนใหม่']
 
-export function salaryAnnexRoutes(router: Routes, parts: Parts): void {
-  router.get(salaryAnnexAddress(':id'), (ctx) => sendAnnex(ctx as Ctx, parts))
+export function salaryAnnexRoutes(router: Routes, deps: Deps): void {
+  router.get(salaryAnnexAddress(':id'), (ctx) => sendAnnex(ctx as Ctx, deps))
 }
 
 /** Sends the workbook with the new pay left empty: how much each official gets is not decided here. */
-async function sendAnnex(ctx: Ctx, parts: Parts): Promise<void> {
+async function sendAnnex(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller} = ctx.state
   const {ability} = caller
-  const round = await roundOf(ctx, parts)
+  const round = await roundOf(ctx, deps)
   if (!can(ability, 'keep', roundSubject, round)) throw forbidden()
   if (round.toldOn === null) throw conflict('calibration.problem.notTold')
   const t = translator('th')
-  const directory = await directoryFor(parts.db, ability)
-  const people = await toldWithPay(parts.db, ability, round.id)
+  const directory = await directoryFor(deps.db, ability)
+  const people = await toldWithPay(deps.db, ability, round.id)
   const rows = people.map((person) => [
     fullName(person),
     postName(person),
@@ -52,6 +52,6 @@ async function sendAnnex(ctx: Ctx, parts: Parts): Promise<void> {
     })(),
     count: rows.length,
   }
-  const taken = await takeSheet(parts, caller, sheet, {form: 'xlsx'})
+  const taken = await takeSheet(deps, caller, sheet, {form: 'xlsx'})
   if (taken) sendWorkbook(ctx, sheet.name, taken.bytes)
 }

@@ -15,10 +15,10 @@ const columns = ['name', 'position', 'unit', 'results', 'behaviour', 'score', 'g
 
 const points = (hundredths: number | null): number | null => (hundredths === null ? null : hundredths / 100)
 
-export const scoresSheet: SheetOf = async (parts, caller, {query, lang}) => {
-  const {db} = parts
+export const scoresSheet: SheetOf = async (deps, caller, {query, lang}) => {
+  const {db} = deps
   const {ability, actor} = caller
-  const read = await readRound(parts, caller, query, 'results')
+  const read = await readRound(deps, caller, query, 'results')
   if (!knowsScores(ability, read)) throw forbidden()
   const {round, asked, screens} = read
   const t = translator(lang)

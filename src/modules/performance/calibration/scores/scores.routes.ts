@@ -1,4 +1,4 @@
-import {can, type Parts} from '#core'
+import {can, type Deps} from '#core'
 import {directoryFor} from '#modules/personnel'
 import {exportRoutes} from '#services/exports'
 import {type Ctx, queryOf, type Routes, show} from '#web'
@@ -11,9 +11,9 @@ import {listScores, readableForms} from './scores.store.ts'
 import {scoresSheet} from './scores-sheet.ts'
 
 /** The scores of a round. Register these routes before those of the rounds, which would take their addresses. */
-export function scoresRoutes(router: Routes, parts: Parts): void {
-  router.get(scoresAddress, (ctx) => showScores(ctx as Ctx, parts))
-  exportRoutes(router, parts, {
+export function scoresRoutes(router: Routes, deps: Deps): void {
+  router.get(scoresAddress, (ctx) => showScores(ctx as Ctx, deps))
+  exportRoutes(router, deps, {
     list: scoresAddress,
     title: 'calibration.scores.title',
     forms: ['xlsx'],
@@ -22,12 +22,12 @@ export function scoresRoutes(router: Routes, parts: Parts): void {
   })
 }
 
-async function showScores(ctx: Ctx, parts: Parts): Promise<void> {
-  const {db} = parts
+async function showScores(ctx: Ctx, deps: Deps): Promise<void> {
+  const {db} = deps
   const {ability, actor} = ctx.state.caller
-  const reading = await readingOfScores(ctx, parts)
+  const reading = await readingOfScores(ctx, deps)
   const {round, asked, screens} = reading
-  if (!round) return show(ctx, parts, 'performance/calibration/none', noRoundPage('scores', reading.reader))
+  if (!round) return show(ctx, deps, 'performance/calibration/none', noRoundPage('scores', reading.reader))
   const directory = await directoryFor(db, ability)
   const after = readCursor(queryOf(ctx).after)
   const {unit, grade} = asked
@@ -53,5 +53,5 @@ async function showScores(ctx: Ctx, parts: Parts): Promise<void> {
     opinions: await opinionsOf(db, round.id),
     opines: screening !== undefined && can(ability, 'opine', screeningSubject, screening),
   }
-  show(ctx, parts, 'performance/calibration/scores', scoresPage(read, reading))
+  show(ctx, deps, 'performance/calibration/scores', scoresPage(read, reading))
 }

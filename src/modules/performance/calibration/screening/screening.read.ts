@@ -1,4 +1,4 @@
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {committeeNamed} from '#modules/committee'
 import type {PageReader} from '../../reader.ts'
 import type {Directory} from '../calibration.ts'
@@ -8,7 +8,7 @@ import {opinionsOf, visibleScreening} from './screening.store.ts'
 
 /** The screening committee of a round and its opinions, if this reader may see them. */
 export async function readScreening(
-  {db}: Pick<Parts, 'db'>,
+  {db}: Pick<Deps, 'db'>,
   round: FollowedRound,
   directory: Directory,
   reader: PageReader,

@@ -1,4 +1,4 @@
-import {can, inWork, type Parts, type Work} from '#core'
+import {can, type Deps, inWork, type Work} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {committeesOfKind, meetingsHeld} from '#modules/committee'
 import {directoryFor} from '#modules/personnel'
@@ -21,24 +21,24 @@ import {
   screeningKind,
 } from './screening.ts'
 
-export function screeningRoutes(router: Routes, parts: Parts): void {
+export function screeningRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: screeningAddress(':id'),
-    show: (ctx, given) => showCommittee(ctx, parts, given),
+    show: (ctx, given) => showCommittee(ctx, deps, given),
     submit: (ctx) =>
-      changing(ctx, parts, 'committee', (work, id) => nameCommittee(work, id, readForm(screeningForm, ctx.state.body))),
+      changing(ctx, deps, 'committee', (work, id) => nameCommittee(work, id, readForm(screeningForm, ctx.state.body))),
   })
   formRoute(router, {
     path: opinionsAddress(':id'),
-    show: (ctx, given) => showOpinion(ctx, parts, given),
+    show: (ctx, given) => showOpinion(ctx, deps, given),
     submit: (ctx) =>
-      changing(ctx, parts, 'opinion', (work, id) => recordOpinion(work, id, readForm(opinionForm, ctx.state.body))),
+      changing(ctx, deps, 'opinion', (work, id) => recordOpinion(work, id, readForm(opinionForm, ctx.state.body))),
   })
   formRoute(router, {
     path: answerAddress(':id', ':opinion'),
-    show: (ctx, given) => showAnswer(ctx, parts, given),
+    show: (ctx, given) => showAnswer(ctx, deps, given),
     submit: (ctx) =>
-      changing(ctx, parts, 'answer', (work, id) =>
+      changing(ctx, deps, 'answer', (work, id) =>
         answerOpinion(work, id, ctx.params.opinion ?? '', readForm(answerForm, ctx.state.body)),
       ),
   })
@@ -46,27 +46,27 @@ export function screeningRoutes(router: Routes, parts: Parts): void {
 
 type Act = (work: Work, roundId: string) => Promise<unknown>
 
-async function changing(ctx: Ctx, parts: Parts, said: string, act: Act): Promise<Done> {
-  const {id} = await followedRound(ctx, parts)
-  await inWork(parts, callerOf(ctx), (work) => act(work, id))
+async function changing(ctx: Ctx, deps: Deps, said: string, act: Act): Promise<Done> {
+  const {id} = await followedRound(ctx, deps)
+  await inWork(deps, callerOf(ctx), (work) => act(work, id))
   return {location: addressWith(spreadAddress, {round: id}), said: {key: `calibration.said.${said}`}}
 }
 
-async function showCommittee(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const round = await followedRound(ctx, parts)
+async function showCommittee(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const round = await followedRound(ctx, deps)
   const {ability} = ctx.state.caller
   if (!can(ability, 'keep', roundSubject, round)) throw forbidden()
   const read = {
-    committees: await committeesOfKind(parts.db, ability, screeningKind),
-    screening: (await visibleScreening(parts.db, ability, round.id)) ?? null,
+    committees: await committeesOfKind(deps.db, ability, screeningKind),
+    screening: (await visibleScreening(deps.db, ability, round.id)) ?? null,
   }
-  show(ctx, parts, 'form', committeePage(round, read, given, readerOf(ctx, parts)), given.status)
+  show(ctx, deps, 'form', committeePage(round, read, given, readerOf(ctx, deps)), given.status)
 }
 
-async function showOpinion(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const {db} = parts
+async function showOpinion(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const {db} = deps
   const {ability} = ctx.state.caller
-  const round = await followedRound(ctx, parts)
+  const round = await followedRound(ctx, deps)
   const screening = await visibleScreening(db, ability, round.id)
   if (!screening) throw notFound()
   if (!can(ability, 'opine', screeningSubject, screening)) throw forbidden()
@@ -81,13 +81,13 @@ async function showOpinion(ctx: Ctx, parts: Parts, given: Given): Promise<void> 
     unit,
     meetings: await meetingsHeld(db, screening.committeeId),
   }
-  show(ctx, parts, 'form', opinionPage(round, read, given, readerOf(ctx, parts)), given.status)
+  show(ctx, deps, 'form', opinionPage(round, read, given, readerOf(ctx, deps)), given.status)
 }
 
-async function showAnswer(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const round = await followedRound(ctx, parts)
+async function showAnswer(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const round = await followedRound(ctx, deps)
   if (!can(ctx.state.caller.ability, 'keep', roundSubject, round)) throw forbidden()
-  const row = (await opinionsOf(parts.db, round.id)).find(({id}) => id === ctx.params.opinion)
+  const row = (await opinionsOf(deps.db, round.id)).find(({id}) => id === ctx.params.opinion)
   if (!row || row.agrees === 1) throw notFound()
-  show(ctx, parts, 'form', answerPage(round, row, given, readerOf(ctx, parts)), given.status)
+  show(ctx, deps, 'form', answerPage(round, row, given, readerOf(ctx, deps)), given.status)
 }

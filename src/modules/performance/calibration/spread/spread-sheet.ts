@@ -12,10 +12,10 @@ import {sheetOfRound} from '../round-sheet.ts'
 import {groupsOf} from './spread.page.ts'
 import {countScores} from './spread.store.ts'
 
-export const spreadSheet: SheetOf = async (parts, caller, {query, lang}) => {
-  const {db} = parts
+export const spreadSheet: SheetOf = async (deps, caller, {query, lang}) => {
+  const {db} = deps
   const {ability} = caller
-  const read = await readRound(parts, caller, query, 'results')
+  const read = await readRound(deps, caller, query, 'results')
   if (!knowsScores(ability, read)) throw forbidden()
   const {round, asked, screens} = read
   const t = translator(lang)

@@ -1,4 +1,4 @@
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {directoryFor} from '#modules/personnel'
 import {exportRoutes} from '#services/exports'
 import {type Ctx, type Routes, show} from '#web'
@@ -12,9 +12,9 @@ import {countAll, countScores} from './spread.store.ts'
 import {spreadSheet} from './spread-sheet.ts'
 
 /** How scores are spread. Register these routes before those of the rounds, which would take their addresses. */
-export function spreadRoutes(router: Routes, parts: Parts): void {
-  router.get(spreadAddress, (ctx) => showSpread(ctx as Ctx, parts))
-  exportRoutes(router, parts, {
+export function spreadRoutes(router: Routes, deps: Deps): void {
+  router.get(spreadAddress, (ctx) => showSpread(ctx as Ctx, deps))
+  exportRoutes(router, deps, {
     list: spreadAddress,
     title: 'calibration.spread.title',
     forms: ['xlsx'],
@@ -23,12 +23,12 @@ export function spreadRoutes(router: Routes, parts: Parts): void {
   })
 }
 
-async function showSpread(ctx: Ctx, parts: Parts): Promise<void> {
-  const {db} = parts
+async function showSpread(ctx: Ctx, deps: Deps): Promise<void> {
+  const {db} = deps
   const {ability} = ctx.state.caller
-  const reading = await readingOfScores(ctx, parts)
+  const reading = await readingOfScores(ctx, deps)
   const {round, asked, screens} = reading
-  if (!round) return show(ctx, parts, 'performance/calibration/none', noRoundPage('spread', reading.reader))
+  if (!round) return show(ctx, deps, 'performance/calibration/none', noRoundPage('spread', reading.reader))
   const of = {roundId: round.id, all: screens}
   const counts = await countScores(db, ability, {...of, by: asked.by})
   const shown = asked.by === 'assessor' ? assessorGroups(counts, bandsOf(round)).slice(0, mostAssessors) : []
@@ -43,7 +43,7 @@ async function showSpread(ctx: Ctx, parts: Parts): Promise<void> {
       shown.map(({who}) => who),
       [],
     ),
-    screening: await readScreening(parts, round, directory, reading.reader),
+    screening: await readScreening(deps, round, directory, reading.reader),
   }
-  show(ctx, parts, 'performance/calibration/spread', spreadPage(read, reading))
+  show(ctx, deps, 'performance/calibration/spread', spreadPage(read, reading))
 }

@@ -1,6 +1,6 @@
 // Most officials have no account, and most superiors sign on paper. Here HR records many printed signatures at once.
 import {z} from 'zod'
-import {canSome, inWork, type Parts} from '#core'
+import {canSome, type Deps, inWork} from '#core'
 import {forbidden, notFound} from '#lib'
 import {directoryFor} from '#modules/personnel'
 import {type Ctx, callerOf, formRoute, type Given, type Routes, show} from '#web'
@@ -16,16 +16,16 @@ import {formsToSign} from './waiting.store.ts'
 
 const signedForms = z.object({on: thaiDate(), forms: ticked()})
 
-export function signedFormsRoutes(router: Routes, parts: Parts): void {
+export function signedFormsRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: signedAddress,
-    show: (ctx, given) => showSigned(ctx, parts, given),
+    show: (ctx, given) => showSigned(ctx, deps, given),
     submit: async (ctx) => {
-      const {round, step} = await readingToSign(ctx, parts)
+      const {round, step} = await readingToSign(ctx, deps)
       if (!round) throw notFound()
       const {on, forms} = readForm(signedForms, ctx.state.body)
       const seen = seenForms(forms.join())
-      await inWork(parts, callerOf(ctx), async (work) => {
+      await inWork(deps, callerOf(ctx), async (work) => {
         for (const {id, version} of seen)
           if (step === 'review') await recordReviewOnPaper(work, id, {agrees: true, on, reason: null, version})
           else await recordToldOnPaper(work, id, {signed: true, on, witness: null, reason: null, version})
@@ -38,21 +38,21 @@ export function signedFormsRoutes(router: Routes, parts: Parts): void {
   })
 }
 
-async function readingToSign(ctx: Ctx, parts: Parts): Promise<Reading & {step: SignedStep}> {
+async function readingToSign(ctx: Ctx, deps: Deps): Promise<Reading & {step: SignedStep}> {
   const {ability} = ctx.state.caller
-  const reading = await readingOf(ctx, parts, 'progress')
+  const reading = await readingOf(ctx, deps, 'progress')
   const step = reading.asked.step === 'review' ? 'review' : 'acknowledge'
   if (!followsForms(ability) || !canSome(ability, recordedBy[step], appraisalSubject)) throw forbidden()
   return {...reading, step}
 }
 
-async function showSigned(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const reading = await readingToSign(ctx, parts)
+async function showSigned(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const reading = await readingToSign(ctx, deps)
   const {round, step} = reading
-  if (!round) return show(ctx, parts, 'performance/calibration/none', noRoundPage('waiting', reading.reader))
+  if (!round) return show(ctx, deps, 'performance/calibration/none', noRoundPage('waiting', reading.reader))
   const {ability} = ctx.state.caller
   const {unit, after} = reading.asked
-  const units = unit === null ? null : unitsOfOffice(await directoryFor(parts.db, ability), unit)
-  const rows = await formsToSign(parts.db, ability, {roundId: round.id, step, units, after, limit: pageSize})
-  show(ctx, parts, 'form', signedFormsPage(round, step, rows, given, reading), given.status)
+  const units = unit === null ? null : unitsOfOffice(await directoryFor(deps.db, ability), unit)
+  const rows = await formsToSign(deps.db, ability, {roundId: round.id, step, units, after, limit: pageSize})
+  show(ctx, deps, 'form', signedFormsPage(round, step, rows, given, reading), given.status)
 }

@@ -14,11 +14,11 @@ import {waitsFor} from './waiting.ts'
 
 const columns = ['name', 'position', 'unit', 'waitsFor', 'dueOn'] as const
 
-export const waitingSheet: SheetOf = async (parts, caller, {query, lang}) => {
-  const {db} = parts
+export const waitingSheet: SheetOf = async (deps, caller, {query, lang}) => {
+  const {db} = deps
   const {ability} = caller
   if (!followsForms(ability)) throw forbidden()
-  const {round, asked} = await readRound(parts, caller, query, 'progress')
+  const {round, asked} = await readRound(deps, caller, query, 'progress')
   const t = translator(lang)
   const directory = await directoryFor(db, ability)
   const {step, unit} = asked

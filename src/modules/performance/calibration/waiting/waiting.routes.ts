@@ -1,4 +1,4 @@
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {notFound} from '#lib'
 import {directoryFor} from '#modules/personnel'
 import {officialsWithAccount} from '#services/accounts'
@@ -13,9 +13,9 @@ import {waitsForOfficial} from './waiting.ts'
 import {waitingSheet} from './waiting-sheet.ts'
 
 /** Whom a round waits for. Register these routes before those of the rounds, which would take their addresses. */
-export function waitingRoutes(router: Routes, parts: Parts): void {
-  router.get(waitingAddress, (ctx) => showWaiting(ctx as Ctx, parts))
-  exportRoutes(router, parts, {
+export function waitingRoutes(router: Routes, deps: Deps): void {
+  router.get(waitingAddress, (ctx) => showWaiting(ctx as Ctx, deps))
+  exportRoutes(router, deps, {
     list: waitingAddress,
     title: 'calibration.waiting.title',
     forms: ['xlsx'],
@@ -24,13 +24,13 @@ export function waitingRoutes(router: Routes, parts: Parts): void {
   })
 }
 
-async function showWaiting(ctx: Ctx, parts: Parts): Promise<void> {
-  const {db} = parts
+async function showWaiting(ctx: Ctx, deps: Deps): Promise<void> {
+  const {db} = deps
   const {ability} = ctx.state.caller
   if (!followsForms(ability)) throw notFound()
-  const reading = await readingOf(ctx, parts, 'progress')
+  const reading = await readingOf(ctx, deps, 'progress')
   const {round, asked} = reading
-  if (!round) return show(ctx, parts, 'performance/calibration/none', noRoundPage('waiting', reading.reader))
+  if (!round) return show(ctx, deps, 'performance/calibration/none', noRoundPage('waiting', reading.reader))
   const directory = await directoryFor(db, ability)
   const {unit, step, after} = asked
   const units = unit === null ? null : unitsOfOffice(directory, unit)
@@ -44,7 +44,7 @@ async function showWaiting(ctx: Ctx, parts: Parts): Promise<void> {
   const withAccount = new Set(await officialsWithAccount(db, waitedFor))
   show(
     ctx,
-    parts,
+    deps,
     'performance/calibration/waiting',
     waitingPage({round, rows, directory, readable, withAccount}, reading),
   )

@@ -1,6 +1,6 @@
 // Documents in an official's file: scans of orders and of his record, stored encrypted.
 
-import type {Parts, Work} from '#core'
+import type {Deps, Work} from '#core'
 import {invalidField, notFound} from '#lib'
 import {filesOfRecord, removeFile, storeFile} from '#services/files'
 import type {Upload} from '#web'
@@ -11,7 +11,7 @@ import {documentSubject} from './read-file.ts'
 const kinds = ['pdf', 'jpg', 'png'] as const
 
 /** @throws Refusal not-found, forbidden; invalid when the file is missing, too large or of another kind */
-export async function attachDocument(work: Work, {keys}: Pick<Parts, 'keys'>, id: string, uploads: Upload[]) {
+export async function attachDocument(work: Work, {keys}: Pick<Deps, 'keys'>, id: string, uploads: Upload[]) {
   const row = await correctable(work, id)
   const upload = uploads.find(({field}) => field === 'document')
   if (!upload) throw invalidField('document', 'official.document.missing')

@@ -1,6 +1,6 @@
 // Loads everything that the page of an official's file shows, as far as this reader may see it.
 
-import {type Caller, can, canOn, type Parts, translator} from '#core'
+import {type Caller, can, canOn, type Deps, translator} from '#core'
 import {filesFor} from '#services/files'
 import {timelineFor} from '#services/history'
 import {type Day, type Lang, maskNationalId} from '#thai'
@@ -51,7 +51,7 @@ export const documentSubject = 'OfficialDocument'
 
 /** For a past day, without what began later. */
 export async function readOfficialSaid(
-  {db}: Parts,
+  {db}: Deps,
   {ability}: Caller,
   row: OfficialRow,
   asOf?: Day,
@@ -71,41 +71,41 @@ export async function readOfficialSaid(
 }
 
 export async function readOfficialFile(
-  parts: Parts,
+  deps: Deps,
   caller: Caller,
   row: OfficialRow,
   lang: Lang,
 ): Promise<OfficialFile> {
   const {ability} = caller
   const keeps = can(ability, 'correct', 'Official', row)
-  const said = await readOfficialSaid(parts, caller, row)
+  const said = await readOfficialSaid(deps, caller, row)
   const {may} = said
   const unitName = (id: string) => said.directory.get(id)?.label ?? ''
   const degrees = entriesOn(
     said.entries.filter(({kind}) => kind === 'education'),
     {shape: 'point'},
-    {asOf: parts.clock.today(), knownOn: null},
+    {asOf: deps.clock.today(), knownOn: null},
   )
   return {
     ...said,
     row: {...row, education: educationOf(row.education, degrees.map(({entry}) => entry).reverse())},
-    history: await timelineFor(parts, caller, 'Official', row.id, lang),
-    documents: may(documentsField) ? await filesFor(parts, documentSubject, row.id, translator(lang)) : null,
+    history: await timelineFor(deps, caller, 'Official', row.id, lang),
+    documents: may(documentsField) ? await filesFor(deps, documentSubject, row.id, translator(lang)) : null,
     panels: [
-      ...(await ownRequests(parts, caller, row.id, lang)),
-      ...(await officialPost(parts, caller, row, lang)),
-      ...(await actingPanel(parts, caller, {officialId: row.id}, unitName, lang)),
+      ...(await ownRequests(deps, caller, row.id, lang)),
+      ...(await officialPost(deps, caller, row, lang)),
+      ...(await actingPanel(deps, caller, {officialId: row.id}, unitName, lang)),
       ...ordersPanel(said.orders, translator(lang)),
       ...certificatesPanel(said.certificates, caller, row, lang),
-      ...(await panelsOf(parts, caller, {subject: 'Official', id: row.id}, lang)),
+      ...(await panelsOf(deps, caller, {subject: 'Official', id: row.id}, lang)),
     ],
-    postShared: keeps && (await isPostShared(parts.db, row)),
-    maskedId: may('nationalId') ? maskedIdOf(parts, row) : null,
+    postShared: keeps && (await isPostShared(deps.db, row)),
+    maskedId: may('nationalId') ? maskedIdOf(deps, row) : null,
   }
 }
 
 /** Null if the id cannot be decrypted. */
-export function maskedIdOf({keys}: Pick<Parts, 'keys'>, row: OfficialRow): string | null {
+export function maskedIdOf({keys}: Pick<Deps, 'keys'>, row: OfficialRow): string | null {
   const nationalId = readableNationalId(keys, row)
   return nationalId === null ? null : maskNationalId(nationalId)
 }

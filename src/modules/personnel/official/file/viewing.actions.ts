@@ -1,6 +1,6 @@
 // Records in the trail that somebody looked at a file as part of his duties: once a day for each person and file.
 
-import {type Caller, can, type Parts, recordSeen} from '#core'
+import {type Caller, can, type Deps, recordSeen} from '#core'
 import {dayBegan} from '#lib'
 import {fileSubject} from '../official.ts'
 import {isViewNoted} from '../official-records.store.ts'
@@ -11,16 +11,16 @@ const noted = new WeakMap<object, Set<string>>()
 const mostKept = 20_000
 
 /** Nothing is recorded for readers who see only where somebody works, because that is not confidential. */
-export async function noteFileViewed(parts: Parts, caller: Caller, row: OfficialRow): Promise<void> {
+export async function noteFileViewed(deps: Deps, caller: Caller, row: OfficialRow): Promise<void> {
   const {actor, ability} = caller
   if (actor.accountId === null || actor.officialId === row.id) return
-  const since = dayBegan(parts.clock.now())
+  const since = dayBegan(deps.clock.now())
   const look = `${actor.accountId} ${row.id} ${since}`
-  const known = noted.get(parts.db) ?? new Set()
-  noted.set(parts.db, known)
+  const known = noted.get(deps.db) ?? new Set()
+  noted.set(deps.db, known)
   if (known.has(look) || !can(ability, 'read', 'Official', row, 'enteredOn')) return
-  if (!(await isViewNoted(parts.db, row.id, actor.accountId, since)))
-    await recordSeen(parts, caller, async (work) =>
+  if (!(await isViewNoted(deps.db, row.id, actor.accountId, since)))
+    await recordSeen(deps, caller, async (work) =>
       work.record({
         type: 'personnel.official.viewed',
         subject: fileSubject,

@@ -77,12 +77,12 @@ export async function withdraw(work: Work, officialId: string, rowId: string): P
 }
 
 /** Changes each official separately, so that one who cannot be changed now does not hold up the others. */
-export const takeEffectNightly: JobRunner = async (parts, {caller, signal}) => {
-  const due = await officialsWithDue(parts.db, parts.clock.today())
+export const takeEffectNightly: JobRunner = async (deps, {caller, signal}) => {
+  const due = await officialsWithDue(deps.db, deps.clock.today())
   for (const [done, id] of due.entries()) {
     if (signal.aborted) return done < due.length ? null : {officials: due.length}
-    await inWork(parts, caller, (work) => takeEffect(work, id))
+    await inWork(deps, caller, (work) => takeEffect(work, id))
   }
-  await inWork(parts, caller, async (work) => endDuties(work, await officialsWithRole(work.db)))
+  await inWork(deps, caller, async (work) => endDuties(work, await officialsWithRole(work.db)))
   return {officials: due.length}
 }

@@ -1,5 +1,5 @@
 // Exports the register as a personnel workbook. Importing it again without changes changes nothing.
-import {type Ability, type Caller, canSome, type Parts, translator} from '#core'
+import {type Ability, type Caller, canSome, type Deps, translator} from '#core'
 import {forbidden} from '#lib'
 import type {WrittenCell} from '#lib/sheets'
 import {type Sheet, type SheetOf, takeSheet} from '#services/exports'
@@ -25,33 +25,33 @@ type Asked = {asOf: Day; query?: Query; lang?: Lang; moment?: Moment | null}
  * The officials that the caller may export, in name order, as of a day. The trail records how many.
  * @throws Refusal forbidden
  */
-export async function exportOfficials(parts: Parts, caller: Caller, asked: Asked) {
-  const taken = await takeSheet(parts, caller, await officialsOf(parts, caller, asked), {form: 'xlsx'})
+export async function exportOfficials(deps: Deps, caller: Caller, asked: Asked) {
+  const taken = await takeSheet(deps, caller, await officialsOf(deps, caller, asked), {form: 'xlsx'})
   return taken as NonNullable<typeof taken>
 }
 
 /** The same as a file, as of today or of the moment that the list shows. */
-export const officialsSheet: SheetOf = async (parts, caller, asked) => {
-  const {moment} = readMoment(asked.query, parts.clock.today())
-  return officialsOf(parts, caller, {...asked, asOf: moment?.asOf ?? parts.clock.today(), moment})
+export const officialsSheet: SheetOf = async (deps, caller, asked) => {
+  const {moment} = readMoment(asked.query, deps.clock.today())
+  return officialsOf(deps, caller, {...asked, asOf: moment?.asOf ?? deps.clock.today(), moment})
 }
 
 async function officialsOf(
-  parts: Parts,
+  deps: Deps,
   caller: Caller,
   {asOf, query = {}, lang = 'th', moment = null}: Asked,
 ): Promise<Sheet> {
   const {ability} = caller
   if (!canSome(ability, 'export', 'Official')) throw forbidden()
   const filter = readFilter(query)
-  const directory = await directoryFor(parts.db, ability)
+  const directory = await directoryFor(deps.db, ability)
   const t = translator(lang)
   return {
     name: `${t('personnel.official.list.title')} ${formatDay(asOf, lang, 'short')}`,
     sheet: 'บุคลากร',
     headings: columns.map(({field}) => headingOf(field)),
-    rows: moment ? rowsThen(parts, caller, filter, directory, moment) : rowsOf(parts, caller, filter, directory, asOf),
-    count: filter.text === '' && moment === null ? await countToExport(parts.db, ability, {filter, directory}) : null,
+    rows: moment ? rowsThen(deps, caller, filter, directory, moment) : rowsOf(deps, caller, filter, directory, asOf),
+    count: filter.text === '' && moment === null ? await countToExport(deps.db, ability, {filter, directory}) : null,
     told: exportedBy(ability, filter.unit, directory, {
       day: asOf,
       ...(moment?.knownOn ? {knownOn: moment.knownOn} : {}),
@@ -80,28 +80,28 @@ export function exportedBy(
   })
 }
 
-async function* rowsOf(parts: Parts, caller: Caller, filter: Filter, directory: Directory, asOf: Day) {
-  const chosen = await chosenBy(parts, caller.ability, filter, directory)
-  const {namesOf} = await importDirectory(parts.db, caller.ability)
-  for await (const some of officialsOn(parts, caller, chosen, asOf))
-    for (const {row, values} of some) yield rowOf(readableNationalId(parts.keys, row) ?? '', values, namesOf)
+async function* rowsOf(deps: Deps, caller: Caller, filter: Filter, directory: Directory, asOf: Day) {
+  const chosen = await chosenBy(deps, caller.ability, filter, directory)
+  const {namesOf} = await importDirectory(deps.db, caller.ability)
+  for await (const some of officialsOn(deps, caller, chosen, asOf))
+    for (const {row, values} of some) yield rowOf(readableNationalId(deps.keys, row) ?? '', values, namesOf)
 }
 
 /** The officials at a past moment, as the list shows them. */
-async function* rowsThen(parts: Parts, caller: Caller, filter: Filter, directory: Directory, moment: Moment) {
+async function* rowsThen(deps: Deps, caller: Caller, filter: Filter, directory: Directory, moment: Moment) {
   const {ability} = caller
-  const chosen = await questionOn(parts.db, scopeOf(ability, 'export'), filter, directory)
-  const {namesOf} = await importDirectory(parts.db, ability)
+  const chosen = await questionOn(deps.db, scopeOf(ability, 'export'), filter, directory)
+  const {namesOf} = await importDirectory(deps.db, ability)
   for (let from: Place | null = null; ; ) {
-    const {officials, last} = await exportedOn(parts.db, ability, chosen, moment, from)
+    const {officials, last} = await exportedOn(deps.db, ability, chosen, moment, from)
     if (!last) return
     from = last
-    for (const {row, values} of officials) yield rowOf(readableNationalId(parts.keys, row) ?? '', values, namesOf)
+    for (const {row, values} of officials) yield rowOf(readableNationalId(deps.keys, row) ?? '', values, namesOf)
   }
 }
 
 /** What the list shows for the same filter, limited to those who may be exported. */
-async function chosenBy({db, keys}: Parts, ability: Ability, filter: Filter, directory: Directory): Promise<Chosen> {
+async function chosenBy({db, keys}: Deps, ability: Ability, filter: Filter, directory: Directory): Promise<Chosen> {
   const scope = scopeOf(ability, 'export')
   const narrowed = narrow(scope, filter, directory)
   const id = readNationalId(filter.text)
@@ -119,7 +119,7 @@ function unitOf(ability: Ability, unit: string, directory: Directory): string {
 }
 
 /** Everybody who had entered service by this day, with what was true then. */
-async function* officialsOn({db, clock}: Parts, {ability}: Caller, chosen: Chosen, day: Day) {
+async function* officialsOn({db, clock}: Deps, {ability}: Caller, chosen: Chosen, day: Day) {
   const isToday = day === clock.today()
   for (let from: Place | null = null; ; ) {
     const {rows, last} = await exportedOfficials(db, ability, chosen, from)

@@ -1,4 +1,4 @@
-import {type Ability, can, canSome, type Parts, type Reader} from '#core'
+import {type Ability, can, canSome, type Deps, type Reader} from '#core'
 import {fullName, readNationalId} from '#thai'
 import {nameEntriesOf} from '../../entry/entry.store.ts'
 import type {Moment} from '../../entry/entry.ts'
@@ -44,7 +44,7 @@ export type OfficialsRead = {
   later: boolean
 }
 
-type Register = Pick<Parts, 'db' | 'keys'>
+type Register = Pick<Deps, 'db' | 'keys'>
 
 /** One page of the officials that an ability reaches. It takes one query, and now and then the counts. */
 export async function readOfficials({db, keys}: Register, ability: Ability, query: Query): Promise<OfficialsRead> {
@@ -131,7 +131,7 @@ async function size(db: Reader, scope: Scope, filter: Filter, {units, own, only,
 
 /** The same page as of a past moment. The total is not counted. */
 export async function readOfficialsOn(
-  {db}: Pick<Parts, 'db'>,
+  {db}: Pick<Deps, 'db'>,
   ability: Ability,
   query: Query,
   moment: Moment,

@@ -1,6 +1,6 @@
 // The way on when the key file is lost for good: the register stays, and a workbook gives the national ids back.
 
-import {adoptKeys, type Caller, canSome, inWork, type Parts} from '#core'
+import {adoptKeys, type Caller, canSome, type Deps, inWork} from '#core'
 import {forbidden} from '#lib'
 import {answersOf} from '#services/imports'
 import {importDirectory} from '../../import/import-directory.ts'
@@ -18,17 +18,17 @@ const whoIs = ({firstName, surname, birthDate}: Person) => `${firstName} ${surna
  * @returns how many were given back, and how many are still missing
  */
 export async function adoptNewKeys(
-  parts: Parts,
+  deps: Deps,
   caller: Caller,
   workbook: Uint8Array | null,
 ): Promise<{given: number; missing: number}> {
-  const {db, keys, clock} = parts
+  const {db, keys, clock} = deps
   if (!canSome(caller.ability, 'create', 'Official')) throw forbidden()
   const {units} = await importDirectory(db, caller.ability)
   const answers = await answersOf(db, await officeOfSender(db, caller.actor))
   const {rows} = workbook ? await readOfficialsFile(workbook, {units, answers, today: clock.today()}) : {rows: []}
   const known = Map.groupBy(rows, ({official}) => whoIs(official))
-  return inWork(parts, caller, async (work) => {
+  return inWork(deps, caller, async (work) => {
     await adoptKeys(work.db, keys)
     await expireImports(work.db, work.now)
     const told = {given: 0, missing: 0}

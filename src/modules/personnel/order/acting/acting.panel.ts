@@ -1,5 +1,5 @@
 // The panel on the page of a unit or an official: who decides in place of a unit's head, today, soon and before.
-import {type Caller, can, canSome, type Parts, type Translate, translator} from '#core'
+import {type Caller, can, canSome, type Deps, type Translate, translator} from '#core'
 import {
   lastDayOf,
   type MandateRow,
@@ -19,7 +19,7 @@ type Of = {unitId: string} | {officialId: string}
  * those who may read its power or who keep the orders.
  */
 export async function actingPanel(
-  {db, clock}: Pick<Parts, 'db' | 'clock'>,
+  {db, clock}: Pick<Deps, 'db' | 'clock'>,
   {ability, actor}: Pick<Caller, 'ability' | 'actor'>,
   of: Of,
   unitName: (id: string) => string,

@@ -1,7 +1,7 @@
 // Adds many people to a draft from a workbook. The workbook is read and checked again each time somebody looks at it,
 // because the register may have changed meanwhile.
 
-import {type Caller, can, type Parts, type Reader, type Work} from '#core'
+import {type Caller, can, type Deps, type Reader, type Work} from '#core'
 import {conflict, forbidden, type Keys, notFound} from '#lib'
 import {rowsNamed, type Table} from '#lib/tables'
 import {type About, type Intake, markOf} from '#services/imports'
@@ -122,7 +122,7 @@ export async function formOf(db: Reader, order: OrderTable) {
 
 /** An annex is kept with its draft. @throws Refusal not-found, forbidden; conflict when it is no longer a draft */
 export async function annexIntake(
-  {db}: Parts,
+  {db}: Deps,
   {actor, ability}: Caller,
   {orderId = ''}: About,
 ): Promise<Intake<ReadField>> {

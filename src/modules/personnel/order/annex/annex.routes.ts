@@ -1,7 +1,7 @@
 // The annex of a draft from a workbook: it is sent and checked, its good rows are added to the draft, and the others
 // are returned with the reasons.
 
-import {inWork, type Parts, recordSeen} from '#core'
+import {type Deps, inWork, recordSeen} from '#core'
 import {conflict, notFound} from '#lib'
 import {filesFor} from '#services/files'
 import {keptTable, readingPanel, receiveTable, refusedWorkbook, sentOf, tableIn, versionSeen} from '#services/imports'
@@ -28,76 +28,76 @@ import {annexExample} from './example.ts'
 
 const annexes = `${ordersAddress}/:id/annexes`
 
-export function annexRoutes(router: Routes, parts: Parts): void {
+export function annexRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: annexes,
-    show: (ctx, given) => showSend(ctx, parts, given),
-    submit: (ctx) => receiveTable(ctx, parts, 'annex', {orderId: String(ctx.params.id)}),
+    show: (ctx, given) => showSend(ctx, deps, given),
+    submit: (ctx) => receiveTable(ctx, deps, 'annex', {orderId: String(ctx.params.id)}),
   })
-  router.get(`${annexes}/example.xlsx`, (ctx) => sendExample(ctx as Ctx, parts))
-  router.get(`${annexes}/:annex`, (ctx) => showAnnex(ctx as Ctx, parts))
-  router.get(`${annexes}/:annex/refused.xlsx`, (ctx) => sendRefused(ctx as Ctx, parts))
-  actionRoute(router, `${annexes}/:annex/application`, (ctx) => submitAnnex(ctx, parts))
+  router.get(`${annexes}/example.xlsx`, (ctx) => sendExample(ctx as Ctx, deps))
+  router.get(`${annexes}/:annex`, (ctx) => showAnnex(ctx as Ctx, deps))
+  router.get(`${annexes}/:annex/refused.xlsx`, (ctx) => sendRefused(ctx as Ctx, deps))
+  actionRoute(router, `${annexes}/:annex/application`, (ctx) => submitAnnex(ctx, deps))
 }
 
-async function showSend(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const order = await draftSeen(ctx, parts)
+async function showSend(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const order = await draftSeen(ctx, deps)
   const t = wordsFor(ctx)
-  const read = {columns: await columnsOf(parts.db, order), files: await filesFor(parts, annexSubject, order.id, t)}
-  show(ctx, parts, 'personnel/order/annexes', sendAnnexPage(order, read, given, t), given.status)
+  const read = {columns: await columnsOf(deps.db, order), files: await filesFor(deps, annexSubject, order.id, t)}
+  show(ctx, deps, 'personnel/order/annexes', sendAnnexPage(order, read, given, t), given.status)
 }
 
-async function annexOf(ctx: Ctx, parts: Parts) {
-  const order = await draftSeen(ctx, parts)
-  const file = (await filesFor(parts, annexSubject, order.id, wordsFor(ctx))).find(({id}) => id === ctx.params.annex)
+async function annexOf(ctx: Ctx, deps: Deps) {
+  const order = await draftSeen(ctx, deps)
+  const file = (await filesFor(deps, annexSubject, order.id, wordsFor(ctx))).find(({id}) => id === ctx.params.annex)
   if (!file) throw notFound()
-  const {bytes, answers} = await keptTable(parts, file.id)
-  return {order, file, table: await tableIn(parts, bytes, await formOf(parts.db, order), answers)}
+  const {bytes, answers} = await keptTable(deps, file.id)
+  return {order, file, table: await tableIn(deps, bytes, await formOf(deps.db, order), answers)}
 }
 
-async function showAnnex(ctx: Ctx, parts: Parts): Promise<void> {
-  const {order, file, table} = await annexOf(ctx, parts)
+async function showAnnex(ctx: Ctx, deps: Deps): Promise<void> {
+  const {order, file, table} = await annexOf(ctx, deps)
   const {caller} = ctx.state
-  const sent = await sentOf(parts, file.id)
+  const sent = await sentOf(deps, file.id)
   const seen = {
     file,
     reading: readingPanel(ctx, sent && {...sent, reading: table.reading}, true),
     sheets: table.reading.sheets,
     version: versionOf(table),
-    annex: await checkAnnex({db: parts.db, ...caller}, parts.keys, order, table),
-    directory: await directoryFor(parts.db, caller.ability),
+    annex: await checkAnnex({db: deps.db, ...caller}, deps.keys, order, table),
+    directory: await directoryFor(deps.db, caller.ability),
   }
-  show(ctx, parts, 'personnel/order/annex', annexPage(order, seen, queryOf(ctx), wordsFor(ctx)))
+  show(ctx, deps, 'personnel/order/annex', annexPage(order, seen, queryOf(ctx), wordsFor(ctx)))
 }
 
-async function submitAnnex(ctx: Ctx, parts: Parts): Promise<Done> {
-  const {order, table} = await annexOf(ctx, parts)
+async function submitAnnex(ctx: Ctx, deps: Deps): Promise<Done> {
+  const {order, table} = await annexOf(ctx, deps)
   const version = versionSeen(ctx.state.body)
   if (version !== null && version !== versionOf(table)) throw conflict('listed.readAgain')
   let count = 0
-  const location = await inWork(parts, callerOf(ctx), async (work) => {
-    count = await takeAnnex(work, parts.keys, order.id, table)
+  const location = await inWork(deps, callerOf(ctx), async (work) => {
+    count = await takeAnnex(work, deps.keys, order.id, table)
     return orderAddress(order.id)
   })
   return {location, said: {key: 'annex.said.taken', values: {count}}}
 }
 
-async function sendExample(ctx: Ctx, parts: Parts): Promise<void> {
-  const columns = await columnsOf(parts.db, await draftSeen(ctx, parts))
+async function sendExample(ctx: Ctx, deps: Deps): Promise<void> {
+  const columns = await columnsOf(deps.db, await draftSeen(ctx, deps))
   const t = wordsFor(ctx)
   sendWorkbook(ctx, t('annex.exampleName'), await annexExample(columns, t))
 }
 
-async function sendRefused(ctx: Ctx, parts: Parts): Promise<void> {
-  const {order, file, table} = await annexOf(ctx, parts)
+async function sendRefused(ctx: Ctx, deps: Deps): Promise<void> {
+  const {order, file, table} = await annexOf(ctx, deps)
   const {caller, lang} = ctx.state
-  const {refused} = await checkAnnex({db: parts.db, ...caller}, parts.keys, order, table)
+  const {refused} = await checkAnnex({db: deps.db, ...caller}, deps.keys, order, table)
   if (refused.length === 0) throw notFound()
   const rows = refused.map(({row, problems}) => ({
     row,
     problems: problems.map(({column, problem, todo}) => ({column, problem, hint: todo})),
   }))
-  await recordSeen(parts, caller, async (work) =>
+  await recordSeen(deps, caller, async (work) =>
     orders.tell(work, order, 'annex-downloaded', {after: {refused: refused.length}}),
   )
   const name = `${wordsFor(ctx)('import.page.refusedName')} ${file.name.replace(/\.[^.]*$/, '')}`

@@ -1,6 +1,6 @@
 // Corrects what was recorded from a paper and is in force already: its heading, or one of its lines.
 
-import {differs, type Parts, type Work} from '#core'
+import {type Deps, differs, type Work} from '#core'
 import {conflict, forbidden, invalid, invalidField, notFound} from '#lib'
 import {planJob} from '#services/jobs'
 import {citeAnew} from '#services/mandates'
@@ -33,7 +33,7 @@ const unchanged = () => invalidField('', 'official.form.nothingChanged')
  * Another day of effect moves what the order did in every file; if that day has not come, the order waits for it again.
  * @throws Refusal not-found, forbidden, conflict, invalid
  */
-export async function correctHeading(work: Work, parts: Parts, id: string, given: OrderHeading & Reasoned) {
+export async function correctHeading(work: Work, deps: Deps, id: string, given: OrderHeading & Reasoned) {
   const {version, reason, ...heading} = given
   const order = await correctable(work, id, version)
   if (heading.orderedOn && heading.orderedOn > work.today) throw invalidField('orderedOn', 'order.problem.notYet')
@@ -44,9 +44,9 @@ export async function correctHeading(work: Work, parts: Parts, id: string, given
   const next = {...order, ...changes}
   await assertMovable(work, order, next)
   if (order.issuer !== next.issuer || writtenOrder(order) !== writtenOrder(next))
-    await renumber(work, parts, order, next)
+    await renumber(work, deps, order, next)
   await orders.change(work, order, changes, 'heading-changed', {reason})
-  if (heading.secret) await sealScans(work, parts.keys, order)
+  if (heading.secret) await sealScans(work, deps.keys, order)
   await citeAnew(work, id, citedAs(next))
   if (waits) await markLines(work.db, id, null)
   const lines = await linesConcerned(work, order, next)

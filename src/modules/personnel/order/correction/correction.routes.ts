@@ -1,6 +1,6 @@
 // The forms of a draft once more, with a reason, for a recorded order that is in force.
 
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {conflict, type Problem} from '#lib'
 import {fullName} from '#thai'
 import {type Ctx, type Done, formPage, formRoute, type Given, type Routes, show, wordsFor} from '#web'
@@ -18,39 +18,39 @@ import {correctionAddress, isCorrectable, reasoned, reasonField} from './correct
 
 const one = correctionAddress(':id')
 
-export function orderCorrectionRoutes(router: Routes, parts: Parts): void {
+export function orderCorrectionRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: one,
     show: async (ctx, given) =>
-      show(ctx, parts, 'form', headingForm(await seen(ctx, parts), [], given, wordsFor(ctx)), given.status),
-    submit: (ctx) => submitHeading(ctx, parts),
+      show(ctx, deps, 'form', headingForm(await seen(ctx, deps), [], given, wordsFor(ctx)), given.status),
+    submit: (ctx) => submitHeading(ctx, deps),
   })
   formRoute(router, {
     path: `${one}/lines/new`,
     action: `${one}/lines`,
-    show: (ctx, given) => showLine(ctx, parts, given, null, seen),
-    submit: (ctx) => submitLine(ctx, parts, null),
+    show: (ctx, given) => showLine(ctx, deps, given, null, seen),
+    submit: (ctx) => submitLine(ctx, deps, null),
   })
   formRoute(router, {
     path: `${one}/lines/:line/change`,
-    show: async (ctx, given) => showLine(ctx, parts, given, await lineSeen(ctx, parts), seen),
-    submit: async (ctx) => submitLine(ctx, parts, await lineSeen(ctx, parts)),
+    show: async (ctx, given) => showLine(ctx, deps, given, await lineSeen(ctx, deps), seen),
+    submit: async (ctx) => submitLine(ctx, deps, await lineSeen(ctx, deps)),
   })
   formRoute(router, {
     path: `${one}/lines/:line/removal`,
-    show: (ctx, given) => showRemoval(ctx, parts, given),
+    show: (ctx, given) => showRemoval(ctx, deps, given),
     async submit(ctx) {
-      const {id} = await seen(ctx, parts)
-      const line = await lineSeen(ctx, parts)
-      return written(ctx, parts, 'lineRemoved', line, (work) =>
+      const {id} = await seen(ctx, deps)
+      const line = await lineSeen(ctx, deps)
+      return written(ctx, deps, 'lineRemoved', line, (work) =>
         correctLine(work, id, line.id, null, readForm(reasoned, ctx.state.body)),
       )
     },
   })
 }
 
-async function seen(ctx: Ctx, parts: Parts): Promise<OrderTable> {
-  const order = await drafted(ctx, parts)
+async function seen(ctx: Ctx, deps: Deps): Promise<OrderTable> {
+  const order = await drafted(ctx, deps)
   if (!isCorrectable(order)) throw conflict('order.problem.notCorrectable')
   return order
 }
@@ -61,25 +61,25 @@ function reasonProblems({state}: Ctx): Problem[] {
   return error ? zodProblems(error) : []
 }
 
-async function submitHeading(ctx: Ctx, parts: Parts): Promise<Done> {
-  const {id, kind, origin, correctsOrderId} = await seen(ctx, parts)
+async function submitHeading(ctx: Ctx, deps: Deps): Promise<Done> {
+  const {id, kind, origin, correctsOrderId} = await seen(ctx, deps)
   const body = {...ctx.state.body, correctsOrderId: correctsOrderId ?? ''}
   const given = {...readForm(headingOf(kind, origin), body, reasonProblems(ctx)), ...readForm(reasoned, body)}
-  return written(ctx, parts, 'headingChanged', null, (work) => correctHeading(work, parts, id, given))
+  return written(ctx, deps, 'headingChanged', null, (work) => correctHeading(work, deps, id, given))
 }
 
-async function submitLine(ctx: Ctx, parts: Parts, line: OrderLineTable | null): Promise<Done> {
-  const order = await seen(ctx, parts)
-  return written(ctx, parts, line ? 'lineChanged' : 'lineAdded', line, async (work) => {
-    const given = await readLine(work, parts, {order, line}, ctx.state.body, reasonProblems(ctx))
+async function submitLine(ctx: Ctx, deps: Deps, line: OrderLineTable | null): Promise<Done> {
+  const order = await seen(ctx, deps)
+  return written(ctx, deps, line ? 'lineChanged' : 'lineAdded', line, async (work) => {
+    const given = await readLine(work, deps, {order, line}, ctx.state.body, reasonProblems(ctx))
     await correctLine(work, order.id, line?.id ?? null, given, readForm(reasoned, ctx.state.body))
   })
 }
 
-async function showRemoval(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const order = await seen(ctx, parts)
-  const {id, officialId} = await lineSeen(ctx, parts)
-  const official = (await officialsByIds(parts.db, [officialId])).get(officialId)
+async function showRemoval(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const order = await seen(ctx, deps)
+  const {id, officialId} = await lineSeen(ctx, deps)
+  const official = (await officialsByIds(deps.db, [officialId])).get(officialId)
   const t = wordsFor(ctx)
   const place = {
     title: t('order.line.removeWhat', {name: official ? fullName(official) : ''}),
@@ -90,5 +90,5 @@ async function showRemoval(ctx: Ctx, parts: Parts, given: Given): Promise<void> 
     back: orderAddress(order.id),
     version: order.version,
   }
-  show(ctx, parts, 'form', formPage({...place, grave: true}, [reasonField], given, t), given.status)
+  show(ctx, deps, 'form', formPage({...place, grave: true}, [reasonField], given, t), given.status)
 }

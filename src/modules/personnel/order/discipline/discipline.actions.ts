@@ -1,4 +1,4 @@
-import type {Parts, Work} from '#core'
+import type {Deps, Work} from '#core'
 import {Refusal} from '#lib'
 import {orderRegister, takeNumber, writtenNumber} from '#services/registers'
 import {entryHolding, insertOrdered, supersedeEntry} from '../../entry/entry.store.ts'
@@ -34,14 +34,14 @@ type Signed = Discipline & {
  * Enters a signed order of discipline as issued, secret and applied, under the next number of the province. Whether the
  * caller may is asked before. @throws Refusal conflict: something prevents it
  */
-export async function orderDiscipline(work: Work, parts: Pick<Parts, 'slices'>, given: Signed) {
+export async function orderDiscipline(work: Work, deps: Pick<Deps, 'slices'>, given: Signed) {
   const {provinceId, subject, cites, orderedOn, cancels = null, note} = given
   const people = await officialsHeld(work.db, [given.officialId])
   const {row, line, plan} = await planned(work.db, given)
   if (plan.problems[0]) throw new Refusal('conflict', plan.problems[0].message)
   const [id, {effectiveOn}, [signer = '', ...post]] = [line.orderId, plan, given.signature]
   const holder = {subject: 'Order', subjectId: id, label: subject, on: orderedOn}
-  const taken = await takeNumber(work, parts, {provinceId, code: orderRegister}, {manner: 'next'}, holder)
+  const taken = await takeNumber(work, deps, {provinceId, code: orderRegister}, {manner: 'next'}, holder)
   const issuer = (await unitLetterheads(work.db, [provinceId])).get(provinceId) ?? ''
   const head = {kind: given.kind, origin: 'own', orderedBy: 'governor', state: 'applied', secret: 1, issued: 1} as const
   const paper = {issuer, subject, cites, orderedOn, effectiveOn, number: String(taken.number), numberYear: taken.year}

@@ -1,6 +1,6 @@
 // Begins an order, changes its heading, or discards it, while it is a draft.
 
-import type {Parts, Work} from '#core'
+import type {Deps, Work} from '#core'
 import {conflict, forbidden, invalidField} from '#lib'
 import {withdrawReturned} from '#services/approvals'
 import {freeOutsideNumber, keepOutsideNumber} from '#services/registers'
@@ -22,12 +22,12 @@ export const draftOrder = (work: Work, provinceId: string, issuer: string, given
  * Records an order of a ministry or department from its paper. Its people are added next, then it is put in force.
  * @throws Refusal forbidden; invalid when the number is recorded already or the order is dated in the future
  */
-export async function recordOrder(work: Work, parts: Parts, provinceId: string, given: RecordedOrder): Promise<string> {
+export async function recordOrder(work: Work, deps: Deps, provinceId: string, given: RecordedOrder): Promise<string> {
   if (given.orderedOn > work.today) throw invalidField('orderedOn', 'order.problem.notYet')
   const {issuer, number, numberYear: year, subject: label, orderedOn: on} = given
   const from: From = {origin: 'recorded', issuer, orderedBy: given.orderedBy ?? null}
   const id = await begin(work, provinceId, from, given)
-  await keepOutsideNumber(work, parts, {provinceId, issuer, year, number}, {subject: 'Order', subjectId: id, label, on})
+  await keepOutsideNumber(work, deps, {provinceId, issuer, year, number}, {subject: 'Order', subjectId: id, label, on})
   return id
 }
 
@@ -91,7 +91,7 @@ const holderOf = ({id, subject, orderedOn}: OrderTable, today: string) => ({
  * Changes the heading of a draft.
  * @throws Refusal as `seenDraft`; invalid when the order to correct does not exist or the number is taken
  */
-export async function changeHeading(work: Work, parts: Parts, id: string, given: OrderHeading): Promise<void> {
+export async function changeHeading(work: Work, deps: Deps, id: string, given: OrderHeading): Promise<void> {
   const {version, ...heading} = given
   const {correctsOrderId} = heading
   const order = await seenDraft(work, id, version)
@@ -105,17 +105,17 @@ export async function changeHeading(work: Work, parts: Parts, id: string, given:
     // whoever chooses the order to undo counts as the author, and must leave it to a colleague if it is about himself
     ...(turnsToAnother ? {recordedBy: work.actor.accountId, recordedByName: work.actor.name} : {}),
   }
-  if (order.origin === 'recorded') await renumber(work, parts, order, {...order, ...changes})
+  if (order.origin === 'recorded') await renumber(work, deps, order, {...order, ...changes})
   await orders.change(work, order, changes, 'heading-changed')
-  if (heading.secret) await sealScans(work, parts.keys, order)
+  if (heading.secret) await sealScans(work, deps.keys, order)
 }
 
 /** Keeps the number of a recorded order as its heading now has it. */
-export async function renumber(work: Work, parts: Parts, order: OrderTable, next: OrderTable): Promise<void> {
+export async function renumber(work: Work, deps: Deps, order: OrderTable, next: OrderTable): Promise<void> {
   const {unitId: provinceId, issuer, number, numberYear: year} = next
   if (number === null || year === null) return
   await freeOutsideNumber(work, 'Order', order.id)
-  await keepOutsideNumber(work, parts, {provinceId, issuer, year, number}, holderOf(next, work.today))
+  await keepOutsideNumber(work, deps, {provinceId, issuer, year, number}, holderOf(next, work.today))
 }
 
 /**

@@ -1,4 +1,4 @@
-import {type Ability, canSome, inWork, type Parts, type Reader, type Translate} from '#core'
+import {type Ability, canSome, type Deps, inWork, type Reader, type Translate} from '#core'
 import {forbidden} from '#lib'
 import {fullName} from '#thai'
 import {type Ctx, callerOf, changing, type Done, formRoute, type Given, type Routes, show, wordsFor} from '#web'
@@ -18,7 +18,7 @@ const offered = 200
 const change = changing(orderOf, orderAddress, 'order.said.')
 
 /** The pages to begin an order, to change the heading of a draft, and to discard the draft. */
-export function draftRoutes(router: Routes, parts: Parts): void {
+export function draftRoutes(router: Routes, deps: Deps): void {
   for (const [part, form] of [
     ['', draftForm],
     ['/recorded', recordForm],
@@ -26,48 +26,48 @@ export function draftRoutes(router: Routes, parts: Parts): void {
     formRoute(router, {
       path: `${ordersAddress}${part}/new`,
       action: `${ordersAddress}${part}`,
-      show: (ctx, given) => showNew(ctx, parts, form, given),
-      submit: (ctx) => submitNew(ctx, parts, part !== ''),
+      show: (ctx, given) => showNew(ctx, deps, form, given),
+      submit: (ctx) => submitNew(ctx, deps, part !== ''),
     })
   formRoute(router, {
     path: `${one}/heading`,
-    show: (ctx, given) => showHeading(ctx, parts, given),
+    show: (ctx, given) => showHeading(ctx, deps, given),
     async submit(ctx) {
-      const {kind, origin} = await orderOf(ctx, parts)
+      const {kind, origin} = await orderOf(ctx, deps)
       const given = readForm(headingOf(kind, origin), ctx.state.body)
-      return change(ctx, parts, 'headingChanged', (work, id) => changeHeading(work, parts, id, given))
+      return change(ctx, deps, 'headingChanged', (work, id) => changeHeading(work, deps, id, given))
     },
   })
   formRoute(router, {
     path: `${one}/discard`,
     show: async (ctx, given) =>
-      show(ctx, parts, 'form', discardForm(await draftSeen(ctx, parts), given, wordsFor(ctx)), given.status),
+      show(ctx, deps, 'form', discardForm(await draftSeen(ctx, deps), given, wordsFor(ctx)), given.status),
     submit: (ctx) =>
-      change(ctx, parts, 'discarded', (work, id) => discardOrder(work, id, readForm(orderDiscard, ctx.state.body))),
+      change(ctx, deps, 'discarded', (work, id) => discardOrder(work, id, readForm(orderDiscard, ctx.state.body))),
   })
 }
 
-async function showHeading(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const order = await draftSeen(ctx, parts)
-  const correctable = await ordersToCorrect(parts.db, ctx.state.caller.ability, offered)
-  show(ctx, parts, 'form', headingForm(order, correctable, given, wordsFor(ctx)), given.status)
+async function showHeading(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const order = await draftSeen(ctx, deps)
+  const correctable = await ordersToCorrect(deps.db, ctx.state.caller.ability, offered)
+  show(ctx, deps, 'form', headingForm(order, correctable, given, wordsFor(ctx)), given.status)
 }
 
-async function showNew(ctx: Ctx, parts: Parts, form: typeof draftForm, given: Given): Promise<void> {
+async function showNew(ctx: Ctx, deps: Deps, form: typeof draftForm, given: Given): Promise<void> {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'draft', 'Order')) throw forbidden()
   const t = wordsFor(ctx)
-  const start = await startOf(parts.db, ability, given.values ?? ctx.query, t)
-  show(ctx, parts, 'form', form(await ordersToCorrect(parts.db, ability, offered), start, given, t), given.status)
+  const start = await startOf(deps.db, ability, given.values ?? ctx.query, t)
+  show(ctx, deps, 'form', form(await ordersToCorrect(deps.db, ability, offered), start, given, t), given.status)
 }
 
-async function submitNew(ctx: Ctx, parts: Parts, isRecorded: boolean): Promise<Done> {
-  const province = await orderProvince(parts.db, ctx.state.caller.ability)
+async function submitNew(ctx: Ctx, deps: Deps, isRecorded: boolean): Promise<Done> {
+  const province = await orderProvince(deps.db, ctx.state.caller.ability)
   if (!province) throw forbidden()
   const {body} = ctx.state
-  const location = await inWork(parts, callerOf(ctx), async (work) => {
+  const location = await inWork(deps, callerOf(ctx), async (work) => {
     const id = isRecorded
-      ? await recordOrder(work, parts, province.id, readForm(recordedOrder, body))
+      ? await recordOrder(work, deps, province.id, readForm(recordedOrder, body))
       : await draftOrder(work, province.id, province.name, readForm(newOrder, body))
     return beginWith(work, id, idAsked(body.official))
   })

@@ -24,16 +24,16 @@ import {problemsOfLines, valuesAfter} from './effect.ts'
 import {undoOrder} from './effect.undo.actions.ts'
 
 /** Applies each order separately, so that one with problems does not hold up the others. */
-export const applyOrders: JobRunner = async (parts, {caller, signal}) => {
+export const applyOrders: JobRunner = async (deps, {caller, signal}) => {
   let applied = 0
-  for (const {id} of await dueOrders(parts.db, parts.clock.today())) {
+  for (const {id} of await dueOrders(deps.db, deps.clock.today())) {
     if (signal.aborted) return null
     try {
-      await inWork(parts, caller, (work) => applyOrder(work, id))
+      await inWork(deps, caller, (work) => applyOrder(work, id))
       applied += 1
     } catch (error) {
       if (!(error instanceof HeldUp)) throw error
-      await inWork(parts, caller, (work) => holdUp(work, id, error.lines))
+      await inWork(deps, caller, (work) => holdUp(work, id, error.lines))
     }
   }
   return {applied}

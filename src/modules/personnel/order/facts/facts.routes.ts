@@ -1,4 +1,4 @@
-import {can, type Parts} from '#core'
+import {can, type Deps} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {type Ctx, changing, formRoute, type Given, type Routes, show, wordsFor} from '#web'
 import {readForm} from '#web/fields'
@@ -11,33 +11,33 @@ import {askedOf, lineFactsForm} from './facts.ts'
 const one = lineAddress(':line')
 
 /** The results of rules link to a line of an order. This address leads on to the page of its order. */
-export function factsRoutes(router: Routes, parts: Parts): void {
-  router.get(one, async (ctx) => ctx.redirect(orderAddress((await lineOf(ctx as Ctx, parts)).order.id)))
+export function factsRoutes(router: Routes, deps: Deps): void {
+  router.get(one, async (ctx) => ctx.redirect(orderAddress((await lineOf(ctx as Ctx, deps)).order.id)))
   formRoute(router, {
     path: `${one}/facts`,
-    show: (ctx, given) => showFacts(ctx, parts, given),
+    show: (ctx, given) => showFacts(ctx, deps, given),
     async submit(ctx) {
-      const {asked, line, order} = await lineOf(ctx, parts)
+      const {asked, line, order} = await lineOf(ctx, deps)
       const given = readForm(lineFactsForm(asked, order), ctx.state.body)
-      return change(ctx, parts, 'factsRecorded', (work) => recordLineFacts(work, line.id, given))
+      return change(ctx, deps, 'factsRecorded', (work) => recordLineFacts(work, line.id, given))
     },
   })
 }
 
-const change = changing(async (ctx, parts) => (await lineOf(ctx, parts)).order, orderAddress, 'order.said.')
+const change = changing(async (ctx, deps) => (await lineOf(ctx, deps)).order, orderAddress, 'order.said.')
 
 /** The line with this address, if rules judge it and this reader may see its order. */
-async function lineOf(ctx: Ctx, parts: Parts): Promise<LineRead> {
+async function lineOf(ctx: Ctx, deps: Deps): Promise<LineRead> {
   const {line: id = ''} = ctx.params
-  const line = idPattern.test(id) ? await lineById(parts.db, id) : undefined
-  const order = line && (await orders.one(parts.db, ctx.state.caller.ability, line.orderId))
+  const line = idPattern.test(id) ? await lineById(deps.db, id) : undefined
+  const order = line && (await orders.one(deps.db, ctx.state.caller.ability, line.orderId))
   const asked = line && askedOf(line)
   if (!line || !order || !asked) throw notFound()
-  return {asked, line, order, official: (await officialsByIds(parts.db, [line.officialId])).get(line.officialId)}
+  return {asked, line, order, official: (await officialsByIds(deps.db, [line.officialId])).get(line.officialId)}
 }
 
-async function showFacts(ctx: Ctx, parts: Parts, given: Given): Promise<void> {
-  const read = await lineOf(ctx, parts)
+async function showFacts(ctx: Ctx, deps: Deps, given: Given): Promise<void> {
+  const read = await lineOf(ctx, deps)
   if (!can(ctx.state.caller.ability, 'correct', 'OrderLine', read.order)) throw forbidden()
-  show(ctx, parts, 'form', lineFactsPage(read, given, wordsFor(ctx)), given.status)
+  show(ctx, deps, 'form', lineFactsPage(read, given, wordsFor(ctx)), given.status)
 }

@@ -1,6 +1,6 @@
 // Adds people to an order, one by one or many at once, and changes or removes their lines.
 
-import {type Caller, can, type Parts, type Reader, type Work} from '#core'
+import {type Caller, can, type Deps, type Reader, type Work} from '#core'
 import {conflict, forbidden, invalid, invalidField, newId, notFound, type Problem} from '#lib'
 import {reachOf} from '#services/mandates'
 import type {OfficialRow} from '../../official/official-row.ts'
@@ -54,8 +54,8 @@ export async function beginWith(work: Work, orderId: string, officialId: string 
 }
 
 /** Checks a line of an acting order. @throws Refusal invalid when it names agencies outside the office */
-export async function withinOffice(work: Work, parts: Parts, given: ActingLine): Promise<GivenLine> {
-  const reached = await reachOf(work, parts, given.toUnitId)
+export async function withinOffice(work: Work, deps: Deps, given: ActingLine): Promise<GivenLine> {
+  const reached = await reachOf(work, deps, given.toUnitId)
   if (given.agencies.some((id) => !reached.has(id))) throw invalidField('agencies', 'order.problem.beyondOffice')
   return lineOfActing(given)
 }

@@ -1,6 +1,6 @@
 // The pages to find officials for a draft, add them, and change or remove their lines.
 
-import {inWork, type Parts, type Work} from '#core'
+import {type Deps, inWork, type Work} from '#core'
 import {notFound, type Problem} from '#lib'
 import {paperKinds} from '#services/approvals'
 import {fullName} from '#thai'
@@ -22,27 +22,27 @@ import {type GivenLine, idAsked, newLine} from './line.ts'
 
 const lines = `${ordersAddress}/:id/lines`
 
-export function orderLineRoutes(router: Routes, parts: Parts): void {
+export function orderLineRoutes(router: Routes, deps: Deps): void {
   formRoute(router, {
     path: `${lines}/new`,
     action: lines,
-    show: (ctx, given) => showLine(ctx, parts, given, null),
-    submit: (ctx) => submitLine(ctx, parts, 'lineAdded', null),
+    show: (ctx, given) => showLine(ctx, deps, given, null),
+    submit: (ctx) => submitLine(ctx, deps, 'lineAdded', null),
   })
   formRoute(router, {
     path: `${lines}/:line/change`,
-    show: async (ctx, given) => showLine(ctx, parts, given, await lineSeen(ctx, parts)),
-    submit: async (ctx) => submitLine(ctx, parts, 'lineChanged', await lineSeen(ctx, parts)),
+    show: async (ctx, given) => showLine(ctx, deps, given, await lineSeen(ctx, deps)),
+    submit: async (ctx) => submitLine(ctx, deps, 'lineChanged', await lineSeen(ctx, deps)),
   })
   actionRoute(router, `${lines}/:line/removal`, async (ctx) => {
-    const line = await lineSeen(ctx, parts)
-    return written(ctx, parts, 'lineRemoved', line, (work) => removeLine(work, line.orderId, line.id))
+    const line = await lineSeen(ctx, deps)
+    return written(ctx, deps, 'lineRemoved', line, (work) => removeLine(work, line.orderId, line.id))
   })
 }
 
-export async function lineSeen(ctx: Ctx, parts: Parts): Promise<OrderLineTable> {
-  const {id} = await orderOf(ctx, parts)
-  const line = await lineOf(parts.db, id, String(ctx.params.line))
+export async function lineSeen(ctx: Ctx, deps: Deps): Promise<OrderLineTable> {
+  const {id} = await orderOf(ctx, deps)
+  const line = await lineOf(deps.db, id, String(ctx.params.line))
   if (!line) throw notFound()
   return line
 }
@@ -50,35 +50,35 @@ export async function lineSeen(ctx: Ctx, parts: Parts): Promise<OrderLineTable> 
 /** `seen`: reads the order, and refuses if it is not in the state for this form. */
 export async function showLine(
   ctx: Ctx,
-  parts: Parts,
+  deps: Deps,
   given: Given,
   row: OrderLineTable | null,
   seen = draftSeen,
 ): Promise<void> {
-  const order = await seen(ctx, parts)
+  const order = await seen(ctx, deps)
   const asked = ctx.query.q ?? ctx.state.body.q
   const q = typeof asked === 'string' ? asked.trim().slice(0, 100) : ''
   const named = idAsked(ctx.query.official ?? ctx.state.body.officialId)
-  const official = row ? (await officialsByIds(parts.db, [row.officialId])).get(row.officialId) : undefined
+  const official = row ? (await officialsByIds(deps.db, [row.officialId])).get(row.officialId) : undefined
   const found = {
-    ...(await readFound(parts, ctx.state.caller.ability, q, named)),
+    ...(await readFound(deps, ctx.state.caller.ability, q, named)),
     line: row && {row, name: official ? fullName(official) : ''},
   }
   const t = wordsFor(ctx)
-  const matters = [...(await paperKinds(parts.slices))].map(([value, {label}]) => ({value, label: t(label)}))
-  const does = await actionSaid(parts.db, order)
+  const matters = [...(await paperKinds(deps.slices))].map(([value, {label}]) => ({value, label: t(label)}))
+  const does = await actionSaid(deps.db, order)
   const form = actsAs(does ?? '')
     ? actingForm(order, {...found, matters}, given, t)
     : does === 'renew'
       ? renewalForm(order, found, given, t)
       : lineForm(order, does, found, given, t)
-  show(ctx, parts, 'personnel/order/line', form, given.status)
+  show(ctx, deps, 'personnel/order/line', form, given.status)
 }
 
 /** Each kind of order has its own form. The official of a line cannot be changed. `more`: as for `readForm`. */
 export async function readLine(
   work: Work,
-  parts: Parts,
+  deps: Deps,
   {order, line}: {order: OrderTable; line: OrderLineTable | null},
   sent: Ctx['state']['body'],
   more: Problem[] = [],
@@ -86,17 +86,17 @@ export async function readLine(
   const does = (await actionSaid(work.db, order)) ?? ''
   const body = line ? {...sent, officialId: line.officialId} : sent
   if (actsAs(does)) {
-    const matters = [...(await paperKinds(parts.slices)).keys()]
-    return withinOffice(work, parts, readForm(actingLine(matters), body, more))
+    const matters = [...(await paperKinds(deps.slices)).keys()]
+    return withinOffice(work, deps, readForm(actingLine(matters), body, more))
   }
   if (does === 'renew') return lineOfRenewal(readForm(renewalLine, body, more))
   return {...readForm(newLine, body, more), confirmed: isConfirmed(body)}
 }
 
-async function submitLine(ctx: Ctx, parts: Parts, said: string, line: OrderLineTable | null): Promise<Done> {
-  const order = await orderOf(ctx, parts)
-  return written(ctx, parts, said, line, async (work) => {
-    const given = await readLine(work, parts, {order, line}, ctx.state.body)
+async function submitLine(ctx: Ctx, deps: Deps, said: string, line: OrderLineTable | null): Promise<Done> {
+  const order = await orderOf(ctx, deps)
+  return written(ctx, deps, said, line, async (work) => {
+    const given = await readLine(work, deps, {order, line}, ctx.state.body)
     return line ? changeLine(work, order.id, line.id, given) : addLine(work, order.id, given)
   })
 }
@@ -104,13 +104,13 @@ async function submitLine(ctx: Ctx, parts: Parts, said: string, line: OrderLineT
 /** Leads back to the part of a long list where the line is. */
 export async function written(
   ctx: Ctx,
-  parts: Parts,
+  deps: Deps,
   said: string,
   line: OrderLineTable | null,
   act: (work: Work) => Promise<void>,
 ): Promise<Done> {
   const address = orderAddress(String(ctx.params.id))
-  const location = await inWork(parts, callerOf(ctx), async (work) => {
+  const location = await inWork(deps, callerOf(ctx), async (work) => {
     await act(work)
     return line && line.place > linesShown ? `${address}?after=${line.place - 1}` : address
   })

@@ -1,5 +1,5 @@
 // Whom and what a new line of an order may name.
-import {type Ability, can, type Parts, type Reader} from '#core'
+import {type Ability, can, type Deps, type Reader} from '#core'
 import {fullName} from '#thai'
 import {officialsToCorrect} from '../../official/list/list.read.ts'
 import {visibleOfficial} from '../../official/official-file.store.ts'
@@ -15,7 +15,7 @@ export async function officialToOrder(db: Reader, ability: Ability, id: string):
 const offered = 20
 
 /** The choices for a new line: officials found by part of a name, or the one with this id, and all open units. */
-export async function readFound({db}: Parts, ability: Ability, q: string, id: string | null = null) {
+export async function readFound({db}: Deps, ability: Ability, q: string, id: string | null = null) {
   const directory = await directoryFor(db, ability)
   const named = id === null ? null : await officialToOrder(db, ability, id)
   const rows = named ? [{...named, name: fullName(named)}] : await officialsToCorrect(db, ability, q, offered)

@@ -1,4 +1,4 @@
-import {canSome, type Parts} from '#core'
+import {canSome, type Deps} from '#core'
 import {forbidden} from '#lib'
 import {takeSheet} from '#services/exports'
 import {fullName} from '#thai'
@@ -14,10 +14,10 @@ import {pageSize, readOrderFilter} from './list.ts'
 import {ordersSheet} from './workbook.ts'
 
 /** The list of orders, its filters, and its export. */
-export function orderListRoutes(router: Routes, parts: Parts): void {
-  router.get(ordersAddress, (ctx) => showOrders(ctx as Ctx, parts))
-  router.get(`${ordersAddress}/filters`, (ctx) => showFilters(ctx as Ctx, parts))
-  router.get(`${ordersAddress}/export.xlsx`, (ctx) => sendWorkbook(ctx as Ctx, parts))
+export function orderListRoutes(router: Routes, deps: Deps): void {
+  router.get(ordersAddress, (ctx) => showOrders(ctx as Ctx, deps))
+  router.get(`${ordersAddress}/filters`, (ctx) => showFilters(ctx as Ctx, deps))
+  router.get(`${ordersAddress}/export.xlsx`, (ctx) => sendWorkbook(ctx as Ctx, deps))
 }
 
 function readerOf(ctx: Ctx) {
@@ -26,9 +26,9 @@ function readerOf(ctx: Ctx) {
   return ability
 }
 
-async function showOrders(ctx: Ctx, parts: Parts): Promise<void> {
+async function showOrders(ctx: Ctx, deps: Deps): Promise<void> {
   const ability = readerOf(ctx)
-  const {db} = parts
+  const {db} = deps
   const query = queryOf(ctx)
   const filter = readOrderFilter(query)
   const from = readPlace(query.after)
@@ -44,20 +44,20 @@ async function showOrders(ctx: Ctx, parts: Parts): Promise<void> {
     total: await countOrders(db, ability, filter),
     onFirst: from === null,
   }
-  show(ctx, parts, 'personnel/order/index', ordersPage(read, ctx.state.caller, wordsFor(ctx)))
+  show(ctx, deps, 'personnel/order/index', ordersPage(read, ctx.state.caller, wordsFor(ctx)))
 }
 
-async function showFilters(ctx: Ctx, parts: Parts): Promise<void> {
-  const years = await yearsOfOrders(parts.db, readerOf(ctx))
+async function showFilters(ctx: Ctx, deps: Deps): Promise<void> {
+  const years = await yearsOfOrders(deps.db, readerOf(ctx))
   const filter = readOrderFilter(queryOf(ctx))
-  show(ctx, parts, 'filters', orderFiltersPage(filter, years, isFetched(ctx), wordsFor(ctx)))
+  show(ctx, deps, 'filters', orderFiltersPage(filter, years, isFetched(ctx), wordsFor(ctx)))
 }
 
-async function sendWorkbook(ctx: Ctx, parts: Parts): Promise<void> {
+async function sendWorkbook(ctx: Ctx, deps: Deps): Promise<void> {
   const ability = readerOf(ctx)
-  const [unitId = ''] = (await directoryFor(parts.db, ability)).keys()
-  const sheet = ordersSheet(parts, ability, readOrderFilter(queryOf(ctx)), unitId, wordsFor(ctx))
-  const taken = await takeSheet(parts, ctx.state.caller, sheet, {form: 'xlsx'})
+  const [unitId = ''] = (await directoryFor(deps.db, ability)).keys()
+  const sheet = ordersSheet(deps, ability, readOrderFilter(queryOf(ctx)), unitId, wordsFor(ctx))
+  const taken = await takeSheet(deps, ctx.state.caller, sheet, {form: 'xlsx'})
   ctx.attachment(`${sheet.name}.xlsx`)
   ctx.body = Buffer.from(taken?.bytes ?? [])
 }

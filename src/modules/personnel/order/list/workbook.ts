@@ -1,5 +1,5 @@
 // The list of orders as a workbook, with the same rows in the same order as on the page.
-import type {Ability, Parts, Translate} from '#core'
+import type {Ability, Deps, Translate} from '#core'
 import type {WrittenCell} from '#lib/sheets'
 import type {Sheet} from '#services/exports'
 import type {Place} from '../../position/position-list.ts'
@@ -26,7 +26,7 @@ const columns = [
 ] as const
 
 /** `unitId` is the province under which the export is recorded in the trail. */
-export function ordersSheet({db}: Parts, ability: Ability, filter: OrderFilter, unitId: string, t: Translate): Sheet {
+export function ordersSheet({db}: Deps, ability: Ability, filter: OrderFilter, unitId: string, t: Translate): Sheet {
   async function* rows(): AsyncGenerator<WrittenCell[], undefined> {
     for (let from: Place | null = null; ; ) {
       const some: OrderTable[] = await listOrders(db, ability, filter, {from, limit: stretch})

@@ -1,4 +1,4 @@
-import {type Caller, type Parts, type Reader, translator} from '#core'
+import {type Caller, type Deps, type Reader, translator} from '#core'
 import {filesFor} from '#services/files'
 import {timelineFor} from '#services/history'
 import {type Lang, searchText} from '#thai'
@@ -20,17 +20,17 @@ const warnedStates: readonly OrderState[] = ['draft', 'proposed', 'approved', 'i
 
 /** The page of an order, with some of its lines. */
 export async function orderShown(
-  parts: Parts,
+  deps: Deps,
   caller: Caller,
   order: OrderTable,
   {q = '', after = ''}: Record<string, string | undefined>,
   lang: Lang,
 ) {
-  const {db} = parts
+  const {db} = deps
   const {ability} = caller
   const asked = {q: q.trim().slice(0, 100), after: /^\d{1,9}$/.test(after) ? Number(after) : 0}
   const lines = await linesAfter(db, order.id, {...asked, text: searchText(asked.q), limit: linesShown + 1})
-  const problems = await problemsNow(parts, order)
+  const problems = await problemsNow(deps, order)
   const warnings = warnedStates.includes(order.state) ? await lineWarnings(db, order, await linesOf(db, order.id)) : []
   const named = [...lines, ...problems.slice(0, problemsShown), ...warnings].map(({officialId}) => officialId)
   const read: OrderRead = {
@@ -47,9 +47,9 @@ export async function orderShown(
     problems,
     warnings,
     original: order.correctsOrderId === null ? undefined : await orders.one(db, ability, order.correctsOrderId),
-    files: await filesFor(parts, 'Order', order.id, translator(lang)),
-    panels: await panelsOf(parts, caller, {subject: 'Order', id: order.id}, lang),
-    history: await timelineFor(parts, caller, 'Order', order.id, lang),
+    files: await filesFor(deps, 'Order', order.id, translator(lang)),
+    panels: await panelsOf(deps, caller, {subject: 'Order', id: order.id}, lang),
+    history: await timelineFor(deps, caller, 'Order', order.id, lang),
   }
   return orderPage(read, caller, lang)
 }
@@ -61,7 +61,7 @@ async function isListed(db: Reader, order: OrderTable): Promise<boolean> {
 }
 
 /** The problems of a draft as of today, or those that held up an issued order on its day. */
-async function problemsNow({db}: Parts, order: OrderTable): Promise<LineProblem[]> {
+async function problemsNow({db}: Deps, order: OrderTable): Promise<LineProblem[]> {
   if (order.state === 'draft') return problemsBefore(db, order)
   return order.heldUp === null ? [] : (JSON.parse(order.heldUp) as LineProblem[])
 }

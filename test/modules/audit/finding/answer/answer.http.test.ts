@@ -99,7 +99,7 @@ test('an answer that comes while the report waits stands beside it, and the repo
 
 test('quality counts an objection as reported only if the report had it', async (t) => {
   const office = await hearing(t)
-  const {db} = office.parts
+  const {db} = office.deps
   const id = await office.issued()
   await office.answers(id, disagreement)
   await office.replies(id)

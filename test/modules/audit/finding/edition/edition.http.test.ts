@@ -42,7 +42,7 @@ test('an amendment reaches the agency once a second person issues it, with what 
 
 test('the agency has its time anew, and its silence leaves its earlier objection in the report', async (t) => {
   const office = await hearing(t)
-  const {parts, contact, auditor, governor, blocks} = office
+  const {deps, contact, auditor, governor, blocks} = office
   const [id = '', unanswered = ''] = await office.several('หนึ่ง', 'สอง')
   await office.answers(id, disagreement)
   await office.bring({responseDueOn: '2027-01-14'})
@@ -52,12 +52,12 @@ test('the agency has its time anew, and its silence leaves its earlier objection
   const verified = {outcome: 'not-verified', onDay: '15/1/2570', words: 'ก', version: await office.version(id)}
   t.is((await auditor.client.post(`/audit/findings/${id}/verification`, verified)).status, 409)
   const issuedOn = async (of: string, on: string | null) =>
-    (await judgedFinding.facts(parts, {ids: [of]}, on))[0]?.facts.issuedOn
+    (await judgedFinding.facts(deps, {ids: [of]}, on))[0]?.facts.issuedOn
   t.deepEqual(
     [await issuedOn(id, null), await issuedOn(unanswered, null), await issuedOn(unanswered, '2027-01-12')],
     ['2027-01-10', '2027-01-15', '2027-01-10'],
   )
-  await parts.db.updateTable('finding').set({answerDueOn: '2027-01-14'}).execute()
+  await deps.db.updateTable('finding').set({answerDueOn: '2027-01-14'}).execute()
   t.regex(await blocks(), /ยังไม่ได้ตอบคำชี้แจง/)
   await office.replies(id)
   const report = await wordsOf(governor, await office.sendsUp())
@@ -83,7 +83,7 @@ test('nobody answers or confirms for words he has not seen', async (t) => {
 
 test('a withdrawn finding keeps its number and counts nowhere, and agency and governor read why', async (t) => {
   const office = await hearing(t)
-  const {parts, unit, address, chief, contact, governor} = office
+  const {deps, unit, address, chief, contact, governor} = office
   const [id = '', kept = ''] = await office.several('เรื่องที่ผิด', 'เรื่องที่คงไว้')
   await office.answers(kept)
   await send(t, contact, `/audits/findings/${id}/response`, disagreement)
@@ -99,9 +99,9 @@ test('a withdrawn finding keeps its number and counts nowhere, and agency and go
     const words = await wordsOf(who, list)
     t.deepEqual([words.includes('เรื่องที่ผิด'), words.includes('เรื่องที่คงไว้')], [false, true], list)
   }
-  t.deepEqual(await judgedFinding.facts(parts, {ids: [id]}, null), [])
-  t.like(await figuresOf(parts.db, unit, 2570, '2027-01-15'), {issued: 1, toReturn: 1_250_050})
-  t.is((await conductRows(parts.db, unit, '2026-10-01', '2027-01-15')).findings.length, 1)
+  t.deepEqual(await judgedFinding.facts(deps, {ids: [id]}, null), [])
+  t.like(await figuresOf(deps.db, unit, 2570, '2027-01-15'), {issued: 1, toReturn: 1_250_050})
+  t.is((await conductRows(deps.db, unit, '2026-10-01', '2027-01-15')).findings.length, 1)
   const report = await wordsOf(governor, await office.sendsUp())
   t.regex(report, /ข้อตรวจพบ 1 ข้อ.*ข้อตรวจพบที่ 2 เรื่องที่คงไว้.*ถอนภายหลังส่งร่างรายงาน ข้อตรวจพบที่ 1 เรื่องที่ผิด.*ได้รับยกเว้นแล้ว/)
   t.notRegex(report, /25,001/)
@@ -109,8 +109,8 @@ test('a withdrawn finding keeps its number and counts nowhere, and agency and go
 
 test('the head of the unit is one of the two, and one who is alone looks again, which the report says', async (t) => {
   const office = await hearing(t)
-  const {parts, unit, auditor, chief} = office
-  const third = await office.staff('auditor', 'คนที่สาม', {officialId: await officialIn(parts, unit, {firstName: 'สาม'})})
+  const {deps, unit, auditor, chief} = office
+  const third = await office.staff('auditor', 'คนที่สาม', {officialId: await officialIn(deps, unit, {firstName: 'สาม'})})
   const id = await office.issued()
   const issue = async (who: typeof chief, edition: string) =>
     (await who.client.post(`${edition}/issue`, {version: '1'})).status
@@ -128,10 +128,10 @@ test('the head of the unit is one of the two, and one who is alone looks again, 
   const second = await office.withdraws(id, chief)
   t.is(await issue(chief, second), 403)
   const others = [auditor.accountId, third.accountId]
-  await parts.db.updateTable('account').set({closedAt: parts.clock.now()}).where('id', 'in', others).execute()
+  await deps.db.updateTable('account').set({closedAt: deps.clock.now()}).where('id', 'in', others).execute()
   t.is(await issue(chief, second), 403, 'not on the day itself')
   t.regex((await read(chief, second)).waits, /18 ม\.ค\. 2570/)
-  await parts.db.updateTable('findingEdition').set({proposedOn: '2027-01-12'}).execute()
+  await deps.db.updateTable('findingEdition').set({proposedOn: '2027-01-12'}).execute()
   t.is(await issue(chief, second), 303)
   t.regex(await wordsOf(office.governor, await office.sendsUp()), /ผู้เสนอทบทวนซ้ำด้วยตนเอง/)
 })

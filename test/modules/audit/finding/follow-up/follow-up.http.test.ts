@@ -161,7 +161,7 @@ test('what others found is registered, answered by the agency and followed up on
 })
 
 test('a finding of others is put right with a reason, of two who do it at once the second is told', async (t) => {
-  const {auditor, chief, contact, head, governor, agency, id, rowOf, issued, parts} = await auditedAgency(t)
+  const {auditor, chief, contact, head, governor, agency, id, rowOf, issued, deps} = await auditedAgency(t)
   const typed = {
     source: 'ministry',
     sourceLetter: 'มท 0302/1',
@@ -192,7 +192,7 @@ test('a finding of others is put right with a reason, of two who do it at once t
   t.is(late.status, 409)
   t.regex(late.text, /id="theirs"/)
   t.regex(late.text, /value="ถ้อยคำของหัวหน้า"/)
-  const event = await parts.db.selectFrom('event').select('id').where('type', '=', 'audit.finding.corrected').execute()
+  const event = await deps.db.selectFrom('event').select('id').where('type', '=', 'audit.finding.corrected').execute()
   t.is(event.length, 1)
   t.true(JSON.stringify((await read(governor, address)).history).includes('เลือกหน่วยผิด'))
   await send(t, contact, `/audits/findings/${finding}/response`, answer())
@@ -212,15 +212,15 @@ test('a finding of others is put right with a reason, of two who do it at once t
 })
 
 test('the board pages through all of it in each order, with as many queries for one as for two hundred', async (t) => {
-  const {auditor, contact, head, issued, rowOf, parts} = await auditedAgency(t)
+  const {auditor, contact, head, issued, rowOf, deps} = await auditedAgency(t)
   const row = await rowOf(await issued())
-  const asked = countQueries(parts)
+  const asked = countQueries(deps)
   await read(auditor, '/audit/findings')
   asked.reset()
   await read(auditor, '/audit/findings')
   const one = asked.count()
   const grades = ['ร้ายแรง', 'สูง', 'ปานกลาง', 'ต่ำ', 'คำเดิม']
-  await past(parts, async (db) => {
+  await past(deps, async (db) => {
     for (let at = 0; at < 200; at++)
       await db
         .insertInto('finding')
@@ -272,10 +272,10 @@ test('the board pages through all of it in each order, with as many queries for 
 
 test('no sequence closes a finding that was not verified, nor judges one its agency may still answer, nor by an auditor who worked there within a year', async (t) => {
   const office = await auditedAgency(t)
-  const {auditor, chief, contact, head, agency, parts, rowOf, add, engagement, issued} = office
+  const {auditor, chief, contact, head, agency, deps, rowOf, add, engagement, issued} = office
   await issued()
   const barred = chief.caller.actor.officialId ?? ''
-  await past(parts, async (db) => {
+  await past(deps, async (db) => {
     const posting = await db
       .selectFrom('officialPosting')
       .selectAll()
@@ -287,7 +287,7 @@ test('no sequence closes a finding that was not verified, nor judges one its age
       .values({...posting, id: newId(), unitId: agency, validFrom: '2024-01-01'})
       .execute()
   })
-  const template = await rowOf((await parts.db.selectFrom('finding').select('id').executeTakeFirstOrThrow()).id)
+  const template = await rowOf((await deps.db.selectFrom('finding').select('id').executeTakeFirstOrThrow()).id)
   t.truthy(await engagement())
   t.truthy(add)
   const steps = ['answer', 'confirm', 'half', 'done', 'verify', 'not-verified', 'close', 'reopen', 'follow'] as const
@@ -296,7 +296,7 @@ test('no sequence closes a finding that was not verified, nor judges one its age
       fc.array(fc.tuple(fc.constantFrom(...steps), fc.constantFrom(auditor, chief, contact, head)), {maxLength: 14}),
       async (sequence) => {
         const id = newId()
-        await past(parts, (db) =>
+        await past(deps, (db) =>
           db
             .insertInto('finding')
             .values({...template, id, number: 0, version: 1, state: 'issued', respondedOn: null})
@@ -307,7 +307,7 @@ test('no sequence closes a finding that was not verified, nor judges one its age
         for (const [step, who] of sequence) {
           const before = await rowOf(id)
           const version = String(before.version)
-          const response = await parts.db
+          const response = await deps.db
             .selectFrom('findingResponse')
             .select('version')
             .where('findingId', '=', id)

@@ -3,7 +3,7 @@ import {historyOf} from '#core'
 import {clockOn, newId} from '#lib'
 import {datedRowsOf} from '#modules/personnel/official/official-file.store.ts'
 import {planJob, runJobs} from '#services/jobs'
-import {serve, testParts} from '../../../../support/app.ts'
+import {serve, testDeps} from '../../../../support/app.ts'
 import {htmlProblems} from '../../../../support/html.ts'
 import {correct, correctionForm, filledForm, officialIn} from '../../../../support/official-form.ts'
 import {person} from '../../../../support/people.ts'
@@ -14,16 +14,16 @@ const elsewhere = 'สำนักงานเกษตรจังหวัด�
 
 /** An HR officer of the treasury office with one official in it. */
 async function hrOffice(t: ExecutionContext) {
-  const parts = await testParts(t)
-  const {id} = await province(parts)
+  const deps = await testDeps(t)
+  const {id} = await province(deps)
   const unitId = id(office)
-  const {cookie} = await person(parts, {roles: ['hr-officer'], unitId, name: 'สุดา บุคคล'})
-  const client = (await serve(t, parts)).as(cookie)
-  const official = await officialIn(parts, 1, unitId)
-  const row = () => parts.db.selectFrom('official').selectAll().where('id', '=', official.id).executeTakeFirstOrThrow()
-  const rows = () => datedRowsOf(parts.db, official.id)
+  const {cookie} = await person(deps, {roles: ['hr-officer'], unitId, name: 'สุดา บุคคล'})
+  const client = (await serve(t, deps)).as(cookie)
+  const official = await officialIn(deps, 1, unitId)
+  const row = () => deps.db.selectFrom('official').selectAll().where('id', '=', official.id).executeTakeFirstOrThrow()
+  const rows = () => datedRowsOf(deps.db, official.id)
   const address = `/personnel/officials/${official.id}`
-  return {parts, client, cookie, official, unitId, otherUnit: id(elsewhere), row, rows, address}
+  return {deps, client, cookie, official, unitId, otherUnit: id(elsewhere), row, rows, address}
 }
 
 const errorsOf = (answer: {json(): {error: {fields: Record<string, string>}}}) => answer.json().error.fields
@@ -36,7 +36,7 @@ test('somebody new is added with what is true of him from the day it is known', 
   )
   t.is(made.status, 303)
   const id = made.location?.split('/').at(-1) ?? ''
-  const row = await at.parts.db.selectFrom('official').selectAll().where('id', '=', id).executeTakeFirstOrThrow()
+  const row = await at.deps.db.selectFrom('official').selectAll().where('id', '=', id).executeTakeFirstOrThrow()
   t.like(row, {
     title: 'นางสาว',
     birthDate: '1988-03-05',
@@ -45,10 +45,10 @@ test('somebody new is added with what is true of him from the day it is known', 
     onProbationSince: '2026-10-01',
     version: 1,
   })
-  const rows = await datedRowsOf(at.parts.db, id)
+  const rows = await datedRowsOf(at.deps.db, id)
   t.like(rows.posting[0], {validFrom: '2022-04-01', unitId: at.unitId, pending: 0})
   t.like(rows.salary[0], {validFrom: null, salary: 2_547_000})
-  const [event] = await historyOf(at.parts.db, 'Official', id)
+  const [event] = await historyOf(at.deps.db, 'Official', id)
   t.like(event, {type: 'personnel.official.created', unitId: at.unitId})
   t.is(event?.payload?.after?.nationalId, row.nationalIdSealed)
   t.false(JSON.stringify(event).includes(idOf(2)))
@@ -112,7 +112,7 @@ test('the rules of the workbook on birth and entry hold in the form', async (t) 
 
 test('a national id that is taken is refused in the same words whoever bears it', async (t) => {
   const at = await hrOffice(t)
-  await officialIn(at.parts, 2, at.otherUnit)
+  await officialIn(at.deps, 2, at.otherUnit)
   const told = async (number: number) =>
     errorsOf(await at.client.postJson('/personnel/officials', filledForm(9, at.unitId, {nationalId: idOf(number)})))
   t.deepEqual(await told(1), await told(2))
@@ -152,7 +152,7 @@ test('a change counts from its day and leaves the past as it was', async (t) => 
       ['2022-04-01', 'ชำนาญการ'],
     ],
   )
-  const [event] = await historyOf(at.parts.db, 'Official', at.official.id)
+  const [event] = await historyOf(at.deps.db, 'Official', at.official.id)
   t.deepEqual(event?.payload, {
     before: {positionLevel: 'ชำนาญการ', positionSince: '2022-04-01', salary: 2_547_000},
     after: {
@@ -207,11 +207,11 @@ test('what counts from a later day waits for it, and can be withdrawn', async (t
   const {withdrawal} = dated[2].rows[0]
   t.is((await at.client.post(withdrawal.action, {submission: withdrawal.form.submission})).status, 303)
   t.is((await at.client.post(withdrawal.action)).status, 409)
-  at.parts.clock = clockOn('2027-05-02')
-  await planJob(at.parts.db, {kind: 'personnel.take-effect'})
-  await runJobs(at.parts)
+  at.deps.clock = clockOn('2027-05-02')
+  await planJob(at.deps.db, {kind: 'personnel.take-effect'})
+  await runJobs(at.deps)
   t.like(await at.row(), {salary: 2_700_000, status: 'ปฏิบัติราชการ'})
-  const [event] = await historyOf(at.parts.db, 'Official', at.official.id)
+  const [event] = await historyOf(at.deps.db, 'Official', at.official.id)
   t.like(event, {type: 'personnel.official.took-effect', actor: 'Mukda'})
   t.deepEqual(event?.payload, {before: {salary: 2_547_000}, after: {salary: 2_700_000}})
 })
@@ -374,7 +374,7 @@ test('the same form sent twice has one effect', async (t) => {
   ])
   t.is(both[0].status, 303)
   t.is(both[1].location, both[0].location)
-  t.is((await at.parts.db.selectFrom('official').select('id').execute()).length, 2)
+  t.is((await at.deps.db.selectFrom('official').select('id').execute()).length, 2)
   const shown = {...(await correctionForm(at.client, at.official.id)), surname: 'ใหม่', reason: 'ก', submission: newId()}
   const twice = [
     await at.client.post(`${at.address}/correction`, shown),
@@ -404,7 +404,7 @@ test('the history tells a reader only of the fields he may see', async (t) => {
   t.true(officer.history.events[0].note.includes('เข้ารหัสไว้'))
   t.true(officer.history.events[0].note.includes('เงินเดือนเดิมผิด'))
   t.is(officer.identity.masked, `x-xxxx-xxxxx-${idOf(5).slice(10, 12)}-${idOf(5).slice(12)}`)
-  const {cookie} = await person(at.parts, {roles: ['unit-head'], unitId: at.unitId})
+  const {cookie} = await person(at.deps, {roles: ['unit-head'], unitId: at.unitId})
   const head = await at.client.as(cookie).getJson(at.address)
   t.true(head.json().history.events[0].note.includes('ใจงาม'))
   for (const hidden of ['25,470', '27,000', 'เข้ารหัสไว้', 'เงินเดือนเดิมผิด']) t.false(head.text.includes(hidden), hidden)
@@ -424,7 +424,7 @@ test('file and forms stand in English too, with what is to come, what went wrong
     postingManner: 'correction',
   })
   await correct(at.client, at.official.id, {status: 'ช่วยราชการ', statusManner: 'change', statusSince: '1/5/2570'})
-  await officialIn(at.parts, 2, at.unitId, {positionNumber: '1'})
+  await officialIn(at.deps, 2, at.unitId, {positionNumber: '1'})
   const english = async (answer: ReturnType<typeof at.client.get>, word: string) => {
     const {text} = await answer
     t.true(text.includes(word), word)

@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
-import {inWork, type Parts} from '#core'
+import {type Deps, inWork} from '#core'
 import {clockOn, Refusal} from '#lib'
 import type {Body} from '#modules/personnel/official/change/form.ts'
 import {takeEffectNightly} from '#modules/personnel/official/forthcoming/forthcoming.actions.ts'
@@ -10,7 +10,7 @@ import {type DatedKind, datedRowsOf} from '#modules/personnel/official/official-
 import type {OfficialRow} from '#modules/personnel/official/official-row.ts'
 import type {JobRun} from '#services/jobs'
 import {addDays, type Day} from '#thai'
-import {testDay, testParts} from '../../../../support/app.ts'
+import {testDay, testDeps} from '../../../../support/app.ts'
 import {consoleCaller} from '../../../../support/console.ts'
 import {officialIn} from '../../../../support/official-form.ts'
 import {office} from '../../../../support/personnel-file.ts'
@@ -70,15 +70,15 @@ function pencil(ledger: Ledger, {kind, manner, value}: Move, since: Day | null, 
 const isMove = (each: Step): each is Move => 'kind' in each
 
 test('the row of today is always what the latest rows of days say, whatever is changed, corrected or yet to come', async (t) => {
-  const parts = await testParts(t)
-  const {id} = await province(parts)
-  const caller = await consoleCaller(parts)
+  const deps = await testDeps(t)
+  const {id} = await province(deps)
+  const caller = await consoleCaller(deps)
   let number = 0
   const property = fc.asyncProperty(fc.array(step, {minLength: 1, maxLength: 12}), async (steps) => {
-    parts.clock = clockOn(testDay)
+    deps.clock = clockOn(testDay)
     number += 1
-    const {id: officialId} = await officialIn(parts, number, id(office))
-    const row = () => officialOf(parts, officialId)
+    const {id: officialId} = await officialIn(deps, number, id(office))
+    const row = () => officialOf(deps, officialId)
     const first = await row()
     const ledger: Ledger = {
       posting: [{from: '2022-04-01', value: first.positionTitle ?? ''}],
@@ -86,26 +86,26 @@ test('the row of today is always what the latest rows of days say, whatever is c
       status: [{from: null, value: first.status}],
     }
     for (const each of steps) {
-      const today = parts.clock.today()
+      const today = deps.clock.today()
       if (isMove(each)) {
         const since = each.days === null ? null : addDays(today, each.days)
-        if (await taken(parts, caller, await row(), each, since)) pencil(ledger, each, since, today)
+        if (await taken(deps, caller, await row(), each, since)) pencil(ledger, each, since, today)
       } else {
-        parts.clock = clockOn(addDays(today, each.pass))
-        await takeEffectNightly(parts, {...ended, caller})
+        deps.clock = clockOn(addDays(today, each.pass))
+        await takeEffectNightly(deps, {...ended, caller})
       }
-      await agrees(t, parts, officialId, ledger)
+      await agrees(t, deps, officialId, ledger)
     }
   })
   await fc.assert(property, {numRuns: 60})
 })
 
-const officialOf = async (parts: Parts, id: string) =>
-  (await parts.db.selectFrom('official').selectAll().where('id', '=', id).executeTakeFirstOrThrow()) as OfficialRow
+const officialOf = async (deps: Deps, id: string) =>
+  (await deps.db.selectFrom('official').selectAll().where('id', '=', id).executeTakeFirstOrThrow()) as OfficialRow
 
 /** Sends the form with one value changed. Returns whether it was accepted. */
 async function taken(
-  parts: Parts,
+  deps: Deps,
   caller: Awaited<ReturnType<typeof consoleCaller>>,
   row: OfficialRow,
   {kind, manner, value}: Move,
@@ -121,7 +121,7 @@ async function taken(
     reason: 'ก',
   }
   try {
-    await inWork(parts, caller, (work) => correctOfficial(work, parts.keys, row.id, form as Body))
+    await inWork(deps, caller, (work) => correctOfficial(work, deps.keys, row.id, form as Body))
     return true
   } catch (error) {
     if (error instanceof Refusal && error.kind === 'invalid') return false
@@ -129,10 +129,10 @@ async function taken(
   }
 }
 
-async function agrees(t: ExecutionContext, parts: Parts, id: string, ledger: Ledger): Promise<void> {
-  const row = await officialOf(parts, id)
-  const rows = await datedRowsOf(parts.db, id)
-  const today = parts.clock.today()
+async function agrees(t: ExecutionContext, deps: Deps, id: string, ledger: Ledger): Promise<void> {
+  const row = await officialOf(deps, id)
+  const rows = await datedRowsOf(deps.db, id)
+  const today = deps.clock.today()
   for (const kind of datedKinds) {
     const [field] = sayings[kind](0)
     const holding = rows[kind].filter(({supersededAt}) => supersededAt === null) as unknown as Record<string, unknown>[]

@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Role} from '#core'
 import {newId} from '#lib'
-import {serve, testParts} from '../../../../support/app.ts'
+import {serve, testDeps} from '../../../../support/app.ts'
 import {samples} from '../../../../support/files.ts'
 import {htmlProblems} from '../../../../support/html.ts'
 import {officialIn} from '../../../../support/official-form.ts'
@@ -10,13 +10,13 @@ import {office} from '../../../../support/personnel-file.ts'
 import {province} from '../../../../support/province.ts'
 
 async function withPaper(t: ExecutionContext) {
-  const parts = await testParts(t)
-  const {id} = await province(parts)
+  const deps = await testDeps(t)
+  const {id} = await province(deps)
   const unitId = id(office)
-  const official = await officialIn(parts, 1, unitId)
-  const server = await serve(t, parts)
+  const official = await officialIn(deps, 1, unitId)
+  const server = await serve(t, deps)
   const as = async (role: Role | null, officialId: string | null = null) =>
-    server.as((await person(parts, {roles: role ? [role] : [], unitId: role ? unitId : null, officialId})).cookie)
+    server.as((await person(deps, {roles: role ? [role] : [], unitId: role ? unitId : null, officialId})).cookie)
   const officer = await as('hr-officer')
   const address = `/personnel/officials/${official.id}`
   const sent = await officer.upload(
@@ -26,19 +26,19 @@ async function withPaper(t: ExecutionContext) {
   )
   t.is(sent.location, address)
   const {documents} = (await officer.getJson(address)).json()
-  return {parts, official, address, as, officer, paper: documents.files[0]}
+  return {deps, official, address, as, officer, paper: documents.files[0]}
 }
 
 test('a paper lies encrypted in the file, and every reading of it stands in the trail', async (t) => {
-  const {parts, officer, paper, official} = await withPaper(t)
+  const {deps, officer, paper, official} = await withPaper(t)
   t.is(paper.name, 'กพ7 สมชาย.pdf')
-  const stored = await parts.db.selectFrom('file').selectAll().executeTakeFirstOrThrow()
-  const chunk = await parts.db.selectFrom('fileChunk').selectAll().executeTakeFirstOrThrow()
+  const stored = await deps.db.selectFrom('file').selectAll().executeTakeFirstOrThrow()
+  const chunk = await deps.db.selectFrom('fileChunk').selectAll().executeTakeFirstOrThrow()
   t.false(Buffer.from(chunk.bytes).includes('%PDF'))
   t.false(stored.name.includes('สมชาย'))
   const got = await officer.get(paper.href)
   t.true(got.text.startsWith('%PDF'))
-  const events = await parts.db
+  const events = await deps.db
     .selectFrom('event')
     .selectAll()
     .where('subject', '=', 'OfficialDocument')
@@ -75,7 +75,7 @@ test('papers are for who may read the whole file', async (t) => {
 })
 
 test('what is no scan is refused on the page itself', async (t) => {
-  const {officer, address, parts} = await withPaper(t)
+  const {officer, address, deps} = await withPaper(t)
   const wrong = await officer.upload(
     `${address}/documents`,
     {},
@@ -89,14 +89,14 @@ test('what is no scan is refused on the page itself', async (t) => {
     422,
   )
   t.is((await officer.post(`${address}/documents`)).status, 422)
-  t.is((await parts.db.selectFrom('file').select('id').execute()).length, 1)
+  t.is((await deps.db.selectFrom('file').select('id').execute()).length, 1)
 })
 
 test('a paper is deleted by who keeps the register, and by its own file only', async (t) => {
-  const {officer, as, address, paper, parts, official} = await withPaper(t)
+  const {officer, as, address, paper, deps, official} = await withPaper(t)
   const removal = `${address}/documents/${paper.id}/removal`
   t.is((await (await as(null, official.id)).post(removal)).status, 403)
-  const other = await officialIn(parts, 2, official.unitId)
+  const other = await officialIn(deps, 2, official.unitId)
   t.is((await officer.post(`/personnel/officials/${other.id}/documents/${paper.id}/removal`)).status, 404)
   t.is((await officer.post(removal)).location, address)
   t.is((await officer.get(paper.href)).status, 404)

@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Role} from '#core'
 import {newId} from '#lib'
-import {type Client, serve, testParts} from '../../../../support/app.ts'
+import {type Client, serve, testDeps} from '../../../../support/app.ts'
 import {htmlProblems} from '../../../../support/html.ts'
 import {filledForm, officialIn} from '../../../../support/official-form.ts'
 import {person} from '../../../../support/people.ts'
@@ -16,18 +16,18 @@ const elsewhere = 'สำนักงานเกษตรจังหวัด�
  * in a unit.
  */
 async function register(t: ExecutionContext) {
-  const parts = await testParts(t)
-  const {id, units} = await province(parts)
+  const deps = await testDeps(t)
+  const {id, units} = await province(deps)
   const unitId = id(office)
   const more = {phone: '081-234-5678', salary: '25,470', absentSince: '4/1/2570', absenceExcused: 'no'}
-  const here = await officialIn(parts, 1, unitId, more)
-  const there = await officialIn(parts, 2, id(elsewhere), more)
-  const client = await serve(t, parts)
+  const here = await officialIn(deps, 1, unitId, more)
+  const there = await officialIn(deps, 2, id(elsewhere), more)
+  const client = await serve(t, deps)
   const as = async (role: Role | null, scope: string | null, officialId: string | null = null): Promise<Client> => {
-    const {cookie} = await person(parts, {roles: role ? [role] : [], unitId: scope, officialId})
+    const {cookie} = await person(deps, {roles: role ? [role] : [], unitId: scope, officialId})
     return client.as(cookie)
   }
-  return {parts, client, here, there, unitId, provinceId: units[0]?.id ?? '', as}
+  return {deps, client, here, there, unitId, provinceId: units[0]?.id ?? '', as}
 }
 
 const file = (id: string) => `/personnel/officials/${id}`
@@ -77,7 +77,7 @@ for (const [role, where] of limited) {
     }
     t.is((await client.get(file(at.here.id))).status, 200)
     t.is(
-      (await at.parts.db.selectFrom('official').selectAll().where('id', '=', at.there.id).executeTakeFirst())?.version,
+      (await at.deps.db.selectFrom('official').selectAll().where('id', '=', at.there.id).executeTakeFirst())?.version,
       1,
     )
   })
@@ -129,7 +129,7 @@ const sees: [role: Role | 'himself', groups: Group[]][] = [
 for (const [role, groups] of sees) {
   test(`${role} sees of an official ${groups.join(', ') || 'who holds which post'} and no more`, async (t) => {
     const at = await register(t)
-    await at.parts.db.updateTable('official').set({absentSince: '2027-01-04', absenceExcused: 0}).execute()
+    await at.deps.db.updateTable('official').set({absentSince: '2027-01-04', absenceExcused: 0}).execute()
     const client = role === 'himself' ? await at.as(null, null, at.here.id) : await at.as(role, at.provinceId)
     const html = await client.get(file(at.here.id))
     const json = await client.getJson(file(at.here.id))
@@ -174,7 +174,7 @@ test('a national id is shown once to who may know it, and the trail says who loo
   const again = await client.post(reveal.action, sent)
   t.is(again.location, file(at.here.id))
   t.false((await client.get(file(at.here.id))).text.includes('9-0000-00000-01-2'))
-  const events = await at.parts.db
+  const events = await at.deps.db
     .selectFrom('event')
     .selectAll()
     .where('type', '=', 'personnel.official.revealed')
@@ -188,7 +188,7 @@ test('a national id is shown once to who may know it, and the trail says who loo
 test('a file costs the same number of queries however long its history is', async (t) => {
   const at = await register(t)
   const client = await at.as('hr-head', at.provinceId)
-  const queries = countQueries(at.parts)
+  const queries = countQueries(at.deps)
   const cost = async (query: string) => {
     queries.reset()
     t.is((await client.get(`${file(at.here.id)}${query}`)).status, 200)
@@ -201,11 +201,11 @@ test('a file costs the same number of queries however long its history is', asyn
     officialId: at.here.id,
     validFrom: `19${String(n + 30)}-01-01`,
     pending: 0,
-    recordedAt: at.parts.clock.now(),
-    supersededAt: n % 2 === 0 ? at.parts.clock.now() : null,
+    recordedAt: at.deps.clock.now(),
+    supersededAt: n % 2 === 0 ? at.deps.clock.now() : null,
     salary: n,
   }))
-  await at.parts.db.insertInto('officialSalary').values(rows).execute()
+  await at.deps.db.insertInto('officialSalary').values(rows).execute()
   t.is(await cost(''), short)
   t.true(short < 25, `${short}`)
   t.is(await cost('?asOf=2020-01-01'), then)

@@ -18,26 +18,26 @@ const moved = (unitId: string, postingSince: string) => ({unitId, postingManner:
 /** Somebody of the treasury with a role, and HR, who records what becomes of him. */
 async function holder(t: ExecutionContext, role: Role, unit = treasury) {
   const office = await auditOffice(t)
-  const officialId = await officialIn(office.parts, office.id(unit))
+  const officialId = await officialIn(office.deps, office.id(unit))
   const hr = await office.staff('hr-head', 'ฝ่ายบุคคล')
   const own = await office.staff(role, 'ผู้มีหน้าที่', {unitId: office.id(unit), officialId})
-  const rolesOf = async (day = office.parts.clock.today()) =>
-    (await actorOfAccount(office.parts.db, own.accountId, day))?.grants.map((grant) => grant.role)
+  const rolesOf = async (day = office.deps.clock.today()) =>
+    (await actorOfAccount(office.deps.db, own.accountId, day))?.grants.map((grant) => grant.role)
   return {...office, officialId, hr, own, rolesOf}
 }
 
 test('who left service has neither role nor session from that day, and the trail says why', async (t) => {
-  const {parts, officialId, hr, own, rolesOf} = await holder(t, 'agency-hr-clerk')
+  const {deps, officialId, hr, own, rolesOf} = await holder(t, 'agency-hr-clerk')
   t.is((await own.client.get('/personnel/officials/export.csv')).status, 200)
   t.is((await correct(hr.client, officialId, left('พ้นจากราชการ'))).status, 303)
   t.is((await own.client.getJson('/personnel/officials/export.csv')).status, 401)
   t.deepEqual(await rolesOf(), [])
-  const grant = await parts.db
+  const grant = await deps.db
     .selectFrom('roleGrant')
     .select('id')
     .where('accountId', '=', own.accountId)
     .executeTakeFirstOrThrow()
-  const [event] = await historyOf(parts.db, 'RoleGrant', grant.id)
+  const [event] = await historyOf(deps.db, 'RoleGrant', grant.id)
   t.like(event, {type: 'identity.role-grant.revoked'})
   t.is(event?.payload?.reason, 'พ้นจากราชการ')
 })
@@ -52,42 +52,42 @@ test('who is suspended has no role either, and who is only corrected keeps his',
 })
 
 test('an auditor who goes to another agency sees no audits, from the day he goes', async (t) => {
-  const {parts, id, officialId, hr, own, rolesOf} = await holder(t, 'auditor', 'หน่วยงานตรวจสอบภายใน')
+  const {deps, id, officialId, hr, own, rolesOf} = await holder(t, 'auditor', 'หน่วยงานตรวจสอบภายใน')
   t.is((await own.client.get('/audit/engagements')).status, 200)
   t.is((await correct(hr.client, officialId, moved(id(treasury), '20/1/2570'))).status, 303)
   t.deepEqual(await rolesOf(), ['auditor'], 'not before that day')
-  const later = {...parts, clock: clockOn('2027-01-20')}
-  await takeEffectNightly(later, {caller: await consoleCaller(parts), signal: new AbortController().signal} as JobRun)
+  const later = {...deps, clock: clockOn('2027-01-20')}
+  await takeEffectNightly(later, {caller: await consoleCaller(deps), signal: new AbortController().signal} as JobRun)
   t.deepEqual(await rolesOf('2027-01-20'), [])
   t.is((await own.client.get('/audit/engagements')).status, 404)
   t.is((await own.client.get('/')).status, 200, 'he still signs in for his own file')
 })
 
 test('who had left before roles ended with duties loses them in the next night', async (t) => {
-  const {parts, officialId, rolesOf} = await holder(t, 'agency-hr-clerk')
-  await parts.db.updateTable('official').set({status: 'พ้นจากราชการ'}).where('id', '=', officialId).execute()
+  const {deps, officialId, rolesOf} = await holder(t, 'agency-hr-clerk')
+  await deps.db.updateTable('official').set({status: 'พ้นจากราชการ'}).where('id', '=', officialId).execute()
   t.deepEqual(await rolesOf(), ['agency-hr-clerk'])
-  await takeEffectNightly(parts, {caller: await consoleCaller(parts), signal: new AbortController().signal} as JobRun)
+  await takeEffectNightly(deps, {caller: await consoleCaller(deps), signal: new AbortController().signal} as JobRun)
   t.deepEqual(await rolesOf(), [])
 })
 
 test('a role given for the new office stays, whatever is corrected later', async (t) => {
-  const {id, officialId, hr, parts, rolesOf} = await holder(t, 'auditor', 'หน่วยงานตรวจสอบภายใน')
+  const {id, officialId, hr, deps, rolesOf} = await holder(t, 'auditor', 'หน่วยงานตรวจสอบภายใน')
   t.is((await correct(hr.client, officialId, moved(id(treasury), '10/1/2570'))).status, 303)
   t.deepEqual(await rolesOf(), [])
   const again = {revokedAt: null, revokedBy: null, role: 'unit-head', fromDay: '2027-01-12'} as const
-  await parts.db.updateTable('roleGrant').set(again).where('revokedAt', 'is not', null).execute()
+  await deps.db.updateTable('roleGrant').set(again).where('revokedAt', 'is not', null).execute()
   t.is((await correct(hr.client, officialId, {phone: '042-611-111'})).status, 303)
   t.deepEqual(await rolesOf(), ['unit-head'])
 })
 
 test('who goes to another office acts for nobody in the old one, and the administrator and the head see what nobody does now', async (t) => {
-  const {parts, id, officialId, hr, own, staff} = await holder(t, 'agency-hr-clerk')
+  const {deps, id, officialId, hr, own, staff} = await holder(t, 'agency-hr-clerk')
   const admin = await staff('administrator', 'ผู้ดูแลระบบ')
   const head = await staff('unit-head', 'คลังจังหวัดมุกดาหาร', {unitId: id(treasury)})
   const undone = async () => (await admin.client.getJson('/accounts')).json().undone
   t.is(await undone(), null)
-  await inWork(parts, await consoleCaller(parts), (work) =>
+  await inWork(deps, await consoleCaller(deps), (work) =>
     giveByOrder(work, {
       ...{id: newId(), kind: 'acting-for', office: 'unit-head', accountId: own.accountId, position: 'คลังจังหวัด'},
       ...{matters: null, amountLimit: null, unitId: id(treasury), agencies: '[]', awaitsSecond: 0, orderId: newId()},
@@ -95,7 +95,7 @@ test('who goes to another office acts for nobody in the old one, and the adminis
     }),
   )
   t.is((await correct(hr.client, officialId, moved(id('สำนักงานจังหวัดมุกดาหาร'), '10/1/2570'))).status, 303)
-  t.is((await parts.db.selectFrom('mandate').select('endedOn').executeTakeFirstOrThrow()).endedOn, '2027-01-15')
+  t.is((await deps.db.selectFrom('mandate').select('endedOn').executeTakeFirstOrThrow()).endedOn, '2027-01-15')
   const {items} = await undone()
   t.is(items.length, 1)
   t.regex(items[0].text, /สำนักงานคลังจังหวัดมุกดาหาร เดิม ผู้มีหน้าที่/)

@@ -9,7 +9,7 @@ import {recordOrder} from '#modules/personnel/order/draft/draft.actions.ts'
 import {applyOrder} from '#modules/personnel/order/effect/effect.actions.ts'
 import {addLine} from '#modules/personnel/order/line/line.actions.ts'
 import {enforceRecorded} from '#modules/personnel/order/order.actions.ts'
-import {testParts} from '../../../../support/app.ts'
+import {testDeps} from '../../../../support/app.ts'
 import {officialIn} from '../../../../support/official-form.ts'
 import {lineOf, orderHead} from '../../../../support/orders.ts'
 import {person} from '../../../../support/people.ts'
@@ -17,23 +17,23 @@ import {office} from '../../../../support/personnel-file.ts'
 import {province} from '../../../../support/province.ts'
 
 async function register(t: ExecutionContext) {
-  const parts = await testParts(t)
-  const {id, units} = await province(parts)
+  const deps = await testDeps(t)
+  const {id, units} = await province(deps)
   const provinceId = units[0]?.provinceId ?? ''
-  const {caller} = await person(parts, {roles: ['hr-head'], unitId: provinceId})
-  const official = (await officialIn(parts, 1, id(office))).id
+  const {caller} = await person(deps, {roles: ['hr-head'], unitId: provinceId})
+  const official = (await officialIn(deps, 1, id(office))).id
   const write = async (day: string, fields: Record<string, string>) => {
-    parts.clock = clockOn(day)
-    await inWork(parts, caller, async (work) => {
+    deps.clock = clockOn(day)
+    await inWork(deps, caller, async (work) => {
       const row = await visibleOfficial(work.db, work.ability, official)
       if (!row) throw new Error('nobody')
       const stored = storedValues(row, 'th') as Record<string, string>
       const body = {...stored, nationalId: '', version: String(row.version), reason: 'ตามหลักฐาน', ...fields}
-      await correctOfficial(work, parts.keys, official, body)
+      await correctOfficial(work, deps.keys, official, body)
     })
   }
-  const on = async (day: string) => (await judgedOfficial.facts(parts, {ids: [official]}, day))[0]?.facts
-  return {parts, caller, provinceId, official, write, on}
+  const on = async (day: string) => (await judgedOfficial.facts(deps, {ids: [official]}, day))[0]?.facts
+  return {deps, caller, provinceId, official, write, on}
 }
 
 test('an absence that has ended is known of the days it lasted, also of those before it was written down', async (t) => {
@@ -61,14 +61,14 @@ test('a slip that was put right the same day was never so', async (t) => {
 })
 
 test('who passed his probation was on it before; how often he had been evaluated before that was written nobody knows', async (t) => {
-  const {parts, caller, provinceId, official, write, on} = await register(t)
+  const {deps, caller, provinceId, official, write, on} = await register(t)
   await write('2027-02-10', {onProbationSince: '1/10/2569', probationEvaluations: '1'})
   const effectiveOn = '2027-04-01'
-  parts.clock = clockOn(effectiveOn)
+  deps.clock = clockOn(effectiveOn)
   const order = async (more: object) =>
-    inWork(parts, caller, async (work) => {
+    inWork(deps, caller, async (work) => {
       const head = orderHead({kind: 'probation-passed', effectiveOn, orderedOn: effectiveOn, ...more})
-      const id = await recordOrder(work, parts, provinceId, head)
+      const id = await recordOrder(work, deps, provinceId, head)
       if (head.kind !== 'cancel') await addLine(work, id, lineOf(official))
       await enforceRecorded(work, id, {version: 1})
       await applyOrder(work, id)

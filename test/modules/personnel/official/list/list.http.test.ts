@@ -2,7 +2,7 @@ import test, {type ExecutionContext} from 'ava'
 import {historyOf, type Role} from '#core'
 import {newId} from '#lib'
 import {runJobs} from '#services/jobs'
-import {serve, testParts} from '../../../../support/app.ts'
+import {serve, testDeps} from '../../../../support/app.ts'
 import {officialIn} from '../../../../support/officials.ts'
 import {person} from '../../../../support/people.ts'
 import {parseSheet} from '../../../../support/sheet.ts'
@@ -13,24 +13,24 @@ const health = 'สำนักงานสาธารณสุขจังห�
 const province = 'จังหวัดมุกดาหาร'
 
 async function register(t: ExecutionContext) {
-  const parts = await testParts(t)
-  const {named} = await seededUnits(parts)
+  const deps = await testDeps(t)
+  const {named} = await seededUnits(deps)
   const ids = [
-    await officialIn(parts, named(treasury).id, {firstName: 'กมล'}),
-    await officialIn(parts, named(treasury).id, {firstName: 'ขวัญ', status: 'ลาศึกษาต่อ'}),
-    await officialIn(parts, named(health).id, {
+    await officialIn(deps, named(treasury).id, {firstName: 'กมล'}),
+    await officialIn(deps, named(treasury).id, {firstName: 'ขวัญ', status: 'ลาศึกษาต่อ'}),
+    await officialIn(deps, named(health).id, {
       firstName: 'คม',
       personnelType: 'พนักงานราชการ',
       positionType: null,
       positionLevel: null,
     }),
   ]
-  const client = await serve(t, parts)
+  const client = await serve(t, deps)
   const sign = async (roles: Role[], unit?: string, officialId?: string) =>
     client.as(
-      (await person(parts, {roles, unitId: unit ? named(unit).id : null, officialId: officialId ?? null})).cookie,
+      (await person(deps, {roles, unitId: unit ? named(unit).id : null, officialId: officialId ?? null})).cookie,
     )
-  return {parts, named, sign, client, ids}
+  return {deps, named, sign, client, ids}
 }
 
 test('a list says what it shows, and its filters stand in the address as chips that can be taken away', async (t) => {
@@ -108,13 +108,13 @@ test('filters are a page of their own, or a part of the list for a script', asyn
 })
 
 test('an export holds exactly what the list shows, and the trail says how many were taken by whom', async (t) => {
-  const {parts, named, sign} = await register(t)
+  const {deps, named, sign} = await register(t)
   const head = await sign(['hr-head'], province)
   const url = new URL('/personnel/officials/export.xlsx', 'http://x')
   url.searchParams.set('unit', named(treasury).id)
   url.searchParams.set('status', 'ปฏิบัติราชการ')
   const answer = await fetch(`${head.url}${url.pathname}${url.search}`, {
-    headers: {cookie: await cookieOf(parts, named)},
+    headers: {cookie: await cookieOf(deps, named)},
   })
   t.is(answer.status, 200)
   t.true(answer.headers.get('content-disposition')?.startsWith('attachment'))
@@ -123,31 +123,31 @@ test('an export holds exactly what the list shows, and the trail says how many w
     rows.map(({cells}) => cells[2]),
     ['ชื่อ', 'กมล'],
   )
-  const [event] = await historyOf(parts.db, 'Unit', named(treasury).id)
+  const [event] = await historyOf(deps.db, 'Unit', named(treasury).id)
   t.like(event, {type: 'personnel.official.exported', payload: {after: {rows: 1, status: 'ปฏิบัติราชการ'}}})
   const csv = await head.get(`/personnel/officials/export.csv?q=${encodeURIComponent('คม')}`)
   t.is(csv.text.trim().split('\r\n').length, 2)
   t.true(csv.text.includes('คม'))
 })
 
-async function cookieOf(parts: Parameters<typeof person>[0], named: (name: string) => {id: string}) {
-  return (await person(parts, {roles: ['hr-officer'], unitId: named(province).id})).cookie
+async function cookieOf(deps: Parameters<typeof person>[0], named: (name: string) => {id: string}) {
+  return (await person(deps, {roles: ['hr-officer'], unitId: named(province).id})).cookie
 }
 
 test('an export made in the background holds those its asker keeps when it is written, and the trail says so', async (t) => {
-  const {parts, named, sign} = await register(t)
+  const {deps, named, sign} = await register(t)
   const clerk = await sign(['agency-hr-clerk'], treasury)
   const list = `status=${encodeURIComponent('ปฏิบัติราชการ')}`
   const {location} = await clerk.post('/personnel/officials/export', {form: 'csv', list, submission: newId()})
-  await officialIn(parts, named(treasury).id, {firstName: 'งาม'})
-  await runJobs(parts)
+  await officialIn(deps, named(treasury).id, {firstName: 'งาม'})
+  await runJobs(deps)
   const made = (await clerk.getJson(location ?? '')).json()
   const names = (await clerk.get(made.location)).text.trim().split('\r\n').slice(1)
   t.deepEqual(
     names.map((line) => line.split(',')[2]),
     ['กมล', 'งาม'],
   )
-  const [event] = await historyOf(parts.db, 'Unit', named(treasury).id)
+  const [event] = await historyOf(deps.db, 'Unit', named(treasury).id)
   t.like(event, {type: 'personnel.official.exported', payload: {after: {rows: 2, status: 'ปฏิบัติราชการ'}}})
   const governor = await sign(['governor'], province)
   t.is((await governor.post('/personnel/officials/export', {form: 'csv', submission: newId()})).status, 403)

@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
-import {can, canOn, inWork, type Parts, type Role, roles, translator} from '#core'
+import {can, canOn, type Deps, inWork, type Role, roles, translator} from '#core'
 import {newId} from '#lib'
 import {officialsPage} from '#modules/personnel/official/list/list.page.ts'
 import {readOfficials} from '#modules/personnel/official/list/list.read.ts'
@@ -12,7 +12,7 @@ import {forgetCounts} from '#modules/personnel/official/search/counts.store.ts'
 import {listOfficials, type OfficialListQuestion} from '#modules/personnel/official/search/list.store.ts'
 import type {OfficialTable} from '#modules/personnel/tables.ts'
 import type {OfficialRead} from '#modules/personnel/workbook/reading.ts'
-import {testDay, testParts} from '../../../../support/app.ts'
+import {testDay, testDeps} from '../../../../support/app.ts'
 import {consoleCaller} from '../../../../support/console.ts'
 import {person} from '../../../../support/people.ts'
 import {idOf} from '../../../../support/personnel-file.ts'
@@ -56,19 +56,19 @@ const official = (unitIds: string[]): fc.Arbitrary<Omit<OfficialRead, 'nationalI
 
 /** Generated officials in a few units of two provinces. */
 async function register(t: ExecutionContext, count = 230) {
-  const parts = await testParts(t)
-  const units = await seededUnits(parts)
+  const deps = await testDeps(t)
+  const units = await seededUnits(deps)
   const some = [treasury, auditUnit, provincialOffice, 'กลุ่มงานอำนวยการ', 'กลุ่มงานควบคุมโรคติดต่อ', province]
   const unitIds = some.map((name) => units.named(name).id)
   const made = fc.sample(official(unitIds), {numRuns: count, seed: 257})
   const rows = made.map((values, at) =>
-    newRow(parts.keys, newId(), {...values, nationalId: idOf(at + 1)}, parts.clock.now()),
+    newRow(deps.keys, newId(), {...values, nationalId: idOf(at + 1)}, deps.clock.now()),
   )
-  await inWork(parts, await consoleCaller(parts), async (work) => {
+  await inWork(deps, await consoleCaller(deps), async (work) => {
     await insertOfficials(work.db, rows, work)
     work.record({type: 'test.officials.made', subject: 'Official', subjectId: rows[0]?.id ?? ''})
   })
-  return {parts, units, rows: rows.toSorted(inNameOrder)}
+  return {deps, units, rows: rows.toSorted(inNameOrder)}
 }
 
 const inNameOrder = (a: OfficialTable, b: OfficialTable) =>
@@ -78,13 +78,13 @@ const queryOf = (address: string | null): Query | null =>
   address === null ? null : Object.fromEntries(new URLSearchParams(address.split('?')[1] ?? ''))
 
 /** The ids on all pages, following the link of each page to the next. */
-async function allPages(parts: Parts, ability: Parameters<typeof readOfficials>[1], query: Query) {
+async function allPages(deps: Deps, ability: Parameters<typeof readOfficials>[1], query: Query) {
   const pages: string[][] = []
   const addresses: Query[] = []
   let next: Query | null = query
   while (next) {
     addresses.push(next)
-    const {items, address, total} = await pageOf(parts, ability, next)
+    const {items, address, total} = await pageOf(deps, ability, next)
     pages.push(items)
     if (pages.length > 40) throw new Error('pages without end')
     next = queryOf(address.next)
@@ -94,8 +94,8 @@ async function allPages(parts: Parts, ability: Parameters<typeof readOfficials>[
   return {ids: pages.flat(), pages, addresses, total: total ?? null}
 }
 
-async function pageOf(parts: Parts, ability: Parameters<typeof readOfficials>[1], query: Query) {
-  const read = await readOfficials(parts, ability, query)
+async function pageOf(deps: Deps, ability: Parameters<typeof readOfficials>[1], query: Query) {
+  const read = await readOfficials(deps, ability, query)
   const page = officialsPage({...read, asked: readMoment({}, testDay)}, {create: false, exported: 0}, translator('th'))
   return {
     items: page.items.map(({id}) => id),
@@ -115,26 +115,26 @@ const scopes: [Role, string | null][] = roles.flatMap((role): [Role, string | nu
       ],
 )
 
-async function callerOf(parts: Parts, units: SeededUnits, role: Role, unit: string | null, officialId: string | null) {
-  const {caller} = await person(parts, {roles: [role], unitId: unit ? units.named(unit).id : null, officialId})
+async function callerOf(deps: Deps, units: SeededUnits, role: Role, unit: string | null, officialId: string | null) {
+  const {caller} = await person(deps, {roles: [role], unitId: unit ? units.named(unit).id : null, officialId})
   return caller
 }
 
 for (const own of [false, true])
   test(`every role sees in the list whom its ability allows, row by row${own ? ', and himself' : ''}`, async (t) => {
-    const {parts, units, rows} = await register(t)
+    const {deps, units, rows} = await register(t)
     for (const [at, [role, unit]] of scopes.entries()) {
       const self = own ? (rows[at * 3]?.id ?? null) : null
-      const {ability} = await callerOf(parts, units, role, unit, self)
+      const {ability} = await callerOf(deps, units, role, unit, self)
       const allowed = rows.filter((row) => can(ability, 'read', 'Official', row)).map(({id}) => id)
-      const listed = await allPages(parts, ability, {})
+      const listed = await allPages(deps, ability, {})
       t.deepEqual(listed.ids, allowed, `${role} over ${unit}`)
       t.is(listed.total, `total ${allowed.length}`, `${role} over ${unit}`)
     }
   })
 
 test('what every reader of a row sees of it are its basic fields', async (t) => {
-  const {parts, units, rows} = await register(t, 60)
+  const {deps, units, rows} = await register(t, 60)
   const shown = [
     'title',
     'firstName',
@@ -148,7 +148,7 @@ test('what every reader of a row sees of it are its basic fields', async (t) => 
     'unitId',
   ]
   for (const [at, [role, unit]] of scopes.entries()) {
-    const {ability} = await callerOf(parts, units, role, unit, rows[at]?.id ?? null)
+    const {ability} = await callerOf(deps, units, role, unit, rows[at]?.id ?? null)
     for (const row of rows)
       if (can(ability, 'read', 'Official', row))
         for (const field of shown) t.true(can(ability, 'read', 'Official', row, field), `${role}: ${field}`)
@@ -161,26 +161,26 @@ test('what every reader of a row sees of it are its basic fields', async (t) => 
 })
 
 test('the administrator sees nobody, and an official without a role himself alone', async (t) => {
-  const {parts, units, rows} = await register(t, 20)
-  const admin = await callerOf(parts, units, 'administrator', null, null)
-  t.deepEqual((await allPages(parts, admin.ability, {})).ids, [])
-  const {caller} = await person(parts, {officialId: rows[7]?.id ?? null})
-  t.deepEqual((await allPages(parts, caller.ability, {})).ids, [rows[7]?.id])
+  const {deps, units, rows} = await register(t, 20)
+  const admin = await callerOf(deps, units, 'administrator', null, null)
+  t.deepEqual((await allPages(deps, admin.ability, {})).ids, [])
+  const {caller} = await person(deps, {officialId: rows[7]?.id ?? null})
+  t.deepEqual((await allPages(deps, caller.ability, {})).ids, [rows[7]?.id])
 })
 
 test('a role over the Provincial Office sees nobody of the audit unit housed in it', async (t) => {
-  const {parts, units, rows} = await register(t)
-  const {ability} = await callerOf(parts, units, 'hr-head', provincialOffice, null)
-  const {ids} = await allPages(parts, ability, {})
+  const {deps, units, rows} = await register(t)
+  const {ability} = await callerOf(deps, units, 'hr-head', provincialOffice, null)
+  const {ids} = await allPages(deps, ability, {})
   const auditors = rows.filter(({unitId}) => unitId === units.named(auditUnit).id).map(({id}) => id)
   t.true(auditors.length > 0)
   t.false(auditors.some((id) => ids.includes(id)))
-  t.deepEqual((await allPages(parts, ability, {unit: units.named(auditUnit).id})).ids, [])
+  t.deepEqual((await allPages(deps, ability, {unit: units.named(auditUnit).id})).ids, [])
 })
 
 test('filters narrow what is seen, by unit with all that belongs to it, and by kind', async (t) => {
-  const {parts, units, rows} = await register(t)
-  const {ability} = await callerOf(parts, units, 'hr-head', province, rows[0]?.id ?? null)
+  const {deps, units, rows} = await register(t)
+  const {ability} = await callerOf(deps, units, 'hr-head', province, rows[0]?.id ?? null)
   const inOffice = new Set(
     units.units.filter(({id, parentId}) => [id, parentId].includes(units.named(provincialOffice).id)).map(({id}) => id),
   )
@@ -200,42 +200,42 @@ test('filters narrow what is seen, by unit with all that belongs to it, and by k
   ]
   for (const [query, fits] of queries) {
     const expected = rows.filter(fits).map(({id}) => id)
-    const listed = await allPages(parts, ability, query)
+    const listed = await allPages(deps, ability, query)
     t.deepEqual(listed.ids, expected, JSON.stringify(query))
     t.is(listed.total, `total ${expected.length}`, JSON.stringify(query))
   }
 })
 
 test('a filter shows one outside the units in reach only to himself', async (t) => {
-  const {parts, units, rows} = await register(t)
+  const {deps, units, rows} = await register(t)
   const self = rows.find(({unitId}) => unitId === units.named(auditUnit).id)
-  const {ability} = await callerOf(parts, units, 'hr-head', treasury, self?.id ?? null)
-  t.deepEqual((await allPages(parts, ability, {unit: units.named(auditUnit).id})).ids, [self?.id])
-  t.is((await allPages(parts, ability, {unit: units.named(provincialOffice).id})).ids.length, 1)
-  t.false((await allPages(parts, ability, {unit: units.named(treasury).id})).ids.includes(self?.id ?? ''))
+  const {ability} = await callerOf(deps, units, 'hr-head', treasury, self?.id ?? null)
+  t.deepEqual((await allPages(deps, ability, {unit: units.named(auditUnit).id})).ids, [self?.id])
+  t.is((await allPages(deps, ability, {unit: units.named(provincialOffice).id})).ids.length, 1)
+  t.false((await allPages(deps, ability, {unit: units.named(treasury).id})).ids.includes(self?.id ?? ''))
 })
 
 test('pages lead back the way they lead on', async (t) => {
-  const {parts, units} = await register(t)
-  const {ability} = await callerOf(parts, units, 'hr-head', province, null)
-  const {pages, addresses} = await allPages(parts, ability, {})
+  const {deps, units} = await register(t)
+  const {ability} = await callerOf(deps, units, 'hr-head', province, null)
+  const {pages, addresses} = await allPages(deps, ability, {})
   t.is(pages.length, Math.ceil(230 / pageSize))
   for (let at = pages.length - 1; at > 0; at -= 1) {
-    const {address} = await pageOf(parts, ability, addresses[at] ?? {})
-    const back = await pageOf(parts, ability, queryOf(address.previous) ?? {})
+    const {address} = await pageOf(deps, ability, addresses[at] ?? {})
+    const back = await pageOf(deps, ability, queryOf(address.previous) ?? {})
     t.deepEqual(back.items, pages[at - 1])
   }
-  t.is((await pageOf(parts, ability, {})).address.previous, null)
+  t.is((await pageOf(deps, ability, {})).address.previous, null)
 })
 
 test('a page asked for from nowhere in particular is still a page', async (t) => {
-  const {parts, units} = await register(t, 60)
-  const {ability} = await callerOf(parts, units, 'hr-head', province, null)
+  const {deps, units} = await register(t, 60)
+  const {ability} = await callerOf(deps, units, 'hr-head', province, null)
   await fc.assert(
     fc.asyncProperty(
       fc.dictionary(fc.constantFrom('after', 'before', 'q', 'unit', 'kind', 'status'), fc.string()),
       async (query) => {
-        const {items} = await pageOf(parts, ability, query)
+        const {items} = await pageOf(deps, ability, query)
         t.true(items.length <= pageSize)
       },
     ),
@@ -244,13 +244,13 @@ test('a page asked for from nowhere in particular is still a page', async (t) =>
 })
 
 test('people are found by part of a name, of a position, by its number, however it is written', async (t) => {
-  const {parts, units} = await register(t, 30)
-  const {ability} = await callerOf(parts, units, 'hr-head', province, null)
+  const {deps, units} = await register(t, 30)
+  const {ability} = await callerOf(deps, units, 'hr-head', province, null)
   const unitId = units.named(treasury).id
   const values = {...fc.sample(official([unitId]), {numRuns: 1, seed: 1})[0]} as OfficialRead
   const id = newId()
   const row = newRow(
-    parts.keys,
+    deps.keys,
     id,
     {
       ...values,
@@ -261,9 +261,9 @@ test('people are found by part of a name, of a position, by its number, however 
       positionTitle: 'นักวิชาการตรวจสอบภายใน',
       positionNumber: '4711',
     },
-    parts.clock.now(),
+    deps.clock.now(),
   )
-  await inWork(parts, await consoleCaller(parts), async (work) => {
+  await inWork(deps, await consoleCaller(deps), async (work) => {
     await insertOfficials(work.db, [row], work)
     work.record({type: 'test.official.made', subject: 'Official', subjectId: id})
   })
@@ -277,23 +277,23 @@ test('people are found by part of a name, of a position, by its number, however 
     '4711',
     '๔๗๑๑',
   ])
-    t.deepEqual((await pageOf(parts, ability, {q})).items, [id], q)
-  t.deepEqual((await pageOf(parts, ability, {q: '%'})).items, [])
+    t.deepEqual((await pageOf(deps, ability, {q})).items, [id], q)
+  t.deepEqual((await pageOf(deps, ability, {q: '%'})).items, [])
 })
 
 test('a national id finds its holder for those who may see it, and for others finds nobody', async (t) => {
-  const {parts, units, rows} = await register(t, 60)
+  const {deps, units, rows} = await register(t, 60)
   const [first] = rows.filter(({unitId}) => unitId === units.named(treasury).id)
-  const at = await parts.db
+  const at = await deps.db
     .selectFrom('official')
     .select(['id', 'nationalIdSealed'])
     .where('id', '=', first?.id ?? '')
     .executeTakeFirstOrThrow()
-  const nationalId = openNationalId(parts.keys, at.nationalIdSealed)
+  const nationalId = openNationalId(deps.keys, at.nationalIdSealed)
   const written = [nationalId, nationalId.replace(/^(.)(....)(.....)(..)(.)$/, '$1-$2-$3-$4-$5')]
   const seen = async (role: Role, unit: string, own: string | null = null) => {
-    const {ability} = await callerOf(parts, units, role, unit, own)
-    return Promise.all(written.map(async (q) => (await pageOf(parts, ability, {q})).items))
+    const {ability} = await callerOf(deps, units, role, unit, own)
+    return Promise.all(written.map(async (q) => (await pageOf(deps, ability, {q})).items))
   }
   t.deepEqual(await seen('hr-officer', province), [[at.id], [at.id]])
   t.deepEqual(await seen('agency-hr-clerk', treasury), [[at.id], [at.id]])
@@ -308,29 +308,29 @@ test('a national id finds its holder for those who may see it, and for others fi
 })
 
 test('a page costs the same few queries whoever asks and however many there are', async (t) => {
-  const {parts, units, rows} = await register(t)
+  const {deps, units, rows} = await register(t)
   const callers = [
-    await callerOf(parts, units, 'hr-head', province, rows[3]?.id ?? null),
-    await callerOf(parts, units, 'agency-hr-clerk', treasury, null),
+    await callerOf(deps, units, 'hr-head', province, rows[3]?.id ?? null),
+    await callerOf(deps, units, 'agency-hr-clerk', treasury, null),
   ]
-  const queries = countQueries(parts)
+  const queries = countQueries(deps)
   for (const [at, {ability}] of callers.entries()) {
-    await readOfficials(parts, ability, {})
+    await readOfficials(deps, ability, {})
     queries.reset()
     for (const query of [{}, {kind: 'ข้าราชการ'}, {unit: units.named(treasury).id}, {q: 'สม'}]) {
-      await readOfficials(parts, ability, query)
+      await readOfficials(deps, ability, query)
       // in a large register, a text is looked up first
       t.is(queries.count(), 'q' in query && at === 0 ? 2 : 1)
       queries.reset()
     }
   }
   forgetCounts()
-  await readOfficials(parts, callers[0]?.ability as Parameters<typeof readOfficials>[1], {})
+  await readOfficials(deps, callers[0]?.ability as Parameters<typeof readOfficials>[1], {})
   t.true(queries.count() <= 3)
 })
 
 test('walking along all names and along those of each unit show the same', async (t) => {
-  const {parts, units, rows} = await register(t)
+  const {deps, units, rows} = await register(t)
   const ids = [treasury, auditUnit, provincialOffice].map((name) => units.named(name).id)
   await fc.assert(
     fc.asyncProperty(
@@ -350,8 +350,8 @@ test('walking along all names and along those of each unit show the same', async
           from: from ? {id: from.id, sortKey: from.sortKey} : null,
           only: status ? {status} : {},
         }
-        const narrow = await listOfficials(parts.db, {...asked, wide: false})
-        t.deepEqual(await listOfficials(parts.db, {...asked, wide: true}), narrow)
+        const narrow = await listOfficials(deps.db, {...asked, wide: false})
+        t.deepEqual(await listOfficials(deps.db, {...asked, wide: true}), narrow)
       },
     ),
     {numRuns: 80},
@@ -359,14 +359,14 @@ test('walking along all names and along those of each unit show the same', async
 })
 
 test('the example province in one database with another is not counted with it', async (t) => {
-  const {parts} = await register(t, 40)
+  const {deps} = await register(t, 40)
   const other = `name,abbreviation,parent,reports_to,ministry,kind
 จังหวัดนครพนม,จ.นพ,,,กระทรวงมหาดไทย,province
 สำนักงานจังหวัดนครพนม,สนจ.นพ,จังหวัดนครพนม,,กระทรวงมหาดไทย,provincial-office
 `
-  const both = await seededUnits(parts, other)
-  const {caller} = await person(parts, {roles: ['hr-head'], unitId: both.named('จังหวัดนครพนม').id})
-  const {ids, total} = await allPages(parts, caller.ability, {})
+  const both = await seededUnits(deps, other)
+  const {caller} = await person(deps, {roles: ['hr-head'], unitId: both.named('จังหวัดนครพนม').id})
+  const {ids, total} = await allPages(deps, caller.ability, {})
   t.deepEqual(ids, [])
   t.is(total, 'total 0')
 })

@@ -11,11 +11,11 @@ import {person} from '../../../../support/people.ts'
 const lost = {field: Buffer.alloc(32, 7), index: Buffer.alloc(32, 8), file: Buffer.alloc(32, 9)}
 
 onceOf(test)('who lost the key file keeps the register, and a workbook gives the national ids back', async (t) => {
-  const parts = await seeded(t, seedProvince)
-  const caller = await consoleCaller(parts)
-  await confirmKeys(parts.db, parts.keys, 'secret')
-  const {bytes} = await exportOfficials(parts, caller, {asOf: parts.clock.today()})
-  const after = {...parts, keys: lost}
+  const deps = await seeded(t, seedProvince)
+  const caller = await consoleCaller(deps)
+  await confirmKeys(deps.db, deps.keys, 'secret')
+  const {bytes} = await exportOfficials(deps, caller, {asOf: deps.clock.today()})
+  const after = {...deps, keys: lost}
   await t.throwsAsync(confirmKeys(after.db, lost, 'secret'), {message: /keys renew/})
 
   const {given, missing} = await adoptNewKeys(after, caller, bytes)

@@ -8,7 +8,7 @@ import type {OfficialRow} from '#modules/personnel/official/official-row.ts'
 import {officialStatuses} from '#modules/personnel/official/official-status.ts'
 import {listOfficialsOn} from '#modules/personnel/official/search/list-on.store.ts'
 import {shelvesFor} from '#modules/personnel/official/search/shelf.store.ts'
-import {testDay, testParts} from '../../../../support/app.ts'
+import {testDay, testDeps} from '../../../../support/app.ts'
 import {officialIn} from '../../../../support/officials.ts'
 import {person} from '../../../../support/people.ts'
 import {watch} from '../../../../support/plans.ts'
@@ -30,12 +30,12 @@ const told = fc.record({
 
 /** Officials of four units, each with several changes, some of them corrected. */
 async function province(t: ExecutionContext, count: number) {
-  const parts = await testParts(t)
-  const {units, named} = await seededUnits(parts)
+  const deps = await testDeps(t)
+  const {units, named} = await seededUnits(deps)
   const ids = units.slice(0, 4).map(({id}) => id)
   const said = fc.sample(fc.record({postings: fc.array(told), statuses: fc.array(told)}), {numRuns: count, seed: 5})
   for (const [at, {postings, statuses}] of said.entries()) {
-    const officialId = await officialIn(parts, ids[at % 4] ?? '', {
+    const officialId = await officialIn(deps, ids[at % 4] ?? '', {
       firstName: names[at % 6] ?? '',
       enteredOn: at % 9 === 0 ? '2019-01-01' : '2012-10-01',
     })
@@ -43,33 +43,33 @@ async function province(t: ExecutionContext, count: number) {
       const post = {positionId: null, positionNumber: `${at}`, positionTitle: 'นักวิชาการ', positionType: 'วิชาการ'}
       const positionLevel = levels[(at + n) % 3] ?? null
       const where = {positionLevel, positionSince: row.validFrom, unitId: ids[(at + n) % 4] ?? ''}
-      await parts.db
+      await deps.db
         .insertInto('officialPosting')
         .values({id: newId(), officialId, pending: 0, ...row, ...post, ...where})
         .execute()
     }
     for (const [n, row] of statuses.entries()) {
       const status = officialStatuses[(at + n) % 5] ?? ''
-      await parts.db
+      await deps.db
         .insertInto('officialStatus')
         .values({id: newId(), officialId, pending: 0, ...row, status})
         .execute()
     }
   }
-  const rows = (await parts.db
+  const rows = (await deps.db
     .selectFrom('official')
     .selectAll()
     .orderBy('sortKey')
     .orderBy('id')
     .execute()) as OfficialRow[]
   const files = new Map(
-    await Promise.all(rows.map(async (row) => [row.id, await datedRowsOf(parts.db, row.id)] as const)),
+    await Promise.all(rows.map(async (row) => [row.id, await datedRowsOf(deps.db, row.id)] as const)),
   )
-  return {parts, named, units: ids, rows, files}
+  return {deps, named, units: ids, rows, files}
 }
 
 test('the list as of a day shows whom their files show of that day, in name order, page by page', async (t) => {
-  const {parts, units, rows, files} = await province(t, 70)
+  const {deps, units, rows, files} = await province(t, 70)
   const then = (row: OfficialRow, asOf: string, knownOn: string | null) =>
     officialThen(
       {row, rows: files.get(row.id) ?? {posting: [], salary: [], status: []}, entries: []},
@@ -107,14 +107,14 @@ test('the list as of a day shows whom their files show of that day, in name orde
           )
         })
         const listed = await listOfficialsOn(
-          parts.db,
+          deps.db,
           {
             units,
             own: self ? {id: self.id, within: null} : null,
             within,
             only: {...(status ? {status} : {}), ...(level ? {positionLevel: level} : {})},
             text,
-            shelves: wide && text !== '' ? await shelvesFor(parts.db, text) : null,
+            shelves: wide && text !== '' ? await shelvesFor(deps.db, text) : null,
             from: from && {id: from.id, sortKey: from.sortKey},
             back,
             limit: 9,
@@ -138,16 +138,16 @@ test('the list as of a day shows whom their files show of that day, in name orde
 })
 
 test('the list as of a day walks the names, and each row of that day is told by an index alone', async (t) => {
-  const {parts, named} = await province(t, 60)
-  const {caller} = await person(parts, {roles: ['hr-head'], unitId: named('จังหวัดมุกดาหาร').id})
+  const {deps, named} = await province(t, 60)
+  const {caller} = await person(deps, {roles: ['hr-head'], unitId: named('จังหวัดมุกดาหาร').id})
   const moment = {asOf: '2021-01-01', knownOn: null}
-  const queries = countQueries(parts)
-  await readOfficialsOn(parts, caller.ability, {}, moment)
+  const queries = countQueries(deps)
+  await readOfficialsOn(deps, caller.ability, {}, moment)
   queries.reset()
-  const {rows} = await readOfficialsOn(parts, caller.ability, {}, moment)
+  const {rows} = await readOfficialsOn(deps, caller.ability, {}, moment)
   t.is(rows.length, 50)
   t.is(queries.count(), 2, 'the page, and the names borne then')
-  const {db, plans} = watch(parts.db)
+  const {db, plans} = watch(deps.db)
   await readOfficialsOn({db}, caller.ability, {}, moment)
   const [list = []] = (await plans()).filter((steps) => steps.join().includes('official_by_name'))
   t.true(list.length > 3)

@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
-import {inWork, type Parts} from '#core'
+import {type Deps, inWork} from '#core'
 import {packShelves, unpackShelves} from '#core/db/shelves.ts'
 import {newId} from '#lib'
 import {changeOfficials, insertOfficials} from '#modules/personnel/official/official-batch.store.ts'
@@ -10,7 +10,7 @@ import {shelvesFor} from '#modules/personnel/official/search/shelf.store.ts'
 import {rangeOf, shelfOf} from '#modules/personnel/official/search/shelf.ts'
 import type {OfficialRead} from '#modules/personnel/workbook/reading.ts'
 import {searchText, sortKey} from '#thai'
-import {testParts} from '../../../../support/app.ts'
+import {testDeps} from '../../../../support/app.ts'
 import {consoleCaller} from '../../../../support/console.ts'
 import {idOf} from '../../../../support/personnel-file.ts'
 import {watch} from '../../../../support/plans.ts'
@@ -64,28 +64,23 @@ const readFrom = (person: Person, unitId: string): Omit<OfficialRead, 'nationalI
 })
 
 async function register(t: ExecutionContext, count: number) {
-  const parts = await testParts(t)
-  const units = (await seededUnits(parts)).units.slice(0, 4).map(({id}) => id)
+  const deps = await testDeps(t)
+  const units = (await seededUnits(deps)).units.slice(0, 4).map(({id}) => id)
   const rows = fc
     .sample(person, {numRuns: count, seed: 257})
     .map((each, at) =>
-      newRow(
-        parts.keys,
-        newId(),
-        {...readFrom(each, units[at % 4] ?? ''), nationalId: idOf(at + 1)},
-        parts.clock.now(),
-      ),
+      newRow(deps.keys, newId(), {...readFrom(each, units[at % 4] ?? ''), nationalId: idOf(at + 1)}, deps.clock.now()),
     )
-  await write(parts, (work) => insertOfficials(work.db, rows, work), rows[0]?.id)
-  return {parts, units, rows}
+  await write(deps, (work) => insertOfficials(work.db, rows, work), rows[0]?.id)
+  return {deps, units, rows}
 }
 
 const write = async (
-  parts: Parts,
+  deps: Deps,
   act: (work: Parameters<Parameters<typeof inWork>[2]>[0]) => Promise<unknown>,
   id = '',
 ) =>
-  inWork(parts, await consoleCaller(parts), async (work) => {
+  inWork(deps, await consoleCaller(deps), async (work) => {
     await act(work)
     work.record({type: 'test.officials.written', subject: 'Official', subjectId: id})
   })
@@ -100,11 +95,11 @@ const part = (rows: readonly OfficialRow[]) =>
   )
 
 test('whoever a search finds on the shelves is found by looking at everybody, page by page', async (t) => {
-  const {parts, units, rows} = await register(t, 400)
+  const {deps, units, rows} = await register(t, 400)
   const renamed = rows.filter((_, at) => at % 5 === 0)
   const names = fc.sample(person, {numRuns: renamed.length, seed: 9})
   const changes = renamed.map((row, at) => ({row, values: {...row, ...names[at]}}))
-  await write(parts, (work) => changeOfficials(work.db, changes, work), renamed[0]?.id)
+  await write(deps, (work) => changeOfficials(work.db, changes, work), renamed[0]?.id)
   let found = 0
   await fc.assert(
     fc.asyncProperty(
@@ -124,9 +119,9 @@ test('whoever a search finds on the shelves is found by looking at everybody, pa
           only: {},
           wide: true,
         }
-        const everybody = await listOfficials(parts.db, asked)
-        const shelves = await shelvesFor(parts.db, rest.text)
-        t.deepEqual(await listOfficials(parts.db, {...asked, shelves}), everybody)
+        const everybody = await listOfficials(deps.db, asked)
+        const shelves = await shelvesFor(deps.db, rest.text)
+        t.deepEqual(await listOfficials(deps.db, {...asked, shelves}), everybody)
         found += everybody.length
       },
     ),
@@ -136,15 +131,15 @@ test('whoever a search finds on the shelves is found by looking at everybody, pa
 })
 
 test('who is written one by one is found as well, and what tells of it stays small', async (t) => {
-  const {parts, rows} = await register(t, 60)
+  const {deps, rows} = await register(t, 60)
   for (const [at, row] of rows.entries()) {
     const values = {...row, surname: `ทอง${syllables[at % 12]}`}
-    await write(parts, (work) => changeOfficials(work.db, [{row, values}], work), row.id)
+    await write(deps, (work) => changeOfficials(work.db, [{row, values}], work), row.id)
   }
   const asked = {units: null, own: null, only: {}, from: null, back: false, limit: 100, wide: true, text: 'ทอง'}
-  const shelves = await shelvesFor(parts.db, 'ทอง')
-  t.is((await listOfficials(parts.db, {...asked, shelves})).length, 60)
-  const {rows: many} = await parts.db
+  const shelves = await shelvesFor(deps.db, 'ทอง')
+  t.is((await listOfficials(deps.db, {...asked, shelves})).length, 60)
+  const {rows: many} = await deps.db
     .selectFrom('officialTrigram')
     .select(({fn}) => fn.countAll<number>().as('rows'))
     .groupBy('trigram')
@@ -155,9 +150,9 @@ test('who is written one by one is found as well, and what tells of it stays sma
 })
 
 test('a search for part of a name reads no whole table', async (t) => {
-  const {parts, units} = await register(t, 200)
+  const {deps, units} = await register(t, 200)
   for (const text of ['สมชาย', 'สม', 'ส']) {
-    const {db, plans} = watch(parts.db)
+    const {db, plans} = watch(deps.db)
     const shelves = await shelvesFor(db, text)
     const asked = {own: null, only: {}, from: null, back: false, limit: 51, wide: true, text, shelves}
     for (const reach of [null, units]) await listOfficials(db, {...asked, units: reach})

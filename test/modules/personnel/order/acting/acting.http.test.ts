@@ -12,14 +12,14 @@ const treasury = 'สำนักงานคลังจังหวัดม�
 
 async function house(t: ExecutionContext) {
   const office = await paperOffice(t)
-  const {parts} = office
+  const {deps} = office
   const hr = await office.staff('hr-head', 'หัวหน้ากลุ่มงานบุคคล')
   const delegate = await office.staff(null, 'นายสมชาย ใจดี')
-  const official = await officialIn(parts, 1, office.home)
-  await parts.db.updateTable('account').set({officialId: official.id}).where('id', '=', delegate.accountId).execute()
-  const night = async (today = parts.clock.today()) =>
-    applyOrders({...parts, clock: clockOn(today)}, {
-      caller: await consoleCaller(parts),
+  const official = await officialIn(deps, 1, office.home)
+  await deps.db.updateTable('account').set({officialId: official.id}).where('id', '=', delegate.accountId).execute()
+  const night = async (today = deps.clock.today()) =>
+    applyOrders({...deps, clock: clockOn(today)}, {
+      caller: await consoleCaller(deps),
       signal: new AbortController().signal,
     } as JobRun)
   const line = (more: object = {}) => ({
@@ -49,20 +49,20 @@ async function house(t: ExecutionContext) {
     for (const each of lines) t.is((await hr.client.post(`${location}/lines`, each as never)).status, 303)
     return {order: location ?? '', enforced: await hr.client.post(`${location}/enforcement`, {version: '1'})}
   }
-  return {office, parts, hr, delegate, official, night, line, recorded}
+  return {office, deps, hr, delegate, official, night, line, recorded}
 }
 
-const inForce = ({parts, delegate}: Awaited<ReturnType<typeof house>>, day: string) =>
-  mandatesInForce(parts.db, delegate.accountId, day)
+const inForce = ({deps, delegate}: Awaited<ReturnType<typeof house>>, day: string) =>
+  mandatesInForce(deps.db, delegate.accountId, day)
 
 test('an order gives exactly its scope from its first to its last day, once a second person confirmed it', async (t) => {
   const here = await house(t)
-  const {office, delegate, recorded, line, night, parts} = here
+  const {office, delegate, recorded, line, night, deps} = here
   const {order, enforced} = await recorded({}, line())
   t.is(enforced.status, 303)
   await night()
   t.deepEqual(await inForce(here, '2027-01-15'), [])
-  const {id} = await parts.db.selectFrom('mandate').select('id').executeTakeFirstOrThrow()
+  const {id} = await deps.db.selectFrom('mandate').select('id').executeTakeFirstOrThrow()
   await office.confirmed(id)
   for (let day = '2027-01-05'; day < '2027-02-06'; day = addDays(day, 1))
     t.is((await inForce(here, day)).length, day >= '2027-01-10' && day <= '2027-01-31' ? 1 : 0, day)
@@ -84,13 +84,13 @@ test('an order gives exactly its scope from its first to its last day, once a se
 
 test('power begins at midnight in Bangkok and ends after the last day, though no job ever ran', async (t) => {
   const here = await house(t)
-  const {office, delegate, recorded, line, parts} = here
+  const {office, delegate, recorded, line, deps} = here
   await recorded({effectiveOn: '20/1/2570'}, line({untilOn: '21/1/2570'}))
-  const {id} = await parts.db.selectFrom('mandate').select('id').executeTakeFirstOrThrow()
+  const {id} = await deps.db.selectFrom('mandate').select('id').executeTakeFirstOrThrow()
   await office.confirmed(id)
   const paper = await office.proposed({unit: office.id(treasury)})
   const at = async (instant: string) => {
-    parts.clock.today = () => bangkokDay(instant)
+    deps.clock.today = () => bangkokDay(instant)
     return (await delegate.client.get(paper)).status
   }
   const seen = []
@@ -102,15 +102,15 @@ test('power begins at midnight in Bangkok and ends after the last day, though no
   ])
     seen.push(await at(instant))
   t.deepEqual(seen, [404, 200, 200, 404])
-  t.is((await parts.db.selectFrom('personnelOrder').select('state').executeTakeFirstOrThrow()).state, 'in-force')
+  t.is((await deps.db.selectFrom('personnelOrder').select('state').executeTakeFirstOrThrow()).state, 'in-force')
 })
 
 test('another order ends the power from its day, and no page does', async (t) => {
   const here = await house(t)
-  const {office, recorded, line, night, parts} = here
+  const {office, recorded, line, night, deps} = here
   const {order} = await recorded({kind: 'act-for'}, line())
   await night()
-  const {id} = await parts.db.selectFrom('mandate').select('id').executeTakeFirstOrThrow()
+  const {id} = await deps.db.selectFrom('mandate').select('id').executeTakeFirstOrThrow()
   await office.confirmed(id)
   t.is((await office.governor.client.post(`/mandates/${id}/end`, {version: '2'})).status, 409)
   const cancelled = await recorded({kind: 'cancel', effectiveOn: '20/1/2570', correctsOrderId: order.split('/').at(-1)})
@@ -126,11 +126,11 @@ test('another order ends the power from its day, and no page does', async (t) =>
 
 test('delegated power is not handed on: an order of delegation that a delegate approved is refused, one of the holder is not', async (t) => {
   const here = await house(t)
-  const {office, parts, hr, delegate, line} = here
+  const {office, deps, hr, delegate, line} = here
   await office.mandate(delegate)
-  const other = await officialIn(parts, 2, office.home)
+  const other = await officialIn(deps, 2, office.home)
   const account = await office.staff(null, 'นายอีกคน')
-  await parts.db.updateTable('account').set({officialId: other.id}).where('id', '=', account.accountId).execute()
+  await deps.db.updateTable('account').set({officialId: other.id}).where('id', '=', account.accountId).execute()
   const head = {kind: 'delegate', subject: 'มอบอำนาจ', effectiveOn: '20/1/2570'}
   const {location = ''} = await hr.client.post('/personnel/orders', head)
   t.is((await hr.client.post(`${location}/lines`, line({officialId: other.id}) as never)).status, 303)
@@ -144,7 +144,7 @@ test('delegated power is not handed on: an order of delegation that a delegate a
 
 test('a unit says who acts for its head today and until when, and who did before; so does the file of who acts', async (t) => {
   const here = await house(t)
-  const {office, official, recorded, line, hr, parts} = here
+  const {office, official, recorded, line, hr, deps} = here
   const unitId = office.id(treasury)
   const acting = (untilOn: string) =>
     line({toUnitId: unitId, office: 'unit-head', position: 'นักวิชาการคลังชำนาญการ', untilOn, agencies: []})
@@ -152,7 +152,7 @@ test('a unit says who acts for its head today and until when, and who did before
   await recorded({kind: 'act-for', effectiveOn: '14/1/2570'}, acting('20/1/2570'))
   const unit = async () => (await office.governor.client.getJson(`/personnel/units/${unitId}`)).json().panels[0].model
   t.like(await unit(), {now: [], before: null}, 'nobody confirmed it yet')
-  for (const {id} of await parts.db.selectFrom('mandate').select('id').execute()) await office.confirmed(id)
+  for (const {id} of await deps.db.selectFrom('mandate').select('id').execute()) await office.confirmed(id)
   const {now, before, none} = await unit()
   t.is(none, null)
   t.like(now[0], {name: 'นายสมชาย ใจดี', period: '14 ม.ค. 2570 ถึง 20 ม.ค. 2570'})
@@ -164,7 +164,7 @@ test('a unit says who acts for its head today and until when, and who did before
 })
 
 test('backward days, two who act for one head, somebody without an account and oneself are refused', async (t) => {
-  const {office, hr, recorded, line, night, parts} = await house(t)
+  const {office, hr, recorded, line, night, deps} = await house(t)
   const {enforced} = await recorded({kind: 'act-for'}, line({untilOn: '9/1/2570'}))
   t.is(enforced.status, 422)
   await recorded({kind: 'act-for'}, line())
@@ -173,11 +173,11 @@ test('backward days, two who act for one head, somebody without an account and o
   t.is(again.enforced.status, 422)
   t.regex((await hr.client.get(again.order)).text, /มีผู้ได้รับอำนาจของตำแหน่งนี้อยู่แล้ว/)
   t.is((await recorded({kind: 'act-in', effectiveOn: '1/2/2570'}, line({untilOn: '5/2/2570'}))).enforced.status, 303)
-  const other = await officialIn(parts, 2, office.home)
+  const other = await officialIn(deps, 2, office.home)
   const without = await recorded({}, line({officialId: other.id}))
   t.is(without.enforced.status, 422)
   t.regex((await hr.client.get(without.order)).text, /ยังไม่มีบัญชีผู้ใช้/)
-  await parts.db.updateTable('account').set({officialId: other.id}).where('id', '=', hr.accountId).execute()
+  await deps.db.updateTable('account').set({officialId: other.id}).where('id', '=', hr.accountId).execute()
   const own = await hr.client.post(`${without.order}/lines`, line({officialId: other.id}) as never)
   t.is(own.status, 422)
   t.is((await hr.client.get(`${without.order}/lines/new`)).status, 200)
@@ -188,11 +188,11 @@ test('who leaves service acts for nobody from that day on', async (t) => {
   const {official, recorded, line, night} = here
   await recorded({}, line())
   await night()
-  const [mandate] = await here.parts.db.selectFrom('mandate').selectAll().execute()
+  const [mandate] = await here.deps.db.selectFrom('mandate').selectAll().execute()
   t.is(mandate?.toDay, '2027-01-31')
   await recorded({kind: 'resign', subject: 'ลาออก', effectiveOn: '20/1/2570'}, {officialId: official.id})
   await night('2027-01-20')
-  const [ended] = await here.parts.db.selectFrom('mandate').selectAll().execute()
+  const [ended] = await here.deps.db.selectFrom('mandate').selectAll().execute()
   t.is(ended?.endedOn, '2027-01-20')
   t.is((await inForce(here, '2027-01-20')).length, 0)
 })

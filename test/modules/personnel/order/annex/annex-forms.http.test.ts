@@ -17,7 +17,7 @@ const linesOn = ({items}: {items: Item[]}) => items.map(({name, says}) => [name,
 
 async function desk(t: ExecutionContext, kind = 'relocate') {
   const hr = await sendingOffice(t, 'hr-officer')
-  await importOfficials(hr.parts, await consoleCaller(hr.parts), formFile('00-base.xlsx'), {alone: true})
+  await importOfficials(hr.deps, await consoleCaller(hr.deps), formFile('00-base.xlsx'), {alone: true})
   const order = (await hr.client.post('/personnel/orders', {kind, subject: 'บัญชี', effectiveOn: '1/4/2570'})).location
   return {...hr, order, send: (bytes: Uint8Array) => hr.send(`${order}/annexes`, bytes)}
 }
@@ -126,9 +126,9 @@ test('an unknown heading and office are asked and remembered; a tab that has not
 })
 
 test('an annex from before answers were kept opens and is applied', async (t) => {
-  const {parts, client, send, page} = await desk(t)
+  const {deps, client, send, page} = await desk(t)
   const {at} = await send(formFile('85-annex-control.xlsx'))
-  await parts.db.deleteFrom('sentTable').execute()
+  await deps.db.deleteFrom('sentTable').execute()
   t.like(await page(at), {reading: null, wrong: false, total: 5})
   t.is((await client.get(at)).status, 200)
   t.is((await client.post(`${at}/application`, {})).status, 303)

@@ -2,7 +2,7 @@ import test, {type ExecutionContext} from 'ava'
 import {textOf, writeWorkbook} from '#lib/sheets'
 import {openNationalId} from '#modules/personnel/official/official-row.ts'
 import {type AnnexField, annexHeadings} from '#modules/personnel/order/annex/annex.ts'
-import {serve, testParts} from '../../../../support/app.ts'
+import {serve, testDeps} from '../../../../support/app.ts'
 import {officialIn} from '../../../../support/official-form.ts'
 import {person} from '../../../../support/people.ts'
 import {office} from '../../../../support/personnel-file.ts'
@@ -22,27 +22,27 @@ const salaries: AnnexField[] = ['nationalId', 'name', 'toSalary']
 const moves: AnnexField[] = ['nationalId', 'name', 'toUnitId', 'toPositionTitle', 'toPositionNumber', 'toPositionLevel']
 
 async function house(t: ExecutionContext, people = 5) {
-  const parts = await testParts(t)
-  const {id, units} = await province(parts)
+  const deps = await testDeps(t)
+  const {id, units} = await province(deps)
   const unitId = units[0]?.provinceId ?? ''
-  const served = await serve(t, parts)
+  const served = await serve(t, deps)
   const as = async (role: 'governor' | 'agency-hr-clerk') =>
-    served.as((await person(parts, {roles: [role], unitId})).cookie)
-  const {cookie} = await person(parts, {roles: ['hr-officer'], unitId})
+    served.as((await person(deps, {roles: [role], unitId})).cookie)
+  const {cookie} = await person(deps, {roles: ['hr-officer'], unitId})
   const hr = served.as(cookie)
   const download = async (path: string) =>
     new Uint8Array(await (await fetch(hr.url + path, {headers: {cookie}})).arrayBuffer())
   const officials: {id: string; nationalId: string}[] = []
   for (let at = 1; at <= people; at++) {
-    const row = await officialIn(parts, at, id(office))
-    officials.push({id: row.id, nationalId: openNationalId(parts.keys, row.nationalIdSealed)})
+    const row = await officialIn(deps, at, id(office))
+    officials.push({id: row.id, nationalId: openNationalId(deps.keys, row.nationalIdSealed)})
   }
   const draft = async (kind: string) =>
     (await hr.post('/personnel/orders', {kind, subject: 'บัญชีทดสอบ', effectiveOn: '1/4/2570'})).location ?? ''
   const send = async (order: string, bytes: Uint8Array, by = hr) =>
     by.upload(`${order}/annexes`, {}, {field: 'file', name: 'บัญชี.xlsx', bytes})
-  const lines = () => parts.db.selectFrom('personnelOrderLine').selectAll().orderBy('place').execute()
-  return {parts, hr, as, download, officials, draft, send, lines, id}
+  const lines = () => deps.db.selectFrom('personnelOrderLine').selectAll().orderBy('place').execute()
+  return {deps, hr, as, download, officials, draft, send, lines, id}
 }
 
 type Item = {row: number; problems: {column: string; problem: string; todo: string | null}[]}
@@ -72,14 +72,14 @@ test('an annex is looked at, accepted, and stands in the draft; sent again it ad
 })
 
 test('bad rows are told at their cells, the good ones are taken, and the bad ones come back with their reasons', async (t) => {
-  const {parts, hr, officials, draft, send, lines, download} = await house(t, 9)
+  const {deps, hr, officials, draft, send, lines, download} = await house(t, 9)
   const [gone, old, ...others] = officials
-  await parts.db
+  await deps.db
     .updateTable('official')
     .set({status: 'พ้นจากราชการ'})
     .where('id', '=', gone?.id ?? '')
     .execute()
-  await parts.db
+  await deps.db
     .updateTable('official')
     .set({retiresOn: '2026-10-01'})
     .where('id', '=', old?.id ?? '')

@@ -9,19 +9,19 @@ const reason = 'พิมพ์ผิดจากฉบับจริง'
 
 async function house(t: ExecutionContext) {
   const desk = await hrDesk(t)
-  const {parts, send, page, official} = desk
+  const {deps, send, page, official} = desk
   return {
     ...desk,
     heading: (at: string, typed: Fields) => send(`${at}/correction`, {reason, ...typed}),
     line: async (at: string, typed: Fields, way = 'change') =>
       send((await page(at)).lines[0].correction[way], {reason, ...typed}),
     paid: async () =>
-      (await datedRowsOf(parts.db, official.id)).salary
+      (await datedRowsOf(deps.db, official.id)).salary
         .filter((row) => !row.supersededAt && row.validFrom)
         .map((row) => `${row.validFrom} ${row.salary}`)
         .sort(),
     async told(type: string) {
-      const {body} = await parts.db
+      const {body} = await deps.db
         .selectFrom('event')
         .innerJoin('eventPayload', 'eventId', 'id')
         .select('body')
@@ -47,12 +47,12 @@ test('number and day are corrected with a reason, and the file follows', async (
 })
 
 test('an order whose true day has not come waits for it again', async (t) => {
-  const {parts, inForce, heading, file} = await house(t)
+  const {deps, inForce, heading, file} = await house(t)
   const at = await inForce({kind: 'resign'})
   await heading(at, {effectiveOn: '1/10/2570'})
   t.like(await file(), {status: 'ปฏิบัติราชการ'})
   await heading(at, {effectiveOn: '11/1/2570'})
-  await runJobs(parts)
+  await runJobs(deps)
   t.like(await file(), {status: 'พ้นจากราชการ'})
 })
 
@@ -70,8 +70,8 @@ test('mistyped pay is corrected, also after a later rise and after leaving servi
 })
 
 test('the wrong person is taken out and the right one added; the order can still be cancelled', async (t) => {
-  const {parts, treasury, inForce, line, send, file, record, enforce} = await house(t)
-  const {id} = await officialIn(parts, 2, treasury)
+  const {deps, treasury, inForce, line, send, file, record, enforce} = await house(t)
+  const {id} = await officialIn(deps, 2, treasury)
   const at = await inForce({}, {toSalary: '26,000'})
   await line(at, {}, 'removal')
   await send(`${at}/correction/lines/new`, {officialId: id, toSalary: '26,000', reason})
@@ -99,17 +99,17 @@ test('somebody whose secondment has truly ended is back at once', async (t) => {
 })
 
 test('a contract that was named after its order gets the corrected number', async (t) => {
-  const {parts, treasury, inForce, heading} = await house(t)
-  const {id} = await officialIn(parts, 2, treasury, {personnelType: 'พนักงานราชการ'})
+  const {deps, treasury, inForce, heading} = await house(t)
+  const {id} = await officialIn(deps, 2, treasury, {personnelType: 'พนักงานราชการ'})
   await heading(await inForce({kind: 'renew'}, {officialId: id, untilOn: '30/9/2571'}), {number: '87'})
   t.deepEqual(
-    (await contractsOf(parts.db, [id])).get(id)?.map(({details}) => details.contractNumber),
+    (await contractsOf(deps.db, [id])).get(id)?.map(({details}) => details.contractNumber),
     ['87/2570'],
   )
 })
 
 test('corrected power ends the mistyped one and waits for a second person', async (t) => {
-  const {parts, as, official, province, inForce, heading, line} = await house(t)
+  const {deps, as, official, province, inForce, heading, line} = await house(t)
   await as({officialId: official.id})
   const at = await inForce(
     {kind: 'act-for'},
@@ -117,20 +117,20 @@ test('corrected power ends the mistyped one and waits for a second person', asyn
   )
   await heading(at, {number: '87'})
   await line(at, {untilOn: '1/2/2570', matters: 'personnel-order', agencies: province})
-  t.like(await parts.db.selectFrom('mandate').selectAll().orderBy('id').execute(), [
+  t.like(await deps.db.selectFrom('mandate').selectAll().orderBy('id').execute(), [
     {endedOn: '2027-01-15', orderNumber: 'กรมบัญชีกลาง ที่ 87/2570'},
     {endedOn: null, toDay: '2027-02-01', awaitsSecond: 1},
   ])
 })
 
 test('nobody corrects his own file so, nor an order that was decided here', async (t) => {
-  const {parts, as, hr, official, inForce, page} = await house(t)
+  const {deps, as, hr, official, inForce, page} = await house(t)
   const at = await inForce({}, {toSalary: '26,000'})
   const own = await as({roles: ['hr-officer'], officialId: official.id})
   const sent = {...recordedPaper, effectiveOn: '1/1/2570', toSalary: '62,000', reason, version: '3'}
   for (const way of Object.values((await page(at)).lines[0].correction))
     t.is((await own.post(String(way), sent)).status, 403)
   t.regex((await own.post(`${at}/correction`, sent)).text, /จัดการรายการของตนเอง/)
-  await parts.db.updateTable('personnelOrder').set({origin: 'own'}).execute()
+  await deps.db.updateTable('personnelOrder').set({origin: 'own'}).execute()
   t.is((await hr.post(`${at}/correction`, sent)).status, 409)
 })

@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import {serve, testParts} from '../../../../support/app.ts'
+import {serve, testDeps} from '../../../../support/app.ts'
 import {officialIn} from '../../../../support/official-form.ts'
 import {person} from '../../../../support/people.ts'
 import {office} from '../../../../support/personnel-file.ts'
@@ -18,19 +18,19 @@ const paper = {
 }
 
 async function house(t: ExecutionContext) {
-  const parts = await testParts(t)
-  const {id, units} = await province(parts)
+  const deps = await testDeps(t)
+  const {id, units} = await province(deps)
   const home = {unitId: units[0]?.provinceId ?? ''}
-  const served = await serve(t, parts)
-  const client = served.as((await person(parts, {roles: ['hr-head'], ...home})).cookie)
-  const governor = served.as((await person(parts, {roles: ['governor'], ...home})).cookie)
-  const official = await officialIn(parts, 1, id(office))
-  const {cookie} = await person(parts, {roles: ['hr-officer'], ...home, officialId: official.id})
+  const served = await serve(t, deps)
+  const client = served.as((await person(deps, {roles: ['hr-head'], ...home})).cookie)
+  const governor = served.as((await person(deps, {roles: ['governor'], ...home})).cookie)
+  const official = await officialIn(deps, 1, id(office))
+  const {cookie} = await person(deps, {roles: ['hr-officer'], ...home, officialId: official.id})
   const recorded = async (more: object = {}) => {
     const answer = await client.post('/personnel/orders/recorded', {...paper, ...more})
     return {answer, at: answer.location?.split('?')[0] ?? ''}
   }
-  return {parts, client, governor, official, own: served.as(cookie), recorded}
+  return {deps, client, governor, official, own: served.as(cookie), recorded}
 }
 
 test('the heading of a draft is put right; what another wrote meanwhile is not lost', async (t) => {
@@ -54,7 +54,7 @@ test('the heading of a draft is put right; what another wrote meanwhile is not l
 })
 
 test('a draft is given up with a reason, and its number may be used again', async (t) => {
-  const {parts, client, recorded, official} = await house(t)
+  const {deps, client, recorded, official} = await house(t)
   const {at} = await recorded()
   await client.post(`${at}/lines`, {officialId: official.id, toSalary: '30,000'})
   t.is((await client.post(`${at}/discard`, {version: '1', reason: ''})).status, 422)
@@ -66,7 +66,7 @@ test('a draft is given up with a reason, and its number may be used again', asyn
   t.is((await client.get(`${at}/heading`)).status, 409)
   t.is((await client.post(`${at}/discard`, {version: '2', reason: 'อีกครั้ง'})).status, 409)
   t.is((await recorded()).answer.status, 303)
-  const [order] = await parts.db.selectFrom('personnelOrder').select('state').orderBy('id').execute()
+  const [order] = await deps.db.selectFrom('personnelOrder').select('state').orderBy('id').execute()
   t.is(order?.state, 'discarded')
 })
 
@@ -100,7 +100,7 @@ test('who is named in an order neither takes himself out of it nor takes it back
 })
 
 test('who is named in a draft leaves it to a colleague to give it up', async (t) => {
-  const {parts, client, official, own, recorded} = await house(t)
+  const {deps, client, official, own, recorded} = await house(t)
   const given = {version: '1', reason: 'ไม่ออกแล้ว'}
   const {at} = await recorded({subject: 'ตัดเงินเดือน'})
   t.true((await own.get(at)).text.includes(`${at}/discard`), 'not named yet')
@@ -111,7 +111,7 @@ test('who is named in a draft leaves it to a colleague to give it up', async (t)
   const {at: back} = await recorded({kind: 'cancel', number: '78', correctsOrderId: at.slice(-26)})
   t.is((await own.post(`${back}/discard`, given)).status, 403, 'nor one that takes such an order back')
   const {at: other} = await recorded({number: '79'})
-  const someone = await officialIn(parts, 2, official.unitId)
+  const someone = await officialIn(deps, 2, official.unitId)
   await client.post(`${other}/lines`, {officialId: someone.id, toSalary: '30,000'})
   await client.post(`${other}/enforcement`, {version: '1'})
   const {kind: _, ...heading} = {...paper, number: '78', correctsOrderId: other.slice(-26), version: '1'}
@@ -120,11 +120,11 @@ test('who is named in a draft leaves it to a colleague to give it up', async (t)
 })
 
 test("nor by making a colleague's draft take it back", async (t) => {
-  const {parts, client, official, own, recorded} = await house(t)
+  const {deps, client, official, own, recorded} = await house(t)
   const {at: harmless} = await recorded({number: '1'})
   const {at} = await recorded({number: '2'})
   await client.post(`${at}/lines`, {officialId: official.id, toSalary: '20,000'})
-  const someone = await officialIn(parts, 2, official.unitId)
+  const someone = await officialIn(deps, 2, official.unitId)
   await client.post(`${harmless}/lines`, {officialId: someone.id, toSalary: '30,000'})
   for (const each of [harmless, at]) await client.post(`${each}/enforcement`, {version: '1'})
   const {kind: _, ...heading} = {...paper, number: '3', subject: 'ยกเลิกคำสั่ง', correctsOrderId: harmless.slice(-26)}

@@ -11,7 +11,7 @@ test('what follows the last stroke of a number is its year, if it can be one', (
 })
 
 test('a number is recorded as typed, once, and a year that contradicts is said with the other mistakes', async (t) => {
-  const {parts, draft, record, page} = await hrDesk(t)
+  const {deps, draft, record, page} = await hrDesk(t)
   const at = await draft({number: '๒๔๕/๒๕๗๐'})
   t.is((await page(at)).title, 'เลื่อนเงินเดือน (245/2570)')
   t.is((await record({number: '0245'})).status, 422)
@@ -20,19 +20,19 @@ test('a number is recorded as typed, once, and a year that contradicts is said w
   const {text} = await record({number: '248/2569', subject: ''})
   for (const part of ['เลขที่นี้เป็นของปี 2569', '#f-number"', '#f-subject"', 'value="248/2569"'])
     t.true(text.includes(part), part)
-  await parts.db.updateTable('personnelOrder').set({number: '245/2570'}).where('number', '=', '245').execute()
+  await deps.db.updateTable('personnelOrder').set({number: '245/2570'}).where('number', '=', '245').execute()
   t.is((await page(at)).title, 'เลื่อนเงินเดือน (245/2570)', 'as an earlier version stored it')
 })
 
 test('the register goes on after the orders that the province issued on paper', async (t) => {
-  const {parts, province, draft, record, send} = await hrDesk(t)
+  const {deps, province, draft, record, send} = await hrDesk(t)
   await record({number: '5000'})
   const at = await draft({issuer: 'ผู้ว่าราชการจังหวัดมุกดาหาร', number: '13120'})
   await send(`${at}/heading`, {number: '1312'})
   const holder = {subject: 'Order', subjectId: province, label: 'ย้าย', on: '2027-01-15'}
   const next = async (code: string) =>
-    inWork(parts, await consoleCaller(parts), (work) =>
-      takeNumber(work, parts, {provinceId: province, code}, {manner: 'next'}, holder),
+    inWork(deps, await consoleCaller(deps), (work) =>
+      takeNumber(work, deps, {provinceId: province, code}, {manner: 'next'}, holder),
     )
   t.deepEqual(await next(orderRegister), {number: 1313, year: 2570})
   t.is((await next('certificate')).number, 1)

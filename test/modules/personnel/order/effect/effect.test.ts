@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import {inWork, type Parts} from '#core'
+import {type Deps, inWork} from '#core'
 import {clockOn, newId, Refusal} from '#lib'
 import {takeEffectNightly} from '#modules/personnel/official/forthcoming/forthcoming.actions.ts'
 import {datedRowsOf} from '#modules/personnel/official/official-file.store.ts'
@@ -11,7 +11,7 @@ import type {NewLine} from '#modules/personnel/order/line/line.ts'
 import {enforceRecorded} from '#modules/personnel/order/order.actions.ts'
 import {numberOrder} from '#modules/personnel/position/position.ts'
 import type {JobRun} from '#services/jobs'
-import {testParts} from '../../../../support/app.ts'
+import {testDeps} from '../../../../support/app.ts'
 import {consoleCaller} from '../../../../support/console.ts'
 import {officialIn} from '../../../../support/official-form.ts'
 import {orderHead as head, lineOf as line} from '../../../../support/orders.ts'
@@ -20,35 +20,35 @@ import {office} from '../../../../support/personnel-file.ts'
 import {province} from '../../../../support/province.ts'
 
 async function house(t: ExecutionContext) {
-  const parts = await testParts(t)
-  const {id, units} = await province(parts)
+  const deps = await testDeps(t)
+  const {id, units} = await province(deps)
   const provinceId = units[0]?.provinceId ?? ''
-  const hr = await person(parts, {roles: ['hr-head'], unitId: provinceId})
+  const hr = await person(deps, {roles: ['hr-head'], unitId: provinceId})
   const unitId = id(office)
   const other = id('สำนักงานจังหวัดมุกดาหาร')
-  const official = await officialIn(parts, 1, unitId)
+  const official = await officialIn(deps, 1, unitId)
   const order = (given: RecordedOrder, ...lines: NewLine[]) =>
-    inWork(parts, hr.caller, async (work) => {
-      const orderId = await recordOrder(work, parts, provinceId, given)
+    inWork(deps, hr.caller, async (work) => {
+      const orderId = await recordOrder(work, deps, provinceId, given)
       for (const each of lines) await addLine(work, orderId, each)
       await enforceRecorded(work, orderId, {version: 1})
       return orderId
     })
-  return {parts, hr, unitId, other, official, order, night: nightOf(parts)}
+  return {deps, hr, unitId, other, official, order, night: nightOf(deps)}
 }
 
-const nightOf = (parts: Parts) => async (today?: string) => {
-  const run = {caller: await consoleCaller(parts), signal: new AbortController().signal} as JobRun
-  const on = today ? {...parts, clock: clockOn(today)} : parts
+const nightOf = (deps: Deps) => async (today?: string) => {
+  const run = {caller: await consoleCaller(deps), signal: new AbortController().signal} as JobRun
+  const on = today ? {...deps, clock: clockOn(today)} : deps
   await applyOrders(on, run)
   await takeEffectNightly(on, run)
 }
 
-const rowOf = (parts: Parts, id: string) =>
-  parts.db.selectFrom('official').selectAll().where('id', '=', id).executeTakeFirstOrThrow()
+const rowOf = (deps: Deps, id: string) =>
+  deps.db.selectFrom('official').selectAll().where('id', '=', id).executeTakeFirstOrThrow()
 
-const stateOf = async (parts: Parts, id: string) =>
-  parts.db.selectFrom('personnelOrder').selectAll().where('id', '=', id).executeTakeFirstOrThrow()
+const stateOf = async (deps: Deps, id: string) =>
+  deps.db.selectFrom('personnelOrder').selectAll().where('id', '=', id).executeTakeFirstOrThrow()
 
 const keysOf = async (t: ExecutionContext, act: Promise<unknown>) => {
   const refused = await t.throwsAsync(act, {instanceOf: Refusal})
@@ -56,14 +56,14 @@ const keysOf = async (t: ExecutionContext, act: Promise<unknown>) => {
 }
 
 test('an order of the past counts from its day, and the file says what held before', async (t) => {
-  const {parts, official, other, order, night} = await house(t)
+  const {deps, official, other, order, night} = await house(t)
   const id = await order(
     head({kind: 'relocate'}),
     line(official.id, {toUnitId: other, toPositionTitle: 'นักทรัพยากรบุคคล', toSalary: 3_000_000}),
   )
   await night()
-  t.like(await rowOf(parts, official.id), {unitId: other, positionTitle: 'นักทรัพยากรบุคคล', salary: 3_000_000})
-  const {posting, salary, status} = await datedRowsOf(parts.db, official.id)
+  t.like(await rowOf(deps, official.id), {unitId: other, positionTitle: 'นักทรัพยากรบุคคล', salary: 3_000_000})
+  const {posting, salary, status} = await datedRowsOf(deps.db, official.id)
   t.deepEqual(
     posting.map(({validFrom, unitId}) => [validFrom, unitId]),
     [
@@ -73,27 +73,27 @@ test('an order of the past counts from its day, and the file says what held befo
   )
   t.is(salary.length, 2)
   t.is(status.length, 1)
-  t.is((await stateOf(parts, id)).state, 'applied')
+  t.is((await stateOf(deps, id)).state, 'applied')
 })
 
 test('an order to come waits for its day, and is applied once, however often the night comes', async (t) => {
-  const {parts, official, order, night} = await house(t)
+  const {deps, official, order, night} = await house(t)
   const id = await order(head({effectiveOn: '2027-02-01'}), line(official.id, {toSalary: 3_000_000}))
   await night()
-  t.is((await rowOf(parts, official.id)).salary, 2_547_000)
+  t.is((await rowOf(deps, official.id)).salary, 2_547_000)
   await night('2027-02-01')
   await night('2027-02-02')
-  t.is((await rowOf(parts, official.id)).salary, 3_000_000)
-  t.is((await datedRowsOf(parts.db, official.id)).salary.length, 2)
-  t.is((await stateOf(parts, id)).state, 'applied')
+  t.is((await rowOf(deps, official.id)).salary, 3_000_000)
+  t.is((await datedRowsOf(deps.db, official.id)).salary.length, 2)
+  t.is((await stateOf(deps, id)).state, 'applied')
 })
 
 test('an order whose application dies in the middle is applied once, whole', async (t) => {
-  const {parts, unitId, official, order, night} = await house(t)
-  const second = await officialIn(parts, 2, unitId)
+  const {deps, unitId, official, order, night} = await house(t)
+  const second = await officialIn(deps, 2, unitId)
   const id = await order(head(), line(official.id, {toSalary: 3_000_000}), line(second.id, {toSalary: 3_100_000}))
   const dying = {
-    ...parts,
+    ...deps,
     listeners: [
       {
         listen() {
@@ -102,53 +102,53 @@ test('an order whose application dies in the middle is applied once, whole', asy
       },
     ],
   }
-  const run = {caller: await consoleCaller(parts), signal: new AbortController().signal} as JobRun
+  const run = {caller: await consoleCaller(deps), signal: new AbortController().signal} as JobRun
   await t.throwsAsync(() => applyOrders(dying, run), {message: 'the power fails'})
-  t.is((await stateOf(parts, id)).state, 'in-force')
-  t.is((await rowOf(parts, official.id)).salary, 2_547_000)
+  t.is((await stateOf(deps, id)).state, 'in-force')
+  t.is((await rowOf(deps, official.id)).salary, 2_547_000)
   await night()
   await night()
-  for (const {id: each} of [official, second]) t.is((await datedRowsOf(parts.db, each)).salary.length, 2)
-  t.is((await rowOf(parts, second.id)).salary, 3_100_000)
+  for (const {id: each} of [official, second]) t.is((await datedRowsOf(deps.db, each)).salary.length, 2)
+  t.is((await rowOf(deps, second.id)).salary, 3_100_000)
 })
 
 test('a secondment ends by itself, and the post stays', async (t) => {
-  const {parts, official, other, order, night} = await house(t)
+  const {deps, official, other, order, night} = await house(t)
   await order(head({kind: 'second'}), line(official.id, {toUnitId: other, untilOn: '2027-03-31'}))
   await night()
-  t.like(await rowOf(parts, official.id), {unitId: other, status: 'ช่วยราชการ', positionNumber: official.positionNumber})
+  t.like(await rowOf(deps, official.id), {unitId: other, status: 'ช่วยราชการ', positionNumber: official.positionNumber})
   await night('2027-03-31')
-  t.is((await rowOf(parts, official.id)).unitId, other)
+  t.is((await rowOf(deps, official.id)).unitId, other)
   await night('2027-04-01')
-  t.like(await rowOf(parts, official.id), {unitId: official.unitId, status: 'ปฏิบัติราชการ'})
+  t.like(await rowOf(deps, official.id), {unitId: official.unitId, status: 'ปฏิบัติราชการ'})
 })
 
 test('an order is taken back by another: the file says again what held before', async (t) => {
-  const {parts, official, other, order, night} = await house(t)
+  const {deps, official, other, order, night} = await house(t)
   const first = await order(head({kind: 'second'}), line(official.id, {toUnitId: other, untilOn: '2027-03-31'}))
   await night()
   await order(head({kind: 'cancel', correctsOrderId: first}))
   await night()
-  t.like(await rowOf(parts, official.id), {unitId: official.unitId, status: 'ปฏิบัติราชการ'})
-  t.is((await stateOf(parts, first)).state, 'cancelled')
+  t.like(await rowOf(deps, official.id), {unitId: official.unitId, status: 'ปฏิบัติราชการ'})
+  t.is((await stateOf(deps, first)).state, 'cancelled')
   await night('2027-04-01')
-  t.is((await rowOf(parts, official.id)).unitId, official.unitId)
-  const {status} = await datedRowsOf(parts.db, official.id)
+  t.is((await rowOf(deps, official.id)).unitId, official.unitId)
+  const {status} = await datedRowsOf(deps.db, official.id)
   t.is(status.filter(({supersededAt}) => supersededAt === null).length, 1)
 })
 
 test('a correction puts its own lines in the place of those it corrects', async (t) => {
-  const {parts, official, order, night} = await house(t)
+  const {deps, official, order, night} = await house(t)
   const first = await order(head(), line(official.id, {toSalary: 3_000_000}))
   await night()
   await order(head({kind: 'correct', correctsOrderId: first}), line(official.id, {toSalary: 3_010_000}))
   await night()
-  t.is((await rowOf(parts, official.id)).salary, 3_010_000)
-  t.is((await stateOf(parts, first)).state, 'cancelled')
+  t.is((await rowOf(deps, official.id)).salary, 3_010_000)
+  t.is((await stateOf(deps, first)).state, 'cancelled')
 })
 
 test('what a later order rests on cannot be taken back before it: the order waits, and says why', async (t) => {
-  const {parts, official, order, night} = await house(t)
+  const {deps, official, order, night} = await house(t)
   const first = await order(head(), line(official.id, {toSalary: 3_000_000}))
   await night()
   const third = await order(head({kind: 'cancel', correctsOrderId: first, effectiveOn: '2027-02-01'}))
@@ -160,18 +160,18 @@ test('what a later order rests on cannot be taken back before it: the order wait
   const refused = await t.throwsAsync(order(head({kind: 'cancel', correctsOrderId: first})), {instanceOf: Refusal})
   t.like(refused?.problems[0]?.message, {key: 'order.problem.restsOnOrder', values: {order: '4521/2570'}})
   await night('2027-02-01')
-  t.like(await stateOf(parts, third), {state: 'in-force'})
-  t.true((await stateOf(parts, third)).heldUp?.includes('restsOn'))
-  t.is((await rowOf(parts, official.id)).salary, 3_200_000)
+  t.like(await stateOf(deps, third), {state: 'in-force'})
+  t.true((await stateOf(deps, third)).heldUp?.includes('restsOn'))
+  t.is((await rowOf(deps, official.id)).salary, 3_200_000)
   await order(head({kind: 'cancel', correctsOrderId: second}))
   await night('2027-02-01')
   await night('2027-02-02')
-  t.is((await rowOf(parts, official.id)).salary, 2_547_000)
-  t.is((await stateOf(parts, third)).state, 'applied')
+  t.is((await rowOf(deps, official.id)).salary, 2_547_000)
+  t.is((await stateOf(deps, third)).state, 'applied')
 })
 
 test('an order is refused with all that stands in its way', async (t) => {
-  const {parts, official, other, order, night} = await house(t)
+  const {deps, official, other, order, night} = await house(t)
   const pay = line(official.id, {toSalary: 3_000_000})
   const first = head()
   await order(first, pay)
@@ -184,14 +184,14 @@ test('an order is refused with all that stands in its way', async (t) => {
   t.deepEqual(await keysOf(t, order(head({number: first.number}), pay)), ['register.problem.usedBy'])
   await order(head({kind: 'resign'}), line(official.id))
   await night()
-  t.is((await rowOf(parts, official.id)).status, 'พ้นจากราชการ')
+  t.is((await rowOf(deps, official.id)).status, 'พ้นจากราชการ')
   const later = head({effectiveOn: '2027-01-14'})
   t.deepEqual(await keysOf(t, order(later, pay)), ['order.problem.leftService'])
 })
 
 test('who has retired stands in no order but the one by which he leaves, and is paid more on that day at the latest', async (t) => {
-  const {parts, official, other, order} = await house(t)
-  await parts.db.updateTable('official').set({retiresOn: '2027-01-10'}).where('id', '=', official.id).execute()
+  const {deps, official, other, order} = await house(t)
+  await deps.db.updateTable('official').set({retiresOn: '2027-01-10'}).where('id', '=', official.id).execute()
   const moved = line(official.id, {toUnitId: other})
   const paid = line(official.id, {toSalary: 3_000_000})
   for (const effectiveOn of ['2027-01-10', '2027-03-01'])
@@ -202,8 +202,8 @@ test('who has retired stands in no order but the one by which he leaves, and is 
 })
 
 test('two orders cannot give one post on one day', async (t) => {
-  const {parts, unitId, other, official, order} = await house(t)
-  const second = await officialIn(parts, 2, unitId)
+  const {deps, unitId, other, official, order} = await house(t)
+  const second = await officialIn(deps, 2, unitId)
   const post = {toUnitId: other, toPositionNumber: '77'}
   await order(head({kind: 'relocate'}), line(official.id, post))
   t.deepEqual(await keysOf(t, order(head({kind: 'relocate'}), line(second.id, post))), ['order.problem.postGiven'])
@@ -216,7 +216,7 @@ test('two orders cannot give one post on one day', async (t) => {
   ])
 })
 
-const postNumbered = async (parts: Parts, number: string, unitId: string, more: {frozen?: number} = {}) => {
+const postNumbered = async (deps: Deps, number: string, unitId: string, more: {frozen?: number} = {}) => {
   const post = {
     id: newId(),
     kind: 'ข้าราชการ',
@@ -240,57 +240,57 @@ const postNumbered = async (parts: Parts, number: string, unitId: string, more: 
     version: 1,
     ...more,
   }
-  await parts.db.insertInto('position').values(post).execute()
+  await deps.db.insertInto('position').values(post).execute()
   return post.id
 }
 
 test('who is transferred holds the post that the order names, of its unit and title', async (t) => {
-  const {parts, official, other, order, night} = await house(t)
-  const postId = await postNumbered(parts, '901', other)
+  const {deps, official, other, order, night} = await house(t)
+  const postId = await postNumbered(deps, '901', other)
   await order(head({kind: 'relocate'}), line(official.id, {toPositionNumber: '901'}))
   await night()
-  t.like(await rowOf(parts, official.id), {
+  t.like(await rowOf(deps, official.id), {
     positionId: postId,
     positionNumber: '901',
     positionTitle: 'นักจัดการงานทั่วไป',
     unitId: other,
   })
-  const {posting} = await datedRowsOf(parts.db, official.id)
+  const {posting} = await datedRowsOf(deps.db, official.id)
   t.is(posting[0]?.positionId, postId)
 })
 
 test('a number that no post bears stays a number until a post bears it', async (t) => {
-  const {parts, official, other, order, night} = await house(t)
+  const {deps, official, other, order, night} = await house(t)
   await order(
     head({kind: 'relocate', effectiveOn: '2027-02-01'}),
     line(official.id, {toPositionNumber: '902', toUnitId: other, toPositionTitle: 'นักจัดการงานทั่วไป'}),
   )
-  const postId = await postNumbered(parts, '902', other)
+  const postId = await postNumbered(deps, '902', other)
   await night('2027-02-01')
-  t.is((await rowOf(parts, official.id)).positionId, postId)
+  t.is((await rowOf(deps, official.id)).positionId, postId)
 })
 
 test('an order gives nobody the post of another ministry or of another title', async (t) => {
-  const {parts, official, other, unitId, order, night} = await house(t)
-  const second = await officialIn(parts, 2, unitId)
-  await postNumbered(parts, '906', other)
+  const {deps, official, other, unitId, order, night} = await house(t)
+  const second = await officialIn(deps, 2, unitId)
+  await postNumbered(deps, '906', other)
   await order(
     head({kind: 'relocate', effectiveOn: '2027-02-01'}),
     line(official.id, {toPositionNumber: '906', toUnitId: unitId}),
     line(second.id, {toPositionNumber: '907', toUnitId: other}),
   )
-  await postNumbered(parts, '907', other)
+  await postNumbered(deps, '907', other)
   await night('2027-02-01')
-  t.like(await rowOf(parts, official.id), {positionNumber: '906', positionId: null})
-  t.like(await rowOf(parts, second.id), {positionNumber: '907', positionId: null})
+  t.like(await rowOf(deps, official.id), {positionNumber: '906', positionId: null})
+  t.like(await rowOf(deps, second.id), {positionNumber: '907', positionId: null})
 })
 
 test('a post is filled by one alone: its holder leaves it first, by the same order or one in force, and none is frozen', async (t) => {
-  const {parts, official, other, unitId, order, night} = await house(t)
-  await postNumbered(parts, '903', other)
-  await postNumbered(parts, '904', other, {frozen: 1})
-  const second = await officialIn(parts, 2, unitId)
-  const third = await officialIn(parts, 3, unitId)
+  const {deps, official, other, unitId, order, night} = await house(t)
+  await postNumbered(deps, '903', other)
+  await postNumbered(deps, '904', other, {frozen: 1})
+  const second = await officialIn(deps, 2, unitId)
+  const third = await officialIn(deps, 3, unitId)
   const to = (number: string) => ({toPositionNumber: number})
   await order(head({kind: 'relocate'}), line(official.id, to('903')))
   await night()
@@ -299,15 +299,15 @@ test('a post is filled by one alone: its holder leaves it first, by the same ord
   t.deepEqual(await keysOf(t, order(head(day), line(second.id, to('904')))), ['order.problem.postFrozen'])
   await order(head(day), line(second.id, to('903')), line(official.id, {toUnitId: unitId, toPositionNumber: '905'}))
   await night('2027-02-01')
-  t.is((await rowOf(parts, official.id)).positionId, null)
-  t.is((await rowOf(parts, second.id)).positionNumber, '903')
+  t.is((await rowOf(deps, official.id)).positionId, null)
+  t.is((await rowOf(deps, second.id)).positionNumber, '903')
   await order(head({kind: 'resign', effectiveOn: '2027-03-01'}), line(second.id))
   t.deepEqual(await keysOf(t, order(head({...day, effectiveOn: '2027-02-20'}), line(third.id, to('903')))), [
     'order.problem.postHeld',
   ])
   await order(head({...day, effectiveOn: '2027-03-01'}), line(third.id, to('903')))
   await night('2027-03-01')
-  t.is((await rowOf(parts, third.id)).positionNumber, '903')
+  t.is((await rowOf(deps, third.id)).positionNumber, '903')
 })
 
 test('held up is a refusal with its lines', (t) => {

@@ -8,7 +8,7 @@ import {applyOrders} from '#modules/personnel/order/effect/effect.actions.ts'
 import {addLine} from '#modules/personnel/order/line/line.actions.ts'
 import {enforceRecorded} from '#modules/personnel/order/order.actions.ts'
 import type {JobRun} from '#services/jobs'
-import {partsOn} from '../../../../support/app.ts'
+import {depsOn} from '../../../../support/app.ts'
 import {consoleCaller} from '../../../../support/console.ts'
 import {freshAddress} from '../../../../support/database.ts'
 import {officialIn} from '../../../../support/official-form.ts'
@@ -22,13 +22,13 @@ test('a program killed while it applies an order leaves nothing of it, and the n
   const address = await freshAddress()
   const db = openDatabase(address)
   t.teardown(() => db.destroy())
-  const parts = partsOn(db)
-  const {id, units} = await province(parts)
+  const deps = depsOn(db)
+  const {id, units} = await province(deps)
   const provinceId = units[0]?.provinceId ?? ''
-  const hr = await person(parts, {roles: ['hr-head'], unitId: provinceId})
-  const officials = [await officialIn(parts, 1, id(office)), await officialIn(parts, 2, id(office))]
-  await inWork(parts, hr.caller, async (work) => {
-    const orderId = await recordOrder(work, parts, provinceId, orderHead())
+  const hr = await person(deps, {roles: ['hr-head'], unitId: provinceId})
+  const officials = [await officialIn(deps, 1, id(office)), await officialIn(deps, 2, id(office))]
+  await inWork(deps, hr.caller, async (work) => {
+    const orderId = await recordOrder(work, deps, provinceId, orderHead())
     for (const official of officials) await addLine(work, orderId, lineOf(official.id, {toSalary: 3_000_000}))
     await enforceRecorded(work, orderId, {version: 1})
   })
@@ -46,8 +46,8 @@ test('a program killed while it applies an order leaves nothing of it, and the n
   child.kill('SIGKILL')
   await once(child, 'exit')
   t.deepEqual(await seen(), before)
-  const run = {caller: await consoleCaller(parts), signal: new AbortController().signal} as JobRun
-  await applyOrders(parts, run)
-  await applyOrders(parts, run)
+  const run = {caller: await consoleCaller(deps), signal: new AbortController().signal} as JobRun
+  await applyOrders(deps, run)
+  await applyOrders(deps, run)
   t.deepEqual(await seen(), {orders: ['applied'], pay: [3_000_000, 3_000_000], rows: 4, told: 1})
 })

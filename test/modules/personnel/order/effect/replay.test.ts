@@ -17,7 +17,7 @@ import {enforceRecorded} from '#modules/personnel/order/order.actions.ts'
 import type {OrderKind} from '#modules/personnel/order/order.ts'
 import type {JobRun} from '#services/jobs'
 import {addDays, type Day} from '#thai'
-import {testParts} from '../../../../support/app.ts'
+import {testDeps} from '../../../../support/app.ts'
 import {consoleCaller} from '../../../../support/console.ts'
 import {runs} from '../../../../support/database.ts'
 import {filledForm, officialIn} from '../../../../support/official-form.ts'
@@ -102,7 +102,7 @@ const thai = (day: Day) => {
 
 test('any sequence of orders, corrections and imports is what a plain replay says, on any day, as known on any day', async (t) => {
   t.timeout(280_000)
-  const base = await testParts(t)
+  const base = await testDeps(t)
   let today = begin
   let seconds = 0
   // instants follow the simulated day, and no two are the same
@@ -110,16 +110,16 @@ test('any sequence of orders, corrections and imports is what a plain replay say
     seconds += 1
     return new Date(Date.parse(`${today}T01:00:00.000Z`) + seconds).toISOString()
   }
-  const parts = {...base, clock: {now, today: () => today}}
-  const {id, units} = await province(parts)
+  const deps = {...base, clock: {now, today: () => today}}
+  const {id, units} = await province(deps)
   const provinceId = units[0]?.provinceId ?? ''
   const unitIds = offices.map(id)
-  const hr = (await account(parts, {roles: ['hr-head'], unitId: provinceId})).caller
-  const run = {caller: await consoleCaller(parts), signal: new AbortController().signal} as JobRun
+  const hr = (await account(deps, {roles: ['hr-head'], unitId: provinceId})).caller
+  const run = {caller: await consoleCaller(deps), signal: new AbortController().signal} as JobRun
   let number = 0
 
   const rowOf = async (official: string) =>
-    (await parts.db
+    (await deps.db
       .selectFrom('official')
       .selectAll()
       .where('id', '=', official)
@@ -130,7 +130,7 @@ test('any sequence of orders, corrections and imports is what a plain replay say
     const people: {id: string; number: number; said: Statement[]}[] = []
     for (let each = 0; each < 2; each += 1) {
       number += 1
-      const {id: official, createdAt: at} = await officialIn(parts, number, unitIds[0] ?? '', {positionSince: ''})
+      const {id: official, createdAt: at} = await officialIn(deps, number, unitIds[0] ?? '', {positionSince: ''})
       const say = (kind: Kind, value: unknown): Statement => ({kind, from: always, value, at, until: null, order: null})
       const said = [say('pay', 2_547_000), say('unit', unitIds[0]), say('status', 'ปฏิบัติราชการ')]
       people.push({id: official, number, said})
@@ -146,11 +146,11 @@ test('any sequence of orders, corrections and imports is what a plain replay say
 
     /** Runs the nightly jobs, and adds to the list what the applied orders say. */
     const night = async () => {
-      await applyOrders(parts, run)
-      await takeEffectNightly(parts, run)
+      await applyOrders(deps, run)
+      await takeEffectNightly(deps, run)
       const open = orders.filter(({done}) => !done).map((order) => order.id)
       if (open.length === 0) return
-      const applied = await parts.db
+      const applied = await deps.db
         .selectFrom('personnelOrder')
         .select(['id', 'effectiveOn', 'appliedAt'])
         .where('id', 'in', open)
@@ -207,8 +207,8 @@ test('any sequence of orders, corrections and imports is what a plain replay say
           toSalary: given.kind === 'salary' || given.kind === 'relocate' ? (pays[given.to] ?? null) : null,
           untilOn: given.kind === 'second' ? addDays(effectiveOn, given.lasts) : null,
         })
-        const orderId = await inWork(parts, hr, async (work) => {
-          const made = await recordOrder(work, parts, provinceId, orderHead({kind: given.kind, effectiveOn}))
+        const orderId = await inWork(deps, hr, async (work) => {
+          const made = await recordOrder(work, deps, provinceId, orderHead({kind: given.kind, effectiveOn}))
           await addLine(work, made, line)
           await enforceRecorded(work, made, {version: 1})
           return made
@@ -218,8 +218,8 @@ test('any sequence of orders, corrections and imports is what a plain replay say
         const original = orders.filter(({kind}) => kind !== 'cancel').at(-1 - given.which)
         if (!original) return
         const head = orderHead({kind: 'cancel', correctsOrderId: original.id, effectiveOn: today})
-        const orderId = await inWork(parts, hr, async (work) => {
-          const made = await recordOrder(work, parts, provinceId, head)
+        const orderId = await inWork(deps, hr, async (work) => {
+          const made = await recordOrder(work, deps, provinceId, head)
           await enforceRecorded(work, made, {version: 1})
           return made
         })
@@ -234,7 +234,7 @@ test('any sequence of orders, corrections and imports is what a plain replay say
           [person(whose.number, same)],
           ['nationalId', 'title', 'firstName', 'surname', 'birthDate', 'enteredOn', 'unit', 'salary'],
         )
-        const report = await importOfficials(parts, run.caller, bytes)
+        const report = await importOfficials(deps, run.caller, bytes)
         // what an order gave is kept; a correction since then may have given the same
         const ordered = whose.said.filter(({kind, order}) => kind === 'pay' && order !== null)
         if (report.refused === 1) {
@@ -259,7 +259,7 @@ test('any sequence of orders, corrections and imports is what a plain replay say
           reason: 'คำสั่งจังหวัดที่ 1/2570',
           version: String(row.version),
         }
-        await inWork(parts, hr, (work) => correctOfficial(work, parts.keys, whose.id, body))
+        await inWork(deps, hr, (work) => correctOfficial(work, deps.keys, whose.id, body))
         const {changedAt: at} = await rowOf(whose.id)
         const held = whose.said.filter(({kind, until}) => kind === 'pay' && until === null)
         if (given.verb === 'correct') {
@@ -287,7 +287,7 @@ test('any sequence of orders, corrections and imports is what a plain replay say
       const told = {pay: row.salary, unit: row.unitId, status: row.status}
       for (const kind of ['pay', 'unit', 'status'] as const)
         t.is(told[kind] as unknown, saidOn(said, kind, today, null), `${kind} of today`)
-      const file = {row, rows: await datedRowsOf(parts.db, official), entries: []}
+      const file = {row, rows: await datedRowsOf(deps.db, official), entries: []}
       for (const known of [null, begin, addDays(begin, 4), addDays(begin, 21), today])
         for (let day = addDays(begin, -14); day <= addDays(today, 30); day = addDays(day, 1)) {
           const then = officialThen(file, {asOf: day, knownOn: known}, today)

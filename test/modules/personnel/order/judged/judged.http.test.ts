@@ -2,21 +2,21 @@ import test, {type ExecutionContext} from 'ava'
 import type {Role} from '#core'
 import {runJobs} from '#services/jobs'
 import type {Client} from '../../../../support/app.ts'
-import {serve, testParts} from '../../../../support/app.ts'
+import {serve, testDeps} from '../../../../support/app.ts'
 import {officialIn} from '../../../../support/official-form.ts'
 import {person} from '../../../../support/people.ts'
 import {office} from '../../../../support/personnel-file.ts'
 import {province} from '../../../../support/province.ts'
 
 async function house(t: ExecutionContext) {
-  const parts = await testParts(t)
-  const {id, units} = await province(parts)
+  const deps = await testDeps(t)
+  const {id, units} = await province(deps)
   const unitId = units[0]?.provinceId ?? ''
-  const nobody = await serve(t, parts)
-  const as = async (role: Role) => nobody.as((await person(parts, {roles: [role], unitId})).cookie)
+  const nobody = await serve(t, deps)
+  const as = async (role: Role) => nobody.as((await person(deps, {roles: [role], unitId})).cookie)
   const hr = await as('hr-head')
-  const official = await officialIn(parts, 1, id(office))
-  return {parts, hr, as, official, id}
+  const official = await officialIn(deps, 1, id(office))
+  return {deps, hr, as, official, id}
 }
 
 type Line = {outcome: string; said: string; citation: string | null; doubt: string | null; mend: {href: string} | null}
@@ -53,10 +53,10 @@ const answers = async (client: Client, place: string): Promise<Record<string, st
 
 test('a draft promotion by the governor says that it cites no delegation, and is met once it does', async (t) => {
   const all = await house(t)
-  const {parts, hr, as} = all
+  const {deps, hr, as} = all
   const order = await drafted(all, {kind: 'promote', delegationCited: 'no'}, {...line, toPositionLevel: 'ชำนาญการพิเศษ'})
   t.true((await hr.get(order)).text.includes('กำลังตรวจตามเกณฑ์'))
-  await runJobs(parts)
+  await runJobs(deps)
   const breached = (await said(hr, order)).find(({outcome}) => outcome === 'breached')
   t.regex(breached?.said ?? '', /เลื่อน ซึ่งเป็นอำนาจของกรม แต่คำสั่งไม่ได้อ้างการมอบอำนาจ/)
   t.regex(breached?.citation ?? '', /ระเบียบข้าราชการพลเรือน พ.ศ. 2551 มาตรา 57 \(9\) และ \(10\)/)
@@ -66,38 +66,38 @@ test('a draft promotion by the governor says that it cites no delegation, and is
   t.true((await hr.get(place)).text.includes(`id="${anchor}"`))
   t.is((await (await as('governor')).get(place)).status, 404)
   t.is((await hr.post(place, {...(await answers(hr, place)), delegationCited: 'yes'})).status, 303)
-  await runJobs(parts)
+  await runJobs(deps)
   t.deepEqual([...new Set((await said(hr, order)).map(({outcome}) => outcome))], ['met'])
 })
 
 test('who decides an order is told on its paper what speaks against it', async (t) => {
   const all = await house(t)
-  const {parts, hr, as} = all
+  const {deps, hr, as} = all
   const [governor, deputy] = [await as('governor'), await as('deputy-governor')]
   const order = await drafted(
     all,
     {kind: 'promote', delegationCited: 'no', secret: 'yes'},
     {...line, toPositionLevel: 'ชำนาญการพิเศษ'},
   )
-  await runJobs(parts)
+  await runJobs(deps)
   const list = async (client: Client) =>
     (await client.getJson('/compliance/results?outcome=breached&subject=appointment')).json().items.length
   t.deepEqual([await list(hr), await list(governor), await list(deputy)], [1, 0, 0])
   const {location: paper} = await hr.post(`${order}/proposal`, {route: 'governor'})
-  await runJobs(parts)
+  await runJobs(deps)
   t.true((await said(governor, paper ?? '')).some(({outcome}) => outcome === 'breached'))
   t.deepEqual([await list(governor), await list(deputy)], [1, 0])
 })
 
 test('a level below the old one needs consent, which nobody guesses', async (t) => {
   const all = await house(t)
-  const {parts, hr} = all
+  const {deps, hr} = all
   const order = await drafted(
     all,
     {kind: 'relocate'},
     {...line, toPositionLevel: 'ปฏิบัติการ', toPositionTitle: 'นักวิชาการ'},
   )
-  await runJobs(parts)
+  await runJobs(deps)
   const open = (await said(hr, order)).find(({outcome}) => outcome === 'undecided')
   const place = open?.mend?.href.split('#')[0] ?? ''
   for (const [consent, outcome] of [
@@ -105,7 +105,7 @@ test('a level below the old one needs consent, which nobody guesses', async (t) 
     ['yes', 'met'],
   ] as const) {
     await hr.post(place, {...(await answers(hr, place)), consent})
-    await runJobs(parts)
+    await runJobs(deps)
     t.true(
       (await said(hr, order)).some((each) => each.outcome === outcome && /ระดับใหม่ต่ำกว่าระดับเดิม/.test(each.said)),
       outcome,
@@ -115,19 +115,19 @@ test('a level below the old one needs consent, which nobody guesses', async (t) 
 
 test('a resignation is asked for its notice, and its order may still be put right', async (t) => {
   const all = await house(t)
-  const {parts, hr, official} = all
+  const {deps, hr, official} = all
   const order = await drafted(
     all,
     {kind: 'resign'},
     {submittedOn: '10/1/2570', heldDays: '0', politicalOrElection: 'no'},
   )
-  await runJobs(parts)
+  await runJobs(deps)
   t.is((await said(hr, order))[0]?.outcome, 'met')
   const late = await hr.getJson(`${order}/heading`)
   const {version} = late.json().form
   const head = {subject: 'ลาออก', effectiveOn: '8/2/2570', version: String(version)}
   t.is((await hr.post(`${order}/heading`, head)).status, 303)
-  await runJobs(parts)
+  await runJobs(deps)
   const [breached] = await said(hr, order)
   t.regex(breached?.said ?? '', /ยื่นหนังสือขอลาออกวันที่ 10 มกราคม พ.ศ. 2570 มีผลวันที่ 8 กุมภาพันธ์ พ.ศ. 2570 เร็วกว่า 30 วัน/)
   t.true((await said(hr, `/personnel/officials/${official.id}`)).some(({said: each}) => each === breached?.said))
@@ -135,6 +135,6 @@ test('a resignation is asked for its notice, and its order may still be put righ
     (await hr.post(`${order}/heading`, {...head, effectiveOn: '9/2/2570', version: String(version + 1)})).status,
     303,
   )
-  await runJobs(parts)
+  await runJobs(deps)
   t.is((await said(hr, order))[0]?.outcome, 'met')
 })

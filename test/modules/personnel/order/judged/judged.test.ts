@@ -8,7 +8,7 @@ import {judgedAppointment} from '#modules/personnel/order/judged/judged.ts'
 import {addLine} from '#modules/personnel/order/line/line.actions.ts'
 import type {NewLine} from '#modules/personnel/order/line/line.ts'
 import {enforceRecorded} from '#modules/personnel/order/order.actions.ts'
-import {testParts} from '../../../../support/app.ts'
+import {testDeps} from '../../../../support/app.ts'
 import {officialIn} from '../../../../support/official-form.ts'
 import {lineOf, orderHead} from '../../../../support/orders.ts'
 import {person} from '../../../../support/people.ts'
@@ -17,24 +17,24 @@ import {province} from '../../../../support/province.ts'
 import {countQueries} from '../../../../support/queries.ts'
 
 async function house(t: ExecutionContext) {
-  const parts = await testParts(t)
-  const {id, units} = await province(parts)
+  const deps = await testDeps(t)
+  const {id, units} = await province(deps)
   const provinceId = units[0]?.provinceId ?? ''
-  const {caller} = await person(parts, {roles: ['hr-head'], unitId: provinceId})
+  const {caller} = await person(deps, {roles: ['hr-head'], unitId: provinceId})
   const officials: string[] = []
-  for (let number = 1; number <= 4; number += 1) officials.push((await officialIn(parts, number, id(office))).id)
+  for (let number = 1; number <= 4; number += 1) officials.push((await officialIn(deps, number, id(office))).id)
   const order = async (head: Partial<RecordedOrder>, lines: NewLine[]) => {
-    parts.clock = clockOn(head.effectiveOn ?? '2027-01-10')
-    return inWork(parts, caller, async (work) => {
-      const order = await recordOrder(work, parts, provinceId, orderHead(head))
+    deps.clock = clockOn(head.effectiveOn ?? '2027-01-10')
+    return inWork(deps, caller, async (work) => {
+      const order = await recordOrder(work, deps, provinceId, orderHead(head))
       for (const line of lines) await addLine(work, order, line)
       await enforceRecorded(work, order, {version: 1})
       await applyOrder(work, order)
       return order
     })
   }
-  const judged = async (day: string | null = null) => judgedAppointment.facts(parts, {after: null, limit: 2}, day)
-  return {parts, caller, provinceId, officials, order, judged}
+  const judged = async (day: string | null = null) => judgedAppointment.facts(deps, {after: null, limit: 2}, day)
+  return {deps, caller, provinceId, officials, order, judged}
 }
 
 const risen = {toPositionType: 'วิชาการ', toPositionLevel: 'ชำนาญการพิเศษ'} as const
@@ -57,9 +57,9 @@ test('an order is judged on the days between its issue and the day it was taken 
 })
 
 test('a draft is judged until it is given up; what only changes pay is not', async (t) => {
-  const {parts, caller, provinceId, officials, order, judged} = await house(t)
+  const {deps, caller, provinceId, officials, order, judged} = await house(t)
   await order({kind: 'salary'}, [lineOf(officials[0] ?? '', {toSalary: 3_000_000})])
-  const draft = await inWork(parts, caller, async (work) => {
+  const draft = await inWork(deps, caller, async (work) => {
     const given = orderHead({kind: 'promote', effectiveOn: '2027-03-01'})
     const id = await draftOrder(work, provinceId, 'จังหวัดมุกดาหาร', given)
     await addLine(work, id, lineOf(officials[1] ?? '', risen))
@@ -69,23 +69,23 @@ test('a draft is judged until it is given up; what only changes pay is not', asy
     (await judged()).map(({facts}) => facts.orderedBy),
     ['governor'],
   )
-  await inWork(parts, caller, (work) => discardOrder(work, draft, {version: 1, reason: 'ผิดคน'}))
+  await inWork(deps, caller, (work) => discardOrder(work, draft, {version: 1, reason: 'ผิดคน'}))
   t.is((await judged()).length, 0)
 })
 
 test('many lines are judged in lots, each by the same few queries, and none is missed', async (t) => {
-  const {parts, officials, order} = await house(t)
+  const {deps, officials, order} = await house(t)
   await order(
     {kind: 'promote'},
     officials.map((id) => lineOf(id, risen)),
   )
-  const queries = countQueries(parts)
+  const queries = countQueries(deps)
   const counts: number[] = []
   const found: string[] = []
   for (const limit of [1, 3, 10]) {
     const before = queries.count()
     const after: string | null = found.at(-1) ?? null
-    found.push(...(await judgedAppointment.facts(parts, {after, limit})).map(({id}) => id))
+    found.push(...(await judgedAppointment.facts(deps, {after, limit})).map(({id}) => id))
     counts.push(queries.count() - before)
   }
   t.is(new Set(found).size, 4)

@@ -3,7 +3,7 @@ import {inWork} from '#core'
 import {recordOrder} from '#modules/personnel/order/draft/draft.actions.ts'
 import {addLine, changeLine, lastPlace} from '#modules/personnel/order/line/line.actions.ts'
 import {linesOf} from '#modules/personnel/order/order.store.ts'
-import {testParts} from '../../../../support/app.ts'
+import {testDeps} from '../../../../support/app.ts'
 import {officialIn} from '../../../../support/official-form.ts'
 import {lineOf, orderHead} from '../../../../support/orders.ts'
 import {person} from '../../../../support/people.ts'
@@ -16,20 +16,20 @@ test('a name added after another was taken out gets a place of its own', (t) => 
 })
 
 test('the history of an order tells what changed for somebody in it, but not what he is paid', async (t) => {
-  const parts = await testParts(t)
-  const {id, units} = await province(parts)
+  const deps = await testDeps(t)
+  const {id, units} = await province(deps)
   const provinceId = units[0]?.provinceId ?? ''
-  const {caller} = await person(parts, {roles: ['hr-head'], unitId: provinceId})
-  const {id: officialId} = await officialIn(parts, 1, id(office))
+  const {caller} = await person(deps, {roles: ['hr-head'], unitId: provinceId})
+  const {id: officialId} = await officialIn(deps, 1, id(office))
   const toUnitId = id('สำนักงานจังหวัดมุกดาหาร')
-  await inWork(parts, caller, async (work) => {
-    const orderId = await recordOrder(work, parts, provinceId, orderHead({kind: 'relocate'}))
+  await inWork(deps, caller, async (work) => {
+    const orderId = await recordOrder(work, deps, provinceId, orderHead({kind: 'relocate'}))
     await addLine(work, orderId, lineOf(officialId, {toUnitId, toPositionTitle: 'นักวิชาการคลัง', toSalary: 3_000_000}))
     const [line] = await linesOf(work.db, orderId)
     const given = lineOf(officialId, {toUnitId, toPositionTitle: 'นักจัดการงานทั่วไป', toSalary: 3_100_000})
     await changeLine(work, orderId, line?.id ?? '', given)
   })
-  const {body} = await parts.db
+  const {body} = await deps.db
     .selectFrom('event')
     .innerJoin('eventPayload', 'eventPayload.eventId', 'event.id')
     .select('body')

@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import {textOf} from '#lib/sheets'
-import {serve, testParts} from '../../../../support/app.ts'
+import {serve, testDeps} from '../../../../support/app.ts'
 import {officialIn} from '../../../../support/official-form.ts'
 import {person} from '../../../../support/people.ts'
 import {office} from '../../../../support/personnel-file.ts'
@@ -15,12 +15,12 @@ const paper = {
 }
 
 async function house(t: ExecutionContext) {
-  const parts = await testParts(t)
-  const {id, units} = await province(parts)
-  const served = await serve(t, parts)
-  const {cookie} = await person(parts, {roles: ['hr-head'], unitId: units[0]?.provinceId ?? ''})
+  const deps = await testDeps(t)
+  const {id, units} = await province(deps)
+  const served = await serve(t, deps)
+  const {cookie} = await person(deps, {roles: ['hr-head'], unitId: units[0]?.provinceId ?? ''})
   const hr = served.as(cookie)
-  const official = await officialIn(parts, 1, id(office), {firstName: 'ประเสริฐ', surname: 'ศรีมุกดา'})
+  const official = await officialIn(deps, 1, id(office), {firstName: 'ประเสริฐ', surname: 'ศรีมุกดา'})
   const make = async (subject: string, more: Record<string, string> = {}) => {
     const recorded = more.number ? {path: '/recorded', fields: {...paper, numberYear: '2570'}} : {path: '', fields: {}}
     const order = {kind: 'salary', subject, effectiveOn: '10/1/2570', ...recorded.fields, ...more}
@@ -33,7 +33,7 @@ async function house(t: ExecutionContext) {
     const {rows} = await parseSheet(new Uint8Array(await answer.arrayBuffer()))
     return rows.slice(1).map(({cells}) => textOf(cells[1]))
   }
-  return {parts, hr, official, make, subjects, exported}
+  return {deps, hr, official, make, subjects, exported}
 }
 
 test('orders are narrowed by kind, state, year and origin, found by number and person, and taken away as shown', async (t) => {
@@ -70,15 +70,15 @@ test('orders are narrowed by kind, state, year and origin, found by number and p
 })
 
 test('a long list is read page by page in either order, each order once', async (t) => {
-  const {parts, hr, make} = await house(t)
+  const {deps, hr, make} = await house(t)
   await make('ต้นแบบ')
-  const row = await parts.db.selectFrom('personnelOrder').selectAll().executeTakeFirstOrThrow()
+  const row = await deps.db.selectFrom('personnelOrder').selectAll().executeTakeFirstOrThrow()
   const more = Array.from({length: 119}, (_, at) => ({
     ...row,
     id: `${row.id.slice(0, 20)}${String(at).padStart(6, '0')}`,
     effectiveOn: `2027-0${1 + (at % 3)}-10`,
   }))
-  await parts.db.insertInto('personnelOrder').values(more).execute()
+  await deps.db.insertInto('personnelOrder').values(more).execute()
   for (const order of ['recorded', 'effective']) {
     const seen: {id: string; effectiveOn: string}[] = []
     for (let next: string | null = `/personnel/orders?order=${order}`; next; ) {

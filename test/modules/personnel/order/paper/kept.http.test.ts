@@ -1,11 +1,11 @@
 import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
-import type {Parts} from '#core'
+import type {Deps} from '#core'
 import {newId} from '#lib'
 import {latestState, unitsNamedSince} from '#modules/personnel/unit/unit.store.ts'
 import {keepEarlier} from '#services/documents/keep-earlier.ts'
 import type {JobRun} from '#services/jobs'
-import {type Client, serve, testParts} from '../../../../support/app.ts'
+import {type Client, serve, testDeps} from '../../../../support/app.ts'
 import {consoleCaller} from '../../../../support/console.ts'
 import {runs} from '../../../../support/database.ts'
 import {officialIn} from '../../../../support/official-form.ts'
@@ -17,47 +17,47 @@ const sheetOf = (html: string) => /<main[\s\S]*<\/main>/.exec(html)?.[0] ?? ''
 
 /** An order of the province over two people, in force. */
 async function issued(t: ExecutionContext) {
-  const parts = await testParts(t)
-  const {id, units} = await province(parts)
+  const deps = await testDeps(t)
+  const {id, units} = await province(deps)
   const home = {unitId: units[0]?.provinceId ?? ''}
-  const nobody = await serve(t, parts)
+  const nobody = await serve(t, deps)
   const as = async (role: 'hr-head' | 'governor' | 'deputy-governor') =>
-    nobody.as((await person(parts, {roles: [role], ...home})).cookie)
+    nobody.as((await person(deps, {roles: [role], ...home})).cookie)
   const [hr, governor, deputy] = [await as('hr-head'), await as('governor'), await as('deputy-governor')]
-  const officials = [await officialIn(parts, 1, id(office)), await officialIn(parts, 2, id(office))]
+  const officials = [await officialIn(deps, 1, id(office)), await officialIn(deps, 2, id(office))]
   const heading = {kind: 'salary', subject: 'เลื่อนเงินเดือน', effectiveOn: '1/2/2570'}
   const {location: order = ''} = await hr.post('/personnel/orders', heading)
   for (const official of officials)
     t.is((await hr.post(`${order}/lines`, {officialId: official.id, toSalary: '41,230'})).status, 303)
   const {location: paper} = await hr.post(`${order}/proposal`, {route: 'governor'})
   t.is((await governor.post(`${paper}/signature`, {outcome: 'approve', version: '1'})).status, 303)
-  const {version} = await parts.db.selectFrom('personnelOrder').select('version').executeTakeFirstOrThrow()
+  const {version} = await deps.db.selectFrom('personnelOrder').select('version').executeTakeFirstOrThrow()
   const numbered = {manner: 'next', signedByName: 'นายก', signedByPost: 'ผู้ว่าราชการจังหวัด', version: String(version)}
   const early = await hr.post(`${order}/issue`, {...numbered, orderedOn: '8/1/2570'})
   t.is(early.status, 422)
   t.regex(early.text, /อยู่ก่อนวันที่อนุมัติ 15 มกราคม/)
   t.is((await hr.post(`${order}/issue`, {...numbered, orderedOn: '15/1/2570'})).status, 303)
-  return {parts, hr, governor, deputy, officials, print: `${order}/print`, unitId: id(office)}
+  return {deps, hr, governor, deputy, officials, print: `${order}/print`, unitId: id(office)}
 }
 
-type Made = {parts: Parts; officialId: string; unitId: string}
+type Made = {deps: Deps; officialId: string; unitId: string}
 
 /** What happens to people and units after an order went out. */
 const changes = {
-  'another surname': ({parts, officialId}: Made, word: string) =>
-    parts.db.updateTable('official').set({surname: word}).where('id', '=', officialId).execute(),
-  'another name of the office': ({parts, unitId}: Made, word: string) =>
-    parts.db.updateTable('unit').set({name: word}).where('id', '=', unitId).execute(),
-  'another post': ({parts, officialId}: Made, word: string) =>
-    parts.db.updateTable('officialPosting').set({positionTitle: word}).where('officialId', '=', officialId).execute(),
-  'another salary': ({parts, officialId}: Made, word: string) =>
-    parts.db.updateTable('officialSalary').set({salary: word.length}).where('officialId', '=', officialId).execute(),
-  'another title of the order': ({parts}: Made, word: string) =>
-    parts.db.updateTable('personnelOrder').set({subject: word}).execute(),
+  'another surname': ({deps, officialId}: Made, word: string) =>
+    deps.db.updateTable('official').set({surname: word}).where('id', '=', officialId).execute(),
+  'another name of the office': ({deps, unitId}: Made, word: string) =>
+    deps.db.updateTable('unit').set({name: word}).where('id', '=', unitId).execute(),
+  'another post': ({deps, officialId}: Made, word: string) =>
+    deps.db.updateTable('officialPosting').set({positionTitle: word}).where('officialId', '=', officialId).execute(),
+  'another salary': ({deps, officialId}: Made, word: string) =>
+    deps.db.updateTable('officialSalary').set({salary: word.length}).where('officialId', '=', officialId).execute(),
+  'another title of the order': ({deps}: Made, word: string) =>
+    deps.db.updateTable('personnelOrder').set({subject: word}).execute(),
 }
 
 test('whatever changes after an order went out, its text stays; who is called otherwise is told beside it', async (t) => {
-  const {parts, hr, officials, print, unitId} = await issued(t)
+  const {deps, hr, officials, print, unitId} = await issued(t)
   const officialId = officials[0]?.id ?? ''
   const before = sheetOf((await hr.get(print)).text)
   t.regex(before, /นายสมชาย ใจดี/)
@@ -66,11 +66,11 @@ test('whatever changes after an order went out, its text stays; who is called ot
     maxLength: 4,
   })
   const holds = fc.asyncProperty(story, async (told) => {
-    for (const [name, word] of told) await changes[name as keyof typeof changes]({parts, officialId, unitId}, word)
+    for (const [name, word] of told) await changes[name as keyof typeof changes]({deps, officialId, unitId}, word)
     t.is(sheetOf((await hr.get(print)).text), before)
   })
   await fc.assert(holds, {numRuns: runs(40), seed: 24})
-  await changes['another surname']({parts, officialId, unitId}, 'รักไทย')
+  await changes['another surname']({deps, officialId, unitId}, 'รักไทย')
   const page = (await hr.get(print)).text
   t.regex(page, /<aside class="sheet-notes"[\s\S]*นายสมชาย ใจดี ปัจจุบันชื่อ นายสมชาย รักไทย/)
   t.is((await hr.getJson(print)).json().annex.items[0].name, 'นายสมชาย ใจดี')
@@ -90,16 +90,16 @@ test('who may not see what somebody earns does not see it in a kept order either
 })
 
 test('an order that went out before papers were kept is drawn once, and marked so', async (t) => {
-  const {parts, hr, print} = await issued(t)
+  const {deps, hr, print} = await issued(t)
   const text = sheetOf((await hr.get(print)).text)
-  const before = {...parts, slices: parts.slices}
-  const row = await parts.db.selectFrom('issuedPaper').selectAll().executeTakeFirstOrThrow()
+  const before = {...deps, slices: deps.slices}
+  const row = await deps.db.selectFrom('issuedPaper').selectAll().executeTakeFirstOrThrow()
   t.is(row.afterwards, 0)
   // a second order, whose paper was never kept
-  const order = await parts.db.selectFrom('personnelOrder').selectAll().executeTakeFirstOrThrow()
+  const order = await deps.db.selectFrom('personnelOrder').selectAll().executeTakeFirstOrThrow()
   const earlier = {...order, id: `${order.id.slice(0, -3)}AAA`, number: '77', subject: 'คำสั่งเดิม'}
-  await parts.db.insertInto('personnelOrder').values(earlier).execute()
-  const run = {id: order.id, caller: await consoleCaller(parts), signal: new AbortController().signal} as JobRun
+  await deps.db.insertInto('personnelOrder').values(earlier).execute()
+  const run = {id: order.id, caller: await consoleCaller(deps), signal: new AbortController().signal} as JobRun
   t.deepEqual(await keepEarlier(before, run), {kept: 1})
   t.deepEqual(await keepEarlier(before, run), {kept: 0})
   t.is(sheetOf((await hr.get(print)).text), text)
@@ -109,7 +109,7 @@ test('an order that went out before papers were kept is drawn once, and marked s
 })
 
 test('beside a kept paper stands since when somebody or a unit is called otherwise', async (t) => {
-  const {parts, hr, officials, print, unitId} = await issued(t)
+  const {deps, hr, officials, print, unitId} = await issued(t)
   const change = {
     formerTitle: 'นาย',
     formerFirstName: 'สมชาย',
@@ -122,13 +122,13 @@ test('beside a kept paper stands since when somebody or a unit is called otherwi
   }
   t.is((await hr.post(`/personnel/officials/${officials[0]?.id}/entries/name`, change)).status, 303)
   t.regex((await hr.get(print)).text, /นายสมชาย ใจดี เปลี่ยนชื่อเป็น นายสมชาย รักไทย เมื่อ 10 มกราคม พ\.ศ\. 2570/)
-  const state = await latestState(parts.db, unitId)
+  const state = await latestState(deps.db, unitId)
   const named = (name: string, validFrom: string) =>
-    parts.db
+    deps.db
       .insertInto('unitState')
       .values({...state, id: newId(), name, validFrom})
       .execute()
   await named('สำนักงานใหม่', '2027-01-05')
   await named('สำนักงานในอนาคต', '2027-09-01')
-  t.deepEqual(await unitsNamedSince(parts.db, [unitId], '2027-01-15'), new Map([[unitId, '2027-01-05']]))
+  t.deepEqual(await unitsNamedSince(deps.db, [unitId], '2027-01-15'), new Map([[unitId, '2027-01-05']]))
 })

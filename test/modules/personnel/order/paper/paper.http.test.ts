@@ -1,18 +1,18 @@
 import test, {type ExecutionContext} from 'ava'
 import {wordType} from '#services/documents'
-import {serve, testParts} from '../../../../support/app.ts'
+import {serve, testDeps} from '../../../../support/app.ts'
 import {officialIn} from '../../../../support/official-form.ts'
 import {person} from '../../../../support/people.ts'
 import {office} from '../../../../support/personnel-file.ts'
 import {province} from '../../../../support/province.ts'
 
 async function house(t: ExecutionContext) {
-  const parts = await testParts(t)
-  const {id, units} = await province(parts)
+  const deps = await testDeps(t)
+  const {id, units} = await province(deps)
   const home = {unitId: units[0]?.provinceId ?? ''}
-  const served = await serve(t, parts)
-  const hr = served.as((await person(parts, {roles: ['hr-head'], ...home})).cookie)
-  const governor = served.as((await person(parts, {roles: ['governor'], ...home})).cookie)
+  const served = await serve(t, deps)
+  const hr = served.as((await person(deps, {roles: ['hr-head'], ...home})).cookie)
+  const governor = served.as((await person(deps, {roles: ['governor'], ...home})).cookie)
   const drafted = async (more: object = {}) => {
     const {location} = await hr.post('/personnel/orders', {
       kind: 'relocate',
@@ -25,8 +25,8 @@ async function house(t: ExecutionContext) {
   }
   const moved = (at: string, officialId: string) =>
     hr.post(`${at}/lines`, {officialId, toUnitId: id('สำนักงานจังหวัดมุกดาหาร'), toPositionTitle: 'นักจัดการงานทั่วไป'})
-  const official = (number: number) => officialIn(parts, number, id(office))
-  return {parts, hr, governor, drafted, moved, official}
+  const official = (number: number) => officialIn(deps, number, id(office))
+  return {deps, hr, governor, drafted, moved, official}
 }
 
 test('an order over one person says it in a sentence, over several in a list that is attached', async (t) => {

@@ -3,7 +3,7 @@ import {clockOn} from '#lib'
 import {contractsOf} from '#modules/personnel/entry/entry.store.ts'
 import {applyOrders} from '#modules/personnel/order/effect/effect.actions.ts'
 import type {JobRun} from '#services/jobs'
-import {serve, testParts} from '../../../../support/app.ts'
+import {serve, testDeps} from '../../../../support/app.ts'
 import {consoleCaller} from '../../../../support/console.ts'
 import {officialIn} from '../../../../support/official-form.ts'
 import {person} from '../../../../support/people.ts'
@@ -18,11 +18,11 @@ const employee = {
 }
 
 async function house(t: ExecutionContext) {
-  const parts = await testParts(t)
-  const {id, units} = await province(parts)
-  const hr = await person(parts, {roles: ['hr-head'], unitId: units[0]?.provinceId ?? ''})
-  const client = (await serve(t, parts)).as(hr.cookie)
-  const official = await officialIn(parts, 1, id(office), employee)
+  const deps = await testDeps(t)
+  const {id, units} = await province(deps)
+  const hr = await person(deps, {roles: ['hr-head'], unitId: units[0]?.provinceId ?? ''})
+  const client = (await serve(t, deps)).as(hr.cookie)
+  const official = await officialIn(deps, 1, id(office), employee)
   const kept = await client.post(`/personnel/officials/${official.id}/entries/contract`, {
     contractNumber: '1/2566',
     payGroup: 'administration',
@@ -32,8 +32,8 @@ async function house(t: ExecutionContext) {
   })
   t.is(kept.status, 303)
   const night = async (today: string) =>
-    applyOrders({...parts, clock: clockOn(today)}, {
-      caller: await consoleCaller(parts),
+    applyOrders({...deps, clock: clockOn(today)}, {
+      caller: await consoleCaller(deps),
       signal: new AbortController().signal,
     } as JobRun)
   let number = 0
@@ -56,8 +56,8 @@ async function house(t: ExecutionContext) {
   const line = (at: string, more: object = {}) =>
     client.post(`${at}/lines`, {officialId: official.id, untilOn: '30/9/2574', contractNumber: '9/2570', ...more})
   const enforced = async (at: string) => client.post(`${at}/enforcement`, {version: '1'})
-  const contracts = async () => (await contractsOf(parts.db, [official.id])).get(official.id) ?? []
-  return {parts, client, id, official, night, order, line, enforced, contracts}
+  const contracts = async () => (await contractsOf(deps.db, [official.id])).get(official.id) ?? []
+  return {deps, client, id, official, night, order, line, enforced, contracts}
 }
 
 test('a renewal writes the next contract on its day, pay group and insurance as before', async (t) => {
@@ -81,12 +81,12 @@ test('a renewal writes the next contract on its day, pay group and insurance as 
 })
 
 test('only a government employee’s contract is renewed, after the one that runs', async (t) => {
-  const {parts, id, official, order, line, enforced} = await house(t)
+  const {deps, id, official, order, line, enforced} = await house(t)
   const refusedFor = async (at: string) => (await enforced(at)).text
   const early = await order({effectiveOn: '1/9/2570'})
   await line(early)
   t.regex(await refusedFor(early), /มีสัญญาจ้างตั้งแต่/)
-  const civil = await officialIn(parts, 2, id(office))
+  const civil = await officialIn(deps, 2, id(office))
   const other = await order()
   await line(other, {officialId: civil.id})
   t.regex(await refusedFor(other), /ไม่ใช่พนักงานราชการ/)
@@ -96,7 +96,7 @@ test('only a government employee’s contract is renewed, after the one that run
 })
 
 test('a renewal is taken back by another order, unless its contract was put right since', async (t) => {
-  const {client, parts, official, night, order, line, enforced, contracts} = await house(t)
+  const {client, deps, official, night, order, line, enforced, contracts} = await house(t)
   const first = await order()
   await line(first)
   await enforced(first)
@@ -131,6 +131,6 @@ test('a renewal is taken back by another order, unless its contract was put righ
   })
   const refused = await enforced(third)
   t.is(refused.status, 422)
-  const rows = await parts.db.selectFrom('officialEntry').select('id').where('removed', '=', 1).execute()
+  const rows = await deps.db.selectFrom('officialEntry').select('id').where('removed', '=', 1).execute()
   t.is(rows.length, 1)
 })

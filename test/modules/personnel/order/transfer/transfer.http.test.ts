@@ -9,11 +9,11 @@ const next = {ministry: 'กระทรวงมหาดไทย', department
 
 async function house(t: ExecutionContext) {
   const desk = await hrDesk(t)
-  const {parts, official, send, named} = desk
+  const {deps, official, send, named} = desk
   t.is((await send(`/personnel/officials/${official.id}/entries/belonging/new`, old)).status, 303)
   const toUnitId = named('ที่ทำการปกครองจังหวัดมุกดาหาร').id
   const belongs = async () =>
-    (await entriesOfKind(parts.db, [official.id], 'belonging')).get(official.id)?.at(-1)?.details
+    (await entriesOfKind(deps.db, [official.id], 'belonging')).get(official.id)?.at(-1)?.details
   const addPost = () => desk.hr.postJson('/personnel/positions', positionInput(toUnitId, {number: '55', ...next}))
   return {...desk, toUnitId, belongs, addPost}
 }
@@ -76,11 +76,11 @@ test('an annex answers for all its lines, in columns of its own', async (t) => {
 })
 
 test('a transfer that was issued without answers takes effect, and the old payer no longer stands', async (t) => {
-  const {parts, draft, belongs, toUnitId} = await house(t)
+  const {deps, draft, belongs, toUnitId} = await house(t)
   await draft({kind: 'transfer'}, {toUnitId})
-  await parts.db.updateTable('personnelOrder').set({state: 'in-force', issued: 1}).execute()
-  await planJob(parts.db, {kind: 'personnel.apply-orders'})
-  await runJobs(parts)
+  await deps.db.updateTable('personnelOrder').set({state: 'in-force', issued: 1}).execute()
+  await planJob(deps.db, {kind: 'personnel.apply-orders'})
+  await runJobs(deps)
   t.like(await belongs(), {ministry: next.ministry, payer: null})
 })
 
